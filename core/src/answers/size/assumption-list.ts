@@ -10,6 +10,7 @@ import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { domainPath } from '../../model/capacity/tolerance';
 import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
+import { isUseEstimated } from '../../model/description/stores';
 import { levelWord } from '../../model/results/names';
 import { assumptionTexts } from '../../model/sizing/assumptions';
 import { instancesOf } from '../../model/sizing/components';
@@ -105,6 +106,7 @@ export function assumptionsOf(described: Description, sheet: Sheet): Message[] {
   const isPhysicalProfile = subject.profile === 'physical';
   // `isCounted` is false if the used bytes come from the plan's `observed` section, and not from a dump.
   addIf(isPhysicalProfile && measured.usedBytes?.isCounted === false, assumptionTexts.measuredUse);
+  addIf(described.stores.some(isUseEstimated), assumptionTexts.estimatedUse);
   addIf(
     isPhysicalProfile && workload.knowsData && !workload.knowsQueries && plan?.observed.ingest === undefined,
     assumptionTexts.noWrites,

@@ -8,6 +8,7 @@ import { undeployedStores } from '../../input/cluster/as-running';
 import { type MeasuredRole, measuredRoles, measuresRole } from '../../input/formats/plan/plan';
 import type { Description } from '../../model/description/describe';
 import { fullestInService, storeDisks, storedSizeOf } from '../../model/description/store-disks';
+import { isUseEstimated } from '../../model/description/stores';
 import { roleOf } from '../../model/sizing/components';
 import { coresOf } from '../../model/sizing/core-pools';
 import { countedRoles, measurableNodes } from '../../model/sizing/measured/measured-on';
@@ -55,7 +56,7 @@ export function placeholderNotes(cluster: Description): Message[] {
 /** Returns a note if the fullest disk stays fuller than the others, however PD balances them. */
 export function compressionNotes(cluster: Description): Message[] {
   const store = fullestInService(cluster, 'tikv')?.scope;
-  return store && storeDisks(cluster).get(store)?.compressesWorse
+  return store && storeDisks(cluster).get(store)?.compressesWorse && !cluster.stores.some(isUseEstimated)
     ? [message(messages.compression, { store })]
     : [];
 }

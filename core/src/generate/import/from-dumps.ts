@@ -35,6 +35,8 @@ export interface DumpFacts extends Inventory {
   readonly config?: MapNode;
   /** True if a TiFlash holds Regions, which proves that placement rules exist. */
   readonly hasTiflashRules?: true;
+  /** True if the dump shows the labels of its stores, even if they have none. */
+  readonly showsLabels?: true;
   /** The reason why the dump cannot be used. */
   readonly problem?: Message;
 }
@@ -66,7 +68,7 @@ export function fromDump({ kind, text }: ImportedDump): DumpFacts {
   }
   if (contents?.kind !== 'stores') return {};
   const nodes = contents.stores.map((store): ImportedNode => {
-    const label = (name: string) => store.labels.find(({ key }) => key === name)?.value;
+    const label = (name: string) => store.labels?.find(({ key }) => key === name)?.value;
     const mode =
       label('engine') === 'tiflash_compute'
         ? 'compute'
@@ -76,9 +78,8 @@ export function fromDump({ kind, text }: ImportedDump): DumpFacts {
     return {
       component: store.isTiFlash ? 'tiflash' : 'tikv',
       address: store.address,
-      state: store.state,
       // `dumpedState` records that a saved dump has this state, so the topology need not repeat it.
-      dumpedState: store.state,
+      ...(store.state && { state: store.state, dumpedState: store.state }),
       labels: Object.fromEntries(locationLabelsOfStore(store).map(({ key, value }) => [key, value])),
       ...(mode && { tiflashMode: mode }),
       ...(store.capacityBytes?.value ? { diskBytes: store.capacityBytes.value } : {}),
@@ -88,6 +89,7 @@ export function fromDump({ kind, text }: ImportedDump): DumpFacts {
   const hasTiflashRules = remainingStores.some(({ isTiFlash, regions = 0 }) => isTiFlash && regions > 0);
   return {
     nodes,
+    ...(contents.stores.every(({ labels }) => labels) && { showsLabels: true }),
     ...(hasTiflashRules && { hasTiflashRules }),
     ...oldestVersionOf(remainingStores.map(({ version }) => version)),
   };

@@ -35,6 +35,8 @@ export interface MergedImport
   readonly config?: MapNode;
   /** True if a TiFlash holds Regions, which proves that placement rules exist. */
   readonly hasTiflashRules: boolean;
+  /** True if a dump shows the labels of the stores. */
+  readonly showsLabels: boolean;
 }
 
 /** TiFlash's default ports. TiUP identifies a TiFlash by its `tcp` port. PD and SQL identify it by its `service` port. */
@@ -65,6 +67,7 @@ export function merge(parts: readonly DumpFacts[], schema: Schema): MergedImport
     schema,
     dumps,
     hasTiflashRules: firstDefined('hasTiflashRules') === true,
+    showsLabels: firstDefined('showsLabels') === true,
     measured: unique(
       parts.flatMap(({ measured = [] }) => measured),
       ({ key }) => key,

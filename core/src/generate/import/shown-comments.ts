@@ -16,12 +16,12 @@ const unknownFactsNote = tr(
 
 /** Returns the facts that no source gives. Unless they are marked as unknown, they would get default values. */
 export function unseenIn(merged: MergedImport): Unseen[] {
-  const { dumps, namespace, nodes } = merged;
+  const { showsLabels, namespace, nodes } = merged;
   const hasRole = (role: string) => nodes.some(({ component }) => component === role);
   // The labels of a node with a known `machine` do not count as store labels. Such a node is a Pod, and its labels
   // may come from its Kubernetes Node.
   const hasStoreLabels =
-    dumps.some(({ kind }) => kind === 'stores') ||
+    showsLabels ||
     nodes.some(({ labels = {}, machine }) => machine === undefined && Object.keys(labels).length > 0);
   const isUnseen: Record<Unseen, boolean> = {
     'max-replicas': !hasSetting(merged, 'max-replicas'),

@@ -14,6 +14,8 @@ export interface RunningStatus {
   readonly nodeState?: NodeState;
   /** The time of the last heartbeat, in milliseconds since 1970. */
   readonly heartbeatMs?: number;
+  /** Set if that time had no time zone, as in SQL. It is read as UTC, so only differences within one table are valid. */
+  readonly isLocalTime?: true;
   readonly leaderSizeMib?: number;
   readonly regionSizeMib?: number;
   readonly leaderWeight?: number;
@@ -29,13 +31,13 @@ export interface RunningStatus {
   readonly isBusy?: boolean;
 }
 
-/** A store as PD reports it. Sizes are in bytes. */
+/** A store as PD reports it. Sizes are in bytes. A field that the input lacks is absent. */
 export interface RunningStore {
   readonly id: number;
   readonly address: string;
   readonly isTiFlash: boolean;
-  readonly state: RunningStoreState;
-  readonly labels: readonly Label[];
+  readonly state?: RunningStoreState;
+  readonly labels?: readonly Label[];
   readonly version?: string;
   readonly capacityBytes?: Sourced<number>;
   readonly availableBytes?: Sourced<number>;
@@ -47,6 +49,15 @@ export interface RunningStore {
   /** The place of the store's address in the dump. `stateAt` is the place of its state. */
   readonly at: Place;
   readonly stateAt: Place;
+}
+
+/**
+ * Returns the bytes of a store's data, for sizing. SQL and old versions of PD do not print them, and then all that is
+ * not free counts. That estimate includes other files, so it proves nothing about the store.
+ */
+export function estimatedUsedBytes({ usedBytes, capacityBytes, availableBytes }: RunningStore): number {
+  if (usedBytes !== undefined) return usedBytes.value;
+  return capacityBytes && availableBytes ? Math.max(0, capacityBytes.value - availableBytes.value) : 0;
 }
 
 /** The roles of a peer. `incoming` and `demoting` peers vote in only one of the two configurations of a joint consensus. */

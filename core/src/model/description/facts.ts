@@ -63,7 +63,7 @@ export function standingsOf(cluster: Cluster): Standings {
     replicas: standingOfSetting('max-replicas', replication.maxReplicas),
     locationLabels: standingOfSetting('location-labels', replication.locationLabels),
     storeLabels: standingOf(
-      stores !== undefined,
+      stores?.every(({ labels }) => labels) === true,
       'store-labels',
       // Labels from the plan or from the scheduling of Pods do not count as stated store labels.
       instances.some(
@@ -71,7 +71,7 @@ export function standingsOf(cluster: Cluster): Standings {
           role === 'tikv' && labels.some(({ where }) => where !== 'plan' && where !== 'scheduling'),
       ),
     ),
-    storeStates: standingOfStates(stores !== undefined, 'tikv'),
+    storeStates: standingOfStates(stores?.every(({ state }) => state) === true, 'tikv'),
     memberStates: standingOfStates(members?.[0]?.isHealthy !== undefined, 'pd'),
     serverStates: standingOfStates(false, 'tidb'),
     rules: hasRuleDump ? 'measured' : rulesStanding(cluster),

@@ -14,8 +14,9 @@ import { disconnectedAfterMs } from '../../engines/placement/store/state';
 import { shownStateOf } from '../../input/cluster/as-running';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
-import type { RunningStore, RunningStoreState } from '../../input/cluster/running';
+import { estimatedUsedBytes, type RunningStore, type RunningStoreState } from '../../input/cluster/running';
 import { diskIndexesOf } from '../../input/cluster/shared-disks';
+import { assumptionTexts } from '../sizing/assumptions';
 import { staleBytesOf } from '../sizing/measured/stale-bytes';
 import type { Data } from './data';
 import { messages } from './messages';
@@ -34,6 +35,13 @@ export interface DescribedStore {
   readonly hasPdId: boolean;
   /** True if the files list the store. Otherwise only PD has it. */
   readonly isListed: boolean;
+  /** What a dump shows of the store. Unlike `store`, it has no defaults and no estimates. */
+  readonly reported?: RunningStore | undefined;
+}
+
+/** Returns true if a dump shows how full a store's disk is, but not how much of that is the store's data. */
+export function isUseEstimated({ reported }: DescribedStore): boolean {
+  return reported !== undefined && reported.usedBytes === undefined && estimatedUsedBytes(reported) > 0;
 }
 
 const storesByDisk = remembered((stores: readonly DescribedStore[]) => groupBy(stores, ({ disk }) => disk));
@@ -107,7 +115,9 @@ export function refusedLabelKeys(
 export function labelledStores(cluster: Cluster, nodes: readonly Node[]): readonly Store[] {
   const { instances, running, fragment, placement } = cluster;
   const stores = instances.filter(holdsRegions);
-  const hasUndumpedPod = stores.some((store) => store.host === undefined && !running?.storeOf.has(store));
+  const hasUndumpedPod = stores.some(
+    (store) => store.host === undefined && !running?.storeOf.get(store)?.labels,
+  );
   if (fragment || (placement !== undefined && hasUndumpedPod)) return [];
   const nodeOf = new Map(nodes.map((node) => [node.id, node]));
   return stores.map((store, index) => {
@@ -123,7 +133,9 @@ export function storesOf(cluster: Cluster, inputs: StoreInputs): StoresSnapshot 
   const runningOf = (instance: Instance) => cluster.running?.storeOf.get(instance);
   const dumped = instances.flatMap((instance) => runningOf(instance) ?? []);
   const heartbeats = dumped.flatMap(({ status }) => status.heartbeatMs ?? []);
-  const nowMs = heartbeats.reduce((latest, moment) => Math.max(latest, moment), 0) || defaultNowMs;
+  // A time without a zone cannot be compared with one that has a zone.
+  const [latestMs, latestLocalMs] = [latestHeartbeatMs(dumped, undefined), latestHeartbeatMs(dumped, true)];
+  const nowMs = latestMs || latestLocalMs || defaultNowMs;
   const ids = idsOf(instances, runningOf);
   const disks = diskIndexesOf(instances, runningOf);
   const nodeOf = new Map(nodes.map((node) => [node.id, node]));
@@ -148,7 +160,14 @@ export function storesOf(cluster: Cluster, inputs: StoreInputs): StoresSnapshot 
       id,
       labels: withHost(storeLabels(instance, running), node, cluster),
       nodeState: nodeStateOf(state, running),
-      lastHeartbeatMs: nowMs - silentMs(state, running?.status.heartbeatMs, nowMs, inputs.maxStoreDownMs),
+      lastHeartbeatMs:
+        nowMs -
+        silentMs(
+          state,
+          running?.status.heartbeatMs,
+          running?.status.isLocalTime ? latestLocalMs : nowMs,
+          inputs.maxStoreDownMs,
+        ),
       pauseLeaderIn: isTargetOf('evict-leader', id),
       pauseLeaderOut: isTargetOf('grant-leader', id),
       ...(running === undefined
@@ -162,6 +181,7 @@ export function storesOf(cluster: Cluster, inputs: StoreInputs): StoresSnapshot 
         disk,
         state,
         hasPdId: running !== undefined,
+        reported: running,
         isListed: cluster.running?.unlisted.has(instance) !== true,
       },
     ];
@@ -179,6 +199,12 @@ export function storesOf(cluster: Cluster, inputs: StoreInputs): StoresSnapshot 
     nowMs,
     assumptions: assumptionsOf(stores, dumped.length, heartbeats.length, inputs.data),
   };
+}
+
+function latestHeartbeatMs(stores: readonly RunningStore[], isLocalTime: true | undefined): number {
+  return stores
+    .filter(({ status }) => status.isLocalTime === isLocalTime)
+    .reduce((latest, { status }) => Math.max(latest, status.heartbeatMs ?? 0), 0);
 }
 
 /**
@@ -266,11 +292,8 @@ function dumpedStoreFigures(
   const reported = running.availableBytes?.value;
   // A store that has never reported to this PD leader shows 0 of 0 bytes, which does not make the plan's disk full.
   const isUnreported = reported === 0 && running.capacityBytes === undefined;
-  const available = isUnreported
-    ? Math.max(0, capacity - (used ?? 0))
-    : reported === undefined
-      ? capacity
-      : reported + staleBytes;
+  const available =
+    isUnreported || reported === undefined ? Math.max(0, capacity - (used ?? 0)) : reported + staleBytes;
   return {
     leaderCount: leaders,
     regionCount: regions,
@@ -293,7 +316,7 @@ function dumpedStoreFigures(
 }
 
 /** PD has two sets of store states. This maps those that pd-ctl prints to PD's internal `NodeState`. */
-const nodeStates: Readonly<Record<RunningStore['state'], NodeState>> = {
+const nodeStates: Readonly<Record<RunningStoreState, NodeState>> = {
   Up: 'Serving',
   Disconnected: 'Serving',
   Down: 'Serving',
@@ -308,7 +331,7 @@ const nodeStates: Readonly<Record<RunningStore['state'], NodeState>> = {
  */
 function nodeStateOf(state: RunningStoreState, running: RunningStore | undefined): NodeState {
   if (running === undefined || (state === 'Offline' && running.state !== state)) return nodeStates[state];
-  return running.status.nodeState ?? nodeStates[running.state];
+  return running.status.nodeState ?? nodeStates[running.state ?? state];
 }
 
 /**
@@ -350,6 +373,7 @@ function assumptionsOf(
     return [
       ...(heartbeatCount === 0 ? [message(messages.noHeartbeat)] : []),
       ...diskMessages,
+      ...(stores.some(isUseEstimated) ? [message(assumptionTexts.estimatedUse)] : []),
       message(messages.storeLimitsUnused),
     ];
   }

@@ -11,6 +11,7 @@ import { defaultRules } from '../../engines/placement/rules/default-rules';
 import { type RuleSet, ruleSet } from '../../engines/placement/rules/rule-set';
 import type { Cluster } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
+import { idsWithDumpedLabels } from '../../input/formats/operator/domains';
 import { domainOf, type Node } from './nodes';
 
 const messages = {
@@ -25,7 +26,7 @@ const messages = {
 
 /** Returns the location labels that some TiKV Pod lacks, coarse to fine. Empty if a dump lists the stores. */
 export function unknownLabels(cluster: Cluster, nodes: readonly Node[]): readonly string[] {
-  const dumpedIds = new Set([...(cluster.running?.storeOf.keys() ?? [])].map(({ id }) => id));
+  const dumpedIds = idsWithDumpedLabels(cluster);
   const pods = nodes.filter(
     ({ id, role, address }) => role === 'tikv' && address === undefined && !dumpedIds.has(id),
   );

@@ -21,6 +21,9 @@ export const assumptionTexts = {
     'The data is estimated from the measured use of the stores, with the modelled compression.',
   ),
   measuredUse: tr('Space on disk follows observed.storeUsed, not the modelled compression.'),
+  estimatedUse: tr(
+    'The list of stores has no used size, so all that is not free on a disk counts as data. `pd-ctl store` tells other files apart.',
+  ),
   readShare: tr('The share of reads is not given: 80 % is assumed, between 50 % and 95 %.'),
   hotRegion: tr(
     'All inserts into {table} go to its last Region, because its keys increase. More stores do not help, but AUTO_RANDOM spreads them.',

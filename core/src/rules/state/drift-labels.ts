@@ -19,7 +19,7 @@ export const driftLabels: Rule = {
     for (const [index, instanceInFile] of running.written.instances.entries()) {
       const instance = instances[index];
       const store = instance === undefined ? undefined : running.storeOf.get(instance);
-      if (store === undefined || store.state === 'Tombstone') continue;
+      if (store?.labels === undefined || store.state === 'Tombstone') continue;
       const labelsInPd = locationLabelsOfStore(store);
       if (sameLabels(instanceInFile.labels, labelsInPd)) continue;
       const differing = instanceInFile.labels.find(

@@ -15,7 +15,7 @@ export const driftStoreUnlisted: Rule = {
       yield {
         at: sectionKey(cluster, instance.role),
         template: tr('PD has a store {id} ({state}) that the file does not list; the answers include it.'),
-        args: { id: instance.id, state: store.state },
+        args: { id: instance.id, state: store.state ?? '?' },
         related: [related(store.at, tr('Store {id} of PD.'), { id: store.id })],
       };
     }

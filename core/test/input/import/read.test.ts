@@ -111,7 +111,7 @@ for (const [name, wrap] of Object.entries(wrappings)) {
           state: 0,
           state_name: 'Down',
         },
-        status: { capacity: '1TiB', available: '24GiB', used_size: '1000GiB', leader_size: 700 },
+        status: { capacity: '1TiB', available: '24GiB', leader_size: 700 },
       });
       assert.equal(second.status.used_size, undefined);
       assert.deepEqual(partsOf(wrap(stores.map((row) => row.toReversed()))), partsOf(text));

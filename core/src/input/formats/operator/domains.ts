@@ -65,7 +65,7 @@ export function withTodaysPodLocations(
 ): Cluster {
   if (later.kubernetes === undefined || later.running !== undefined) return later;
   const levels = later.replication.locationLabels.value;
-  const dumpedIds = dumpedPodIds(today);
+  const dumpedIds = idsWithDumpedLabels(today);
   const todaysLabelsByPod = new Map(
     today.instances.map((pod) => [
       pod.id,
@@ -189,7 +189,7 @@ export function podsWithAssumedZone(cluster: Cluster): Instance[] {
   const { kubernetes, instances } = cluster;
   const multiZoneSets =
     kubernetes?.podSets.filter(({ scheduling }) => (scheduling.zones?.values.length ?? 0) > 1) ?? [];
-  const dumpedIds = dumpedPodIds(cluster);
+  const dumpedIds = idsWithDumpedLabels(cluster);
   const ids = new Set(multiZoneSets.flatMap((set) => set.instances));
   const isAssumed = ({ key, where }: Label) => where === 'scheduling' && isZoneLevel(key);
   return instances.filter(
@@ -198,8 +198,9 @@ export function podsWithAssumedZone(cluster: Cluster): Instance[] {
   );
 }
 
-function dumpedPodIds({ running }: Cluster): ReadonlySet<string> {
-  return new Set([...(running?.storeOf.keys() ?? [])].map(({ id }) => id));
+/** Returns the ids of the stores whose labels a dump shows. */
+export function idsWithDumpedLabels({ running }: Cluster): ReadonlySet<string> {
+  return new Set([...(running?.storeOf ?? [])].flatMap(([{ id }, { labels }]) => (labels ? id : [])));
 }
 
 /**

@@ -118,7 +118,7 @@ function oldestVersion(stores: readonly RunningStore[]): Sourced<string> | undef
 function withStore(instance: Instance, store: RunningStore | undefined): Instance {
   if (store === undefined) return instance;
   const { capacityBytes } = store;
-  const labels = locationLabelsOfStore(store);
+  const labels = store.labels ? locationLabelsOfStore(store) : instance.labels;
   const fileDiskBytes = instance.resources.diskBytes?.value;
   const hasSameCapacity = fileDiskBytes !== undefined && isNear(fileDiskBytes, capacityBytes?.value);
   return {
@@ -140,7 +140,7 @@ function isNear(one: number, other: number | undefined): boolean {
  * Returns a store's location labels. It leaves out the engine labels that TiFlash sets itself, and the labels whose
  * key starts with `$`.
  */
-export function locationLabelsOfStore({ labels }: RunningStore): readonly Label[] {
+export function locationLabelsOfStore({ labels = [] }: RunningStore): readonly Label[] {
   return labels.filter(({ key }) => !/^(?:engine|engine_role|exclusive-engine)$|^\$/.test(key));
 }
 

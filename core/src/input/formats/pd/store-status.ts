@@ -6,7 +6,7 @@ import { parseGoDuration } from '../../../base/units/duration';
 import type { NodeState } from '../../../engines/placement/model/store';
 import type { RunningStatus } from '../../cluster/running';
 
-type NumericFields = Omit<RunningStatus, 'nodeState' | 'heartbeatMs' | 'uptimeMs' | 'isBusy'>;
+type NumericFields = Omit<RunningStatus, 'nodeState' | 'heartbeatMs' | 'isLocalTime' | 'uptimeMs' | 'isBusy'>;
 
 /** PD's JSON key for each numeric field. */
 const jsonKeyByField: Readonly<Record<keyof NumericFields, string>> = {
@@ -40,18 +40,29 @@ export function readStatus(meta: MapNode | undefined, status: MapNode | undefine
   const nodeStateText = text(meta, 'node_state_name') || text(meta, 'node_state');
   const nodeState = nodeStates[nodeStateText.toLowerCase()];
   const heartbeatMs = epochMsOf(text(status, 'last_heartbeat_ts'), text(meta, 'last_heartbeat'));
+  const localMs = localMsOf(text(status, 'last_heartbeat_ts'));
   const uptimeMs = parseGoDuration(text(status, 'uptime'));
   const numericEntries = Object.entries(jsonKeyByField).flatMap(([name, key]) => {
     const value = text(status, key);
     return value === '' || !Number.isFinite(Number(value)) ? [] : [[name, Number(value)] as const];
   });
   return {
+    // PD omits these two if they are zero. A table of SQL never has them, and it has no `used_size` either.
+    ...(text(status, 'used_size') !== '' && { isBusy: false, pendingPeers: 0 }),
     ...(Object.fromEntries(numericEntries) as NumericFields),
     ...(nodeState === undefined ? {} : { nodeState }),
-    ...(heartbeatMs === undefined ? {} : { heartbeatMs }),
+    ...(heartbeatMs === undefined
+      ? localMs !== undefined && { heartbeatMs: localMs, isLocalTime: true }
+      : { heartbeatMs }),
     ...(uptimeMs === undefined ? {} : { uptimeMs }),
     ...(text(status, 'is_busy') === 'true' ? { isBusy: true } : {}),
   };
+}
+
+/** Reads a time without a zone, such as `2026-08-01 10:00:00`, as UTC. The years 0, 1 and 1970 mean "never". */
+function localMsOf(printed: string): number | undefined {
+  const [, day, time] = /^(2\d{3}-\d\d-\d\d)[ T](\d\d:\d\d:\d\d)(?:\.\d+)?$/.exec(printed) ?? [];
+  return day === undefined ? undefined : epochMsOf(`${day}T${time}Z`, '');
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import { repeats } from '../../../base/collections/maps';
 import { present } from '../../../base/collections/present';
+import { atLeast } from '../../../base/facts/versions';
 import type { Finding } from '../../../base/findings/finding';
 import { newFinding } from '../../../base/findings/finding';
 import { message } from '../../../base/messages/message';
@@ -48,7 +49,7 @@ export function readStores(root: MapNode): ReadStores {
   const listPlace = find(root, 'stores')?.key ?? root;
   if (items.length === 0) findings.push(newFinding(dumpCode.empty, 'warning', listPlace, messages.emptyList));
   else findings.push(...countFindings(root, items.length));
-  const stores = [...byId.values()];
+  const stores = withOmittedZeros([...byId.values()]);
   // If no store has reported to this PD leader, the states say nothing about the stores, so the dump is rejected.
   if (
     stores.some(({ state }) => state === 'Disconnected' || state === 'Down') &&
@@ -61,6 +62,27 @@ export function readStores(root: MapNode): ReadStores {
     };
   }
   return { stores, findings: [...findings, ...duplicateAddressFindings(stores)] };
+}
+
+/**
+ * Restores the zeros that PD omitted before v4 (`omitempty` in server/api/store.go of tikv/pd). A figure counts as
+ * omitted only if another store of the list has it.
+ */
+function withOmittedZeros(stores: readonly RunningStore[]): readonly RunningStore[] {
+  if (!stores.some(({ version }) => version && !atLeast(version, 'v4.0.0'))) return stores;
+  const zerosOf = <T>(items: readonly T[], keys: readonly (keyof T)[]) =>
+    Object.fromEntries(keys.filter((key) => items.some((item) => item[key])).map((key) => [key, 0]));
+  const counts = zerosOf(stores, ['leaders', 'regions']);
+  const details = zerosOf(
+    stores.map(({ status }) => status),
+    ['leaderSizeMib', 'regionSizeMib', 'leaderWeight', 'regionWeight'],
+  );
+  return stores.map((store) => ({ ...counts, ...store, status: { ...details, ...store.status } }));
+}
+
+/** Returns whether an address has TiFlash's default port. Without labels, nothing else tells TiFlash from TiKV. */
+export function hasTiflashPort(address: string): boolean {
+  return address.endsWith(':3930');
 }
 
 /** Returns whether a store has not reported yet. A new PD leader shows sizes of zero until the store's first heartbeat. */
@@ -110,7 +132,9 @@ function readStore(
   return present<RunningStore>({
     id,
     address: address.text,
-    isTiFlash: labels.some(({ key, value }) => key === 'engine' && /^tiflash/.test(value)),
+    isTiFlash:
+      labels?.some(({ key, value }) => key === 'engine' && /^tiflash/.test(value)) ??
+      hasTiflashPort(address.text),
     ...stateOf(meta, address, findings),
     labels,
     version: textAt(meta, 'version'),
@@ -139,8 +163,12 @@ function sizeOf(scalar: ScalarNode | undefined, findings: Finding[]): Sourced<nu
   return undefined;
 }
 
-/** Reads labels from a list of `{key, value}`, as PD writes them, or from a map. */
-function readLabels(node: YamlNode | undefined): Label[] {
+/**
+ * Reads labels from a list of `{key, value}`, as PD writes them, or from a map. PD omits an empty list. An import
+ * writes `unknown` for labels that it did not see.
+ */
+function readLabels(node: YamlNode | undefined): Label[] | undefined {
+  if (asScalar(node)?.text === 'unknown') return undefined;
   const pairs = asMap(node)?.pairs.map(({ key, value }) => [key, asScalar(value)] as const);
   const items = asSequence(node)?.items.map((item) => {
     const map = asMap(item);
@@ -172,20 +200,14 @@ const stateByNodeState: Readonly<Record<NodeState, RunningStoreState>> = {
 };
 
 /**
- * Returns a store's state and its place, from the first field that can be read. If no field can be read, the state is
- * Up, and its place is that of the store's address. Only `state_name` tells a live store from a dead one, so an Up from
- * anywhere else is reported.
+ * Returns a store's state and its place, from the first field that can be read. Only `state_name` tells a live store
+ * from a dead one, so an Up from anywhere else is reported, and gives no state.
  */
 function stateOf(
   meta: MapNode | undefined,
   address: ScalarNode,
   findings: Finding[],
-): { readonly state: RunningStoreState; readonly stateAt: ScalarNode } {
-  const reportUnknown = () => {
-    const args = { key: 'state_name', address: address.text, command: dumpCommands.stores };
-    const at = scalarAt(meta, 'state_name') ?? address;
-    findings.push(newFinding(dumpCode.value, 'warning', at, messages.unknownState, { args }));
-  };
+): Pick<RunningStore, 'state' | 'stateAt'> {
   for (const key of ['state_name', 'state', 'node_state_name', 'node_state']) {
     const scalar = scalarAt(meta, key);
     if (scalar === undefined) continue;
@@ -195,9 +217,11 @@ function stateOf(
       ? nodeState && stateByNodeState[nodeState]
       : (stateByName[text] ?? stateByNumber[Number(text)]);
     if (state === undefined) continue;
-    if (state === 'Up' && (key !== 'state_name' || text !== 'up')) reportUnknown();
+    if (state === 'Up' && (key !== 'state_name' || text !== 'up')) break;
     return { state, stateAt: scalar };
   }
-  reportUnknown();
-  return { state: 'Up', stateAt: address };
+  const args = { key: 'state_name', address: address.text, command: dumpCommands.stores };
+  const at = scalarAt(meta, 'state_name') ?? address;
+  findings.push(newFinding(dumpCode.value, 'warning', at, messages.unknownState, { args }));
+  return { stateAt: address };
 }

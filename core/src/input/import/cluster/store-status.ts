@@ -3,6 +3,7 @@
 import { message } from '../../../base/messages/message';
 import { isObject, parseJsonValue } from '../../../base/text/json/value';
 import { parseReadableSize } from '../../../base/units/bytes';
+import { hasTiflashPort } from '../../formats/pd/stores';
 import type { ImportedNode, ImportResult, Labels } from '../inventory';
 import { cellOf, numberOf, type Table } from '../tables/table';
 import { importedResult, importProblem, type Row } from '../terminal/block';
@@ -37,10 +38,7 @@ export function isStoreStatus(columns: readonly string[]): boolean {
   );
 }
 
-/**
- * Returns the stores as nodes, and also as a dump if they have ids. The dump omits the timestamps, because SQL prints
- * no time zone.
- */
+/** Returns the stores as nodes, and also as a dump if they have ids. The dump has only the fields that the table has. */
 export function readStoreStatus({ columns, rows }: Table): ImportResult {
   if (!columns.includes('address')) return importedResult({ warnings: [message(messages.noAddressColumn)] });
   for (const { cells, line } of rows) {
@@ -75,26 +73,24 @@ export function readStoreStatus({ columns, rows }: Table): ImportResult {
 /** Converts a row to a node, and to the store's entry in the output of `pd-ctl store`. */
 function storeOf(cells: Row) {
   const address = cells.get('address') ?? '';
-  // If the LABEL column is missing, a TiFlash store can be recognized only by its default port.
-  const labelsFromPort: Labels = address.endsWith(':3930') ? { engine: 'tiflash' } : {};
-  const labels = cells.has('label') ? (labelsIn(cells.get('label') ?? '') ?? {}) : labelsFromPort;
+  const labels = cells.has('label') ? labelsIn(cells.get('label') ?? '') : undefined;
   // Without STORE_STATE_NAME, the state comes from the number in STORE_STATE: 1 is Offline and 2 is Tombstone. The
   // number 0 gives no state, because it stands for Up, Down and Disconnected alike.
   const state =
     cellOf(cells, 'store_state_name') ??
     [undefined, 'Offline', 'Tombstone'][numberOf(cells, 'store_state') ?? 0];
   const [capacity, available] = [cellOf(cells, 'capacity'), cellOf(cells, 'available')];
-  const [diskBytes, freeBytes] = [parseReadableSize(capacity ?? ''), parseReadableSize(available ?? '')];
-  const usedBytes = diskBytes && freeBytes !== undefined ? Math.max(diskBytes - freeBytes, 0) : undefined;
+  const diskBytes = parseReadableSize(capacity ?? '');
   const node: ImportedNode = {
-    ...storeNode(address, labels),
+    ...storeNode(address, labels ?? (hasTiflashPort(address) ? { engine: 'tiflash' } : {})),
     ...(state === undefined ? {} : { state }),
     ...(diskBytes ? { diskBytes } : {}),
   };
   const store = {
     id: numberOf(cells, 'store_id'),
     address,
-    labels: Object.entries(labels).map(([key, value]) => ({ key, value })),
+    // PD omits this key for a store without labels, so unknown labels need another form.
+    labels: labels ? Object.entries(labels).map(([key, value]) => ({ key, value })) : 'unknown',
     version: cellOf(cells, 'version'),
     state: numberOf(cells, 'store_state'),
     state_name: state,
@@ -102,8 +98,8 @@ function storeOf(cells: Row) {
   const status = {
     capacity,
     available,
-    used_size: usedBytes === undefined ? undefined : `${Number((usedBytes / 2 ** 30).toFixed(3))}GiB`,
     ...Object.fromEntries(numericColumns.map((column) => [column, numberOf(cells, column)])),
+    last_heartbeat_ts: cellOf(cells, 'last_heartbeat_ts'),
     uptime: cellOf(cells, 'uptime'),
   };
   return { node, entry: { store, status } };

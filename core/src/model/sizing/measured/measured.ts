@@ -5,7 +5,12 @@ import { sum } from '../../../base/collections/sum';
 import { mib } from '../../../base/units/factors';
 import { exactly, type Interval } from '../../../base/units/quantity';
 import type { Cluster } from '../../../input/cluster/cluster';
-import { peerRoles, type RunningRegions, type RunningStore } from '../../../input/cluster/running';
+import {
+  estimatedUsedBytes,
+  peerRoles,
+  type RunningRegions,
+  type RunningStore,
+} from '../../../input/cluster/running';
 import type { Plan } from '../../../input/formats/plan/plan';
 import { componentOf } from '../components';
 import { diskBytesReader } from '../disk-parts';
@@ -71,7 +76,7 @@ export function measuredTiflash(cluster: Cluster, copies: number): Measured {
   const tiflashBytes = sum(
     instances.map((instance) => {
       const store = componentOf(instance) === 'tiflash' ? running?.storeOf.get(instance) : undefined;
-      return store?.regions ? (store.usedBytes?.value ?? 0) - staleBytesOf(running, store) : 0;
+      return store?.regions ? estimatedUsedBytes(store) - staleBytesOf(running, store) : 0;
     }),
   );
   return tiflashBytes > 0
@@ -101,7 +106,7 @@ function countedByPd({ instances, running }: Cluster, copies: number): Measured 
     instance.role === 'tikv' ? (running.storeOf.get(instance) ?? []) : [],
   );
   const peers = sum(stores.map((store) => store.regions ?? 0));
-  const usedBytes = sum(stores.map((store) => (store.usedBytes?.value ?? 0) - staleBytesOf(running, store)));
+  const usedBytes = sum(stores.map((store) => estimatedUsedBytes(store) - staleBytesOf(running, store)));
   if (peers === 0 || usedBytes === 0) return {};
   const { regions, stores: allStores } = running.state;
   const listsAllRegions = regions !== undefined && regions.count > 0 && isWholeDump(regions, allStores);

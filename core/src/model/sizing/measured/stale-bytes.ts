@@ -4,7 +4,7 @@ import { groupBy } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
 import { sum } from '../../../base/collections/sum';
 import type { Cluster } from '../../../input/cluster/cluster';
-import type { RunningStore } from '../../../input/cluster/running';
+import { estimatedUsedBytes, type RunningStore } from '../../../input/cluster/running';
 
 /**
  * Returns the part of a store's used bytes that is no longer the cluster's data. PD keeps the sizes of a dead store's
@@ -16,14 +16,16 @@ export function staleBytesOf(running: Cluster['running'], store: RunningStore): 
 
 const staleBytesById = remembered((stores: readonly RunningStore[]) => {
   const stale = new Map<number, number>();
-  const usedBy = ({ usedBytes }: RunningStore) => usedBytes?.value ?? 0;
   for (const alike of groupBy(stores, ({ isTiFlash }) => isTiFlash).values()) {
-    const up = alike.filter(({ state }) => state === 'Up');
-    const bytesPerRegion = sum(up.map(usedBy)) / sum(up.map(({ regions = 0 }) => regions));
+    const up = alike.filter(({ state = 'Up' }) => state === 'Up');
+    const bytesPerRegion = sum(up.map(estimatedUsedBytes)) / sum(up.map(({ regions = 0 }) => regions));
     if (!Number.isFinite(bytesPerRegion) || bytesPerRegion === 0) continue;
     // PD shows a dead store that is being removed as Offline. The Regions that are left count as those of the others.
     for (const store of alike.filter(({ state }) => state === 'Down' || state === 'Offline'))
-      stale.set(store.id, Math.max(0, Math.round(usedBy(store) - (store.regions ?? 0) * bytesPerRegion)));
+      stale.set(
+        store.id,
+        Math.max(0, Math.round(estimatedUsedBytes(store) - (store.regions ?? 0) * bytesPerRegion)),
+      );
   }
   return stale;
 });

@@ -33,8 +33,8 @@ describe('pd-ctl store', () => {
     });
   }
 
-  const states: readonly (readonly [object, string])[] = [
-    [{}, 'Up'],
+  const states: readonly (readonly [object, string | undefined])[] = [
+    [{}, undefined],
     [{ state_name: 'Up', node_state: 1 }, 'Up'],
     [{ state_name: 'Disconnected' }, 'Disconnected'],
     [{ state_name: 'Down' }, 'Down'],
@@ -42,14 +42,14 @@ describe('pd-ctl store', () => {
     [{ state: 2 }, 'Tombstone'],
     [{ node_state_name: 'Removing' }, 'Offline'],
     [{ node_state: 3 }, 'Tombstone'],
-    [{ node_state_name: 'Preparing' }, 'Up'],
+    [{ node_state_name: 'Preparing' }, undefined],
   ];
   for (const [meta, state] of states) {
     it(`reads ${JSON.stringify(meta)} as ${state}`, () => {
       const { contents, findings } = readDump('state/store.json', store({ state_name: undefined, ...meta }));
       assert.equal(contents?.kind === 'stores' && contents.stores[0]?.state, state);
       // Only `state_name` shows that a store is alive.
-      assert.equal(findings.length, Number(state === 'Up' && !('state_name' in meta)));
+      assert.equal(findings.length, Number(state === undefined));
     });
   }
 
@@ -58,7 +58,7 @@ describe('pd-ctl store', () => {
     assert.equal(listed?.isTiFlash, true);
     const mapped = storesOf(store({ labels: { zone: 'z1' } }))[0];
     assert.deepEqual(
-      mapped?.labels.map(({ key, value }) => [key, value]),
+      mapped?.labels?.map(({ key, value }) => [key, value]),
       [['zone', 'z1']],
     );
     assert.deepEqual(storesOf(store({ labels: null }))[0]?.labels, []);
