@@ -38,6 +38,7 @@ import { crossClusterFindings } from './cross-cluster';
 import { withHabitsJoined } from './habits';
 import { followsFromIndentation } from './misaligned';
 import { joinedFindings } from './proposals';
+import { refusesPaste } from './refusals';
 import { scenarioFindings } from './scenarios';
 import { serverConfigFindings } from './server-configs';
 import { settingsFindings } from './settings-findings';
@@ -206,7 +207,11 @@ function reportedByFile(
     const isFollowUp = followsFromIndentation(file.parsed);
     const isSuppliedByBase = suppliedByBasePredicate(file, workspace);
     const applicable = distinctAndSorted(byPath.get(file.path) ?? []).filter(
-      (finding) => !dependsOnUnknownValue(finding) && !isSuppliedByBase(finding) && !isFollowUp(finding),
+      (finding) =>
+        !dependsOnUnknownValue(finding) &&
+        !isSuppliedByBase(finding) &&
+        !isFollowUp(finding) &&
+        !refusesPaste(finding, file.parsed),
     );
     const isSilencedByComment =
       lineIndex === undefined ? () => false : readSuppressions(file.parsed, lineIndex);

@@ -15,6 +15,7 @@ import { trouble, withCheck } from '../model/results/verdict';
 import { unreadFiles, unreadHeadline } from '../workspace/unread-files';
 import type { Workspace } from '../workspace/workspace';
 import { clusterErrors } from './analyse';
+import { refusedCodes } from './refusals';
 
 const messages = {
   refusedOne: { ...tr('1 error: {deployer} refuses this file'), short: tr('1 error: cannot deploy') },
@@ -25,12 +26,6 @@ const messages = {
   one: { ...tr('{headline}; the files have 1 error'), short: tr('1 error to fix first') },
   several: { ...tr('{headline}; the files have {count} errors'), short: tr('{count} errors to fix first') },
 };
-
-/**
- * Matches the codes of the errors for which TiUP or Kubernetes refuses to deploy. Other errors appear when the servers
- * start, or later.
- */
-export const refusedCodes = /^(?:yaml|tiup|operator)\//;
 
 /**
  * Returns the outcome with a `files` condition added if the cluster's files have errors or cannot be read. Conditions

@@ -5,7 +5,7 @@ import { formatIn, type Language, message, render, tr } from '../../base/message
 import type { Steps } from '../../base/steps';
 import { printBytes } from '../../base/units/print';
 import { quickErrorsOf } from '../../check/analyse';
-import { refusedCodes } from '../../check/errors-first';
+import { refusedCodes } from '../../check/refusals';
 import { levelWord } from '../../model/results/names';
 import { type OutcomeStatus, statusMarks } from '../../model/results/outcome';
 import { addedCostText } from '../../model/results/proposal/added-cost';

@@ -11,6 +11,7 @@ import type { OnStep } from '../../base/steps';
 import { parseFile } from '../../base/text/parse';
 import { absolute } from '../../base/text/tree/place';
 import { asMap } from '../../base/text/tree/walk';
+import { pasteMark } from '../../check/refusals';
 import { type Imported, importFiles } from '../../generate/import/import';
 import { policiesPath } from '../../generate/import/policies-file';
 import { holdsClusters } from '../../input/cluster/described-in';
@@ -285,7 +286,7 @@ function assignPaths(importedFiles: readonly InputFile[], { firstPasted, pasted,
     origins.push({ file: { path, text, governed: source.governed ?? [] }, source, ...extraFields });
   for (const { path, text } of importedFiles) {
     const kind = kindByName(path);
-    if (path === 'topology.yaml') add(topologyPath, text, mainSource);
+    if (path === 'topology.yaml') add(topologyPath, text + pasteMark, mainSource);
     else if (path === 'topology.plan.yaml' && plan !== undefined) {
       const joined = joinPlans(plan.text, text);
       add(planPath(topologyPath), joined.text, plan);

@@ -1,6 +1,7 @@
 /** Recognizes files about a TiDB cluster that Regionwise cannot read, and tells the user what to provide instead. */
 
 import { type Message, message, tr } from '../../base/messages/message';
+import { isPrompt, linesOf } from './terminal/lines';
 
 const messages = {
   helmValues: tr(
@@ -9,13 +10,24 @@ const messages = {
   podsAsYaml: tr(
     '{path} lists Pods or Nodes as YAML. Give the output of `kubectl get pods -o wide` or `-o json`, and that of `kubectl get nodes --show-labels`.',
   ),
+  unknownPaste: tr(
+    '{path} has no output that Regionwise knows. Paste all that `pd-ctl store` or `tiup cluster display` prints.',
+  ),
 };
 
-/** Returns the advice for Helm values or for a YAML list of Pods or Nodes. Returns undefined for any other text. */
+/** Returns the advice for Helm values, for a YAML list of Pods or Nodes, or for an unknown paste. */
 export function adviceForUnreadableFile(path: string, text: string): Message | undefined {
   const hasKey = (key: string) => new RegExp(`^${key}:[ \\t]*(?:#.*)?\\r?$`, 'm').test(text);
   if (hasKey('pd') && hasKey('tikv') && /^ +(?:replicas|image|storageClassName):/m.test(text))
     return message(messages.helmValues, { path });
   const isPodOrNodeList = hasKey('items') && /^[- ] kind: (?:Pod|Node)\r?$/m.test(text);
-  return isPodOrNodeList ? message(messages.podsAsYaml, { path }) : undefined;
+  if (isPodOrNodeList) return message(messages.podsAsYaml, { path });
+  return isUnknownPaste(path, text) ? message(messages.unknownPaste, { path }) : undefined;
+}
+
+/** Returns whether a text begins with prompts, tables, quote marks or time stamps, and is not meant as YAML. */
+function isUnknownPaste(path: string, text: string): boolean {
+  if (/\.(?:ya?ml|json|toml|sql)\b/i.test(path) || /_servers:|apiVersion:/.test(text)) return false;
+  const head = text.slice(0, 2000);
+  return /^(?:>|```|\+--|\[?\d\d[-/:\d]{6})/m.test(head) || linesOf(head).some((line) => isPrompt(line.text));
 }

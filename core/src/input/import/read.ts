@@ -19,7 +19,9 @@ import { readVertical } from './tables/vertical';
 import { importedResult, importProblem, type OutputBlock, type PastePosition } from './terminal/block';
 import { continuedPrompt, isPrompt, type Line, linesOf, sqlPrompt } from './terminal/lines';
 import { withinLineLimit } from './terminal/long-text';
+import { equalMasks, withDistinctStores } from './terminal/masks';
 import { messages } from './terminal/messages';
+import { faultIn } from './terminal/remains';
 
 /** How many characters `looksPasted` reads. They cover a banner and a few commands before the first known output. */
 const headLength = 16_384;
@@ -61,9 +63,10 @@ export function readPasted(text: string): ImportResult {
 
 /** Reads each recognized output, and then the remaining lines as a schema. */
 function readLines(text: string): ImportResult {
-  const lines = linesOf(text);
+  const { lines, warnings } = withDistinctStores(linesOf(text));
   const inventories: Inventory[] = [];
-  const unrecognizedLineNumbers: number[] = [];
+  // A table that lacks its header is of no known kind, but its first row may show what it was.
+  const firstUnknownRows: Line[] = [];
   const remainingLines: Line[] = [];
   // The command whose output comes next, and the database of the last `USE`.
   let [command, usedDatabase] = ['', ''];
@@ -81,8 +84,10 @@ function readLines(text: string): ImportResult {
       return importProblem(message(messages.truncatedResult), line.number);
     }
     if (block !== undefined) {
-      if (block.content === undefined) unrecognizedLineNumbers.push(line.number);
-      else for (const part of block.content.result) inventories.push(part);
+      if (block.content === undefined) {
+        warnings.push(message(messages.unknownOutput, { line: line.number }));
+        if (line.text.startsWith('+')) firstUnknownRows.push(lines[lineIndex + 1] ?? line);
+      } else for (const part of block.content.result) inventories.push(part);
       command = '';
     } else if (isPrompt(line.text)) {
       command = line.text;
@@ -94,11 +99,16 @@ function readLines(text: string): ImportResult {
       remainingLines.push(line);
     lineIndex = Math.max(block?.end ?? 0, lineIndex + 1);
   }
+  const [maskProblem] = inventories.flatMap((part) => equalMasks(part) ?? []);
+  if (maskProblem !== undefined) return importProblem(maskProblem, undefined);
   const schema = readRest(remainingLines, inventories.length > 0);
   if (schema?.ok === false) return schema;
   const allInventories = [...inventories, ...(schema?.result ?? [])];
-  if (allInventories.length === 0) return schema;
-  const warnings = unrecognizedLineNumbers.map((line) => message(messages.unknownOutput, { line }));
+  const fault = schema
+    ? undefined
+    : faultIn([...remainingLines, ...firstUnknownRows], inventories.length > 0);
+  if (allInventories.length === 0) return fault ? importProblem(fault, Number(fault.args.line)) : schema;
+  if (fault !== undefined) warnings.push(fault);
   return { ok: true, result: warnings.length === 0 ? allInventories : [...allInventories, { warnings }] };
 }
 

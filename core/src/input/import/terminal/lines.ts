@@ -1,5 +1,7 @@
 /** Splits a pasted text into lines, and removes what a terminal, a pager or an editor added. */
 
+import { undecorated } from './decorations';
+
 export interface Line {
   readonly text: string;
   /** The line number in the pasted text, counted from 1. */
@@ -16,26 +18,13 @@ const pager = /^(?:--More--(?:\(\d+%\))?|\(END\)|:|lines \d+-\d+\S*(?: \S+)?)\s*
 /** Returns the cleaned lines of a text. A text that ends in a line break has an empty last line. */
 export function linesOf(pasted: string): Line[] {
   const plain = pasted.replace(escapes, '').replaceAll('\uFEFF', '').replaceAll('\u00A0', ' ');
-  const lines: Line[] = [];
-  plain.split(plain.includes('\n') ? '\n' : '\r').forEach((rawLine, index) => {
-    // A terminal shows what was written after the last carriage return.
-    const text = rawLine.includes('\r')
-      ? (rawLine.split('\r').findLast((part) => part !== '') ?? '')
-      : rawLine;
-    if (!pager.test(text)) lines.push({ text, number: index + 1 });
-  });
-  return withoutIndent(lines);
-}
-
-/** Removes the common indentation that forums and tickets add to a paste. */
-function withoutIndent(lines: Line[]): Line[] {
-  let indent = Number.POSITIVE_INFINITY;
-  for (const { text } of lines) {
-    const textStart = text.search(/[^ ]/);
-    if (textStart === 0) return lines;
-    if (textStart > 0) indent = Math.min(indent, textStart);
-  }
-  return lines.map(({ text, number }) => ({ text: text.slice(indent), number }));
+  // A terminal shows what was written after the last carriage return.
+  const shown = plain
+    .split(plain.includes('\n') ? '\n' : '\r')
+    .map((line) => (line.includes('\r') ? (line.split('\r').findLast((part) => part !== '') ?? '') : line));
+  return undecorated(shown)
+    .map((text, index) => ({ text, number: index + 1 }))
+    .filter(({ text }) => !pager.test(text));
 }
 
 export const sqlPrompt = /^(?:mysql|(?:mysql|mariadb|tidb) ?[^>\t]{0,80})>(?: |$)/i;
