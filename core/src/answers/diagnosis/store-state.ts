@@ -20,7 +20,10 @@ export function storeStateOf({ nowMs, config }: ClusterView, store: Store): Stor
 }
 
 /** Returns the used fraction of the disk, or null if the size of the disk is unknown. */
-export function usedShare({ capacityBytes, availableBytes }: Store): number | null {
+export function usedShare({
+  capacityBytes,
+  availableBytes,
+}: Pick<Store, 'capacityBytes' | 'availableBytes'>): number | null {
   return capacityBytes === 0 ? null : 1 - availableBytes / capacityBytes;
 }
 
@@ -28,7 +31,7 @@ export function usedShare({ capacityBytes, availableBytes }: Store): number | nu
  * Returns true if, in some key range, a rule lets the store lead. Where a range has a leader rule, its voter rules do
  * not count (tikv/pd, `ruleLeaderFitFilter`).
  */
-export function mayLead(rules: RuleSet | undefined, store: Store): boolean {
+export function mayLead(rules: RuleSet | undefined, store: Pick<Store, 'labels'>): boolean {
   if (rules === undefined) return true;
   // Each entry of `list` is a key range, and `applied` has its rules after overrides.
   return rules.list.some(({ applied }) =>
@@ -42,7 +45,7 @@ function rulesThatMayLead(applied: readonly Rule[]): readonly Rule[] {
 }
 
 /** Returns the mean size of a Region on these stores in MiB, or 0 if they have no Regions. */
-export function meanRegionMib(stores: readonly Store[]): number {
+export function meanRegionMib(stores: readonly Pick<Store, 'regionCount' | 'regionSizeMib'>[]): number {
   const regionCount = sum(stores.map(({ regionCount }) => regionCount));
   return regionCount === 0 ? 0 : sum(stores.map(({ regionSizeMib }) => regionSizeMib)) / regionCount;
 }

@@ -7,7 +7,7 @@ import type { Unrendered } from '../../base/messages/rendered';
 import type { Store } from '../../engines/placement/model/store';
 import type { StoreShare, StoreWhy } from '../../model/results/why-result';
 import type { Hypothesis } from './hypothesis';
-import type { Cause } from './symptoms/cause';
+import { type Cause, proofOf } from './symptoms/cause';
 import { largeDisk } from './symptoms/causes/disks';
 import { ruleExcludes, stillFilling, unevenZones } from './symptoms/causes/regions';
 import { storeWeight } from './symptoms/causes/scheduling';
@@ -21,7 +21,7 @@ const tolerance = 0.15;
 
 const differs = (share: number, from: number) => Math.abs(share - from) > tolerance * from;
 
-/** Returns the share of a TiKV store that is up, or undefined for any other store. */
+/** Returns the share of a TiKV store that is up, or undefined for any other store or if the list lacks its leaders. */
 export function storeShareOf(
   { layout }: Hypothesis,
   evidence: Evidence,
@@ -29,7 +29,7 @@ export function storeShareOf(
 ): Unrendered<StoreShare> | undefined {
   const { up: stores, isMeasured } = evidence;
   const store = stores.find(({ id }) => id === why.id);
-  if (store === undefined) return undefined;
+  if (store === undefined || (isMeasured && !evidence.given('leaderCount'))) return undefined;
   const shareBy = (countOf: (one: Store) => number) => countOf(store) / (sum(stores.map(countOf)) || 1);
   const peers = groupBy(
     layout.regions.flatMap((region) => region.peers),
@@ -49,7 +49,9 @@ export function storeShareOf(
   // Returns the first cause of a share that differs from the even one.
   const causeOf = (share: number, ifLess: readonly Cause[], ifMore: readonly Cause[]) => {
     const [has, causes] = share < even ? (['less', ifLess] as const) : (['more', ifMore] as const);
-    const proofs = differs(share, even) ? causes.map(({ prove }) => prove(evidence, { store, has })) : [];
+    const proofs = differs(share, even)
+      ? causes.map((cause) => proofOf(cause, evidence, { store, has }))
+      : [];
     return proofs.flatMap((proof) => (typeof proof === 'object' ? proof.text : [])).slice(0, 1);
   };
   const lasting = fewRegions.causes.filter((cause) => cause !== stillFilling);

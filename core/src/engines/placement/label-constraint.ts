@@ -9,7 +9,7 @@ import { labelValueIn } from './store/label';
  * Returns true if a store matches one constraint. Case is ignored in keys, but matters in values. A missing label
  * counts as an empty value.
  */
-export function matchesConstraint(store: Store, constraint: LabelConstraint): boolean {
+export function matchesConstraint(store: Pick<Store, 'labels'>, constraint: LabelConstraint): boolean {
   return cachedMatchesConstraint(constraint, store.labels);
 }
 
@@ -52,7 +52,7 @@ const cachedMatchesAll = rememberedPair(
  * Returns false for an unknown store.
  */
 export function matchesConstraints(
-  store: Store | undefined,
+  store: Pick<Store, 'labels'> | undefined,
   constraints: readonly LabelConstraint[],
 ): boolean {
   return store !== undefined && cachedMatchesAll(constraints, store.labels);

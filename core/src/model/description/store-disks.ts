@@ -137,10 +137,15 @@ export const storeDisks = remembered((cluster: Description): ReadonlyMap<string,
   return disks;
 });
 
-/** Lists the parts of a store's account that are not empty. They add up to `ownBytes` and `otherBytes`. */
+/**
+ * Lists the parts of a store's account that are not empty. They add up to `ownBytes` and `otherBytes`. A dump without
+ * the used size does not tell them apart, and gives none.
+ */
 export function usedPartsOf(cluster: Description, id: string): { name: BudgetPart['name']; bytes: number }[] {
   const disk = storeDisks(cluster).get(id);
   if (disk === undefined || (cluster.data.isAssumed && !disk.isMeasured)) return [];
+  if (cluster.stores.some(({ node, reported }) => node.id === id && reported && !reported.usedBytes))
+    return [];
   const countsPlaceholder = disk.isMeasured || storedSizeOf(cluster).includesPlaceholder;
   const parts = [
     ['data', disk.dataBytes],

@@ -50,6 +50,10 @@ export interface ComparedStore {
   readonly place: string;
   readonly leaders: number;
   readonly regions: number;
+  /** Set if the input lacks the number of leaders, so that `leaders` means nothing. */
+  readonly lacksLeaders?: true;
+  /** Set if the input lacks the number of Regions, so that `regions` means nothing. */
+  readonly lacksRegions?: true;
   /** The used fraction of the disk. Null if its size is unknown. */
   readonly fill: number | null;
 }

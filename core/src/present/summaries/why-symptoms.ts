@@ -7,7 +7,7 @@ import { formatIn, render, tr } from '../../base/messages/message';
 import { abbreviatedList } from '../../base/messages/name-lists';
 import { punctuation } from '../../base/messages/punctuation';
 import { printNumber, printShare } from '../../base/units/print';
-import type { CauseResult, SymptomName, SymptomResult } from '../../model/results/symptom';
+import type { CauseResult, ComparedStore, SymptomName, SymptomResult } from '../../model/results/symptom';
 import { isHarmless } from '../../model/results/symptom';
 import type { WhyResult } from '../../model/results/why-result';
 import type { Cell, Table, Value } from '../summary';
@@ -48,6 +48,11 @@ function barCell(bar: number): Value {
   return { text: '█'.repeat(Math.round(barWidth * bar)) || '▏', bar };
 }
 
+function shownFigure(store: ComparedStore, measure: Measure): number | null {
+  const isLacked = { leaders: store.lacksLeaders, regions: store.lacksRegions, fill: false }[measure];
+  return isLacked ? null : store[measure];
+}
+
 /** Returns the odd stores beside some usual ones. The figure of the worst symptom has bars. */
 export function storesTable({ symptoms = [], compared = [] }: WhyResult, language: Language): Table {
   const format = formatIn(language);
@@ -70,7 +75,7 @@ export function storesTable({ symptoms = [], compared = [] }: WhyResult, languag
         : printNumber(value);
   const rows = shown.map((store): Cell[] => [
     { text: store.address, note: store.place || undefined },
-    ...columns.map((measure) => print(measure, store[measure])),
+    ...columns.map((measure) => print(measure, shownFigure(store, measure))),
     barCell(Math.min(1, Math.max(0, (store[barred] ?? 0) / longest))),
   ]);
   const rest = compared.length - shown.length;

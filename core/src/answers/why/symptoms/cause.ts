@@ -4,7 +4,6 @@ import { rememberedPair } from '../../../base/collections/remembered';
 import type { Message, Template, Wording } from '../../../base/messages/message';
 import { message, tr } from '../../../base/messages/message';
 import type { Unrendered } from '../../../base/messages/rendered';
-import type { Store } from '../../../engines/placement/model/store';
 import { isLowSpace } from '../../../engines/placement/store/state';
 import type { NextStep } from '../../../model/results/next-step';
 import type { CauseResult, SymptomName } from '../../../model/results/symptom';
@@ -12,17 +11,20 @@ import type { Obstacle } from '../../../model/results/why-result';
 import { pdCommand } from '../../actions/pd-ctl';
 import { obstaclesOfWhyObstacle } from '../../diagnosis/advice/obstacle';
 import { resumeStep } from '../dump-steps';
-import type { Evidence } from './evidence';
+import type { Evidence, EvidenceOf } from './evidence';
+import { type Field, fieldRows, keysOf, type StoreWith } from './fields';
 
 /** What a cause must explain: a store that has less or more than the others. For the whole cluster, it is the worst store. */
-export interface Suspect {
-  readonly store: Store;
+export interface Suspect<F extends Field = Field> {
+  readonly store: StoreWith<F>;
   readonly has: 'less' | 'more';
 }
 
 export interface Proof {
   /** A sentence with the figure that proves the cause. */
   readonly text: Wording;
+  /** True if a cause that is usually by design is a mistake here. */
+  readonly isHarmful?: true;
   readonly cure?: () => readonly Unrendered<NextStep>[];
 }
 
@@ -39,24 +41,41 @@ const dumps = {
   },
 } satisfies Record<string, { command: string; isSeen: (evidence: Evidence) => boolean }>;
 
-export interface Symptom {
+export interface Symptom<F extends Field = Field> {
   readonly what: SymptomName;
   readonly has: Suspect['has'];
   /** True if the symptom is about all stores together. `find` then returns the worst of them. */
   readonly isOfCluster?: true;
   readonly isAboutSpace?: true;
+  /** The fields without which it cannot be looked for. */
+  readonly fields: readonly F[];
   /** Returns the stores that show the symptom. */
-  readonly find: (evidence: Evidence) => readonly Store[];
+  readonly find: (evidence: EvidenceOf<NoInfer<F>>) => readonly StoreWith<never>[];
   /** Returns the symptom's words, in which `name` stands for the store. */
-  readonly describe: (evidence: Evidence, store: Store, name: string) => Message;
+  readonly describe: (
+    evidence: EvidenceOf<NoInfer<F>>,
+    store: StoreWith<NoInfer<F>>,
+    name: string,
+  ) => Message;
   /** The possible causes, the likeliest first. */
   readonly causes: readonly Cause[];
+}
+
+/** Defines a symptom. The compiler lets it read only the fields that it names. */
+export function symptomOf<F extends Field = never>(symptom: Symptom<F>): Symptom {
+  return { ...symptom };
 }
 
 /** A store is odd only if it differs by more than this many leaders or Regions. A real PD left gaps of 17 leaders. */
 export const leastGap = 20;
 
-export interface Cause {
+/** Returns the proof. Returns `unseen` if the evidence cannot tell, and otherwise a falsy value. */
+export type Test<F extends Field> = (
+  evidence: EvidenceOf<F>,
+  suspect: Suspect<F>,
+) => Proof | 'unseen' | false | undefined;
+
+export interface Cause<F extends Field = Field> {
   readonly id: string;
   /** A few words that name it in a list. */
   readonly name: Template;
@@ -64,13 +83,23 @@ export interface Cause {
   readonly isHarmless?: true;
   /** The dumps without which it cannot be ruled out. */
   readonly needs?: readonly (keyof typeof dumps)[];
-  /** Returns the proof. Returns `unseen` if the evidence cannot tell, and otherwise a falsy value. */
-  readonly prove: (evidence: Evidence, suspect: Suspect) => Proof | 'unseen' | false | undefined;
+  /** The fields of the stores without which it can be neither found nor ruled out. */
+  readonly fields: readonly F[];
+  readonly prove: Test<NoInfer<F>>;
   /** How to see what no dump shows: a sentence, and then pd-ctl's commands. */
   readonly look?: readonly [Template, ...string[]];
 }
 
+/** Defines a cause. The compiler lets it read only the fields that it names. */
+export function causeOf<F extends Field = never>(cause: Cause<F>): Cause {
+  return { ...cause };
+}
+
 const messages = {
+  columns: tr(
+    'The list of stores lacks {fields}. Ask again with all columns of TIKV_STORE_STATUS, or with the output of this command.',
+  ),
+  fields: tr('The list of stores lacks {fields}. Ask again with the output of this command.'),
   fetch: tr('Save the output of this command beside the list of stores, and ask again.'),
 };
 
@@ -83,6 +112,22 @@ function missingCommands({ needs = [] }: Cause, evidence: Evidence): string[] {
   return needs.flatMap((name) => (dumps[name].isSeen(evidence) ? [] : dumps[name].command));
 }
 
+/** Returns the fields that a cause lacks. Each needs the states, because a store that is not up differs anyway. */
+export function lackedFields({ fields }: Cause, evidence: Evidence, store: StoreWith<never>): Field[] {
+  return evidence.lacking(['nodeState', ...fields], store);
+}
+
+/** Returns the step that shows these fields. */
+export function stepsToShow(evidence: Evidence, fields: readonly Field[]): Unrendered<NextStep>[] {
+  const template = fields.some((field) => fieldRows[field].isOnlyInPd) ? messages.fields : messages.columns;
+  return evidence.step(message(template, { fields: keysOf(fields) }), pdCommand('store'));
+}
+
+/** Runs the test of a cause, if the input has its fields. */
+export function proofOf(cause: Cause, evidence: Evidence, suspect: Suspect): ReturnType<Cause['prove']> {
+  return lackedFields(cause, evidence, suspect.store).length > 0 ? 'unseen' : cause.prove(evidence, suspect);
+}
+
 /** Returns the steps that show an unseen cause. They are the same for all stores. */
 const stepsToSee = rememberedPair((evidence: Evidence, cause: Cause) => {
   const missing = missingCommands(cause, evidence);
@@ -93,11 +138,13 @@ const stepsToSee = rememberedPair((evidence: Evidence, cause: Cause) => {
 
 export function judgeCause(cause: Cause, evidence: Evidence, suspect: Suspect): Unrendered<CauseResult> {
   const { id, name, isHarmless: isByDesign = false } = cause;
-  const proof = cause.prove(evidence, suspect);
+  const proof = proofOf(cause, evidence, suspect);
   if (typeof proof === 'object') {
     // What PD does by design still harms once it fills a disk.
     const harmless =
-      isByDesign && !isLowSpace(suspect.store, evidence.cluster.view.config.schedule.lowSpaceRatio);
+      isByDesign &&
+      !proof.isHarmful &&
+      !isLowSpace(suspect.store, evidence.cluster.view.config.schedule.lowSpaceRatio);
     return {
       id,
       name: message(name),
@@ -107,6 +154,8 @@ export function judgeCause(cause: Cause, evidence: Evidence, suspect: Suspect): 
       next: proof.cure?.() ?? [],
     };
   }
+  const lacked = lackedFields(cause, evidence, suspect.store);
+  const needsMore = lacked.length === 0 || cause.look !== undefined || lacksDump(cause, evidence);
   const isUnseen = proof === 'unseen' || lacksDump(cause, evidence);
   return {
     id,
@@ -114,25 +163,28 @@ export function judgeCause(cause: Cause, evidence: Evidence, suspect: Suspect): 
     status: isUnseen ? 'unseen' : 'ruled-out',
     harmless: isByDesign,
     text: message(name),
-    next: isUnseen ? stepsToSee(evidence, cause) : [],
+    next: [
+      ...(lacked.length > 0 ? stepsToShow(evidence, lacked) : []),
+      ...(isUnseen && needsMore ? stepsToSee(evidence, cause) : []),
+    ],
   };
 }
 
 type Found = Unrendered<Obstacle>;
 
 /** Returns the test for a cause that is one of PD's obstacles. The obstacle has the words and the cure. */
-export function byObstacle(matches: (obstacle: Found, suspect: Suspect) => boolean): Cause['prove'] {
+export function byObstacle(matches: (obstacle: Found, suspect: Suspect<never>) => boolean): Test<never> {
   return (evidence, suspect) => {
     const obstacle = evidence.obstacles().find((one) => matches(one, suspect));
     return obstacle && { text: obstacle.sentence, cure: () => cureOf(evidence, obstacle) };
   };
 }
 
-const cureOf = rememberedPair(({ cluster, adviceFor }: Evidence, obstacle: Found) =>
+const cureOf = rememberedPair(({ cluster, adviceFor }: EvidenceOf<never>, obstacle: Found) =>
   obstacle.code === 'scheduler-paused'
     ? [resumeStep(cluster, obstacle.scheduler ?? '')]
     : adviceFor(obstaclesOfWhyObstacle(cluster, obstacle)),
 );
 
 /** The test of a cause that no dump shows. */
-export const neverSeen: Cause['prove'] = () => 'unseen';
+export const neverSeen: Test<never> = () => 'unseen';

@@ -1,12 +1,11 @@
 /** Collects what the symptoms and their causes read of a cluster. */
 
 import { cached } from '../../../base/collections/maps';
-import { once } from '../../../base/collections/remembered';
+import { once, rememberedPair } from '../../../base/collections/remembered';
+import { sum } from '../../../base/collections/sum';
 import type { Message } from '../../../base/messages/message';
 import type { Unrendered } from '../../../base/messages/rendered';
-import { mib } from '../../../base/units/factors';
-import type { Store } from '../../../engines/placement/model/store';
-import type { RunningState, RunningStatus } from '../../../input/cluster/running';
+import type { RunningState } from '../../../input/cluster/running';
 import type { Description } from '../../../model/description/describe';
 import type { DescribedStore } from '../../../model/description/stores';
 import type { NextStep } from '../../../model/results/next-step';
@@ -15,32 +14,29 @@ import { commandTargetOf } from '../../diagnosis/advice/command-target';
 import { commandsWithSetup } from '../../diagnosis/advice/next-steps';
 import type { TroubleObstacle } from '../../diagnosis/advice/trouble';
 import type { StuckGroup } from '../../diagnosis/census';
-import { usedShare } from '../../diagnosis/store-state';
+import { type Field, type FullStore, fieldRows, figures, type StoreWith } from './fields';
 
-/** The figures of a store that are compared with those of the others. */
-const figures = {
-  leaders: ({ leaderCount }: Store) => leaderCount,
-  regions: ({ regionCount }: Store) => regionCount,
-  size: ({ regionSizeMib }: Store) => regionSizeMib,
-  fill: (store: Store) => usedShare(store) ?? 0,
-  capacity: ({ capacityBytes }: Store) => capacityBytes,
-  leaderWeight: ({ leaderWeight }: Store) => leaderWeight,
-  regionWeight: ({ regionWeight }: Store) => regionWeight,
-  /** The size of its Regions for each byte of its disk. */
-  density: (store: Store) => (store.regionSizeMib * mib) / (store.capacityBytes || 1),
-  /** The used space for each byte of its Regions. */
-  compressed: (store: Store) => store.usedBytes / (store.regionSizeMib * mib || 1),
-};
+type Figure<F extends Field> = (store: StoreWith<F>) => number;
 
-type StoreFigure = keyof typeof figures;
+/** The evidence as a symptom or a cause gets it: the stores have only the fields that it has named. */
+export interface EvidenceOf<F extends Field> extends Omit<Evidence, 'tikv' | 'up' | 'all' | 'median'> {
+  readonly tikv: readonly { readonly state: DescribedStore['state']; readonly store: StoreWith<F> }[];
+  readonly up: readonly StoreWith<F>[];
+  readonly all: (figure: Figure<F>) => readonly number[];
+  readonly median: (figure: Figure<F>, side?: 'upper' | 'lower') => number;
+}
+
+const sortedFigures = rememberedPair((stores: readonly FullStore[], figure: (store: FullStore) => number) =>
+  stores.map(figure).sort((a, b) => a - b),
+);
 
 export class Evidence {
   /** The TiKV stores that PD knows, and those of them that are up. Only the latter are compared. */
-  readonly tikv: readonly DescribedStore[];
-  readonly up: readonly Store[];
+  readonly tikv: readonly (DescribedStore & { readonly store: FullStore })[];
+  readonly up: readonly FullStore[];
   /** True if a dump has counted the Regions of the stores. */
   readonly isMeasured: boolean;
-  private readonly sortedFigures = new Map<StoreFigure, readonly number[]>();
+  private readonly lackedByField = new Map<Field, boolean>();
 
   constructor(
     readonly cluster: Description,
@@ -52,26 +48,66 @@ export class Evidence {
     readonly adviceFor: (obstacles: readonly TroubleObstacle[]) => readonly Unrendered<NextStep>[],
   ) {
     const hasDump = cluster.dumps.includes('store');
-    this.tikv = cluster.stores.filter(({ node, hasPdId }) => node.role === 'tikv' && (hasPdId || !hasDump));
+    this.tikv = cluster.stores
+      .filter(({ node, hasPdId }) => node.role === 'tikv' && (hasPdId || !hasDump))
+      .map((one) => ({ ...one, store: { uptimeMs: one.reported?.status.uptimeMs ?? 0, ...one.store } }));
     this.up = this.tikv.flatMap(({ state, store }) => (state === 'Up' ? store : []));
     this.isMeasured = hasDump && this.up.some(({ regionCount }) => regionCount > 0);
   }
 
-  figure(name: StoreFigure, store: Store): number {
-    return figures[name](store);
+  /** Returns those of the fields that the input does not show. `suspect` is the odd store. */
+  lacking(fields: readonly Field[], suspect?: StoreWith<never>): Field[] {
+    return fields.filter((field) =>
+      fieldRows[field].of === 'suspect'
+        ? suspect === undefined || !this.has(suspect, field)
+        : cached(this.lackedByField, field, () => this.isLacked(field)),
+    );
+  }
+
+  private isLacked(field: Field): boolean {
+    // Without a list, the question is what PD would do with the stores of the files.
+    if (!this.cluster.dumps.includes('store')) return false;
+    if (field === 'nodeState') return this.cluster.standings.storeStates !== 'measured';
+    if (fieldRows[field].of !== 'leaving') return this.up.some((store) => !this.has(store, field));
+    // PD prints Offline for a dead store too. That matters if it and the others that are not up can be a majority.
+    return (
+      this.tikv.length - this.up.length >= this.cluster.view.config.replication.maxReplicas / 2 &&
+      this.tikv.some(({ state, store }) => state === 'Offline' && !this.has(store, field))
+    );
+  }
+
+  /** Returns true if the input shows this field of one of the stores in `tikv`. The field can then be read. */
+  has<S extends StoreWith<never>, F extends Field>(store: S, field: F): store is S & StoreWith<F> {
+    const reported = this.cluster.storeById.get(store.id)?.reported;
+    return reported !== undefined && fieldRows[field].read(reported) !== undefined;
+  }
+
+  /** Returns the evidence with these fields, or undefined if the input lacks one of them. */
+  given<F extends Field>(...fields: F[]): EvidenceOf<F> | undefined {
+    return this.lacking(fields).length === 0 ? this : undefined;
   }
 
   /** Returns the figures of the stores that are up, in ascending order. */
-  all(name: StoreFigure): readonly number[] {
-    return cached(this.sortedFigures, name, () => this.up.map(figures[name]).sort((a, b) => a - b));
+  all(figure: (store: FullStore) => number): readonly number[] {
+    return sortedFigures(this.up, figure);
   }
 
   /** Of two middle values, a test takes the one on the healthy side, so that half of the stores can be odd. */
-  median(name: StoreFigure, side: 'upper' | 'lower' = 'upper'): number {
-    return this.all(name)[(this.up.length - (side === 'lower' ? 1 : 0)) >> 1] ?? 0;
+  median(figure: (store: FullStore) => number, side: 'upper' | 'lower' = 'upper'): number {
+    // A full disk is worth a word even if the others are empty.
+    const sorted = sortedFigures(figure === figures.fill ? this.up : this.usual(), figure);
+    return sorted[(sorted.length - (side === 'lower' ? 1 : 0)) >> 1] ?? 0;
   }
 
-  addressOf({ id }: Store): string {
+  /** Returns the stores that set the standard. If most hold under half an even share, those are the odd ones. */
+  private readonly usual = once(() => {
+    const held = this.given('regionSizeMib') ? figures.size : figures.regions;
+    const even = sum(this.all(held)) / this.up.length;
+    const holding = this.up.filter((store) => held(store) >= even / 2);
+    return 2 * holding.length < this.up.length ? holding : this.up;
+  });
+
+  addressOf({ id }: StoreWith<never>): string {
     return this.cluster.storeById.get(id)?.node.id ?? String(id);
   }
 
@@ -79,13 +115,6 @@ export class Evidence {
   get dumped(): RunningState | undefined {
     return this.cluster.source.cluster.running?.state;
   }
-
-  /** Returns what the dump says of a store. Unlike `Store`, it has no defaults. */
-  statusOf({ id }: Store): RunningStatus | undefined {
-    return this.statuses().get(id);
-  }
-
-  private readonly statuses = once(() => new Map(this.dumped?.stores?.map(({ id, status }) => [id, status])));
 
   /** Returns the location labels of the rule for most data. */
   readonly levels = once((): readonly string[] => {

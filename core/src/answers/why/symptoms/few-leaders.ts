@@ -1,7 +1,6 @@
 import { message, tr } from '../../../base/messages/message';
 import { printNumber } from '../../../base/units/print';
-import type { Symptom } from './cause';
-import { leastGap } from './cause';
+import { leastGap, type Symptom, symptomOf } from './cause';
 import {
   justRestarted,
   leaderRule,
@@ -11,25 +10,29 @@ import {
   slowStore,
 } from './causes/leaders';
 import { balancerOff, halted, hiddenPause, limitZero, storeWeight } from './causes/scheduling';
-import { fewRegions } from './few-regions';
+import { holdsLittle } from './few-regions';
+import { figures } from './fields';
+
+/** Words how many leaders a store has, beside the usual number. */
+export const describeLeaders: Symptom<'leaderCount'>['describe'] = (evidence, store, name) =>
+  message(tr('{name} leads {count} Regions, and the others about {usual}'), {
+    name,
+    count: printNumber(store.leaderCount),
+    usual: printNumber(evidence.median(figures.leaders)),
+  });
 
 /** A store has under half the usual leaders. One that also has few Regions cannot lead more, so it is left out. */
-export const fewLeaders: Symptom = {
+export const fewLeaders = symptomOf({
   what: 'few-leaders',
   has: 'less',
+  fields: ['leaderCount'],
   find: (evidence) => {
-    const usual = evidence.median('leaders');
-    const empty = new Set(fewRegions.find(evidence));
+    const usual = evidence.median(figures.leaders);
     return evidence.up.filter(
-      (store) => store.leaderCount < Math.min(usual / 2, usual - leastGap) && !empty.has(store),
+      (store) => store.leaderCount < Math.min(usual / 2, usual - leastGap) && !holdsLittle(evidence, store),
     );
   },
-  describe: (evidence, store, name) =>
-    message(tr('{name} leads {count} Regions, and the others about {usual}'), {
-      name,
-      count: printNumber(store.leaderCount),
-      usual: printNumber(evidence.median('leaders')),
-    }),
+  describe: describeLeaders,
   causes: [
     leaderScheduler('evict-leader'),
     leaderRule,
@@ -43,4 +46,4 @@ export const fewLeaders: Symptom = {
     halted,
     hiddenPause('balance-leader'),
   ],
-};
+});

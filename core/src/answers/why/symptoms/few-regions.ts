@@ -1,7 +1,6 @@
 import { message, tr } from '../../../base/messages/message';
 import { printNumber } from '../../../base/units/print';
-import type { Symptom } from './cause';
-import { leastGap } from './cause';
+import { leastGap, symptomOf } from './cause';
 import { otherFiles, ownLowSpace, smallCapacity, smallDisk } from './causes/disks';
 import {
   emptyRegions,
@@ -19,21 +18,32 @@ import {
   snapshotsStuck,
   storeWeight,
 } from './causes/scheduling';
+import type { EvidenceOf } from './evidence';
+import { figures, type StoreWith } from './fields';
 
-/** The Regions of a store have under half the usual size. PD balances by size, so a low count alone is not odd. */
-export const fewRegions: Symptom = {
+/**
+ * Returns true if the Regions of a store have under half the usual size. PD balances by size, so the count decides
+ * only in a list without sizes.
+ */
+export function holdsLittle(evidence: EvidenceOf<never>, store: StoreWith<never>): boolean {
+  const size = evidence.given('regionSizeMib')?.median(figures.size);
+  const count = evidence.given('regionCount')?.median(figures.regions);
+  const isSmall =
+    size !== undefined && evidence.has(store, 'regionSizeMib') ? store.regionSizeMib < size / 2 : undefined;
+  if (count === undefined || !evidence.has(store, 'regionCount')) return isSmall === true;
+  return (isSmall ?? store.regionCount < count / 2) && store.regionCount < count - leastGap;
+}
+
+export const fewRegions = symptomOf({
   what: 'few-regions',
   has: 'less',
-  find: (evidence) =>
-    evidence.up.filter(
-      ({ regionSizeMib, regionCount }) =>
-        regionSizeMib < evidence.median('size') / 2 && regionCount < evidence.median('regions') - leastGap,
-    ),
+  fields: ['regionCount'],
+  find: (evidence) => evidence.up.filter((store) => holdsLittle(evidence, store)),
   describe: (evidence, store, name) =>
     message(tr('{name} has {count} Regions, and the others about {usual}'), {
       name,
       count: printNumber(store.regionCount),
-      usual: printNumber(evidence.median('regions')),
+      usual: printNumber(evidence.median(figures.regions)),
     }),
   causes: [
     smallCapacity,
@@ -53,4 +63,4 @@ export const fewRegions: Symptom = {
     halted,
     hiddenPause('balance-region'),
   ],
-};
+});

@@ -1,18 +1,19 @@
-import type { Symptom } from './cause';
-import { leastGap } from './cause';
+import { leastGap, symptomOf } from './cause';
 import { leaderRule, leaderScheduler, leadersBySize } from './causes/leaders';
 import { balancerOff, halted, hiddenPause, limitZero, storeWeight } from './causes/scheduling';
-import { fewLeaders } from './few-leaders';
+import { describeLeaders } from './few-leaders';
+import { figures } from './fields';
 
 /** A store has over twice the usual leaders. */
-export const manyLeaders: Symptom = {
+export const manyLeaders = symptomOf({
   what: 'many-leaders',
   has: 'more',
+  fields: ['leaderCount'],
   find: (evidence) => {
-    const usual = evidence.median('leaders');
+    const usual = evidence.median(figures.leaders);
     return evidence.up.filter(({ leaderCount }) => leaderCount > Math.max(2 * usual, usual + leastGap));
   },
-  describe: fewLeaders.describe,
+  describe: describeLeaders,
   causes: [
     storeWeight('leader'),
     leaderRule,
@@ -23,4 +24,4 @@ export const manyLeaders: Symptom = {
     halted,
     hiddenPause('balance-leader'),
   ],
-};
+});

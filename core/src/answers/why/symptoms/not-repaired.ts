@@ -1,12 +1,13 @@
 import { message, tr } from '../../../base/messages/message';
 import { printNumber } from '../../../base/units/print';
-import type { Symptom } from './cause';
+import { symptomOf } from './cause';
 import { repairCauses } from './causes/repairs';
 
 /** A store is Down, and still has replicas. */
-export const notRepaired: Symptom = {
+export const notRepaired = symptomOf({
   what: 'not-repaired',
   has: 'more',
+  fields: ['regionCount'],
   find: ({ tikv }) =>
     tikv.flatMap(({ state, store }) => (state === 'Down' && store.regionCount > 0 ? store : [])),
   describe: (_, store, name) =>
@@ -15,4 +16,4 @@ export const notRepaired: Symptom = {
       count: printNumber(store.regionCount),
     }),
   causes: repairCauses,
-};
+});

@@ -1,47 +1,62 @@
 /** Words the answer of `why` if no store is odd, so that its ✓ claims no more than the input shows. */
 
-import { message, tr } from '../../../base/messages/message';
+import { type Message, message, tr } from '../../../base/messages/message';
 import { paragraph } from '../../../base/messages/punctuation';
 import type { Unrendered } from '../../../base/messages/rendered';
 import { headlineOf } from '../../../model/results/outcome';
+import { trouble, withCheck } from '../../../model/results/verdict';
 import type { WhyResult } from '../../../model/results/why-result';
+import { withoutRepeatedSetup } from '../../diagnosis/advice/next-steps';
+import { stepsToShow } from './cause';
 import type { Evidence } from './evidence';
+import { type Field, keysOf } from './fields';
 
 const messages = {
   ofAll: tr('The list of stores shows nothing odd'),
   ofOne: tr('The list of stores shows nothing odd about this one'),
-  noFigures: tr('The list of stores has no figures to compare'),
-  notCompared: tr('These figures are missing or zero, so they were not compared: {fields}.'),
+  lacks: tr('Cannot tell: the list of stores lacks {fields}'),
+  lacksMany: tr('Cannot tell: the list of stores lacks some figures'),
+  notCompared: tr('The stores were not compared by {fields}.'),
   noSettings: tr('PD’s settings and schedulers were not seen. `regionwise why --pd URL` reads them.'),
 };
 
-/** The compared figures, with their names in the output of `pd-ctl store`. */
-const fields = [
-  ['leaders', 'leader_count'],
-  ['regions', 'region_count'],
-  ['fill', 'capacity'],
-] as const;
+/** Returns the answer with a ? and these headlines, and with the step that shows the fields that it lacks. */
+export function withoutTick(
+  answer: Unrendered<WhyResult>,
+  evidence: Evidence,
+  lacked: readonly Field[],
+  headlines: readonly Message[],
+): Unrendered<WhyResult> {
+  return {
+    ...answer,
+    outcome: withCheck(answer.outcome, { what: 'symptoms', trouble: trouble('unknown', ...headlines) }),
+    next: withoutRepeatedSetup([...answer.next, ...stepsToShow(evidence, lacked)]),
+  };
+}
 
-/** Returns the answer with what was not seen, if it has a ✓. */
-export function withNothingOdd(answer: Unrendered<WhyResult>, evidence: Evidence): Unrendered<WhyResult> {
+/** Returns the answer with what was not seen, if it has a ✓. `lacked` are the missing fields that symptoms need. */
+export function withNothingOdd(
+  answer: Unrendered<WhyResult>,
+  evidence: Evidence,
+  lacked: readonly Field[],
+): Unrendered<WhyResult> {
   const { outcome, verdict, store, overall } = answer;
   if (outcome.status !== 'ok' || store?.role === 'tiflash') return answer;
-  const lacking = fields.flatMap(([figure, field]) => (evidence.all(figure).at(-1) ? [] : field));
+  const fields = keysOf(lacked);
   const hasSettings = evidence.dumped?.config !== undefined;
   // Generated Regions under assumed settings say nothing about the real ones.
   const isGuess = !hasSettings && overall?.regions.source === 'made';
   const sentence = paragraph([
     ...(isGuess ? [] : [verdict.sentence]),
-    ...(lacking.length > 0 ? [message(messages.notCompared, { fields: lacking.join(', ') })] : []),
+    ...(lacked.length > 0 ? [message(messages.notCompared, { fields })] : []),
     ...(hasSettings ? [] : [message(messages.noSettings)]),
   ]);
-  const headline =
-    lacking.length === fields.length
-      ? headlineOf('unknown', message(messages.noFigures))
-      : headlineOf('ok', message(store ? messages.ofOne : messages.ofAll));
-  return {
-    ...answer,
-    outcome: hasSettings ? outcome : { ...outcome, ...headline },
-    verdict: { ...verdict, sentence },
-  };
+  const worded = { ...answer, verdict: { ...verdict, sentence } };
+  if (lacked.length > 0)
+    return withoutTick(worded, evidence, lacked, [
+      message(messages.lacks, { fields }),
+      message(messages.lacksMany),
+    ]);
+  const headline = headlineOf('ok', message(store ? messages.ofOne : messages.ofAll));
+  return hasSettings ? worded : { ...worded, outcome: { ...outcome, ...headline } };
 }

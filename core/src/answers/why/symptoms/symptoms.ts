@@ -2,7 +2,6 @@
 
 import { message, render, tr } from '../../../base/messages/message';
 import type { Unrendered } from '../../../base/messages/rendered';
-import type { Store } from '../../../engines/placement/model/store';
 import { labelValue } from '../../../engines/placement/store/label';
 import { isLowSpace } from '../../../engines/placement/store/state';
 import { isMachineLevel } from '../../../input/cluster/level-names';
@@ -16,19 +15,19 @@ import type { WhyResult } from '../../../model/results/why-result';
 import { pdUrl } from '../../actions/pd-ctl';
 import { withoutRepeatedSetup } from '../../diagnosis/advice/next-steps';
 import { usedShare } from '../../diagnosis/store-state';
-import type { Symptom } from './cause';
-import { judgeCause, lacksDump } from './cause';
+import { judgeCause, lackedFields, lacksDump, type Symptom } from './cause';
 import { repairCauses } from './causes/repairs';
 import { highDiskUse } from './disk-use';
 import type { Evidence } from './evidence';
 import { fewLeaders } from './few-leaders';
 import { fewRegions } from './few-regions';
+import type { Field, FullStore } from './fields';
 import { fuller } from './fuller';
 import { manyLeaders } from './many-leaders';
 import { manySmallRegions } from './many-regions';
 import { notLeaving } from './not-leaving';
 import { notRepaired } from './not-repaired';
-import { withNothingOdd } from './nothing-odd';
+import { withNothingOdd, withoutTick } from './nothing-odd';
 import { tooFewPeers } from './too-few-peers';
 
 /** The worst symptoms come first. */
@@ -46,6 +45,7 @@ const allSymptoms: readonly Symptom[] = [
 
 const messages = {
   byDesign: tr('{symptom}, as expected'),
+  likelyByDesign: tr('{symptom}, perhaps by design'),
   askPd: tr(
     'Let Regionwise read PD’s settings, schedulers and rules. `regionwise collect` saves them instead.',
   ),
@@ -53,7 +53,7 @@ const messages = {
 
 interface Sighting {
   readonly symptom: Symptom;
-  readonly store: Store;
+  readonly store: FullStore;
   readonly result: Unrendered<SymptomResult>;
 }
 
@@ -61,13 +61,20 @@ interface Sighting {
 export function withSymptoms(answer: Unrendered<WhyResult>, evidence: Evidence): Unrendered<WhyResult> {
   const sightings = sightingsOf(evidence, answer.store?.id);
   const [worst] = sightings;
-  if (worst === undefined) return { ...withNothingOdd(answer, evidence), symptoms: [] };
+  const lacked = evidence.lacking(['nodeState', ...allSymptoms.flatMap(({ fields }) => fields)]);
+  if (worst === undefined) return { ...withNothingOdd(answer, evidence, lacked), symptoms: [] };
   const found = { symptoms: sightings.map(({ result }) => result), compared: comparedStores(evidence) };
   // The name of a Pod can be too long for a headline.
   const headlines = [evidence.addressOf(worst.store), `store ${worst.store.id}`].map((name) =>
     worst.symptom.describe(evidence, worst.store, name),
   );
   if (isHarmless(worst.result)) {
+    // A missing field may hide another symptom, or a harmful cause beside the harmless one.
+    const open = [...lacked, ...sightings.flatMap((sighting) => fieldsForHarm(sighting, evidence))];
+    if (open.length > 0 && answer.outcome.status === 'ok') {
+      const doubts = headlines.map((symptom) => message(messages.likelyByDesign, { symptom }));
+      return { ...withoutTick(answer, evidence, open, doubts), ...found };
+    }
     const calm = headlineOf('ok', ...headlines.map((symptom) => message(messages.byDesign, { symptom })));
     return {
       ...answer,
@@ -101,8 +108,9 @@ export function sightingsOf(evidence: Evidence, storeId?: number): Sighting[] {
   return allSymptoms
     .flatMap((symptom) => {
       const { what, has, isOfCluster } = symptom;
-      return symptom
-        .find(evidence)
+      const odd = new Set(evidence.given(...symptom.fields) && symptom.find(evidence));
+      return evidence.tikv
+        .flatMap(({ store }) => (odd.has(store) ? store : []))
         .filter(({ id }) => storeId === undefined || (id === storeId && !isOfCluster))
         .map((store) => {
           const address = evidence.addressOf(store);
@@ -116,12 +124,18 @@ export function sightingsOf(evidence: Evidence, storeId?: number): Sighting[] {
               subject: isOfCluster ? 'cluster' : address,
               text,
               causes,
-              ...(symptom.isAboutSpace && { disk: accountOf(evidence, address) }),
+              ...(symptom.isAboutSpace &&
+                evidence.has(store, 'usedBytes') && { disk: accountOf(evidence, address) }),
             },
           };
         });
     })
     .sort((a, b) => Number(isHarmless(a.result)) - Number(isHarmless(b.result)));
+}
+
+/** Returns the fields that the harmful causes of a symptom lack. */
+function fieldsForHarm({ symptom, store }: Sighting, evidence: Evidence): Field[] {
+  return symptom.causes.flatMap((cause) => (cause.isHarmless ? [] : lackedFields(cause, evidence, store)));
 }
 
 function accountOf({ cluster }: Evidence, address: string): DiskAccount {
@@ -147,9 +161,20 @@ function stepsFirst(
 }
 
 /** Returns the cure, or else the one command that decides between the causes. */
-function stepsFor({ symptom, result: { causes } }: Sighting, evidence: Evidence): Unrendered<NextStep>[] {
+function stepsFor(
+  { symptom, store, result: { causes } }: Sighting,
+  evidence: Evidence,
+): Unrendered<NextStep>[] {
   const cures = causes.flatMap(({ status, harmless, next }) => (status === 'found' && !harmless ? next : []));
   if (cures.length > 0) return withoutRepeatedSetup(cures);
+  const likeliest = causes.find(({ status }) => status === 'unseen');
+  if (
+    likeliest &&
+    symptom.causes.some(
+      (cause) => cause.id === likeliest.id && lackedFields(cause, evidence, store).length > 0,
+    )
+  )
+    return withoutRepeatedSetup(likeliest.next);
   if (symptom.causes.some((cause) => lacksDump(cause, evidence)))
     return evidence.step(message(messages.askPd), `regionwise why --pd ${pdUrl(evidence.target())}`);
   return withoutRepeatedSetup(
@@ -161,11 +186,13 @@ function comparedStores({ tikv, levels }: Evidence): ComparedStore[] {
   const level = levels().find((key) => !isMachineLevel(key));
   return tikv
     .filter(({ state }) => state !== 'Tombstone')
-    .map(({ node, store }) => ({
+    .map(({ node, store, reported }) => ({
       address: node.id,
       place: level === undefined ? '' : labelValue(store, level),
       leaders: store.leaderCount,
       regions: store.regionCount,
-      fill: usedShare(store),
+      fill: reported?.availableBytes ? usedShare(store) : null,
+      ...(reported?.leaders === undefined && { lacksLeaders: true }),
+      ...(reported?.regions === undefined && { lacksRegions: true }),
     }));
 }

@@ -1,22 +1,23 @@
 import { remembered } from '../../../base/collections/remembered';
 import { message, tr } from '../../../base/messages/message';
 import { printNumber } from '../../../base/units/print';
-import type { Symptom } from './cause';
+import { symptomOf } from './cause';
 import { repairCauses } from './causes/repairs';
-import type { Evidence } from './evidence';
+import type { EvidenceOf } from './evidence';
 
 /** Counts the Regions of the dump that have fewer peers than `max-replicas`. */
-const shortRegionCount = remembered(({ cluster: { regions, view } }: Evidence): number => {
+const shortRegionCount = remembered(({ cluster: { regions, view } }: EvidenceOf<never>): number => {
   const starts = regions?.columns.starts.subarray(0, regions.count + 1) ?? new Uint32Array();
   const { maxReplicas } = view.config.replication;
   return starts.filter((start, index) => (starts[index + 1] ?? Infinity) - start < maxReplicas).length;
 });
 
 /** Regions lack peers that PD cannot add, although no store is down or leaving. */
-export const tooFewPeers: Symptom = {
+export const tooFewPeers = symptomOf({
   what: 'not-repaired',
   has: 'less',
   isOfCluster: true,
+  fields: ['regionCount'],
   find: (evidence) =>
     evidence.tikv.every(({ state, store }) => state === 'Up' || store.regionCount === 0) &&
     shortRegionCount(evidence) > 0 &&
@@ -28,4 +29,4 @@ export const tooFewPeers: Symptom = {
       count: printNumber(shortRegionCount(evidence)),
     }),
   causes: repairCauses,
-};
+});

@@ -11,7 +11,7 @@ export const engineKey = 'engine';
 export const engineRoleKey = 'engine_role';
 
 /** Returns the value of a store's first label with this key, or an empty string. Keys are compared without case. */
-export function labelValue(store: Store, key: string): string {
+export function labelValue(store: Pick<Store, 'labels'>, key: string): string {
   return labelValueIn(store.labels, key);
 }
 

@@ -39,7 +39,10 @@ export function legacyState(nodeState: NodeState): 'Up' | 'Offline' | 'Tombstone
  * Returns true if a store is too full for new peers. Returns false for a new store with more than 8 GiB free, and for
  * a store that has not reported its capacity.
  */
-export function isLowSpace(store: Store, lowSpaceRatio: number): boolean {
+export function isLowSpace(
+  store: Pick<Store, 'regionCount' | 'availableBytes' | 'capacityBytes'>,
+  lowSpaceRatio: number,
+): boolean {
   const { regionCount, availableBytes, capacityBytes } = store;
   if (regionCount < initialRegionCount && availableBytes > newStoreMinFreeBytes) return false;
   return capacityBytes !== 0 && availableBytes / capacityBytes < 1 - lowSpaceRatio;

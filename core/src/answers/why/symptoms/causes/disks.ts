@@ -3,58 +3,60 @@
 import { sum } from '../../../../base/collections/sum';
 import type { Message } from '../../../../base/messages/message';
 import { message, tr } from '../../../../base/messages/message';
-import { gib, mib } from '../../../../base/units/factors';
+import { mib } from '../../../../base/units/factors';
 import { printBytes, printShare } from '../../../../base/units/print';
-import type { Store } from '../../../../engines/placement/model/store';
+import { lowSpaceFloorBytes } from '../../../../engines/placement/score/region-v2';
 import { storeDisks } from '../../../../model/description/store-disks';
 import { placeholderBytesOn } from '../../../../model/sizing/reserve';
-import { setStoreWeight } from '../../../actions/pd-scheduling';
-import type { Cause } from '../cause';
-import { byObstacle, leastGap, neverSeen } from '../cause';
-import type { Evidence } from '../evidence';
+import { byObstacle, type Cause, causeOf, leastGap, neverSeen } from '../cause';
+import type { EvidenceOf } from '../evidence';
+import { figures, type StoreWith } from '../fields';
+import { weightCommand } from './scheduling';
 
-/** PD's score counts a disk with less free space than this as full. Source: tikv/pd pkg/core/store.go, regionScoreV2. */
-const leastCapacityBytes = 50 * gib;
+/** PD's score counts a disk with less free space than this as full, whatever its size. */
+const leastCapacityBytes = lowSpaceFloorBytes(0, 1);
 
 /** Source: tikv/tikv#2913. */
-export const smallCapacity: Cause = {
+export const smallCapacity = causeOf({
   id: 'small-capacity',
   name: tr('a tiny capacity'),
+  fields: ['capacityBytes'],
   prove: (evidence, { store: { capacityBytes } }) =>
     capacityBytes > 0 &&
     capacityBytes <= leastCapacityBytes &&
-    evidence.all('capacity').some((other) => other === 0 || other > leastCapacityBytes) && {
+    evidence.all(figures.capacity).some((other) => other === 0 || other > leastCapacityBytes) && {
       text: message(tr('Its capacity is only {size}, which is too small to take a share of the Regions.'), {
         size: printBytes(capacityBytes, 'binary'),
       }),
       cure: () =>
         evidence.step(message(tr('Raise or remove its `raftstore.capacity`, or give it a larger disk.'))),
     },
-};
+});
 
 /** Returns the sentence on a disk whose size sets a store apart. */
-function diskSizeText(evidence: Evidence, store: Store): Message {
+function diskSizeText(evidence: EvidenceOf<'capacityBytes'>, store: StoreWith<'capacityBytes'>): Message {
   return message(
     tr(
       'Its disk has {own}, and the mean is {mean}. PD balances by a score that counts the capacity and the free space.',
     ),
     {
       own: printBytes(store.capacityBytes),
-      mean: printBytes(sum(evidence.all('capacity')) / evidence.up.length),
+      mean: printBytes(sum(evidence.all(figures.capacity)) / evidence.up.length),
     },
   );
 }
 
 /** PD gives a small disk less than a large one, but more than in proportion. Source: tikv/pd pkg/core/store.go. */
-export const smallDisk: Cause = {
+export const smallDisk = causeOf({
   id: 'small-disk',
   name: tr('a smaller disk'),
   isHarmless: true,
+  fields: ['capacityBytes', 'regionSizeMib', 'regionCount'],
   prove: (evidence, { store }) => {
-    const isBalanced = (larger: Store) =>
+    const isBalanced = (larger: typeof store) =>
       !evidence.isMeasured ||
       (store.regionSizeMib <= 1.1 * larger.regionSizeMib &&
-        evidence.figure('density', store) >= 0.7 * evidence.figure('density', larger));
+        figures.density(store) >= 0.7 * figures.density(larger));
     return (
       store.capacityBytes > leastCapacityBytes &&
       evidence.up.some((other) => store.capacityBytes < 0.85 * other.capacityBytes && isBalanced(other)) && {
@@ -62,23 +64,27 @@ export const smallDisk: Cause = {
       }
     );
   },
-};
+});
 
 /** A larger disk is no symptom, but it explains a store's share. */
-export const largeDisk: Cause = {
+export const largeDisk = causeOf({
   ...smallDisk,
+  fields: ['capacityBytes'],
   prove: (evidence, { store }) =>
-    evidence.all('capacity').some((other) => other > 0 && other < 0.85 * store.capacityBytes) && {
+    evidence.all(figures.capacity).some((other) => other > 0 && other < 0.85 * store.capacityBytes) && {
       text: diskSizeText(evidence, store),
     },
-};
+});
 
 /** Source: tikv/pd#9858. */
-export const otherFiles: Cause = {
+export const otherFiles = causeOf({
   id: 'other-files',
   name: tr('other files on the disk'),
+  look: [tr('Compare the size of the store’s data directory (`du`) with the used space of its disk (`df`).')],
+  fields: ['capacityBytes', 'availableBytes', 'usedBytes'],
   prove: (evidence, { store }) => {
-    if (store.usedBytes === 0 && store.regionCount > 0) return 'unseen';
+    if (store.usedBytes === 0 && !(evidence.has(store, 'regionCount') && store.regionCount === 0))
+      return 'unseen';
     const { otherBytes = 0, sizeBytes = 0 } =
       storeDisks(evidence.cluster).get(evidence.addressOf(store)) ?? {};
     return (
@@ -98,15 +104,16 @@ export const otherFiles: Cause = {
       }
     );
   },
-};
+});
 
 /** PD balances by the size before compression. Source: tikv/pd#11036. */
-export const worseCompression: Cause = {
+export const worseCompression = causeOf({
   id: 'compression',
   name: tr('data that compresses worse'),
+  fields: ['usedBytes', 'regionSizeMib', 'regionCount'],
   prove: (evidence, { store }) => {
-    const ratio = evidence.figure('compressed', store) / evidence.median('compressed', 'lower');
-    const weight = Math.max(0.1, Math.floor((10 * store.regionWeight) / ratio) / 10);
+    const ratio = figures.compressed(store) / evidence.median(figures.compressed, 'lower');
+    const lowered = (weight: number) => Math.max(0.1, Math.floor((10 * weight) / ratio) / 10);
     return (
       Number.isFinite(ratio) &&
       ratio > 1.3 &&
@@ -118,28 +125,30 @@ export const worseCompression: Cause = {
         cure: () =>
           evidence.step(
             message(tr('If the disk gets too full, lower its Region weight.')),
-            setStoreWeight(`${store.id} ${store.leaderWeight} ${weight}`),
+            weightCommand(evidence, store, 'region', lowered),
           ),
       }
     );
   },
-};
+});
 
 /** Source: TiDB's documentation, tidb-troubleshooting-map, 5.1.2. */
-export const ownLowSpace: Cause = {
+export const ownLowSpace = causeOf({
   id: 'low-space',
   name: tr('too little free space'),
+  fields: ['capacityBytes', 'availableBytes', 'regionCount'],
   prove: byObstacle(({ code, store }, suspect) => code === 'low-space' && store?.id === suspect.store.id),
-};
+});
 
 /** ext4 keeps 5 % of a disk for root, and a little more for itself. */
 const fileSystemShare = 0.055;
 
 /** Source: tikv/tikv#11895. */
-export const placeholderFile: Cause = {
+export const placeholderFile = causeOf({
   id: 'placeholder',
   name: tr('TiKV’s placeholder file'),
   isHarmless: true,
+  fields: ['capacityBytes', 'availableBytes', 'regionSizeMib'],
   prove: ({ cluster }, { store }) => {
     const bytes = placeholderBytesOn(cluster.source.cluster, store.capacityBytes);
     return (
@@ -153,10 +162,14 @@ export const placeholderFile: Cause = {
       }
     );
   },
-};
+});
 
 /** Returns the used bytes of a disk beyond twice the size of its Regions. */
-export function unexplainedBytes({ capacityBytes, availableBytes, regionSizeMib }: Store): number {
+export function unexplainedBytes({
+  capacityBytes,
+  availableBytes,
+  regionSizeMib,
+}: StoreWith<'capacityBytes' | 'availableBytes' | 'regionSizeMib'>): number {
   return capacityBytes - availableBytes - 2 * regionSizeMib * mib;
 }
 
@@ -164,18 +177,32 @@ const measureFolders = [tr('Compare the folders in a store’s data directory wi
 
 /** The files of TiKV that no dump tells apart. Sources: TiDB's SQL FAQ, tikv/tikv#17256, tikv/tikv#14764, tikv/titan#330. */
 export const unseenFiles: readonly Cause[] = [
-  {
+  causeOf({
     id: 'old-versions',
     name: tr('old versions that GC has not removed'),
+    fields: [],
     prove: neverSeen,
     look: [tr('See whether a service holds GC back.'), 'service-gc-safepoint'],
-  },
-  {
+  }),
+  causeOf({
     id: 'not-compacted',
     name: tr('deleted rows that await a compaction'),
+    fields: [],
     prove: neverSeen,
     look: measureFolders,
-  },
-  { id: 'raft-log', name: tr('a long Raft log'), prove: neverSeen, look: measureFolders },
-  { id: 'titan-blobs', name: tr('Titan’s blob files'), prove: neverSeen, look: measureFolders },
+  }),
+  causeOf({
+    id: 'raft-log',
+    name: tr('a long Raft log'),
+    fields: [],
+    prove: neverSeen,
+    look: measureFolders,
+  }),
+  causeOf({
+    id: 'titan-blobs',
+    name: tr('Titan’s blob files'),
+    fields: [],
+    prove: neverSeen,
+    look: measureFolders,
+  }),
 ];

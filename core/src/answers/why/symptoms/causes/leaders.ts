@@ -8,23 +8,24 @@ import { printBytes, printDuration } from '../../../../base/units/print';
 import { pdCommand } from '../../../actions/pd-ctl';
 import { shellWord } from '../../../actions/shell';
 import { mayLead } from '../../../diagnosis/store-state';
-import type { Cause } from '../cause';
-import { byObstacle } from '../cause';
-import type { Evidence } from '../evidence';
+import { byObstacle, type Cause, causeOf } from '../cause';
+import type { EvidenceOf } from '../evidence';
+import { figures } from '../fields';
 
 /** An interrupted rolling restart leaves such a scheduler behind. Sources: evict_leader.go and grant_leader.go. */
 export function leaderScheduler(type: 'evict-leader' | 'grant-leader'): Cause {
   const name = `${type}-scheduler`;
   const isListed = byObstacle(({ scheduler }, { store }) => scheduler === `${name}-${store.id}`);
-  return {
+  return causeOf({
     id: type,
     name: filled(tr('a forgotten {name}'), { name }),
     needs: ['config'],
+    fields: [],
     prove: (evidence, suspect) =>
       isListed(evidence, suspect) ||
       (evidence.cluster.schedulers.withUnknownStores.includes(type) && 'unseen'),
     look: [tr('List the stores of that scheduler.'), `scheduler config ${name}`],
-  };
+  });
 }
 
 const isSlowNow = byObstacle(
@@ -32,18 +33,20 @@ const isSlowNow = byObstacle(
 );
 
 /** A store stays evicted for a while after its score is 1 again, and no dump shows that. Source: evict_slow_store.go. */
-export const slowStore: Cause = {
+export const slowStore = causeOf({
   id: 'slow-store',
   name: tr('a disk that is slow, or was a short while ago'),
+  fields: ['slowScore'],
   prove: (evidence, suspect) => isSlowNow(evidence, suspect) || 'unseen',
   look: [tr('Look at the store’s slow score of the last hour in Grafana.')],
-};
+});
 
 /** Source: pkg/schedule/filter/filters.go. */
-export const rejectLeader: Cause = {
+export const rejectLeader = causeOf({
   id: 'reject-leader',
   name: tr('the label property reject-leader'),
   needs: ['config'],
+  fields: ['labels'],
   prove: (evidence, { store }) => {
     const label = evidence.cluster.view.config.labelProperty['reject-leader']?.find(({ key, value }) =>
       store.labels.some((own) => own.key === key && own.value === value),
@@ -63,23 +66,25 @@ export const rejectLeader: Cause = {
       }
     );
   },
-};
+});
 
 const leadingStores = remembered(
-  ({ up, cluster }: Evidence) => new Set(up.filter((one) => mayLead(cluster.rules, one))),
+  ({ up, cluster }: EvidenceOf<'labels'>) => new Set(up.filter((one) => mayLead(cluster.rules, one))),
 );
 
 /** Source: pkg/schedule/checker/rule_checker.go. */
-export const leaderRule: Cause = {
+export const leaderRule = causeOf({
   id: 'leader-rule',
   name: tr('a placement rule for leaders'),
   isHarmless: true,
   needs: ['rules'],
+  fields: ['labels', 'leaderCount'],
   prove: (evidence, { store, has }) => {
     const [leading, all] = [leadingStores(evidence), evidence.up.length];
     // The rules explain no more than an even share among the stores that may lead.
     const isEven =
-      !evidence.isMeasured || store.leaderCount <= (1.5 * sum(evidence.all('leaders'))) / leading.size;
+      !evidence.cluster.dumps.includes('store') ||
+      store.leaderCount <= (1.5 * sum(evidence.all(figures.leaders))) / leading.size;
     return (
       (has === 'less' ? !leading.has(store) : leading.has(store) && leading.size < all && isEven) && {
         text: message(tr('The placement rules let only {count} of the {all} stores lead.'), {
@@ -89,14 +94,15 @@ export const leaderRule: Cause = {
       }
     );
   },
-};
+});
 
 /** Source: TiDB's documentation, tidb-troubleshooting-map, 5.1.3. */
-export const leadersBySize: Cause = {
+export const leadersBySize = causeOf({
   id: 'leaders-by-size',
   name: verbatim('leader-schedule-policy = size'),
   isHarmless: true,
   needs: ['config'],
+  fields: ['leaderSizeMib'],
   prove: ({ cluster, up }, { store }) => {
     if (cluster.view.config.schedule.leaderSchedulePolicy !== 'size') return undefined;
     const ratio = (store.leaderSizeMib * up.length) / sum(up.map(({ leaderSizeMib }) => leaderSizeMib));
@@ -107,25 +113,22 @@ export const leadersBySize: Cause = {
       }
     );
   },
-};
+});
 
 /** PD gives a restarted store its leaders back within minutes. */
 export const settlingMs = 10 * 60_000;
 
 /** Source: TiDB's documentation, pd-scheduling-best-practices. */
-export const justRestarted: Cause = {
+export const justRestarted = causeOf({
   id: 'just-restarted',
   name: tr('a recent restart'),
   isHarmless: true,
-  prove: (evidence, { store }) => {
-    const uptimeMs = evidence.statusOf(store)?.uptimeMs;
-    if (uptimeMs === undefined) return 'unseen';
-    return (
-      uptimeMs < settlingMs && {
-        text: message(tr('It started {time} ago, and leaders return within minutes.'), {
-          time: printDuration(uptimeMs),
-        }),
-      }
-    );
-  },
-};
+  fields: ['uptimeMs', 'regionCount'],
+  prove: (_, { store: { uptimeMs, regionCount } }) =>
+    uptimeMs < settlingMs &&
+    regionCount > 0 && {
+      text: message(tr('It started {time} ago, and leaders return within minutes.'), {
+        time: printDuration(uptimeMs),
+      }),
+    },
+});

@@ -6,58 +6,80 @@ import { sum } from '../../../../base/collections/sum';
 import { message, tr } from '../../../../base/messages/message';
 import { printDuration } from '../../../../base/units/print';
 import { defaultPeersPerMinute } from '../../../../engines/placement/controller/store-limit';
+import { emptyRegionSizeMib } from '../../../../engines/placement/filter/region-filter';
+import { specialUseKey } from '../../../../engines/placement/filter/simple';
 import { matchesConstraints } from '../../../../engines/placement/label-constraint';
-import type { Store } from '../../../../engines/placement/model/store';
+import type { Rule } from '../../../../engines/placement/model/rule';
 import { labelValue } from '../../../../engines/placement/store/label';
+import { initialRegionCount } from '../../../../engines/placement/store/state';
 import { voterCount } from '../../../../model/description/classes';
 import { pdCommand } from '../../../actions/pd-ctl';
-import type { Cause } from '../cause';
-import { leastGap } from '../cause';
-import type { Evidence } from '../evidence';
+import { causeOf, leastGap, type Proof } from '../cause';
+import type { EvidenceOf } from '../evidence';
+import { figures, type StoreWith } from '../fields';
 import { settlingMs } from './leaders';
 
-function addedPerMinute({ cluster }: Evidence, { id }: Store): number {
+type Counted = StoreWith<'regionCount'>;
+
+function addedPerMinute({ cluster }: EvidenceOf<never>, { id }: StoreWith<never>): number {
   return cluster.storeLimits(id, 'add-peer') || defaultPeersPerMinute.tikv;
 }
 
+/** Returns the number of Regions in the cluster. The description has PD's count only if the list shows the disks too. */
+export function regionCountOf({
+  cluster: { data, demand },
+  tikv,
+  isMeasured,
+}: EvidenceOf<'regionCount'>): number {
+  if (!isMeasured || demand.subject.measured.regions?.isCounted) return data.regions;
+  return Math.round(sum(tikv.map(({ store }) => store.regionCount)) / demand.subject.copies);
+}
+
+/** Returns true if a store has not run long enough to receive its share under its store limit. */
+export function isFilling(
+  evidence: EvidenceOf<'regionCount'>,
+  store: StoreWith<'uptimeMs' | 'regionCount'>,
+): boolean {
+  const limit = addedPerMinute(evidence, store);
+  const possible = (limit * store.uptimeMs) / 60_000;
+  // A store that has received next to nothing of what its limit allows is held up by something else.
+  const keepsPace = possible < evidence.median(figures.regions) && store.regionCount > possible / 10;
+  return limit >= 1 && (store.uptimeMs < settlingMs || keepsPace);
+}
+
 /** Source: TiDB's documentation, pd-scheduling-best-practices. */
-export const stillFilling: Cause = {
+export const stillFilling = causeOf({
   id: 'still-filling',
   name: tr('a new store that is still filling'),
   isHarmless: true,
-  prove: (evidence, { store }) => {
-    const [uptimeMs, limit] = [evidence.statusOf(store)?.uptimeMs, addedPerMinute(evidence, store)];
-    if (uptimeMs === undefined) return 'unseen';
-    const possible = (limit * uptimeMs) / 60_000;
-    // A store that has received next to nothing of what its limit allows is held up by something else.
-    const isFilling =
-      uptimeMs < settlingMs || (possible < evidence.median('regions') && store.regionCount > possible / 10);
-    const args = { time: printDuration(uptimeMs), limit };
-    return (
-      limit >= 1 &&
-      isFilling && {
-        text: message(tr('It started {time} ago, and PD adds up to {limit} Regions a minute.'), args),
-      }
-    );
-  },
-};
+  fields: ['uptimeMs', 'regionCount'],
+  prove: (evidence, { store }) =>
+    isFilling(evidence, store) && {
+      text: message(tr('It started {time} ago, and PD adds up to {limit} Regions a minute.'), {
+        time: printDuration(store.uptimeMs),
+        limit: addedPerMinute(evidence, store),
+      }),
+    },
+});
 
 /** PD counts a Region of at most 1 MiB as empty, and moves it only in a cluster of under 100. Source: region_filters.go. */
-export const emptyRegions: Cause = {
+export const emptyRegions = causeOf({
   id: 'empty-regions',
   name: tr('empty Regions'),
+  fields: ['regionCount', 'regionSizeMib'],
   prove: (evidence) =>
-    evidence.median('size') <= evidence.median('regions') &&
-    evidence.cluster.data.regions >= 100 && {
+    evidence.median(figures.size) <= emptyRegionSizeMib * evidence.median(figures.regions) &&
+    regionCountOf(evidence) >= initialRegionCount && {
       text: message(tr('The Regions are empty, and PD does not balance empty Regions. Let PD merge them.')),
     },
-};
+});
 
 /** PD v8.5.0 keeps waiting at the old rate until it restarts. Source: tikv/pd#10131. */
-export const tinyStoreLimit: Cause = {
+export const tinyStoreLimit = causeOf({
   id: 'store-limit',
   name: tr('a tiny store limit'),
   needs: ['config'],
+  fields: [],
   prove: (evidence, { store }) => {
     const limit = addedPerMinute(evidence, store);
     return (
@@ -75,13 +97,14 @@ export const tinyStoreLimit: Cause = {
       }
     );
   },
-};
+});
 
 /** Source: pkg/core/store.go, CompareLocation. */
-export const missingLabel: Cause = {
+export const missingLabel = causeOf({
   id: 'missing-label',
   name: tr('a missing label'),
   needs: ['config'],
+  fields: ['labels'],
   prove: (evidence, { store }) => {
     const level = evidence
       .levels()
@@ -104,23 +127,43 @@ export const missingLabel: Cause = {
       }
     );
   },
-};
+});
 
 /** Returns the rules that may use each store, as a text that is equal for equal rules. */
-const rulesByStore = remembered(({ up, cluster }: Evidence) => {
+const rulesByStore = remembered(({ up, cluster }: EvidenceOf<'labels' | 'regionCount'>) => {
   const rules = cluster.rules?.rules ?? [];
-  const keyOf = (store: Store) =>
-    `${rules.map((rule) => matchesConstraints(store, rule.labelConstraints))} ${labelValue(store, 'specialUse')}`;
+  const keyOf = (store: StoreWith<'labels'>) =>
+    `${rules.map((rule) => matchesConstraints(store, rule.labelConstraints))} ${labelValue(store, specialUseKey)}`;
   return [...groupBy(up, keyOf).values()];
 });
 
+function withoutRule(evidence: EvidenceOf<never>, store: StoreWith<'labels'>): Proof {
+  const labels = store.labels.map(({ key, value }) => `${key}=${value}`).join(', ') || '–';
+  return {
+    isHarmful: true,
+    text: message(tr('No placement rule matches its labels ({labels}), so PD gives it no replica.'), {
+      labels,
+    }),
+    cure: () =>
+      evidence.step(
+        message(tr('If it should hold data, correct its labels or the constraints of the rules.')),
+        pdCommand('config placement-rules show'),
+      ),
+  };
+}
+
 /** Source: pkg/schedule/filter/filters.go. */
-export const ruleExcludes: Cause = {
+export const ruleExcludes = causeOf({
   id: 'rule-excludes',
   name: tr('a placement rule that treats it differently'),
   isHarmless: true,
   needs: ['rules'],
+  fields: ['labels', 'regionCount'],
   prove: (evidence, { store }) => {
+    const { rules, standings } = evidence.cluster;
+    const fits = ({ labelConstraints }: Rule) => matchesConstraints(store, labelConstraints);
+    if (rules !== undefined && !rules.list.some(({ applied }) => applied.some(fits)))
+      return ['measured', 'stated'].includes(standings.rules) ? withoutRule(evidence, store) : 'unseen';
     const groups = rulesByStore(evidence);
     const own = groups.find((group) => group.includes(store)) ?? [];
     return (
@@ -130,19 +173,39 @@ export const ruleExcludes: Cause = {
       }
     );
   },
-};
+});
 
 /** Returns true if a store holds about as much as the rest of a group. Only then can the group explain what it holds. */
-function isTypicalOf(group: readonly Store[], store: Store, { isMeasured }: Evidence): boolean {
+function isTypicalOf(group: readonly Counted[], store: Counted, { isMeasured }: EvidenceOf<never>): boolean {
   const mean = sum(group.map(({ regionCount }) => regionCount)) / group.length;
   return !isMeasured || Math.abs(store.regionCount - mean) <= mean / 3 + leastGap;
 }
 
+/** A store is clearly fuller than another if it holds this many times as much. */
+export const fullerFactor = 1.25;
+
+/** Returns the stores that hold clearly more, because larger domains take only `most` of a Region's `replicas` each. */
+function takersOfRest(
+  domains: readonly (readonly Counted[])[],
+  replicas: number,
+  most: number,
+): readonly Counted[] {
+  const bySize = domains.toSorted((a, b) => b.length - a.length);
+  const leastShare = most / (bySize[0]?.length ?? 1);
+  for (const [fullCount, domain] of bySize.entries()) {
+    const rest = bySize.slice(fullCount).flat();
+    const share = (replicas - fullCount * most) / rest.length;
+    if (share * domain.length <= most) return share > fullerFactor * leastShare ? rest : [];
+  }
+  return [];
+}
+
 /** Source: TiDB's documentation, pd-scheduling-best-practices. */
-export const unevenZones: Cause = {
+export const unevenZones = causeOf({
   id: 'uneven-zones',
   name: tr('zones with different numbers of stores'),
   isHarmless: true,
+  fields: ['labels', 'regionCount'],
   prove: (evidence, { store, has }) => {
     let siblings = evidence.up;
     let replicas = voterCount(evidence.cluster.classes[0]?.rules ?? []);
@@ -154,7 +217,9 @@ export const unevenZones: Cause = {
       const most = Math.ceil(replicas / domains.size);
       const evenShare = (replicas * own.length) / siblings.length;
       const isForced = has === 'less' ? evenShare > most : evenShare < Math.floor(replicas / domains.size);
-      if (name !== '' && isForced && isTypicalOf(own, store, evidence))
+      const takers = has === 'more' ? takersOfRest([...domains.values()], replicas, most) : [];
+      const alike: readonly Counted[] = isForced ? own : takers;
+      if (name !== '' && alike.includes(store) && isTypicalOf(alike, store, evidence))
         return {
           text: message(
             tr(
@@ -171,4 +236,4 @@ export const unevenZones: Cause = {
     }
     return undefined;
   },
-};
+});

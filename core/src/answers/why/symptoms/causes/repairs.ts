@@ -2,19 +2,30 @@
 
 import { once, remembered } from '../../../../base/collections/remembered';
 import { message, tr, verbatim } from '../../../../base/messages/message';
+import { engineKey } from '../../../../engines/placement/store/label';
 import { absentNodes } from '../../../../model/description/absent-nodes';
 import { setPdSetting } from '../../../actions/pd-settings';
 import { obstaclesOfBlockedRegion } from '../../../diagnosis/advice/obstacle';
 import { Explainer } from '../../../diagnosis/explainer';
 import { reasonMessage } from '../../../diagnosis/messages/reasons';
-import type { Cause } from '../cause';
-import { neverSeen } from '../cause';
-import type { Evidence } from '../evidence';
+import { type Cause, causeOf, neverSeen, type Test } from '../cause';
+import type { EvidenceOf } from '../evidence';
 import { halted, hiddenPause, limitZero, snapshotSteps, snapshotsStuck } from './scheduling';
 
+/** Returns true if labels decide which TiKV may take a replica, and not only which one PD prefers. */
+function restrictsByLabels({ cluster }: EvidenceOf<never>): boolean {
+  return cluster.classes
+    .flatMap(({ rules }) => rules)
+    .some(
+      ({ isolationLevel, labelConstraints }) =>
+        isolationLevel !== '' || labelConstraints.some(({ key }) => key !== engineKey),
+    );
+}
+
 /** Returns the test for Regions that are stuck for one of these reasons. */
-function byStuckRegions(...reasons: readonly string[]): Cause['prove'] {
-  const proofIn = remembered((evidence: Evidence) => {
+function byStuckRegions(...reasons: readonly string[]): Test<never> {
+  const proofIn = remembered((evidence: EvidenceOf<never>) => {
+    if (!evidence.given('labels') && restrictsByLabels(evidence)) return 'unseen';
     const { want } = evidence.stuck().find((group) => reasons.includes(group.want.reason)) ?? {};
     return (
       want && {
@@ -31,30 +42,34 @@ const hasOnlyBusyTargets = byStuckRegions('busy', 'too-many-snapshots', 'too-man
 
 /** Sources: tikv/pd pkg/schedule/checker/replica_strategy.go, tikv/tikv#5797 and pingcap/tidb#10619. */
 export const repairCauses: readonly Cause[] = [
-  {
+  causeOf({
     id: 'no-quorum',
     name: tr('Regions without a quorum'),
+    fields: ['lastHeartbeatMs'],
     prove: (evidence, suspect) =>
       hasLeaderless(evidence, suspect) ||
       (!evidence.cluster.regions?.isWhole && absentNodes(evidence.cluster).silent.size > 1 && 'unseen'),
     look: [tr('List the Regions that have a peer down.'), 'region check down-peer'],
-  },
-  {
+  }),
+  causeOf({
     id: 'isolation',
     name: verbatim('isolation-level'),
     needs: ['config', 'rules'],
+    fields: ['labels'],
     prove: byStuckRegions('isolation'),
-  },
-  {
+  }),
+  causeOf({
     id: 'low-space',
     name: tr('too little free space'),
     needs: ['config'],
+    fields: ['capacityBytes', 'availableBytes', 'regionCount'],
     prove: byStuckRegions('low-space'),
-  },
-  {
+  }),
+  causeOf({
     id: 'too-few-stores',
     name: tr('too few stores for the rules'),
     needs: ['rules'],
+    fields: [],
     prove: byStuckRegions(
       'label-constraint',
       'fitting-have-one',
@@ -63,12 +78,13 @@ export const repairCauses: readonly Cause[] = [
       'disconnected',
       'removing',
     ),
-  },
+  }),
   limitZero('replica'),
-  {
+  causeOf({
     id: 'repair-off',
     name: tr('repairs that are switched off'),
     needs: ['config'],
+    fields: [],
     prove: (evidence, { store }) => {
       const { rules, view, storeById } = evidence.cluster;
       const state = storeById.get(store.id)?.state;
@@ -87,21 +103,23 @@ export const repairCauses: readonly Cause[] = [
         }
       );
     },
-  },
+  }),
   halted,
-  {
+  causeOf({
     ...snapshotsStuck,
+    fields: ['isBusy', 'pendingPeerCount'],
     prove: (evidence, suspect) => {
       const proof = hasOnlyBusyTargets(evidence, suspect);
-      return typeof proof === 'object' && { text: proof.text, cure: () => snapshotSteps(evidence) };
+      return typeof proof === 'object' ? { text: proof.text, cure: () => snapshotSteps(evidence) } : proof;
     },
-  },
-  {
+  }),
+  causeOf({
     id: 'still-moving',
     name: tr('replicas that are still moving'),
     isHarmless: true,
+    fields: [],
     prove: neverSeen,
     look: [tr('List the stores again in ten minutes. If its `region_count` has fallen, wait.'), 'store'],
-  },
+  }),
   hiddenPause('checker'),
 ];

@@ -3,26 +3,27 @@
 import { sum } from '../../../../base/collections/sum';
 import { filled, message, tr, verbatim } from '../../../../base/messages/message';
 import { printNumber } from '../../../../base/units/print';
-import type { Store } from '../../../../engines/placement/model/store';
 import { pdCommand } from '../../../actions/pd-ctl';
 import { setStoreWeight } from '../../../actions/pd-scheduling';
-import type { Cause } from '../cause';
-import { byObstacle } from '../cause';
-import type { Evidence } from '../evidence';
+import { byObstacle, type Cause, causeOf } from '../cause';
+import type { EvidenceOf } from '../evidence';
+import type { StoreWith } from '../fields';
 
 /** Source: pkg/schedule/config/config.go. */
-export const halted: Cause = {
+export const halted = causeOf({
   id: 'halted',
   name: verbatim('halt-scheduling'),
   needs: ['config'],
+  fields: [],
   prove: byObstacle(({ code }) => code === 'halted'),
-};
+});
 
 /** A setting with a time limit is not in `config show all`. Source: server/api/config.go. */
 export function hiddenPause(mover: 'balance-leader' | 'balance-region' | 'checker'): Cause {
-  return {
+  return causeOf({
     id: 'hidden-pause',
     name: tr('a temporary pause, as set by BR or TiDB Lightning'),
+    fields: [],
     prove: (evidence) => {
       const report = evidence.dumped?.balancerReports?.[mover];
       // A waiting balancer repeats older reasons for ten rounds, so they do not rule out the limit.
@@ -51,29 +52,31 @@ export function hiddenPause(mover: 'balance-leader' | 'balance-region' | 'checke
       mover === 'checker'
         ? [tr('Ask PD at /pd/api/v1/checker/rule whether its checker is paused.')]
         : [tr('Ask PD why this scheduler moves nothing.'), `scheduler describe ${mover}-scheduler`],
-  };
+  });
 }
 
 /** Source: TiDB's documentation, pd-scheduling-best-practices. */
 export function balancerOff(kind: 'leader' | 'region'): Cause {
   const name = `balance-${kind}-scheduler`;
-  return {
+  return causeOf({
     id: `balance-${kind}-off`,
     name: filled(tr('a removed or paused {name}'), { name }),
     needs: ['config', 'paused'],
+    fields: [],
     prove: byObstacle(({ scheduler }) => scheduler === name),
-  };
+  });
 }
 
 /** Source: TiDB's documentation, pd-scheduling-best-practices. */
 export function limitZero(kind: 'leader' | 'region' | 'replica'): Cause {
   const key = `${kind}-schedule-limit`;
-  return {
+  return causeOf({
     id: `${kind}-limit-zero`,
     name: verbatim(`${key} = 0`),
     needs: ['config'],
+    fields: [],
     prove: byObstacle(({ code }) => code === `${key}-zero`),
-  };
+  });
 }
 
 const weightTexts = {
@@ -81,17 +84,32 @@ const weightTexts = {
   region: [tr('a Region weight'), tr('Its Region weight is {weight}, and the mean is {mean}.')],
 } as const;
 
+/** Returns the command that changes one weight. It sets both, so if one is unknown, the command only shows them. */
+export function weightCommand(
+  evidence: EvidenceOf<never>,
+  store: StoreWith<never>,
+  kind: 'leader' | 'region',
+  change: (weight: number) => number,
+) {
+  if (!evidence.has(store, 'leaderWeight') || !evidence.has(store, 'regionWeight'))
+    return pdCommand(`store ${store.id}`);
+  const { id, leaderWeight: leader, regionWeight: region } = store;
+  return setStoreWeight(
+    kind === 'leader' ? `${id} ${change(leader)} ${region}` : `${id} ${leader} ${change(region)}`,
+  );
+}
+
 /** PD divides each store's score by its weight. Source: pkg/core/store.go. */
 export function storeWeight(kind: 'leader' | 'region'): Cause {
   const key = `${kind}Weight` as const;
   const [name, text] = weightTexts[kind];
-  const reset = ({ id, leaderWeight, regionWeight }: Store) =>
-    setStoreWeight(kind === 'leader' ? `${id} 1 ${regionWeight}` : `${id} ${leaderWeight} 1`);
-  return {
+  const weightOf = (store: StoreWith<typeof key>) => store[key];
+  return causeOf({
     id: `${kind}-weight`,
     name,
+    fields: [key],
     prove: (evidence, { store, has }) => {
-      const [weight, mean] = [store[key], sum(evidence.all(key)) / evidence.up.length];
+      const [weight, mean] = [store[key], sum(evidence.all(weightOf)) / evidence.up.length];
       if (has === 'less' ? weight >= 0.9 * mean : weight <= 1.1 * mean) return undefined;
       const weighted = weight === 1 ? evidence.up.filter((one) => one[key] !== 1) : [store];
       return {
@@ -99,17 +117,18 @@ export function storeWeight(kind: 'leader' | 'region'): Cause {
         cure: () =>
           evidence.step(
             message(tr('If the weight is no longer wanted, set it back to 1.')),
-            ...weighted.map(reset),
+            ...weighted.map((one) => weightCommand(evidence, one, kind, () => 1)),
           ),
       };
     },
-  };
+  });
 }
 
 /** Source: pkg/schedule/filter/filters.go. */
-export const snapshotsStuck: Cause = {
+export const snapshotsStuck = causeOf({
   id: 'snapshots-stuck',
   name: tr('snapshots that do not finish'),
+  fields: ['isBusy', 'pendingPeerCount'],
   prove: (evidence, { store: { isBusy, pendingPeerCount: count } }) =>
     (isBusy || count > (evidence.cluster.view.config.schedule.maxPendingPeerCount || count)) && {
       text: message(tr('It is busy or behind, with {count} pending peers, so PD sends it nothing.'), {
@@ -117,10 +136,10 @@ export const snapshotsStuck: Cause = {
       }),
       cure: () => snapshotSteps(evidence),
     },
-};
+});
 
 /** Returns the step that shows why snapshots do not finish. */
-export function snapshotSteps(evidence: Evidence) {
+export function snapshotSteps(evidence: EvidenceOf<never>) {
   return evidence.step(
     message(tr('List PD’s operators, and search the log of this TiKV for their snapshots.')),
     pdCommand('operator show'),
