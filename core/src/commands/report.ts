@@ -4,6 +4,7 @@ import { restartSteps } from '../answers/judge/outage-first';
 import { usualDowntime } from '../answers/objectives/failures';
 import { noSpareStore } from '../answers/size/listed';
 import { surviving } from '../answers/survive/survive';
+import { nodesNotUp } from '../answers/why/node-states';
 import { symptomsOf, whyCluster } from '../answers/why/why';
 import { render } from '../base/messages/message';
 import { rendered } from '../base/messages/rendered';
@@ -168,11 +169,11 @@ function* clusterReport(
   const topology = topologyOf(cluster, lines, described);
   const noSpareWarning = described && noSpareStore(described);
   const plan = plans.get(cluster);
-  // The report already leads with an outage, and with the nodes that are down.
+  // The report already leads with an outage.
   const isOdd =
     described &&
     !survive?.now &&
-    symptomsOf(cluster, plan, language).some(({ what }) => what !== 'not-repaired');
+    (nodesNotUp(described).length > 0 || symptomsOf(cluster, plan, language).length > 0);
   const why = isOdd ? whyCluster(cluster, plan, { language }) : undefined;
   return {
     id: clusterId(cluster),

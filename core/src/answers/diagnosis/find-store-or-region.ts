@@ -30,12 +30,18 @@ const maxListedStores = 12;
 
 /** Finds a store by its address, such as `10.0.1.1:20160`, or by PD's id. */
 export function findStore({ stores }: Description, name: string): Result<DescribedStore> {
-  const store = stores.find(({ node, store }) => node.id === name || String(store.id) === name);
+  // Beside real ids, a generated one could be taken for that of another store.
+  const hasRealIds = stores.some(({ hasPdId }) => hasPdId);
+  const store = stores.find(
+    ({ node, store, hasPdId }) => node.id === name || (hasPdId === hasRealIds && String(store.id) === name),
+  );
   if (store !== undefined) return { ok: true, result: store };
   const names = stores.map(({ node }) => node.id);
   const closestName = nearest(name, names);
   const hint = closestName === undefined ? '' : message(messages.near, { near: closestName });
-  const listed = stores.slice(0, maxListedStores).map(({ node, store }) => `${node.id} (${store.id})`);
+  const listed = stores
+    .slice(0, maxListedStores)
+    .map(({ node, store, hasPdId }) => (hasPdId ? `${node.id} (${store.id})` : node.id));
   const known = listed.join(', ') + (names.length > maxListedStores ? ', …' : '');
   return { ok: false, problem: message(messages.noStore, { name, near: hint, known }) };
 }

@@ -69,7 +69,7 @@ export interface StoreAnswer {
 
 export function whyStore(
   explainer: Explainer,
-  { node, store }: DescribedStore,
+  { node, store, hasPdId }: DescribedStore,
   circumstances: Circumstances,
   index: RegionIndex | undefined,
 ): StoreAnswer {
@@ -90,6 +90,7 @@ export function whyStore(
   const leaderRefusals = [...ruleRefusals, ...withSentences(explained.takesLeaders)];
   const why: Unrendered<StoreWhy> = {
     ...explainer.store(store.id),
+    ...(!hasPdId && { isIdAssumed: true }),
     role: node.role,
     state: storeStateOf(view, store),
     labels: store.labels.map(({ key, value }) => `${key}=${value}`),

@@ -9,7 +9,7 @@
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import { spareMembers } from '../../base/facts/majority';
-import { absentNodes } from '../../model/description/absent-nodes';
+import { absentNodes, isCountedEmpty } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
 import { serviceWithout } from '../../model/description/failures/service';
 import { deadMembers, type Node } from '../../model/description/nodes';
@@ -112,8 +112,8 @@ function expectedShares(
 ): Shares {
   // If PD counts no Region on a store, it has already rebuilt that store's copies.
   const hasCounts = cluster.dumps.includes('store') && tikv.some(({ store }) => store.regionCount > 0);
-  const unreachableWithData = unreachable.flatMap(({ node, store }) =>
-    hasCounts && store.regionCount === 0 ? [] : node,
+  const unreachableWithData = unreachable.flatMap((store) =>
+    isCountedEmpty(cluster, store) ? [] : store.node,
   );
   if (
     unreachableWithData.length === 0 ||

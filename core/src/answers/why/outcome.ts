@@ -66,6 +66,8 @@ export function whyOutcome(
   // `verdict.ok` is true if nothing blocks PD.
   { verdict, overall, store }: Pick<Unrendered<WhyResult>, 'verdict' | 'overall' | 'store'>,
   noQuorumShare: number,
+  // A node that is not Up is news of the running cluster, even without a dump.
+  hasNodeNotUp: boolean,
 ): Unrendered<AnswerOutcome> {
   const { stuck = 0, count = 1 } = overall?.regions ?? {};
   const share = printShare(stuck / count);
@@ -125,7 +127,7 @@ export function whyOutcome(
           }),
         )) ??
       troubleIf(
-        isUnseen,
+        isUnseen && !hasNodeNotUp,
         'unknown',
         cluster.source.cluster.running?.state.singleStores ? messages.oneStore : messages.unseen,
       ),

@@ -9,6 +9,7 @@
 import type { Region } from '../../engines/placement/model/region';
 import type { RegionIndex } from '../../engines/placement/schedulers/region-index';
 import { downTimeMs } from '../../engines/placement/store/state';
+import { isCountedEmpty } from '../../model/description/absent-nodes';
 import { type Census, censusOf, regionsWithNeeds } from '../diagnosis/census';
 import { Explainer } from '../diagnosis/explainer';
 import { type OverallAnswer, type RegionSource, whyOverall } from '../diagnosis/overall';
@@ -117,7 +118,19 @@ function* regionsNow(hypothesis: Hypothesis, origin: RegionSource): Generator<Re
     return state === 'Down' || isOfflineAndDown ? [store.id] : [];
   });
   const silent = new Set([...failedStoreIds, ...down]);
-  for (const region of hypothesis.layout.regions) yield hypothesis.regionAfterFailure(region, silent);
+  for (const region of sampledRegions(hypothesis)) yield hypothesis.regionAfterFailure(region, silent);
+}
+
+/**
+ * Returns the generated Regions. They follow the counts only of a whole list of stores. So a Region on a single store
+ * that PD has emptied is replaced by one that lies elsewhere.
+ */
+function sampledRegions({ described, layout: { regions } }: Hypothesis): readonly Region[] {
+  if (described.dumps.includes('store')) return regions;
+  const emptied = described.stores.flatMap((one) => (isCountedEmpty(described, one) ? one.store.id : []));
+  if (emptied.length === 0) return regions;
+  const elsewhere = regions.filter(({ peers }) => peers.every(({ storeId }) => !emptied.includes(storeId)));
+  return regions.map((region, index) => elsewhere[index % elsewhere.length] ?? region);
 }
 
 /**

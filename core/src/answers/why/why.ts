@@ -30,6 +30,8 @@ import { nodesThatCanStayDown } from '../judge/losses';
 import { withOutageFirst } from '../judge/outage-first';
 import { dumpSteps, leaderlessOn } from './dump-steps';
 import { Hypothesis } from './hypothesis';
+import { nodesNotUp } from './node-states';
+import { needsAttention, withNodesNotUp } from './not-up';
 import { whyOutcome } from './outcome';
 import { answerOverall } from './overall';
 import { storeShareOf } from './store-share';
@@ -67,7 +69,10 @@ const maxIndexedRegions = 100_000;
 
 export function whyCluster(cluster: Cluster, plan: Plan | undefined, request: WhyRequest): Result<WhyResult> {
   const described = describeCluster(asDeployed(cluster), plan);
-  if (described.stores.length === 0) return { ok: false, problem: message(messages.noStores) };
+  if (described.stores.length === 0) {
+    const states = nodesNotUp(described).map(({ result }) => result.text);
+    return { ok: false, problem: paragraph([message(messages.noStores), ...states]) };
+  }
   const failure = request.fail === undefined ? undefined : resolveFailure(described, request.fail);
   if (failure !== undefined && !failure.ok) return failure;
   const answer = new Question(described, failure?.result ?? [], request).answer();
@@ -124,7 +129,13 @@ class Question {
   private ofStore(name: string): Result<Unrendered<WhyResult>> {
     const { cluster, circumstances } = this.hypothesis;
     const storeLookup = findStore(cluster, name);
-    if (!storeLookup.ok) return storeLookup;
+    if (!storeLookup.ok) {
+      // PD does nothing with a store that has left or never joined, and the answer for the cluster says so.
+      const notUp = nodesNotUp(this.described).flatMap(({ result }) => result.nodes);
+      return notUp.some(({ address, id = address }) => address === name || String(id) === name)
+        ? this.overall()
+        : storeLookup;
+    }
     const index = this.index();
     const { why, obstacles, ...verdict } = whyStore(this.explainer, storeLookup.result, circumstances, index);
     const question = message(messages.store, { store: why.address });
@@ -257,9 +268,11 @@ class Question {
       ...this.assumptions,
       ...(usesGeneratedRegions ? [message(messages.generatedRegions)] : []),
     ];
+    const isAboutStores = domains.length === 0 && part.region === undefined;
+    const notUp = isAboutStores ? nodesNotUp(this.described, part.store?.address) : [];
     const result: Unrendered<WhyResult> = {
       schema: 'regionwise/why/1',
-      outcome: whyOutcome(this.hypothesis, { verdict, ...part }, facts.noQuorumShare),
+      outcome: whyOutcome(this.hypothesis, { verdict, ...part }, facts.noQuorumShare, needsAttention(notUp)),
       cluster: this.described.name,
       path: this.described.path,
       question,
@@ -274,12 +287,9 @@ class Question {
       ...part,
       assumptions,
     };
-    const comparesStores =
-      domains.length === 0 && part.region === undefined && this.described.dumps.includes('store');
-    return {
-      ok: true,
-      result: this.withOutage(comparesStores ? withSymptoms(result, this.evidence()) : result),
-    };
+    const comparesStores = isAboutStores && this.described.dumps.includes('store');
+    const compared = comparesStores ? withSymptoms(result, this.evidence()) : result;
+    return { ok: true, result: this.withOutage(withNodesNotUp(compared, notUp)) };
   }
 
   /**

@@ -10,7 +10,7 @@ import { joined, listOf } from './punctuation';
 const andMore = trAs('with the total', '{names} and {count} more');
 
 /** Lists up to `maxNames` names, and counts the rest. */
-export function abbreviatedList(names: readonly string[], maxNames = 5): Message {
+export function abbreviatedList(names: readonly (Message | string)[], maxNames = 5): Message {
   if (names.length <= maxNames) return listOf(names);
   const shown = joined(names.slice(0, maxNames), 'comma');
   return message(andMore, { names: shown, count: names.length - maxNames, all: names.length });

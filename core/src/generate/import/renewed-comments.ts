@@ -39,11 +39,12 @@ export function withRenewedDirectives(generatedText: string, text: string): stri
     userCluster.tiupName === undefined && newCluster.tiupName !== undefined
       ? withDirective(withNewStates, 'name', [newCluster.tiupName])
       : withNewStates;
-  const { seenRoles = [], pdLeader } = newCluster.shown ?? {};
+  const { seenRoles = [], tombstones = [], pdLeader } = newCluster.shown ?? {};
   const withSeenStates = withDirective(withDirective(withName, 'unknown', unknown), 'seen-states', [
     ...seenRoles,
   ]);
-  return withDirective(withSeenStates, 'pd-leader', pdLeader === undefined ? [] : [pdLeader]);
+  const withTombstones = withDirective(withSeenStates, 'tombstones', tombstones);
+  return withDirective(withTombstones, 'pd-leader', pdLeader === undefined ? [] : [pdLeader]);
 }
 
 /**

@@ -6,7 +6,7 @@
 import { groupBy } from '../../base/collections/maps';
 import { type Language, tr, translate } from '../../base/messages/message';
 import { commentLine } from '../../base/text/edit/render';
-import { isWorse, stateOfWord, type Unseen, unseenWords } from '../../input/cluster/shown';
+import { isWorse, notInPd, stateOfWord, type Unseen, unseenWords } from '../../input/cluster/shown';
 import type { ImportedNode } from '../../input/import/inventory';
 import { hasSetting, isTombstoneNode, type MergedImport } from './merge';
 
@@ -36,7 +36,7 @@ export function unseenIn(merged: MergedImport): Unseen[] {
 
 /**
  * Returns the comment lines for the top of the file: the unknown facts, the roles for which the state of every node
- * was seen, and PD's leader.
+ * was seen, the Tombstones that TiUP still lists, and PD's leader.
  */
 export function sourceRecordLines(merged: MergedImport, language: Language): string[] {
   const unseen = unseenIn(merged);
@@ -45,7 +45,10 @@ export function sourceRecordLines(merged: MergedImport, language: Language): str
     ({ component }) => component,
   );
   const rolesWithStates = (['pd', 'tidb', 'tikv', 'tiflash'] as const).filter((role) =>
-    byRole.get(role)?.every(({ state }) => stateOfWord(state) !== undefined),
+    byRole.get(role)?.every(({ state }) => state === notInPd || stateOfWord(state) !== undefined),
+  );
+  const tombstones = merged.nodes.flatMap((node) =>
+    isTombstoneNode(node) && (node.deployDir || !node.dumpedState) ? node.address : [],
   );
   const leader = merged.nodes.find(({ isLeader }) => isLeader);
   return [
@@ -53,6 +56,7 @@ export function sourceRecordLines(merged: MergedImport, language: Language): str
       ? []
       : [commentLine(translate(unknownFactsNote, language)), `# regionwise: unknown=${unseen.join(',')}`]),
     ...(rolesWithStates.length === 0 ? [] : [`# regionwise: seen-states=${rolesWithStates.join(',')}`]),
+    ...(tombstones.length === 0 ? [] : [commentLine(`regionwise: tombstones=${tombstones.join(',')}`)]),
     ...(leader === undefined ? [] : [`# regionwise: pd-leader=${leader.address}`]),
   ];
 }
@@ -63,7 +67,8 @@ export function sourceRecordLines(merged: MergedImport, language: Language): str
  */
 export function stateComments({ state: word = '', dumpedState }: ImportedNode, pod?: string): string[] {
   const state = stateOfWord(word);
-  if (!isWorse(state, 'Up') || !isWorse(state, dumpedState)) return [];
+  const isNews = word === notInPd ? dumpedState === undefined : isWorse(state, dumpedState ?? 'Up');
+  if (!isNews) return [];
   const safeWord = word.replace(/[^\w :/.-]/g, '');
   const value = /^\S+$/.test(safeWord) ? safeWord : `"${safeWord || state}"`;
   return [commentLine(`regionwise: ${pod === undefined ? '' : `pod=${pod} `}state=${value}`)];

@@ -1,11 +1,23 @@
 import type { Cluster, Instance } from './cluster';
 import type { RunningState, RunningStoreState } from './running';
-import { isWorse } from './shown';
+import { isWorse, notInPd } from './shown';
 
-/** Returns the cluster without the stores that PD's dump does not list, or lists as removed. */
+/** Returns the stores of the file that PD does not know or has removed, as a dump or pasted output shows. */
+export function absentStores(cluster: Cluster): ReadonlySet<Instance> {
+  const { running, shown, instances } = cluster;
+  const isShownAbsent = (instance: Instance) =>
+    isTombstone(cluster, instance) ||
+    (shown?.states.get(instance.id)?.word === notInPd && !running?.storeOf.has(instance));
+  return new Set([
+    ...(running?.absent ?? []),
+    ...(shown?.states.size ? instances.filter(isShownAbsent) : []),
+  ]);
+}
+
+/** Returns the cluster without its `absentStores`. */
 export function asRunning(cluster: Cluster): Cluster {
-  const absent = cluster.running?.absent;
-  if (absent === undefined || absent.size === 0) return cluster;
+  const absent = absentStores(cluster);
+  if (absent.size === 0) return cluster;
   return { ...cluster, instances: cluster.instances.filter((instance) => !absent.has(instance)) };
 }
 
@@ -43,6 +55,8 @@ export function shownStateOf({ running, shown }: Cluster, instance: Instance): R
   const markedState = instance.offlineMark && (running?.absent.has(instance) ? 'Tombstone' : 'Offline');
   const dumpedState = running?.storeOf.get(instance)?.state ?? markedState ?? 'Up';
   const pastedState = shown?.states.get(instance.id)?.state;
+  // A new store may have taken the address of a removed one.
+  if (pastedState === 'Tombstone' && running?.storeOf.has(instance)) return dumpedState;
   return pastedState !== undefined && isWorse(pastedState, dumpedState) ? pastedState : dumpedState;
 }
 

@@ -19,7 +19,8 @@ export type Unseen = (typeof unseenWords)[number];
 
 /** The state of a node that the output shows as not up. */
 export interface ShownState {
-  readonly state: RunningStoreState;
+  /** Undefined for a store that PD does not know. */
+  readonly state: RunningStoreState | undefined;
   /** The state as the output spells it, such as `Pending Offline` or `CrashLoopBackOff`. */
   readonly word: string;
   /** The place of the comment or the output that shows the state. */
@@ -33,9 +34,14 @@ export interface Shown {
   readonly seenRoles: ReadonlySet<string>;
   /** The states of the nodes that are not up, by instance id. */
   readonly states: ReadonlyMap<string, ShownState>;
+  /** The addresses of the Tombstones that an import left out, although they are not pruned yet. */
+  readonly tombstones?: readonly string[];
   /** The id of the PD leader. */
   readonly pdLeader?: string | undefined;
 }
+
+/** TiUP's status of a store that PD does not know. Source: pingcap/tiup, `checkStoreStatus`. */
+export const notInPd = 'N/A';
 
 /** Converts a status word of TiUP, PD or Kubernetes to a state. Returns undefined if the word means "unknown". */
 export function stateOfWord(word: string | undefined): RunningStoreState | undefined {

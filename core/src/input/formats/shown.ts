@@ -6,7 +6,7 @@
 import type { Directive, ParsedFile } from '../../base/text/tree/node';
 import { absolute } from '../../base/text/tree/place';
 import type { Cluster } from '../cluster/cluster';
-import { type ShownState, stateOfWord, unseenWords } from '../cluster/shown';
+import { notInPd, type ShownState, stateOfWord, unseenWords } from '../cluster/shown';
 
 const directiveNames = [
   // `unknown=max-replicas,tidb` lists the facts that the import could not see.
@@ -15,6 +15,8 @@ const directiveNames = [
   'seen-states',
   // `pd-leader=10.0.0.1:2379` names PD's leader.
   'pd-leader',
+  // `tombstones=10.0.0.9:20160` lists the removed stores that TiUP still shows.
+  'tombstones',
   // `state=Down` applies to the node whose `host` is on the same line. A Pod has no line in a manifest, so it is named:
   // `pod=NAME state=Down`.
   'state',
@@ -50,6 +52,7 @@ export function withImportDirectives(cluster: Cluster, { directives, text }: Par
       unseen: new Set(unseenWords.filter((word) => unknownFacts.has(word))),
       seenRoles,
       states: statesById,
+      tombstones: [...valuesOf('tombstones')],
       pdLeader: [...valuesOf('pd-leader')][0],
     },
   };
@@ -61,6 +64,7 @@ export function withImportDirectives(cluster: Cluster, { directives, text }: Par
  */
 function stateOfDirective(directive: Directive): ShownState | undefined {
   const state = stateOfWord(directive.value);
-  if (state === undefined || state === 'Up' || state === 'Tombstone') return undefined;
+  if ((state === undefined && directive.value !== notInPd) || state === 'Up' || state === 'Tombstone')
+    return undefined;
   return { state, word: directive.value, at: directive };
 }

@@ -37,6 +37,16 @@ export function outOfService(cluster: Description): Node[] {
 }
 
 /**
+ * Returns true if PD counts no Region on a store. A PD that has just restarted counts none on any store, so in a whole
+ * list another store must have some. Without such a list, the store must be one that PD empties.
+ */
+export function isCountedEmpty({ source }: Description, { store, state, hasPdId }: DescribedStore): boolean {
+  const { stores, singleStores } = source.cluster.running?.state ?? {};
+  const isCredible = stores?.some(({ regions }) => regions) ?? (state === 'Down' || state === 'Offline');
+  return hasPdId && isCredible && (stores ?? singleStores)?.find(({ id }) => id === store.id)?.regions === 0;
+}
+
+/**
  * Returns true if a store does not answer. PD prints a leaving store as Offline, never as Disconnected or Down, so
  * such a store is judged by its last heartbeat. Source: tikv/pd, `BuildStoreInfo`.
  */

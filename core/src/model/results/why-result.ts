@@ -25,10 +25,12 @@ export interface WhyResult extends Warned {
   readonly failed: readonly string[];
   /** `ok` is true if nothing prevents PD from doing its work. */
   readonly verdict: { readonly ok: boolean; readonly sentence: Words };
-  /** What to do now, in order. Empty if nothing is stuck. */
+  /** What to do now, in order. Empty if nothing is wrong. */
   readonly next: readonly NextStep[];
   /** Exactly one of `overall`, `store` and `region` is present. */
   readonly overall?: OverallWhy;
+  /** The nodes that are not Up, the worst first. Absent if there are none, after a failure, and for a question about a Region. */
+  readonly notUp?: readonly NodeStateResult[];
   /** What is odd, the worst first. Absent without a dump of the stores, after a failure, and for a question about a Region. */
   readonly symptoms?: readonly SymptomResult[];
   /** The stores that the symptoms compare. Absent without a symptom. */
@@ -36,6 +38,39 @@ export interface WhyResult extends Warned {
   readonly store?: StoreWhy;
   readonly region?: RegionWhy;
   readonly assumptions: readonly Words[];
+}
+
+export type NodeStateName =
+  | 'no-tidb'
+  | 'pd-down'
+  | 'store-down'
+  | 'disconnected'
+  | 'leaving-down'
+  | 'server-down'
+  | 'unknown-to-pd'
+  | 'leaving-empty'
+  | 'leaving'
+  | 'down-empty'
+  | 'monitoring-down'
+  | 'tombstone'
+  | 'tombstone-record';
+
+/** The nodes of one role that are in the same state. `text` names them, and says what the state means. */
+export interface NodeStateResult {
+  readonly what: NodeStateName;
+  readonly nodes: readonly NodeNotUp[];
+  readonly text: Words;
+}
+
+/** A node that is not Up. A field is absent if the input does not show it. */
+export interface NodeNotUp {
+  readonly address: string;
+  readonly role?: string;
+  /** The state as the input spells it, such as `Pending Offline`. */
+  readonly state?: string;
+  /** PD's id of the store. */
+  readonly id?: number;
+  readonly regions?: number;
 }
 
 /** The reason why a filter of PD rejects a store. */
@@ -122,6 +157,8 @@ export interface OperatorWhy {
 
 /** What PD would move to or from a store, and what prevents it. */
 export interface StoreWhy extends StoreName {
+  /** True if no input gives PD's id, so that `id` only numbers the stores of this answer. */
+  readonly isIdAssumed?: true;
   readonly role: string;
   readonly state: string;
   readonly labels: readonly string[];

@@ -59,13 +59,25 @@ export function whySummary(result: WhyResult, options: SummaryOptions): Summary 
   const causes = result.now ? [] : causeNotes(result, language);
   const isOdd = causes.length > 0;
   const isOnlyOdd = isOdd && overall?.regions.well === overall?.regions.count;
-  // Beside a list of stores, generated Regions can show an obstacle, but not that PD is really repairing.
+  // Beside a list of nodes, generated Regions can show an obstacle, but not that PD is really repairing.
   const isGuess =
-    result.symptoms !== undefined && overall?.regions.source === 'made' && !overall.regions.stuck;
+    (result.symptoms ?? result.notUp) !== undefined &&
+    overall?.regions.source === 'made' &&
+    !overall.regions.stuck;
   // The verdict names the first obstacle, which may be a cause too.
   const isRepeated = result.symptoms?.some((one) =>
     one.causes.some(({ status, text }) => status === 'found' && verdict.sentence.includes(text)),
   );
+  const states = (result.notUp ?? []).map(({ text }) => ({ text }));
+  const isToldByStates =
+    states.length > 0 &&
+    !result.now &&
+    (store !== undefined ||
+      verdict.sentence === states[0]?.text ||
+      (isGuess &&
+        overall.obstacles.every(({ code }) => code === 'store-down' || code === 'store-disconnected')));
+  const sentence = isToldByStates ? [] : [{ text: verdict.sentence }];
+  const statesLead = result.outcome.decidedBy === 'states';
   return summaryOf(result, options, {
     subject: [
       cluster,
@@ -81,13 +93,15 @@ export function whySummary(result: WhyResult, options: SummaryOptions): Summary 
     ...(isOdd && overall && { table: storesTable(result, language) }),
     ...(region && { table: peerTable(region, language) }),
     notes: [
+      ...(statesLead ? states : []),
       ...(store?.share?.cause && !isOdd ? [{ text: store.share.cause }] : []),
-      ...(verdict.ok || isRepeated ? [] : [{ text: verdict.sentence }]),
+      ...(verdict.ok || isRepeated ? [] : sentence),
       ...causes,
-      ...(verdict.ok && !isOdd ? [{ text: verdict.sentence }] : []),
+      ...(statesLead ? [] : states),
+      ...(verdict.ok && !isOdd ? sentence : []),
       ...(store ? diskNotes(store, language) : []),
     ],
-    next: isUnseen ? [collect] : next,
+    next: isUnseen ? [...next, collect] : next,
     isUrgent: true,
     sections: whySections(result, language),
   });
@@ -108,10 +122,10 @@ function regionFigures({ regions }: OverallWhy, language: Language): SummaryFigu
   }));
 }
 
-function storeFacts({ address, id, state, capacityBytes, availableBytes }: StoreWhy): string[] {
+function storeFacts({ address, id, isIdAssumed, state, capacityBytes, availableBytes }: StoreWhy): string[] {
   const family = naturalByteFamily(capacityBytes);
   const disk = `${printBytes(capacityBytes - availableBytes, family)} / ${printBytes(capacityBytes, family)}`;
-  return [address, `id ${id}`, state, ...(capacityBytes === 0 ? [] : [disk])];
+  return [address, ...(isIdAssumed ? [] : [`id ${id}`]), state, ...(capacityBytes === 0 ? [] : [disk])];
 }
 
 /** Returns the sentence that says what fills a store's disk, if that is known. */

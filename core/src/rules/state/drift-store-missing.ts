@@ -1,4 +1,5 @@
 import { tr } from '../../base/messages/message';
+import { absentStores } from '../../input/cluster/as-running';
 import type { Rule } from '../rule';
 
 export const driftStoreMissing: Rule = {
@@ -7,12 +8,13 @@ export const driftStoreMissing: Rule = {
   title: tr('A store of the file that PD does not know'),
   varyingArgs: ['id'],
   check: function* (cluster) {
-    const { running } = cluster;
-    if (running?.state.stores === undefined) return;
-    // `running` has the facts from the dumps. `absent` has the file's stores that PD does not list or has removed.
-    for (const instance of running.absent) {
-      // An absent store that the dump still lists is a Tombstone, which `state/store-not-up` reports.
-      if (running.storeOf.has(instance)) continue;
+    for (const instance of absentStores(cluster)) {
+      // `state/store-not-up` reports a store that is listed as a Tombstone.
+      if (
+        cluster.running?.storeOf.has(instance) ||
+        cluster.shown?.states.get(instance.id)?.state === 'Tombstone'
+      )
+        continue;
       yield {
         at: instance.head,
         template: tr(

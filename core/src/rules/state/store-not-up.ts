@@ -2,7 +2,7 @@
 
 import type { Severity } from '../../base/findings/finding';
 import { type Template, tr } from '../../base/messages/message';
-import { isAssumedLeaving, shownStateOf } from '../../input/cluster/as-running';
+import { asRunning, isAssumedLeaving, shownStateOf } from '../../input/cluster/as-running';
 import { isTiKV } from '../../input/cluster/cluster';
 import type { RunningStoreState } from '../../input/cluster/running';
 import { holdsRegions } from '../../model/description/stores';
@@ -26,10 +26,8 @@ export const storeNotUp: Rule = {
         };
     if (running === undefined && shown === undefined) return;
     const copies = replication.maxReplicas.value;
-    // `running.absent` has the stores of the file that PD does not list or has removed.
-    const upStores = instances.filter(
-      (instance) =>
-        isTiKV(instance) && !running?.absent.has(instance) && shownStateOf(cluster, instance) === 'Up',
+    const upStores = asRunning(cluster).instances.filter(
+      (instance) => isTiKV(instance) && shownStateOf(cluster, instance) === 'Up',
     );
     const outageStoreIds = new Set(outageIn(cluster, plan)?.stores.map(({ id }) => id));
     for (const instance of instances) {
@@ -40,8 +38,13 @@ export const storeNotUp: Rule = {
       const state = shownStateOf(cluster, instance);
       const storeInDump = store?.state === state ? store : undefined;
       // If the state comes from pasted output and not from a dump, leave it to the rule `state/node-down`. That rule
-      // does not cover `Offline`.
-      if (storeInDump === undefined && state !== 'Offline') continue;
+      // does not cover `Offline` and `Tombstone`.
+      if (
+        storeInDump === undefined &&
+        state !== 'Offline' &&
+        shown?.states.get(instance.id)?.state !== 'Tombstone'
+      )
+        continue;
       const isStuck = state === 'Offline' && isTiKV(instance) && upStores.length < copies;
       const stateMessage = outageStoreIds.has(instance.id)
         ? outageMessage

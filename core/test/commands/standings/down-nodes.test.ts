@@ -19,7 +19,7 @@ describe('a node that a file shows as down', () => {
   );
   const rows: [string, InputFile[], string[]][] = [
     ['none', [display(), up], []],
-    ['a store that TiUP could not ask', [display({ tikv: 'N/A' })], []],
+    ['a store that PD does not know', [display({ tikv: 'N/A' })], []],
     ['a store that leaves', [display({ tikv: 'Pending Offline' })], []],
     [
       'a machine',

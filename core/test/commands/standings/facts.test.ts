@@ -41,8 +41,8 @@ describe('the standing of facts, in the files that an import has written', () =>
       },
     ],
     [
-      'display that could not ask a store',
-      () => written(display({ tikv: 'N/A' })),
+      'display without the state of a store',
+      () => written(display({ tikv: '-' })),
       { storeStates: 'assumed' },
     ],
     [

@@ -8,6 +8,7 @@ import { labelValue } from '../../../engines/placement/store/label';
 import { isDisconnected } from '../../../engines/placement/store/state';
 import { volumeKindsByPod } from '../../../input/formats/operator/volume-kind';
 import { overflowedZoneOf } from '../../../model/capacity/losses/overflowed-zone';
+import { isCountedEmpty } from '../../../model/description/absent-nodes';
 import type { Description } from '../../../model/description/describe';
 import type { FailedDomain } from '../../../model/description/failures/failed-domain';
 import { zonesOf } from '../../../model/description/failures/zones';
@@ -138,7 +139,8 @@ function troubledStores({
 }: Pick<ReachedState, 'cluster' | 'domains' | 'about'>): readonly TroubledStore[] {
   const failedNodes = new Set(domains.flatMap(({ nodes }) => nodes));
   const { nowMs } = cluster.view;
-  return cluster.stores.flatMap(({ node, store, state, hasPdId, isListed }): TroubledStore[] => {
+  return cluster.stores.flatMap((described): TroubledStore[] => {
+    const { node, store, state, hasPdId, isListed } = described;
     const currentState = failedNodes.has(node) ? 'Down' : state;
     if (currentState === 'Up' || currentState === 'Tombstone' || about?.has(store.id) === false) return [];
     return [
@@ -150,8 +152,7 @@ function troubledStores({
         ...(currentState === 'Offline' && isDisconnected(store, nowMs) ? { isSilent: true } : {}),
         ...(isListed ? {} : { isForgotten: true }),
         ...(state === 'Down' &&
-        hasPdId &&
-        store.regionCount === 0 &&
+        isCountedEmpty(cluster, described) &&
         !overflowedZoneOf(cluster)?.nodes.includes(node)
           ? { isEmptied: true }
           : {}),

@@ -1,7 +1,9 @@
 /** Converts the rows of `tiup cluster display`, from text or JSON, to nodes. The column keys are those of the JSON. */
 
+import { majority } from '../../../base/facts/majority';
 import { message } from '../../../base/messages/message';
 import { parseReadableSize } from '../../../base/units/bytes';
+import { notInPd, stateOfWord } from '../../cluster/shown';
 import type { ImportedNode, ImportResult, Inventory } from '../inventory';
 import type { Table } from '../tables/table';
 import { importedResult, importProblem, type Row } from '../terminal/block';
@@ -43,8 +45,22 @@ export function readDisplayRows(head: Row, { columns, rows }: Table, command: st
   return importedResult({
     ...cluster,
     ...exporters,
-    nodes,
+    nodes: withoutUnaskedStates(nodes),
     ...(isFiltered ? { warnings: [message(messages.filtered)] } : {}),
+  });
+}
+
+/** Keeps N/A only where it means that PD does not know a store. TiUP also prints it if it could not ask PD. */
+function withoutUnaskedStates(nodes: readonly ImportedNode[]): readonly ImportedNode[] {
+  const isStore = ({ component, tiflashMode }: ImportedNode) =>
+    component === 'tikv' || (component === 'tiflash' && tiflashMode !== 'compute');
+  const isUp = ({ state }: ImportedNode) => stateOfWord(state) === 'Up';
+  const members = nodes.filter(({ component }) => component === 'pd');
+  const pdAnswered =
+    members.filter(isUp).length >= majority(members.length) || nodes.filter(isStore).some(isUp);
+  return nodes.map((node) => {
+    const { state, ...stateless } = node;
+    return state !== notInPd || (pdAnswered && isStore(node)) ? node : stateless;
   });
 }
 

@@ -1,0 +1,297 @@
+/**
+ * Lists the nodes that are not Up, and says what each state means and what to do about it.
+ * Sources: tikv/pd, pkg/core/store.go and `checkStores`; pingcap/tiup, `checkStoreStatus`; Kubernetes, "Pod Lifecycle".
+ */
+
+import { groupBy } from '../../base/collections/maps';
+import { remembered } from '../../base/collections/remembered';
+import { roleName } from '../../base/facts/roles';
+import { type Message, message, type Template, tr } from '../../base/messages/message';
+import { abbreviatedList } from '../../base/messages/name-lists';
+import type { Unrendered } from '../../base/messages/rendered';
+import { printNumber } from '../../base/units/print';
+import { absentStores, isAssumedLeaving, isTombstone } from '../../input/cluster/as-running';
+import type { Instance } from '../../input/cluster/cluster';
+import type { RunningStoreState } from '../../input/cluster/running';
+import { absentNodes, isCountedEmpty, outOfService } from '../../model/description/absent-nodes';
+import type { Description } from '../../model/description/describe';
+import type { Node } from '../../model/description/nodes';
+import type { NextStep } from '../../model/results/next-step';
+import type { NodeNotUp, NodeStateName, NodeStateResult } from '../../model/results/why-result';
+import type { ClusterAccess, Command } from '../actions/action';
+import { podCommands } from '../actions/kubectl';
+import { pdCommand } from '../actions/pd-ctl';
+import { bringBack, showNodes } from '../actions/processes';
+import { prune } from '../actions/tiup';
+import { commandTargetOf } from '../diagnosis/advice/command-target';
+import { commandsWithSetup } from '../diagnosis/advice/next-steps';
+
+interface Step {
+  readonly title: Template;
+  readonly commands: (nodes: readonly NodeNotUp[], access: ClusterAccess) => Command[];
+}
+
+interface State {
+  /** The headline for one node, and for several. */
+  readonly headlines: readonly [Template, Template];
+  readonly meaning: Template;
+  readonly step: Step;
+}
+
+const addressesOf = (nodes: readonly NodeNotUp[]) => nodes.map(({ address }) => address);
+
+const restart: Step = {
+  title: tr('Bring back {nodes}. If a node does not start, its log says why.'),
+  commands: (nodes, access) => [
+    bringBack(addressesOf(nodes)),
+    // TiDB Operator v2 generates the names of its Pods.
+    ...nodes
+      .filter(({ state }) => state === 'CrashLoopBackOff' && access.operator !== 'v2')
+      .slice(0, 1)
+      .flatMap(({ address, role }) => podCommands(access, 'logs', [address], `-c ${role} --previous`)),
+  ],
+};
+
+const down = {
+  headlines: [tr('{role} {nodes} is down'), tr('{count} {role} nodes are down')],
+  step: restart,
+} as const;
+const leaving = [
+  tr('{role} {nodes} has not left yet'),
+  tr('{count} {role} nodes have not left yet'),
+] as const;
+const left = [tr('{nodes} has left the cluster'), tr('{count} stores have left the cluster')] as const;
+
+/** The worst states come first. */
+const states: Readonly<Record<NodeStateName, State>> = {
+  'no-tidb': {
+    ...down,
+    headlines: [
+      tr('The only TiDB is down, so no SQL is served'),
+      tr('Every TiDB is down, so no SQL is served'),
+    ],
+    meaning: tr('Applications cannot connect. TiDB holds no data, so this loses none.'),
+  },
+  'pd-down': { ...down, meaning: tr('PD works only while a majority of its members is up.') },
+  'store-down': {
+    ...down,
+    meaning: tr(
+      'The store does not answer. After max-store-down-time, PD rebuilds its replicas where it can.',
+    ),
+  },
+  disconnected: {
+    headlines: [tr('{role} {nodes} is disconnected'), tr('{count} {role} nodes are disconnected')],
+    meaning: tr(
+      'PD has had no heartbeat for over 20 s. It places nothing there, and replaces the replicas only after max-store-down-time.',
+    ),
+    step: restart,
+  },
+  'leaving-down': {
+    ...down,
+    meaning: tr('The store is being removed, and sends no heartbeats. Its replicas count as failed.'),
+  },
+  'server-down': { ...down, meaning: tr('Such a node serves no requests. It holds no Regions.') },
+  'unknown-to-pd': {
+    headlines: [tr('PD does not know {role} {nodes}'), tr('PD does not know {count} {role} nodes')],
+    meaning: tr(
+      'PD has no store at such an address, so no data moves there. It never joined, or it was removed.',
+    ),
+    step: {
+      ...restart,
+      title: tr(
+        'Unless you scaled in {nodes}, start each node and read its log. It must reach PD, and its data directory must not belong to another cluster.',
+      ),
+    },
+  },
+  // In tikv/pd#4953, only `region store` listed the Regions that kept such stores Offline.
+  'leaving-empty': {
+    headlines: leaving,
+    meaning: tr(
+      'PD soon turns an empty store into a Tombstone. If it stays Offline, it may have Regions without a leader, which its count misses.',
+    ),
+    step: {
+      title: tr('List the Regions that remain on {nodes}, and ask again with that output too.'),
+      commands: (nodes) => nodes.map(({ id }) => pdCommand(`region store ${id}`)),
+    },
+  },
+  leaving: {
+    headlines: leaving,
+    meaning: tr(
+      'The store is being removed. It becomes a Tombstone when PD has moved all its replicas away.',
+    ),
+    step: {
+      title: tr(
+        'Keep {nodes} running until the state is Tombstone. Check in ten minutes that `region_count` has fallen.',
+      ),
+      commands: () => [pdCommand('store')],
+    },
+  },
+  'down-empty': { ...down, meaning: tr('The store does not answer, and PD has nothing left to rebuild.') },
+  'monitoring-down': {
+    ...down,
+    meaning: tr('The database is not affected, but metrics or alerts are missing.'),
+  },
+  tombstone: {
+    headlines: left,
+    meaning: tr('The removal is done. The store holds no replicas, and cannot join again with its old data.'),
+    step: {
+      title: tr('Clean up what is left of {nodes}.'),
+      commands: (_, access) => [access.platform === 'tiup' ? prune() : showNodes(access)],
+    },
+  },
+  'tombstone-record': {
+    headlines: left,
+    meaning: tr('The removal is done, and PD only keeps a record of the store.'),
+    step: {
+      // TiUP finds the nodes to prune by these records.
+      title: tr(
+        'If you no longer need PD’s record of {nodes}, remove it. With TiUP, prune the cluster first.',
+      ),
+      commands: () => [pdCommand('store remove-tombstone')],
+    },
+  },
+};
+
+/** The meanings of the words in the column STATUS of `kubectl get pod`. */
+const podMeanings: readonly (readonly [RegExp, Template])[] = [
+  [/^Pending$/, tr('The Pod waits for a Kubernetes Node or for a volume.')],
+  [/Image/, tr('Kubernetes cannot pull the image of the Pod.')],
+  [/OOMKilled/, tr('A container of the Pod ran out of memory.')],
+  [/CrashLoop|^(?:Init:)?Error$/, tr('A container of the Pod fails, and Kubernetes keeps restarting it.')],
+  [/^Init:|Creating|Initializing/, tr('The Pod is still starting.')],
+  [/^NotReady/, tr('The Pod runs, but a container is not ready.')],
+  [/^Terminating/, tr('The Pod is being deleted. If that lasts, its Kubernetes Node may be down.')],
+  [/^Evicted/, tr('The Kubernetes Node ran short of memory or disk space, and evicted the Pod.')],
+];
+
+const messages = {
+  text: tr('{role} {nodes}: {state}. {meaning}'),
+  counted: tr('{address} ({count} Regions)'),
+  store: tr('Store'),
+  notListed: tr('not in the list of stores'),
+};
+
+const monitoringRoles: readonly string[] = ['monitoring', 'grafana', 'alertmanager'];
+
+/** A text names so many nodes of one state, and counts the rest. */
+const maxNamedNodes = 12;
+
+/** The nodes of one role that are in the same state. */
+export interface NodeGroup {
+  readonly result: Unrendered<NodeStateResult>;
+  /** Wordings of the headline, longest first. */
+  readonly headlines: readonly Message[];
+  readonly step: Unrendered<NextStep>;
+}
+
+type Entry = NodeNotUp & { readonly what: NodeStateName };
+
+/** Returns the nodes that the input shows as not Up, the worst first. With `only`, it returns that node alone. */
+export function nodesNotUp(cluster: Description, only?: string): NodeGroup[] {
+  const entries = entriesOf(cluster).filter(({ address }) => only === undefined || address === only);
+  const groups = groupBy(entries, ({ what, role, state }) => `${what} ${role} ${state}`);
+  return [...groups.values()].map((group) => {
+    const [{ what, role, state, address }] = group;
+    const { headlines, meaning, step } = states[what];
+    const nodes = group.map(({ what: _, ...node }) => node);
+    const access = commandTargetOf(cluster, []);
+    // Pods can be down with different words, and the headline counts them all.
+    const count = entries.filter((entry) => entry.what === what && entry.role === role).length;
+    const args = { count, role: role === undefined ? message(messages.store) : roleName(role) };
+    const text = message(messages.text, {
+      ...args,
+      nodes: abbreviatedList(nodes.map(nameWithCount), maxNamedNodes),
+      state: state ?? message(messages.notListed),
+      meaning: message(podMeanings.find(([word]) => word.test(state ?? ''))?.[1] ?? meaning),
+    });
+    return {
+      result: { what, nodes, text },
+      headlines: [address, address.replace(/\..*/, '')].map((name) =>
+        message(headlines[count === 1 ? 0 : 1], { ...args, nodes: name }),
+      ),
+      step: {
+        title: message(step.title, { nodes: abbreviatedList(addressesOf(nodes), 3) }),
+        ...commandsWithSetup(step.commands(nodes, access), access),
+      },
+    };
+  });
+}
+
+function nameWithCount({ address, regions }: NodeNotUp): Message | string {
+  return regions === undefined
+    ? address
+    : message(messages.counted, { address, count: printNumber(regions) });
+}
+
+const entriesOf = remembered((cluster: Description): readonly Entry[] => {
+  const instances = new Map(cluster.source.cluster.instances.map((instance) => [instance.id, instance]));
+  const order = Object.keys(states);
+  return [
+    ...outOfService(cluster).flatMap((node) => memberEntry(cluster, node, instances.get(node.id)) ?? []),
+    ...outsiderEntries(cluster),
+  ].sort((a, b) => order.indexOf(a.what) - order.indexOf(b.what));
+});
+
+/** Describes a node that is down or leaving. A PD member that only a dump lists has no `instance`. */
+function memberEntry(cluster: Description, node: Node, instance: Instance | undefined): Entry | undefined {
+  const { id: address, role } = node;
+  const files = cluster.source.cluster;
+  const shown = files.shown?.states.get(address);
+  const store = cluster.stores.find((one) => one.node === node);
+  if (instance === undefined || store === undefined)
+    return { what: serverState(cluster, node), address, role, state: shown?.word ?? 'Down' };
+  if (isAssumedLeaving(files, instance)) return undefined;
+  const { state } = store;
+  const listed = files.running?.storeOf.get(instance);
+  return {
+    what: storeState(state, isCountedEmpty(cluster, store), absentNodes(cluster).silent.has(node)),
+    address,
+    role,
+    state: shown?.state === state ? shown.word : state,
+    ...(listed && { id: listed.id }),
+    ...(listed?.regions !== undefined && { regions: listed.regions }),
+  };
+}
+
+function serverState({ nodes }: Description, { role }: Node): NodeStateName {
+  if (role === 'pd') return 'pd-down';
+  if (role === 'tidb' && nodes.every((node) => node.role !== role || node.isDown)) return 'no-tidb';
+  return monitoringRoles.includes(role) ? 'monitoring-down' : 'server-down';
+}
+
+function storeState(state: RunningStoreState, isEmpty: boolean, isSilent: boolean): NodeStateName {
+  if (state === 'Offline') return isEmpty ? 'leaving-empty' : isSilent ? 'leaving-down' : 'leaving';
+  if (state === 'Disconnected') return 'disconnected';
+  return isEmpty ? 'down-empty' : 'store-down';
+}
+
+/** Describes the stores that have left or never joined. The description has no node for them. */
+function outsiderEntries({ source: { cluster } }: Description): Entry[] {
+  const { running, shown } = cluster;
+  const inFiles = [...absentStores(cluster)].map((instance): Entry => {
+    const { id: address, role } = instance;
+    const [id, state] = [running?.storeOf.get(instance)?.id, shown?.states.get(address)?.word];
+    return isTombstone(cluster, instance)
+      ? { what: 'tombstone', address, role, state: 'Tombstone', ...(id !== undefined && { id }) }
+      : { what: 'unknown-to-pd', address, role, ...(state !== undefined && { state }) };
+  });
+  // A new store may have taken the address of a removed one.
+  const named = new Set([...(running?.storeOf.values() ?? [])].map(({ address }) => address));
+  const unpruned = (shown?.tombstones ?? []).filter((address) => !named.has(address));
+  const records = (running?.state.stores ?? running?.state.singleStores ?? []).filter(
+    ({ state, address }) => state === 'Tombstone' && !named.has(address) && !unpruned.includes(address),
+  );
+  return [
+    ...inFiles,
+    ...unpruned.map((address): Entry => ({ what: 'tombstone', address, state: 'Tombstone' })),
+    ...records.map(({ address, id, isTiFlash }): Entry => {
+      return {
+        what: 'tombstone-record',
+        address,
+        role: isTiFlash ? 'tiflash' : 'tikv',
+        state: 'Tombstone',
+        id,
+      };
+    }),
+  ];
+}

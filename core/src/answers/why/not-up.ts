@@ -1,0 +1,67 @@
+/** Adds the nodes that are not Up to the answer of `why`, and ranks them against its other news. */
+
+import { render } from '../../base/messages/message';
+import type { Unrendered } from '../../base/messages/rendered';
+import type { NextStep } from '../../model/results/next-step';
+import { headlineOf } from '../../model/results/outcome';
+import { trouble, withCheck } from '../../model/results/verdict';
+import type { NodeStateName, WhyResult } from '../../model/results/why-result';
+import { withoutRepeatedSetup } from '../diagnosis/advice/next-steps';
+import type { NodeGroup } from './node-states';
+
+type Answer = Unrendered<WhyResult>;
+
+/** These states do not harm the database, so any other warning comes first. */
+const mildStates: readonly NodeStateName[] = ['monitoring-down', 'tombstone', 'tombstone-record'];
+
+/** Returns true if one of the states keeps the answer from a ✓. */
+export function needsAttention(groups: readonly NodeGroup[]): boolean {
+  return groups.some(({ result }) => result.what !== 'tombstone-record');
+}
+
+/** Returns the answer with these nodes. They lead, unless Regions are stuck or a symptom says more about a repair. */
+export function withNodesNotUp(answer: Answer, groups: readonly NodeGroup[]): Answer {
+  const [worst] = groups;
+  if (worst === undefined) return answer;
+  const { what, text } = worst.result;
+  const isOutage = what === 'no-tidb';
+  const repaired = (answer.symptoms ?? []).flatMap((symptom) =>
+    symptom.what === 'not-repaired' || symptom.what === 'not-leaving' ? symptom.subject : [],
+  );
+  const hasSymptom = ({ result }: NodeGroup) =>
+    result.nodes.every(({ address }) => repaired.includes(address));
+  const yields = mildStates.includes(what) || hasSymptom(worst) || Boolean(answer.overall?.regions.stuck);
+  const outcome = needsAttention(groups)
+    ? withCheck(
+        answer.outcome,
+        { what: 'states', trouble: trouble(isOutage ? 'failed' : 'warning', ...worst.headlines) },
+        isOutage || !yields,
+      )
+    : { ...answer.outcome, ...(answer.outcome.status === 'ok' && headlineOf('ok', ...worst.headlines)) };
+  const unadvised = groups.filter((group) => !hasSymptom(group) && !isAdvised(group, answer.next));
+  const steps = [...answer.next, ...unadvised.map(({ step }) => step)];
+  // Stores that never joined may be the very ones that stuck Regions wait for.
+  const isFirst = outcome.decidedBy === 'states' || what === 'unknown-to-pd';
+  return {
+    ...answer,
+    outcome,
+    ...(isOutage && answer.verdict.ok && { verdict: { ok: false, sentence: text } }),
+    notUp: groups.map(({ result }) => result),
+    next: withoutRepeatedSetup(isFirst ? withFirst(worst.step, steps) : steps),
+  };
+}
+
+const commandsOf = ({ commands }: Unrendered<NextStep>) =>
+  commands.map((line) => render(line, 'en')).join('\n');
+
+/** Returns true if the steps deal with these nodes already. */
+function isAdvised({ result }: NodeGroup, steps: Answer['next']): boolean {
+  const words = steps.flatMap((step) => `${render(step.title, 'en')} ${commandsOf(step)}`.split(/\.?[\s,']/));
+  return result.what !== 'leaving-empty' && result.nodes.every(({ address }) => words.includes(address));
+}
+
+/** Moves the step that has the commands of `own` to the front. It keeps its caution. */
+function withFirst(own: Unrendered<NextStep>, steps: Answer['next']): Answer['next'] {
+  const same = steps.find((step) => step.commands.length > 0 && commandsOf(own).startsWith(commandsOf(step)));
+  return same === undefined ? steps : [{ ...same, ...own }, ...steps.filter((step) => step !== same)];
+}
