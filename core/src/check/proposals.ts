@@ -24,11 +24,12 @@ export function joinedFindings(
 ): Finding[] {
   const { clusters, files } = workspace;
   const findingsOf = (cluster: Cluster) => byCluster.get(cluster) ?? [];
-  const isRequested = ({ path }: Cluster) => files.some((file) => file.path === path && !file.companion);
+  const isRequested = ({ path }: Cluster) =>
+    files.some((file) => file.path === path && !file.companion && !file.inFolder);
   const placementPaths = files.flatMap(({ path, read }) => ((read.rules ?? read.sql) ? path : []));
   const filesAboutCluster = remembered((cluster: Cluster) => filesAbout(cluster, workspace));
   // Returns the other states of a cluster that have a say on its findings in the file at `path`. Rules and policies
-  // serve all states, so they are wrong only if they fit none. Other files are judged by the requested proposals.
+  // serve all states, so they are wrong only if they fit none. Other files are judged by the named proposals.
   const judgesOf = (cluster: Cluster, path: string) =>
     clusters.filter((other) => {
       if (other === cluster) return false;

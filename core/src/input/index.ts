@@ -31,7 +31,7 @@ export { scenarioTree } from './formats/scenario/keys';
 export type { Scenario } from './formats/scenario/scenario';
 export { intendedWord } from './formats/schema/intended-word';
 export { isSettings } from './formats/settings/read';
-export { isNamedAfterServer, mayBeOurs } from './formats/sniff';
+export { isNamedAfterServer, isTemplateName, mayBeOurs } from './formats/sniff';
 export { adviceForUnreadableFile } from './import/instead';
 export type { ImportedDump, ImportResult, Inventory } from './import/inventory';
 export { asPartial, type MeasureOptions, measureCluster } from './import/prometheus/measure';

@@ -9,7 +9,9 @@ import type { Cluster } from '../input/cluster/cluster';
 import { baseOf } from '../input/cluster/described-in';
 import { adviceForUnreadableFile } from '../input/import/instead';
 import { withoutLaterStates } from './joining';
+import { isKustomizeInput } from './overlays';
 import { hasNode } from './proposal/drifted-nodes';
+import { isFoundTemplate } from './tree/scopes';
 import { unanswerable } from './unanswerable';
 import { unreadTopologyProblem } from './unread';
 import type { Workspace } from './workspace';
@@ -69,7 +71,10 @@ export function chooseCluster(
       ({ path, parsed }) => adviceForUnreadableFile(path, parsed.text) ?? [],
     );
     // A `companion` file was not requested by the user. It was read only because another file needs it.
-    const requestedFiles = workspace.files.filter(({ companion }) => !companion);
+    const requestedFiles = workspace.files.filter(
+      ({ companion, inFolder, path, parsed }) =>
+        !companion && !(inFolder && isKustomizeInput(path, parsed.text)),
+    );
     const problem =
       unreadTopologyProblem(workspace) ??
       wrongFileAdvice ??
@@ -117,10 +122,12 @@ function oneStateOfEach(clusters: readonly Cluster[], state: 'today' | 'proposed
 
 /**
  * Returns the clusters of the requested files. If those have none, as with a plan alone, returns the clusters of the
- * files that were read with them.
+ * files that were read with them, or of the templates in their folders.
  */
 function requestedClusters({ files, clusters }: Workspace): readonly Cluster[] {
-  const unrequestedPaths = new Set(files.filter(({ companion }) => companion).map(({ path }) => path));
+  const unrequestedPaths = new Set(
+    files.filter((file) => file.companion || isFoundTemplate(file)).map(({ path }) => path),
+  );
   const requested = clusters.filter(({ path }) => !unrequestedPaths.has(path));
   return requested.length > 0 ? requested : clusters;
 }

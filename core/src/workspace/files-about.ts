@@ -2,9 +2,9 @@ import type { Cluster } from '../input/cluster/cluster';
 import { baseOf, filesWithNodesOf } from '../input/cluster/described-in';
 import { hasPrometheusOf } from '../input/formats/operator/monitors';
 import { storageClassesIn } from '../input/formats/operator/volume-kind';
-import { baseDirective } from './files';
 import { folderOf, resolvePath, sameFolder } from './paths';
 import { clustersFor } from './placement';
+import { scopesOf } from './tree/scopes';
 import type { AnalysedFile, Workspace } from './workspace';
 
 /** Returns the paths of all files of a cluster: its topology files, plan, rules, policies and dumps. */
@@ -14,13 +14,12 @@ export function filesAbout(cluster: Cluster, { files, clusters, plans }: Workspa
   const dumpPath = cluster.running?.state.place.block.path;
   // If no dump could be read, the cluster's dumps are those in the folder named `state` beside its topology.
   const dumpFolder = dumpPath === undefined ? resolvePath(cluster.path, 'state') : folderOf(dumpPath);
-  const belongs = ({ path, parsed, read, dump }: AnalysedFile) => {
+  const belongs = (file: AnalysedFile) => {
+    const { path, read, dump } = file;
     if (dump !== undefined) return folderOf(path) === dumpFolder;
     if (read.rules === undefined && read.sql === undefined) return topologyAndPlanPaths.includes(path);
     // A file of rules or policies belongs to the cluster that its `base=` comment names, or else to the only cluster.
-    return clustersFor(clusters, path, baseDirective(parsed)?.value).some(
-      (one) => one === cluster || one === base,
-    );
+    return clustersFor(file, { clusters, files }).some((one) => one === cluster || one === base);
   };
   return files.filter(belongs).map(({ path }) => path);
 }
@@ -28,9 +27,11 @@ export function filesAbout(cluster: Cluster, { files, clusters, plans }: Workspa
 /** Returns the manifests without a cluster that add to its description: its TidbMonitor and its StorageClasses. */
 export function supportingFiles(cluster: Cluster, { files }: Workspace): AnalysedFile[] {
   if (cluster.kubernetes === undefined) return [];
+  const scopeOf = scopesOf(files);
   return files.filter(
     ({ path, parsed, read }) =>
       read.clusters.length === 0 &&
+      scopeOf(path) === scopeOf(cluster.path) &&
       (hasPrometheusOf(cluster, parsed) ||
         (sameFolder(path, cluster.path) && storageClassesIn(parsed).length > 0)),
   );

@@ -24,6 +24,8 @@ export interface InputFile {
    * skipped silently if it is not recognised.
    */
   readonly inFolder?: true;
+  /** Set if the user named neither the file's folder nor a file in it. It then joins only its own neighbours. */
+  readonly inSubfolder?: true;
   /** Set if the file is a dump, from the folder that `--state` names or from a folder named `state`. */
   readonly state?: true;
   /**

@@ -6,7 +6,6 @@ export { filesAbout } from './files-about';
 export { withScenarioInstances } from './joining';
 export { type NameUse, namesAround, nameWithin, sameName } from './names';
 export {
-  baseInOtherFolder,
   isDumpName,
   isLocalYaml,
   isPlanName,
@@ -14,18 +13,24 @@ export {
   isWorthReading,
   maxRelatedFiles,
   mayBelong,
-  neighboursOf,
-  relatedByContent,
-  topologiesOf,
+  mayConcernCluster,
   toReadWith,
-  withNeighbours,
 } from './neighbours';
-export { resolvePath, sameFolder } from './paths';
+export { isKustomizeInput } from './overlays';
+export { isSameName, nameOf, resolvePath, sameFolder } from './paths';
 export { planPath } from './plans';
 export type { OpenedCluster } from './proposal/proposal';
 export { differenceIn, type Proposal, proposalOf } from './proposal/proposal';
 export { type Renaming, renamingOf } from './rename/rename';
 export { nearestSetting, type SettingsByPath, settingsAmong } from './settings';
+export {
+  candidatesFor,
+  type FileView,
+  namedTopologies,
+  neighbourhoodOf,
+  referencesIn,
+  withNeighbours,
+} from './tree/neighbourhood';
 export { unanswerable } from './unanswerable';
 export { templateRefusal } from './unfilled';
 export { unreadParts } from './unread';

@@ -17,11 +17,15 @@ import { isSameObject, markPatchesAsFragments } from './overlays';
 import { resolvePath, sameFolder } from './paths';
 import { droppedValues } from './proposal/dropped-values';
 import { isPart } from './proposal/whole-or-part';
+import { isFoundTemplate, scopesOf } from './tree/scopes';
 
 /** A file with its syntax tree (`parsed`), and with the clusters, plan or rules that were read from it (`read`). */
 export interface ReadFile {
   readonly parsed: ParsedFile;
   readonly read: ReadResult;
+  /** How the file was found, as in `InputFile`. */
+  readonly inFolder?: true | undefined;
+  readonly inSubfolder?: true | undefined;
 }
 
 export interface Joined {
@@ -61,7 +65,10 @@ export function joinClusters(files: readonly ReadFile[], defaultBase?: string): 
     }),
   );
   // `markPatchesAsFragments` turns each manifest that only patches another into a fragment.
-  const clusters = markPatchesAsFragments(joinKubernetes(withTiupBases, basesOf(files)), files);
+  const clusters = markPatchesAsFragments(
+    joinKubernetes(withTiupBases, basesOf(files), scopesOf(files)),
+    files,
+  );
   return { clusters: clusters.map((cluster) => withKubernetesBase(cluster, clusters, files)), findings };
 }
 
@@ -101,10 +108,12 @@ function findBase(
   files: readonly ReadFile[],
   basePath: string | undefined,
 ): Cluster | undefined {
-  const candidates = files.filter(({ parsed }) =>
+  const candidates = files.filter((other) =>
     basePath === undefined
-      ? sameFolder(parsed.path, file.parsed.path) && !isCalledScaleOut(parsed)
-      : parsed.path === basePath && parsed !== file.parsed,
+      ? sameFolder(other.parsed.path, file.parsed.path) &&
+        !isCalledScaleOut(other.parsed) &&
+        !isFoundTemplate(other)
+      : other.parsed.path === basePath && other.parsed !== file.parsed,
   );
   const topologies = candidates
     .flatMap(({ read }) => read.clusters)

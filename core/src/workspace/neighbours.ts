@@ -1,11 +1,12 @@
 /**
- * Decides which files belong to a given file, by their names or by their content. The command line and the editor share
- * this code, so both see the same cluster.
+ * Decides which files belong to a given file, by their names or by their content. `neighbourhood.ts` searches by
+ * these rules.
  *
  * A file may build on another file, its *base*, as a scale-out file builds on a topology. It can name the base in a
  * *directive*, the comment `# regionwise: base=FILE`.
  */
 
+import { remembered } from '../base/collections/remembered';
 import { isToml } from '../base/text/toml/toml-file';
 import type { Directive } from '../base/text/tree/node';
 import type { Cluster } from '../input/cluster/cluster';
@@ -13,14 +14,13 @@ import { hasPrometheusOf } from '../input/formats/operator/monitors';
 import { storageClassesIn } from '../input/formats/operator/volume-kind';
 import type { Scenario } from '../input/formats/scenario/scenario';
 import { isSettings } from '../input/formats/settings/read';
-import { mayBeManifest, mayBeOurs, serverOfFile } from '../input/formats/sniff';
-import { baseDirective, type InputFile } from './files';
+import { hasOurKeys, mayBeOurs, serverOfFile } from '../input/formats/sniff';
+import { baseDirective } from './files';
 import type { ReadFile } from './join';
 import { isKustomization } from './overlays';
-import { resolvePath, sameFolder, withSlashes } from './paths';
+import { nameOf, resolvePath, sameFolder, withSlashes } from './paths';
 import { planPath } from './plans';
 import { areVersions, isPart } from './proposal/whole-or-part';
-import { analyseFile } from './workspace';
 
 /** A file that belongs to another one by its name. */
 export interface Neighbour {
@@ -46,7 +46,7 @@ const dumpNames = [
   'describe-balance-region',
 ].map((name) => `state/${name}.json`);
 
-/** A folder with more files than this is not searched for related files. It is read only if the user names it. */
+/** The most files of a folder that are searched for neighbours by their content. */
 export const maxRelatedFiles = 100;
 
 /** The maximum length of a related file. A longer file is assumed to be generated, and is not read. */
@@ -73,15 +73,22 @@ export function isDumpName(path: string): boolean {
  * - to a topology: its plan, its scenario, its named base, and the dumps beside that base or else beside itself;
  * - to a file of rules or policies: its named base, or else `topology.yaml` and `topology.yml`.
  *
- * A base always comes with its plan.
+ * A base always comes with its plan. `listing` has the names in the file's folder.
  */
-export function neighboursOf(path: string, directives: readonly Directive[]): readonly Neighbour[] {
-  const fileName = path.slice(path.lastIndexOf('/') + 1);
+export function neighboursOf(
+  path: string,
+  directives: readonly Directive[],
+  listing: readonly string[] = [],
+): readonly Neighbour[] {
+  const fileName = nameOf(path);
   const implied = (names: readonly string[]) => names.map((name) => ({ name, named: false }));
   if (isPlanName(fileName))
     return implied([...['.yaml', '.yml'].map((end) => fileName.replace(planName, end)), ...dumpNames]);
   // PD's file says which labels a store needs.
-  if (isToml(fileName)) return serverOfFile(fileName) === 'tikv' ? implied(['pd.toml']) : [];
+  if (isToml(fileName))
+    return serverOfFile(fileName) === 'tikv'
+      ? implied(['pd.toml', ...listing.filter((name) => serverOfFile(name) === 'pd')])
+      : [];
   const baseNames = basesOf(directives);
   const bases = [...baseNames.map((name) => ({ name, named: true })), ...implied(baseNames.map(planPath))];
   const hasBaseDirective = directives.some(({ name }) => name === 'base');
@@ -134,15 +141,13 @@ export function mayBelong(name: string): boolean {
 
 /** Returns true if a file's text may be a plan, a topology, a scale-out file, a manifest, rules or policies. */
 export function isWorthReading(name: string, text: string): boolean {
-  if (text.length > maxCharacters) return false;
-  if (isPlacementName(name)) return mayBeOurs(name, text);
-  return (
-    isPlanName(name) ||
-    isKustomization(name) ||
-    mayBeManifest(text) ||
-    /\bStorageClass\b/.test(text) ||
-    /\b[a-z]+_servers["']?[ \t]*:/.test(text)
-  );
+  return text.length <= maxCharacters && mayConcernCluster(name, text);
+}
+
+/** Returns false for a file that has nothing to do with TiDB, without parsing it. */
+export function mayConcernCluster(path: string, text: string): boolean {
+  if (isPlacementName(path)) return mayBeOurs(path, text);
+  return isKustomization(path) || hasOurKeys(path, text) || /\bkind["']?:\s*["']?StorageClass\b/.test(text);
 }
 
 /**
@@ -262,12 +267,15 @@ function lowerCasePlanPath({ parsed }: ReadFile): string {
   return planPath(parsed.path).toLowerCase();
 }
 
-/** Returns the files of a folder to read with `path`. In a large folder, those are only the file itself and its plan. */
+/** Returns the names of a folder whose files are searched by their content. */
+export const namesToSearch = remembered((listing: readonly string[]): readonly string[] =>
+  listing.filter(mayBelong).sort().slice(0, maxRelatedFiles),
+);
+
+/** Returns the files of a folder to read with `path`: the file itself, its plan, and those that are searched. */
 export function toReadWith<F extends { readonly path: string }>(path: string, folder: readonly F[]): F[] {
-  const candidates = folder.filter((file) => file.path === path || mayBelong(file.path));
-  return candidates.filter(
-    (file) => candidates.length <= maxRelatedFiles || [path, planPath(path)].includes(file.path),
-  );
+  const paths = new Set([path, planPath(path), ...namesToSearch(folder.map((file) => file.path))]);
+  return folder.filter((file) => paths.has(file.path));
 }
 
 /**
@@ -283,26 +291,4 @@ function clusterNames(clusters: readonly Cluster[]): ReadonlySet<string> {
       return joins === undefined ? [ownName] : [ownName, `${kind} ${joins.namespace}/${joins.name.value}`];
     }),
   );
-}
-
-/**
- * Returns the file at `path` and the files of the folder that belong to it. The latter get the flag `companion`,
- * which here means that the user did not request them. Returns no files if the folder has no file at `path`.
- */
-export function withNeighbours(path: string, folder: readonly InputFile[]): InputFile[] {
-  const file = folder.find((one) => one.path === path);
-  if (file === undefined) return [];
-  const mainFile = analyseFile(path, file.text);
-  const others = folder.filter((one) => one !== file && isWorthReading(one.path, one.text));
-  const paths = new Set([
-    ...neighboursOf(path, mainFile.parsed.directives).map(({ name }) => resolvePath(path, name)),
-    ...relatedByContent(
-      mainFile,
-      others.map((one) => analyseFile(one.path, one.text)),
-    ).map((one) => one.path),
-  ]);
-  return [
-    file,
-    ...others.flatMap((one) => (paths.has(one.path) ? [{ ...one, companion: true as const }] : [])),
-  ];
 }

@@ -3,10 +3,17 @@
 import type { ParsedFile } from '../base/text/tree/node';
 import { asMap, asScalar, find, itemsAt } from '../base/text/tree/walk';
 import type { Cluster } from '../input/cluster/cluster';
+import type { ReadFile } from './join';
 import { resolvePath } from './paths';
+import { scopesOf } from './tree/scopes';
 
 export function isKustomization(path: string): boolean {
   return /(?:^|\/)kustomization\.ya?ml$/i.test(path);
+}
+
+/** Returns true for a kustomization, or a JSON patch of some object's `spec`. Either may be another application's. */
+export function isKustomizeInput(path: string, text: string): boolean {
+  return isKustomization(path) || (/\bpath["']?:\s*["']?\/spec\//.test(text) && /\bop["']?:/.test(text));
 }
 
 /**
@@ -15,18 +22,24 @@ export function isKustomization(path: string): boolean {
  */
 export function markPatchesAsFragments(
   clusters: readonly Cluster[],
-  files: readonly { readonly parsed: ParsedFile }[],
+  files: readonly ReadFile[],
 ): readonly Cluster[] {
   const kustomizations = files.flatMap(({ parsed }) => (isKustomization(parsed.path) ? parsed : []));
   const patches = kustomizations.flatMap((file) => pathsUnder(file, 'patches', 'patchesStrategicMerge'));
   const resources = kustomizations.flatMap((file) => pathsUnder(file, 'resources'));
   const isWholeWith = ({ kind, fragment, version, path }: Cluster, origin: string) =>
     kind === 'tidbcluster' && !fragment && version.origin === origin && !patches.includes(path);
+  const scopeOf = scopesOf(files);
   return clusters.map((cluster) => {
     if (cluster.kubernetes && patches.includes(cluster.path))
       return { ...cluster, fragment: true, isPatch: true };
     if (!isWholeWith(cluster, 'default') || resources.includes(cluster.path)) return cluster;
-    const hasBase = clusters.some((other) => isWholeWith(other, 'file') && isSameObject(cluster, other));
+    const hasBase = clusters.some(
+      (other) =>
+        isWholeWith(other, 'file') &&
+        isSameObject(cluster, other) &&
+        scopeOf(other.path) === scopeOf(cluster.path),
+    );
     return hasBase ? { ...cluster, fragment: true } : cluster;
   });
 }

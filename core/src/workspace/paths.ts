@@ -53,3 +53,8 @@ export function resolvePath(from: string, target: string): string {
   }
   return root + parts.join('/');
 }
+
+/** Returns whether two names are equal, ignoring case and Unicode normalization as some file systems do. */
+export function isSameName(one: string, other: string): boolean {
+  return one.normalize().toLowerCase() === other.normalize().toLowerCase();
+}

@@ -9,11 +9,13 @@ import type { Cluster } from '../input/cluster/cluster';
 import type { Placement } from '../input/cluster/placement';
 import type { TiflashStatement } from '../input/cluster/tiflash-statements';
 import { bareKeyFindings } from '../input/formats/pd/rules/read';
+import { isTemplateName } from '../input/formats/sniff';
 import { pdSetting } from '../model/description/settings/pd-config';
 import { baseDirective, baseNotFound } from './files';
 import type { ReadFile } from './join';
-import { resolvePath, sameFolder } from './paths';
+import { folderOf, resolvePath, sameFolder } from './paths';
 import { areVersions } from './proposal/whole-or-part';
+import { scopesOf } from './tree/scopes';
 
 const noBase = tr(
   'The topology “{base}” of these policies was not found, or is not a complete cluster, so that labels are not compared. Correct the path, which is relative to this file.',
@@ -31,11 +33,12 @@ export function applyPlacement(clusters: readonly Cluster[], files: readonly Rea
   const placementByCluster = new Map<Cluster, Placement>();
   const tiflashByCluster = new Map<Cluster, readonly TiflashStatement[]>();
   const findings: Finding[] = [];
-  for (const { parsed, read } of files) {
+  for (const file of files) {
+    const { parsed, read } = file;
     const { rules, sql } = read;
     if (rules === undefined && sql === undefined) continue;
     const base = baseDirective(parsed);
-    const owners = clustersFor(clusters, parsed.path, base?.value);
+    const owners = clustersFor(file, { clusters, files });
     const acceptsRawKeys = owners.some((cluster) => pdSetting(cluster, 'pd-server.key-type') === 'raw');
     // PD rejects start and end keys that are not encoded, unless it accepts raw keys. The rules of a dump need no
     // check, because PD has accepted them already.
@@ -67,17 +70,32 @@ export function applyPlacement(clusters: readonly Cluster[], files: readonly Rea
 }
 
 /**
- * Returns the cluster that the file at `path` applies to, with its other versions. If `base` is given, looks only in
- * that file. Otherwise looks in the folder of `path`, or among all clusters if that folder has none. Returns none if it
- * finds different clusters. A proposal is left out unless `base` names it, because it takes over the rules of today.
+ * Returns the cluster that a file applies to, with its other versions. If the file names a base, looks only there.
+ * Otherwise looks in its folder, and then among the clusters that the user named with it. Returns none if it finds
+ * different clusters. A proposal is left out unless it is the named base, because it takes over the rules of today.
  */
-export function clustersFor(clusters: readonly Cluster[], path: string, base: string | undefined): Cluster[] {
+export function clustersFor(
+  { parsed, read, inFolder }: ReadFile,
+  { clusters, files }: { readonly clusters: readonly Cluster[]; readonly files: readonly ReadFile[] },
+): Cluster[] {
+  const { path } = parsed;
+  const base = baseDirective(parsed)?.value;
   const wholeClusters = clusters.filter(({ fragment }) => !fragment);
   const basePath = base === undefined ? undefined : resolvePath(path, base);
   if (basePath !== undefined) return ofOneCluster(wholeClusters.filter((one) => one.path === basePath));
   const deployed = wholeClusters.filter((cluster) => cluster.base === undefined);
-  const inSameFolder = deployed.filter((cluster) => sameFolder(cluster.path, path));
-  return ofOneCluster(inSameFolder.length === 0 ? deployed : inSameFolder);
+  const scopeOf = scopesOf(files);
+  const inScope = deployed.filter((cluster) => scopeOf(cluster.path) === scopeOf(path));
+  const nearestFirst = [
+    inScope.filter((cluster) => sameFolder(cluster.path, path)),
+    read.rules
+      ? deployed.filter(
+          (cluster) => resolvePath(cluster.path, 'state') === folderOf(path) && !isTemplateName(cluster.path),
+        )
+      : [],
+    inFolder ? inScope : deployed,
+  ];
+  return ofOneCluster(nearestFirst.find((found) => found.length > 0) ?? []);
 }
 
 function ofOneCluster([first, ...others]: readonly Cluster[]): Cluster[] {

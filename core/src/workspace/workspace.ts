@@ -8,6 +8,7 @@ import type { ParsedFile, YamlNode } from '../base/text/tree/node';
 import { withoutOfflineMarks } from '../input/cluster/as-running';
 import type { Cluster } from '../input/cluster/cluster';
 import { isWorse, stateOfWord } from '../input/cluster/shown';
+import { withoutForeignLimits } from '../input/formats/operator/detect';
 import { withPrometheus } from '../input/formats/operator/monitors';
 import { storageClassesIn, withStorageClasses } from '../input/formats/operator/volume-kind';
 import { type Dump, readDump } from '../input/formats/pd/dump';
@@ -18,7 +19,7 @@ import { replacedRuleDumps } from '../input/formats/pd/state';
 import type { Plan } from '../input/formats/plan/plan';
 import { type ReadResult, readParsed } from '../input/formats/read';
 import type { Governed, InputFile } from './files';
-import { joinClusters } from './join';
+import { joinClusters, type ReadFile } from './join';
 import { kubernetesUpdates } from './kubernetes-updates';
 import { folderOf } from './paths';
 import { applyPlacement } from './placement';
@@ -29,12 +30,11 @@ import { applyState } from './state';
 import { Stopwatch } from './stopwatch';
 import { withSuspectLabels } from './suspect-labels';
 import { withTenants } from './tenants';
+import { scopesOf } from './tree/scopes';
 
 /** A single file with its syntax tree (`parsed`), and with the clusters, plan or rules that were read from it (`read`). */
-export interface AnalysedFile {
+export interface AnalysedFile extends ReadFile {
   readonly path: string;
-  readonly parsed: ParsedFile;
-  readonly read: ReadResult;
   /** True if the user did not request the file, and it is read only because another file needs it. */
   readonly companion: boolean;
   /** The settings files that apply to this file, nearest first. */
@@ -79,7 +79,7 @@ export interface WorkspaceOptions extends VersionOptions {
 export function analyseFile(path: string, text: string, previous?: AnalysedFile): AnalysedFile {
   if (previous !== undefined && previous.dump === undefined && previous.parsed.text === text)
     return { ...previous, companion: false, governed: [], encoding: undefined };
-  const parsed = parseFile(path, text, previous?.parsed);
+  const parsed = withoutForeignLimits(parseFile(path, text, previous?.parsed));
   return { path, parsed, read: readParsed(parsed), companion: false, governed: [], encoding: undefined };
 }
 
@@ -132,6 +132,8 @@ export function openWorkspace(
       ...read,
       companion: file.companion === true,
       governed: file.governed ?? [],
+      inFolder: file.inFolder,
+      inSubfolder: file.inSubfolder,
       encoding: file.encoding,
       unreadable: file.unreadable,
     };
@@ -149,8 +151,13 @@ export function openWorkspace(
   const classFiles = parsedFiles.filter((file) => storageClassesIn(file).length > 0);
   const classFilesBeside = (cluster: Cluster) =>
     classFiles.filter(({ path }) => folderOf(path) === folderOf(cluster.path));
+  const scopeOf = scopesOf(analysed);
+  const filesByScope = groupBy(parsedFiles, ({ path }) => scopeOf(path));
   const withMonitoring = joined.clusters.map((cluster) =>
-    withStorageClasses(withPrometheus(cluster, parsedFiles), classFilesBeside(cluster)),
+    withStorageClasses(
+      withPrometheus(cluster, filesByScope.get(scopeOf(cluster.path)) ?? []),
+      classFilesBeside(cluster),
+    ),
   );
   const withVersions = withMonitoring.map((cluster) => {
     const named = options.clusterName === undefined ? cluster : { ...cluster, tiupName: options.clusterName };

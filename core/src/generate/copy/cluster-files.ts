@@ -65,10 +65,8 @@ function placementFiles({ cluster, workspace }: OpenedCluster, today: OpenedClus
   const isPlacement = ({ read, dump }: AnalysedFile) => !dump && (read.rules ?? read.sql) !== undefined;
   const own = workspace.files
     .filter(isPlacement)
-    .filter(({ path, parsed }) =>
-      clustersFor(workspace.clusters, path, baseDirective(parsed)?.value).some(
-        (one) => one.path === cluster.path && one.name === cluster.name,
-      ),
+    .filter((file) =>
+      clustersFor(file, workspace).some((one) => one.path === cluster.path && one.name === cluster.name),
     );
   const inherited = [...workspace.files, ...(today?.workspace.files ?? [])].filter(
     (file) => isPlacement(file) && isInForce(file) && own.every(({ path }) => path !== file.path),

@@ -35,9 +35,30 @@ export function isNamedAfterServer(path: string): boolean {
   );
 }
 
-/** Returns whether a text may hold objects of TiDB Operator. If it returns false, the text certainly has none. */
-export function mayBeManifest(text: string): boolean {
-  return /\bpingcap\.com\b/.test(text);
+/**
+ * Returns whether a YAML text has the keys by which one of our formats is recognised. It is stricter than `mayBeOurs`,
+ * because much of a repository's YAML has a word such as "server" somewhere.
+ */
+export function hasOurKeys(path: string, text: string): boolean {
+  if (ownFileNames.test(path) || /\bpingcap\.com\b|TidbCluster|(?:pd|tikv|tidb)_servers/.test(text))
+    return true;
+  // No other Kubernetes object is a topology, a plan or a scenario.
+  if (/^apiVersion:/m.test(text)) return false;
+  return essentialKeys.some((patterns) => patterns.every((pattern) => pattern.test(text)));
+}
+
+/** Each row has what a text needs to be a topology, one with a misspelt section, a plan, a scenario, or rules. */
+const essentialKeys = [
+  [/_servers|_masters|_workers|server_configs|monitored["']?\s*[:：]/],
+  [/\w[_ -]?serv\w{0,4}["']?\s*[:：]|alertmanagers/i, /\bhost["']?\s*[:：]/],
+  [/\b(?:workload|objectives)["']?\s*[:：]/],
+  [/\btopology["']?\s*[:：]/, /\b(?:events|writes)["']?\s*[:：]/],
+  [/\b(?:group_id|label_constraints|location_labels|is_witness|override)["']?\s*:/],
+];
+
+/** Returns true for the name of a template that may give YAML, such as `topology.yaml.j2` or `topology.tftpl`. */
+export function isTemplateName(path: string): boolean {
+  return /(?:\.ya?ml|(?:^|[/\\])[^./\\]+)\.(?:tftpl|tpl|j2)$/i.test(path);
 }
 
 /** Matches the file names of plans, scenarios and settings. */

@@ -145,7 +145,15 @@ export function filesToReopen(cluster: Cluster, workspace: Workspace): readonly 
  * - `state` is true for a dump.
  * - `companion` is true for a file that is read only because another file needs it.
  */
-function toInputFile({ path, parsed: { text, whole }, dump, companion, governed }: AnalysedFile): InputFile {
+function toInputFile({
+  path,
+  parsed: { text, whole },
+  dump,
+  companion,
+  governed,
+  inFolder,
+  inSubfolder,
+}: AnalysedFile): InputFile {
   return {
     path,
     text,
@@ -153,6 +161,8 @@ function toInputFile({ path, parsed: { text, whole }, dump, companion, governed 
     ...(whole && { whole }),
     ...(dump && { state: true }),
     ...(companion && { companion }),
+    ...(inFolder && { inFolder }),
+    ...(inSubfolder && { inSubfolder }),
   };
 }
 

@@ -5,7 +5,7 @@ import { simulate } from '#core/commands/simulate';
 import { volumeKindsByPod } from '#core/input/formats/operator/volume-kind';
 import { differenceOf } from '#core/model/difference/difference';
 import { podMovesOf } from '#core/model/difference/pod-moves';
-import { withNeighbours } from '#core/workspace/neighbours';
+import { withNeighbours } from '#core/workspace/tree/neighbourhood';
 import { openWorkspace } from '#core/workspace/workspace';
 import { partOf } from '../../../../tools/mocha/runs';
 import { filesOf } from './manifest-pairs';

@@ -1,28 +1,44 @@
 /** This module selects the files of a folder that are worth reading, so that unrelated data does not slow a run. */
-import { open, readFile, stat } from 'node:fs/promises';
+import { readFileSync, statSync } from 'node:fs';
+import { open } from 'node:fs/promises';
+import { basename } from 'node:path';
 import { limits } from '#core/base';
 import { isPlainTopology } from '#core/commands';
-import { isNamedAfterServer, mayBeOurs } from '#core/input';
+import { adviceForUnreadableFile, isNamedAfterServer, isTemplateName, mayBeOurs } from '#core/input';
+import { isKustomizeInput, mayConcernCluster } from '#core/workspace';
 import { decode } from '../../files/decode';
 
 /** The number of bytes that are read from the start of a JSON file. That is enough to recognise PD's placement rules. */
 const headBytes = 4096;
 
+export function isYamlName(path: string): boolean {
+  return /\.ya?ml$/i.test(path);
+}
+
 /**
- * Returns true for any YAML file, and for a server's TOML file. Returns true for a JSON or SQL file if it is within the size limit and may be in a
- * format that Regionwise reads.
+ * Returns true if a file may be about TiDB, without parsing it. YAML that is too large or cannot be opened counts, so
+ * that the attempt to read it decides.
  */
 export async function isCandidateInput(absolutePath: string): Promise<boolean> {
-  if (/\.ya?ml$/i.test(absolutePath)) return true;
-  if (/\.toml$/i.test(absolutePath)) return mayBeOurs(absolutePath, '') || isNamedAfterServer(absolutePath);
-  const isJson = /\.json$/i.test(absolutePath);
-  if (!isJson && !/\.sql$/i.test(absolutePath)) return false;
+  const name = basename(absolutePath);
+  if (/\.toml$/i.test(name)) return mayBeOurs(name, '') || isNamedAfterServer(name);
+  const isYaml = isYamlName(name);
+  if (!isYaml && !isTemplateName(name) && !/\.(?:json|sql)$/i.test(name)) return false;
+  // An empty or broken file of this name is a failed export, which its owner should hear of.
+  if (/^topology\.ya?ml$/i.test(name)) return true;
   try {
-    if ((await stat(absolutePath)).size > limits.fileLength) return false;
-    const bytes = isJson ? await readFirstBytes(absolutePath, headBytes) : await readFile(absolutePath);
-    return mayBeOurs(absolutePath, decode(bytes));
+    // For thousands of small files, synchronous calls take a fraction of the time.
+    if (statSync(absolutePath).size > limits.fileLength) return isYaml;
+    const text = decode(
+      /\.json$/i.test(name) ? await readFirstBytes(absolutePath, headBytes) : readFileSync(absolutePath),
+    );
+    return (
+      mayConcernCluster(name, text) ||
+      isKustomizeInput(name, text) ||
+      (isYaml && adviceForUnreadableFile(name, text) !== undefined)
+    );
   } catch {
-    return false;
+    return isYaml;
   }
 }
 

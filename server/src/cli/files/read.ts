@@ -10,16 +10,16 @@ import { alternativesSuffix } from '#core/commands';
 import { looksPasted } from '#core/input';
 import { analyseFile, type Governed, type InputFile, isDumpName, isPlanName } from '#core/workspace';
 import { decode, decodeText } from '../../files/decode';
-import { maxBytesOf, toRelatedFile, whyUnreadable } from '../../files/input-file';
+import { whyUnreadable } from '../../files/input-file';
 import { nodeDisk } from '../../files/node-disk';
 import { errorCodeOrMessage, readText } from '../../files/read-text';
 import { cliMessages } from '../messages';
 import type { Terminal } from '../terminal';
 import { inputTooLongMessage, readAtMost, readStream } from './bounded';
-import { hasLateTopology, isCandidateInput, readFirstBytes } from './candidates';
+import { hasLateTopology, isCandidateInput, isYamlName, readFirstBytes } from './candidates';
 import { type Entry, listFolderEntries } from './entries';
 import { absolutePath, inRealFolder, realPath } from './location';
-import { type LocatedFile, RelatedFileFinder } from './related-files';
+import { type LocatedFile, RelatedFileLoader } from './related-files';
 import { SettingsLookup } from './settings';
 import { withListedSpelling } from './spelling';
 
@@ -93,6 +93,9 @@ async function readOperands(
   for (const path of paths)
     absoluteByOperand.set(path, await withListedSpelling(absolutePath(terminal.cwd, path)));
   const absoluteOperands = new Set(absoluteByOperand.values());
+  const namedFolders = new Set(absoluteOperands);
+  for (const operand of absoluteOperands)
+    if ((await stat(operand).catch(() => undefined))?.isFile()) namedFolders.add(dirname(operand));
   let stdinPath: string | undefined;
   for (const path of paths) {
     if (path === '-') {
@@ -126,9 +129,11 @@ async function readOperands(
       if (filesByAbsolutePath.has(file) || seenInRealFolder.has(identity)) continue;
       seenInRealFolder.add(identity);
       const fileOrError = await readInputFile(file, toDisplayPath(file), absoluteOperands.has(file));
-      filesByAbsolutePath.set(file, 'text' in fileOrError ? fileOrError : undefined);
-      if ('text' in fileOrError)
-        files.push(absoluteOperands.has(file) ? fileOrError : { ...fileOrError, inFolder: true });
+      const found: Pick<InputFile, 'inFolder' | 'inSubfolder'> = absoluteOperands.has(file)
+        ? {}
+        : { inFolder: true, ...(!namedFolders.has(dirname(file)) && { inSubfolder: true }) };
+      filesByAbsolutePath.set(file, 'text' in fileOrError ? { ...fileOrError, ...found } : undefined);
+      if ('text' in fileOrError) files.push({ ...fileOrError, ...found });
       else (expansion.isFolder ? folderErrors : refusals).push(fileOrError);
       // Keep an unreadable plan, so that only its own cluster is refused and the other clusters are answered.
       if (!('text' in fileOrError) && expansion.isFolder && isPlanName(file))
@@ -228,24 +233,24 @@ async function readRelatedFiles(
   filesByAbsolutePath: ReadonlyMap<string, InputFile | undefined>,
   withDumps: boolean,
 ): Promise<{ readonly files: LocatedFile[]; readonly hasLeftLink: boolean }> {
-  const readRelated = async (absolute: string, path: string) =>
-    toRelatedFile(path, await readText(nodeDisk, absolute, maxBytesOf(path)));
   // The search of a folder also finds `state/rules.json`. Beside a topology, that is a dump and no file of rules.
   const givenFiles = new Map(
     [...filesByAbsolutePath].filter(([, file]) => !(withDumps && file?.inFolder && isDumpName(file.path))),
   );
-  const finder = new RelatedFileFinder(givenFiles, readRelated, withDumps);
+  const loader = new RelatedFileLoader(givenFiles, withDumps);
   const relatedFiles: LocatedFile[] = [];
   for (const [absolute, file] of givenFiles) {
-    if (file !== undefined) relatedFiles.push(...(await finder.findFor({ file, absolute })));
+    if (file !== undefined) relatedFiles.push(...(await loader.loadFor({ file, absolute })));
   }
-  return { files: relatedFiles, hasLeftLink: finder.hasLeftLink };
+  return { files: relatedFiles, hasLeftLink: loader.hasLeftLink };
 }
 
 /** The files that one operand expands to, as absolute paths. */
 interface OperandExpansion {
   readonly isFolder: boolean;
   readonly files: string[];
+  /** True if YAML was skipped, so that the folder does not count as empty. */
+  hasUnrelatedYaml?: true;
   /** The subfolders that cannot be listed. */
   readonly unreadableFolders: { readonly folder: string; readonly error: unknown }[];
 }
@@ -257,7 +262,7 @@ async function expandOperand(path: string, absolute: string): Promise<OperandExp
       const expansion: OperandExpansion = { isFolder: true, files: [], unreadableFolders: [] };
       await walk(absolute, await listFolderEntries(absolute), expansion);
       const isEmpty = expansion.files.length + expansion.unreadableFolders.length === 0;
-      return isEmpty ? message(cliMessages.emptyFolder, { path }) : expansion;
+      return isEmpty && !expansion.hasUnrelatedYaml ? message(cliMessages.emptyFolder, { path }) : expansion;
     }
     // Accept a pipe, as in `regionwise check <(generate)`.
     if (stats.isFile() || stats.isFIFO())
@@ -276,6 +281,7 @@ async function walk(folder: string, entries: readonly Entry[], expansion: Operan
     const path = join(folder, name);
     if (!isFolder) {
       if (await isCandidateInput(path)) expansion.files.push(path);
+      else if (isYamlName(name)) expansion.hasUnrelatedYaml = true;
     } else if (name !== 'node_modules' && name !== '.git' && !name.endsWith(alternativesSuffix)) {
       try {
         await walk(path, await listFolderEntries(path), expansion);

@@ -1,26 +1,27 @@
-/** This module finds the files related to a file from the command line, such as its plan and its dumps. */
+/** This module loads from the disk what the core's search for neighbours asks for, such as plans and dumps. */
 
-import { readdir } from 'node:fs/promises';
-import { basename, dirname, join, resolve } from 'node:path';
-import { findDirectives } from '#core/base';
+import { readdirSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
+import { cached, findDirectives, remembered } from '#core/base';
 import { scenarioIn } from '#core/check';
 import { mayBeOurs } from '#core/input';
 import {
   analyseFile,
-  baseInOtherFolder,
+  candidatesFor,
+  type FileView,
   type InputFile,
   isDumpName,
   isPlanName,
+  isSameName,
+  isScenarioName,
   isWorthReading,
-  maxRelatedFiles,
-  mayBelong,
-  neighboursOf,
-  relatedByContent,
+  neighbourhoodOf,
   resolvePath,
-  topologiesOf,
 } from '#core/workspace';
+import { maxBytesOf, toRelatedFile } from '../../files/input-file';
+import { nodeDisk } from '../../files/node-disk';
+import { readText } from '../../files/read-text';
 import { absolutePath } from './location';
-import { isSameName } from './spelling';
 
 /** A file with its absolute path. */
 export interface LocatedFile {
@@ -28,146 +29,110 @@ export interface LocatedFile {
   readonly absolute: string;
 }
 
-/** Reads the file at `absolute` and gives it the display path `path`. Returns undefined if there is no such file. */
-export type ReadRelatedFile = (absolute: string, path: string) => Promise<InputFile | undefined>;
+/** The display path and the absolute path of a file that need not exist. */
+interface Location {
+  readonly path: string;
+  readonly absolute: string;
+}
 
-export class RelatedFileFinder {
-  /** The files that are already part of the run, by absolute path. The value is undefined if a file could not be read. */
-  private readonly knownFiles: Map<string, InputFile | undefined>;
-  private readonly listingCache = new Map<string, Promise<readonly string[]>>();
-  /** The folders that need no further search: all their candidate files are known, or they have too many to read. */
-  private readonly finishedFolders = new Set<string>();
+const analysisOf = remembered(({ path, text }: InputFile) => analyseFile(path, text));
+
+/** Finds the references without parsing a topology, which most runs then parse only once. */
+const referencesOf = remembered((file: InputFile) => ({
+  directives: findDirectives({ path: file.path, text: file.text, start: 0 }, []),
+  scenario: scenarioIn(file),
+}));
+
+export class RelatedFileLoader implements FileView<Location> {
+  /** The files read so far, by absolute path. The value is undefined if a file is missing or could not be read. */
+  private readonly loaded: Map<string, InputFile | undefined>;
+  /** The absolute paths of the files that are part of the run. */
+  private readonly included: Set<string>;
+  private readonly listings = new Map<string, readonly string[]>();
+  private readonly locations = new Map<string, Location | undefined>();
   /** True once a file has named another by a `..` that leaves a linked folder. */
   hasLeftLink = false;
 
-  /**
-   * `givenFiles` has the files of the run by absolute path. `withDumps` enables the search for dumps, and is false if
-   * `--state` names their folder.
-   */
+  /** `givenFiles` has the files of the run by absolute path. `withDumps` is false if `--state` names the dumps. */
   constructor(
-    givenFiles: ReadonlyMap<string, InputFile | undefined>,
-    private readonly read: ReadRelatedFile,
+    private readonly givenFiles: ReadonlyMap<string, InputFile | undefined>,
     private readonly withDumps: boolean,
   ) {
-    this.knownFiles = new Map(givenFiles);
+    this.loaded = new Map(givenFiles);
+    this.included = new Set(givenFiles.keys());
   }
 
-  /** Returns the related files of `source` that have not been found before. */
-  async findFor(source: LocatedFile): Promise<LocatedFile[]> {
+  /** Returns the neighbours of `source` that are not yet part of the run. */
+  async loadFor(source: LocatedFile): Promise<LocatedFile[]> {
     if (!mayBeOurs(source.file.path, source.file.text)) return [];
-    const related = [...(await this.findByName(source)), ...(await this.findByContent(source))];
-    const { path, text } = source.file;
-    for (const name of baseInOtherFolder(path, findDirectives({ path, text, start: 0 }, []))) {
-      const absolute = this.locate(source.absolute, name);
-      const file = this.knownFiles.get(absolute);
-      if (file !== undefined) related.push(...(await this.findByContent({ file, absolute })));
-    }
-    for (const file of [source, ...related]) related.push(...(await this.findForScenario(file)));
-    return related;
-  }
-
-  /**
-   * Returns the topologies that a scenario names, and their related files. Returns nothing if the file is not a
-   * scenario.
-   */
-  private async findForScenario({ file, absolute }: LocatedFile): Promise<LocatedFile[]> {
-    const scenario = scenarioIn(file);
+    const main = { path: source.file.path, absolute: source.absolute };
+    if (!(await this.loadCandidates(main))) return [];
+    const isScenario = referencesOf(source.file).scenario !== undefined;
     const related: LocatedFile[] = [];
-    for (const name of scenario === undefined ? [] : topologiesOf(scenario)) {
-      const topologies = await this.readIfNew(this.locate(absolute, name), resolvePath(file.path, name), {});
-      for (const topology of topologies) related.push(topology, ...(await this.findFor(topology)));
-    }
-    // `companion` marks a file that is read only because another file needs it. Such a file gets no findings.
-    return related.map((located) => ({ ...located, file: { ...located.file, companion: true } }));
-  }
-
-  /** Returns the file's neighbours, which belong to it by their names or by a `# regionwise:` directive in its text. */
-  private async findByName({ file, absolute }: LocatedFile): Promise<LocatedFile[]> {
-    const { path, text } = file;
-    const folderListing = await this.namesIn(dirname(absolute));
-    const related: LocatedFile[] = [];
-    for (const { name } of neighboursOf(path, findDirectives({ path, text, start: 0 }, []))) {
-      const isDump = isDumpName(name);
-      if (isDump && !this.withDumps) continue;
-      // Most candidate names do not exist, so check the folder listing before trying to read the file.
-      const [firstSegment = ''] = name.split('/');
-      if (
-        !firstSegment.startsWith('.') &&
-        !folderListing.some((listed) => isSameName(listed, firstSegment)) &&
-        !name.startsWith('/')
-      )
-        continue;
-      const getsFindings = isPlanName(name) || /\.scenario\.yaml$/.test(name);
-      // `state` marks a file as a dump.
-      const fileFlags = {
-        ...(isDump ? { state: true as const } : {}),
-        ...(getsFindings ? {} : { companion: true as const }),
+    for (const { file: location, link } of neighbourhoodOf<Location>(main, this)) {
+      const { path, absolute } = location;
+      const file = this.loaded.get(absolute);
+      if (file === undefined || this.included.has(absolute)) continue;
+      this.included.add(absolute);
+      const getsFindings = !isScenario && link !== 'listed' && (isPlanName(path) || isScenarioName(path));
+      const flags: Pick<InputFile, 'state' | 'companion'> = {
+        ...(link === 'implied' && isDumpName(path) && { state: true }),
+        ...(!getsFindings && { companion: true }),
       };
-      related.push(
-        ...(await this.readIfNew(this.locate(absolute, name), resolvePath(path, name), fileFlags)),
-      );
+      related.push({ file: { ...file, ...flags }, absolute });
     }
+    // A scenario that is checked along with its topology needs its own neighbours.
+    for (const scenario of related.filter(({ file }) => isScenarioName(file.path)))
+      related.push(...(await this.loadFor(scenario)));
     return related;
   }
 
-  /** Returns the other files of the folder that belong to this file, judged by their content. */
-  private async findByContent({ file, absolute }: LocatedFile): Promise<LocatedFile[]> {
-    const folder = dirname(absolute);
-    if (this.finishedFolders.has(folder)) return [];
-    const names = (await this.namesIn(folder)).filter(
-      (name) => name !== basename(absolute) && mayBelong(name),
-    );
-    if (names.length > maxRelatedFiles || names.every((name) => this.knownFiles.has(join(folder, name)))) {
-      this.finishedFolders.add(folder);
-      return [];
-    }
-    const others: LocatedFile[] = [];
-    for (const name of names) {
-      const otherAbsolute = join(folder, name);
-      const otherFile =
-        this.knownFiles.get(otherAbsolute) ?? (await this.read(otherAbsolute, resolvePath(file.path, name)));
-      if (otherFile !== undefined && isWorthReading(name, otherFile.text))
-        others.push({ file: otherFile, absolute: otherAbsolute });
-    }
-    if (others.length === 0) return [];
-    const analysed = others.map(({ file: { path, text } }) => analyseFile(path, text));
-    const relatedPaths = new Set(
-      relatedByContent(analyseFile(file.path, file.text), analysed).map(({ path }) => path),
-    );
-    const newlyRelated = others.filter(
-      (other) => relatedPaths.has(other.file.path) && !this.knownFiles.has(other.absolute),
-    );
-    for (const other of newlyRelated) this.knownFiles.set(other.absolute, other.file);
-    return newlyRelated.map(({ file, absolute }) => ({ file: { ...file, companion: true }, absolute }));
+  /** Reads the candidates of a file. Returns false if none of them could add to the run. */
+  private async loadCandidates(main: Location): Promise<boolean> {
+    const candidates = candidatesFor<Location>(main, this);
+    const unread = candidates.flatMap(({ file }) => (this.loaded.has(file.absolute) ? [] : file));
+    for (const { path, absolute } of unread)
+      this.loaded.set(absolute, toRelatedFile(path, await readText(nodeDisk, absolute, maxBytesOf(path))));
+    if (unread.length > 0) return this.loadCandidates(main);
+    return candidates.some(({ file: { absolute }, link }) => {
+      const file = this.included.has(absolute) ? undefined : this.loaded.get(absolute);
+      return file !== undefined && (link !== 'listed' || isWorthReading(file.path, file.text));
+    });
   }
 
-  /** Returns the absolute path of the file that the file `from` calls `name`. */
-  private locate(from: string, name: string): string {
-    const absolute = absolutePath(dirname(from), name);
-    this.hasLeftLink ||= absolute !== resolve(dirname(from), name);
-    return absolute;
+  locate(from: Location, name: string): Location | undefined {
+    const folder = dirname(from.absolute);
+    return cached(this.locations, `${folder}\0${name}`, () => {
+      if (isDumpName(name) && !this.withDumps) return undefined;
+      // Most guessed names do not exist, which the listing tells without an attempt to read them.
+      const [first = ''] = name.split('/');
+      const names = this.namesBeside(from);
+      if (/^[^.]/.test(first) && !names.includes(first) && !names.some((one) => isSameName(one, first)))
+        return undefined;
+      const absolute = absolutePath(folder, name);
+      this.hasLeftLink ||= absolute !== resolve(folder, name);
+      return { path: resolvePath(from.path, name), absolute };
+    });
   }
 
-  /** Reads a file and records it as known. Returns an empty list if the file was already known or does not exist. */
-  private async readIfNew(
-    absolute: string,
-    path: string,
-    fileFlags: Pick<InputFile, 'companion' | 'state'>,
-  ): Promise<LocatedFile[]> {
-    if (this.knownFiles.has(absolute)) return [];
-    const file = await this.read(absolute, path);
-    this.knownFiles.set(absolute, file);
-    return file === undefined ? [] : [{ file: { ...file, ...fileFlags }, absolute }];
+  namesBeside({ absolute }: Location): readonly string[] {
+    return cached(this.listings, dirname(absolute), () => {
+      try {
+        return readdirSync(dirname(absolute));
+      } catch {
+        return [];
+      }
+    });
   }
 
-  private namesIn(folder: string): Promise<readonly string[]> {
-    const cached = this.listingCache.get(folder);
-    if (cached !== undefined) return cached;
-    const names = readdir(folder).then(
-      (listing) => listing.sort(),
-      () => [],
-    );
-    this.listingCache.set(folder, names);
-    return names;
+  referencesOf({ absolute }: Location) {
+    const file = this.loaded.get(absolute);
+    return file && referencesOf(file);
+  }
+
+  analysed({ absolute }: Location) {
+    const file = this.loaded.get(absolute);
+    const isWanted = file && (this.givenFiles.has(absolute) || isWorthReading(file.path, file.text));
+    return isWanted ? analysisOf(file) : undefined;
   }
 }

@@ -1,6 +1,7 @@
 /** This module handles how paths differ on Windows and macOS: wildcards, letter case and backslashes. */
 import { lstat, readdir } from 'node:fs/promises';
 import { basename, dirname, join, sep } from 'node:path';
+import { isSameName } from '#core/workspace';
 import { absolutePath } from './location';
 
 /**
@@ -56,11 +57,6 @@ export async function withListedSpelling(absolute: string): Promise<string> {
   const names: readonly string[] = await readdir(dirname(absolute)).catch(() => []);
   if (names.includes(name) || !(await exists(absolute))) return absolute;
   return join(dirname(absolute), names.find((listed) => isSameName(listed, name)) ?? name);
-}
-
-/** Returns whether two names are equal, ignoring case and Unicode normalization as some file systems do. */
-export function isSameName(one: string, other: string): boolean {
-  return one.normalize().toLowerCase() === other.normalize().toLowerCase();
 }
 
 function exists(absolute: string): Promise<boolean> {

@@ -1,10 +1,22 @@
 import type { WorkspaceFoldersChangeEvent } from 'vscode-languageserver';
-import { isSettings } from '#core/input';
-import { type AnalysedFile, type InputFile, isDumpName, isPlanName, sameFolder } from '#core/workspace';
+import { isSettings, isTemplateName } from '#core/input';
+import {
+  candidatesFor,
+  type FileView,
+  type InputFile,
+  isDumpName,
+  isPlanName,
+  isWorthReading,
+  namedTopologies,
+  nameOf,
+  neighbourhoodOf,
+  referencesIn,
+  sameFolder,
+} from '#core/workspace';
 import { OpenDocument, type Reading } from './document';
 import { type SettingsCandidate, settingsCandidatesOf } from './folder-settings';
 import { type FolderListingCache, folderUri } from './folders';
-import { type Neighbour, namedTopologies, neighboursOf } from './neighbours';
+import { type FileAddress, locate, type Neighbour } from './neighbours';
 import { changeOpenFolders, type OpenFolders } from './open-folders';
 import { toPath } from './paths';
 import type { RelatedFile, RelatedFileCache } from './related-files';
@@ -198,31 +210,49 @@ export class Documents {
 
   /** Returns the candidate related files of a document. Some of them may not exist. */
   neighbours(document: OpenDocument): Neighbour[] {
-    const { uri, path, file } = document;
-    const topologies = this.topologies(document);
-    const candidates = [
-      ...topologies,
-      ...neighboursOf(uri, path, file?.parsed.directives ?? []),
-      ...topologies.flatMap((one) =>
-        neighboursOf(one.uri, one.path, this.analysed(one)?.parsed.directives ?? []),
-      ),
-      ...[document, ...topologies].flatMap((one) =>
-        settingsCandidatesOf(one.uri, one.path, this.workspaceFolders),
-      ),
-      ...[document, ...topologies].flatMap((one) => this.folderListings.siblings(one.uri)),
-    ];
-    // Remove duplicates, and the document itself unless it is a settings file.
-    const firstByUri = new Map<string, Neighbour>();
-    for (const one of candidates) if (!firstByUri.has(one.uri)) firstByUri.set(one.uri, one);
-    return [...firstByUri.values()].filter((one) => one.path !== path || isSettings(path));
+    const candidates = candidatesFor<FileAddress>(document, this.viewFrom(document)).map(
+      ({ file: { uri, path }, link }) => ({
+        uri,
+        path,
+        named: link === 'named',
+        ...(link === 'listed' && { isRelevant: (text: string) => isWorthReading(path, text) }),
+      }),
+    );
+    const settings = [document, ...this.topologies(document)].flatMap(({ uri, path }) =>
+      settingsCandidatesOf(uri, path, this.workspaceFolders),
+    );
+    return [...candidates, ...new Map(settings.map((one) => [one.uri, one])).values()];
+  }
+
+  /**
+   * Returns the loaded files, for the core's search. The document's last analysis is good enough, because a keystroke
+   * rarely changes which cluster a file describes.
+   */
+  private viewFrom(document: OpenDocument): FileView<FileAddress> {
+    const analysed = (address: FileAddress) => {
+      if (address === document) return document.file;
+      const file = this.available(address);
+      return file && this.siblings.analysed(file);
+    };
+    return {
+      locate: (from, name) => locate(from, name) ?? this.atPath(name),
+      namesBeside: ({ uri }) => this.folderListings.cachedNamesBeside(uri),
+      // An open document may not have been saved yet.
+      openBeside: (from) =>
+        this.all()
+          .filter((other) => isRecognised(other) && sameFolder(other.path, from.path))
+          .flatMap(({ path }) => (isSettings(path) || isTemplateName(path) ? [] : nameOf(path))),
+      referencesOf: (address) => referencesIn(analysed(address)),
+      analysed,
+    };
   }
 
   /**
    * Returns the topologies that a scenario names, or a base in another folder. Their related files also belong to the
    * document.
    */
-  private topologies({ uri, file }: OpenDocument): Neighbour[] {
-    return file === undefined ? [] : namedTopologies(uri, file);
+  topologies(document: OpenDocument): FileAddress[] {
+    return namedTopologies<FileAddress>(document, this.viewFrom(document));
   }
 
   /**
@@ -235,11 +265,6 @@ export class Documents {
     return file instanceof OpenDocument
       ? { uri, path, revision: file.revision, getText: () => file.getText() }
       : { ...file, path };
-  }
-
-  private analysed({ uri, path }: Neighbour): AnalysedFile | undefined {
-    const file = this.available({ uri, path });
-    return file && this.siblings.analysed(file);
   }
 
   /** Drops the cached files and folders that no open document needs any more. */
@@ -266,44 +291,21 @@ export class Documents {
 
   /** Starts listing the document's folders and reading its closed related files. */
   private loadNeighbours(document: OpenDocument): void {
-    for (const one of [document, ...this.topologies(document)]) this.folderListings.ensureListed(one);
+    for (const one of [document, ...this.topologies(document)]) this.folderListings.ensureListed(one.uri);
     for (const neighbour of this.neighbours(document)) {
       if (this.atPath(neighbour.path) === undefined) this.relatedFiles.ensureRead(neighbour);
     }
   }
 
-  /**
-   * Returns the available related files of a document, except settings. A file is always included if the document
-   * refers to it, or if it has a conventional name. Any other file in the folder must belong to the same cluster.
-   */
+  /** Returns the available related files of a document, except settings. */
   private availableRelatedFiles(document: OpenDocument): RelatedFile[] {
-    const alwaysIncluded: RelatedFile[] = [];
-    const candidates: RelatedFile[] = [];
-    for (const { uri, path, named, isRelevant } of this.neighbours(document)) {
-      const file = isSettings(path) ? undefined : this.available({ uri, path });
-      // A missing file has no text. It is kept only if the document refers to it (`named`), so that it is reported.
-      if (file === undefined || (!named && file.getText() === undefined)) continue;
-      // Only a file that was found by listing the folder has an `isRelevant` function.
-      if (isRelevant === undefined) alwaysIncluded.push(file);
-      else candidates.push(file);
-    }
-    // Include the open documents of the folder, because they may not have been saved yet.
-    const openInFolder = this.all().filter(
-      (other) =>
-        other !== document &&
-        isRecognised(other) &&
-        !isSettings(other.path) &&
-        !alwaysIncluded.includes(other) &&
-        !candidates.includes(other) &&
-        sameFolder(document.path, other.path),
+    return neighbourhoodOf<FileAddress>(document, this.viewFrom(document)).flatMap(
+      ({ file: address, link }) => {
+        const file = isSettings(address.path) ? undefined : this.available(address);
+        // A missing file has no text. It is kept only if the document names it, so that it is reported.
+        return file === undefined || (link !== 'named' && file.getText() === undefined) ? [] : file;
+      },
     );
-    const documentFile = document.file;
-    if (documentFile === undefined) return [...alwaysIncluded, ...openInFolder];
-    const namedTopologyFiles = this.topologies(document).flatMap((one) => this.analysed(one) ?? []);
-    return [
-      ...alwaysIncluded,
-      ...this.siblings.belongingTo([documentFile, ...namedTopologyFiles], [...candidates, ...openInFolder]),
-    ];
   }
 
   /** Returns the existing settings files that apply to a document, nearest first, and at most one per folder. */

@@ -1,16 +1,10 @@
-import { isWorthReading, maxRelatedFiles, mayBelong, resolvePath } from '#core/workspace';
+import { maxRelatedFiles, mayBelong } from '#core/workspace';
 import type { Host } from '../host';
 import { waitWithTimeout } from '../read-timeout';
-import { type Neighbour, resolveUri } from './neighbours';
+import { resolveUri } from './neighbours';
 
 /** Returns the names in a folder, or undefined if it cannot be listed. The URI ends with a slash. */
 export type ListFolder = (uri: string) => Promise<readonly string[] | undefined>;
-
-interface Listing {
-  /** A file in the folder. The URIs and paths of the other files are resolved against it. */
-  readonly anchorFile: Pick<Neighbour, 'uri' | 'path'>;
-  readonly files: readonly Neighbour[];
-}
 
 /**
  * Caches the file names in each folder that has an open document. The other files there matter because they may
@@ -18,7 +12,7 @@ interface Listing {
  */
 export class FolderListingCache {
   /** The listings, by the URI of the folder. */
-  private readonly listings = new Map<string, Listing>();
+  private readonly listings = new Map<string, readonly string[]>();
   /**
    * The latest unfinished listing of each folder. The promise `wait` resolves when the listing ends or times out.
    * After a timeout, the entry has no `wait`.
@@ -35,10 +29,9 @@ export class FolderListingCache {
     private readonly onListed: (folder: string, skippedCount: number) => void,
   ) {}
 
-  /** Returns the other files in the folder of a document, from the cache. */
-  siblings(uri: string): Neighbour[] {
-    const files = this.listings.get(folderUri(uri))?.files ?? [];
-    return files.filter((file) => file.uri !== uri);
+  /** Returns the names in the folder of a document, from the cache. */
+  cachedNamesBeside(uri: string): readonly string[] {
+    return this.listings.get(folderUri(uri)) ?? [];
   }
 
   /** Lists the folder of a document, bypassing the cache. Returns an empty list if the folder cannot be listed. */
@@ -48,17 +41,16 @@ export class FolderListingCache {
   }
 
   /** Starts listing the folder of a document, unless the folder is cached or already being listed. */
-  ensureListed({ uri, path }: Listing['anchorFile']): void {
+  ensureListed(uri: string): void {
     const folder = folderUri(uri);
     if (uri.startsWith('untitled:') || this.listings.has(folder) || this.pending.has(folder)) return;
-    this.list(folder, { uri, path });
+    this.list(folder);
   }
 
   /** Lists a cached folder again if its listing lacks this file. */
   relistIfNew(uri: string): void {
     const listing = this.listings.get(folderUri(uri));
-    const isNew = listing?.files.every((file) => file.uri !== uri);
-    if (listing !== undefined && isNew) this.list(folderUri(uri), listing.anchorFile);
+    if (listing?.every((name) => resolveUri(uri, name) !== uri)) this.list(folderUri(uri));
   }
 
   /** Drops the folders that contain none of these documents. */
@@ -76,7 +68,7 @@ export class FolderListingCache {
     return this.pending.get(folderUri(uri))?.wait;
   }
 
-  private list(folder: string, anchorFile: Listing['anchorFile']): void {
+  private list(folder: string): void {
     const { listFolder } = this;
     if (listFolder === undefined) return;
     const listing: Promise<void> = listFolder(folder)
@@ -84,10 +76,11 @@ export class FolderListingCache {
       .then((names = []) => {
         if (this.pending.get(folder)?.listing !== listing) return;
         this.pending.delete(folder);
-        const relevantNames = names.filter(mayBelong).sort();
-        const files = relevantNames.slice(0, maxRelatedFiles).flatMap((name) => siblingOf(anchorFile, name));
-        this.listings.set(folder, { anchorFile, files });
-        this.onListed(folder, relevantNames.length - files.length);
+        this.listings.set(
+          folder,
+          names.filter((name) => /\.(?:ya?ml|json|sql|toml)$/i.test(name)),
+        );
+        this.onListed(folder, Math.max(0, names.filter(mayBelong).length - maxRelatedFiles));
       });
     const wait = waitWithTimeout(this.host, listing, () => {
       if (this.pending.get(folder)?.listing === listing) this.pending.set(folder, { listing });
@@ -98,12 +91,4 @@ export class FolderListingCache {
 
 export function folderUri(uri: string): string {
   return uri.replace(/[^/]*$/, '');
-}
-
-/** Returns the file called `name` in the folder of the given file, or an empty list if its URI would be invalid. */
-function siblingOf({ uri, path }: Listing['anchorFile'], name: string): Neighbour[] {
-  const sibling = resolveUri(uri, name);
-  if (sibling === undefined) return [];
-  const isRelevant = (text: string) => isWorthReading(name, text);
-  return [{ uri: sibling, path: resolvePath(path, name), named: false, isRelevant }];
 }

@@ -1,13 +1,7 @@
 /** Finds the URIs of the files that belong to a document. */
 
-import { cached, type Directive } from '#core/base';
-import {
-  type AnalysedFile,
-  baseInOtherFolder,
-  neighboursOf as neighbourNamesOf,
-  resolvePath,
-  topologiesOf,
-} from '#core/workspace';
+import { cached } from '#core/base';
+import { resolvePath } from '#core/workspace';
 
 /**
  * A file that may belong to a document, such as its plan, a dump, or the topology that a scale-out file extends. The
@@ -26,38 +20,12 @@ export interface Neighbour {
   readonly isRelevant?: (text: string) => boolean;
 }
 
-/**
- * Returns a document's neighbours: files with a matching name, such as its plan, and files mentioned in its `#
- * regionwise:` comments (`directives`). An untitled document has none.
- */
-export function neighboursOf(uri: string, path: string, directives: readonly Directive[]): Neighbour[] {
-  return resolveNeighbours(uri, path, neighbourNamesOf(path, directives));
-}
+export type FileAddress = Pick<Neighbour, 'uri' | 'path'>;
 
-/** Returns the topologies that a scenario names, or the base that a topology has in another folder, with their URIs. */
-export function namedTopologies(
-  uri: string,
-  { path, parsed, read: { scenario } }: AnalysedFile,
-): Neighbour[] {
-  const names = scenario === undefined ? baseInOtherFolder(path, parsed.directives) : topologiesOf(scenario);
-  return resolveNeighbours(
-    uri,
-    path,
-    names.map((name) => ({ name, named: true })),
-  );
-}
-
-/** Resolves file names against the URI and the path of a document. */
-function resolveNeighbours(
-  uri: string,
-  path: string,
-  names: ReturnType<typeof neighbourNamesOf>,
-): Neighbour[] {
-  if (uri.startsWith('untitled:')) return [];
-  return names.flatMap(({ name, named }) => {
-    const neighbourUri = resolveUri(uri, name);
-    return neighbourUri === undefined ? [] : [{ uri: neighbourUri, path: resolvePath(path, name), named }];
-  });
+/** Returns the file that a document calls `name`. An untitled document has no folder, and so names none. */
+export function locate(from: FileAddress, name: string): FileAddress | undefined {
+  const uri = from.uri.startsWith('untitled:') ? undefined : resolveUri(from.uri, name);
+  return uri === undefined ? undefined : { uri, path: resolvePath(from.path, name) };
 }
 
 /** Resolves a relative path against a document's URI. Returns undefined if the result is not a valid URI. */

@@ -1,25 +1,12 @@
-import { type AnalysedFile, analyseFile, relatedByContent } from '#core/workspace';
+import { type AnalysedFile, analyseFile } from '#core/workspace';
 import type { RelatedFile } from './related-files';
 
-/** Decides which files of a folder belong to a document. The analysis of each text is cached. */
+/** Caches the analysis of each file that may belong to a document. */
 export class Siblings {
   private readonly analysisCache = new Map<
     string,
     { readonly revision: RelatedFile['revision']; readonly file: AnalysedFile }
   >();
-
-  /**
-   * Returns the files that belong to the same cluster as one of `anchors`. The anchors are the analyses of the open
-   * document and, if it is a scenario, of its topologies. Slightly outdated analyses are fine, because a keystroke
-   * rarely changes which cluster a file describes.
-   */
-  belongingTo(anchors: readonly AnalysedFile[], files: readonly RelatedFile[]): RelatedFile[] {
-    const analysed = files.flatMap((file) => this.analysed(file) ?? []);
-    const belongingPaths = new Set(
-      anchors.flatMap((anchor) => relatedByContent(anchor, analysed)).map(({ path }) => path),
-    );
-    return files.filter(({ path }) => belongingPaths.has(path));
-  }
 
   keepOnly(uris: ReadonlySet<string>): void {
     for (const uri of this.analysisCache.keys()) if (!uris.has(uri)) this.analysisCache.delete(uri);

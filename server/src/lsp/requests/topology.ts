@@ -1,5 +1,4 @@
 import type { TopologyAnswer, TopologyParams } from '../../protocol/topology';
-import { namedTopologies } from '../documents/neighbours';
 import type { Session } from '../session';
 import { clustersOfDocument } from '../work/document-clusters';
 
@@ -13,7 +12,7 @@ export function findTopology({ documents }: Session, { uri }: TopologyParams): T
   // file, such as a plan, use the file of the cluster that it belongs to.
   const { file } = document;
   const scenario = file?.read.scenario;
-  const path = (file && scenario && namedTopologies(uri, file)[0]?.path) ?? document.path;
+  const path = (scenario && documents.topologies(document)[0]?.path) ?? document.path;
   const [cluster] = clustersOfDocument(analysis, path);
   const topologyUri = cluster && documents.uriAt(scenario === undefined ? cluster.path : path);
   return topologyUri === undefined ? null : { uri: topologyUri };

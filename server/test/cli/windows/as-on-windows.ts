@@ -1,5 +1,5 @@
 /** The command line with the paths of Windows and a disk that ignores case, on any system. It can only read. */
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import * as disk from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { join, resolve, win32 } from 'node:path';
@@ -13,13 +13,19 @@ export function asOnWindows(root: string): typeof runInProcess {
       .split(/[\\/:]+/)
       .filter((part) => part !== '')
       .reduce((folder, part) => join(folder, listedName(folder, part)), root);
-  const reading = Object.entries(disk).map(([name, call]) => [
-    name,
-    (path: string, ...rest: unknown[]) => Reflect.apply(call as () => unknown, disk, [onDisk(path), ...rest]),
-  ]);
+  const redirected = (calls: object) =>
+    Object.fromEntries(
+      Object.entries(calls).map(([name, call]) => [
+        name,
+        (path: string, ...rest: unknown[]) =>
+          Reflect.apply(call as () => unknown, disk, [onDisk(path), ...rest]),
+      ]),
+    );
+  const real = createRequire(resolve('package.json'));
   const modules: Readonly<Record<string, unknown>> = {
     'node:path': win32,
-    'node:fs/promises': Object.fromEntries(reading),
+    'node:fs/promises': redirected(disk),
+    'node:fs': { ...real('node:fs'), ...redirected({ readdirSync, readFileSync, statSync }) },
   };
   const { outputFiles } = buildSync({
     entryPoints: ['server/test/cli/in-process.ts'],
@@ -30,7 +36,6 @@ export function asOnWindows(root: string): typeof runInProcess {
     define: { REGIONWISE_VERSION: '"1.2.3"' },
     logLevel: 'error',
   });
-  const real = createRequire(resolve('package.json'));
   const module = { exports: {} as { runInProcess: typeof runInProcess } };
   new Function('require', 'module', outputFiles[0]?.text ?? '')(
     (name: string) => modules[name] ?? real(name),

@@ -1,6 +1,7 @@
 /** Detects the TidbClusters of TiDB Operator v1 in a file. */
 
-import type { MapNode, YamlNode } from '../../../base/text/tree/node';
+import type { MapNode, ParsedFile, YamlNode } from '../../../base/text/tree/node';
+import { absolute } from '../../../base/text/tree/place';
 import { textAt } from '../../../base/text/tree/walk';
 import { kindOf, objectsOf } from './kind';
 
@@ -19,4 +20,19 @@ function isTidbCluster(map: MapNode): boolean {
   return (
     apiVersion === undefined || 'pingcap.com/'.startsWith(apiVersion) || apiVersion.startsWith('pingcap.com/')
   );
+}
+
+/**
+ * Drops the problems that only our parser's limits cause in the objects of other programs, such as a ConfigMap of
+ * dashboards in a rendered chart. Kubernetes accepts those objects, and no answer needs them.
+ */
+export function withoutForeignLimits(file: ParsedFile): ParsedFile {
+  const problems = file.problems.filter(({ code, at }) => {
+    if (code !== 'yaml/too-large') return true;
+    const { from } = absolute(at);
+    const place = file.documents.findLast((document) => document.place.from <= from)?.place;
+    const text = place === undefined ? '' : file.text.slice(place.from, place.to);
+    return !/^kind:/m.test(text) || /^(?:apiVersion:.*pingcap|kind:.*(?:List|TidbCluster))/m.test(text);
+  });
+  return problems.length === file.problems.length ? file : { ...file, problems };
 }
