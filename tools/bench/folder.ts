@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Figure } from './figures';
@@ -34,6 +34,61 @@ export async function measureFolder(): Promise<Figure[]> {
     return [
       { name: `check of ${clusters} clusters`, unit: 'ms', aim: 3000, values: times },
       { name: 'memory at the most in it', unit: 'MiB', values: memory },
+    ];
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+const manifest = `apiVersion: pingcap.com/v1alpha1
+kind: TidbCluster
+metadata: { name: shop }
+spec:
+  version: v8.5.0
+  pd: { replicas: 3, baseImage: pingcap/pd, config: {}, requests: { storage: 20Gi } }
+  tikv: { replicas: 3, baseImage: pingcap/tikv, config: {}, requests: { storage: 500Gi } }
+  tidb: { replicas: 2, baseImage: pingcap/tidb, config: {} }
+`;
+
+const variables = '    - name: EVENTS_SERVER\n      value: http://events.example:8080\n'.repeat(40);
+
+/** The ten files of another application, as a GitOps repository has them. */
+const application = Object.entries({
+  kustomization: 'resources:\n  - pod-0.yaml\n  - pod-1.yaml\n',
+  values: `server:\n  env:\n${variables}`,
+  ...Object.fromEntries(
+    Array.from({ length: 8 }, (_, n) => [
+      `pod-${n}`,
+      `apiVersion: v1\nkind: Pod\nspec:\n  containers:\n  - env:\n${variables}`,
+    ]),
+  ),
+});
+
+const cpuHook = `process.on('exit', () => { const { user, system } = process.cpuUsage(); console.error(user + system); });`;
+
+/** Measures `check` of one manifest among 3,000 unrelated files, as a multiple of the CPU time of that manifest alone. */
+export async function measureTree(): Promise<Figure[]> {
+  const folder = mkdtempSync(join(tmpdir(), 'regionwise-tree-'));
+  try {
+    for (let n = 0; n < 3000 / application.length; n++) {
+      mkdirSync(join(folder, `app-${n}`));
+      for (const [name, text] of application) writeFileSync(join(folder, `app-${n}`, `${name}.yaml`), text);
+    }
+    mkdirSync(join(folder, 'db'));
+    writeFileSync(join(folder, 'db/shop.yaml'), manifest);
+    writeFileSync(join(folder, 'hook.cjs'), cpuHook);
+    const cpuTimeOf = (path: string) => {
+      const args = ['-r', join(folder, 'hook.cjs'), 'dist/cli.cjs', 'check', path, '--format', 'json'];
+      const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
+      if (!stdout.includes('"tidbcluster"')) throw new Error('the manifest was not checked');
+      return Number(stderr);
+    };
+    const values = Array.from(
+      { length: runs },
+      () => cpuTimeOf(folder) / cpuTimeOf(join(folder, 'db/shop.yaml')),
+    );
+    return [
+      { name: 'check among 3,000 unrelated files, against the manifest alone', unit: '×', aim: 3, values },
     ];
   } finally {
     rmSync(folder, { recursive: true, force: true });

@@ -78,7 +78,12 @@ export interface Analysis extends Workspace {
 /** Parses, reads, groups and checks a set of files. Never throws: faults in the files become findings. */
 export function analyse(files: readonly InputFile[], options: AnalysisOptions): Analysis {
   const stopwatch = new Stopwatch(options.nowMs);
-  const workspace = openWorkspace(files, options, options.previous, stopwatch);
+  const workspace = openWorkspace(
+    files,
+    { keepsScaleOutsApart: true, ...options },
+    options.previous,
+    stopwatch,
+  );
   const allFindings: Finding[] = [
     ...workspace.findings,
     ...settingsFindings(workspace.settings, options.today),

@@ -3,8 +3,9 @@
  * with the comment `# regionwise: base=FILE`.
  */
 
+import { groupBy } from '../base/collections/maps';
 import type { Finding } from '../base/findings/finding';
-import { tr } from '../base/messages/message';
+import { type Message, message, tr } from '../base/messages/message';
 import type { Cluster } from '../input/cluster/cluster';
 import type { Placement } from '../input/cluster/placement';
 import type { TiflashStatement } from '../input/cluster/tiflash-statements';
@@ -19,6 +20,10 @@ import { scopesOf } from './tree/scopes';
 
 const noBase = tr(
   'The topology “{base}” of these policies was not found, or is not a complete cluster, so that labels are not compared. Correct the path, which is relative to this file.',
+);
+
+const leftOut = tr(
+  '{path} is not beside any cluster, so this answer leaves out its placement. If it belongs to this cluster, name the file too.',
 );
 
 const noPlacement: Placement = { ruleFiles: [], policies: [], attachments: [], words: [] };
@@ -96,6 +101,20 @@ export function clustersFor(
     inFolder ? inScope : deployed,
   ];
   return ofOneCluster(nearestFirst.find((found) => found.length > 0) ?? []);
+}
+
+/** Returns a warning for the first file of rules or policies in each folder that no cluster reaches. */
+export function strayPlacement(clusters: readonly Cluster[], files: readonly ReadFile[]): Message[] {
+  const stray = files.filter(
+    (file) =>
+      file.inFolder &&
+      (file.read.rules ?? file.read.sql) &&
+      !clusters.some(({ path }) => sameFolder(path, file.parsed.path)) &&
+      clustersFor(file, { clusters, files }).length === 0,
+  );
+  return [...groupBy(stray, ({ parsed }) => folderOf(parsed.path)).values()].map(([{ parsed }]) =>
+    message(leftOut, { path: parsed.path }),
+  );
 }
 
 function ofOneCluster([first, ...others]: readonly Cluster[]): Cluster[] {

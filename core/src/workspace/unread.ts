@@ -10,6 +10,7 @@ import type { Cluster } from '../input/cluster/cluster';
 import { filesOf, filesWithNodesOf, holdsClusters, isIn } from '../input/cluster/described-in';
 import { planCodes } from '../input/formats/plan/reader';
 import { isSameObject } from './overlays';
+import { strayPlacement } from './placement';
 import { planPath } from './plans';
 import { readSuppressions } from './suppress';
 import { unreadFiles } from './unread-files';
@@ -63,6 +64,7 @@ export function unreadParts(cluster: Cluster, workspace: Workspace): Message[] {
   );
   return [
     ...patches.map(({ path, name }) => message(messages.patch, { path, name })),
+    ...strayPlacement(clusters, files),
     ...unusedFiles.map(({ reason }) => reason),
     ...files
       .filter((file) => paths.has(file.path) || file.dump?.contents !== undefined)

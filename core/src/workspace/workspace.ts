@@ -25,6 +25,7 @@ import { folderOf } from './paths';
 import { applyPlacement } from './placement';
 import { applyPlans } from './plans';
 import { withProposals } from './proposal/inherit';
+import { withScaleOutsJoined } from './proposal/scale-outs';
 import { nearestSetting, type SettingsByPath } from './settings';
 import { applyState } from './state';
 import { Stopwatch } from './stopwatch';
@@ -73,6 +74,10 @@ export interface WorkspaceOptions extends VersionOptions {
   readonly today?: string | undefined;
   /** The path of the topology that a scale-out file extends if it finds no other. */
   readonly defaultBase?: string | undefined;
+  /** The name or the path of the cluster that the user chose. */
+  readonly cluster?: string | undefined;
+  /** True to make a cluster of each scale-out file, as its findings need. An answer is for all of them together. */
+  readonly keepsScaleOutsApart?: boolean;
 }
 
 /** Parses and reads one file. Pass the last result for the same path as `previous` to reuse the work on unchanged blocks. */
@@ -153,7 +158,10 @@ export function openWorkspace(
     classFiles.filter(({ path }) => folderOf(path) === folderOf(cluster.path));
   const scopeOf = scopesOf(analysed);
   const filesByScope = groupBy(parsedFiles, ({ path }) => scopeOf(path));
-  const withMonitoring = joined.clusters.map((cluster) =>
+  const described = options.keepsScaleOutsApart
+    ? joined.clusters
+    : withScaleOutsJoined(joined.clusters, analysed, options.cluster);
+  const withMonitoring = described.map((cluster) =>
     withStorageClasses(
       withPrometheus(cluster, filesByScope.get(scopeOf(cluster.path)) ?? []),
       classFilesBeside(cluster),

@@ -5,6 +5,7 @@ import { baseOf, filesOf } from '../../input/cluster/described-in';
 import { planPath } from '../../input/formats/plan/edit';
 import { baseDirective, type InputFile } from '../../workspace/files';
 import { supportingFiles } from '../../workspace/files-about';
+import { isDumpName } from '../../workspace/neighbours';
 import { commonFolder, nameOf, relativePath, resolvePath } from '../../workspace/paths';
 import { clustersFor } from '../../workspace/placement';
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
@@ -39,9 +40,15 @@ export function copiedFiles(opened: OpenedCluster, name: string, today?: OpenedC
     add(filesAt(cluster.path), part);
     add(filesAt(workspace.plans.get(whole)?.path), planPath(topology));
     add(filesAt(plan?.path), planPath(part));
+    for (const { path } of cluster.parts ?? [])
+      add(filesAt(path), freePath(resolvePath(topology, nameOf(path)), [topology]));
   }
   add(filesAt(whole.path), topology);
   add(filesAt(plan?.path), planPath(topology));
+  // Rules and policies that name no base count only beside their topology.
+  for (const file of [...own, ...inherited])
+    if (baseDirective(file.parsed) === undefined && !isDumpName(file.path))
+      add([file], resolvePath(topology, nameOf(file.path)));
   for (const file of ownFiles) add([file], pathWithin(root, file.path));
   for (const file of inherited) add([file], pathWithin(inheritedRoot, file.path));
 

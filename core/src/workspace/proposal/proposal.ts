@@ -71,6 +71,7 @@ export function proposalOf(workspace: Workspace, cluster: Cluster): Proposal {
     options: {
       clusterName: tiupName,
       defaultBase: base,
+      keepsScaleOutsApart: cluster.parts === undefined,
       // The origin `setting` means that a flag or an editor setting gave the version.
       ...(version.origin === 'setting' && { clusterVersion: version.value }),
     },

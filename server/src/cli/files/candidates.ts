@@ -32,10 +32,12 @@ export async function isCandidateInput(absolutePath: string): Promise<boolean> {
     const text = decode(
       /\.json$/i.test(name) ? await readFirstBytes(absolutePath, headBytes) : readFileSync(absolutePath),
     );
+    // An empty kustomization changes nothing.
+    if (!/^[ \t]*(?!---)[^#\s]/m.test(text)) return mayBeOurs(name, '');
     return (
       mayConcernCluster(name, text) ||
       isKustomizeInput(name, text) ||
-      (isYaml && adviceForUnreadableFile(name, text) !== undefined)
+      (isYaml && text.includes('tikv') && adviceForUnreadableFile(name, text) !== undefined)
     );
   } catch {
     return isYaml;

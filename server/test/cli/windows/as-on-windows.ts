@@ -18,7 +18,7 @@ export function asOnWindows(root: string): typeof runInProcess {
       Object.entries(calls).map(([name, call]) => [
         name,
         (path: string, ...rest: unknown[]) =>
-          Reflect.apply(call as () => unknown, disk, [onDisk(path), ...rest]),
+          Reflect.apply(call as () => unknown, disk, [win32.isAbsolute(path) ? onDisk(path) : path, ...rest]),
       ]),
     );
   const real = createRequire(resolve('package.json'));

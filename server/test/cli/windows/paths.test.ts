@@ -24,6 +24,8 @@ describe('paths of Windows', () => {
           '# regionwise: base=..\\prod\\topology.yaml\ntidb_servers: [{ host: 10.9.9.9 }]\n',
         [`${place}/tests/zone.scenario.yaml`]: scenario('..\\prod\\topology.yaml'),
         [`${place}/tests/case.scenario.yaml`]: scenario('..\\Prod\\Topology.yaml'),
+        [`${place}/shop/Shop.yaml`]: healthy,
+        [`${place}/shop/shop.plan.yaml`]: plan,
         [`${place}/bad/my typo.yaml`]: misspelt,
       });
     }
@@ -55,6 +57,7 @@ describe('paths of Windows', () => {
     ['more\\scale.yaml', ['more/scale.yaml', 'prod/topology.plan.yaml']],
     ['\\\\nas\\share\\tests\\zone.scenario.yaml', ['//nas/share/tests/zone.scenario.yaml']],
     ['\\\\nas\\share\\more\\*', ['//nas/share/more/scale.yaml', '//nas/share/prod/topology.plan.yaml']],
+    ['shop', ['shop/Shop.yaml', 'shop/shop.plan.yaml']],
     ['*\\topology.*', ['prod/topology.plan.yaml', 'prod/topology.yaml']],
   ] as const) {
     it(`check ${path} finds what the files name`, async () => {
