@@ -33,6 +33,7 @@ import {
   openWorkspace,
   type VersionOptions,
   type Workspace,
+  type WorkspaceOptions,
 } from '../workspace/workspace';
 import { crossClusterFindings } from './cross-cluster';
 import { withHabitsJoined } from './habits';
@@ -45,7 +46,9 @@ import { settingsFindings } from './settings-findings';
 import { dependsOnTemplate } from './templates';
 import { trialOf } from './trial';
 
-export interface AnalysisOptions extends VersionOptions {
+export interface AnalysisOptions
+  extends VersionOptions,
+    Pick<WorkspaceOptions, 'cluster' | 'keepsScaleOutsApart'> {
   readonly language: Language;
   /** The previous analysis. Files whose text has not changed are not parsed again. */
   readonly previous?: Analysis;

@@ -100,6 +100,8 @@ export function neighboursOf(
   return [
     ...implied([planPath(fileName), `${stem}.scenario.yaml`]),
     ...bases,
+    // A file in a folder such as `patches` is listed by the kustomization above it.
+    ...implied(/patch[^/]*\/[^/]+$/i.test(path) ? ['../kustomization.yaml', '../kustomization.yml'] : []),
     ...implied(dumpFolders.flatMap((folder) => dumpNames.map((name) => folder + name))),
   ];
 }

@@ -208,7 +208,13 @@ describe('the text output', () => {
       'empty/marks.yaml': '---\n...\n',
       'empty/some.yaml': 'a: 1\n',
     });
-    const { out } = desk.run(['check', 'empty']);
+    const { out } = desk.run([
+      'check',
+      'empty',
+      'empty/none.yaml',
+      'empty/comments.yaml',
+      'empty/marks.yaml',
+    ]);
     assert.match(out, /none\.yaml is empty/);
     assert.match(out, /comments\.yaml is empty/);
     assert.match(out, /marks\.yaml is empty/);

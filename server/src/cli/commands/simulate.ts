@@ -242,11 +242,12 @@ async function writeSimulationReport(
     madeBy: { version, command },
     about: result.path,
   };
+  const cluster = flags.text('cluster');
   // `withPasted` first converts pasted command output into a topology, if the files have no cluster.
   const answer = withPasted(files, { language }, (clusterFiles) =>
     withSetKeys(clusterFiles, { language, cluster: result.path, set: flags.all('set') }, (edited) => ({
       ok: true,
-      result: report(analyse(edited, { language }), options),
+      result: report(analyse(edited, { language, cluster, keepsScaleOutsApart: false }), options),
     })),
   );
   if (!answer.ok) return refuse(answer.problem);

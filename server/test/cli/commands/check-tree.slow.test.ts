@@ -46,6 +46,10 @@ const environments: Files[] = [
     'main.yaml': manifest,
     'more.yaml': v1('more', 'version: v8.5.0', 'cluster: { name: shop }', pods('tikv', 1)),
   },
+  {
+    'kustomization.yaml': 'patches:\n  - path: patches/pd.yaml\n',
+    'patches/pd.yaml': v1('shop', 'pd: { replicas: 2 }', 'tikv: { replicas: 3 }'),
+  },
   { 'no-version.yaml': v1('shop', pods('pd', 2), pods('tikv', 3)) },
   {
     'Shop.yaml': healthy.replace('  - host: 10.1.3.1\n', ''),
