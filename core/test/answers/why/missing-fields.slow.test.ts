@@ -50,7 +50,7 @@ const lists = readdirSync(root)
   .filter(({ name, file }) => exists(`${name}/${file}`));
 
 describe('removing a field rules out no cause, proves none and gains no ✓', () => {
-  for (const [turn, { name, file }] of partOf(lists, 16).entries())
+  for (const [turn, { name, file }] of partOf(lists, 29).entries())
     it(`${name}/${file}`, () => {
       const list: StoreList = JSON.parse(read(`${name}/${file}`));
       const others = file.startsWith('state') ? otherFilesOf(name) : [];

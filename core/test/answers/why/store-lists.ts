@@ -3,6 +3,7 @@
 type Fields = Readonly<Record<string, unknown>>;
 
 export interface StoreList {
+  readonly count: number;
   readonly stores: readonly { readonly store: Fields; readonly status: Fields }[];
 }
 

@@ -1,6 +1,6 @@
 /** Compares the stores of a dump, and adds what is odd to the answer of `why`. */
 
-import { message, render, tr } from '../../../base/messages/message';
+import { type Message, message, render, tr } from '../../../base/messages/message';
 import type { Unrendered } from '../../../base/messages/rendered';
 import { labelValue } from '../../../engines/placement/store/label';
 import { isLowSpace } from '../../../engines/placement/store/state';
@@ -21,7 +21,7 @@ import { highDiskUse } from './disk-use';
 import type { Evidence } from './evidence';
 import { fewLeaders } from './few-leaders';
 import { fewRegions } from './few-regions';
-import type { Field, FullStore } from './fields';
+import { type Field, type FullStore, keysOf } from './fields';
 import { fuller } from './fuller';
 import { manyLeaders } from './many-leaders';
 import { manySmallRegions } from './many-regions';
@@ -46,6 +46,9 @@ const allSymptoms: readonly Symptom[] = [
 const messages = {
   byDesign: tr('{symptom}, as expected'),
   likelyByDesign: tr('{symptom}, perhaps by design'),
+  estimatedScores: tr(
+    'The list of stores lacks {fields}, so PD’s scores are estimates. A missing weight counts as 1.',
+  ),
   askPd: tr(
     'Let Regionwise read PD’s settings, schedulers and rules. `regionwise collect` saves them instead.',
   ),
@@ -58,7 +61,8 @@ interface Sighting {
 }
 
 /** Returns the answer with the symptoms of one store, or of the whole cluster. The worst one leads, unless the mark is worse already. */
-export function withSymptoms(answer: Unrendered<WhyResult>, evidence: Evidence): Unrendered<WhyResult> {
+export function withSymptoms(modelled: Unrendered<WhyResult>, evidence: Evidence): Unrendered<WhyResult> {
+  const answer = { ...modelled, assumptions: [...modelled.assumptions, ...scoreAssumptions(evidence)] };
   const sightings = sightingsOf(evidence, answer.store?.id);
   const [worst] = sightings;
   const lacked = evidence.lacking(['nodeState', ...allSymptoms.flatMap(({ fields }) => fields)]);
@@ -101,6 +105,18 @@ export function withSymptoms(answer: Unrendered<WhyResult>, evidence: Evidence):
     ),
     next: keepsSteps ? answer.next : stepsFirst(stepsFor(worst, evidence), answer.next),
   };
+}
+
+/** Names the inputs of PD's scores for which the model of its schedulers has used defaults. */
+function scoreAssumptions(evidence: Evidence): Message[] {
+  const lacked = evidence.lacking([
+    'leaderCount',
+    'leaderWeight',
+    'regionSizeMib',
+    'regionWeight',
+    'availableBytes',
+  ]);
+  return lacked.length === 0 ? [] : [message(messages.estimatedScores, { fields: keysOf(lacked) })];
 }
 
 /** Returns the symptoms of one store or of all. The harmless ones come last. */
