@@ -190,6 +190,7 @@ export { numaNode } from './tikv/numa-node';
 export { partitionedEngine } from './tikv/partitioned-engine';
 export { regionSplitSize } from './tikv/region-split-size';
 export { sharedReadPool } from './tikv/shared-read-pool';
+export { slowHeartbeat } from './tikv/slow-heartbeat';
 export { titan } from './tikv/titan';
 export { ttlWithoutApiV2 } from './tikv/ttl-without-api-v2';
 export { advertiseAddress } from './tiup/advertise-address';
