@@ -36,7 +36,8 @@ const habitKeyOf = remembered(({ code, severity, message, related, upstreamPath,
   // can allow joining them anyway by setting `varyingArgs`.
   if (related.length > 0 && varyingArgs === undefined) return undefined;
   const sharedArguments = Object.entries(message.args).filter(([name]) => !varyingArgs?.includes(name));
-  return JSON.stringify([code, severity, upstreamPath, message.template.en, sharedArguments]);
+  const path = varyingArgs === undefined ? upstreamPath : undefined;
+  return JSON.stringify([code, severity, path, message.template.en, sharedArguments]);
 });
 
 function joinFindings(first: Finding, others: readonly Finding[]): Finding {

@@ -40,6 +40,18 @@ describe('a repeated mistake gives one finding', () => {
     it(name, () => assert.deepEqual(tildeLines(checked(text)), lines));
   }
 
+  it('joins an unknown field across the items of a list', () => {
+    const items = ['a', 'b', 'c'].map(
+      (key) => `{ topologyKey: ${key}, whenUnsatisfiable: x, labelSelector: {} }`,
+    );
+    const text = `apiVersion: pingcap.com/v1alpha1\nkind: TidbCluster\nspec:\n  topologySpreadConstraints: [${items}]\n`;
+    const found = checked(text).files[0]?.findings.filter(({ code }) => code === 'operator/unknown-field');
+    assert.deepEqual(
+      found?.map(({ related }) => related.length),
+      [2, 2],
+    );
+  });
+
   describe('with a baseline', () => {
     const against = (before: string, now: string) => {
       const baseline = baselineOf(checked(before), (path) => path);

@@ -92,7 +92,10 @@ function checkFields(context: SchemaContext, map: MapNode): Finding[] {
     if (childSchema === undefined) {
       const isUnknownField = fieldNames !== undefined && schema.anyFields !== true && !pair.key.template;
       if (isUnknownField)
-        findings.push(unknownField(pair, map, fieldNames, path === '' ? context.kind : path, path));
+        findings.push({
+          ...unknownField(pair, map, fieldNames, path === '' ? context.kind : path, path),
+          varyingArgs: ['where'],
+        });
       continue;
     }
     const childPath = path === '' ? name : `${path}.${name}`;
