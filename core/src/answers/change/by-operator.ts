@@ -9,6 +9,7 @@ import { absolute } from '../../base/text/tree/place';
 import { asMap, asSequence, mapAt, textAt } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
 import { findPath } from '../../input/formats/keys';
+import { droppedEdits } from '../../input/formats/operator/config/dropped';
 import { effectiveJson } from '../../input/formats/operator/json';
 import { judgeUpdate } from '../../input/formats/operator/judge';
 import { untypedMounts } from '../../input/formats/operator/needs-release';
@@ -144,6 +145,15 @@ const checkUpdates: Phase = (runbook) => {
   }
 };
 
+/** Names the edited settings that never reach a server. `check` has no new warning if the map had such a key before. */
+const checkDroppedEdits: Phase = ({ difference: { before, after }, risks }) => {
+  for (const manifest of manifestsOf(after).filter(({ kind }) => kind === 'tidbcluster'))
+    for (const { name, pods } of manifest.sets) {
+      const old = counterpart(manifest, manifestsOf(before))?.sets.find((set) => set.name === name);
+      if (old !== undefined) risks.push(...droppedEdits(old.pods, pods, name.replace('spec.', '')));
+    }
+};
+
 function isEnabledInSpec(cluster: Cluster, key: string): boolean {
   return manifestsOf(cluster).some(
     ({ root }) => effectiveJson(findPath(root, `spec.${key}`)?.value, undefined) === true,
@@ -204,6 +214,7 @@ const checkGroups: Phase = (runbook) => {
 
 export const operatorChecks: readonly Phase[] = [
   checkUpdates,
+  checkDroppedEdits,
   checkClusterSwitches,
   checkGroups,
   checkPodScheduling,

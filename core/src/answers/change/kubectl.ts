@@ -4,7 +4,7 @@
  */
 
 import { groupBy } from '../../base/collections/maps';
-import { message, type Template, tr } from '../../base/messages/message';
+import { type Message, message, type Template, tr } from '../../base/messages/message';
 import type { Json } from '../../base/text/json/value';
 import { asObject, valueAt } from '../../base/text/json/value';
 import { asScalar } from '../../base/text/tree/walk';
@@ -52,6 +52,10 @@ const irreversible: readonly (readonly [(change: ManifestChange) => boolean, Tem
 ];
 
 const metricsLost = tr('{object} is deleted. Its metrics are lost unless they are on a persistent volume.');
+
+const noRollingUpdate = tr(
+  'TiDB Operator does not restart these Pods for a new config, so this step does. With `configUpdateStrategy: RollingUpdate`, the operator would do it.',
+);
 
 function setsOf(object: Manifest): LocatedPodSet[] {
   return object.sets.map((set) => ({
@@ -104,21 +108,36 @@ export function kubectlDeployer(
       ),
     cleanUp: (instances) =>
       podSetsWith(before, instances).flatMap((pods) => cleanUpActions(pods, difference, state())),
-    edit: ({ manifests: changes = [] }, restarted) => {
-      // Only a configuration change may need an explicit restart. TiDB Operator restarts a Pod on any other change.
-      const needsExplicitRestart = (pods: LocatedPodSet) => {
-        const setChanges = changes.filter(({ sets }) => sets.includes(pods.set));
-        return (
-          setChanges.length > 0 &&
-          setChanges.every(({ what }) => what === 'config') &&
-          !restartsOnConfig(pods)
-        );
-      };
-      return writeActions(changes, podSetsWith(after, restarted).filter(needsExplicitRestart));
-    },
+    edit: ({ manifests: changes = [] }, restarted) =>
+      writeActions(changes, restartedByHand(after, changes, restarted)),
     restartsOnEdit: (instance) => podSetsWith(after, [instance]).some(restartsOnConfig),
     upgrade: () => writeActions(manifests.filter(({ what }) => what === 'version')),
   };
+}
+
+/** Returns the sets that need an explicit restart. TiDB Operator restarts a Pod on any change but one of its configuration. */
+function restartedByHand(
+  cluster: Cluster,
+  changes: readonly ManifestChange[],
+  restarted: readonly Instance[],
+): LocatedPodSet[] {
+  return podSetsWith(cluster, restarted).filter((pods) => {
+    const setChanges = changes.filter(({ sets }) => sets.includes(pods.set));
+    return (
+      setChanges.length > 0 && setChanges.every(({ what }) => what === 'config') && !restartsOnConfig(pods)
+    );
+  });
+}
+
+/** Returns the sentence that explains an explicit restart of a TidbCluster's Pods, if the step has one. */
+export function restartReasons(
+  cluster: Cluster,
+  changes: readonly ManifestChange[],
+  restarted: readonly Instance[],
+): Message[] {
+  return restartedByHand(cluster, changes, restarted).some(({ object }) => object.kind === 'tidbcluster')
+    ? [message(noRollingUpdate)]
+    : [];
 }
 
 /** Returns the changes that affect only this set of Pods, or that create or delete its whole object. */

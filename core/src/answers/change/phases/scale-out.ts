@@ -29,6 +29,18 @@ const addStoresStep: StepKind = {
   undo: tr('Scale them in again. PD then moves their replicas back.'),
 };
 
+/**
+ * The addition of PD members where at most one old member stays. TiKV refreshes its list of members every ten minutes,
+ * and is cut off if all that it knows stop. Sources: tikv/tikv#11546, #10523 and #4319, reported up to v5.2.
+ */
+const addFirstMembersStep: StepKind = {
+  ...addServersStep,
+  waitFor: tr(
+    'The state of {names} is Up, and TiKV’s pd.update-interval (10 minutes by default) has passed. Until then TiKV may know only the old PD, so keep that running.',
+  ),
+  minutes: addServersStep.minutes + 10,
+};
+
 /** The addition of TiDB or TiProxy, to which applications connect. */
 const addGatewaysStep: StepKind = {
   ...addServersStep,
@@ -81,9 +93,8 @@ export function addScaleOutSteps(runbook: Runbook, wanted: readonly Instance[], 
     .map(({ key }) => key);
   if (keysReachingOldNodes.length > 0 && isRoleDeployed)
     runbook.risks.push(message(messages.sharedSettings, { keys: keysReachingOldNodes.join(', ') }));
-  const isGateway = first.role === 'tidb' || first.role === 'tiproxy';
   runbook.add({
-    kind: isStore(first) && waitsForData ? addStoresStep : isGateway ? addGatewaysStep : addServersStep,
+    kind: isStore(first) && waitsForData ? addStoresStep : serverStepFor(runbook, first),
     args: { nodes: countedNodes(difference, instances), names: runbook.names(instances) },
     commands: [
       ...deployer.scaleOut(instances, steps.length + 1, wavesOf(runbook, instances)),
@@ -105,6 +116,13 @@ export function addScaleOutSteps(runbook: Runbook, wanted: readonly Instance[], 
       commands: deployer.edit({}, tidb),
       operations: runbook.restart(tidb),
     });
+}
+
+function serverStepFor({ difference }: Runbook, { role }: Instance): StepKind {
+  if (role === 'tidb' || role === 'tiproxy') return addGatewaysStep;
+  return role === 'pd' && difference.kept.filter((one) => one.role === role).length < 2
+    ? addFirstMembersStep
+    : addServersStep;
 }
 
 /** Leaves out the new Pods that have already joined while their set moved to other Nodes. */

@@ -22,6 +22,7 @@ import { setOnline } from '../../actions/sql';
 import { prerequisites } from '../classes/prerequisites';
 import { expiredMetrics } from '../classes/retention';
 import type { Edits } from '../deployer';
+import { restartReasons } from '../kubectl';
 import { apiConditions, apiUndo } from '../procedures/api-version';
 import { encryptionConditions, encryptionUndo } from '../procedures/encryption';
 import { withChangefeedsPaused } from '../procedures/ticdc-architecture';
@@ -286,6 +287,7 @@ function addEditStep(
       ...encryptionConditions(settings),
       ...apiConditions(settings),
       ...prerequisites(settings, manifests),
+      ...restartReasons(runbook.difference.after, manifests, restarted),
     ],
     commands: [
       ...statements,

@@ -7,12 +7,11 @@ import { lineBreakOf } from '../../../base/text/edit/edit';
 import type { MapNode, Pair, Place } from '../../../base/text/tree/node';
 import { asMap, asScalar, entries, find } from '../../../base/text/tree/walk';
 import { lineStart, offsetAfterLine } from '../../../base/text/yaml/lexical';
-import { configComponents } from '../../schemas/config/catalogue';
 import { schemaOf } from '../../schemas/operator/schema';
 import { components } from '../../schemas/operator/tidb-cluster';
 import { checkApiVersion } from './api-version';
 import { checkDotted } from './config/dotted';
-import { checkDropped } from './config/dropped';
+import { checkDropped, configsByProgram } from './config/dropped';
 import { checkConfig } from './config/syntax';
 import { decodeReplicas, jsonType } from './decode';
 import * as messages from './messages';
@@ -82,18 +81,7 @@ function checkComponents(spec: MapNode): Finding[] {
 
 /** Reports the parts of a configuration that TiDB Operator cannot read or does not pass on to the server. */
 function checkConfigReachesServer(component: MapNode, name: string): Finding[] {
-  const config = find(component, 'config')?.value;
-  const configs =
-    name === 'tiflash'
-      ? (['tiflash', 'tiflash-learner'] as const).map((program) => {
-          // TiFlash has a second configuration for its learner, the TiKV that it embeds.
-          const key = program === 'tiflash' ? 'config' : 'proxy';
-          return { program, node: find(asMap(config), key)?.value, path: `spec.tiflash.config.${key}` };
-        })
-      : configComponents
-          .filter((program) => program === name)
-          .map((program) => ({ program, node: config, path: `spec.${name}.config` }));
-  return configs.flatMap(({ program, node, path }) => [
+  return configsByProgram(component, name).flatMap(({ program, node, path }) => [
     ...checkDropped(node, program, path),
     ...checkDotted(node, path),
   ]);

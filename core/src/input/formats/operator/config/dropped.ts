@@ -6,11 +6,13 @@
 import { remembered } from '../../../../base/collections/remembered';
 import type { Finding } from '../../../../base/findings/finding';
 import { newFinding, replacement } from '../../../../base/findings/finding';
-import { message, type Template, tr } from '../../../../base/messages/message';
+import { type Message, message, type Template, tr } from '../../../../base/messages/message';
+import { sameJson } from '../../../../base/text/json/value';
 import type { MapNode, Pair, YamlNode } from '../../../../base/text/tree/node';
 import { asMap, entries, find, resolve } from '../../../../base/text/tree/walk';
-import type { ConfigComponent } from '../../../schemas/config/catalogue';
+import { type ConfigComponent, configComponents } from '../../../schemas/config/catalogue';
 import { type ConfigFields, configFieldsOf } from '../../../schemas/operator/config-fields';
+import { effectiveJson } from '../json';
 import { configTree } from './config';
 
 /** A map as the server receives it, with the settings that were dropped from it. */
@@ -84,6 +86,41 @@ const messages: Record<'dropped' | 'otherName' | 'rename' | 'more', Template> = 
   more: tr('{key} is dropped too.'),
 };
 
+function whyDropped({ key, field }: DroppedSetting): Message {
+  return field === undefined
+    ? message(messages.dropped, { key })
+    : message(messages.otherName, { key, field });
+}
+
+/** Returns the configurations of the component `spec.NAME`. TiFlash has a second one for the TiKV that it embeds. */
+export function configsByProgram(component: MapNode, name: string) {
+  const config = find(component, 'config')?.value;
+  return name === 'tiflash'
+    ? (['tiflash', 'tiflash-learner'] as const).map((program) => {
+        const key = program === 'tiflash' ? 'config' : 'proxy';
+        return { program, node: find(asMap(config), key)?.value, path: `spec.tiflash.config.${key}` };
+      })
+    : configComponents
+        .filter((program) => program === name)
+        .map((program) => ({ program, node: config, path: `spec.${name}.config` }));
+}
+
+/** Returns why an edit has no effect, for each dropped setting that is new or changed in the component `spec.NAME`. */
+export function droppedEdits(before: MapNode, after: MapNode, name: string): Message[] {
+  const droppedIn = (component: MapNode) =>
+    configsByProgram(component, name).flatMap(({ program, node }) => {
+      const map = asMap(node);
+      return map === undefined ? [] : filterConfig(map, program).dropped;
+    });
+  const jsonOf = ({ pair }: DroppedSetting) => effectiveJson(pair.value, undefined);
+  const old = droppedIn(before);
+  return droppedIn(after)
+    .filter(
+      (setting) => !old.some((one) => one.key === setting.key && sameJson(jsonOf(one), jsonOf(setting))),
+    )
+    .map(whyDropped);
+}
+
 /** Returns one finding for a map, at the first key that never reaches the server. */
 export function checkDropped(
   node: YamlNode | undefined,
@@ -94,9 +131,8 @@ export function checkDropped(
   if (map?.kind !== 'map') return [];
   const [first, ...others] = filterConfig(map, component).dropped;
   if (first === undefined) return [];
-  const { key, field, pair } = first;
-  const args = field === undefined ? { key } : { key, field };
-  const template = field === undefined ? messages.dropped : messages.otherName;
+  const { field, pair } = first;
+  const { template, args } = whyDropped(first);
   return [
     newFinding('operator/config-dropped', 'warning', pair.key, template, {
       args,
