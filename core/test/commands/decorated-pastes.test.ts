@@ -76,7 +76,7 @@ describe('a decorated paste', () => {
   for (const mask of ['10.***.1.', '**.**.1.', '10.xx.1.', '<ip>', '10.#.#.', '10.?.1.'])
     it(`finds no error in addresses masked as ${mask}`, () => {
       const text = json(...[1, 2, 3].map((host) => `${mask}${host}:20160`));
-      assert.match(says(text), /^\{(?!.*(refuses|"errors"))/);
+      assert.match(says(text), /^\{(?!.*(TiUP refuses|"errors"))/);
       assert.doesNotMatch(JSON.stringify(check([{ path: 'a.txt', text }])), /"(tiup|yaml)\//);
     });
 

@@ -33,7 +33,7 @@ export function withNodesNotUp(answer: Answer, groups: readonly NodeGroup[]): An
   const yields = mildStates.includes(what) || hasSymptom(worst) || Boolean(answer.overall?.regions.stuck);
   const outcome = needsAttention(groups)
     ? withCheck(
-        answer.outcome,
+        withoutLackOfFields(answer.outcome),
         { what: 'states', trouble: trouble(isOutage ? 'failed' : 'warning', ...worst.headlines) },
         isOutage || !yields,
       )
@@ -48,6 +48,16 @@ export function withNodesNotUp(answer: Answer, groups: readonly NodeGroup[]): An
     ...(isOutage && answer.verdict.ok && { verdict: { ok: false, sentence: text } }),
     notUp: groups.map(({ result }) => result),
     next: withoutRepeatedSetup(isFirst ? withFirst(worst.step, steps) : steps),
+  };
+}
+
+/** Takes back a ? that only says that the list lacks fields, because a node that is not Up is the greater news. */
+function withoutLackOfFields(outcome: Answer['outcome']): Answer['outcome'] {
+  if (outcome.status !== 'unknown' || outcome.decidedBy !== 'symptoms') return outcome;
+  return {
+    ...outcome,
+    status: 'ok',
+    conditions: outcome.conditions.filter(({ what }) => what !== 'symptoms'),
   };
 }
 

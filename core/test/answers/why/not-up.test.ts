@@ -15,14 +15,12 @@ const ports: Record<string, number> = {
 /** Returns `tiup cluster display` with these states of the machines 10.1.0.1, 10.1.0.2 and so on. */
 function display(states: Record<string, string> = {}): InputFile {
   const instances = Object.entries({ ...healthy, ...states }).flatMap(([role, words]) =>
-    words
-      .split(',')
-      .map((status, at) => ({
-        id: `10.1.0.${at + 1}:${ports[role]}`,
-        role,
-        ports: `${ports[role]}`,
-        status,
-      })),
+    words.split(',').map((status, at) => ({
+      id: `10.1.0.${at + 1}:${ports[role]}`,
+      role,
+      ports: `${ports[role]}`,
+      status,
+    })),
   );
   return file('display.json', {
     cluster_meta: { cluster_name: 'shop', cluster_version: 'v8.5.0' },
@@ -34,6 +32,11 @@ const fourth = '10.1.0.4:20160';
 const shown = (state: string) => display({ tikv: `Up,Up,Up,${state}` });
 const three = [1, 2, 3].map(() => ({ regions: 30, leaders: 10 }));
 const listed = (state: string) => stores([...three, { state }]);
+const sizes = '"capacity":"1TiB","available":"1020GiB","region_size":2880,';
+const withSizes = (list: InputFile) => ({
+  ...list,
+  text: String(list.text).replaceAll('"region_count"', `${sizes}$&`),
+});
 const single = (state: string, regions: number) =>
   file('one.txt', {
     store: { id: 41, address: fourth, state_name: state },
@@ -62,7 +65,7 @@ describe('why, with a node that is not Up', () => {
     ['one emptied store', [topology, single('Down', 0)], 'down-empty', 'warning', /scale-in/],
     ['no counts at all', [stores([{}, {}, {}, { state: 'Down' }])], 'store-down', 'warning', /start/],
     ['TiUP’s Tombstone', [shown('Tombstone')], 'tombstone', 'warning', /prune/],
-    ['PD’s Tombstone', [listed('Tombstone')], 'tombstone-record', 'ok', /remove-tombstone/],
+    ['PD’s Tombstone', [withSizes(listed('Tombstone'))], 'tombstone-record', 'ok', /remove-tombstone/],
   ];
   for (const [name, files, what, status, command] of rows)
     it(`names the state and the next step: ${name}`, () => {
