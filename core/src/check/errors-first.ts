@@ -9,6 +9,7 @@ import { type Language, message, tr } from '../base/messages/message';
 import { rendered } from '../base/messages/rendered';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesWithNodesOf } from '../input/cluster/described-in';
+import { dumpCode } from '../input/formats/pd/messages';
 import { type AnswerOutcome, nowCondition } from '../model/results/outcome';
 import type { Warned } from '../model/results/results';
 import { trouble, withCheck } from '../model/results/verdict';
@@ -53,7 +54,10 @@ export function errorsFirst(
   );
   // An outcome lists `nowCondition` only if some data is offline now.
   const isOffline = outcome.conditions.some(({ what }) => what === nowCondition);
-  const [unreadableFile] = unread;
+  // The answer of `why` speaks of a store that is not up, and a filtered list does show that.
+  const isAboutListedStore =
+    outcome.status !== 'ok' && outcome.conditions.some(({ what }) => what === 'scheduling');
+  const unreadableFile = unread.find(({ code }) => !isAboutListedStore || code !== dumpCode.count);
   if (unreadableFile !== undefined && !isRefused) {
     // The unreadable file takes the headline from other unknown conditions, because it may be their cause. Only data
     // that is offline now is more urgent.

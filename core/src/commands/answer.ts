@@ -94,7 +94,7 @@ export function answerOn<T extends Warned>(
     // If a file has a syntax error, report that error instead, because it is the likely cause of the problem.
     return { ok: false, problem: syntaxRefusal(clusterFiles) ?? answer.problem };
   }
-  const { path, base, proposed } = cluster;
+  const { path, base, proposed, running } = cluster;
   const remarks = [
     ...(base === undefined
       ? []
@@ -102,6 +102,7 @@ export function answerOn<T extends Warned>(
     ...(proposed?.deployed
       ? [message(messages.undeployed, { count: undeployedStores(proposed.deployed).length })]
       : []),
+    ...(running?.state.mergeNote ? [running.state.mergeNote] : []),
     ...unreadParts(cluster, workspace),
     ...(showsAmount ? [] : scaledSizeNotes(describeCluster(cluster, plan).demand)),
   ];

@@ -2,13 +2,15 @@
 
 import { groupBy } from '../base/collections/maps';
 import { newFinding } from '../base/findings/finding';
+import { message } from '../base/messages/message';
 import type { Cluster } from '../input/cluster/cluster';
-import type { RunningState } from '../input/cluster/running';
+import type { RunningState, RunningStore, UnmatchedOutput } from '../input/cluster/running';
 import { withState } from '../input/formats/pd/apply';
 import type { Dump } from '../input/formats/pd/dump';
 import { matchStores } from '../input/formats/pd/match';
 import { dumpCode, messages } from '../input/formats/pd/messages';
 import { stateOf } from '../input/formats/pd/state';
+import { mismatchMessage } from '../input/formats/pd/state-gap';
 import { folderOf, resolvePath } from './paths';
 import type { PlannedClusters } from './plans';
 
@@ -39,28 +41,42 @@ function applyFolder(planned: PlannedClusters, folder: string, dumps: readonly D
   const adjacentClusters = clustersBeside(folder, wholeClusters);
   const candidates = adjacentClusters.length > 0 ? adjacentClusters : wholeClusters;
   const matchedClusters = new Set(bestMatches(candidates, state));
+  const unmatchedOutput = matchedClusters.size === 0 ? unmatchedOutputOf(state) : undefined;
   const plans = new Map(planned.plans);
   const clusters = planned.clusters.map((cluster) => {
-    if (!matchedClusters.has(cluster)) return cluster;
-    const running = withState(cluster, state);
+    const isUnmatched = unmatchedOutput !== undefined && candidates.includes(cluster);
+    if (!matchedClusters.has(cluster) && !isUnmatched) return cluster;
+    const updated = isUnmatched ? { ...cluster, unmatchedOutput } : withState(cluster, state);
     const plan = planned.plans.get(cluster);
-    if (plan !== undefined) plans.set(running, plan);
-    return running;
+    if (plan !== undefined) plans.set(updated, plan);
+    return updated;
   });
-  const args = { count: wholeClusters.length };
-  const noClusterFinding = newFinding(dumpCode.noCluster, 'warning', state.place, messages.noCluster, {
-    args,
+  const matchFindings = (matchedClusters.size > 0 ? [] : candidates.slice(0, 1)).map((cluster) => {
+    const { template, args } = unmatchedOutput
+      ? mismatchMessage(cluster, unmatchedOutput)
+      : message(messages.whichCluster, { count: candidates.length });
+    return newFinding(dumpCode.noCluster, 'warning', state.place, template, { args });
   });
-  const matchFindings = matchedClusters.size > 0 || wholeClusters.length === 0 ? [] : [noClusterFinding];
   return { clusters, plans, findings: [...planned.findings, ...findings, ...matchFindings] };
+}
+
+function listedStores({ stores, singleStores }: RunningState): readonly RunningStore[] {
+  return stores ?? singleStores?.filter(({ state }) => state !== 'Tombstone') ?? [];
+}
+
+function unmatchedOutputOf(running: RunningState): UnmatchedOutput | undefined {
+  const stores = listedStores(running);
+  const areAllUp = stores.every(({ state }) => state === 'Up' || state === 'Tombstone');
+  return stores[0] && { path: running.place.block.path, address: stores[0].address, areAllUp };
 }
 
 /**
  * Returns the clusters that have the largest number of the dumped stores. Without a dump of the stores, a cluster
  * matches only if it is the only one.
  */
-function bestMatches(clusters: readonly Cluster[], { stores }: RunningState): readonly Cluster[] {
-  if (stores === undefined) return clusters.length === 1 ? clusters : [];
+function bestMatches(clusters: readonly Cluster[], state: RunningState): readonly Cluster[] {
+  const stores = listedStores(state);
+  if (stores.length === 0) return clusters.length === 1 ? clusters : [];
   const matchCounts = clusters.map((cluster) => matchStores(cluster, stores).storeOf.size);
   const maxCount = Math.max(0, ...matchCounts);
   return maxCount === 0 ? [] : clusters.filter((_, index) => matchCounts[index] === maxCount);

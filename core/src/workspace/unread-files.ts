@@ -7,10 +7,12 @@ import { remembered } from '../base/collections/remembered';
 import { syntaxRefusal } from '../base/findings/broken-text';
 import type { Finding } from '../base/findings/finding';
 import { type Message, message, tr } from '../base/messages/message';
+import { asDeployed } from '../input/cluster/as-running';
 import type { Cluster } from '../input/cluster/cluster';
-import { filesOf, isIn } from '../input/cluster/described-in';
+import { baseOf, filesOf, isIn } from '../input/cluster/described-in';
 import { gapOf } from '../input/formats/pd/dump';
 import { dumpCode, messages as dumpMessages } from '../input/formats/pd/messages';
+import { hasOnlyFilteredList, mismatchMessage } from '../input/formats/pd/state-gap';
 import { isDumpName, isPlanName } from './neighbours';
 import { folderOf, sameFolder } from './paths';
 import { planPath } from './plans';
@@ -32,6 +34,11 @@ export interface UnreadFile {
 const messages = {
   headline: tr('{name} cannot be read'),
   unknownStates: tr('Cannot tell which nodes are up'),
+  unmatched: tr('The list of stores matches no node'),
+  someStores: tr('Only some stores are listed'),
+  filtered: tr(
+    '{path} does not list all stores, so the others are only assumed to be up. `pd-ctl store` lists them.',
+  ),
   unusable: tr('{path} cannot be used. {reason}'),
   incomplete: tr('{path} leaves a part of the cluster’s state unknown. {reason}'),
   noPlan: tr('{path} is not used: it cannot be read as a plan file. `regionwise check` shows why.'),
@@ -41,7 +48,34 @@ const messages = {
 };
 
 /** Returns the unread plans and dumps of a cluster. Those that make the commands refuse to answer come first. */
-export function unreadFiles(cluster: Cluster, { files, clusters }: Workspace): readonly UnreadFile[] {
+export function unreadFiles(cluster: Cluster, workspace: Workspace): readonly UnreadFile[] {
+  const deployed = asDeployed(baseOf(cluster, workspace.clusters) ?? cluster);
+  return [...unusableFiles(cluster, workspace), ...unfittingLists(deployed, workspace)].sort(
+    (one, other) => Number(other.blocksAnswers) - Number(one.blocksAnswers),
+  );
+}
+
+/** Returns the lists of stores that can be read, but do not describe all stores of this cluster. */
+function unfittingLists(cluster: Cluster, { files }: Workspace): UnreadFile[] {
+  const { unmatchedOutput, running } = cluster;
+  const isFiltered = hasOnlyFilteredList(cluster);
+  if (unmatchedOutput === undefined && !isFiltered) return [];
+  return files.flatMap((file): UnreadFile[] => {
+    const { path, companion } = file;
+    const common = { file, severity: 'warning' } as const;
+    if (isFiltered && path === running?.state.place.block.path) {
+      const [headline, reason] = [message(messages.someStores), message(messages.filtered, { path })];
+      return [{ ...common, code: dumpCode.count, headline, reason, blocksAnswers: false }];
+    }
+    // Output that was only found beside the file may be that of another topology in the same folder.
+    if (path !== unmatchedOutput?.path || (companion && unmatchedOutput.areAllUp)) return [];
+    const reason = message(messages.unusable, { path, reason: mismatchMessage(cluster, unmatchedOutput) });
+    const headline = message(messages.unmatched);
+    return [{ ...common, code: dumpCode.noCluster, headline, reason, blocksAnswers: !companion }];
+  });
+}
+
+function unusableFiles(cluster: Cluster, { files, clusters }: Workspace): readonly UnreadFile[] {
   return unreadAmong(files).filter(({ file: { path } }) => {
     if (isPlanName(path))
       return plannedFiles(cluster).some(
@@ -98,9 +132,7 @@ function plannedFiles(cluster: Cluster): string[] {
 }
 
 const unreadAmong = remembered((files: readonly AnalysedFile[]): readonly UnreadFile[] =>
-  files
-    .flatMap((file) => (isPlanName(file.path) ? unreadPlan(file) : unreadDump(file, files)))
-    .sort((one, other) => Number(other.blocksAnswers) - Number(one.blocksAnswers)),
+  files.flatMap((file) => (isPlanName(file.path) ? unreadPlan(file) : unreadDump(file, files))),
 );
 
 /** Returns the plan as unread if it cannot be used. A plan that is empty, or has only comments, is valid. */

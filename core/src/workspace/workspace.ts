@@ -223,7 +223,7 @@ export function versioned(
  * - the PD leader,
  * - the roles whose nodes all appear in the output.
  *
- * Ignores nodes that are not in the cluster.
+ * Ignores nodes that are not in the cluster, but records an output none of whose stores is.
  */
 function withShownStates(cluster: Cluster, files: readonly InputFile[]): Cluster {
   // Only a file of pasted output has `nodes`.
@@ -232,11 +232,17 @@ function withShownStates(cluster: Cluster, files: readonly InputFile[]): Cluster
   const states = new Map(cluster.shown?.states);
   const seenIds = new Set<string>();
   let pdLeader = cluster.shown?.pdLeader;
+  let unmatched: Pick<Cluster, 'unmatchedOutput'> | undefined;
   for (const { path, text, nodes = [] } of pastedOutputs) {
     const findInstance = instanceFinder(
       cluster,
       nodes.filter(({ state }) => state !== undefined),
     );
+    const stores = nodes.filter(({ component, state }) => component === 'tikv' && state !== undefined);
+    if (stores[0] !== undefined && !stores.some(findInstance)) {
+      const areAllUp = stores.every(({ state }) => stateOfWord(state) === 'Up');
+      unmatched ??= { unmatchedOutput: { path, address: stores[0].address, areAllUp } };
+    }
     for (const node of nodes) {
       const { address, state: word = '' } = node;
       const [id, state] = [findInstance(node)?.id, stateOfWord(word)];
@@ -253,6 +259,7 @@ function withShownStates(cluster: Cluster, files: readonly InputFile[]): Cluster
       states.set(id, { state, word, at });
     }
   }
+  if (unmatched && !cluster.fragment && cluster.base === undefined) return { ...cluster, ...unmatched };
   if (seenIds.size === 0) return cluster;
   const fullySeenRoles = [...groupBy(cluster.instances, ({ role }) => role)].flatMap(([role, instances]) =>
     instances.every(({ id }) => seenIds.has(id)) ? role : [],

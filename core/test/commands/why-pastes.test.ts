@@ -14,17 +14,12 @@ const evicted = '» scheduler config evict-leader-scheduler\n{"store-id-ranges":
 /** What is expected, a paste, and what the answer about store 71 says without and with a topology. */
 const rows: readonly (readonly [string, string, RegExp, RegExp?])[] = [
   [
-    'uses one store only beside a topology',
+    'answers about one store',
     one,
-    /only beside a topology/,
-    /Offline.*does not list all stores/,
+    /has not left yet.*other stores are not listed/,
+    /has not left yet.*does not list all stores/,
   ],
-  [
-    'prefers the list to one store',
-    `${list}\n${one}`,
-    /line 2 shows only one/,
-    /single store in a.txt is left out/,
-  ],
+  ['merges one store into the list', `${list}\n${one}`, /Offline.*worse state counts/],
   ['refuses a cut list', list.slice(0, 200), /^a.txt:1: The JSON breaks off/],
   ['refuses a cut store', one.slice(0, 100), /^a.txt:1: The JSON breaks off/],
   ['names unknown output', `${list}\n{"a": 1}`, /line 2 is in no known format/],

@@ -5,7 +5,9 @@ import { unhashed } from '../../base/findings/fingerprint';
 import { type Message, message, tr } from '../../base/messages/message';
 import { listOf, paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
+import { asDeployed } from '../../input/cluster/as-running';
 import { domainNameOfProcess } from '../../input/cluster/location';
+import { stateGapOf } from '../../input/formats/pd/state-gap';
 import { uncheckedLoad } from '../../model/capacity/load-assumptions';
 import { absentNodes } from '../../model/description/absent-nodes';
 import type { FailureDomain } from '../../model/description/failures/levels';
@@ -135,6 +137,8 @@ function missingFactIn(
 ): Message | undefined {
   const missing = byRole.stores.length === 0 ? ['TiKV'] : cluster.missing;
   if (missing.length > 0) return message(messages.missing, { missing: listOf(missing) });
+  const gap = stateGapOf(asDeployed(cluster.source.cluster));
+  if (gap !== undefined) return gap;
   if (isUnknown) return message(messages.unknownLevel, { level: levelWord(level) });
   const maxStoresPerDomain = Math.max(0, ...domains.map(({ stores }) => stores.length));
   const condition = placementProviso(cluster, maxStoresPerDomain, levelWord(level));

@@ -34,6 +34,7 @@ import { nodesNotUp } from './node-states';
 import { needsAttention, withNodesNotUp } from './not-up';
 import { whyOutcome } from './outcome';
 import { answerOverall } from './overall';
+import { whyOfSomeStores } from './some-stores';
 import { storeShareOf } from './store-share';
 import { Evidence } from './symptoms/evidence';
 import { sightingsOf, withSymptoms } from './symptoms/symptoms';
@@ -72,6 +73,10 @@ export function whyCluster(cluster: Cluster, plan: Plan | undefined, request: Wh
   if (described.stores.length === 0) {
     const states = nodesNotUp(described).map(({ result }) => result.text);
     return { ok: false, problem: paragraph([message(messages.noStores), ...states]) };
+  }
+  if (cluster.shown?.unseen.has('stores')) {
+    const partial = whyOfSomeStores(described, request);
+    return partial.ok ? { ok: true, result: rendered(partial.result, request.language) } : partial;
   }
   const failure = request.fail === undefined ? undefined : resolveFailure(described, request.fail);
   if (failure !== undefined && !failure.ok) return failure;

@@ -6,7 +6,6 @@
 import type { Result } from '../../base/result';
 import { dumpPath } from '../../generate/import/from-dumps';
 import { mergedDumps } from '../../generate/import/merged-dumps';
-import { singleStoresDump } from '../../input/formats/pd/dump';
 import { type DumpKind, kindByName } from '../../input/formats/pd/kind';
 import type { ImportedNode, Inventory } from '../../input/import/inventory';
 import type { InputFile } from '../../workspace/files';
@@ -26,11 +25,15 @@ export interface PastedOutput {
 export function askBesideTopology<T>(
   files: readonly InputFile[],
   outputs: readonly PastedOutput[],
-  { isCheck, isWhy }: { readonly isCheck?: true; readonly isWhy?: true },
+  { isCheck }: { readonly isCheck?: true },
   command: (files: readonly InputFile[]) => Result<T>,
 ): Result<T> {
   if (outputs.length === 0) return command(files);
-  const nodesByFile = new Map(outputs.map(({ file, parts }) => [file, parts.flatMap(nodesIn)]));
+  // The states in a table of stores come from its dump, which a later list can replace.
+  const isDumped = ({ dumps = [] }: Inventory) => !isCheck && dumps.some(({ kind }) => kind === 'stores');
+  const nodesByFile = new Map(
+    outputs.map(({ file, parts }) => [file, parts.filter((part) => !isDumped(part)).flatMap(nodesIn)]),
+  );
   const filesWithNodes = files.map((file) => {
     const nodes = nodesByFile.get(file);
     return nodes === undefined ? file : { ...file, nodes };
@@ -38,9 +41,7 @@ export function askBesideTopology<T>(
   // `check` gets no pasted dumps. Git hooks run it on every file of a repository, where unrelated JSON could be
   // mistaken for PD's settings.
   const savedDumps = files.filter(({ state }) => state);
-  const pastedDumps = isCheck
-    ? []
-    : [...dumpsIn(outputs, savedDumps), ...(isWhy ? singleStoresIn(outputs, savedDumps) : [])];
+  const pastedDumps = isCheck ? [] : [...dumpsIn(outputs, savedDumps), ...storeListsIn(outputs, savedDumps)];
   if (pastedDumps.length === 0) return command(filesWithNodes);
   const answer = command([...filesWithNodes, ...pastedDumps.map(({ file }) => file)]);
   // The answer must name the pasted files instead of the in-memory ones.
@@ -57,28 +58,38 @@ function nodesIn({ nodes = [], name = '', namespace }: Inventory): readonly Impo
  * `savedDumps` are the dumps that are files already.
  */
 function dumpsIn(outputs: readonly PastedOutput[], savedDumps: readonly InputFile[]): Origin[] {
-  const dumpsOf = ({ parts }: PastedOutput) => parts.flatMap(({ dumps = [] }) => dumps);
   const [first] = outputs;
   if (first === undefined) return [];
-  return mergedDumps(outputs.flatMap(dumpsOf)).flatMap(({ kind, text }) => {
-    const path = pastedDumpPath(kind, first.file.path, savedDumps);
-    const { file: source } =
-      outputs.find((output) => dumpsOf(output).some((dump) => dump.kind === kind)) ?? first;
-    if (path === undefined || typeof text !== 'string') return [];
-    // `state` flags the file as a dump, and `governed` lists the settings files that apply to it.
-    return { file: { path, text, state: true, governed: source.governed ?? [] }, source };
-  });
+  return mergedDumps(outputs.flatMap(dumpsOf).filter(({ kind }) => kind !== 'stores')).flatMap(
+    ({ kind, text }) => {
+      const path = pastedDumpPath(kind, first.file.path, savedDumps);
+      const { file: source } =
+        outputs.find((output) => dumpsOf(output).some((dump) => dump.kind === kind)) ?? first;
+      if (path === undefined || typeof text !== 'string') return [];
+      // `state` flags the file as a dump, and `governed` lists the settings files that apply to it.
+      return { file: { path, text, state: true, governed: source.governed ?? [] }, source };
+    },
+  );
 }
 
-/** Returns an in-memory dump with all outputs of `pd-ctl store ID`, if there are any. */
-function singleStoresIn(outputs: readonly PastedOutput[], savedDumps: readonly InputFile[]): Origin[] {
-  const textsOf = ({ parts }: PastedOutput) => parts.flatMap(({ singleStore }) => singleStore ?? []);
-  const source = outputs.find((output) => textsOf(output).length > 0)?.file;
-  const listPath = pastedDumpPath('stores', outputs[0]?.file.path ?? '', savedDumps);
-  if (source === undefined || listPath === undefined) return [];
-  const path = resolvePath(listPath, 'single-stores.json');
-  const text = singleStoresDump(outputs.flatMap(textsOf));
-  return [{ file: { path, text, state: true, governed: source.governed ?? [] }, source }];
+/** Returns an in-memory file for each list of stores. They are merged later, together with the saved lists. */
+function storeListsIn(outputs: readonly PastedOutput[], savedDumps: readonly InputFile[]): Origin[] {
+  const firstPath = pastedDumpPath('stores', outputs[0]?.file.path ?? '', savedDumps) ?? '';
+  return outputs
+    .flatMap((output) =>
+      dumpsOf(output).flatMap(({ kind, text, isDerived = false }) =>
+        kind === 'stores' && typeof text === 'string' ? { text, isDerived, source: output.file } : [],
+      ),
+    )
+    .sort((one, other) => Number(one.isDerived) - Number(other.isDerived))
+    .map(({ text, source }, index) => {
+      const path = index === 0 ? firstPath : resolvePath(firstPath, `pasted-store-${index}.json`);
+      return { file: { path, text, state: true, governed: source.governed ?? [] }, source };
+    });
+}
+
+function dumpsOf({ parts }: PastedOutput) {
+  return parts.flatMap(({ dumps = [] }) => dumps);
 }
 
 /**

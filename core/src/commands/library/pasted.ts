@@ -121,7 +121,7 @@ export function withPasted<T extends object>(
   if (first === undefined || sources.every((file) => kindOf(file) === 'sql')) return command(files);
 
   const { language, today, isCheck } = options;
-  const imported = importFiles(sources, { language, today });
+  const imported = importFiles(sources, { language, today, allowsSomeStores: options.isWhy });
   if (!imported.ok) return imported;
   const hasTopology = imported.result.files.some(({ path }) => path === 'topology.yaml');
   if (!hasTopology && !isCheck)
@@ -191,7 +191,7 @@ function besideTopology<T extends object>(
   if (refusal?.ok === false) return refusal;
   const answer = askBesideTopology(files, outputs, options, command);
   const gaps = [
-    ...gapsBesideTopology(outputs, files),
+    ...gapsBesideTopology(outputs),
     ...candidates
       .filter(
         (file) => !file.state && !outputs.some((output) => output.file === file) && kindOf(file) === 'none',
@@ -224,8 +224,8 @@ export function isPlainTopology({ path, text }: InputFile): boolean {
  * code.
  */
 function worthChecking(candidates: readonly Pasted[]): readonly Pasted[] {
-  const hasNodes = ({ nodes = [], dumps = [] }: Inventory) =>
-    nodes.length > 0 || dumps.some(({ kind }) => kind === 'stores');
+  const hasNodes = ({ nodes = [], dumps = [], isFiltered }: Inventory) =>
+    !isFiltered && (nodes.length > 0 || dumps.some(({ kind }) => kind === 'stores'));
   const plausible = candidates.filter(
     ({ file, parts }) =>
       !/\.ya?ml$/i.test(file.path) || parts.some((part) => hasNodes(part) || part.machines),

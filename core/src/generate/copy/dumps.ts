@@ -5,6 +5,7 @@ import type { YamlNode } from '../../base/text/tree/node';
 import { entries, resolve } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { DumpContents } from '../../input/formats/pd/dump';
+import { mergedStoreDump } from '../../input/formats/pd/merged-store-dump';
 import type { InputFile } from '../../workspace/files';
 import { resolvePath, sameFolder } from '../../workspace/paths';
 import type { AnalysedFile } from '../../workspace/workspace';
@@ -22,8 +23,7 @@ export function copiedDumps(
   if (state === undefined) return [];
   const nameFor = (kind: DumpContents['kind'], path: string): string | undefined =>
     ({
-      stores: state.stores && 'store',
-      'single-stores': undefined,
+      stores: 'store',
       regions: undefined,
       config: 'config',
       members: state.members && 'members',
@@ -48,9 +48,10 @@ export function copiedDumps(
     // Each group of rules may have been dumped into its own file.
     const groups = dumps.flatMap(({ contents }) => (contents.kind === 'rules' ? contents.root : []));
     const joined = name === 'config' ? jsonOf(state.config) : groups.length > 1 && groups.flatMap(jsonOf);
+    const lists = name === 'store' ? mergedStoreDump(dumps.map(({ text }) => text)) : undefined;
     return {
       path: resolvePath(topology, `state/${name}.json`),
-      text: joined ? `${JSON.stringify(joined, undefined, 2)}\n` : longest.text,
+      text: joined ? `${JSON.stringify(joined, undefined, 2)}\n` : (lists?.text ?? longest.text),
       state: true,
       copyOf: longest.path,
     };

@@ -243,7 +243,12 @@ function factsStillValid(
   const machines = [...(earlierInventory.machines ?? [])].filter(
     ([name]) => !newInventories.some((one) => one.machines?.has(name)),
   );
-  const newDumpKinds = new Set(newInventories.flatMap((one) => one.dumps ?? []).map(({ kind }) => kind));
+  // A filtered list is merged with the earlier list, and does not replace it.
+  const newDumpKinds = new Set(
+    newInventories
+      .flatMap((one) => one.dumps ?? [])
+      .flatMap((dump) => (fromDump(dump).isFiltered ? [] : dump.kind)),
+  );
   return [
     { ...earlierInventory, nodes: nodes ?? [], machines: new Map(machines) },
     { dumps: dumps.filter(({ kind }) => kind === 'config' || !newDumpKinds.has(kind)) },

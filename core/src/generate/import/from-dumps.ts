@@ -90,6 +90,7 @@ export function fromDump({ kind, text }: ImportedDump): DumpFacts {
   return {
     nodes,
     ...(contents.stores.every(({ labels }) => labels) && { showsLabels: true }),
+    ...(contents.isFiltered && { isFiltered: true }),
     ...(hasTiflashRules && { hasTiflashRules }),
     ...oldestVersionOf(remainingStores.map(({ version }) => version)),
   };

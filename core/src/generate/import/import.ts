@@ -26,6 +26,7 @@ import { kubernetesFile } from './kubernetes-file';
 import { isTombstoneNode, type MergedImport, merge } from './merge';
 import { unmergedKinds } from './merged-dumps';
 import { missingIn } from './missing';
+import { storeListMerger } from './one-store-list';
 import { planFile } from './plan';
 import { namePods } from './pods';
 import { policiesFiles } from './policies-file';
@@ -41,6 +42,9 @@ const messages = {
   located: tr('{where}: {problem}'),
   nothing: tr(
     'There is no node and no table in {sources}. Add the output of `tiup cluster display`, `pd-ctl store` or `kubectl get pods -o wide`.',
+  ),
+  someStores: tr(
+    '{sources} lists only some stores, so it does not describe a cluster. Run `pd-ctl store` without a filter, or add the topology.',
   ),
   several: tr('The files are of different clusters: {names}. Import one at a time.'),
   twice: tr('Several pd-ctl outputs would be saved as {path}. The first is used.'),
@@ -72,6 +76,8 @@ export interface ImportOptions {
   readonly sources?: readonly string[];
   /** The date of the import, for the same comments. */
   readonly today?: string | undefined;
+  /** True if a filtered list of stores is enough. The topology then records that the other stores are unknown. */
+  readonly allowsSomeStores?: boolean | undefined;
 }
 
 export interface Imported {
@@ -107,9 +113,9 @@ export function importFiles(
     })),
     ...(options.earlier ? [{ path: '', read: { ok: true, result: options.earlier } as const }] : []),
   ];
-  const allDumps = sources.flatMap(({ read }) =>
-    read?.ok ? read.result.flatMap(({ dumps = [] }) => dumps) : [],
-  );
+  const allParts = sources.flatMap(({ read }) => (read?.ok ? read.result : []));
+  const allDumps = allParts.flatMap(({ dumps = [] }) => dumps);
+  const withOneStoreList = storeListMerger(allParts);
   // A derived dump was built from less detailed output, so it is used only if PD's own dump of that kind is absent.
   const isBestOfKind = ({ kind, isDerived }: ImportedDump) =>
     !isDerived || allDumps.every((other) => other.kind !== kind || other.isDerived);
@@ -124,7 +130,7 @@ export function importFiles(
       return { ok: false, problem: (file && whyNotImported(file)) ?? message(messages.unknown, { path }) };
     }
     if (!read.ok) return refuse(read.problem, read.line);
-    const sourceParts = read.result.map((part) => ({
+    const sourceParts = read.result.map(withOneStoreList).map((part) => ({
       ...part,
       dumps: (part.dumps ?? []).filter(isBestOfKind).map(withoutPasswords),
     }));
@@ -157,6 +163,8 @@ export function importFiles(
     const [reason] = parts.flatMap(({ warnings = [] }) => warnings);
     return { ok: false, problem: reason === undefined ? nothing : paragraph([reason, nothing]) };
   }
+  if (merged.hasOnlySomeStores && !options.allowsSomeStores)
+    return { ok: false, problem: message(messages.someStores, { sources: sourceNames.join(', ') }) };
   const hasNodes = merged.nodes.some((node) => !isTombstoneNode(node));
   const written = [
     ...(hasNodes

@@ -19,6 +19,7 @@ import type {
 import type { Schema } from '../../input/import/schema/schema';
 import type { DumpFacts } from './from-dumps';
 import { mergedDumps } from './merged-dumps';
+import { hasOnlySomeStores } from './one-store-list';
 import { withPodLocations } from './pod-locations';
 import { namePods } from './pods';
 
@@ -35,6 +36,8 @@ export interface MergedImport
   readonly config?: MapNode;
   /** True if a TiFlash holds Regions, which proves that placement rules exist. */
   readonly hasTiflashRules: boolean;
+  /** True if the stores come only from filtered lists. */
+  readonly hasOnlySomeStores: boolean;
   /** True if a dump shows the labels of the stores. */
   readonly showsLabels: boolean;
 }
@@ -66,6 +69,7 @@ export function merge(parts: readonly DumpFacts[], schema: Schema): MergedImport
     tables: schema.tables,
     schema,
     dumps,
+    hasOnlySomeStores: hasOnlySomeStores(parts),
     hasTiflashRules: firstDefined('hasTiflashRules') === true,
     showsLabels: firstDefined('showsLabels') === true,
     measured: unique(

@@ -2,7 +2,6 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { asArray, isObject, type Json, type JsonObject, parseJsonValue } from '../../base/text/json/value';
-import { isWorse, stateOfWord } from '../../input/cluster/shown';
 import { sectionOfSetting } from '../../input/formats/pd/config';
 import type { DumpKind } from '../../input/formats/pd/kind';
 import type { ImportedDump } from '../../input/import/inventory';
@@ -10,16 +9,6 @@ import type { ImportedDump } from '../../input/import/inventory';
 /** The merge function for each kind of dump. It takes the parsed dumps, and returns undefined if they are incompatible. */
 const mergers: Partial<Record<DumpKind, (dumps: readonly (Json | undefined)[]) => unknown>> = {
   config: (dumps) => dumps.map(objectOf).map(inSections).reduce(mergeObjects),
-  stores: (dumps) => {
-    const store = (entry: JsonObject) => objectOf(entry.store);
-    const state = (entry: JsonObject) => stateOfWord(String(store(entry).state_name ?? ''));
-    const stores = worstOf(
-      dumps.flatMap((dump) => objectsOf(objectOf(dump).stores)),
-      (entry) => store(entry).id,
-      (one, other) => isWorse(state(one), state(other)),
-    );
-    return { count: stores.length, stores };
-  },
   health: (dumps) =>
     worstOf(
       dumps.flatMap(objectsOf),

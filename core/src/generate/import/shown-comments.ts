@@ -27,6 +27,7 @@ export function unseenIn(merged: MergedImport): Unseen[] {
     'max-replicas': !hasSetting(merged, 'max-replicas'),
     'location-labels': !hasSetting(merged, 'location-labels'),
     'store-labels': !hasStoreLabels,
+    stores: merged.hasOnlySomeStores,
     pd: !hasRole('pd'),
     tidb: !hasRole('tidb'),
     'pod-spec': namespace !== undefined,

@@ -8,7 +8,7 @@ import type { MapNode, Place, YamlNode } from '../../base/text/tree/node';
 import type { Label } from './label';
 import type { Placement } from './placement';
 import type { PodSet } from './pod-set';
-import type { RunningState, RunningStore } from './running';
+import type { RunningState, RunningStore, UnmatchedOutput } from './running';
 import type { Shown } from './shown';
 import type { Sourced } from './source';
 import type { SurviveObjective } from './survive-objective';
@@ -250,6 +250,8 @@ export interface Cluster {
    * beside the cluster, or from comments written by `import`.
    */
   readonly shown?: Shown | undefined;
+  /** Output that came with the cluster, but is not used because none of its stores matches a node. */
+  readonly unmatchedOutput?: UnmatchedOutput;
   /**
    * The path of the topology that this cluster changes. A scale-out file has one, and so has a second topology with the
    * comment `# regionwise: base=FILE`.

@@ -1,5 +1,6 @@
 /** Defines the state of a running cluster, as it is read from dumps. */
 
+import type { Message } from '../../base/messages/message';
 import type { LongText } from '../../base/text/tree/long-text';
 import type { MapNode, Place } from '../../base/text/tree/node';
 import type { NodeState } from '../../engines/placement/model/store';
@@ -108,11 +109,21 @@ export interface BalancerReport {
   readonly isAtLimit: boolean;
 }
 
+/** A list of stores, none of which is a node of the cluster. */
+export interface UnmatchedOutput {
+  readonly path: string;
+  /** The address of one of its stores. */
+  readonly address: string;
+  readonly areAllUp: boolean;
+}
+
 /** The combined content of the dumps. A field is undefined if no dump provides it. */
 export interface RunningState {
   readonly stores?: readonly RunningStore[];
-  /** The stores of pasted `pd-ctl store ID`. They say nothing of the others, and count only without `stores`. */
+  /** The stores of filtered lists or of `pd-ctl store ID`, if there is no whole list. They say nothing of the others. */
   readonly singleStores?: readonly RunningStore[];
+  /** Says which entries count, if several lists of stores differ. */
+  readonly mergeNote?: Message;
   /** The output of `config show`, as a map of sections. */
   readonly config?: MapNode;
   readonly members?: readonly RunningMember[];

@@ -11,6 +11,7 @@ export const unseenWords = [
   'max-replicas',
   'location-labels',
   'store-labels',
+  'stores',
   'pd',
   'tidb',
   'pod-spec',

@@ -31,8 +31,8 @@ export interface Inventory {
   readonly script?: Script;
   /** The files that the import writes to the folder `state/`, in the format that pd-ctl prints. */
   readonly dumps?: readonly ImportedDump[];
-  /** The output of `pd-ctl store ID`. It describes no cluster, so it is used only beside a topology. */
-  readonly singleStore?: string;
+  /** True if the output lists only some of the stores. */
+  readonly isFiltered?: true;
   /** The columns that a table of stores lacks, and that a comparison of the stores needs. */
   readonly lackingColumns?: readonly string[];
   readonly measured?: readonly Measurement[];

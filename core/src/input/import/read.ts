@@ -5,6 +5,7 @@
 
 import { message } from '../../base/messages/message';
 import { readDisplay } from './cluster/display';
+import { withCoverage } from './cluster/filtered';
 import { isClusterInfo, isHardware, readClusterInfo, readHardware } from './cluster/instances';
 import { readJson } from './cluster/json';
 import { readKubectl } from './cluster/kubectl';
@@ -87,7 +88,7 @@ function readLines(text: string): ImportResult {
       if (block.content === undefined) {
         warnings.push(message(messages.unknownOutput, { line: line.number }));
         if (line.text.startsWith('+')) firstUnknownRows.push(lines[lineIndex + 1] ?? line);
-      } else for (const part of block.content.result) inventories.push(part);
+      } else for (const part of block.content.result) inventories.push(withCoverage(part, command));
       command = '';
     } else if (isPrompt(line.text)) {
       command = line.text;

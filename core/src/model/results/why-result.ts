@@ -27,7 +27,7 @@ export interface WhyResult extends Warned {
   readonly verdict: { readonly ok: boolean; readonly sentence: Words };
   /** What to do now, in order. Empty if nothing is wrong. */
   readonly next: readonly NextStep[];
-  /** Exactly one of `overall`, `store` and `region` is present. */
+  /** Exactly one of `overall`, `store` and `region` is present, unless the only input is a filtered list of stores. */
   readonly overall?: OverallWhy;
   /** The nodes that are not Up, the worst first. Absent if there are none, after a failure, and for a question about a Region. */
   readonly notUp?: readonly NodeStateResult[];

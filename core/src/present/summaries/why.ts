@@ -82,7 +82,7 @@ export function whySummary(result: WhyResult, options: SummaryOptions): Summary 
     subject: [
       cluster,
       ...(failedDomains.length > 0 ? [failedDomainsText] : []),
-      ...(store ? storeFacts(store) : overall ? [] : [question]),
+      ...(store ? storeFacts(store) : region ? [question] : []),
     ],
     figures:
       overall && !isUnseen && !isOnlyOdd && !isGuess && !result.now?.isUpperBound

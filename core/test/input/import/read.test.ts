@@ -184,12 +184,13 @@ describe('pasted SQL', () => {
     );
   });
 
-  it("gives way to PD's own dump, in either order", () => {
-    const own = `${JSON.stringify({ count: 1, stores: [{ store: { id: 1, address: 'a:20160' } }] })}\n`;
+  it("gives way to PD's own entry of a store, in either order", () => {
+    const own = `${JSON.stringify({ count: 1, stores: [{ store: { id: 1, address: 'a:20160', state_name: 'Up' } }] })}\n`;
     for (const text of [box(stores) + own, own + box(stores)]) {
       const answer = importFiles([{ path: 'paste.txt', text }], { language: 'en' });
       assert.ok(answer.ok);
-      assert.equal(answer.result.files.find(({ path }) => path === 'state/store.json')?.text, own);
+      const saved = answer.result.files.find(({ path }) => path === 'state/store.json')?.text;
+      assert.deepEqual(JSON.parse(String(saved)).stores[0], JSON.parse(own).stores[0]);
     }
   });
 });

@@ -24,17 +24,17 @@ import {
   scalarAt,
   textAt,
 } from '../../../base/text/tree/walk';
-import type { BalancerReport, RunningMember, RunningRegions, RunningStore } from '../../cluster/running';
+import type { BalancerReport, RunningMember, RunningRegions } from '../../cluster/running';
 import { readConfig } from './config';
 import { type Balancer, type DumpKind, dumpCommands, dumpKindByContent, jsonStart, kindByName } from './kind';
 import { dumpCode, messages } from './messages';
 import { readRegions } from './regions';
+import { filteredKey, type StoreList, showsOtherStores } from './store-lists';
 import { readStores } from './stores';
 
 /** The content of one dump. `rules` is only a parsed tree, which the reader of placement rules interprets. */
 export type DumpContents =
-  | { readonly kind: 'stores'; readonly stores: readonly RunningStore[] }
-  | { readonly kind: 'single-stores'; readonly stores: readonly RunningStore[] }
+  | ({ readonly kind: 'stores' } & StoreList)
   | { readonly kind: 'config'; readonly config: MapNode }
   | { readonly kind: 'members' | 'health'; readonly members: readonly RunningMember[] }
   | { readonly kind: 'regions'; readonly regions: RunningRegions }
@@ -244,7 +244,11 @@ function parseDump(
   switch (kind) {
     case 'stores': {
       const { stores, findings } = readStores(map);
-      const contents: DumpContents = { kind: find(map, 'single') ? 'single-stores' : kind, stores };
+      const isFiltered =
+        textAt(map, filteredKey) === 'true' ||
+        Number(textAt(map, 'count')) > (asSequence(find(map, 'stores')?.value)?.items.length ?? 0) ||
+        showsOtherStores(stores);
+      const contents: DumpContents = { kind, stores, isFiltered };
       return { ...(stores.length === 0 ? {} : { contents }), fault, findings };
     }
     case 'config':
@@ -256,11 +260,6 @@ function parseDump(
       return { contents: { kind, report }, fault, findings: [] };
     }
   }
-}
-
-/** Joins outputs of `pd-ctl store ID` into one dump, which is marked so that it never counts as the whole list. */
-export function singleStoresDump(outputs: readonly string[]): string {
-  return `{"single": true, "stores": [${outputs.join()}]}`;
 }
 
 /** Reads the PD members from the output of `pd-ctl member` or `pd-ctl health`. */

@@ -1,8 +1,8 @@
 /** Merges two dumps of the same kind. */
 
-import { isWorse } from '../../cluster/shown';
 import { configsDiffer, mergeConfigs } from './config';
 import type { DumpContents } from './dump';
+import { mergeStoreLists } from './store-lists';
 
 export interface Merged {
   readonly contents: DumpContents;
@@ -11,7 +11,7 @@ export interface Merged {
 }
 
 /**
- * Merges two dumps. For a setting, the value in `preferred` wins. For a store or a member, the worse state wins.
+ * Merges two dumps. For a setting, the value in `preferred` wins. For a member, the worse state wins.
  * Returns undefined for kinds that cannot be merged.
  */
 export function mergeContents(preferred: DumpContents, other: DumpContents): Merged | undefined {
@@ -20,13 +20,9 @@ export function mergeContents(preferred: DumpContents, other: DumpContents): Mer
     return { contents: { ...preferred, config }, differ: configsDiffer(preferred.config, other.config) };
   }
   if (preferred.kind === 'stores' && other.kind === 'stores') {
-    const { items, differ } = unionKeepingWorse(
-      preferred.stores,
-      other.stores,
-      ({ id }) => id,
-      (a, b) => isWorse(a.state, b.state),
-    );
-    return { contents: { ...preferred, stores: items }, differ };
+    const states = new Map(preferred.stores.map(({ id, state }) => [id, state]));
+    const differ = other.stores.some(({ id, state }) => (states.get(id) ?? state) !== state);
+    return { contents: { kind: 'stores', ...mergeStoreLists(preferred, other) }, differ };
   }
   if (preferred.kind === 'health' && other.kind === 'health') {
     const { items, differ } = unionKeepingWorse(

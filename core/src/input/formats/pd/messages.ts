@@ -35,7 +35,7 @@ export const messages = {
   noDump: tr('This is not a known output of pd-ctl, and is not used. Expected the output of `{command}`.'),
   twice: tr('Two files have this kind of pd-ctl output: {other} is used.'),
   differ: tr(
-    'This pd-ctl output contradicts {other}. The settings come from that file, and each node gets the worse of its two states.',
+    'This pd-ctl output contradicts {other}. The settings come from that file. Each node gets the later of its two states, or else the worse.',
   ),
   countMismatch: tr(
     '`count` says {count}, but {found} are listed: this is only a part, so percentages computed from it are wrong. Save it again with `{command}`.',
@@ -62,7 +62,10 @@ export const messages = {
     '{count} peers are on store {store}, which `{command}` does not list: they count as gone. Save both outputs at the same time.',
   ),
   noCluster: tr(
-    'None of the {count} clusters in these files has the stores of this pd-ctl output: it is not used.',
+    'No store of this output is in the cluster’s files: it has {listed}, and {topology} has {written}. If both are the same cluster, use PD’s addresses in the file, or give the output without the file.',
+  ),
+  whichCluster: tr(
+    'This pd-ctl output lists no store, so it could be of any of {count} clusters. Add the output of `pd-ctl store`.',
   ),
 };
 

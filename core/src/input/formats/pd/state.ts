@@ -47,7 +47,8 @@ export function stateOf(dumps: readonly Dump[]): ReadState {
   if (firstUsableDump === undefined) return { state: undefined, findings };
   const contentsOf = <K extends DumpContents['kind']>(kind: K) =>
     dumpByKind.get(kind)?.contents as ContentsOfKind<K> | undefined;
-  const stores = contentsOf('stores')?.stores;
+  const list = contentsOf('stores');
+  const stores = list?.isFiltered ? undefined : list?.stores;
   const regions = contentsOf('regions')?.regions;
   if (regions !== undefined) findings.push(...regionFindings(regions, stores));
   const state = present<RunningState>({
@@ -63,7 +64,8 @@ export function stateOf(dumps: readonly Dump[]): ReadState {
     pausedSchedulers: contentsOf('paused')?.names,
     rulesOff: dumpByKind.get('rules-off')?.place,
     stores,
-    singleStores: contentsOf('single-stores')?.stores,
+    singleStores: list?.isFiltered ? list.stores : undefined,
+    mergeNote: list?.mergeNote,
     config: contentsOf('config')?.config,
     members: (contentsOf('health') ?? contentsOf('members'))?.members,
     leader: contentsOf('members')?.members.find(({ isLeader }) => isLeader)?.name,

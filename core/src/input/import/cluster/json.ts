@@ -16,6 +16,7 @@ import {
 import type { Line } from '../terminal/lines';
 import { messages } from '../terminal/messages';
 import { readDisplayRows } from './display-rows';
+import { asFiltered } from './filtered';
 import { isKubectlList, readKubectlList } from './kubectl-json';
 
 /** Matches the curly quotes that forums and word processors substitute for `"`. */
@@ -63,7 +64,7 @@ export function readJson({ lines, lineIndex, command }: PastePosition): OutputBl
   if (isSingleStore)
     return {
       end,
-      content: importedResult({ singleStore: text, warnings: [message(messages.singleStore, { line })] }),
+      content: importedResult(asFiltered({ dumps: [{ kind: 'stores', text: `{ "stores": [${text}] }\n` }] })),
     };
   if (!isDisplay && !isKubectl)
     return {

@@ -38,9 +38,6 @@ export const messages = {
   labelsOnly: tr(
     '`tiup cluster display --labels` leaves out stores that are being removed, and tells neither which are down nor the number of replicas. `pd-ctl store` and `pd-ctl config show all` do.',
   ),
-  singleStore: tr(
-    'The output that begins in line {line} shows only one store. Only `why` uses it, and only beside a topology.',
-  ),
   noAddressColumn: tr('TIKV_STORE_STATUS lacks the column ADDRESS, so it is left out. Select all columns.'),
   noStateColumn: tr(
     'TIKV_STORE_STATUS lacks the column STORE_STATE_NAME, so stores that are down count as up. Select all columns.',

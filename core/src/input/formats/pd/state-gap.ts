@@ -1,0 +1,41 @@
+/** Says why the given lists of stores do not show which of a cluster's stores are up. */
+
+import { type Message, message, tr } from '../../../base/messages/message';
+import { type Cluster, isTiKV } from '../../cluster/cluster';
+import type { UnmatchedOutput } from '../../cluster/running';
+import { isDownState } from '../../cluster/shown';
+import { storeAddressOf } from './match';
+import { messages as dumpMessages } from './messages';
+
+const messages = {
+  unmatched: tr('a store in {path} is not up, and that output matches no node'),
+  filtered: tr('only some stores are listed, so others may be down too'),
+  unlisted: tr('{address} is down and still has Regions, but the files do not list it'),
+};
+
+/** Returns the sentences for output that matches no node, with one address from each side. */
+export function mismatchMessage({ path, instances }: Cluster, { address }: UnmatchedOutput): Message {
+  const store = instances.find(isTiKV);
+  const args = {
+    listed: address,
+    topology: path.replace(/.*\//, ''),
+    written: store ? storeAddressOf(store) : '–',
+  };
+  return message(dumpMessages.noCluster, args);
+}
+
+/** Returns true if every list of stores is filtered, and no other output has the state of each TiKV. */
+export function hasOnlyFilteredList({ running, shown }: Cluster): boolean {
+  return running?.state.singleStores !== undefined && shown?.seenRoles.has('tikv') !== true;
+}
+
+/** Returns a clause on why a further loss cannot be called safe, or undefined if the lists leave no such doubt. */
+export function stateGapOf(cluster: Cluster): Message | undefined {
+  const { running, unmatchedOutput } = cluster;
+  if (unmatchedOutput?.areAllUp === false) return message(messages.unmatched, { path: unmatchedOutput.path });
+  if (hasOnlyFilteredList(cluster)) return message(messages.filtered);
+  const down = [...(running?.unlisted ?? [])]
+    .flatMap((instance) => running?.storeOf.get(instance) ?? [])
+    .find(({ state, regions }) => isDownState(state) && regions !== 0);
+  return down && message(messages.unlisted, { address: down.address });
+}
