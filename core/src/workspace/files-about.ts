@@ -1,6 +1,7 @@
 import type { Cluster } from '../input/cluster/cluster';
 import { baseOf, filesWithNodesOf } from '../input/cluster/described-in';
 import { hasPrometheusOf } from '../input/formats/operator/monitors';
+import { setsConfiguredBy } from '../input/formats/operator/tidb-cluster';
 import { storageClassesIn } from '../input/formats/operator/volume-kind';
 import { folderOf, resolvePath, sameFolder } from './paths';
 import { clustersFor } from './placement';
@@ -24,7 +25,7 @@ export function filesAbout(cluster: Cluster, { files, clusters, plans }: Workspa
   return files.filter(belongs).map(({ path }) => path);
 }
 
-/** Returns the manifests without a cluster that add to its description: its TidbMonitor and its StorageClasses. */
+/** Returns the manifests without a cluster that add to its description: its TidbMonitor, StorageClasses and ConfigMaps. */
 export function supportingFiles(cluster: Cluster, { files }: Workspace): AnalysedFile[] {
   if (cluster.kubernetes === undefined) return [];
   const scopeOf = scopesOf(files);
@@ -33,6 +34,7 @@ export function supportingFiles(cluster: Cluster, { files }: Workspace): Analyse
       read.clusters.length === 0 &&
       scopeOf(path) === scopeOf(cluster.path) &&
       (hasPrometheusOf(cluster, parsed) ||
-        (sameFolder(path, cluster.path) && storageClassesIn(parsed).length > 0)),
+        (sameFolder(path, cluster.path) &&
+          (storageClassesIn(parsed).length > 0 || setsConfiguredBy(cluster, parsed).length > 0))),
   );
 }

@@ -8,6 +8,7 @@ import { tr } from '../base/messages/message';
 import type { ParsedFile } from '../base/text/tree/node';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesOf, isDescribedIn } from '../input/cluster/described-in';
+import { withConfigElsewhere } from '../input/formats/operator/tidb-cluster';
 import type { ReadResult } from '../input/formats/read';
 import { isCalledScaleOut } from '../input/formats/tiup/detect';
 import { joinScaleOut } from '../input/formats/tiup/scale-out';
@@ -43,8 +44,14 @@ const noBase = tr(
  */
 export function joinClusters(files: readonly ReadFile[], defaultBase?: string): Joined {
   const findings: Finding[] = [];
+  const otherFiles = files.flatMap(({ parsed, read }) => (read.kind === 'none' ? parsed : []));
   const withTiupBases = files.flatMap((file) =>
     file.read.clusters.map((cluster): Cluster => {
+      if (cluster.kind === 'tidbcluster')
+        return withConfigElsewhere(
+          cluster,
+          otherFiles.filter(({ path }) => sameFolder(path, cluster.path)),
+        );
       if (!isPart(cluster, file.parsed)) return cluster;
       const directive = baseDirective(file.parsed);
       const named = directive && resolvePath(cluster.path, directive.value);

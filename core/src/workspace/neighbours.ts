@@ -11,6 +11,7 @@ import { isToml } from '../base/text/toml/toml-file';
 import type { Directive } from '../base/text/tree/node';
 import type { Cluster } from '../input/cluster/cluster';
 import { hasPrometheusOf } from '../input/formats/operator/monitors';
+import { setsConfiguredBy } from '../input/formats/operator/tidb-cluster';
 import { storageClassesIn } from '../input/formats/operator/volume-kind';
 import type { Scenario } from '../input/formats/scenario/scenario';
 import { isSettings } from '../input/formats/settings/read';
@@ -149,12 +150,18 @@ export function isWorthReading(name: string, text: string): boolean {
 /** Returns false for a file that has nothing to do with TiDB, without parsing it. */
 export function mayConcernCluster(path: string, text: string): boolean {
   if (isPlacementName(path)) return mayBeOurs(path, text);
-  return isKustomization(path) || hasOurKeys(path, text) || /\bkind["']?:\s*["']?StorageClass\b/.test(text);
+  const mayConfigureServer = text.includes('config-file') && /-(?:pd|tikv|tidb)\b/.test(text);
+  return (
+    isKustomization(path) ||
+    hasOurKeys(path, text) ||
+    mayConfigureServer ||
+    /\bkind["']?:\s*["']?StorageClass\b/.test(text)
+  );
 }
 
 /**
  * Returns the other files of the folder that concern the cluster of `mainFile`, judging by their content:
- * - the cluster's other manifests, its TidbMonitor, and the base of a scale-out file;
+ * - the cluster's other manifests, its TidbMonitor and ConfigMaps, and the base of a scale-out file;
  * - the plans of those files, StorageClasses, and `kustomization.yaml`;
  * - the cluster's rules and policies;
  * - the scale-out files for machines that those plans list, or all of them if `mainFile` has rules or policies.
@@ -223,7 +230,10 @@ function clusterFilesFor<F extends ReadFile>(mainFile: ReadFile, siblings: reado
     (file) =>
       topologiesOfPlan.includes(file) ||
       [...clusterNames(file.read.clusters)].some((name) => names.has(name)) ||
-      ownClusters.some((cluster) => hasPrometheusOf(cluster, file.parsed)),
+      ownClusters.some(
+        (cluster) =>
+          hasPrometheusOf(cluster, file.parsed) || setsConfiguredBy(cluster, file.parsed).length > 0,
+      ),
   );
 }
 

@@ -22,6 +22,8 @@ export interface PodSet {
   readonly container: Container;
   /** The server's configuration. It is here as well as in the instances, because a set of unknown size has no instances. */
   readonly config: MapNode | undefined;
+  /** True if another file has the ConfigMap of a set without `config`. Its settings are not read. */
+  readonly hasConfigElsewhere?: true;
   /** The configuration of the TiKV learner that runs inside TiFlash. Undefined for other roles. */
   readonly learnerConfig: MapNode | undefined;
 }

@@ -21,8 +21,12 @@ export const noConfig: Rule = {
     const metadata = mapAt(asMap(cluster.root), 'metadata');
     // The Helm chart brings a ConfigMap of its own, and names it by a digest in the annotations.
     const sets = podSetsOf(cluster, 'pd', 'tikv', 'tidb').filter(
-      ({ role, pods, config, instances }) =>
-        instances.length > 0 && !config && !find(pods, 'config') && digestOf(metadata, role) === undefined,
+      ({ role, pods, config, instances, hasConfigElsewhere }) =>
+        instances.length > 0 &&
+        !config &&
+        !hasConfigElsewhere &&
+        !find(pods, 'config') &&
+        digestOf(metadata, role) === undefined,
     );
     const [first, ...others] = sets;
     if (first === undefined) return;

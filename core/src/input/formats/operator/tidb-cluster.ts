@@ -82,6 +82,30 @@ export function readTidbCluster(parsed: ParsedFile, root: MapNode, place: Place)
   };
 }
 
+/** Returns the sets of Pods without settings of their own whose ConfigMap is in this file. */
+export function setsConfiguredBy({ kind, root, kubernetes }: Cluster, file: ParsedFile): PodSet[] {
+  if (kind !== 'tidbcluster' || kubernetes === undefined) return [];
+  return kubernetes.podSets.filter(
+    ({ role, pods, config }) =>
+      !config && !find(pods, 'config') && mountedConfig(file, mapAt(asMap(root), 'metadata'), role),
+  );
+}
+
+/** Marks the sets of Pods whose ConfigMap is in one of these other files. PD's settings then count as unknown. */
+export function withConfigElsewhere(cluster: Cluster, files: readonly ParsedFile[]): Cluster {
+  const { kubernetes, shown = pdSettingsUnknown } = cluster;
+  const sets = files.flatMap((file) => setsConfiguredBy(cluster, file));
+  if (kubernetes === undefined || sets.length === 0) return cluster;
+  const podSets = kubernetes.podSets.map(
+    (set): PodSet => (sets.includes(set) ? { ...set, hasConfigElsewhere: true } : set),
+  );
+  return {
+    ...cluster,
+    kubernetes: { ...kubernetes, podSets },
+    ...(sets.some(({ role }) => role === 'pd') && { shown }),
+  };
+}
+
 /** Returns the Pods of PD's microservices. `pair` is `spec.pdms`. */
 function pdServices(clusterName: string, pair: Pair | undefined): Instance[] {
   if (pair === undefined) return [];
