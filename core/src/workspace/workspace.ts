@@ -7,7 +7,7 @@ import { parseFile } from '../base/text/parse';
 import type { ParsedFile, YamlNode } from '../base/text/tree/node';
 import { withoutOfflineMarks } from '../input/cluster/as-running';
 import type { Cluster } from '../input/cluster/cluster';
-import { isWorse, stateOfWord } from '../input/cluster/shown';
+import { isWorse, notInPd, stateOfWord } from '../input/cluster/shown';
 import { withoutForeignLimits } from '../input/formats/operator/detect';
 import { withPrometheus } from '../input/formats/operator/monitors';
 import { storageClassesIn, withStorageClasses } from '../input/formats/operator/volume-kind';
@@ -229,6 +229,7 @@ function withShownStates(cluster: Cluster, files: readonly InputFile[]): Cluster
   // Only a file of pasted output has `nodes`.
   const pastedOutputs = files.filter(({ nodes }) => nodes !== undefined);
   if (pastedOutputs.length === 0) return cluster;
+  const isOutsidePd = (state: string | undefined) => state === undefined || state === 'Tombstone';
   const states = new Map(cluster.shown?.states);
   const seenIds = new Set<string>();
   let pdLeader = cluster.shown?.pdLeader;
@@ -246,10 +247,13 @@ function withShownStates(cluster: Cluster, files: readonly InputFile[]): Cluster
     for (const node of nodes) {
       const { address, state: word = '' } = node;
       const [id, state] = [findInstance(node)?.id, stateOfWord(word)];
-      if (id === undefined || state === undefined || state === 'Tombstone') continue;
+      if (id === undefined || (state === undefined && word !== notInPd)) continue;
+      // Any other state outranks N/A and Tombstone, because a store may have joined at that address since.
+      if (isOutsidePd(state) && seenIds.has(id)) continue;
+      if (isOutsidePd(states.get(id)?.state)) states.delete(id);
       seenIds.add(id);
       if (node.isLeader) pdLeader = id;
-      if (!isWorse(state, states.get(id)?.state ?? 'Up')) continue;
+      if (!isOutsidePd(state) && !isWorse(state, states.get(id)?.state ?? 'Up')) continue;
       const from = text.indexOf(address);
       const at = {
         block: { path, text, start: 0 },

@@ -59,6 +59,8 @@ describe('why, with a node that is not Up', () => {
     ['Disconnected', [shown('Disconnected')], 'disconnected', 'warning', /start .*4:20160/],
     ['N/A', [shown('N/A')], 'unknown-to-pd', 'warning', /start .*4:20160/],
     ['a store that only the file has', [topology, stores(three)], 'unknown-to-pd', 'warning', /start/],
+    ['N/A beside a topology', [topology, shown('N/A')], 'unknown-to-pd', 'warning', /start .*4:20160/],
+    ['Tombstone beside a topology', [topology, shown('Tombstone')], 'tombstone', 'warning', /prune/],
     ['Pending Offline', [shown('Pending Offline')], 'leaving', 'warning', /pd store$/],
     ['Offline without Regions', [listed('Offline')], 'leaving-empty', 'warning', /region store 4$/],
     ['one Offline store', [topology, single('Offline', 671)], 'leaving', 'warning', /pd store$/],
