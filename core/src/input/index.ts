@@ -12,7 +12,14 @@ export { standInsOf } from './cluster/stand-ins';
 export { configHelp } from './config/help';
 export { findPath } from './formats/keys';
 export { withUnnamedZones } from './formats/operator/domains';
-export { balancers, type DumpKind, dumpKindByContent, jsonStart, kindByName } from './formats/pd/kind';
+export {
+  balancers,
+  type DumpKind,
+  dumpCommands,
+  dumpKindByContent,
+  jsonStart,
+  kindByName,
+} from './formats/pd/kind';
 export { isBrokenPlan, withPlanKey } from './formats/plan/edit';
 export {
   describePlanKey,

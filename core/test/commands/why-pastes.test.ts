@@ -9,6 +9,10 @@ const store = (zone: number, state = 'Up') => ({
 });
 const one = JSON.stringify(store(1, 'Offline'));
 const list = JSON.stringify({ count: 3, stores: [store(1), store(2), store(3)] });
+const idle = list.replace('"leader_count":30', '"leader_count":0');
+const schedulers = JSON.stringify(
+  ['balance-leader', 'balance-region', 'evict-leader'].map((type) => `${type}-scheduler`),
+);
 const evicted = '» scheduler config evict-leader-scheduler\n{"store-id-ranges": {"71": []}}';
 
 /** What is expected, a paste, and what the answer about store 71 says without and with a topology. */
@@ -30,6 +34,12 @@ const rows: readonly (readonly [string, string, RegExp, RegExp?])[] = [
     /lacks LEADER_COUNT, REGION_SIZE/,
   ],
   ['reads a scheduler by its command', `${list}\n${evicted}`, /remove evict-leader-scheduler-71/],
+  [
+    'reads the list of schedulers',
+    `${idle}\n» scheduler show\n${schedulers}`,
+    /remove evict-leader-scheduler-71/,
+  ],
+  ['reads that list without its command', `${idle}\n${schedulers}`, /only TiKV without leaders/],
   ['does not ask for the workload', list, /^\{(?!.*"warnings")/],
 ];
 

@@ -17,7 +17,9 @@ import { isRegionSatisfied, type RegionFit } from '../../engines/placement/fit/r
 import type { ClusterView } from '../../engines/placement/model/cluster-view';
 import type { Region } from '../../engines/placement/model/region';
 import type { Rule } from '../../engines/placement/model/rule';
+import { isDisconnected } from '../../engines/placement/store/state';
 import type { FailureCode, RefusalCode } from '../../engines/placement/trace';
+import { hasMajority } from '../../simulator/pd/outage';
 import { ruleName } from './messages/constraints';
 
 /** The reason why PD cannot make the repair that a Region needs. */
@@ -26,6 +28,7 @@ export type BlockReason =
   | Exclude<FailureCode, 'no-store-to-add' | 'no-store-to-replace'>
   | 'halted'
   | 'no-pd'
+  | 'not-reported'
   | 'replica-limit-zero'
   | 'every-store-has-one'
   | 'fitting-have-one'
@@ -69,7 +72,10 @@ export function regionNeedOf(
   // `waiting` is the checkers' reason for retrying the Region later.
   const { operators, waiting } = patrolRegion(view, region, takeFirst);
   if (operators.length > 0 && isPdLost !== true) return isHalted ? blockedFor('halted') : { what: 'helped' };
-  if (region.leader === null) return blockedFor('no-leader');
+  if (region.leader === null)
+    return hasLiveMajority(view, region)
+      ? { ...blockedFor('not-reported'), isTemporary: true }
+      : blockedFor('no-leader');
   if (operators.length > 0) return blockedFor('no-pd');
   const fit = view.config.replication.enablePlacementRules ? fitRegion(view, region) : undefined;
   if (isWell(view, region, fit)) {
@@ -78,6 +84,24 @@ export function regionNeedOf(
   }
   if (isPdLost === true) return blockedFor('no-pd');
   return waiting === 'replica-limit' ? blockedFor('replica-limit-zero') : whatBlocks(view, region);
+}
+
+/**
+ * Returns whether most voters are on stores that answer. Such a Region may well have a leader that PD does not know,
+ * because a restarted PD loads the Regions without their leaders, and learns those from heartbeats.
+ */
+function hasLiveMajority(view: ClusterView, region: Region): boolean {
+  return hasMajority(region, (storeId) => {
+    const store = view.store(storeId);
+    const peer = region.peers.find((one) => one.storeId === storeId);
+    const isPeerDown = region.downPeers.some(({ peerId }) => peerId === peer?.id);
+    return (
+      store !== undefined &&
+      store.nodeState !== 'Removed' &&
+      !isDisconnected(store, view.nowMs) &&
+      !isPeerDown
+    );
+  });
 }
 
 /** Returns a `BlockedNeed` for a reason that concerns no particular store. */

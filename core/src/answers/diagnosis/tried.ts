@@ -25,7 +25,7 @@ const messages = {
   gives: tr('would lose a peer: {stores}'),
   nothing: tr('nothing is left to choose from'),
   failed: tr('no result: {why}'),
-  noLeader: tr('The Region has no leader, and PD cannot repair it without a quorum'),
+  noLeader: tr('PD knows no leader of the Region, and cannot repair it without one'),
   needsSplit: tr('The Region spans the ranges of several rules and is split first'),
 };
 

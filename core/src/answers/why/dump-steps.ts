@@ -7,6 +7,7 @@ import { schedulerOf } from '../../engines/placement/schedulers/catalogue';
 import { isDisconnected } from '../../engines/placement/store/state';
 import type { Description } from '../../model/description/describe';
 import type { NextStep } from '../../model/results/next-step';
+import { hasMajority } from '../../simulator/pd/outage';
 import { pdCommand } from '../actions/pd-ctl';
 import { resumeScheduler } from '../actions/pd-scheduling';
 import { tikvCtlCommand } from '../actions/unsafe-recovery';
@@ -16,10 +17,7 @@ import { commandsWithSetup } from '../diagnosis/advice/next-steps';
 const messages = {
   resume: tr('Resume {name}, unless a restore or an import has paused it.'),
   leaderless: tr(
-    'Region {id} has no leader although its stores answer. Inspect each peer. If the Region belongs to no table, stop one TiKV that stays and run `tikv-ctl recreate-region` there.',
-  ),
-  dataLoss: tr(
-    'Do not recreate a Region that has data, because the new one is empty. If PD has just restarted, save the pd-ctl output again first.',
+    'Ask again in 5 min. If PD then still knows no leader of Region {id}, inspect each of its peers with tikv-ctl. These commands only read.',
   ),
 };
 
@@ -35,7 +33,7 @@ export function dumpSteps(cluster: Description, leaderless: Region | undefined):
     return store !== undefined && !isDisconnected(store, cluster.view.nowMs);
   };
   // The id is 0 if the user described the Region only by its stores. No command accepts that id, so skip such a Region.
-  if (leaderless?.id && leaderless.peers.every(({ storeId }) => isReachable(storeId))) {
+  if (leaderless?.id && hasMajority(leaderless, isReachable)) {
     const id = String(leaderless.id);
     steps.unshift({
       title: message(messages.leaderless, { id }),
@@ -44,15 +42,13 @@ export function dumpSteps(cluster: Description, leaderless: Region | undefined):
           pdCommand(`region ${id}`),
           ...leaderless.peers.flatMap(({ storeId }) => {
             const node = cluster.storeById.get(storeId)?.node;
-            return node?.role === 'tikv'
+            return node?.role === 'tikv' && isReachable(storeId)
               ? tikvCtlCommand(commandTarget, node.id, `raft region -r ${id}`)
               : [];
           }),
         ],
         commandTarget,
       ),
-      // A warning that is shown with the step.
-      unless: message(messages.dataLoss),
     });
   }
   return steps;

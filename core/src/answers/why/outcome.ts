@@ -24,6 +24,7 @@ import type { Hypothesis } from './hypothesis';
 const messages = {
   noPd: tr('PD has no majority and schedules nothing'),
   noQuorum: tr('PD cannot repair Regions that have no quorum'),
+  unreported: tr('Some Regions have not reported a leader, as after a restart of PD'),
   stuck: tr('PD cannot place {share} of the Regions as the rules ask'),
   fewCopies: tr('The Regions have only {count} of the {wanted} replicas that PD keeps by default'),
   blocked: tr('Something blocks PD’s scheduling'),
@@ -107,6 +108,7 @@ export function whyOutcome(
     what: 'scheduling',
     trouble:
       troubleIf(noQuorumShare > 0 && !verdict.ok, 'failed', messages.noQuorum) ??
+      troubleIf(overall?.blockedBy[0]?.reason === 'not-reported', 'warning', messages.unreported) ??
       troubleIf(cluster.openIsolation.length > 0, 'unknown', messages.unknown) ??
       troubleIf(
         !verdict.ok && !allStuckCopiesWait,

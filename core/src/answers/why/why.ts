@@ -213,15 +213,16 @@ class Question {
    */
   private adviceFactsOf({ counts, stuck, lost }: Census): AdviceFacts {
     const count = Math.max(1, counts.count);
+    const unreported = stuck.find(({ want }) => want.reason === 'not-reported');
     const leaderlessCount = stuck.reduce(
       (sum, { want, regions }) => sum + (want.reason === 'no-leader' ? regions : 0),
       0,
     );
     return {
-      leaderless: stuck.find(({ want }) => want.reason === 'no-leader')?.example,
+      leaderless: unreported?.example,
       noQuorumShare: leaderlessCount / count,
       noCopyShare: lost / count,
-      missingCopyShare: (counts.stuck - leaderlessCount) / count,
+      missingCopyShare: (counts.stuck - leaderlessCount - (unreported?.regions ?? 0)) / count,
       obstacles: stuck.flatMap(({ want }) => obstaclesOfBlockedRegion(this.described, want)),
     };
   }

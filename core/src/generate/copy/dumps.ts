@@ -30,6 +30,7 @@ export function copiedDumps(
       health: state.members && 'health',
       rules: cluster.placement?.ruleFiles.some((file) => file.path === path) ? 'rules' : undefined,
       'rules-off': state.rulesOff && 'rules',
+      schedulers: undefined,
       paused: 'paused-schedulers',
       'evict-leader': kind,
       'grant-leader': kind,

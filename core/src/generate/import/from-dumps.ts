@@ -17,6 +17,7 @@ const baseNames: Readonly<Record<DumpKind, string>> = {
   health: 'health',
   regions: 'region',
   rules: 'rules',
+  schedulers: 'scheduler-show',
   paused: 'paused-schedulers',
   'evict-leader': 'evict-leader',
   'grant-leader': 'grant-leader',

@@ -130,6 +130,8 @@ export interface RunningState {
   /** The name of the PD leader. */
   readonly leader?: string;
   readonly regions?: RunningRegions;
+  /** The names that `scheduler show` lists. It is empty while a new PD leader has not started its schedulers. */
+  readonly schedulerNames?: readonly string[];
   /** The names of the paused schedulers, such as `balance-leader-scheduler`. */
   readonly pausedSchedulers?: readonly string[];
   /** The store ids that each scheduler is configured with. The key is the scheduler's type, such as `evict-leader`. */

@@ -5,7 +5,7 @@ import { dumpPath, withoutPasswords } from '#core/generate';
 import type { ImportedDump } from '#core/input';
 import type { InputFile } from '#core/workspace';
 import { type Call, isRefusal, type Refusal, refuse } from '../command';
-import { pdDependencies, readLive } from '../live/read-live';
+import { readLive } from '../live/read-live';
 import { readForAnswer } from './input';
 import { isDumpFolder } from './state';
 
@@ -35,10 +35,15 @@ export async function readForWhy(call: Call): Promise<WhyInput | Refusal> {
     flags.has('pd') ? false : (folders[0] ?? flags.text('state')),
   );
   if (isRefusal(input)) return input;
-  const live = await readLive(call, [], pdDependencies);
+  const live = await readLive(call, [], 'why');
   if (!live.ok) return refuse(live.problem);
   const [{ dumps = [], warnings = [] } = {}] = live.result;
-  return { files: [...input.files, ...dumps.map(withoutPasswords).map(inMemory)], warnings };
+  const files = [...input.files, ...dumps.map(withoutPasswords).map(inMemory)];
+  const [storesFailure] = dumps.some(({ kind }) => kind === 'stores') ? [] : warnings;
+  if (storesFailure === undefined) return { files, warnings };
+  // Without PD's stores, only the files can name the nodes, and the answer must get no tick.
+  if (input.files.length === 0) return refuse(storesFailure);
+  return { files: [...files, inMemory({ kind: 'stores', text: '[]' })], warnings };
 }
 
 /** Returns a reply of PD as a file of the folder `<pd>`, which is never written. */

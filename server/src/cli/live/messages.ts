@@ -52,6 +52,10 @@ export const messages = {
     '{address} sent more points or series than the query can give, or points of other times. Check the address, and the proxy in front of Prometheus.',
   ),
   problemWithPartialData: tr('{problem} {address} answered with only a part of its data ({reason}).'),
+  leftOut: tr('PD did not send what `{command}` shows, so that is left out. {problem}'),
+  noSchedulers: tr(
+    'PD lists no schedulers, as for up to 5 min after it restarts or changes its leader. Ask again then, because a scheduler may be the cause.',
+  ),
   missingRegions: tr(
     'PD knows no Region for some keys, as just after its start. The list of Regions is incomplete; read it again later.',
   ),

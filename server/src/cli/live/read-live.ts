@@ -39,11 +39,11 @@ const maxCertificateBytes = 8 * 2 ** 20;
 export async function readLive(
   call: LiveCall,
   files: readonly InputFile[],
-  dependencies = importDependencies,
+  command: 'import' | 'why' = 'import',
 ): Promise<NonNullable<ImportResult>> {
   const { flags, language, terminal } = call;
   try {
-    checkFlagDependencies(flags, dependencies);
+    checkFlagDependencies(flags, command === 'why' ? pdDependencies : importDependencies);
     const [pd, prometheus] = (['pd', 'prometheus'] as const).map((flag) => {
       const text = flags.text(flag);
       const endpoint = text === undefined ? undefined : readEndpoint(flag, text, terminal.env);
@@ -61,7 +61,8 @@ export async function readLive(
       const progressLabel = render(message(messages.reading, { address: endpoint.address }), language);
       return read(client, new Progress(progressLabel, terminal)).finally(() => client.close());
     };
-    const fromPd = pd && (await withClient(pd, readPd));
+    const fromPd =
+      pd && (await withClient(pd, (client, progress) => readPd(client, progress, command === 'why')));
     const inventories = fromPd === undefined ? [] : [fromPd.inventory];
     if (prometheus !== undefined) {
       const days = Math.min(flags.number('days') ?? defaultDays, maxDays);
@@ -106,7 +107,7 @@ const certificateDependencies: FlagDependencies = [
 ];
 
 /** The dependencies for a command that reads only PD. */
-export const pdDependencies: FlagDependencies = [['timeout', ['pd']], ...certificateDependencies];
+const pdDependencies: FlagDependencies = [['timeout', ['pd']], ...certificateDependencies];
 
 const importDependencies: FlagDependencies = [
   ['cluster', ['prometheus']],

@@ -88,6 +88,9 @@ export const plainReasons = {
   'no-leader': tr(
     'PD cannot repair a Region without a quorum. Bring its stores back, or use unsafe recovery if they are gone for good.',
   ),
+  'not-reported': tr(
+    'No leader has reported the Region to PD, although most of its stores answer. That is normal for some minutes after PD restarts.',
+  ),
   halted: tr('Scheduling is halted (schedule.halt-scheduling): PD makes no operator at all.'),
   'no-pd': tr('PD has lost its majority, so it makes no operators, however much room there is.'),
   'replica-limit-zero': tr('replica-schedule-limit is 0: PD’s checkers repair nothing.'),

@@ -37,7 +37,7 @@ const dumps = {
   },
   paused: {
     command: 'scheduler show --status paused',
-    isSeen: ({ dumped }) => dumped?.pausedSchedulers !== undefined,
+    isSeen: ({ dumped }) => dumped?.pausedSchedulers !== undefined && dumped.schedulerNames?.length !== 0,
   },
 } satisfies Record<string, { command: string; isSeen: (evidence: Evidence) => boolean }>;
 

@@ -123,7 +123,12 @@ function partialKindByName(path: string): DumpKind | undefined {
  * disabled".
  */
 function contentsByName(expectedKind: DumpKind | undefined, text: string): DumpContents | undefined {
-  if (expectedKind === 'paused' || expectedKind === 'evict-leader' || expectedKind === 'grant-leader')
+  if (
+    expectedKind === 'schedulers' ||
+    expectedKind === 'paused' ||
+    expectedKind === 'evict-leader' ||
+    expectedKind === 'grant-leader'
+  )
     return readSchedulerDump(expectedKind, text);
   // An old PD, or one with `enable-diagnostic` off, answers with an error. That must not stop an answer.
   if (expectedKind === 'balance-leader' || expectedKind === 'balance-region') return { kind: expectedKind };
@@ -281,13 +286,13 @@ function readMembers(root: YamlNode): RunningMember[] {
 }
 
 type SchedulerDump =
-  | { readonly kind: 'paused'; readonly names: readonly string[] }
+  | { readonly kind: 'schedulers' | 'paused'; readonly names: readonly string[] }
   | { readonly kind: 'evict-leader' | 'grant-leader'; readonly storeIds: readonly number[] };
 
 /** Reads the reply to a scheduler command. Returns undefined if the text is not of this kind. */
 function readSchedulerDump(kind: SchedulerDump['kind'], text: string): SchedulerDump | undefined {
   const value = parseJsonValue(text);
-  if (kind === 'paused') {
+  if (kind === 'schedulers' || kind === 'paused') {
     if (value === null) return { kind, names: [] };
     const names = stringList(value);
     return names && { kind, names };

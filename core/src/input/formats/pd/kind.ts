@@ -12,6 +12,7 @@ export const dumpKinds = [
   'health',
   'regions',
   'rules',
+  'schedulers',
   'paused',
   'evict-leader',
   'grant-leader',
@@ -25,6 +26,7 @@ export const dumpCommands: Readonly<Record<DumpKind, string>> = {
   config: 'pd-ctl config show all',
   members: 'pd-ctl member',
   health: 'pd-ctl health',
+  schedulers: 'pd-ctl scheduler show',
   paused: 'pd-ctl scheduler show --status paused',
   'evict-leader': 'pd-ctl scheduler config evict-leader-scheduler',
   'grant-leader': 'pd-ctl scheduler config grant-leader-scheduler',
@@ -38,7 +40,10 @@ export const dumpCommands: Readonly<Record<DumpKind, string>> = {
  * The kind that is detected from the content. The value `'one'` stands for pd-ctl's reply about a single store or
  * Region, which is not usable as a dump.
  */
-export type DumpContent = Exclude<DumpKind, 'paused' | 'evict-leader' | 'grant-leader'> | 'one' | undefined;
+export type DumpContent =
+  | Exclude<DumpKind, 'schedulers' | 'paused' | 'evict-leader' | 'grant-leader'>
+  | 'one'
+  | undefined;
 
 /** The JSON keys that identify a kind. */
 const distinctiveKeys: readonly (readonly [string, DumpContent])[] = [
@@ -94,6 +99,7 @@ const fileNamePatterns: readonly (readonly [RegExp, DumpKind])[] = [
   [/^(?:pd-?)?config(?:-show)?(?:-all)?$/, 'config'],
   [/^members?$/, 'members'],
   [/^health$/, 'health'],
+  [/^scheduler-show$/, 'schedulers'],
   [/^(?:paused-schedulers|schedulers?-(?:status-)?paused)$/, 'paused'],
   [/^(?:scheduler-config-)?evict-leader(?:-scheduler)?(?:-list)?$/, 'evict-leader'],
   [/^(?:scheduler-config-)?grant-leader(?:-scheduler)?(?:-list)?$/, 'grant-leader'],

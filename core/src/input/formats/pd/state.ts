@@ -61,6 +61,7 @@ export function stateOf(dumps: readonly Dump[]): ReadState {
       'balance-leader': contentsOf('balance-leader')?.report,
       'balance-region': contentsOf('balance-region')?.report,
     },
+    schedulerNames: contentsOf('schedulers')?.names,
     pausedSchedulers: contentsOf('paused')?.names,
     rulesOff: dumpByKind.get('rules-off')?.place,
     stores,

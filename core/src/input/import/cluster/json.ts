@@ -27,7 +27,7 @@ const curlyQuotes = /[“”„]/g;
  * starts there. `command` is the command line above it.
  */
 export function readJson({ lines, lineIndex, command }: PastePosition): OutputBlock | undefined {
-  const firstLine = /^(?:» *)*((?:\{\s*(?:["“”„]|$)|\[\s*(?:\{|$)).*)/s.exec(
+  const firstLine = /^(?:» *)*((?:\{\s*(?:["“”„]|$)|\[\s*(?:\{|$|\]\s*$|"[\w-]+-scheduler)).*)/s.exec(
     lines[lineIndex]?.text ?? '',
   )?.[1];
   if (firstLine === undefined) return undefined;
@@ -42,7 +42,7 @@ export function readJson({ lines, lineIndex, command }: PastePosition): OutputBl
   const isDisplay = /^\{\s*"(?:cluster_meta|instances)"/.test(text) && text.includes('"cluster_meta"');
   const isKubectl = !isDisplay && isKubectlList(text);
   const dumpKind =
-    isDisplay || isKubectl ? undefined : (dumpKindByContent(text, 0) ?? kindByCommand(command));
+    isDisplay || isKubectl ? undefined : (dumpKindByContent(text, 0) ?? schedulerKind(command, text));
   // The kind `one` is the output for a single store or Region, which does not describe a cluster.
   const isDump = dumpKind !== undefined && dumpKind !== 'one';
   const isSingleStore = /^\{\s*"store":\s*\{\s*"id":\s*\d+,\s*"address"/.test(text);
@@ -76,9 +76,12 @@ export function readJson({ lines, lineIndex, command }: PastePosition): OutputBl
   return { end, content: isKubectl ? readKubectlList(root, line) : readDisplayJson(root, line, command) };
 }
 
-/** Returns the kind of a reply about schedulers. Only the command above such a reply tells what it is. */
-function kindByCommand(command: string): DumpKind | undefined {
-  return (['paused', 'evict-leader', 'grant-leader'] as const).find((kind) =>
+/** Returns the kind of a reply about schedulers. Usually only the command above such a reply tells what it is. */
+function schedulerKind(command: string, text: string): DumpKind | undefined {
+  // A bare list could be that of the paused schedulers, but tools pause only the balancers.
+  if (!command.includes('--status') && /^\[[\s\w",-]*"(?:evict|grant)-[\w-]+-scheduler"/.test(text))
+    return 'schedulers';
+  return (['schedulers', 'paused', 'evict-leader', 'grant-leader'] as const).find((kind) =>
     command.trimEnd().endsWith(dumpCommands[kind].replace('pd-ctl', '')),
   );
 }

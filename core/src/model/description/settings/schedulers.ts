@@ -4,7 +4,11 @@ import type { MapNode, YamlNode } from '../../../base/text/tree/node';
 import { booleanOf } from '../../../base/text/tree/scalar';
 import { asMap, asScalar, asSequence, find, itemsAt, mapAt, textAt } from '../../../base/text/tree/walk';
 import type { Store } from '../../../engines/placement/model/store';
-import { defaultSchedulersOf, schedulerOf } from '../../../engines/placement/schedulers/catalogue';
+import {
+  defaultSchedulersOf,
+  schedulerCatalogue,
+  schedulerOf,
+} from '../../../engines/placement/schedulers/catalogue';
 import {
   captureSlowStore,
   initialEvictSlowStoreState,
@@ -43,22 +47,28 @@ const perStoreSchedulers = ['evict-leader', 'grant-leader'];
  * or, before v8.3, from `schedule.schedulers-payload`.
  */
 export function schedulersOf({ running, version }: Cluster): Schedulers {
-  const { config, schedulerStores, pausedSchedulers } = running?.state ?? {};
+  const { config, schedulerStores, schedulerNames, pausedSchedulers } = running?.state ?? {};
   const defaults = defaultSchedulersOf(version.value).map(({ type }) => type);
-  const enabledTypes = asSequence(findPath(config, 'schedule.schedulers-v2')?.value)
+  const configuredTypes = asSequence(findPath(config, 'schedule.schedulers-v2')?.value)
     ?.items.map(asMap)
     .filter((item) => booleanOf(textAt(item, 'disable')) !== true)
     .map((item) => textAt(item, 'type') ?? '');
+  // A new PD leader lists no schedulers until most Regions have reported (prepare_checker.go), so an empty list is unused.
+  const listedTypes = schedulerNames?.length
+    ? schedulerNames.map((name) => schedulerCatalogue.find((row) => name.startsWith(row.name))?.type ?? name)
+    : undefined;
+  const enabledTypes = configuredTypes ?? listedTypes;
   const payloads = asMap(findPath(config, 'schedule.schedulers-payload')?.value);
   const nameOf = (type: string) => schedulerOf(type)?.name ?? type;
+  // PD removes such a scheduler with its last store. If it is enabled but shows no store, it has not started yet.
   const storesOf = (type: string) =>
-    (perStoreSchedulers.includes(type) ? schedulerStores?.[type] : undefined) ??
+    (schedulerStores?.[type]?.length ? schedulerStores[type] : undefined) ??
     storeIdsIn(mapAt(payloads, nameOf(type)));
   // Also include a per-store scheduler that is missing from the configuration, if its own dump has any stores.
   const types = [
     ...new Set([
       ...(enabledTypes ?? defaults),
-      ...perStoreSchedulers.filter((type) => schedulerStores?.[type]?.length),
+      ...perStoreSchedulers.filter((type) => schedulerStores?.[type]?.length || listedTypes?.includes(type)),
     ]),
   ];
   const paused = types.filter(

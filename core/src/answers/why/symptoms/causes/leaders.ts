@@ -6,9 +6,10 @@ import { filled, message, tr, verbatim } from '../../../../base/messages/message
 import { mib } from '../../../../base/units/factors';
 import { printBytes, printDuration } from '../../../../base/units/print';
 import { pdCommand } from '../../../actions/pd-ctl';
+import { removeScheduler } from '../../../actions/pd-scheduling';
 import { shellWord } from '../../../actions/shell';
 import { mayLead } from '../../../diagnosis/store-state';
-import { byObstacle, type Cause, causeOf } from '../cause';
+import { byObstacle, type Cause, causeOf, type Proof } from '../cause';
 import type { EvidenceOf } from '../evidence';
 import { figures } from '../fields';
 
@@ -21,11 +22,38 @@ export function leaderScheduler(type: 'evict-leader' | 'grant-leader'): Cause {
     name: filled(tr('a forgotten {name}'), { name }),
     needs: ['config'],
     fields: [],
-    prove: (evidence, suspect) =>
-      isListed(evidence, suspect) ||
-      (evidence.cluster.schedulers.withUnknownStores.includes(type) && 'unseen'),
+    prove: (evidence, suspect) => {
+      const names = evidence.dumped?.schedulerNames;
+      const lacksStores = evidence.cluster.schedulers.withUnknownStores.includes(type);
+      return (
+        isListed(evidence, suspect) ||
+        (type === 'evict-leader' &&
+          lacksStores &&
+          names?.includes(name) &&
+          onlyEvicted(evidence, suspect.store.id)) ||
+        // A new PD leader lists no schedulers at all.
+        ((lacksStores || names?.length === 0) && 'unseen')
+      );
+    },
     look: [tr('List the stores of that scheduler.'), `scheduler config ${name}`],
   });
+}
+
+const evictionTexts = {
+  proof: tr('evict-leader-scheduler runs, and this is the only TiKV without leaders.'),
+  cure: tr('If no restart is under way, take this store out of that scheduler.'),
+};
+
+/** `scheduler show` names no store. But the scheduler has one, and leaves it without leaders. */
+function onlyEvicted(evidence: EvidenceOf<never>, id: number): Proof | false {
+  return (
+    evidence.tikv.every(
+      ({ store }) => evidence.has(store, 'leaderCount') && (store.leaderCount === 0) === (store.id === id),
+    ) && {
+      text: message(evictionTexts.proof),
+      cure: () => evidence.step(message(evictionTexts.cure), removeScheduler(`evict-leader-scheduler-${id}`)),
+    }
+  );
 }
 
 const isSlowNow = byObstacle(

@@ -37,14 +37,14 @@ function byStuckRegions(...reasons: readonly string[]): Test<never> {
   return (evidence) => proofIn(evidence);
 }
 
-const hasLeaderless = byStuckRegions('no-leader');
+const hasLeaderless = byStuckRegions('no-leader', 'not-reported');
 const hasOnlyBusyTargets = byStuckRegions('busy', 'too-many-snapshots', 'too-many-pending-peers');
 
 /** Sources: tikv/pd pkg/schedule/checker/replica_strategy.go, tikv/tikv#5797 and pingcap/tidb#10619. */
 export const repairCauses: readonly Cause[] = [
   causeOf({
     id: 'no-quorum',
-    name: tr('Regions without a quorum'),
+    name: tr('Regions without a known leader'),
     fields: ['lastHeartbeatMs'],
     prove: (evidence, suspect) =>
       hasLeaderless(evidence, suspect) ||
