@@ -10,7 +10,7 @@ export { sum } from './collections/sum';
 export { databaseRoles } from './facts/hardware';
 export type { Role } from './facts/roles';
 export { parseVersion } from './facts/versions';
-export { firstSyntaxError, syntaxRefusal } from './findings/broken-text';
+export { firstSyntaxError, isEmptyYaml, syntaxRefusal } from './findings/broken-text';
 export type { Described } from './findings/described';
 export type { Edit, Finding, Fix, Severity } from './findings/finding';
 export { fnv1a } from './findings/fingerprint';

@@ -22,7 +22,7 @@ import { runRulesOn } from '../rules/run';
 import { offlineNow } from '../rules/state/offline-now';
 import type { InputFile } from '../workspace/files';
 import { filesAbout } from '../workspace/files-about';
-import { isSameObject } from '../workspace/overlays';
+import { isAboutPatchDirective, isSameObject } from '../workspace/overlays';
 import { proposalOf } from '../workspace/proposal/proposal';
 import { silencedBySettings } from '../workspace/settings';
 import { type Clock, Stopwatch } from '../workspace/stopwatch';
@@ -184,7 +184,11 @@ function suppliedByBasePredicate(
         part.isPatch ||
         (part.fragment && clusters.some((other) => !other.fragment && isSameObject(part, other))),
     );
-  return isPatch ? isAboutMissingField : () => false;
+  return (finding) =>
+    isPatch &&
+    (isAboutMissingField(finding) ||
+      finding.code === 'operator/missing-spec' ||
+      isAboutPatchDirective(finding));
 }
 
 /** Returns the line index of a file. The previous analysis's index is reused if the text is unchanged. */

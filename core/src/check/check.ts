@@ -11,7 +11,9 @@ import type { Place } from '../base/text/tree/node';
 import { absolute } from '../base/text/tree/place';
 import type { CheckedFile, CheckResult, FindingResult, FixResult } from '../model/results/check-result';
 import { countBySeverity } from '../model/results/severity';
+import { wholeClusters } from '../workspace/choose-cluster';
 import type { InputFile } from '../workspace/files';
+import { unappliedPatches } from '../workspace/unapplied-patches';
 import { type Analysis, type AnalysisOptions, analyse } from './analyse';
 import { fixesOf, offeredEdits } from './offered-fixes';
 
@@ -52,9 +54,13 @@ export function toCheckResult(analysis: Analysis, offered = offeredFixesOf(analy
     }));
   const partPaths = new Set(analysis.clusters.flatMap(({ fragment, path }) => (fragment ? path : [])));
   const fragments = files.flatMap(({ path }) => (partPaths.has(path) ? path : []));
+  const warnings = wholeClusters(analysis).flatMap((cluster) =>
+    unappliedPatches(cluster, analysis).map((note) => render(note, analysis.language)),
+  );
   return {
     schema: 'regionwise/check/1',
     files,
+    ...(warnings.length > 0 && { warnings }),
     ...(fragments.length > 0 && { fragments }),
     summary: { files: files.length, ...countBySeverity(files), silenced: analysis.silenced, ms: 0 },
   };

@@ -13,9 +13,10 @@ import { dumpCode } from '../input/formats/pd/messages';
 import { type AnswerOutcome, nowCondition } from '../model/results/outcome';
 import type { Warned } from '../model/results/results';
 import { trouble, withCheck } from '../model/results/verdict';
-import { unreadFiles, unreadHeadline } from '../workspace/unread-files';
+import { type UnreadFile, unreadFiles, unreadHeadline } from '../workspace/unread-files';
 import type { Workspace } from '../workspace/workspace';
 import { clusterErrors } from './analyse';
+import { namedAsBase, withPatchCondition } from './base-only';
 import { refusedCodes } from './refusals';
 
 const messages = {
@@ -28,16 +29,28 @@ const messages = {
   several: { ...tr('{headline}; the files have {count} errors'), short: tr('{count} errors to fix first') },
 };
 
-/**
- * Returns the outcome with a `files` condition added if the cluster's files have errors or cannot be read. Conditions
- * that depend on an unread value of the plan become unknown.
- */
+/** Returns the outcome with all that its files add: errors, unread parts, and patches that were left out. */
 export function errorsFirst(
   plainOutcome: AnswerOutcome,
   cluster: Cluster,
   workspace: Workspace,
   language: Language,
   unread = unreadFiles(cluster, workspace),
+): AnswerOutcome {
+  const outcome = withFilesCondition(plainOutcome, cluster, workspace, language, unread);
+  return namedAsBase(withPatchCondition(outcome, cluster, workspace, language), cluster, workspace, language);
+}
+
+/**
+ * Returns the outcome with a `files` condition added if the cluster's files have errors or cannot be read. Conditions
+ * that depend on an unread value of the plan become unknown.
+ */
+function withFilesCondition(
+  plainOutcome: AnswerOutcome,
+  cluster: Cluster,
+  workspace: Workspace,
+  language: Language,
+  unread: readonly UnreadFile[],
 ): AnswerOutcome {
   const plan = workspace.plans.get(cluster);
   const outcome = plan?.unread.length

@@ -13,6 +13,7 @@ import { type Language, message, tr } from '../base/messages/message';
 import { rendered } from '../base/messages/rendered';
 import { printDuration } from '../base/units/print';
 import { clusterErrors } from '../check/analyse';
+import { namedAsBase } from '../check/base-only';
 import { errorsFirst } from '../check/errors-first';
 import type { Cluster } from '../input/cluster/cluster';
 import type { Description } from '../model/description/describe';
@@ -69,7 +70,8 @@ export function overallVerdict(
       : []),
   ];
   const { status, headline, short, decidedBy, topic } = otherVerdicts.reduce(
-    (worst, verdict) => (isWorse(verdict.status, worst.status) ? verdict : worst),
+    (worst, verdict) =>
+      isWorse(verdict.status, worst.status) ? namedAsBase(verdict, cluster, workspace, language) : worst,
     { ...survival, topic: survival.decidedBy === 'files' ? 'findings' : 'failures' },
   );
   return { status, headline, ...(short !== undefined && { short }), ...(decidedBy && { decidedBy }), topic };

@@ -13,6 +13,7 @@ import { isKustomizeInput } from './overlays';
 import { hasNode } from './proposal/drifted-nodes';
 import { isFoundTemplate } from './tree/scopes';
 import { unanswerable } from './unanswerable';
+import { renderAdvice } from './unapplied-patches';
 import { unreadTopologyProblem } from './unread';
 import type { Workspace } from './workspace';
 
@@ -82,7 +83,8 @@ export function chooseCluster(
         read.server ? message(messages.serverConfig, { path }) : [],
       )[0] ??
       syntaxRefusal(requestedFiles) ??
-      emptyRefusal(requestedFiles);
+      emptyRefusal(requestedFiles) ??
+      renderAdvice(workspace.files);
     return problem === undefined ? refused(messages.none) : { ok: false, problem };
   }
   const matching = oneStateOfEach(

@@ -1,5 +1,6 @@
 /** Detects TidbCluster manifests that are patches of another manifest. */
 
+import type { Finding } from '../base/findings/finding';
 import type { ParsedFile } from '../base/text/tree/node';
 import { asMap, asScalar, find, itemsAt } from '../base/text/tree/walk';
 import type { Cluster } from '../input/cluster/cluster';
@@ -18,15 +19,21 @@ export function isKustomizeInput(path: string, text: string): boolean {
 
 /**
  * Marks patches as fragments, because a patch does not describe a whole cluster. A `kustomization.yaml` says which files
- * are patches. A manifest that none lists is a patch if it has no version but another of the same TidbCluster has one.
+ * are patches. A manifest that none lists is a patch if it has `$patch`, or if it has no version but
+ * another of the same TidbCluster has one.
  */
 export function markPatchesAsFragments(
   clusters: readonly Cluster[],
   files: readonly ReadFile[],
 ): readonly Cluster[] {
   const kustomizations = files.flatMap(({ parsed }) => (isKustomization(parsed.path) ? parsed : []));
-  const patches = kustomizations.flatMap((file) => pathsUnder(file, 'patches', 'patchesStrategicMerge'));
   const resources = kustomizations.flatMap((file) => pathsUnder(file, 'resources'));
+  const patches = [
+    ...kustomizations.flatMap((file) => pathsUnder(file, 'patches', 'patchesStrategicMerge')),
+    ...files.flatMap(({ parsed: { path, text } }) =>
+      text.includes('$patch') && /^[^#\n]*\$patch:/m.test(text) && !resources.includes(path) ? path : [],
+    ),
+  ];
   const isWholeWith = ({ kind, fragment, version, path }: Cluster, origin: string) =>
     kind === 'tidbcluster' && !fragment && version.origin === origin && !patches.includes(path);
   const scopeOf = scopesOf(files);
@@ -44,8 +51,15 @@ export function markPatchesAsFragments(
   });
 }
 
+/** Returns true for a finding on a directive of a strategic merge patch, which never reaches Kubernetes. */
+export function isAboutPatchDirective({ at }: Finding): boolean {
+  return /^["']?\$(?:patch|retainKeys|setElementOrder|deleteFromPrimitiveList)\b/.test(
+    at.block.text.slice(at.from, at.to),
+  );
+}
+
 /** Returns the files in some lists of a kustomization. An item is a path, or a map with a `path`. */
-function pathsUnder({ path, documents }: ParsedFile, ...keys: string[]): string[] {
+export function pathsUnder({ path, documents }: ParsedFile, ...keys: string[]): string[] {
   return documents
     .flatMap(({ root }) => keys.flatMap((key) => itemsAt(asMap(root), key)))
     .flatMap((item) => asScalar(find(asMap(item), 'path')?.value ?? item)?.text ?? [])

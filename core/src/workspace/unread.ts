@@ -9,10 +9,10 @@ import { absolute } from '../base/text/tree/place';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesOf, filesWithNodesOf, holdsClusters, isIn } from '../input/cluster/described-in';
 import { planCodes } from '../input/formats/plan/reader';
-import { isSameObject } from './overlays';
 import { strayPlacement } from './placement';
 import { planPath } from './plans';
 import { readSuppressions } from './suppress';
+import { baseNotes } from './unapplied-patches';
 import { unreadFiles } from './unread-files';
 import type { AnalysedFile, Workspace } from './workspace';
 
@@ -27,9 +27,6 @@ const messages = {
   ),
   severalErrors: tr(
     '{path} has {count} errors that keep parts from being read, the first on line {line}, and this answer uses only the rest. `regionwise check` shows the errors.',
-  ),
-  patch: tr(
-    '{path} is a patch of {name}, and this answer leaves it out. To include it, pipe in the merged manifest, as in `kubectl kustomize . | regionwise survive -`.',
   ),
   refused: tr('{written} is not a value of {key}. PD’s default, {counted}, is used instead.'),
 };
@@ -59,12 +56,9 @@ export function unreadParts(cluster: Cluster, workspace: Workspace): Message[] {
   ]);
   // A plan with a syntax error is still used in part, so it is left to `errorMessagesOf`.
   const unusedFiles = unreadFiles(cluster, workspace).filter(({ file }) => file.read.plan === undefined);
-  const patches = clusters.filter(
-    (part) => part !== cluster && part.kind === 'tidbcluster' && part.fragment && isSameObject(part, cluster),
-  );
   return [
-    ...patches.map(({ path, name }) => message(messages.patch, { path, name })),
     ...strayPlacement(clusters, files),
+    ...baseNotes(cluster, workspace),
     ...unusedFiles.map(({ reason }) => reason),
     ...files
       .filter((file) => paths.has(file.path) || file.dump?.contents !== undefined)

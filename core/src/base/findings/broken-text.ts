@@ -44,10 +44,14 @@ export function syntaxRefusal(files: readonly InputFile[]): Message | undefined 
   return error && message(messages.syntax, error);
 }
 
+/** Returns whether a text has only blank lines, comments and document markers. */
+export function isEmptyYaml(text: string): boolean {
+  return !/^[ \t\uFEFF]*(?!#|(?:---|\.\.\.)\s*$)[^\s\uFEFF]/m.test(text);
+}
+
 /** Returns a message that names the first file with only comments and white space, or undefined if there is none. */
 export function emptyRefusal(files: readonly InputFile[]): Message | undefined {
-  // The pattern matches a line with content, which is neither blank, a comment nor the document marker `---`.
-  const empty = files.find(({ parsed }) => !/^[ \t]*(?!---\s*$)[^#\s]/m.test(parsed.text));
+  const empty = files.find(({ parsed }) => isEmptyYaml(parsed.text));
   return (
     empty &&
     message(empty.path.endsWith('<stdin>') ? messages.emptyInput : messages.empty, { path: empty.path })

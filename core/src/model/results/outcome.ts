@@ -46,6 +46,7 @@ export type ConditionName =
   | 'repair'
   // These are about the files and the present state.
   | 'files'
+  | 'patches'
   | 'now'
   | 'states'
   | 'zones'

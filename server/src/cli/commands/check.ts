@@ -1,6 +1,6 @@
-import { type Language, type Message, message, render, type Severity, tr } from '#core/base';
+import { isEmptyYaml, type Language, type Message, message, render, type Severity, tr } from '#core/base';
 import { check as checkFiles } from '#core/index';
-import { isNamedAfterServer } from '#core/input';
+import { adviceForUnreadableFile, isNamedAfterServer } from '#core/input';
 import { atLeast, type CheckResult, type FindingResult } from '#core/model';
 import { type InputFile, nearestSetting, type SettingsByPath, settingsAmong } from '#core/workspace';
 import { readClusterVersionFlag } from '../cluster-version';
@@ -114,7 +114,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const startMs = terminal.nowMs();
   const answer = checkFiles(input.files, checkOptions);
   if (!answer.ok) return refuse(answer.problem);
-  const checkResult = withNotUnderstood(answer.result, input);
+  const checkResult = withEmptyPipe(withNotUnderstood(answer.result, input), input, language);
   const ms = Math.round(terminal.nowMs() - startMs);
   const fullResult = withFixed({ ...checkResult, summary: { ...checkResult.summary, ms } }, fixOutcome);
   const printToStderr = (message: Message) => terminal.err(`regionwise: ${render(message, language)}\n`);
@@ -188,13 +188,16 @@ function languageFromSettings(files: readonly InputFile[], settings: SettingsByP
 
 /**
  * Adds `notUnderstood` to the result: the files that the user named, but whose format is unknown. Files that were
- * only found in a folder are not listed, unless they are named after a server.
+ * only found in a folder are not listed, unless they are named after a server, or have advice, as Helm values do.
  */
 function withNotUnderstood(result: CheckResult, { files }: InputSet): CheckResult {
   // `state` is set for a dump.
   const namedPaths = new Set(
     files
-      .filter(({ path, inFolder, state }) => (!inFolder || isNamedAfterServer(path)) && !state)
+      .filter(
+        ({ path, text, inFolder, state }) =>
+          (!inFolder || isNamedAfterServer(path) || adviceForUnreadableFile(path, text)) && !state,
+      )
       .map(({ path }) => path),
   );
   const notUnderstood = result.files
@@ -202,6 +205,16 @@ function withNotUnderstood(result: CheckResult, { files }: InputSet): CheckResul
     .map(({ path }) => path);
   return notUnderstood.length === 0 ? result : { ...result, notUnderstood };
 }
+
+/** Warns in every format if standard input is empty, because a shell hides the failure of the command before a pipe. */
+function withEmptyPipe(result: CheckResult, { files, stdinPath }: InputSet, language: Language): CheckResult {
+  if (!files.some(({ path, text }) => path === stdinPath && isEmptyYaml(text))) return result;
+  return { ...result, warnings: [...(result.warnings ?? []), render(message(emptyPipe), language)] };
+}
+
+const emptyPipe = tr(
+  'Standard input is empty, so nothing of it was checked. The command before the pipe may have failed. With `set -o pipefail`, that fails the pipeline.',
+);
 
 function withFixed(result: CheckResult, fixOutcome: FixOutcome | undefined): CheckResult {
   return fixOutcome === undefined ? result : { ...result, fixed: fixOutcome.fixed };

@@ -1,6 +1,7 @@
 /** This module formats the result of the `check` command as text for a terminal. */
 
 import {
+  isEmptyYaml,
   type Language,
   message,
   punctuation,
@@ -110,11 +111,7 @@ function emptyFileNotes(
   texts: ReadonlyMap<string, string>,
   language: Language,
 ): readonly string[] {
-  // A file is empty if it has only blank lines, comments and YAML document markers. If a file's text is unknown, the
-  // dummy 'x' makes it count as not empty.
-  const empty = files.filter(
-    ({ path }) => !/^[ \t\uFEFF]*(?!#|(?:---|\.\.\.)\s*$)[^\s\uFEFF]/m.test(texts.get(path) ?? 'x'),
-  );
+  const empty = files.filter(({ path }) => texts.has(path) && isEmptyYaml(texts.get(path) ?? ''));
   return empty
     .slice(0, maxListedItems)
     .map(({ path }) => render(message(outputMessages.emptyFile, { path: sanitizeLine(path) }), language));

@@ -42,6 +42,23 @@ describe('language server: the overall verdict', () => {
     await client.stop();
   });
 
+  for (const [patches, title] of [
+    ['', /^✓ Base only: Survives/],
+    ['patches: [{path: p.json, target: {kind: TidbCluster}}]', /^\? Base only: run kubectl kustomize$/],
+    ['patches: [{path: small.yaml}]', /^\? Base only: run kubectl kustomize$/],
+  ] as const)
+    it(`says that it describes a Kustomize base with ${patches || 'no patches'}`, async () => {
+      const text = readFileSync('server/test/acceptance/survive/patch-forms-1/base/cluster.yaml', 'utf8');
+      const files = new Map([['file:///base/kustomization.yaml', `resources: [db.yaml]\n${patches}`]]);
+      if (patches.includes('small'))
+        files.set('file:///base/small.yaml', text.replace(/spec:.*/s, 'spec: {pd: {replicas: 1}}'));
+      const client = await LanguageClient.ready({ files });
+      const manifest = client.openAt('file:///base/db.yaml', text);
+      const [lens = {}] = await client.ask<CodeLens[]>('textDocument/codeLens', manifest);
+      assert.match((await client.request<CodeLens>('codeLens/resolve', lens)).command?.title ?? '', title);
+      await client.stop();
+    });
+
   const rows = [
     ['2 min', /^✓ Survives any one zone$/],
     // This is more than an election and its retries take, so only a simulation shows that it is missed.

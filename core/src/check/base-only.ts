@@ -1,0 +1,49 @@
+/** Marks a verdict as that of a Kustomize base, because the deployed cluster may differ from it. */
+
+import { type Language, message, render, tr } from '../base/messages/message';
+import { rendered } from '../base/messages/rendered';
+import type { Cluster } from '../input/cluster/cluster';
+import { type AnswerOutcome, type Headline, headlineOf } from '../model/results/outcome';
+import { trouble, withCheck } from '../model/results/verdict';
+import { hasUnseenOverlays, unappliedPatches } from '../workspace/unapplied-patches';
+import type { Workspace } from '../workspace/workspace';
+
+const messages = {
+  base: tr('Base only: {headline}'),
+  unapplied: {
+    ...tr('The base passes, but its patches are not applied: run kubectl kustomize'),
+    short: tr('Base only: run kubectl kustomize'),
+  },
+};
+
+/** Takes the tick from an outcome if a patch was left out. */
+export function withPatchCondition(
+  outcome: AnswerOutcome,
+  cluster: Cluster,
+  workspace: Workspace,
+  language: Language,
+): AnswerOutcome {
+  if (unappliedPatches(cluster, workspace).length === 0) return outcome;
+  const reason = outcome.status === 'ok' ? message(messages.unapplied) : message(messages.unapplied.short);
+  return rendered(withCheck(outcome, { what: 'patches', trouble: trouble('unknown', reason) }), language);
+}
+
+/** Begins the headline with "Base only" if overlays change the cluster, or may do so. */
+export function namedAsBase<T extends Headline>(
+  verdict: T,
+  cluster: Cluster,
+  workspace: Workspace,
+  language: Language,
+): T {
+  const isBase = unappliedPatches(cluster, workspace).length > 0 || hasUnseenOverlays(cluster, workspace);
+  if (!isBase || verdict.decidedBy === 'patches') return verdict;
+  const [long, short] = [
+    message(messages.base, { headline: verdict.headline }),
+    message(messages.base, { headline: verdict.short ?? verdict.headline }),
+  ];
+  return {
+    ...verdict,
+    ...rendered<Headline>(headlineOf(verdict.status, long, short), language),
+    short: render(short, language),
+  };
+}
