@@ -98,7 +98,11 @@ export function answerOn<T extends Warned>(
   const remarks = [
     ...(base === undefined
       ? []
-      : [message(cluster.kind === 'tiup-scale-out' ? messages.scaledOut : messages.changed, { path, base })]),
+      : [
+          cluster.kind === 'tiup-scale-out'
+            ? message(messages.scaledOut, { path: filesOf(cluster).join(', '), base })
+            : message(messages.changed, { path, base }),
+        ]),
     ...(proposed?.deployed
       ? [message(messages.undeployed, { count: undeployedStores(proposed.deployed).length })]
       : []),

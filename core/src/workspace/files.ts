@@ -5,6 +5,7 @@ import type { Message, Template } from '../base/messages/message';
 import type { FileChange } from '../base/text/edit/checked-edits';
 import type { LongText } from '../base/text/tree/long-text';
 import type { Directive, ParsedFile } from '../base/text/tree/node';
+import type { ReadResult } from '../input/formats/read';
 import type { ImportedNode } from '../input/import/inventory';
 
 /** A file as the caller read it. The core does no I/O. */
@@ -40,6 +41,16 @@ export interface InputFile {
   readonly governed?: readonly Governed[];
   /** For a file that is to be written, the path of the file that it was made from. It should get that file's mode. */
   readonly copyOf?: string;
+}
+
+/** A file with its syntax tree (`parsed`), and with the clusters, plan or rules that were read from it (`read`). */
+export interface ReadFile {
+  readonly parsed: ParsedFile;
+  readonly read: ReadResult;
+  /** How the file was found, as in `InputFile`. */
+  readonly companion?: boolean;
+  readonly inFolder?: true | undefined;
+  readonly inSubfolder?: true | undefined;
 }
 
 /** A settings file that applies to another file. */

@@ -5,29 +5,18 @@
 
 import type { Finding } from '../base/findings/finding';
 import { tr } from '../base/messages/message';
-import type { ParsedFile } from '../base/text/tree/node';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesOf, isDescribedIn } from '../input/cluster/described-in';
 import { withConfigElsewhere } from '../input/formats/operator/tidb-cluster';
-import type { ReadResult } from '../input/formats/read';
 import { isCalledScaleOut } from '../input/formats/tiup/detect';
 import { joinScaleOut } from '../input/formats/tiup/scale-out';
-import { baseDirective, baseNotFound } from './files';
+import { baseDirective, baseNotFound, type ReadFile } from './files';
 import { joinKubernetes } from './join-kubernetes';
 import { isSameObject, markPatchesAsFragments } from './overlays';
 import { resolvePath, sameFolder } from './paths';
 import { droppedValues } from './proposal/dropped-values';
 import { isPart } from './proposal/whole-or-part';
 import { isFoundTemplate, scopesOf } from './tree/scopes';
-
-/** A file with its syntax tree (`parsed`), and with the clusters, plan or rules that were read from it (`read`). */
-export interface ReadFile {
-  readonly parsed: ParsedFile;
-  readonly read: ReadResult;
-  /** How the file was found, as in `InputFile`. */
-  readonly inFolder?: true | undefined;
-  readonly inSubfolder?: true | undefined;
-}
 
 export interface Joined {
   readonly clusters: readonly Cluster[];

@@ -10,8 +10,8 @@ import { find, mapAt, textAt } from '../base/text/tree/walk';
 import { detectTidbClusters } from '../input/formats/operator/detect';
 import { groupObjects } from '../input/formats/operator/groups/objects';
 import { judgeUpdate } from '../input/formats/operator/judge';
+import type { ReadFile } from './files';
 import { baseNotFound } from './files';
-import type { ReadFile } from './join';
 import { resolvePath } from './paths';
 
 const messages = {

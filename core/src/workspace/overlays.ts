@@ -4,7 +4,7 @@ import type { Finding } from '../base/findings/finding';
 import type { ParsedFile } from '../base/text/tree/node';
 import { asMap, asScalar, find, itemsAt } from '../base/text/tree/walk';
 import type { Cluster } from '../input/cluster/cluster';
-import type { ReadFile } from './join';
+import type { ReadFile } from './files';
 import { resolvePath } from './paths';
 import { scopesOf } from './tree/scopes';
 

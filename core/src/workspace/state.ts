@@ -11,14 +11,20 @@ import { matchStores } from '../input/formats/pd/match';
 import { dumpCode, messages } from '../input/formats/pd/messages';
 import { stateOf } from '../input/formats/pd/state';
 import { mismatchMessage } from '../input/formats/pd/state-gap';
+import type { ReadFile } from './files';
 import { folderOf, resolvePath } from './paths';
 import type { PlannedClusters } from './plans';
+import { dumpsReach } from './tree/scopes';
 
 /** Applies the dumps to their clusters. All dumps in one folder describe the same cluster. */
-export function applyState(planned: PlannedClusters, dumps: readonly Dump[]): PlannedClusters {
+export function applyState(
+  planned: PlannedClusters,
+  dumps: readonly Dump[],
+  files: readonly ReadFile[],
+): PlannedClusters {
   const folders = groupBy(dumps, ({ path }) => folderOf(path));
   return [...folders].reduce(
-    (result, [folder, folderDumps]) => applyFolder(result, folder, folderDumps),
+    (result, [folder, folderDumps]) => applyFolder(result, folder, folderDumps, files),
     planned,
   );
 }
@@ -34,12 +40,20 @@ export function clustersBeside(folder: string, clusters: readonly Cluster[]): Cl
 }
 
 /** Applies the dumps of one folder. Reports them if they match no cluster. */
-function applyFolder(planned: PlannedClusters, folder: string, dumps: readonly Dump[]): PlannedClusters {
+function applyFolder(
+  planned: PlannedClusters,
+  folder: string,
+  dumps: readonly Dump[],
+  files: readonly ReadFile[],
+): PlannedClusters {
   const { state, findings } = stateOf(dumps);
   if (state === undefined) return { ...planned, findings: [...planned.findings, ...findings] };
   const wholeClusters = planned.clusters.filter(({ fragment, base }) => !fragment && base === undefined);
   const adjacentClusters = clustersBeside(folder, wholeClusters);
-  const candidates = adjacentClusters.length > 0 ? adjacentClusters : wholeClusters;
+  const candidates =
+    adjacentClusters.length > 0
+      ? adjacentClusters
+      : wholeClusters.filter((cluster) => dumpsReach(folder, cluster, files));
   const matchedClusters = new Set(bestMatches(candidates, state));
   const unmatchedOutput = matchedClusters.size === 0 ? unmatchedOutputOf(state) : undefined;
   const plans = new Map(planned.plans);

@@ -17,6 +17,7 @@ import { isDumpName, isPlanName } from './neighbours';
 import { folderOf, sameFolder } from './paths';
 import { planPath } from './plans';
 import { clustersBeside } from './state';
+import { dumpsReach } from './tree/scopes';
 import type { AnalysedFile, Workspace } from './workspace';
 
 export interface UnreadFile {
@@ -81,10 +82,10 @@ function unusableFiles(cluster: Cluster, { files, clusters }: Workspace): readon
       return plannedFiles(cluster).some(
         (clusterPath) => planPath(clusterPath).toLowerCase() === path.toLowerCase(),
       );
-    // A dump belongs to the clusters next to its folder or, if there are none, to every cluster.
+    // A dump belongs to the clusters next to its folder or, if there are none, to every cluster that it reaches.
     const adjacentClusters = clustersBeside(folderOf(path), clusters);
     return (
-      adjacentClusters.length === 0 ||
+      (adjacentClusters.length === 0 && dumpsReach(folderOf(path), cluster, files)) ||
       adjacentClusters.some(({ path }) => path === cluster.path || path === cluster.base)
     );
   });

@@ -18,8 +18,8 @@ import { type ReadRules, readRules } from '../input/formats/pd/rules/read';
 import { replacedRuleDumps } from '../input/formats/pd/state';
 import type { Plan } from '../input/formats/plan/plan';
 import { type ReadResult, readParsed } from '../input/formats/read';
-import type { Governed, InputFile } from './files';
-import { joinClusters, type ReadFile } from './join';
+import type { Governed, InputFile, ReadFile } from './files';
+import { joinClusters } from './join';
 import { kubernetesUpdates } from './kubernetes-updates';
 import { folderOf } from './paths';
 import { applyPlacement } from './placement';
@@ -182,7 +182,11 @@ export function openWorkspace(
     analysed.filter(({ dump }) => dump === undefined || !supersededDumps.has(dump)),
   );
   // Apply the plans, then the load of other clusters on the same machines (tenants), and then the dumps.
-  const running = applyState(withTenants(applyPlans(withPlacement.clusters, planFiles, scenarios)), dumps);
+  const running = applyState(
+    withTenants(applyPlans(withPlacement.clusters, planFiles, scenarios)),
+    dumps,
+    analysed,
+  );
   const { clusters, plans, findings } = withSuspectLabels(
     withProposals(running),
     analysed,

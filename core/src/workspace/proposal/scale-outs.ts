@@ -4,7 +4,7 @@ import { groupBy } from '../../base/collections/maps';
 import type { Cluster } from '../../input/cluster/cluster';
 import { baseOf } from '../../input/cluster/described-in';
 import { planPath } from '../../input/formats/plan/edit';
-import type { ReadFile } from '../join';
+import type { ReadFile } from '../files';
 import { scenarioTargets } from '../scenario-targets';
 import { hasNode } from './drifted-nodes';
 
@@ -14,7 +14,7 @@ import { hasNode } from './drifted-nodes';
  */
 export function withScaleOutsJoined(
   clusters: readonly Cluster[],
-  files: readonly (ReadFile & { readonly companion: boolean })[],
+  files: readonly ReadFile[],
   chosen: string | undefined,
 ): readonly Cluster[] {
   const scaleOuts = clusters.filter(({ kind, fragment }) => kind === 'tiup-scale-out' && !fragment);

@@ -5,8 +5,7 @@
 
 import type { Directive } from '../../base/text/tree/node';
 import type { Scenario } from '../../input/formats/scenario/scenario';
-import type { InputFile } from '../files';
-import type { ReadFile } from '../join';
+import type { InputFile, ReadFile } from '../files';
 import {
   baseInOtherFolder,
   isWorthReading,

@@ -4,8 +4,9 @@
  */
 
 import { remembered } from '../../base/collections/remembered';
+import type { Cluster } from '../../input/cluster/cluster';
 import { isTemplateName } from '../../input/formats/sniff';
-import type { ReadFile } from '../join';
+import type { ReadFile } from '../files';
 import { folderOf } from '../paths';
 
 /** Returns true for a template that was only found in a folder. Its rendered copy may lie beside it. */
@@ -22,3 +23,14 @@ export const scopesOf = remembered((files: readonly ReadFile[]): ((path: string)
     return subfolders.has(folderOf(path)) ? `${folderOf(path)}/` : '';
   };
 });
+
+/** Returns true if a folder of dumps may describe a cluster: the user named it, or it was found in the cluster's scope. */
+export function dumpsReach(folder: string, cluster: Cluster, files: readonly ReadFile[]): boolean {
+  const scopeOf = scopesOf(files);
+  return (
+    scopeOf(folder) === scopeOf(cluster.path) ||
+    files.some(
+      ({ parsed, companion, inFolder }) => !companion && !inFolder && folderOf(parsed.path) === folder,
+    )
+  );
+}

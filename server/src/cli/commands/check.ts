@@ -135,7 +135,9 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   }));
   // A note that fails the run is always shown.
   const countsNotes = !flags.has('all') && !fails({ ...result, files: notes });
-  const writeErrors = await deliver(result, outputDestinations, {
+  // If no file could be read, there is no result to show.
+  const destinations = input.files.length === 0 && readErrors.length > 0 ? [] : outputDestinations;
+  const writeErrors = await deliver(result, destinations, {
     texts: new Map(input.files.map(({ path, text }) => [path, text])),
     print: { style: call.style, language, countsNotes },
     terminal,

@@ -100,9 +100,9 @@ export function notUnderstoodLines(
     .concat(translate(outputMessages.supportedFormats, language).split('\n'));
 }
 
-/** Returns the number of files that were checked, without those that were not understood. */
-export function checkedFileCount({ summary, notUnderstood = [] }: CheckResult): number {
-  return summary.files - notUnderstood.length;
+/** Returns the number of files that were checked, without those in none of our formats. */
+export function checkedFileCount({ files }: CheckResult): number {
+  return files.filter(({ kind, findings }) => kind !== 'none' || findings.length > 0).length;
 }
 
 /** Returns a note for each empty file, because “no findings” alone would hide a failed export. */
@@ -197,17 +197,9 @@ export function summaryLines(result: CheckResult, { style, language, countsNotes
     const count = findingCountOf(result.summary, severity);
     return count === 0 ? [] : [style.severity[severity](formatSeverityCount(count, severity, language))];
   });
-  // A file of unknown format is `notUnderstood` if the user named it, and "foreign" if it was only found in a folder.
-  const foreignFileCount =
-    result.files.filter(({ kind, findings }) => kind === 'none' && findings.length === 0).length -
-    notUnderstood.length;
   const comma = punctuation(language).clause;
   const checkedFilesText = render(
     message(outputMessages.files, { files: formatFileCount(checkedFileCount(result), language) }),
-    language,
-  );
-  const foreignFilesText = render(
-    message(outputMessages.foreignFiles, { files: formatFileCount(foreignFileCount, language) }),
     language,
   );
   const findingsText =
@@ -218,7 +210,7 @@ export function summaryLines(result: CheckResult, { style, language, countsNotes
     silencedCount === 0
       ? ''
       : comma + render(message(outputMessages.silenced, { count: silencedCount }), language);
-  const sentence = `${findingsText}${gap}${checkedFilesText}${foreignFileCount === 0 ? '' : comma + foreignFilesText}${silencedText}`;
+  const sentence = `${findingsText}${gap}${checkedFilesText}${silencedText}`;
   const parts = (result.fragments ?? [])
     .slice(0, maxListedItems)
     .map((path) => render(message(outputMessages.fragment, { path: sanitizeLine(path) }), language));

@@ -52,8 +52,6 @@ export async function deliver(
   destinations: readonly Destination[],
   { texts, print, terminal, write: writeToTerminal }: Delivery,
 ): Promise<readonly Message[]> {
-  // No file could be read, so there is no result to show.
-  if (texts.size === 0) return [];
   const colourlessPrint = { ...print, style: createStyle('never', terminal) };
   const problems: Message[] = [];
   for (const { format, file } of destinations) {

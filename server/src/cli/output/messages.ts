@@ -24,7 +24,6 @@ export const outputMessages = {
     'Regionwise reads TiUP topologies, TiDB Operator manifests, plan files, scenarios, placement rules,\nand pd.toml, tikv.toml, tidb.toml and tiflash.toml. Without a topology, it also reads schemas\nand the output of tiup cluster display, pd-ctl, kubectl get and information_schema.',
   ),
   files: tr('in {files}'),
-  foreignFiles: tr('{files} not of a TiDB cluster'),
   allNotes: tr('--all shows the notes and hints.'),
   explain: tr('`regionwise explain CODE` says why, with its sources.'),
   warning: tr('warning: '),

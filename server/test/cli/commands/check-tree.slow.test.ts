@@ -50,6 +50,7 @@ const environments: Files[] = [
     'kustomization.yaml': 'patches:\n  - path: patches/pd.yaml\n',
     'patches/pd.yaml': v1('shop', 'pd: { replicas: 2 }', 'tikv: { replicas: 3 }'),
   },
+  { 'z1.yaml': store(1), 'state/store.json': '{"count": 3, "stores": [' },
   { 'no-version.yaml': v1('shop', pods('pd', 2), pods('tikv', 3)) },
   {
     'Shop.yaml': healthy.replace('  - host: 10.1.3.1\n', ''),
@@ -101,6 +102,8 @@ describe('a tree of files', () => {
       });
       try {
         for (const [path, text] of Object.entries(files)) {
+          // A dump has its findings in its topology. Named alone, it is read as pasted output.
+          if (path.includes('state/')) continue;
           const findingsIn = (result: CheckResult) =>
             result.files.find((file) => file.path === path)?.findings ?? [];
           assert.deepEqual(findingsIn(whole), findingsIn(await check(path)), path);
