@@ -80,7 +80,8 @@ export async function readPd(client: Client, progress: Progress, allowsGaps: boo
   if (dumps.length === 0) throw errors[0];
   await read('/config/placement-rule', isListOrNull, 'rules');
   const schedulers = await read('/schedulers', isListOrNull, 'schedulers');
-  if (schedulers === null || schedulers?.length === 0) warnings.push(message(messages.noSchedulers));
+  if (allowsGaps && (schedulers === null || schedulers?.length === 0))
+    warnings.push(message(messages.noSchedulers));
   await read('/schedulers?status=paused', isListOrNull, 'paused');
   for (const kind of ['evict-leader', 'grant-leader'] as const) {
     const name = `${kind}-scheduler`;

@@ -54,6 +54,11 @@ describe('why --pd', () => {
     assert.match(await ask(/^stores/, fails), /^regionwise: .*pd-ctl store.*500/);
   });
 
+  it('answers beside a topology without the stores, but gives no tick', async () => {
+    const answer = await ask(/^stores/, fails, 'samples/six-stores/topology.yaml');
+    assert.match(answer, /"outcome":\{"status":"(?!ok).*did not send what `pd-ctl store`/);
+  });
+
   it('rules out no scheduler while PD lists none', async () => {
     const answer = await ask(/^schedulers$/, () => ({ body: '[]' }));
     for (const cause of ['evict-leader', 'balance-leader-off'])
