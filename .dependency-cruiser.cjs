@@ -93,7 +93,7 @@ module.exports = {
     {
       name: 'ports-know-no-text',
       severity: 'error',
-      from: { path: '^core/src/engines/(raft|placement)/' },
+      from: { path: '^core/src/engines/(raft|placement|scheduler)/' },
       to: { path: '^core/src/base/(text|messages|findings)/' },
     },
     {

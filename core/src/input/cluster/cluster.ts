@@ -5,6 +5,7 @@
 
 import type { Role } from '../../base/facts/roles';
 import type { MapNode, Place, YamlNode } from '../../base/text/tree/node';
+import type { KubernetesNode } from '../../engines/scheduler/model';
 import type { Label } from './label';
 import type { Placement } from './placement';
 import type { PodSet } from './pod-set';
@@ -170,6 +171,12 @@ export interface KubernetesIdentity {
   readonly namespace: string;
   readonly joins?: { readonly namespace: string; readonly name: Sourced<string> };
   readonly podSets: readonly PodSet[];
+  /** The output of `kubectl get nodes`. */
+  readonly nodes?: readonly KubernetesNode[] | undefined;
+  /** The name of each Pod's Node from `kubectl get pods`, by the Pod's id. */
+  readonly nodeOfPod?: ReadonlyMap<string, string> | undefined;
+  /** The zones of the plan. Without `nodes`, each of them is assumed to have enough Nodes. */
+  readonly sites?: readonly string[];
   /** The TidbMonitors and similar objects that watch the cluster. Only the `change` command fills this field. */
   readonly monitors?: readonly MapNode[];
   /** The StorageClasses in the folder of the cluster's manifest. */

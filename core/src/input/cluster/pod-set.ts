@@ -2,6 +2,7 @@
 
 import type { Role } from '../../base/facts/roles';
 import type { MapNode, Place, ScalarNode } from '../../base/text/tree/node';
+import type { Pod, PodTerm, Requirement, SpreadTerm } from '../../engines/scheduler/model';
 
 /** A set of identical Pods: a component of a TidbCluster, or a group of TiDB Operator v2. */
 export interface PodSet {
@@ -18,6 +19,7 @@ export interface PodSet {
   readonly pods: MapNode;
   /** The enclosing `spec`. Its settings are the fallback for those that `pods` lacks. */
   readonly spec: MapNode;
+  readonly constraints: Constraints;
   readonly scheduling: Scheduling;
   readonly container: Container;
   /** The server's configuration. It is here as well as in the instances, because a set of unknown size has no instances. */
@@ -39,10 +41,35 @@ export interface Container {
 
 export type Amounts = Readonly<Record<'cpu' | 'memory', ScalarNode | undefined>>;
 
-/** What a manifest asks of Kubernetes' scheduler for the Pods of a set. */
+/** What a manifest asks of Kubernetes' scheduler for the Pods of a set, with the place of each constraint. */
+export interface Constraints extends Pod {
+  readonly allowedNodes: readonly (readonly WrittenRequirement[])[];
+  readonly allowedNodesAt: Place | undefined;
+  readonly affinity: readonly Term[];
+  readonly antiAffinity: readonly Term[];
+  readonly preferredAntiAffinity: readonly Term[];
+  readonly spread: readonly Spread[];
+  /** The `schedulerName`, unless it is the default. */
+  readonly scheduler: ScalarNode | undefined;
+}
+
+export interface WrittenRequirement extends Requirement {
+  readonly at: Place;
+  readonly scalars: readonly ScalarNode[];
+}
+
+export interface Term extends PodTerm, TopologyKey {
+  readonly map: MapNode;
+  /** True if the manifest does not show which Pods the term selects. The selector then leaves out those conditions. */
+  readonly isUndecided?: true;
+}
+
+export interface Spread extends Term, SpreadTerm {}
+
+/** What the constraints do for the Pods of a set. A constraint that selects none of them does not count. */
 export interface Scheduling {
   /** The topology spread constraints that the scheduler must obey. Each names a Node label to spread the Pods over. */
-  readonly spread: readonly Spread[];
+  readonly spread: readonly Skew[];
   /** True if the Pods are kept apart, either by tidb-scheduler or by a required or preferred anti-affinity. */
   readonly apart: boolean;
   /** True if a required anti-affinity selects these Pods, so that no two of them share a Node. */
@@ -55,8 +82,8 @@ export interface Scheduling {
   readonly preferredAntiAffinity?: Place;
   /** The place of an anti-affinity that selects none of these Pods, if nothing else keeps them apart. */
   readonly ineffectiveAntiAffinity?: Place;
-  /** The zones that the Pods may run in, if the manifest names them. */
-  readonly zones?: Zones;
+  /** The zones that the Pods may run in, if the manifest, the plan or the Nodes name them. */
+  readonly zones?: Zones | undefined;
 }
 
 /** The Node label whose values define the domains of a constraint. */
@@ -65,7 +92,7 @@ export interface TopologyKey {
   readonly at: Place;
 }
 
-export interface Spread extends TopologyKey {
+export interface Skew extends TopologyKey {
   /** The largest allowed difference in the number of Pods between two domains. */
   readonly maxSkew: number;
 }
@@ -75,7 +102,7 @@ export interface Zones {
   readonly key?: string;
   readonly at: Place;
   readonly values: readonly Zone[];
-  /** True if the Pods are spread over the zones evenly or by weight. Otherwise the scheduler may choose freely. */
+  /** True if no allowed placement survives less than one that follows the weights. */
   readonly even: boolean;
 }
 

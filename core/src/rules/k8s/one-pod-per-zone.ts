@@ -1,7 +1,7 @@
 /** Reports Pods that cannot be scheduled, because a required anti-affinity allows only one of them in each zone. */
 
 import { tr } from '../../base/messages/message';
-import { unnamedZones } from '../../input/formats/operator/domains';
+import { unnamedZones } from '../../input/formats/operator/pod-outcomes';
 import type { Rule } from '../rule';
 import { podSetsOf } from './pod-sets';
 

@@ -1,46 +1,52 @@
 /** Reads which labels a set of Pods requires of its Nodes, and compares such requirements. */
 
-import type { MapNode } from '../../../base/text/tree/node';
-import { asScalar, entries, itemsAt, mapAt, textAt } from '../../../base/text/tree/walk';
-import type { PodSet } from '../../cluster/pod-set';
+import type { MapNode, YamlNode } from '../../../base/text/tree/node';
+import { asScalar, asSequence, entries, find, mapAt, scalarAt, textAt } from '../../../base/text/tree/walk';
+import type { AllowedNodes, Requirement } from '../../../engines/scheduler/model';
+import type { PodSet, WrittenRequirement } from '../../cluster/pod-set';
 import { itemsOf } from './validate/component';
 
-/** A NodeSelectorRequirement of Kubernetes. */
-export interface Requirement {
-  readonly key: string;
-  readonly operator: string;
-  readonly values: readonly string[];
-}
-
-/** Alternative terms. A Node is allowed if it meets all requirements of one term. */
-export type AllowedNodes = readonly (readonly Requirement[])[];
+export const requiredKey = 'requiredDuringSchedulingIgnoredDuringExecution';
 
 /** Returns what the node selector and the required node affinity allow. A group's `schedulePolicies` are left out. */
-export function allowedNodesOf({ pods, spec }: PodSet): AllowedNodes {
+export function allowedNodesOf({
+  pods,
+  spec,
+}: Pick<PodSet, 'pods' | 'spec'>): readonly (readonly WrittenRequirement[])[] {
   const own = mapAt(pods, 'overlay', 'pod', 'spec') ?? pods;
   // In a TidbCluster, a component's selector overrides the cluster's key by key, and its affinity does so as a whole.
   const selector = new Map(
-    [spec, own]
-      .flatMap((map) => entries(mapAt(map, 'nodeSelector')))
-      .map(({ key, value }) => [key.text, asScalar(value)?.text ?? '']),
+    [spec, own].flatMap((map) => equalities(mapAt(map, 'nodeSelector'))).map((one) => [one.key, one]),
   );
-  const nodeName = textAt(own, 'nodeName');
-  if (nodeName) selector.set('metadata.name', nodeName);
-  const selected = [...selector].map(([key, value]) => ({ key, operator: 'In', values: [value] }));
+  const selected = [
+    ...selector.values(),
+    ...requirement('metadata.name', 'In', scalarAt(own, 'nodeName')),
+  ].filter(({ key, values }) => key !== 'metadata.name' || values[0]);
   const affinity = mapAt(own, 'affinity') ?? mapAt(spec, 'affinity');
-  const terms = itemsOf(
-    mapAt(affinity, 'nodeAffinity', 'requiredDuringSchedulingIgnoredDuringExecution'),
-    'nodeSelectorTerms',
-  );
+  const terms = itemsOf(mapAt(affinity, 'nodeAffinity', requiredKey), 'nodeSelectorTerms');
   return terms.length === 0 ? [selected] : terms.map(({ map }) => [...selected, ...requirementsOf(map)]);
 }
 
-function requirementsOf(term: MapNode): Requirement[] {
-  return [...itemsOf(term, 'matchExpressions'), ...itemsOf(term, 'matchFields')].map(({ map }) => ({
-    key: textAt(map, 'key') ?? '',
-    operator: textAt(map, 'operator') ?? '',
-    values: itemsAt(map, 'values').flatMap((item) => asScalar(item)?.text ?? []),
-  }));
+/** Returns the requirements of a label selector, or of one term of a node affinity. */
+export function requirementsOf(term: MapNode): WrittenRequirement[] {
+  return [
+    ...equalities(mapAt(term, 'matchLabels')),
+    ...[...itemsOf(term, 'matchExpressions'), ...itemsOf(term, 'matchFields')].flatMap(({ map }) =>
+      requirement(textAt(map, 'key') ?? '', textAt(map, 'operator') ?? '', find(map, 'values')?.value ?? map),
+    ),
+  ];
+}
+
+/** Returns the requirement that each of these labels has its value. */
+export function equalities(labels: MapNode | undefined): WrittenRequirement[] {
+  return entries(labels).flatMap(({ key, value }) => requirement(key.text, 'In', value));
+}
+
+/** `at` is one value or a list. A template's variable could be any value, so it requires nothing. */
+function requirement(key: string, operator: string, at: YamlNode | undefined): WrittenRequirement[] {
+  const scalars = (asSequence(at)?.items ?? [at]).flatMap((item) => asScalar(item) ?? []);
+  if (at === undefined || scalars.some(({ template }) => template)) return [];
+  return [{ key, operator, values: scalars.map(({ text }) => text), at, scalars }];
 }
 
 /** Returns true if `wanted` certainly allows every Node that `old` allows. Only the keys that `counts` accepts are compared. */

@@ -8,12 +8,15 @@
  *
  * In this file, a *site* (`PlannedZone`) is a zone from the plan's `sites`, and a *region* is a cloud region.
  */
+
 import { sum } from '../../../base/collections/sum';
 import type { Cluster, Instance, Label } from '../../cluster/cluster';
 import { isMachineLevel, isZoneLevel } from '../../cluster/level-names';
-import type { PodSet, Spread, Zone, Zones } from '../../cluster/pod-set';
+import type { PodSet, TopologyKey, Zone, Zones } from '../../cluster/pod-set';
 import type { PlannedZone } from '../plan/plan';
-import { isZoneKey, isZoneSpread } from './scheduling';
+import { unnamedZones } from './pod-outcomes';
+import { dealByWeight, isZoneKey, isZoneSpread } from './scheduling';
+import { zonesOf } from './zones';
 
 /** Returns the cluster with its Pods labelled from the manifests alone, without a plan. */
 export function withDomains(cluster: Cluster): Cluster {
@@ -32,14 +35,9 @@ export function withSites(cluster: Cluster, sites: readonly PlannedZone[]): Clus
     cluster.instances.map((pod) => [pod.id, statedLabels(pod.plannedDomains, levels)]),
   );
   const knownSites = [...sites, ...sitesOfPods(statedLabelsByPod, sites.length > 0)];
-  const knownZones = [
-    ...new Map(knownSites.map(({ zone, at }) => [zone, { name: zone, at, weight: 1 }])).values(),
-  ];
-  // If a manifest spreads Pods evenly over zones without naming them, use the known zones.
+  const located = { ...kubernetes, sites: [...new Set(knownSites.map(({ zone }) => zone))] };
   const podSets = kubernetes.podSets.map((set) => {
-    const spread = unnamedZoneSpread(set);
-    if (spread === undefined || knownZones.length === 0) return set;
-    const zones = { key: spread.topologyKey, at: spread.at, values: knownZones, even: true };
+    const zones = zonesOf(located, set, knownSites, cluster.replication.maxReplicas.value);
     return { ...set, scheduling: { ...set.scheduling, zones } };
   });
   const regionByZone = new Map(
@@ -49,9 +47,7 @@ export function withSites(cluster: Cluster, sites: readonly PlannedZone[]): Clus
   const instances = cluster.instances.map((pod) =>
     withLabels(pod, statedLabelsByPod.get(pod.id) ?? [], assumedLabelsByPod.get(pod.id) ?? []),
   );
-  return instances.every((pod, index) => pod === cluster.instances[index]) && knownZones.length === 0
-    ? cluster
-    : { ...cluster, instances, kubernetes: { ...kubernetes, podSets } };
+  return { ...cluster, instances, kubernetes: { ...located, podSets } };
 }
 
 /**
@@ -87,7 +83,7 @@ export function withTodaysPodLocations(
 }
 
 /**
- * Returns whether adding `sites` to the plan would give a zone to more stores. It finds out by adding one dummy zone.
+ * Returns whether adding `sites` to the plan would give a zone to more stores. It finds out by adding placeholders.
  * Zone names do not always help: they are not enough if PD has levels besides zone and host.
  */
 export function wouldSitesLocateStores(cluster: Cluster): boolean {
@@ -99,12 +95,14 @@ export function wouldSitesLocateStores(cluster: Cluster): boolean {
     instances.filter(({ labels }) => zoneLabel(labels)).length;
   return (
     spreadsOverUnnamedZones === true &&
-    countPodsWithZone(withSites(cluster, [{ zone: 'any', at: cluster.place }])) > countPodsWithZone(cluster)
+    countPodsWithZone(
+      withSites(
+        cluster,
+        unnamedZones.map((zone) => ({ zone, at: cluster.place })),
+      ),
+    ) > countPodsWithZone(cluster)
   );
 }
-
-/** The names that stand for the zones of a manifest until the plan's `sites` names them. */
-export const unnamedZones = ['zone-a', 'zone-b', 'zone-c'];
 
 /** Returns the zones that the manifests name for these Pods, each once. */
 export function namedZonesOf(sets: readonly PodSet[]): string[] {
@@ -126,7 +124,14 @@ export function scheduledZoneCount({ kubernetes }: Cluster): number {
  */
 export function withUnnamedZones(cluster: Cluster): Cluster {
   const { kubernetes, running, placement, instances, place } = cluster;
-  if (!kubernetes || running || placement || instances.some(({ labels }) => zoneLabel(labels)))
+  if (
+    !kubernetes ||
+    kubernetes.nodes ||
+    kubernetes.sites?.length ||
+    running ||
+    placement ||
+    instances.some(({ labels }) => zoneLabel(labels))
+  )
     return cluster;
   if (!wouldSitesLocateStores(cluster)) return cluster;
   const zoned = withSites(
@@ -243,7 +248,7 @@ function sitesOfPods(statedLabelsByPod: LabelsByPod, hasSites: boolean): Planned
  * `assumed`.
  */
 function withLabels(pod: Instance, stated: readonly Label[], assumed: readonly Label[]): Instance {
-  if (stated.length + assumed.length === 0) return pod;
+  if (stated.length + assumed.length + pod.labels.length === 0) return pod;
   const labels = [...pod.labels.filter(({ where }) => where !== 'scheduling')];
   for (const label of [...stated, ...assumed])
     if (!labels.some(({ key }) => key === label.key)) labels.push(label);
@@ -258,9 +263,11 @@ function zoneLabel(labels: readonly Label[] | undefined): Label | undefined {
  * Returns the constraint that spreads the Pods evenly over zones, provided that the manifest names no zones. A
  * constraint with a `maxSkew` above 1 is ignored, because it does not determine the number of Pods in each zone.
  */
-export function unnamedZoneSpread({ scheduling: { zones, spread } }: PodSet): Spread | undefined {
+export function unnamedZoneSpread({
+  scheduling: { zones, spread, onePerZone },
+}: PodSet): TopologyKey | undefined {
   return zones === undefined
-    ? spread.find((constraint) => isZoneSpread(constraint) && constraint.maxSkew === 1)
+    ? (spread.find((constraint) => isZoneSpread(constraint) && constraint.maxSkew === 1) ?? onePerZone)
     : undefined;
 }
 
@@ -324,24 +331,18 @@ function assumedLabel(key: string, value: string, at: Label['valueAt'], { head }
 }
 
 /**
- * Assigns a zone to each Pod whose entry in `statedZones` is undefined. The other Pods get undefined. Each Pod in
- * turn goes to the zone that is furthest below its share by weight, empty zones first
- * (pkg/utils/topology/scheduler.go). With equal weights, the result is that of a strict spread constraint.
+ * Assigns a zone to each Pod whose entry in `statedZones` is undefined. The other Pods get undefined.
  */
 export function assignZonesRoundRobin(
   statedZones: readonly (string | undefined)[],
   { values: zones }: Zones,
 ): (Zone | undefined)[] {
   const podCounts = zones.map(({ name }) => statedZones.filter((zone) => zone === name).length);
-  const totalWeight = sum(zones.map(({ weight }) => weight));
-  return statedZones.map((zone) => {
-    if (zone !== undefined) return undefined;
-    const totalPods = sum(podCounts);
-    const deficits = zones.map(({ weight }, index) =>
-      podCounts[index] ? weight * totalPods - podCounts[index] * totalWeight : Number.MAX_SAFE_INTEGER,
-    );
-    const bestIndex = deficits.indexOf(Math.max(...deficits));
-    podCounts[bestIndex] = (podCounts[bestIndex] ?? 0) + 1;
-    return zones[bestIndex];
-  });
+  const open = statedZones.filter((zone) => zone === undefined).length;
+  const dealt = dealByWeight(
+    open,
+    zones.map(({ weight }) => weight),
+    podCounts,
+  ).reverse();
+  return statedZones.map((zone) => (zone === undefined ? zones[dealt.pop() ?? 0] : undefined));
 }

@@ -11,10 +11,10 @@ import { readReplication } from '../replication';
 import { versionIn, versionOf } from '../version';
 import { digestOf, mountedConfig } from './config/mounted';
 import { jsonType } from './decode';
-import { podLabels } from './pod-labels';
+import { instanceKey, podLabels } from './pod-labels';
 import { configsOf, readPods } from './pods';
 import { componentContainer } from './resources';
-import { readScheduling } from './scheduling';
+import { withScheduling } from './scheduling';
 
 /** Marks PD's replication settings as unknown (`unseen`), so that their defaults are not taken as facts. */
 const pdSettingsUnknown: Shown = {
@@ -28,6 +28,10 @@ export function readTidbCluster(parsed: ParsedFile, root: MapNode, place: Place)
   const metadata = mapAt(root, 'metadata');
   const spec = mapAt(root, 'spec');
   const name = textAt(metadata, 'name') ?? '';
+  const namespace = textAt(metadata, 'namespace') ?? '';
+  // The Pods take the TidbCluster's own instance label, which Helm sets to the release (tidbcluster.go, GetInstanceName).
+  const instanceLabel = scalarAt(mapAt(metadata, 'labels'), instanceKey);
+  const instance = instanceLabel === undefined || instanceLabel.template ? name : instanceLabel.text;
   const annotations = mapAt(metadata, 'annotations');
   const instances: Instance[] = [];
   const sections: Section[] = [];
@@ -47,17 +51,21 @@ export function readTidbCluster(parsed: ParsedFile, root: MapNode, place: Place)
     instances.push(...pods);
     if (component === undefined) continue;
     // A `PodSet` holds what the Pods of one component share. Findings about the component point at `head`.
-    podSets.push({
-      ...{ role, name: `spec.${key}`, instances: pods.map(({ id }) => id), head: pair.key },
-      countAt: scalarAt(component, 'replicas') ?? pair.key,
-      ...{
-        pods: component,
-        spec,
-        container: componentContainer(component, suffix),
-        scheduling: readScheduling(component, spec, podLabels(name, suffix, component, spec)),
-        ...configsOf(component, role, mounted),
-      },
-    });
+    podSets.push(
+      withScheduling(
+        {
+          ...{ role, name: `spec.${key}`, instances: pods.map(({ id }) => id), head: pair.key },
+          countAt: scalarAt(component, 'replicas') ?? pair.key,
+          ...{
+            pods: component,
+            spec,
+            container: componentContainer(component, suffix),
+            ...configsOf(component, role, mounted),
+          },
+        },
+        { namespace, tidbCluster: name, labels: podLabels(instance, suffix, component, spec) },
+      ),
+    );
   }
   instances.push(...pdServices(name, find(spec, 'pdms')));
   const kubernetes = { ...identityOf(metadata, spec), podSets };

@@ -9,7 +9,7 @@ import { tr } from '../../../base/messages/message';
 import type { Result } from '../../../base/result';
 import { refused } from '../../../base/result';
 import { fullLevelName, isMachineLevel } from '../../../input/cluster/level-names';
-import { unnamedZones } from '../../../input/formats/operator/domains';
+import { unnamedZones } from '../../../input/formats/operator/pod-outcomes';
 import { isZoneKey } from '../../../input/formats/operator/scheduling';
 import { bucketPath, hasBucket } from '../../results/bucket';
 import { domainOf, type Node } from '../nodes';

@@ -15,9 +15,9 @@ import { versionIn, versionOf } from '../../version';
 import { configTree } from '../config/config';
 import { groupPodLabels } from '../pod-labels';
 import { groupContainer } from '../resources';
+import { withScheduling } from '../scheduling';
 import type { GroupObject } from './objects';
 import { groupConfigs, readGroupPods, sectionOf } from './pods';
-import { readGroupScheduling } from './scheduling';
 
 const groupKindByName = new Map(groupKinds.map((kind) => [kind.kind, kind]));
 
@@ -47,17 +47,21 @@ function readCluster(parsed: ParsedFile, objects: readonly GroupObject[], first:
     const { role } = kind;
     instances.push(...groupInstances);
     sections.push({ role, name: sectionOf(object), key: head, place: object.root });
-    podSets.push({
-      ...{ role, name: sectionOf(object), instances: groupInstances.map(({ id }) => id), head },
-      countAt: scalarAt(spec, 'replicas') ?? head,
-      container: groupContainer(podSpec, kind.suffix),
-      ...{
-        pods: podSpec,
-        spec,
-        scheduling: readGroupScheduling(spec, podSpec, groupPodLabels(object, role, podSpec)),
-        ...groupConfigs(podSpec, role),
-      },
-    });
+    podSets.push(
+      withScheduling(
+        {
+          ...{ role, name: sectionOf(object), instances: groupInstances.map(({ id }) => id), head },
+          countAt: scalarAt(spec, 'replicas') ?? head,
+          container: groupContainer(podSpec, kind.suffix),
+          ...{
+            pods: podSpec,
+            spec,
+            ...groupConfigs(podSpec, role),
+          },
+        },
+        { namespace: object.namespace, labels: groupPodLabels(object, role, mapAt(spec, 'template')) },
+      ),
+    );
   }
   const pd = podSets.find(({ role }) => role === 'pd');
   const clusterObject = objects.find(({ kind }) => kind === 'Cluster');

@@ -1,0 +1,34 @@
+/** Defines the Pods to place, and what holds for them in every placement. */
+
+import type { Pod, Refusal } from './model';
+
+/** Equal Pods that are created one after another. */
+export interface Workload {
+  readonly pod: Pod;
+  /** The number of Pods that have no Node yet. */
+  readonly count: number;
+  /** The name of the Node of each further Pod. */
+  readonly runsOn: readonly string[];
+}
+
+export interface Range {
+  readonly least: number;
+  readonly most: number;
+}
+
+export interface ZoneCount extends Range {
+  /** The count in one allowed placement, which is as even as any. */
+  readonly even: number;
+}
+
+export interface Outcome {
+  readonly pending: Range;
+  /** Why a Pod stays Pending: the refusal of the Node that passes the most filters. */
+  readonly refusal?: Refusal | undefined;
+  /** The Pods in each zone that may take one. Nodes without a zone have the empty name. */
+  readonly zones: ReadonlyMap<string, ZoneCount>;
+  /** No Node runs more of these Pods. */
+  readonly mostOnNode: number;
+  /** False if the search reached its limit. More Pods may then stay Pending, and the other figures hold only if none does. */
+  readonly isComplete: boolean;
+}

@@ -1,0 +1,188 @@
+/** Asks the scheduler's engine where the Pods of a cluster may run, on the listed Nodes or on assumed ones. */
+
+import { cached, groupBy } from '../../../base/collections/maps';
+import { remembered, rememberedOver } from '../../../base/collections/remembered';
+import { sum } from '../../../base/collections/sum';
+import type { Role } from '../../../base/facts/roles';
+import type { Place } from '../../../base/text/tree/node';
+import type { Problem } from '../../../engines/scheduler/bounds';
+import { isByHost } from '../../../engines/scheduler/filters';
+import {
+  hostnameKey,
+  type KubernetesNode,
+  type NodeGroup,
+  type Pod,
+  type PodTerm,
+} from '../../../engines/scheduler/model';
+import type { Outcome, Workload, ZoneCount } from '../../../engines/scheduler/outcome';
+import { groupNodes, outcomesOf } from '../../../engines/scheduler/outcomes';
+import { allows, selects } from '../../../engines/scheduler/selectors';
+import type { KubernetesIdentity } from '../../cluster/cluster';
+import type { Constraints, PodSet, WrittenRequirement } from '../../cluster/pod-set';
+import { dealByWeight, isZoneKey, isZoneSpread, tidbScheduler, topologiesOf } from './scheduling';
+
+export const zoneKey = 'topology.kubernetes.io/zone';
+
+/** The names that stand for the zones of a manifest until the plan's `sites` names them. */
+export const unnamedZones = ['zone-a', 'zone-b', 'zone-c'];
+
+/** TiDB Operator creates a component's Pods once those before it run. All other components come last. */
+const startOrder: readonly Role[] = ['pd', 'tikv', 'tidb'];
+
+/** Returns the zone of a Node, or the empty string. */
+export const zoneOfNode = remembered(
+  ({ labels }: KubernetesNode): string =>
+    labels.get(zoneKey) ?? [...labels].find(([key]) => isZoneKey(key))?.[1] ?? '',
+);
+
+/** Returns the requirements that list the zones of a set. It returns none if the Pods may also use other zones. */
+export function zoneListsOf({ constraints, spec }: PodSet): WrittenRequirement[] {
+  for (const terms of [topologiesOf(spec).map(({ labels }) => labels), constraints.allowedNodes]) {
+    const lists = terms.flatMap(
+      (term) => term.find(({ key, operator }) => isZoneKey(key) && operator === 'In') ?? [],
+    );
+    if (lists.length > 0 && lists.length === terms.length) return lists;
+  }
+  return [];
+}
+
+/** Returns the place of a constraint whose effect the engine cannot tell, such as an affinity to another application. */
+export function unknownConstraintOf({ constraints }: PodSet, sets: readonly PodSet[]): Place | undefined {
+  const { scheduler, affinity, antiAffinity, spread } = constraints;
+  if (scheduler && scheduler.text !== tidbScheduler) return scheduler;
+  const term = [...affinity, ...antiAffinity, ...spread].find(({ isUndecided }) => isUndecided);
+  return (term ?? affinity.find((one) => !sets.some((set) => selects(one, set.constraints))))?.at;
+}
+
+/** Returns what holds for a set's Pods in every placement. It is undefined for an empty set or an unknown constraint. */
+export function podOutcomeOf(kubernetes: KubernetesIdentity, { constraints }: PodSet): Outcome | undefined {
+  const { podSets, nodes, nodeOfPod, sites } = kubernetes;
+  // Plans and dumps copy a cluster many times, but each copy keeps these objects.
+  const inputs = [
+    ...podSets.map((set) => set.constraints),
+    ...[nodes, nodeOfPod].flatMap<object>((one) => (one ? [one] : [])),
+  ];
+  const counts = podSets.map(({ instances }) => instances.length);
+  return cached(outcomeCache(inputs), `${counts} ${nodes ? '' : sites}`, () => outcomesBySet(kubernetes)).get(
+    constraints,
+  );
+}
+
+const outcomeCache = rememberedOver(
+  (_: readonly object[]) => new Map<string, ReadonlyMap<Constraints, Outcome>>(),
+);
+
+function outcomesBySet(kubernetes: KubernetesIdentity): ReadonlyMap<Constraints, Outcome> {
+  const problem = schedulingProblemOf(kubernetes);
+  const outcomes = outcomesOf(problem);
+  return new Map(
+    [...groupBy(problem.workloads, ({ set }) => set.constraints)].map(([constraints, own]) => [
+      constraints,
+      own.flatMap((workload) => outcomes.get(workload) ?? []).reduce(together),
+    ]),
+  );
+}
+
+type SetWorkload = Workload & { readonly set: PodSet };
+
+/** Returns the Pods in the order of their start, with the Nodes. Without a list of Nodes, each zone has enough. */
+export function schedulingProblemOf(
+  kubernetes: KubernetesIdentity,
+): Omit<Problem, 'workloads'> & { readonly workloads: readonly SetWorkload[] } {
+  const { podSets, nodes, sites = [] } = kubernetes;
+  const rank = ({ role }: PodSet) =>
+    startOrder.includes(role) ? startOrder.indexOf(role) : startOrder.length;
+  const workloads = podSets
+    .filter((set) => set.instances.length > 0 && unknownConstraintOf(set, podSets) === undefined)
+    .sort((a, b) => rank(a) - rank(b))
+    .flatMap((set) => workloadsOf(set, kubernetes));
+  const zoneOf = zoneOfNode;
+  if (nodes) return { workloads, zoneOf, groups: groupNodes(nodes, { workloads, zoneOf }) };
+  const listed = podSets.flatMap(zoneListsOf).flatMap(({ values }) => values);
+  const open =
+    sites.length > 0
+      ? sites
+      : [...new Set([...listed, ...unnamedZones])].slice(
+          0,
+          Math.max(new Set(listed).size, unnamedZones.length),
+        );
+  const assumed = workloads.map((one) => ({
+    ...one,
+    pod: onAssumedNodes(one.pod, zoneListsOf(one.set).length > 0 ? undefined : open),
+  }));
+  return { workloads: assumed, zoneOf, groups: assumedNodes([...new Set([...open, ...listed])], assumed) };
+}
+
+/** Returns one workload, or one for each topology of a group's policy. */
+function workloadsOf(set: PodSet, { nodes = [], nodeOfPod }: KubernetesIdentity): SetWorkload[] {
+  const { constraints: pod, instances, spec } = set;
+  const running = nodeOfPod
+    ? instances.flatMap((id) => nodesByName(nodes).get(nodeOfPod.get(id) ?? '') ?? [])
+    : [];
+  const count = instances.length - running.length;
+  const topologies = topologiesOf(spec);
+  if (topologies.length === 0) return [{ set, pod, count, runsOn: running.map(({ name }) => name) }];
+  const runningIn = groupBy(running, (node) =>
+    Math.max(
+      0,
+      topologies.findIndex(({ labels }) => allows([labels], node)),
+    ),
+  );
+  const dealt = dealByWeight(
+    count,
+    topologies.map(({ weight }) => weight),
+    topologies.map((_, at) => runningIn.get(at)?.length ?? 0),
+  );
+  return topologies.map(({ labels }, at) => ({
+    set,
+    pod: { ...pod, allowedNodes: pod.allowedNodes.map((term) => [...term, ...labels]) },
+    count: dealt.filter((index) => index === at).length,
+    runsOn: runningIn.get(at)?.map(({ name }) => name) ?? [],
+  }));
+}
+
+const nodesByName = remembered(
+  (nodes: readonly KubernetesNode[]) => new Map(nodes.map((node) => [node.name, node])),
+);
+
+/** Keeps the constraints on zones and hosts, because assumed Nodes have every other label that a Pod asks for. */
+function onAssumedNodes(pod: Pod, zones: readonly string[] | undefined): Pod {
+  const isKept = (term: PodTerm) => isByHost(term) || isZoneSpread(term);
+  const within = zones ? [{ key: zoneKey, operator: 'In', values: zones }] : [];
+  return {
+    ...pod,
+    allowedNodes: pod.allowedNodes.map((term) => [...term.filter(({ key }) => isZoneKey(key)), ...within]),
+    affinity: pod.affinity.filter(isKept),
+    antiAffinity: pod.antiAffinity.filter(isKept),
+    spread: pod.spread.filter(isKept),
+  };
+}
+
+function assumedNodes(zones: readonly string[], workloads: readonly Workload[]): NodeGroup[] {
+  const keys = workloads.flatMap(({ pod }) => [
+    ...pod.allowedNodes.flat().map(({ key }) => key),
+    ...[...pod.affinity, ...pod.antiAffinity, ...pod.spread].map(({ topologyKey }) => topologyKey),
+  ]);
+  const count = sum(workloads.map((one) => one.count)) + 1;
+  return zones.map((name) => ({
+    node: { name, labels: new Map([zoneKey, hostnameKey, ...keys].map((key) => [key, name])) },
+    count,
+    pods: [],
+  }));
+}
+
+/** Adds up the outcomes of two topologies, which share no Node. */
+function together(one: Outcome, other: Outcome): Outcome {
+  const countIn = (zone: string): ZoneCount => {
+    const both = (end: keyof ZoneCount) =>
+      (one.zones.get(zone)?.[end] ?? 0) + (other.zones.get(zone)?.[end] ?? 0);
+    return { least: both('least'), most: both('most'), even: both('even') };
+  };
+  return {
+    pending: { least: one.pending.least + other.pending.least, most: one.pending.most + other.pending.most },
+    refusal: one.refusal ?? other.refusal,
+    zones: new Map([...one.zones.keys(), ...other.zones.keys()].map((zone) => [zone, countIn(zone)])),
+    mostOnNode: Math.max(one.mostOnNode, other.mostOnNode),
+    isComplete: one.isComplete && other.isComplete,
+  };
+}
