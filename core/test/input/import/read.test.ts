@@ -185,7 +185,7 @@ describe('pasted SQL', () => {
   });
 
   it("gives way to PD's own entry of a store, in either order", () => {
-    const own = `${JSON.stringify({ count: 1, stores: [{ store: { id: 1, address: 'a:20160', state_name: 'Up' } }] })}\n`;
+    const own = `${JSON.stringify({ count: 1, stores: [{ store: { id: 1, address: 'a:20160', state_name: 'Down' } }] })}\n`;
     for (const text of [box(stores) + own, own + box(stores)]) {
       const answer = importFiles([{ path: 'paste.txt', text }], { language: 'en' });
       assert.ok(answer.ok);

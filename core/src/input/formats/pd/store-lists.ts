@@ -30,7 +30,7 @@ export const filteredKey = 'filtered';
  */
 export function showsOtherStores(stores: readonly RunningStore[]): boolean {
   const tikv = stores.filter(({ isTiFlash }) => !isTiFlash);
-  if (tikv.some(({ state = 'Up' }) => state === 'Up')) return false;
+  if (tikv.length > 0 && stores.some(({ state = 'Up' }) => state === 'Up')) return false;
   if (tikv.every(({ state }) => state === 'Offline' || state === 'Tombstone')) return true;
   if (tikv.some(({ leaders }) => leaders === undefined)) return tikv.length < 3;
   return sum(tikv.map(({ leaders = 0 }) => leaders)) < Math.max(1, ...tikv.map(({ regions = 0 }) => regions));
