@@ -39,6 +39,7 @@ export type { Scenario } from './formats/scenario/scenario';
 export { intendedWord } from './formats/schema/intended-word';
 export { isSettings } from './formats/settings/read';
 export { isNamedAfterServer, isTemplateName, mayBeOurs } from './formats/sniff';
+export { isKubectlOutput } from './import/cluster/kubectl-file';
 export { adviceForUnreadableFile } from './import/instead';
 export type { ImportedDump, ImportResult, Inventory } from './import/inventory';
 export { asPartial, type MeasureOptions, measureCluster } from './import/prometheus/measure';

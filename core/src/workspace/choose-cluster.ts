@@ -67,7 +67,7 @@ export function chooseCluster(
     return problem === undefined ? refused(template, args) : { ok: false, problem };
   }
   if (clusters.length === 0) {
-    // `adviceForUnreadableFile` recognises Helm values or a list of Pods, and says what to pass instead.
+    // `adviceForUnreadableFile` recognises Helm values, and says what to pass instead.
     const [wrongFileAdvice] = workspace.files.flatMap(
       ({ path, parsed }) => adviceForUnreadableFile(path, parsed.text) ?? [],
     );

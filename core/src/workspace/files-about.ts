@@ -3,6 +3,7 @@ import { baseOf, filesWithNodesOf } from '../input/cluster/described-in';
 import { hasPrometheusOf } from '../input/formats/operator/monitors';
 import { setsConfiguredBy } from '../input/formats/operator/tidb-cluster';
 import { storageClassesIn } from '../input/formats/operator/volume-kind';
+import { kubectlFilesOf } from './kubectl/apply';
 import { folderOf, resolvePath, sameFolder } from './paths';
 import { clustersFor } from './placement';
 import { scopesOf } from './tree/scopes';
@@ -15,8 +16,10 @@ export function filesAbout(cluster: Cluster, { files, clusters, plans }: Workspa
   const dumpPath = cluster.running?.state.place.block.path;
   // If no dump could be read, the cluster's dumps are those in the folder named `state` beside its topology.
   const dumpFolder = dumpPath === undefined ? resolvePath(cluster.path, 'state') : folderOf(dumpPath);
+  const kubectlFiles = kubectlFilesOf(base ?? cluster, clusters, files);
   const belongs = (file: AnalysedFile) => {
     const { path, read, dump } = file;
+    if (kubectlFiles.includes(file)) return true;
     if (dump !== undefined) return folderOf(path) === dumpFolder;
     if (read.rules === undefined && read.sql === undefined) return topologyAndPlanPaths.includes(path);
     // A file of rules or policies belongs to the cluster that its `base=` comment names, or else to the only cluster.

@@ -18,6 +18,7 @@ import { isSettings } from '../input/formats/settings/read';
 import { hasOurKeys, mayBeOurs, serverOfFile } from '../input/formats/sniff';
 import type { ReadFile } from './files';
 import { baseDirective } from './files';
+import { kubectlFileNames } from './kubectl/output';
 import { isKustomization } from './overlays';
 import { nameOf, resolvePath, sameFolder, withSlashes } from './paths';
 import { planPath } from './plans';
@@ -45,7 +46,10 @@ const dumpNames = [
   'grant-leader',
   'describe-balance-leader',
   'describe-balance-region',
-].map((name) => `state/${name}.json`);
+]
+  .map((name) => `${name}.json`)
+  .concat(kubectlFileNames)
+  .map((name) => `state/${name}`);
 
 /** The most files of a folder that are searched for neighbours by their content. */
 export const maxRelatedFiles = 100;
@@ -63,7 +67,7 @@ export function isScenarioName(path: string): boolean {
   return /\.scenario\.ya?ml$/i.test(path);
 }
 
-/** Returns true if the path is that of a pd-ctl dump in a `state` folder. */
+/** Returns true if the path is that of saved output of pd-ctl or kubectl in a `state` folder. */
 export function isDumpName(path: string): boolean {
   return dumpNames.some((name) => path === name || path.endsWith(`/${name}`));
 }

@@ -77,7 +77,8 @@ function unfittingLists(cluster: Cluster, { files }: Workspace): UnreadFile[] {
 }
 
 function unusableFiles(cluster: Cluster, { files, clusters }: Workspace): readonly UnreadFile[] {
-  return unreadAmong(files).filter(({ file: { path } }) => {
+  return unreadAmong(files).filter(({ file: { path, kubectl } }) => {
+    if (kubectl && cluster.kubernetes === undefined) return false;
     if (isPlanName(path))
       return plannedFiles(cluster).some(
         (clusterPath) => planPath(clusterPath).toLowerCase() === path.toLowerCase(),
@@ -158,6 +159,11 @@ function unreadDump(file: AnalysedFile, files: readonly AnalysedFile[]): UnreadF
   const loadProblem = unreadable ?? (isDumpName(path) ? syntaxRefusal([file]) : undefined);
   if (loadProblem !== undefined)
     return [{ file, reason: loadProblem, blocksAnswers: true, code: dumpCode.broken, severity: 'error' }];
+  const { problem, isBroken } = file.kubectl ?? {};
+  if (problem !== undefined)
+    return isBroken
+      ? [{ file, reason: problem, blocksAnswers: true, code: dumpCode.broken, severity: 'error' }]
+      : [{ file, reason: problem, blocksAnswers: false, code: dumpCode.empty, severity: 'warning' }];
   if (dump === undefined) return [];
   const hasDumpOf = (kind: string) =>
     files.some((other) => other.dump?.contents?.kind === kind && sameFolder(other.path, path));

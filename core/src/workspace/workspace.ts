@@ -18,8 +18,11 @@ import { type ReadRules, readRules } from '../input/formats/pd/rules/read';
 import { replacedRuleDumps } from '../input/formats/pd/state';
 import type { Plan } from '../input/formats/plan/plan';
 import { type ReadResult, readParsed } from '../input/formats/read';
+import { isKubectlOutput } from '../input/import/cluster/kubectl-file';
 import type { Governed, InputFile, ReadFile } from './files';
 import { joinClusters } from './join';
+import { kubectlFilesOf, withKubectlOutput } from './kubectl/apply';
+import { type KubectlOutput, kubectlOutputOf } from './kubectl/output';
 import { kubernetesUpdates } from './kubernetes-updates';
 import { folderOf } from './paths';
 import { applyPlacement } from './placement';
@@ -46,6 +49,8 @@ export interface AnalysedFile extends ReadFile {
   readonly unreadable?: Message | undefined;
   /** The parsed dump. Only a file that was passed as a dump has one. */
   readonly dump?: Dump;
+  /** The Pods and Nodes, if the file is output of kubectl. */
+  readonly kubectl?: KubectlOutput | undefined;
 }
 
 export interface Workspace {
@@ -84,8 +89,16 @@ export interface WorkspaceOptions extends VersionOptions {
 export function analyseFile(path: string, text: string, previous?: AnalysedFile): AnalysedFile {
   if (previous !== undefined && previous.dump === undefined && previous.parsed.text === text)
     return { ...previous, companion: false, governed: [], encoding: undefined };
+  if (isKubectlOutput(path, text)) return unparsedFile(path, text);
   const parsed = withoutForeignLimits(parseFile(path, text, previous?.parsed));
   return { path, parsed, read: readParsed(parsed), companion: false, governed: [], encoding: undefined };
+}
+
+/** Returns a file without a syntax tree, so that no finding can quote it. */
+function unparsedFile(path: string, text: string): AnalysedFile {
+  const parsed = { path, text, documents: [], problems: [], directives: [] };
+  const read: ReadResult = { kind: 'none', clusters: [], findings: [] };
+  return { path, parsed, read, companion: false, governed: [], encoding: undefined };
 }
 
 /** Returns the placement rules of a dump, or undefined if it does not contain rules. */
@@ -116,6 +129,9 @@ function analyseDump({ path, text, whole }: InputFile, previous?: AnalysedFile):
 }
 
 function readInput(file: InputFile, previous?: AnalysedFile): AnalysedFile {
+  if (previous?.kubectl !== undefined && previous.parsed.text === file.text) return previous;
+  const kubectl = kubectlOutputOf(file);
+  if (kubectl !== undefined) return { kubectl, ...unparsedFile(file.path, file.text) };
   // `state` is set for a dump.
   return file.state === true ? analyseDump(file, previous) : analyseFile(file.path, file.text, previous);
 }
@@ -167,9 +183,15 @@ export function openWorkspace(
       classFilesBeside(cluster),
     ),
   );
+  const hasKubectl = analysed.some(({ kubectl }) => kubectl);
   const withVersions = withMonitoring.map((cluster) => {
     const named = options.clusterName === undefined ? cluster : { ...cluster, tiupName: options.clusterName };
-    return versioned(withShownStates(named, files), { files: analysed, settings }, options);
+    const listed = withKubectlOutput(named, kubectlFilesOf(named, described, hasKubectl ? analysed : []));
+    return versioned(
+      withShownStates(listed.cluster, [...files, ...listed.podLists]),
+      { files: analysed, settings },
+      options,
+    );
   });
   const dumps = analysed.flatMap(({ dump }) => (dump === undefined ? [] : [dump]));
   // A folder may have several dumps of the placement rules, of which only the best is used.

@@ -7,8 +7,9 @@ import type { Result } from '../../base/result';
 import { dumpPath } from '../../generate/import/from-dumps';
 import { mergedDumps } from '../../generate/import/merged-dumps';
 import { type DumpKind, kindByName } from '../../input/formats/pd/kind';
-import type { ImportedNode, Inventory } from '../../input/import/inventory';
+import type { Inventory } from '../../input/import/inventory';
 import type { InputFile } from '../../workspace/files';
+import { hasPods } from '../../workspace/kubectl/output';
 import { resolvePath } from '../../workspace/paths';
 import { type Origin, withOrigins } from './origins';
 
@@ -31,12 +32,16 @@ export function askBesideTopology<T>(
   if (outputs.length === 0) return command(files);
   // The states in a table of stores come from its dump, which a later list can replace.
   const isDumped = ({ dumps = [] }: Inventory) => !isCheck && dumps.some(({ kind }) => kind === 'stores');
+  // The workspace reads the lists of Pods itself.
   const nodesByFile = new Map(
-    outputs.map(({ file, parts }) => [file, parts.filter((part) => !isDumped(part)).flatMap(nodesIn)]),
+    outputs.map(({ file, parts }) => [
+      file,
+      parts.filter((part) => !isDumped(part) && !hasPods(part)).flatMap(({ nodes = [] }) => nodes),
+    ]),
   );
   const filesWithNodes = files.map((file) => {
     const nodes = nodesByFile.get(file);
-    return nodes === undefined ? file : { ...file, nodes };
+    return nodes?.length ? { ...file, nodes } : file;
   });
   // `check` gets no pasted dumps. Git hooks run it on every file of a repository, where unrelated JSON could be
   // mistaken for PD's settings.
@@ -46,11 +51,6 @@ export function askBesideTopology<T>(
   const answer = command([...filesWithNodes, ...pastedDumps.map(({ file }) => file)]);
   // The answer must name the pasted files instead of the in-memory ones.
   return withOrigins(answer, pastedDumps);
-}
-
-/** Returns the nodes of an inventory. Pods are tagged with the inventory's name and namespace. */
-function nodesIn({ nodes = [], name = '', namespace }: Inventory): readonly ImportedNode[] {
-  return namespace === undefined ? nodes : nodes.map((node) => ({ ...node, owner: { name, namespace } }));
 }
 
 /**

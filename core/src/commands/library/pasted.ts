@@ -21,6 +21,7 @@ import { looksPasted, readOtherSql, readPasted } from '../../input/import/read';
 import type { Statement } from '../../input/import/schema/script';
 import type { ImportResult } from '../../model/results/import-result';
 import type { InputFile } from '../../workspace/files';
+import { kubectlOutputOf } from '../../workspace/kubectl/output';
 import { resolvePath } from '../../workspace/paths';
 import { planPath } from '../../workspace/plans';
 import { analyseFile } from '../../workspace/workspace';
@@ -60,6 +61,8 @@ const kindOf = remembered(({ path, text }: InputFile) => analyseFile(path, text)
 
 /** Parses a file that holds pasted output or a schema, even a truncated one. Returns undefined for other files. */
 export function pastedIn(file: InputFile): Pasted | undefined {
+  const { parts = [], isBroken } = kubectlOutputOf(file) ?? {};
+  if (parts.length > 0 || isBroken) return { file, parts };
   if (!looksPasted(file.text)) return undefined;
   const kind = kindOf(file);
   // A file of the kind `sql` has placement policies, but it may also be a schema with tables.

@@ -10,6 +10,7 @@ import type { Plan, Table } from '../../input/formats/plan/plan';
 import type { ImportedDump, ImportedNode, Inventory, Labels } from '../../input/import/inventory';
 import { readPasted } from '../../input/import/read';
 import type { InputFile } from '../../workspace/files';
+import { kubectlFileNames } from '../../workspace/kubectl/output';
 import { isDumpName, neighboursOf } from '../../workspace/neighbours';
 import { planPath } from '../../workspace/plans';
 import { openWorkspace } from '../../workspace/workspace';
@@ -35,7 +36,9 @@ export interface EarlierFacts {
 
 /** Returns the paths that the files of an import can have, beside a topology of this name. */
 export function importedPaths(topology: string): string[] {
-  const dumps = neighboursOf(topology, []).flatMap(({ name }) => (isDumpName(name) ? name : []));
+  const dumps = neighboursOf(topology, []).flatMap(({ name }) =>
+    isDumpName(name) && !kubectlFileNames.some((one) => name.endsWith(one)) ? name : [],
+  );
   return [topology, planPath(topology), policiesPath, dumpPath('regions'), ...dumps];
 }
 

@@ -105,7 +105,7 @@ export interface Instance {
   readonly name?: Sourced<string>;
   readonly labels: readonly Label[];
   /**
-   * The location that the plan states for a store or a Pod. It decides what fails together, even if PD does
+   * The location that the plan or kubectl gives a store or a Pod. It decides what fails together, even if PD does
    * not know these labels.
    */
   readonly plannedDomains?: readonly Label[];
@@ -175,6 +175,8 @@ export interface KubernetesIdentity {
   readonly nodes?: readonly KubernetesNode[] | undefined;
   /** The name of each Pod's Node from `kubectl get pods`, by the Pod's id. */
   readonly nodeOfPod?: ReadonlyMap<string, string> | undefined;
+  /** What else kubectl shows of each Pod, by the Pod's id. */
+  readonly listedPods?: ReadonlyMap<string, ListedPod> | undefined;
   /** The zones of the plan. Without `nodes`, each of them is assumed to have enough Nodes. */
   readonly sites?: readonly string[];
   /** The TidbMonitors and similar objects that watch the cluster. Only the `change` command fills this field. */
@@ -183,6 +185,13 @@ export interface KubernetesIdentity {
   readonly storageClasses?: readonly MapNode[];
   /** The Pods of the cluster's TidbMonitors. They are not nodes of the cluster, and only sizing counts them. */
   readonly prometheus?: readonly MonitorPods[];
+}
+
+export interface ListedPod {
+  /** The Pod's real name. With TiDB Operator v2, its id has a number in the place of the random suffix. */
+  readonly name: string;
+  /** The labels of its Node. Unless `nodes` has that Node, they may be only some of them. */
+  readonly nodeLabels: Readonly<Record<string, string>> | undefined;
 }
 
 export interface MonitorPods {

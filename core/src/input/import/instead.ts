@@ -7,21 +7,16 @@ const messages = {
   helmValues: tr(
     '{path} has the values of the Helm chart tidb-cluster, which leave out the chart’s defaults. Give the rendered chart: `helm get manifest RELEASE | regionwise check -`, or `helm template` in its place.',
   ),
-  podsAsYaml: tr(
-    '{path} lists Pods or Nodes as YAML. Give the output of `kubectl get pods -o wide` or `-o json`, and that of `kubectl get nodes --show-labels`.',
-  ),
   unknownPaste: tr(
     '{path} has no output that Regionwise knows. Paste all that `pd-ctl store` or `tiup cluster display` prints.',
   ),
 };
 
-/** Returns the advice for Helm values, for a YAML list of Pods or Nodes, or for an unknown paste. */
+/** Returns the advice for Helm values or for an unknown paste. */
 export function adviceForUnreadableFile(path: string, text: string): Message | undefined {
   const hasKey = (key: string) => new RegExp(`^${key}:[ \\t]*(?:#.*)?\\r?$`, 'm').test(text);
   if (hasKey('pd') && hasKey('tikv') && /^ +(?:replicas|image|storageClassName):/m.test(text))
     return message(messages.helmValues, { path });
-  const isPodOrNodeList = hasKey('items') && /^[- ] kind: (?:Pod|Node)\r?$/m.test(text);
-  if (isPodOrNodeList) return message(messages.podsAsYaml, { path });
   return isUnknownPaste(path, text) ? message(messages.unknownPaste, { path }) : undefined;
 }
 

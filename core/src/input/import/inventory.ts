@@ -6,6 +6,7 @@
 import type { Message } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import type { Interval } from '../../base/units/quantity';
+import type { KubernetesNode } from '../../engines/scheduler/model';
 import type { Role } from '../cluster/cluster';
 import type { RunningStoreState } from '../cluster/running';
 import type { DumpKind } from '../formats/pd/kind';
@@ -25,6 +26,8 @@ export interface Inventory {
   readonly nodes?: readonly ImportedNode[];
   /** The labels of Kubernetes Nodes, by their names. */
   readonly machines?: ReadonlyMap<string, Labels>;
+  /** The Kubernetes Nodes, if the output shows all their labels. */
+  readonly kubernetesNodes?: readonly KubernetesNode[];
   /** The tables with their sizes. */
   readonly tables?: readonly ImportedTable[];
   /** The SQL statements about tables. They must be applied after the statements of earlier files. */

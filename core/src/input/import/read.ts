@@ -9,6 +9,7 @@ import { withCoverage } from './cluster/filtered';
 import { isClusterInfo, isHardware, readClusterInfo, readHardware } from './cluster/instances';
 import { readJson } from './cluster/json';
 import { readKubectl } from './cluster/kubectl';
+import { readWholeList } from './cluster/kubectl-file';
 import { isStoreStatus, readStoreStatus } from './cluster/store-status';
 import type { ImportResult, Inventory } from './inventory';
 import { readDdl } from './schema/ddl';
@@ -59,7 +60,7 @@ export function hasKnownOutput(head: string): boolean {
  * them. Truncated output gives a problem, and then nothing of the text is used.
  */
 export function readPasted(text: string): ImportResult {
-  return withinLineLimit(text, readLines);
+  return readWholeList(text) ?? withinLineLimit(text, readLines);
 }
 
 /** Reads each recognized output, and then the remaining lines as a schema. */

@@ -1,6 +1,6 @@
 import { isEmptyYaml, type Language, type Message, message, render, type Severity, tr } from '#core/base';
 import { check as checkFiles } from '#core/index';
-import { adviceForUnreadableFile, isNamedAfterServer } from '#core/input';
+import { adviceForUnreadableFile, isKubectlOutput, isNamedAfterServer } from '#core/input';
 import { atLeast, type CheckResult, type FindingResult } from '#core/model';
 import { type InputFile, nearestSetting, type SettingsByPath, settingsAmong } from '#core/workspace';
 import { readClusterVersionFlag } from '../cluster-version';
@@ -193,12 +193,15 @@ function languageFromSettings(files: readonly InputFile[], settings: SettingsByP
  * only found in a folder are not listed, unless they are named after a server, or have advice, as Helm values do.
  */
 function withNotUnderstood(result: CheckResult, { files }: InputSet): CheckResult {
+  const hasManifest = result.files.some(({ kind }) => kind === 'tidbcluster' || kind === 'operator-v2');
   // `state` is set for a dump.
   const namedPaths = new Set(
     files
       .filter(
         ({ path, text, inFolder, state }) =>
-          (!inFolder || isNamedAfterServer(path) || adviceForUnreadableFile(path, text)) && !state,
+          (!inFolder || isNamedAfterServer(path) || adviceForUnreadableFile(path, text)) &&
+          !state &&
+          !(hasManifest && isKubectlOutput(path, text)),
       )
       .map(({ path }) => path),
   );

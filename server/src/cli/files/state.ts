@@ -20,7 +20,7 @@ export interface StateFiles {
 }
 
 /**
- * Reads the dumps of `--state`: every `*.json` directly in the folder. Each unreadable file adds an error to
+ * Reads the dumps of `--state`: every `*.json` directly in the folder, and kubectl's lists. Each unreadable file adds an error to
  * `refusals`.
  */
 export async function readStateFiles(folder: string, terminal: Terminal): Promise<StateFiles> {
@@ -45,7 +45,7 @@ export async function isDumpFolder(path: string, { cwd }: Terminal): Promise<boo
   const entries = await listFolderEntries(absolutePath(cwd, path)).catch(() => []);
   return (
     entries.some(({ name }) => /\.json$/i.test(name) && kindByName(name) === 'stores') &&
-    !entries.some(({ name }) => /^[^.].*\.ya?ml$/i.test(name))
+    !entries.some(({ name }) => /^[^.].*\.ya?ml$/i.test(name) && !isDumpName(`state/${name}`))
   );
 }
 
@@ -57,7 +57,7 @@ async function jsonFilesOf(absoluteFolder: string, folder: string): Promise<stri
   try {
     const entries = await listFolderEntries(absoluteFolder);
     const names = entries
-      .filter(({ name, isFolder }) => /\.json$/i.test(name) && (!isFolder || isDumpName(`state/${name}`)))
+      .filter(({ name, isFolder }) => isDumpName(`state/${name}`) || (/\.json$/i.test(name) && !isFolder))
       .map(({ name }) => name);
     return names.length === 0 ? message(cliMessages.emptyState, { path: folder }) : names;
   } catch (error) {

@@ -76,8 +76,8 @@ export function checkText(
 }
 
 /**
- * Returns lines that name the unrecognised files and list the supported formats. For Helm values or a list of
- * Pods, `adviceForUnreadableFile` gives specific advice.
+ * Returns lines that name the unrecognised files and list the supported formats. For Helm values,
+ * `adviceForUnreadableFile` gives specific advice.
  */
 export function notUnderstoodLines(
   { notUnderstood = [] }: CheckResult,

@@ -36,7 +36,9 @@ export function matchPods<T extends DumpEntry>(
     usedEntries.add(best.item);
   };
   for (const instance of pods) {
-    const podAddress = parsePodId(instance.id);
+    const podAddress = parsePodId(
+      (kind === 'operator-v2' && kubernetes?.listedPods?.get(instance.id)?.name) || instance.id,
+    );
     const namesakes = byName.get(podAddress.pod) ?? [];
     // An id with a port belongs to an imported store outside Kubernetes, and must match the address exactly.
     const fits = (candidate: (typeof candidates)[number]) =>

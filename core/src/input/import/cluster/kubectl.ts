@@ -1,6 +1,7 @@
 /** Parses the tables of `kubectl get pods` and `kubectl get nodes`. */
 
 import { message } from '../../../base/messages/message';
+import type { KubernetesNode } from '../../../engines/scheduler/model';
 import type { Labels } from '../inventory';
 import { endOfNotes, isEllipsis } from '../tables/stray';
 import {
@@ -46,6 +47,8 @@ export function readKubectl({
   const isPods = podsHeader.test(header);
   const rowPattern = isPods ? podRow : nodeRow;
   const columns = columnNamesIn(standardTitles);
+  const allColumns = columnNamesIn(header);
+  const hasMoreColumns = allColumns.slice(columns.length).some((name) => name !== 'labels');
   const rows: { cells: Row; line: number }[] = [];
   let index = nextNonBlank(lines, headerIndex + 1);
   for (; index < lines.length; index = nextNonBlank(lines, index + 1)) {
@@ -72,11 +75,12 @@ export function readKubectl({
       labels === undefined || !/^$|^<none>$|=[^,]*$/.test(labels) || /^<[a-z]*$/.test(words.at(-1) ?? '');
     if (words.length < columns.length || isTruncated)
       return brokenBlock(lines, index, message(messages.badRow));
-    const cellsByPosition = rowOf(columnNamesIn(header), cellsByTitlePosition(header, text));
-    rows.push({
-      cells: new Map([...cellsByPosition, ...rowOf(columns, words), ['labels', labels]]),
-      line: number,
-    });
+    const cellsByPosition = hasMoreColumns ? rowOf(allColumns, cellsByTitlePosition(header, text)) : [];
+    const cells = new Map(cellsByPosition).set('labels', labels);
+    for (const [at, column] of columns.entries()) cells.set(column, words[at] ?? '');
+    // A list of several kinds prefixes each name with its kind.
+    if (text.startsWith('node/')) cells.set('name', words[0]?.slice('node/'.length) ?? '');
+    rows.push({ cells, line: number });
   }
   if (rows.length === 0) return brokenBlock(lines, headerIndex, message(messages.badRow));
   if (isPods) return warnIfUnterminated(lines, { end: index, content: readPods({ columns, rows }, command) });
@@ -84,13 +88,24 @@ export function readKubectl({
   // the header's spaces, the positions are lost and these columns are ignored.
   const labelColumns = /\S \S/.test(header)
     ? []
-    : columnNamesIn(header)
-        .slice(columns.length)
-        .filter((name) => !wideColumns.test(name));
+    : allColumns.slice(columns.length).filter((name) => !wideColumns.test(name));
   const machines = new Map(
     rows.map(({ cells }) => [cells.get('name') ?? '', machineLabels(cells, labelColumns, command)]),
   );
-  return warnIfUnterminated(lines, { end: index, content: importedResult({ machines }) });
+  const kubernetesNodes = header.endsWith(' LABELS') && rows.map(({ cells }) => nodeOf(cells, machines));
+  const content = importedResult({ machines, ...(kubernetesNodes && { kubernetesNodes }) });
+  return warnIfUnterminated(lines, { end: index, content });
+}
+
+/** Returns a Node without taints and sizes, because no table shows them. */
+function nodeOf(cells: Row, machines: ReadonlyMap<string, Labels>): KubernetesNode {
+  const [name = '', status = ''] = [cells.get('name'), cells.get('status')];
+  const cordoned = status.includes('SchedulingDisabled') ? 'cordoned' : undefined;
+  return {
+    name,
+    labels: new Map(Object.entries(machines.get(name) ?? {})),
+    closed: status.startsWith('NotReady') ? 'not-ready' : cordoned,
+  };
 }
 
 function columnNamesIn(header: string): string[] {
@@ -102,6 +117,8 @@ function columnNamesIn(header: string): string[] {
  * full key is taken from the command.
  */
 function machineLabels(cells: Row, labelColumns: readonly string[], command: string): Labels {
+  const listed = labelsOf(cells.get('labels') ?? '', '=');
+  if (labelColumns.length === 0) return listed;
   const requestedKeys = [...command.matchAll(/\s(?:-L|--label-columns)[= ]?['"]?([\w./,-]+)/g)].flatMap(
     ([, list = '']) => list.split(','),
   );
@@ -112,5 +129,5 @@ function machineLabels(cells: Row, labelColumns: readonly string[], command: str
     const value = cells.get(column);
     return value ? [[key ?? column, value] as const] : [];
   });
-  return { ...Object.fromEntries(pairs), ...labelsOf(cells.get('labels') ?? '', '=') };
+  return { ...Object.fromEntries(pairs), ...listed };
 }
