@@ -145,8 +145,10 @@ function unusedSitesFindings({ root, path }: Plan, clustersOfPlan: readonly Clus
   // `sites`: a manifest may name the zones, but only the plan knows their regions.
   const isFromSite = ({ key, where, valueAt }: Label) =>
     where === 'scheduling' && (valueAt.block.path === path || isRegionKey(key));
-  const isUsed = clustersOfPlan.some(({ instances }) =>
-    instances.some(({ labels }) => labels.some(isFromSite)),
+  const isUsed = clustersOfPlan.some(
+    ({ instances, kubernetes }) =>
+      // The output of kubectl replaces `sites`, which still serves the runs without it.
+      kubernetes?.listedPods || instances.some(({ labels }) => labels.some(isFromSite)),
   );
   if (at === undefined || isUsed) return [];
   return [newFinding('plan/idle-key', 'information', at, messages.unusedSites)];

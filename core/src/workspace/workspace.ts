@@ -83,6 +83,8 @@ export interface WorkspaceOptions extends VersionOptions {
   readonly cluster?: string | undefined;
   /** True to make a cluster of each scale-out file, as its findings need. An answer is for all of them together. */
   readonly keepsScaleOutsApart?: boolean;
+  /** True to assume that each pool of the listed Kubernetes Nodes gets as many and as large Nodes as its Pods need. */
+  readonly growsPools?: boolean;
 }
 
 /** Parses and reads one file. Pass the last result for the same path as `previous` to reuse the work on unchanged blocks. */
@@ -186,7 +188,11 @@ export function openWorkspace(
   const hasKubectl = analysed.some(({ kubectl }) => kubectl);
   const withVersions = withMonitoring.map((cluster) => {
     const named = options.clusterName === undefined ? cluster : { ...cluster, tiupName: options.clusterName };
-    const listed = withKubectlOutput(named, kubectlFilesOf(named, described, hasKubectl ? analysed : []));
+    const listed = withKubectlOutput(
+      named,
+      kubectlFilesOf(named, described, hasKubectl ? analysed : []),
+      options.growsPools,
+    );
     return versioned(
       withShownStates(listed.cluster, [...files, ...listed.podLists]),
       { files: analysed, settings },

@@ -12,10 +12,13 @@ import type { NextStep } from '../../model/results/next-step';
 import { type Headline, headlineOf, nowCondition } from '../../model/results/outcome';
 import type { Warned } from '../../model/results/results';
 import { trouble, withCheck } from '../../model/results/verdict';
+import { locationStep } from '../diagnosis/advice/collect';
+import { commandTargetOf } from '../diagnosis/advice/command-target';
 import { nextStepsFrom } from '../diagnosis/advice/reached';
 import { type OutageNow, outageNow } from './outage-now';
 
 const headlines = {
+  zones: tr('Cannot tell whether data is offline: the Pods’ zones are unknown'),
   pd: { ...tr('All data is offline now: PD has no majority'), short: tr('Offline now: PD has no majority') },
   exact: {
     ...tr('{share} of the data is offline now: its Regions have no quorum'),
@@ -36,6 +39,9 @@ const headlines = {
 };
 
 const causes = {
+  zones: tr(
+    'Whether every Region has a quorum without {stores} depends on their zones. The output of `kubectl get pods -o wide` and `kubectl get nodes --show-labels` shows those.',
+  ),
   pd: tr('Without {members}, PD has no majority. It gives out no timestamps and makes no operators.'),
   exact: tr('Without {stores}, {share} of the Regions have no quorum. PD cannot repair them.'),
   about: tr(
@@ -65,6 +71,7 @@ export function outageWords({
   unavailable,
   basis,
   isUpperBound,
+  lacksZones,
   stores,
   removed: removedStoreIds,
   members: downPdMembers,
@@ -73,7 +80,7 @@ export function outageWords({
   // it was counted in a dump or is 100 %.
   const precision =
     basis === 'possible' ? basis : basis === 'counted' || unavailable === 1 ? 'exact' : 'about';
-  const wording = isUpperBound ? 'bounded' : precision;
+  const wording = lacksZones ? 'zones' : isUpperBound ? 'bounded' : precision;
   const storeNames = [...stores.map(({ id }) => id), ...removedStoreIds.map((id) => `store ${id}`)];
   // `unhashed` keeps these changing values out of a finding's fingerprint.
   const args = {
@@ -129,7 +136,10 @@ export function withOutageFirst<Result extends Unrendered<Warned>>(
       isPdLost,
       down: [...downPdMembers, ...stores].map(({ id }) => id),
       sentence: cause,
-      next: nextStepsFrom(endState),
+      next:
+        outage.lacksZones && !isPdLost
+          ? [locationStep(commandTargetOf(cluster, []))]
+          : nextStepsFrom(endState),
     },
   };
 }

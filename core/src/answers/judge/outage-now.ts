@@ -9,6 +9,8 @@
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import { spareMembers } from '../../base/facts/majority';
+import { isZoneLevel } from '../../input/cluster/level-names';
+import { podsWithAssumedZone } from '../../input/formats/operator/domains';
 import { absentNodes, isCountedEmpty } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
 import { serviceWithout } from '../../model/description/failures/service';
@@ -31,9 +33,11 @@ export interface OutageNow extends Pick<OutageNowResult, 'unavailable' | 'basis'
   readonly removed: readonly number[];
   /** The PD members that are down. Empty if PD has a majority. */
   readonly members: readonly Node[];
+  /** True if the outage depends on the zones of Pods, which are only guessed. */
+  readonly lacksZones?: true;
 }
 
-type Shares = Pick<OutageNow, 'unavailable' | 'lost' | 'basis' | 'isUpperBound'>;
+type Shares = Pick<OutageNow, 'unavailable' | 'lost' | 'basis' | 'isUpperBound' | 'lacksZones'>;
 
 const noOutage: Shares = { unavailable: 0, lost: 0, basis: 'expected' };
 
@@ -120,6 +124,10 @@ function expectedShares(
     unreachableWithData.length <= spareMembers(fewestPlacedVoters(cluster))
   )
     return noOutage;
+  if (areZonesGuessed(cluster, unreachableWithData)) {
+    const share = shareInAnyZones(tikv.length, unreachableWithData.length, fewestPlacedVoters(cluster));
+    if (share < 1 - 1e-9) return { unavailable: share, lost: 0, basis: 'possible', lacksZones: true };
+  }
   const { unavailable, lost } = expectedOutage(cluster, unreachableWithData);
   const isAllOffline = unavailable > 1 - 1e-9;
   if (isAllOffline) return { unavailable: 1, lost, basis: 'expected' };
@@ -141,4 +149,25 @@ function expectedShares(
 function isPlacementUnknown({ standings, unknownLabels }: Description): boolean {
   const { storeLabels, locationLabels, policies } = standings;
   return unknownLabels.length > 0 || [storeLabels, locationLabels, policies].includes('unknown');
+}
+
+/** Returns true if PD places by zone, and only a guess says whether these Pods share one. */
+function areZonesGuessed({ demand }: Description, down: readonly Node[]): boolean {
+  const guessed = new Set(podsWithAssumedZone(demand.subject.cluster).map(({ id }) => id));
+  return (
+    new Set(down.map(({ machine }) => machine)).size > 1 &&
+    down.some(
+      ({ id, isDown, labels }) => isDown && guessed.has(id) && labels.some(({ key }) => isZoneLevel(key)),
+    )
+  );
+}
+
+/** Returns the mean share of Regions without a quorum, 0..1, over all choices of `down` stores (hypergeometric). */
+function shareInAnyZones(stores: number, down: number, voters: number): number {
+  const choose = (n: number, k: number): number => (k === 0 ? 1 : (choose(n - 1, k - 1) * n) / k);
+  const ways = Array.from(
+    { length: voters + 1 },
+    (_, hit) => choose(down, hit) * choose(stores - down, voters - hit),
+  );
+  return sum(ways.slice(spareMembers(voters) + 1)) / sum(ways);
 }

@@ -1,19 +1,9 @@
 /** Works out the locations of imported Pods, as labels for the plan. */
 
 import { groupBy } from '../../base/collections/maps';
+import { hostnameKey } from '../../engines/scheduler/model';
+import { sentValue } from '../../input/cluster/node-locations';
 import type { ImportedNode, Labels } from '../../input/import/inventory';
-
-const hostnameKey = 'kubernetes.io/hostname';
-
-/**
- * Maps each short location label to the Node label from which TiDB Operator takes its value
- * (pkg/manager/member/node.go).
- */
-const kubernetesKeys: Labels = {
-  region: 'topology.kubernetes.io/region',
-  zone: 'topology.kubernetes.io/zone',
-  host: hostnameKey,
-};
 
 /**
  * Sets `machineLocation` on each Pod whose Kubernetes Node is known. All Pods get the same label keys as the stores, so
@@ -28,10 +18,10 @@ export function withPodLocations(
   const keys = [...new Set([...levels, ...nodes.flatMap(({ labels = {} }) => Object.keys(labels))])];
   // The zone and the region are added under their Kubernetes names if `keys` lacks them. The region is added only if
   // there are several, because a region that contains all Nodes is not a failure domain.
-  const regions = new Set([...machines.values()].map((labels) => labels[kubernetesKeys.region ?? '']));
+  const regions = new Set([...machines.values()].map((labels) => labels['topology.kubernetes.io/region']));
   const addedKeys = [...(regions.size > 1 ? ['region'] : []), 'zone']
     .filter((shortKey) => !keys.includes(shortKey))
-    .flatMap((shortKey) => kubernetesKeys[shortKey] ?? []);
+    .map((shortKey) => `topology.kubernetes.io/${shortKey}`);
   const byMachine = groupBy(nodes, ({ machine }) => machine);
   return nodes.map((node) => {
     const { machine, labels = {} } = node;
@@ -40,11 +30,7 @@ export function withPodLocations(
     const labelOnSameMachine = (key: string) =>
       byMachine.get(machine)?.find((other) => other.labels?.[key])?.labels?.[key];
     const pairs = [...keys, ...addedKeys].flatMap((key) => {
-      const value =
-        labels[key] ??
-        labelOnSameMachine(key) ??
-        machineLabels[key] ??
-        machineLabels[kubernetesKeys[key] ?? key];
+      const value = labels[key] ?? labelOnSameMachine(key) ?? sentValue(key, (name) => machineLabels[name]);
       return typeof value === 'string' && value !== '' ? [[key, value] as const] : [];
     });
     const location = { [hostnameKey]: machine, ...Object.fromEntries(pairs) };

@@ -21,6 +21,7 @@ export interface Label extends WrittenLabel {
  * - `config`, `learner-config`, `server-configs`: TiUP's `config`, `learner_config` and `server_configs`.
  * - `store-labels`: `server.labels` in a group of TiDB Operator v2.
  * - `scheduling`: a manifest's scheduling constraints.
+ * - `kubectl`: the Node on which kubectl shows a Pod. Its places are those of the Pod, and must not be edited.
  * - `plan`: the plan.
  * - `state`: a dump.
  */
@@ -30,5 +31,6 @@ export type LabelHome =
   | 'server-configs'
   | 'store-labels'
   | 'scheduling'
+  | 'kubectl'
   | 'plan'
   | 'state';

@@ -39,7 +39,7 @@ export const messages = {
     'Zones by subnet: machines without labels ({count}) are probably in the same zone as the TiKV of their subnet. Confirm this under `hosts` in the plan file.',
   ),
   podsInTurn: tr(
-    'Pods are assumed to be spread over the zones round-robin, which Kubernetes does not promise. Give the zone of each under `hosts` in the plan file: `kubectl get pods -o wide` shows their Nodes.',
+    'Pods are assumed to be spread over the zones round-robin, which Kubernetes does not promise. Add the output of `kubectl get pods -o wide` and `kubectl get nodes --show-labels`, or give the zone of each under `hosts` in the plan file.',
   ),
   membersAlive: tr('PD members are assumed to be alive: no output of `pd-ctl health` was given.'),
   membersDead: tr('These PD members are down in the pd-ctl output, and are assumed to stay down: {names}.'),

@@ -20,6 +20,8 @@ export interface Node {
    * yet.
    */
   readonly machineName: string;
+  /** The name of a Pod's Kubernetes Node, if kubectl shows it. */
+  readonly kubernetesNode?: string;
   /** The machine's address. Absent for Pods, because Kubernetes chooses their machines later. */
   readonly address?: string;
   /** Set only for a Pod outside the cluster's own namespace. */
@@ -32,7 +34,7 @@ export interface Node {
   readonly labels: readonly StoreLabel[];
   /** The known failure domains of the node: label values by their key in lower case. */
   readonly domains: ReadonlyMap<string, string>;
-  /** The keys of `domains` that the plan's `hosts` state. */
+  /** The keys of `domains` that the plan's `hosts` or the Kubernetes Nodes give. */
   readonly plannedKeys?: readonly string[];
   /**
    * `domains` plus the values that are guessed from other machines in the same subnet. Absent if nothing is guessed.

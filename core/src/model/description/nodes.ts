@@ -8,6 +8,7 @@ import { remembered } from '../../base/collections/remembered';
 import { shownStateOf } from '../../input/cluster/as-running';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
+import { observedLocation } from '../../input/cluster/node-locations';
 import { isDownState } from '../../input/cluster/shown';
 import { locationsBySubnet } from '../../input/cluster/subnets';
 import { memberOf } from '../../input/formats/pd/match';
@@ -18,6 +19,7 @@ import { withEnclosingPlaces } from './planned-places';
 export type { Node };
 
 export function nodesOf(cluster: Cluster): readonly Node[] {
+  const { kubernetes, running, replication } = cluster;
   const machines = new Map(cluster.instances.map((instance) => [instance, machineOf(instance, cluster)]));
   const stores = cluster.instances.filter(({ role }) => role === 'tikv' || role === 'tiflash');
   const storesByMachine = groupBy(stores, (instance) => machines.get(instance) ?? '');
@@ -28,14 +30,22 @@ export function nodesOf(cluster: Cluster): readonly Node[] {
   const nodes = cluster.instances.map((instance): Node => {
     const { id, role, tiflashMode, name, host, labels, namespace } = instance;
     const machine = machines.get(instance) ?? '';
-    const instanceDomains = ownDomains(instance);
+    const kubernetesNode = kubernetes?.nodeOfPod?.get(id);
+    // A dump may have other levels than the manifest.
+    const observed = running && observedLocation(kubernetes, instance, replication.locationLabels.value);
+    const instanceDomains = ownDomains(
+      observed
+        ? { ...instance, plannedDomains: [...observed.domains, ...(instance.plannedDomains ?? [])] }
+        : instance,
+    );
     const machineDomains = domainsByMachine.get(machine) ?? instanceDomains;
     const domains =
       machineDomains === instanceDomains ? instanceDomains : new Map([...machineDomains, ...instanceDomains]);
     const guessedDomains = [...(guesses.get(host?.value ?? '') ?? [])].map(
       ([key, value]) => [key.toLowerCase(), value] as const,
     );
-    const planned = instance.plannedDomains ?? labels.filter(({ where }) => where === 'plan');
+    const planned =
+      instance.plannedDomains ?? labels.filter(({ where }) => where === 'plan' || kubernetes?.nodes);
     return {
       id,
       role,
@@ -47,6 +57,7 @@ export function nodesOf(cluster: Cluster): readonly Node[] {
         isDownState(shownStateOf(cluster, instance)) || memberOf(cluster, instance)?.isHealthy === false,
       machine,
       machineName: host?.value ?? id,
+      ...(kubernetesNode && { kubernetesNode }),
       ...(host === undefined ? {} : { address: host.value }),
       labels: labels.map(({ key, value }) => ({ key, value })),
       domains,
@@ -110,11 +121,13 @@ function sharedDomains(stores: readonly Instance[]): ReadonlyMap<string, string>
 }
 
 /**
- * Returns the key of an instance's machine, normally from its address. A Pod has no address, so its host label is used.
+ * Returns the key of an instance's machine, normally from its address. A Pod has no address, so its Node or its host label is used.
  * A Pod without that label is assumed to have a machine of its own.
  */
-function machineOf(instance: Instance, { replication }: Cluster): string {
+function machineOf(instance: Instance, { replication, kubernetes }: Cluster): string {
   if (instance.host !== undefined) return `address ${instance.host.value.toLowerCase()}`;
+  const observedNode = kubernetes?.nodeOfPod?.get(instance.id);
+  if (observedNode !== undefined) return `node ${observedNode}`;
   const levels = replication.locationLabels.value;
   const domains = ownDomains(instance);
   const finest = levels.at(-1);

@@ -11,6 +11,7 @@ import { defaultRules } from '../../engines/placement/rules/default-rules';
 import { type RuleSet, ruleSet } from '../../engines/placement/rules/rule-set';
 import type { Cluster } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
+import { isOnNoNode } from '../../input/cluster/node-locations';
 import { idsWithDumpedLabels } from '../../input/formats/operator/domains';
 import { domainOf, type Node } from './nodes';
 
@@ -32,7 +33,10 @@ export function unknownLabels(cluster: Cluster, nodes: readonly Node[]): readonl
   );
   const levels = cluster.replication.locationLabels.value;
   return levels.filter(
-    (level) => !isFinestHostLabel(level, levels) && pods.some((pod) => domainOf(pod, level) === undefined),
+    (level) =>
+      !isFinestHostLabel(level, levels) &&
+      !isOnNoNode(cluster.kubernetes, level) &&
+      pods.some((pod) => domainOf(pod, level) === undefined),
   );
 }
 

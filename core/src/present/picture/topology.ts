@@ -11,6 +11,7 @@ import {
   type InstanceLocation,
   instanceLocations,
 } from '../../input/cluster/location';
+import { isOnNoNode } from '../../input/cluster/node-locations';
 import { locationsBySubnet, statedValue } from '../../input/cluster/subnets';
 import { withUnnamedZones } from '../../input/formats/operator/domains';
 import type { Description } from '../../model/description/describe';
@@ -53,7 +54,11 @@ export function topologyOf(
   // The answers assume three zones for a manifest that names none, so the picture has them too.
   const cluster = withUnnamedZones(written);
   const root = newDraft('cluster', '', cluster.name);
-  const listed = cluster.replication.locationLabels.value;
+  const listed = cluster.replication.locationLabels.value.filter(
+    (level) =>
+      !isOnNoNode(cluster.kubernetes, level) ||
+      cluster.instances.some((pod) => statedValue(pod, instanceLocations(cluster).get(pod), level)),
+  );
   const withUnlisted = described && keysWithUnlistedSites(cluster, described);
   const keysByLevel = withUnlisted ?? listed.map((_, index) => listed.slice(0, index + 1));
   const levels = keysByLevel.map((keys) => keys.at(-1) ?? '');
@@ -70,7 +75,9 @@ export function topologyOf(
     const parent = containerOf(
       root,
       instance,
-      statedLocation && (instance.host || withUnlisted) ? { ...statedLocation, location } : statedLocation,
+      statedLocation && (instance.host || withUnlisted || cluster.kubernetes?.listedPods)
+        ? { ...statedLocation, location }
+        : statedLocation,
       levels,
       keysByLevel,
     );
@@ -81,7 +88,7 @@ export function topologyOf(
       role: instance.role,
       id: instance.id,
       ...((tiflashMode === 'write' || tiflashMode === 'compute') && { tiflashMode }),
-      domains: domainsOf(instance),
+      domains: domainsOf(instance, cluster.kubernetes?.nodeOfPod?.get(instance.id)),
       at: lineIndexes.get(path)?.position(absolute(instance.head).from) ?? { line: 0, character: 0 },
       path,
     });
@@ -115,9 +122,11 @@ function keysWithUnlistedSites(cluster: Cluster, { levels, nodes }: Description)
   return sites.some((level) => !levels.includes(level) && !isWithinZone(level)) ? drawn : undefined;
 }
 
-function domainsOf({ role, id, name, host }: Instance): string[] {
+function domainsOf({ role, id, name, host }: Instance, node: string | undefined): string[] {
   const processPath = domainNameOfProcess(role, id, name?.value);
-  return host === undefined ? [processPath, `machine=${id}`] : [processPath];
+  return host === undefined
+    ? [processPath, ...(node ? [`machine=${node}`] : []), `machine=${id}`]
+    : [processPath];
 }
 
 /**

@@ -2,6 +2,7 @@ import { leavesNoQuorum, majorityGroup } from '../../answers/judge/by-counts';
 import { groupBy } from '../../base/collections/maps';
 import { tr } from '../../base/messages/message';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
+import { isMachineLevel } from '../../input/cluster/level-names';
 import { listed } from '../messages';
 import type { Rule, Violation } from '../rule';
 
@@ -18,9 +19,10 @@ export const oneNode: Rule = {
   },
 };
 
-/** Returns the Kubernetes Node that a Pod runs on, from the plan or else from the Pod's labels. */
+/** Returns the Kubernetes Node that a Pod runs on, from kubectl, the plan or the Pod's labels. */
 function nodeOf({ plannedDomains, labels }: Instance): string | undefined {
-  const isHostname = ({ key }: Instance['labels'][number]) => key === hostnameLabel;
+  const isHostname = ({ key, where }: Instance['labels'][number]) =>
+    key === hostnameLabel || (where === 'kubectl' && isMachineLevel(key));
   return (plannedDomains?.find(isHostname) ?? labels.find(isHostname))?.value;
 }
 

@@ -1,6 +1,7 @@
 import { editDistance } from '../../base/collections/nearest-words';
 import { tr } from '../../base/messages/message';
 import { replaceWord } from '../../edits/label-edits';
+import { isOnNoNode } from '../../input/cluster/node-locations';
 import { standardLabels } from '../k8s/node-labels';
 import { choiceFix } from '../messages';
 import type { Rule } from '../rule';
@@ -17,8 +18,11 @@ export const unknownToNodes: Rule = {
   check: function* (cluster, context) {
     if (!onKubernetes(cluster)) return;
     for (const { name, at } of context.locations.levels) {
-      if (knownNodeLabels.includes(name)) continue;
-      const meant = knownNodeLabels.find((label) => editDistance(name.toLowerCase(), label) <= 1);
+      const areListed = cluster.kubernetes?.nodes !== undefined;
+      if (areListed ? !isOnNoNode(cluster.kubernetes, name) : knownNodeLabels.includes(name)) continue;
+      const meant = knownNodeLabels.find(
+        (label) => label !== name && editDistance(name.toLowerCase(), label) <= 1,
+      );
       yield meant !== undefined
         ? {
             at,
@@ -28,11 +32,15 @@ export const unknownToNodes: Rule = {
             topic: 'labels/unknown-to-nodes',
           }
         : {
-            severity: 'information',
+            severity: areListed ? 'warning' : 'information',
             at,
-            template: tr(
-              'Nodes have no label {level} unless you set it: a store on a Node without it gets none, and PD isolates nothing by it. Label every Node that may run TiKV.',
-            ),
+            template: areListed
+              ? tr(
+                  'None of the listed Nodes has the label {level}, so PD isolates nothing by it. Label the Nodes, or use a label that they have.',
+                )
+              : tr(
+                  'Nodes have no label {level} unless you set it: a store on a Node without it gets none, and PD isolates nothing by it. Label every Node that may run TiKV.',
+                ),
             args: { level: name },
             topic: 'labels/unknown-to-nodes',
           };

@@ -26,12 +26,16 @@ export const labelConflict: Rule = {
       const labelsInPlan = plan?.hosts.get(hostName)?.labels ?? [];
       for (const { key, value, valueAt, where: source } of labelsInPlan.length === 0 ? [] : labels) {
         // A Pod's labels that are inferred from its scheduling rules are only assumed, so the plan may override them.
-        if (source === 'scheduling') continue;
+        // Pods move, so what kubectl shows replaces the plan without a finding.
+        if (source === 'scheduling' || source === 'kubectl') continue;
         // If the plan has no label with this key, try another spelling, such as `topology.kubernetes.io/zone` for
         // `zone`.
         const plannedLabel =
           labelsInPlan.find((label) => label.key.toLowerCase() === key.toLowerCase()) ??
-          statedLabels(plannedDomains, [key])[0];
+          statedLabels(
+            plannedDomains?.filter(({ where }) => where !== 'kubectl'),
+            [key],
+          )[0];
         if (plannedLabel === undefined || plannedLabel.value.toLowerCase() === value.toLowerCase()) continue;
         if (reportedPlaces.has(plannedLabel.valueAt)) continue;
         reportedPlaces.add(plannedLabel.valueAt);

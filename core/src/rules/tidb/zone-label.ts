@@ -49,7 +49,7 @@ export const zoneLabel: Rule = {
 /** Returns a TiDB's own `zone` label. A label from the plan does not count, because the process cannot see it. */
 function configuredZoneLabel(server: Instance): Label | undefined {
   const label = labelOf(server, 'zone');
-  return label?.where === 'plan' ? undefined : label;
+  return label?.where === 'plan' || label?.where === 'kubectl' ? undefined : label;
 }
 
 /** Returns the plan's replica-read setting if it asks for reads from the closest copy. */

@@ -10,6 +10,7 @@ import type { InputFile, ReadFile } from '../files';
 import { folderOf } from '../paths';
 import { clustersBeside } from '../state';
 import { dumpsReach } from '../tree/scopes';
+import { withGrownPools } from './grown-pools';
 import { hasPods, type KubectlOutput } from './output';
 
 type File = ReadFile & { readonly kubectl?: KubectlOutput | undefined };
@@ -65,6 +66,7 @@ const lastPlacement = rememberedOver(
 export function withKubectlOutput(
   cluster: Cluster,
   files: readonly File[],
+  growsPools = false,
 ): { readonly cluster: Cluster; readonly podLists: readonly InputFile[] } {
   // A proposal takes all this over from its base.
   if (cluster.kubernetes === undefined || cluster.base !== undefined || files.length === 0)
@@ -110,7 +112,7 @@ export function withKubectlOutput(
     last.nodeOfPod = nodeOfPod;
   const kubernetes = {
     ...cluster.kubernetes,
-    nodes,
+    nodes: nodes && growsPools ? withGrownPools(nodes, cluster.instances.length) : nodes,
     listedPods,
     nodeOfPod: nodeOfPod.size > 0 ? last.nodeOfPod : undefined,
   };

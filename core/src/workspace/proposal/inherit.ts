@@ -6,11 +6,11 @@ import { baseOf } from '../../input/cluster/described-in';
 import type { Placement } from '../../input/cluster/placement';
 import { withFormerSubnets } from '../../input/cluster/subnets';
 import { whyTooLarge } from '../../input/formats/count-limits';
-import { withTodaysPodLocations } from '../../input/formats/operator/domains';
 import type { Plan } from '../../input/formats/plan/plan';
 import { measurableNodes } from '../../model/sizing/measured/measured-on';
 import { withSlashes } from '../paths';
 import { type PlannedCluster, type PlannedClusters, withPlanApplied } from '../plans';
+import { withTodaysPodLocations } from './pod-locations';
 import { underProposedLoad } from './proposed-plan';
 import { withTodaysState } from './todays-state';
 

@@ -4,7 +4,7 @@
  */
 
 import { remembered } from '../../base/collections/remembered';
-import { type Message, tr } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import { checkEdits, type FileChange } from '../../base/text/edit/checked-edits';
 import type { Edit } from '../../base/text/tree/node';
@@ -14,12 +14,16 @@ import { withFormerSubnets } from '../../input/cluster/subnets';
 import { type Difference, differenceOf } from '../../model/difference/difference';
 import { changedFiles, type InputFile } from '../files';
 import { filesAbout, supportingFiles } from '../files-about';
+import { outgrowsNodes } from '../kubectl/grown-pools';
 import { type PlannedCluster, planPath, withFullLevel } from '../plans';
 import { type AnalysedFile, openWorkspace, type Workspace, type WorkspaceOptions } from '../workspace';
 import { asProposed, todayUnder, withBorrowedPlan } from './inherit';
 import { proposedPlan } from './proposed-plan';
 
 const clusterLost = tr('With this value the files would no longer describe a whole cluster.');
+const moreNodes = tr(
+  'Today’s Nodes may not take all these Pods. More or larger Nodes are assumed in the same pools, so add them first.',
+);
 
 /** A cluster with its plan, and the workspace of its files. */
 export interface OpenedCluster extends PlannedCluster {
@@ -205,6 +209,14 @@ export function reopened(
     ({ path, name }) => path === proposal.cluster.path && name === proposal.cluster.name,
   );
   if (read === undefined) return undefined;
+  if (!proposal.options.growsPools && outgrowsNodes(read, proposal.today.cluster)) {
+    const options = { ...proposal.options, growsPools: true };
+    return reopened(
+      { ...proposal, options, notes: [...proposal.notes, message(moreNodes)] },
+      files,
+      workspace.files,
+    );
+  }
   // No key of the plan can state the other files that a dump showed, so they stay with the proposal.
   const otherBytes = proposal.lacksDumps && proposal.cluster.otherBytes;
   const planned = {

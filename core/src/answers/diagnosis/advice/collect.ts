@@ -1,8 +1,9 @@
 /** Builds the commands with which a user dumps the state of a running cluster. */
 
 import { atLeast } from '../../../base/facts/versions';
-import { type Template, tr } from '../../../base/messages/message';
+import { message, type Template, tr } from '../../../base/messages/message';
 import { balancers } from '../../../input/formats/pd/kind';
+import { kubectl } from '../../actions/kubectl';
 import { pdCtlOf } from '../../actions/pd-ctl';
 import { shellWord } from '../../actions/shell';
 import type { CommandTarget } from './command-target';
@@ -19,6 +20,8 @@ export interface DumpCommand {
 }
 
 const descriptions = {
+  pods: tr('The Pods with their states and their Nodes. This table has no environment and no annotations.'),
+  nodes: tr('The Nodes with their labels, taints and sizes. They are left out if you may not list them.'),
   store: tr('Stores: which ones are up, how full they are, their labels and weights.'),
   config: tr('PD’s settings in effect.'),
   members: tr('PD members: their names and addresses.'),
@@ -60,6 +63,8 @@ export function dumpCommands(target: CommandTarget, folder: string): readonly Du
   const canDescribe = target.version === '' || atLeast(target.version, 'v6.3.0');
   const rulesCommand = `config placement-rules ${isRecent ? 'rule-bundle load --out=' : 'show'}`;
   return [
+    // These come first, because they work while PD is down.
+    ...(target.platform === 'kubernetes' ? kubectlCommands(target, folder) : []),
     dump('store.json', isRecent ? 'store --state Up,Offline,Tombstone' : 'store', descriptions.store),
     dump('config.json', 'config show all', descriptions.config),
     dump('members.json', 'member', descriptions.members),
@@ -82,3 +87,35 @@ export function dumpCommands(target: CommandTarget, folder: string): readonly Du
 
 /** Matches the first line of a JSON reply. An error such as `[500] …` does not match. */
 const jsonLine = '^[{]|^[[]]?$';
+
+/** Returns the command that lists the Pods. A table has no environment, whereas JSON repeats it even in annotations. */
+function podsCommand(target: CommandTarget): string {
+  const rest = 'pods -o wide --show-labels';
+  return target.podNamespaces ? `kubectl get -A ${rest}` : kubectl(target, 'get', rest);
+}
+
+function kubectlCommands(target: CommandTarget, folder: string): DumpCommand[] {
+  const [pods, nodes] = ['pods.txt', 'nodes.json'].map((file) => shellWord(`${folder}/${file}`));
+  return [
+    {
+      file: 'pods.txt',
+      command: `${podsCommand(target)} </dev/null > ${pods}`,
+      check: `test -s ${pods} || rm ${pods}`,
+      about: descriptions.pods,
+    },
+    {
+      file: 'nodes.json',
+      command: `kubectl get nodes -o json </dev/null > ${nodes} || : > ${nodes}`,
+      check: `test -s ${nodes} || rm ${nodes}`,
+      about: descriptions.nodes,
+    },
+  ];
+}
+
+/** Returns the step that saves where the Pods run. */
+export function locationStep(target: CommandTarget) {
+  return {
+    title: message(tr('Save where the Pods run, and ask again with both files.')),
+    commands: [`${podsCommand(target)} > pods.txt`, 'kubectl get nodes --show-labels > nodes.txt'],
+  };
+}

@@ -62,7 +62,9 @@ function fingerprintOf(instance: Instance): string {
 
 function labelsOf({ role, host, labels, plannedDomains }: Instance): readonly Label[] {
   // `plan/label-conflict` compares the plan with the labels of a TiKV machine.
-  return plannedDomains && !(role === 'tikv' && host) ? [...labels, ...plannedDomains] : labels;
+  if (!plannedDomains || (role === 'tikv' && host)) return labels;
+  // Nobody types the location that kubectl shows.
+  return [...labels, ...plannedDomains].filter(({ where }) => where !== 'kubectl');
 }
 
 /**

@@ -2,16 +2,17 @@
  * Derives the location labels of Pods. TiDB Operator copies them from each Pod's Kubernetes Node
  * (pkg/manager/member/node.go; v2: pkg/controllers/tikv/tasks/store_labels.go), so no manifest has them.
  *
- * The plan's `hosts` can state the labels, which are then in the Pod's `plannedDomains`. Otherwise, evenly spread Pods
- * are assumed to be placed round-robin over the zones, each on its own Node. An assumed label has `where:
- * 'scheduling'`.
+ * The output of kubectl, or else the plan's `hosts`, gives the labels, which are then in the Pod's `plannedDomains`.
+ * Otherwise, evenly spread Pods are assumed to be placed round-robin over the zones, each on its own Node. An assumed
+ * label has `where: 'scheduling'`.
  *
  * In this file, a *site* (`PlannedZone`) is a zone from the plan's `sites`, and a *region* is a cloud region.
  */
 
 import { sum } from '../../../base/collections/sum';
-import type { Cluster, Instance, Label } from '../../cluster/cluster';
-import { isMachineLevel, isZoneLevel } from '../../cluster/level-names';
+import type { Cluster, Instance, KubernetesIdentity, Label } from '../../cluster/cluster';
+import { isMachineLevel, isZoneLevel, levelNamed } from '../../cluster/level-names';
+import { isOnNoNode, observedLocation, regionsOfZones } from '../../cluster/node-locations';
 import type { PodSet, TopologyKey, Zone, Zones } from '../../cluster/pod-set';
 import type { PlannedZone } from '../plan/plan';
 import { unnamedZones } from './pod-outcomes';
@@ -31,55 +32,48 @@ export function withSites(cluster: Cluster, sites: readonly PlannedZone[]): Clus
   const { kubernetes } = cluster;
   if (kubernetes === undefined) return cluster;
   const levels = cluster.replication.locationLabels.value;
-  const statedLabelsByPod = new Map(
-    cluster.instances.map((pod) => [pod.id, statedLabels(pod.plannedDomains, levels)]),
-  );
+  const pods = cluster.instances.map((pod) => withKnownLocation(pod, kubernetes, levels));
+  const statedLabelsByPod = new Map(pods.map(({ pod, stated }) => [pod.id, stated]));
   const knownSites = [...sites, ...sitesOfPods(statedLabelsByPod, sites.length > 0)];
   const located = { ...kubernetes, sites: [...new Set(knownSites.map(({ zone }) => zone))] };
   const podSets = kubernetes.podSets.map((set) => {
     const zones = zonesOf(located, set, knownSites, cluster.replication.maxReplicas.value);
     return { ...set, scheduling: { ...set.scheduling, zones } };
   });
-  const regionByZone = new Map(
-    knownSites.flatMap(({ zone, region }) => (region === undefined ? [] : [[zone, region] as const])),
+  const regionByZone = new Map([
+    ...knownSites.flatMap(({ zone, region }) => (region === undefined ? [] : [[zone, region] as const])),
+    ...(kubernetes.nodes && levels.some(isRegionKey) ? regionsOfZones(kubernetes.nodes) : []),
+  ]);
+  const sentLevels = levels.filter((level) => !isOnNoNode(kubernetes, level));
+  const assumedLabelsByPod = assumedLabels(
+    { ...located, podSets },
+    sentLevels,
+    regionByZone,
+    statedLabelsByPod,
   );
-  const assumedLabelsByPod = assumedLabels(podSets, levels, regionByZone, statedLabelsByPod);
-  const instances = cluster.instances.map((pod) =>
-    withLabels(pod, statedLabelsByPod.get(pod.id) ?? [], assumedLabelsByPod.get(pod.id) ?? []),
+  const instances = pods.map(({ pod, stated, isComplete }) =>
+    withLabels(pod, stated, (isComplete ? undefined : assumedLabelsByPod.get(pod.id)) ?? []),
   );
   return { ...cluster, instances, kubernetes: { ...located, podSets } };
 }
 
-/**
- * Returns `later`, the cluster after a change, with each existing Pod in the location that it has today. That
- * location comes from today's dump or plan. Labels in the plan of `later` override it.
- */
-export function withTodaysPodLocations(
-  later: Cluster,
-  today: Cluster,
-  sites: readonly PlannedZone[],
-): Cluster {
-  if (later.kubernetes === undefined || later.running !== undefined) return later;
-  const levels = later.replication.locationLabels.value;
-  const dumpedIds = idsWithDumpedLabels(today);
-  const todaysLabelsByPod = new Map(
-    today.instances.map((pod) => [
-      pod.id,
-      statedLabels(dumpedIds.has(pod.id) ? pod.labels : pod.plannedDomains, levels),
-    ]),
+/** Returns a Pod with its observed domains in the place of the plan's, and the labels that its store is known to get. */
+function withKnownLocation(pod: Instance, kubernetes: KubernetesIdentity, levels: readonly string[]) {
+  const observed = observedLocation(kubernetes, pod, levels);
+  const sentOf = (domains: readonly Label[] | undefined) =>
+    statedLabels(domains, levels).filter(({ key }) => !isOnNoNode(kubernetes, key));
+  if (observed === undefined) return { pod, stated: sentOf(pod.plannedDomains), isComplete: false };
+  const { sent, domains, isComplete } = observed;
+  const keys = domains.map(({ key }) => key);
+  const planned = (pod.plannedDomains ?? []).filter(
+    ({ key, where }) => where !== 'kubectl' && levelNamed(keys, key) === undefined,
   );
-  const instances = later.instances.map((pod) => {
-    const laterLabels = statedLabels(pod.plannedDomains, levels);
-    const keptLabels = (todaysLabelsByPod.get(pod.id) ?? []).filter(
-      ({ key }) => !laterLabels.some((label) => label.key === key),
-    );
-    return keptLabels.length === 0
-      ? pod
-      : { ...pod, plannedDomains: [...(pod.plannedDomains ?? []), ...keptLabels] };
-  });
-  return instances.every((pod, index) => pod === later.instances[index])
-    ? later
-    : withSites({ ...later, instances }, sites);
+  const labels = pod.labels.filter(({ where }) => where !== 'plan' && where !== 'kubectl');
+  return {
+    pod: { ...pod, labels, plannedDomains: [...domains, ...planned] },
+    stated: isComplete ? sent : [...sentOf(planned), ...sent],
+    isComplete,
+  };
 }
 
 /**
@@ -160,7 +154,9 @@ export function withZonesUnknownToPd(cluster: Cluster): Cluster {
     storeSets.every(({ scheduling }) => scheduling.zones?.even) &&
     // Without PD, the files do not show its levels. A level above the machines may stand for the zones.
     sets.some(({ role }) => role === 'pd') &&
-    replication.locationLabels.value.every(isMachineLevel) &&
+    replication.locationLabels.value.every(
+      (level) => isMachineLevel(level) || isOnNoNode(kubernetes, level),
+    ) &&
     !instances.some(({ labels }) => labels.some(({ key }) => isZoneLevel(key)));
   if (!applies) return cluster;
   const stated = new Map(
@@ -169,13 +165,18 @@ export function withZonesUnknownToPd(cluster: Cluster): Cluster {
       return label === undefined ? [] : [[id, label] as const];
     }),
   );
-  const key = [...stated.values()][0]?.key ?? storeSets[0]?.scheduling.zones?.key ?? 'zone';
+  const key =
+    [...stated.values()][0]?.key ??
+    replication.locationLabels.value.find(isZoneLevel) ??
+    storeSets[0]?.scheduling.zones?.key ??
+    'zone';
   const assumed = new Map(
     sets.flatMap((set) => {
       const { zones } = set.scheduling;
       const statedZones = set.instances.map((id) => stated.get(id)?.value);
-      return (zones?.even ? assignZonesRoundRobin(statedZones, zones) : []).flatMap((zone, index) =>
-        zone ? [[set.instances[index], assumedLabel(key, zone.name, zone.at, set)] as const] : [],
+      return (zones?.even ? assignZonesByNode(set, statedZones, zones, kubernetes?.nodeOfPod) : []).flatMap(
+        (zone, index) =>
+          zone ? [[set.instances[index], assumedLabel(key, zone.name, zone.at, set)] as const] : [],
       );
     }),
   );
@@ -276,7 +277,7 @@ export function unnamedZoneSpread({
  * Pod is unknown.
  */
 function assumedLabels(
-  podSets: readonly PodSet[],
+  { podSets, nodeOfPod }: KubernetesIdentity,
   levels: readonly string[],
   regionByZone: ReadonlyMap<string, string>,
   statedLabelsByPod: LabelsByPod,
@@ -287,9 +288,11 @@ function assumedLabels(
     const statedZoneLabels = set.instances.map((id) => zoneLabel(statedLabelsByPod.get(id)));
     const { zones } = set.scheduling;
     const assignedZones = zones?.even
-      ? assignZonesRoundRobin(
+      ? assignZonesByNode(
+          set,
           statedZoneLabels.map((label) => label?.value),
           zones,
+          nodeOfPod,
         )
       : [];
     for (const [index, id] of set.instances.entries()) {
@@ -328,6 +331,21 @@ function isHostKey(level: string): boolean {
 
 function assumedLabel(key: string, value: string, at: Label['valueAt'], { head }: PodSet): Label {
   return { key, value, keyAt: head, valueAt: at, notString: false, where: 'scheduling' };
+}
+
+/** Assigns zones like `assignZonesRoundRobin`, but gives the Pods of one Node the same zone. */
+function assignZonesByNode(
+  { instances }: PodSet,
+  statedZones: readonly (string | undefined)[],
+  zones: Zones,
+  nodeOfPod: KubernetesIdentity['nodeOfPod'],
+): (Zone | undefined)[] {
+  if (nodeOfPod === undefined) return assignZonesRoundRobin(statedZones, zones);
+  const places = instances.map((id, index) => (statedZones[index] ? undefined : nodeOfPod.get(id)) ?? id);
+  const statedByPlace = new Map(places.map((place, index) => [place, statedZones[index]]));
+  const dealt = assignZonesRoundRobin([...statedByPlace.values()], zones);
+  const zoneByPlace = new Map([...statedByPlace.keys()].map((place, index) => [place, dealt[index]]));
+  return places.map((place) => zoneByPlace.get(place));
 }
 
 /**

@@ -172,7 +172,11 @@ function pathsNamed(layout: Layout, name: string): string[] {
 function isIn(node: Node, { kind, value }: Step): boolean {
   // `pd=…` matches a PD member by its name or by its address.
   const isMember = node.role === 'pd' && kind.toLowerCase() === 'pd';
-  const names = [valueFor(node, kind), isMember ? node.id : undefined];
+  const names = [
+    valueFor(node, kind),
+    isMember ? node.id : undefined,
+    isMachineLevel(kind) ? node.kubernetesNode : undefined,
+  ];
   return names.some((name) => name?.toLowerCase() === value.toLowerCase());
 }
 

@@ -79,7 +79,9 @@ function levelsOf(locationLabels: readonly string[], byRole: NodesByRole): reado
         : { ...level, ...(plannedKeys.includes(level.level.toLowerCase()) && { isPlanned: true }) },
   );
   if (machineLabelLevel === undefined && machines.length > 0) {
-    const ofPods = byRole.stores.some(({ address }) => address === undefined);
+    const ofPods = byRole.stores.some(
+      ({ address, kubernetesNode }) => (address ?? kubernetesNode) === undefined,
+    );
     levels.push({ level: 'machine', domains: machines, isMachine: true, ...(ofPods ? { ofPods } : {}) });
   }
   if (machines.some(({ stores }) => stores.length > 1)) {
@@ -314,7 +316,7 @@ function machineDomains(
 ): FailureDomain[] {
   const machines = groupBy(machineNodes, ({ machine }) => machine);
   return [...machines.values()].map((nodes) => ({
-    path: `machine=${nodes[0].machineName}`,
+    path: `machine=${nodes[0].kubernetesNode ?? nodes[0].machineName}`,
     ...membersAmong(byRole, nodes),
     possibleMembers: noMembers,
   }));
