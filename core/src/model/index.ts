@@ -21,6 +21,7 @@ export type { CollectResult } from './results/collect-result';
 export {
   type Design,
   type DesignResult,
+  type NodePool,
   type ObjectiveCost,
   printLikelihood,
   shownDesigns,

@@ -26,6 +26,7 @@ export {
 } from './summaries/compare';
 export { type DesignSummaryOptions, designSummary, machineSize, priceSourceText } from './summaries/design';
 export { purchaseNotes, serviceCosts } from './summaries/design/bill';
+export { poolLines, poolList } from './summaries/design/pools';
 export { designComparisonFigures, designNames, designTitle } from './summaries/design-comparison';
 export { repairCell, repairNote, serviceCell } from './summaries/failure-cells';
 export { importSummary } from './summaries/import';

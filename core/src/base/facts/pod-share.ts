@@ -35,6 +35,17 @@ export function podShareOf<Machine extends Omit<NodeShape, 'diskBytes'>>(machine
   return { ...machine, cpuCores: roundedDown(availableCores), memoryBytes: roundedDown(availableGib) * gib };
 }
 
+/** Returns the smallest Node, in whole cores and GiB, of which Pods can request this much. */
+export function smallestNodeFor(requests: Omit<NodeShape, 'diskBytes'>): Omit<NodeShape, 'diskBytes'> {
+  const node = {
+    cpuCores: Math.ceil(requests.cpuCores),
+    memoryBytes: Math.ceil(requests.memoryBytes / gib) * gib,
+  };
+  while (podShareOf(node).cpuCores < requests.cpuCores) node.cpuCores++;
+  while (podShareOf(node).memoryBytes < requests.memoryBytes) node.memoryBytes += gib;
+  return node;
+}
+
 /** Rounds down to a whole number. An amount below 4 is rounded down to quarters, but to no less than 0.25. */
 function roundedDown(amount: number): number {
   return amount >= 4 ? Math.floor(amount) : Math.max(0.25, Math.floor(amount * 4) / 4);

@@ -3,6 +3,7 @@
 import { type Message, message, render, type Template, tr } from '../../base/messages/message';
 import { toEnd } from '../../base/steps';
 import { flowText } from '../../base/text/edit/render';
+import type { NodePool } from '../../model/results/design-result';
 import type { Headline } from '../../model/results/outcome';
 import {
   type Answers,
@@ -36,7 +37,12 @@ const messages = {
  * already names the flag.
  */
 export type CountedStart =
-  | { readonly files: NewFiles; readonly outcome: Headline; readonly notes: readonly string[] }
+  | {
+      readonly files: NewFiles;
+      readonly pools: readonly NodePool[] | undefined;
+      readonly outcome: Headline;
+      readonly notes: readonly string[];
+    }
   | { readonly flag?: string; readonly problem: Message };
 
 /**
@@ -100,6 +106,7 @@ export function startFromDesign(
     const notes = [...risks, ...doubtsOf(found), ...(risks.length > 0 ? [message(messages.cheapest)] : [])];
     return {
       files: [topology, plan],
+      pools: found.design.pools,
       outcome: designOutcome(wish.result, found),
       notes: [...new Set(notes.map((note) => render(note, language)))],
     };

@@ -8,6 +8,7 @@ import { flowText } from '../../base/text/edit/render';
 import type { TiFlashMode } from '../../input/cluster/cluster';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
 import type { Description } from '../../model/description/describe';
+import type { NodePool } from '../../model/results/design-result';
 import type { Component } from '../../model/results/size-result';
 import { keepsBackups } from '../../model/sizing/backups/inputs';
 import type { InputFile } from '../../workspace/files';
@@ -15,6 +16,7 @@ import { clusterFiles, describeWritten } from '../new/cluster-files';
 import { evenShare, exampleAddress, type Layout } from '../new/layout';
 import { explanationLines } from '../new/messages';
 import { isolatesSites, namedLayouts } from '../new/named-layouts';
+import { nodePoolsOf, type Pods } from '../new/node-pools';
 import { bucketPolicy, isOnS3, policyFileName } from '../new/tiflash-s3';
 import { versionOf } from './arrangements';
 import { usesCloseReads } from './bill/close-reads';
@@ -47,15 +49,7 @@ export function candidateFiles(
     zones: { count: zones.length, ...(wish.plan.sites.length > 0 && { given: zones }) },
   } as const;
   const isTiUP = platform === 'tiup';
-  const pods = {
-    pd: podOf(nodes.pd),
-    tikv: podOf(nodes.tikv),
-    tidb: podOf(nodes.tidb, false),
-    ...(nodes.tiflash && { tiflash: podOf(nodes.tiflash) }),
-    ...(nodes.tiproxy && { tiproxy: podOf(nodes.tiproxy, false) }),
-    ...(nodes.ticdc && { ticdc: podOf(nodes.ticdc) }),
-    ...(nodes.monitoring && { monitoring: podOf(nodes.monitoring) }),
-  };
+  const pods = podsOf(candidate);
   const choices = choicesOf(candidate);
   // A Kubernetes manifest names its zones but not their regions, so the plan lists them under `sites`.
   const sites = candidate.domains.map(({ zone, region = '' }) => ({ zone, region }));
@@ -218,10 +212,34 @@ export function hardwareText(machine: CatalogueMachine, role: Role): string {
   return `{ cpu: ${cpuCores}, memory: ${exactBytes(memoryBytes, planUnits)}${disk} }`;
 }
 
+/** Returns the node pools that the candidate's manifest selects, or undefined for TiUP. */
+export function candidatePools(wish: Wish, candidate: Candidate): NodePool[] | undefined {
+  return wish.options.platform === 'tiup'
+    ? undefined
+    : nodePoolsOf(layoutOf(wish, candidate), podsOf(candidate));
+}
+
+function podsOf({ nodes }: Candidate): Pods {
+  return {
+    pd: podOf(nodes.pd),
+    tikv: podOf(nodes.tikv),
+    tidb: podOf(nodes.tidb, false),
+    ...(nodes.tiflash && { tiflash: podOf(nodes.tiflash) }),
+    ...(nodes.tiproxy && { tiproxy: podOf(nodes.tiproxy, false) }),
+    ...(nodes.ticdc && { ticdc: podOf(nodes.ticdc) }),
+    ...(nodes.monitoring && { monitoring: podOf(nodes.monitoring) }),
+  };
+}
+
 function podOf({ machine }: Choice, hasVolume = true) {
   const { cpuCores, memoryBytes, diskBytes } = podShareOf(machine);
   const storage = exactBytes(diskBytes, podUnits);
-  return { cpu: cpuCores, memory: exactBytes(memoryBytes, podUnits), ...(hasVolume && { storage }) };
+  return {
+    cpu: cpuCores,
+    memory: exactBytes(memoryBytes, podUnits),
+    node: machine,
+    ...(hasVolume && { storage }),
+  };
 }
 
 /** The units in bytes, largest first. The two lists below name them in the same order, for a plan and for a manifest. */

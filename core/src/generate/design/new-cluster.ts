@@ -15,8 +15,10 @@ import type { Steps } from '../../base/steps';
 import { asMap, find } from '../../base/text/tree/walk';
 import { printBytes } from '../../base/units/print';
 import { intendedWord } from '../../input/formats/schema/intended-word';
+import type { NodePool } from '../../model/results/design-result';
 import type { NodeMachine } from '../../model/results/size-result';
 import { evenShare } from '../new/layout';
+import { pendingSetOn } from '../new/node-pools';
 import { acceptOrRefuse, type Refused } from './accept';
 import { arrangementsOf, domainsOf, spreadLevel, versionOf } from './arrangements';
 import {
@@ -32,7 +34,7 @@ import type { Candidate } from './candidate';
 import { choicesOf, nodeGroupsOf } from './candidate';
 import type { Hardware } from './catalogue';
 import { type Role, roles } from './catalogue';
-import { candidateFiles } from './files';
+import { candidateFiles, candidatePools } from './files';
 import { leadersOf } from './leaders';
 import { type CostedCandidate, Proposer } from './proposer';
 import { withWriteNodes } from './seed-cluster';
@@ -77,12 +79,11 @@ const messages = {
   computePods: tr(
     'TiDB Operator 1 has no settings for Compute Nodes, so they are a second TidbCluster. Try it before you rely on it.',
   ),
-  notShared: tr(
-    'On Kubernetes, the design does not use `sharing`: the scheduler decides which Pods share a Node.',
-  ),
+  notShared: tr('On Kubernetes, the design does not use `sharing`: each component has its own node pool.'),
   pods: tr(
     'Each Pod has a Node of its own, and leaves room for Kubernetes itself. TiKV requests {cores} cores and {memory}.',
   ),
+  pending: tr('A Pod of {name} could stay Pending on the Nodes of the design'),
 };
 
 /** The keys of `observed` that were measured on particular nodes, and so say nothing about a new cluster. */
@@ -164,13 +165,23 @@ export function* designNewCluster(wish: Wish, replicaCounts: readonly number[] =
     const budgetProblem = overBudget(wish, last.cost);
     if (budgetProblem !== undefined)
       return finish(undefined, [{ cause: 'budget', what: proposer.what, reason: budgetProblem }]);
-    const verdict = yield* acceptOrRefuse(candidateFiles(wish, last.candidate), wish);
-    if (!('cause' in verdict)) return finish(toFoundDesign(wish, last, verdict));
+    const pools = candidatePools(wish, last.candidate);
+    const verdict = unlessPending(yield* acceptOrRefuse(candidateFiles(wish, last.candidate), wish), pools);
+    if (!('cause' in verdict)) return finish(toFoundDesign(wish, last, verdict, pools));
     const isCorrected = refusals < maxRefusals && applyRefusal(wish, proposer, last, verdict);
     best.last = isCorrected
       ? yield* proposer.propose()
       : { cause: verdict.cause, what: proposer.what, reason: verdict.reason };
   }
+}
+
+/** Refuses an accepted design if one of its Pods may not start on its pools. */
+function unlessPending(
+  verdict: Accepted | Refused,
+  pools: readonly NodePool[] | undefined,
+): Accepted | Refused {
+  const set = pools && !('cause' in verdict) && pendingSetOn(pools, verdict.cluster.source.cluster);
+  return set ? { cause: 'other', reason: message(messages.pending, { name: set.name }) } : verdict;
 }
 
 /** Tells the proposer which machine types or counts were refused. Returns false if no other type or count would help. */
@@ -223,7 +234,12 @@ function podNote({ nodes }: Candidate): Message {
 }
 
 /** Returns the design for an accepted proposal, with notes on what it ignores or assumes. */
-function toFoundDesign(wish: Wish, { candidate }: CostedCandidate, accepted: Accepted): FoundDesign {
+function toFoundDesign(
+  wish: Wish,
+  { candidate }: CostedCandidate,
+  accepted: Accepted,
+  pools: readonly NodePool[] | undefined,
+): FoundDesign {
   const { domains, replicas, tiflash } = candidate;
   const hasAnalytics = wish.plan.workload.analytics.length > 0;
   const hasPods = wish.options.platform === 'kubernetes';
@@ -279,6 +295,7 @@ function toFoundDesign(wish: Wish, { candidate }: CostedCandidate, accepted: Acc
     design: {
       replicas,
       ...designCostsOf(wish, accepted.cluster, nodes, hasPrices(wish)),
+      ...(pools && { pools }),
       survives: survivedLevelOf(wish),
       limit: accepted.size.bottleneck,
       leaders: leadersOf(accepted.files, accepted.cluster),

@@ -3,6 +3,7 @@
 import { type Language, type Message, message, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import { dataMeasures, readDataKind } from '../../input/formats/plan/other-sizes';
+import type { NodePool } from '../../model/results/design-result';
 import { planPath } from '../../workspace/plans';
 import {
   type Answers,
@@ -13,7 +14,7 @@ import {
   readSurvival,
   readZones,
 } from './answers';
-import { defaultTopologyNames, type StarterFile, starterFiles } from './files';
+import { defaultTopologyNames, type StarterFile, starterFiles, starterPools } from './files';
 import { type Question, toQuestion } from './question';
 import { questions } from './questions';
 import type { StarterRequirements } from './wishes';
@@ -29,8 +30,10 @@ export interface StarterOptions {
 /** The topology, then its plan. */
 export type NewFiles = readonly [StarterFile, StarterFile];
 
-/** The next step of `new`: a question to ask, or the finished files. */
-export type Beginning = { readonly question: Question } | { readonly files: NewFiles };
+/** The next step of `new`: a question to ask, or the finished files, on Kubernetes with their node pools. */
+export type Beginning =
+  | { readonly question: Question }
+  | { readonly files: NewFiles; readonly pools?: readonly NodePool[] };
 
 const messages = {
   exceedsMaxMachines: tr('{data} need more than {machines} machines. Check the amount.'),
@@ -79,7 +82,11 @@ export function beginCluster(answers: Answers, options: StarterOptions): Beginni
   // If the data does not fit, `generated.machines` is the number of machines that would be enough. It is undefined if
   // even `maxStarterMachines` are too few.
   const generated = starterFiles(wishes, name, language);
-  if (generated.ok) return { files: [generated.topology, generated.plan] };
+  if (generated.ok)
+    return {
+      files: [generated.topology, generated.plan],
+      ...(wishes.platform === 'kubernetes' && { pools: starterPools(wishes) }),
+    };
   return ask('data', {
     problem: message(
       generated.machines === undefined ? messages.exceedsMaxMachines : messages.needsMoreMachines,

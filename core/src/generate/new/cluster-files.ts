@@ -6,9 +6,10 @@ import { type Description, describeCluster } from '../../model/description/descr
 import type { InputFile } from '../../workspace/files';
 import { planPath } from '../../workspace/plans';
 import { openWorkspace } from '../../workspace/workspace';
-import { kubernetesFile, type Pods } from './kubernetes-file';
+import { kubernetesFile } from './kubernetes-file';
 import type { Layout, Machine } from './layout';
 import { explanationLines } from './messages';
+import type { Pods } from './node-pools';
 import { locationLabelsText, tiupFile } from './tiup-file';
 import type { Platform, Purpose } from './wishes';
 

@@ -7,6 +7,7 @@ import { printBytes } from '../../base/units/print';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { exceedsAnyLimit, needsNodes } from '../../model/capacity/judge';
 import type { Usage } from '../../model/capacity/usage';
+import type { NodePool } from '../../model/results/design-result';
 import type { End } from '../../model/sizing/growing';
 import type { InputFile } from '../../workspace/files';
 import { maxStarterMachines } from './answers';
@@ -14,6 +15,7 @@ import { clusterFiles, describeWritten } from './cluster-files';
 import { defaultPods } from './kubernetes-file';
 import { type Layout, layOut } from './layout';
 import { explanationLines } from './messages';
+import { nodePoolsOf } from './node-pools';
 import type { StarterRequirements } from './wishes';
 
 /** The default file names of the topology. */
@@ -45,6 +47,11 @@ export function starterFiles(wishes: StarterRequirements, name: string, language
   if (diskBytes === undefined) return { ok: false, machines: machinesFor(wishes) };
   const [topology, plan] = filesFor(wishes, name, diskBytes, language);
   return { ok: true, topology: { name, text: topology.text }, plan: { name: plan.path, text: plan.text } };
+}
+
+/** Returns the node pools that the manifest of `new` needs. */
+export function starterPools(wishes: StarterRequirements): NodePool[] {
+  return nodePoolsOf(layOut(wishes), defaultPods(undefined));
 }
 
 /** Returns only the topology, with volumes of a default size. This is fast, because no disk is sized. */

@@ -3,10 +3,15 @@
 import { shellWord } from '../../answers/actions/shell';
 import type { SizedRole } from '../../base/facts/hardware';
 import type { Language } from '../../base/messages/message';
+import { joinList } from '../../base/messages/punctuation';
 import { stringText } from '../../base/text/edit/render';
 import type { TiFlashMode } from '../../input/cluster/cluster';
+import type { NodePool } from '../../model/results/design-result';
+import type { Component } from '../../model/results/size-result';
+import { poolLines } from '../../present/summaries/design/pools';
 import { gracefulSeconds, type Layout, mustEnableRules } from './layout';
-import { explanationLines, survivalCommentKeys } from './messages';
+import { explanationLines, maxColumns, survivalCommentKeys } from './messages';
+import { nodePoolsOf, type Pods, type Resources, tiflashComponent } from './node-pools';
 import { componentHead, objectHead } from './sections';
 import { cacheCapacity, isOnS3, policyFileName, s3Settings } from './tiflash-s3';
 import { levelsOf } from './tiup-file';
@@ -23,11 +28,6 @@ export function storeLabel({ readsClose }: Layout, level: string): string {
   if (readsClose) return level;
   return level === 'host' ? hostKey : `topology.kubernetes.io/${level}`;
 }
-
-/** The resources of one Pod of each component. */
-export type Pods = Readonly<
-  Record<'pd' | 'tikv' | 'tidb', Resources> & Partial<Record<SizedRole, Resources>>
->;
 
 /** Returns the Pods that `new` writes. `diskBytes` is undefined if the disk has not been sized yet. */
 export function defaultPods(diskBytes: number | undefined): Pods {
@@ -52,8 +52,13 @@ export function kubernetesFile(
     explanationLines(key, language, column, args);
   const hasOneCopy = stores < defaultCopies;
   const count = (role: SizedRole) => machines.filter((machine) => machine[role]).length;
+  const pools = nodePoolsOf(layout, pods);
+  const selector = (component: Component) => selectorLines(pools, component);
   const spreadKeys = hasZones ? [zoneKey, hostKey] : [hostKey];
   const locationLabels = levelsOf(layout).map((level) => storeLabel(layout, level));
+  const nodeKeys = levelsOf(layout).flatMap((level) =>
+    level === 'host' ? [] : `topology.kubernetes.io/${level}`,
+  );
   const header = (clusterName: string) => [
     ...objectHead('TidbCluster', clusterName, 'tidb'),
     'spec:',
@@ -84,20 +89,24 @@ export function kubernetesFile(
   const tiflashComment = commentLines('tiflash', 4, {
     labels: locationLabels.map((key) => JSON.stringify(key)).join(', '),
   });
-  const tiflash = (mode: TiFlashMode) =>
-    tiflashLines(
+  const tiflash = (mode: TiFlashMode) => [
+    ...tiflashLines(
       layout,
       mode,
       pods.tiflash,
       mode === 'compute' ? [] : tiflashComment,
       commentLines('bucket', 8, { policy: policyFileName }),
-    );
+    ),
+    ...selector(tiflashComponent(mode)),
+  ];
   return [
     ...commentLines(survivalCommentKeys[purpose.survive], 0, {
       machines: machines.length,
       zones: zones.length,
     }),
-    ...commentLines('deploy', 0),
+    ...poolLines(pools, language, maxColumns - 2).map((line) => `# ${line}`),
+    ...(hasZones ? commentLines('nodeLabels', 0, { keys: joinList(nodeKeys, language) }) : []),
+    ...commentLines('apply', 0),
     '#   kubectl create namespace tidb',
     `#   kubectl apply -f ${shellWord(name)}`,
     ...header('tidb'),
@@ -105,6 +114,7 @@ export function kubernetesFile(
     ...commentLines('failover', 4),
     '    maxFailoverCount: 0',
     ...resources(pods.pd),
+    ...selector('pd'),
     '    config: |',
     '      [replication]',
     ...commentLines(hasOneCopy ? 'oneCopy' : 'copies', 6),
@@ -120,6 +130,7 @@ export function kubernetesFile(
     '    maxFailoverCount: 0',
     ...commentLines('memoryLimit', 4),
     ...resources(pods.tikv),
+    ...selector('tikv'),
     ...(tikvConfig.length === 0
       ? ['    config: {}']
       : ['    config: |', ...commentLines('acrossRegions', 6), ...tikvConfig]),
@@ -128,9 +139,12 @@ export function kubernetesFile(
     '    service:',
     '      type: ClusterIP',
     ...resources(pods.tidb),
+    ...selector('tidb'),
     ...(tidbConfig.length === 0 ? ['    config: {}'] : ['    config: |', ...tidbConfig]),
     ...(pods.tiproxy ? tiproxyLines(count('tiproxy'), pods.tiproxy) : []),
+    ...selector('tiproxy'),
     ...(pods.ticdc ? ticdcLines(count('ticdc'), pods.ticdc, commentLines('ticdc', 4)) : []),
+    ...selector('ticdc'),
     ...(isOnS3(layout)
       ? [
           ...tiflash('write'),
@@ -143,6 +157,7 @@ export function kubernetesFile(
         ]
       : tiflash('coupled')),
     ...(pods.monitoring ? monitorLines(pods.monitoring, version, isOnS3(layout)) : []),
+    ...selector('monitoring'),
     '',
   ].join('\n');
 }
@@ -255,10 +270,18 @@ function zoneLines(zones: readonly string[], comments: readonly string[]): reado
   ];
 }
 
-interface Resources {
-  readonly cpu: number;
-  readonly memory: string;
-  readonly storage?: string;
+/**
+ * Returns the keys that keep a component's Pods in its pool. The Pods tolerate a taint like the label, which the pools
+ * in TiDB Operator's examples have.
+ */
+function selectorLines(pools: readonly NodePool[], component: Component): readonly string[] {
+  const { labels = {} } = pools.find(({ components }) => components.includes(component)) ?? {};
+  // A TidbMonitor has these keys directly in its `spec`.
+  const indent = component === 'monitoring' ? '  ' : '    ';
+  return Object.entries(labels).flatMap(([key, value]) => [
+    `${indent}nodeSelector: { ${key}: ${value} }`,
+    `${indent}tolerations: [{ key: ${key}, value: ${value}, effect: NoSchedule }]`,
+  ]);
 }
 
 /** Returns the resources of a Pod, with requests equal to limits. */

@@ -16,6 +16,8 @@ const commentTexts = {
     'The addresses are examples. Rename Symbol (F2) on one changes it here and in the plan file.',
   ),
   deploy: tr('To deploy it, run these commands and answer y:'),
+  nodeLabels: tr('Label each Node with {keys}, unless your cloud does that.'),
+  apply: tr('Then deploy the cluster:'),
   oneCopy: tr('One replica of the data: there is no other machine for a second.'),
   copies: tr('The replicas of each Region. A majority of them must survive a failure.'),
   zoneLevels: tr('PD puts the replicas in different zones, and within a zone on different machines.'),
@@ -88,7 +90,7 @@ export const survivalCommentKeys = {
 } as const;
 
 /** The maximum width of a comment line, in columns. */
-const maxColumns = 100;
+export const maxColumns = 100;
 
 /** Returns the comment with this key as wrapped lines, indented to `column`. */
 export function explanationLines(

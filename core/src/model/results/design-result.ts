@@ -87,6 +87,8 @@ export interface Design {
   /** The part of `costPerMonth` for TiFlash's data in S3 at the horizon. Absent without S3. */
   readonly s3CostPerMonth?: number;
   readonly nodes: readonly DesignNodes[];
+  /** The node pools to create. Present for a new cluster on Kubernetes. */
+  readonly pools?: readonly NodePool[];
   /** What to buy now and later. The last purchase brings the cluster to `nodes`; without growth it is the only one. */
   readonly purchases: readonly Purchase[];
   /**
@@ -206,6 +208,21 @@ export interface DesignNodes {
   /** The number of nodes in each zone. Nodes whose zone is unknown are left out. */
   readonly byZone: Readonly<Record<string, number>>;
   readonly costPerMonth: number;
+}
+
+/** Equal Kubernetes Nodes that a written manifest needs. */
+export interface NodePool {
+  /** The components that run there, each with at most one Pod on a Node. */
+  readonly components: readonly Component[];
+  /** The labels by which the Pods select these Nodes. Empty if all components share all Nodes. */
+  readonly labels: Readonly<Record<string, string>>;
+  readonly count: number;
+  /** The number of Nodes in each zone that has some. Empty if the zones do not matter. */
+  readonly byZone: Readonly<Record<string, number>>;
+  /** The size of each Node, of which Kubernetes reserves a part. */
+  readonly node: Omit<NodeMachine, 'diskBytes'>;
+  /** The most that the Pods request of one Node. That much must be allocatable and free. */
+  readonly requests: Omit<NodeMachine, 'diskBytes'>;
 }
 
 /**

@@ -19,6 +19,7 @@ import type { NextStep } from '../../model/results/next-step';
 import { componentNames, countedName } from '../../model/sizing/components';
 import type { Section, Summary, Table } from '../summary';
 import { billNotes, serviceCosts } from './design/bill';
+import { poolList, poolStep } from './design/pools';
 import { comparisonOf, designComparisonFigures, designTitle } from './design-comparison';
 import { durationRemark } from './durations';
 import { leftColumn, rightColumn, type SummaryOptions, sampleSteps, summaryOf } from './parts';
@@ -46,6 +47,7 @@ const messages = {
   sentence: tr('{text}.'),
   written: tr('the design “{name}” in {folder}'),
   notRecommended: tr('To write the recommended design instead, add --choose recommended.'),
+  pools: tr('the pools'),
   others: tr('the other designs'),
   rejected: tr('Rejected'),
   rejectedContents: tr('what was rejected'),
@@ -135,9 +137,13 @@ export function designSummary(answer: DesignResult, options: DesignSummaryOption
             ? [
                 ...(output === undefined ? sampleSteps(result.guesses, language) : []),
                 nextStep(result, options, format),
+                ...(leading.pools ? [poolStep(leading.pools, language)] : []),
               ]
             : [],
           sections: [
+            ...(leading.pools
+              ? [{ id: 'pools', contents: format(messages.pools), ...poolList(leading.pools, language) }]
+              : []),
             ...otherDesigns.map((design) => otherDesignSection(design, result, language)),
             {
               id: 'guesses',

@@ -8,7 +8,8 @@ import {
   startFromDesign,
   survivals,
 } from '#core/generate';
-import { formatOutcome, type Headline, toJson } from '#core/model';
+import { formatOutcome, type Headline, type NodePool, toJson } from '#core/model';
+import { poolLines } from '#core/present';
 import {
   type Call,
   type Command,
@@ -23,7 +24,7 @@ import { pathIn } from '../files/spelling';
 import { writeNewFiles } from '../files/write-new';
 import { formatFlag } from '../flags';
 import { cliMessages } from '../messages';
-import { wrapParagraph } from '../text/screen';
+import { screen, wrapParagraph } from '../text/screen';
 import { dataKindFlag } from '../workload-flags';
 
 /**
@@ -113,7 +114,7 @@ async function run({ paths, flags, language, terminal }: Call): Promise<ExitCode
   const isPrinted = output === '-';
   const start = filesFrom(flags, { language, ...(isPrinted ? {} : { name: basename(output) }) });
   if (isRefusal(start)) return start;
-  const { files: newFiles, outcome, notes = [] } = start;
+  const { files: newFiles, pools, outcome, notes = [] } = start;
   const verdictLines = outcome
     ? [formatOutcome(outcome), ...notes.flatMap((note) => wrapParagraph(note, {}))]
     : [];
@@ -123,7 +124,7 @@ async function run({ paths, flags, language, terminal }: Call): Promise<ExitCode
     if (outcome && outcome.status !== 'ok') terminal.err(verdict);
     const isJson = flags.text('format') === 'json';
     terminal.printFileText(
-      isJson ? toJson({ schema: 'regionwise/new/1', files: newFiles }) : newFiles[0].text,
+      isJson ? toJson({ schema: 'regionwise/new/1', files: newFiles, pools }) : newFiles[0].text,
     );
     return exitCode.clean;
   }
@@ -132,6 +133,7 @@ async function run({ paths, flags, language, terminal }: Call): Promise<ExitCode
   if (problem !== undefined) return refuse(problem);
   terminal.out(verdict);
   for (const { path } of files) terminal.out(`${render(message(cliMessages.written, { path }), language)}\n`);
+  for (const line of poolLines(pools ?? [], language, screen.columns)) terminal.out(`${line}\n`);
   return exitCode.clean;
 }
 
@@ -139,7 +141,14 @@ async function run({ paths, flags, language, terminal }: Call): Promise<ExitCode
 function filesFrom(
   flags: FlagValues,
   options: StarterOptions,
-): { files: NewFiles; outcome?: Headline; notes?: readonly string[] } | Refusal {
+):
+  | {
+      files: NewFiles;
+      pools?: readonly NodePool[] | undefined;
+      outcome?: Headline;
+      notes?: readonly string[];
+    }
+  | Refusal {
   const flagEntries = answerFlags.map(({ name }) => [name, flags.text(name)]);
   // If a workload is given without `--machines`, `startFromDesign` chooses the machines as the `design` command does.
   // Otherwise it returns undefined.
@@ -156,7 +165,7 @@ function filesFrom(
   const answers: Record<string, string> = dataKind === undefined ? {} : { 'data-kind': dataKind };
   for (;;) {
     const step = beginCluster(answers, options);
-    if ('files' in step) return { files: step.files };
+    if ('files' in step) return step;
     const { id, problem, suggested } = step.question;
     if (problem !== undefined) return refuse(message(cliMessages.wrongAnswer, { flag: `--${id}`, problem }));
     answers[id] = flags.text(id) ?? suggested;

@@ -7,6 +7,7 @@ import {
   inlineMarkdown,
   leftColumn,
   machineSize,
+  poolList,
   priceSourceText,
   purchaseNotes,
   rightColumn,
@@ -55,12 +56,14 @@ export function designRequest(design: Design, result: DesignResult, language: La
         share: printLikelihood(other.holds),
       }),
     );
+  const pools = design.pools && poolList(design.pools, language);
   const blocks = [
     `# ${format(isNew ? messages.title : messages.grownTitle)}`,
     `**${format(isPriced ? messages.priced : messages.unpriced, { count, cost: printNumber(cost) })}**`,
     ...(count === 0 ? [] : [itemTable(design, language)]),
     ...(isNew ? zoneSentences(design, language).map(inlineMarkdown) : []),
     ...purchaseNotes(design, language).map(inlineMarkdown),
+    ...(pools ? [`## ${pools.title}`, list(pools.items)] : []),
     `## ${format(messages.why)}`,
     paragraph(workload, format(messages.lasts, { share: printLikelihood(design.holds), horizon })),
     ...(alternatives.length === 0 ? [] : [`## ${format(messages.alternatives)}`, list(alternatives)]),

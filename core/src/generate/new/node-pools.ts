@@ -1,0 +1,89 @@
+/**
+ * Groups the machines of a new cluster into Kubernetes node pools. Without pools, PD would start first and take the
+ * largest Nodes, because the scheduler prefers the emptiest.
+ */
+
+import { groupBy } from '../../base/collections/maps';
+import { sum } from '../../base/collections/sum';
+import { companionRoles, type NodeShape, type SizedRole } from '../../base/facts/hardware';
+import { podShareOf, smallestNodeFor } from '../../base/facts/pod-share';
+import { parseKubernetesQuantity } from '../../base/units/bytes';
+import { hostnameKey, type KubernetesNode } from '../../engines/scheduler/model';
+import type { Cluster, TiFlashMode } from '../../input/cluster/cluster';
+import type { PodSet } from '../../input/cluster/pod-set';
+import { podOutcomeOf, zoneKey } from '../../input/formats/operator/pod-outcomes';
+import type { NodePool } from '../../model/results/design-result';
+import type { Component } from '../../model/results/size-result';
+import { roleOf } from '../../model/sizing/components';
+import type { Layout, Machine } from './layout';
+
+export interface Resources {
+  readonly cpu: number;
+  readonly memory: string;
+  readonly storage?: string;
+  /** The machine that a design has chosen for this Pod alone. */
+  readonly node?: NodeShape;
+}
+
+/** The resources of one Pod of each component. */
+export type Pods = Readonly<
+  Record<'pd' | 'tikv' | 'tidb', Resources> & Partial<Record<SizedRole, Resources>>
+>;
+
+/** The key of a pool's label. Source: TiDB Operator v1.6, examples/aws/tidb-cluster.yaml. */
+const poolKey = 'dedicated';
+
+export function tiflashComponent(mode: TiFlashMode): Component {
+  return mode === 'coupled' ? 'tiflash' : `tiflash-${mode}`;
+}
+
+/**
+ * Returns the pools. Components that share any machine get one pool, in which every Node has room for a Pod of each,
+ * because the scheduler chooses which Nodes they share.
+ */
+export function nodePoolsOf({ machines, hasZones }: Layout, pods: Pods): NodePool[] {
+  const componentsOn = (machine: Machine): Component[] => [
+    ...(['pd', 'tikv', 'tidb', ...companionRoles] as const).filter((role) => machine[role] && pods[role]),
+    ...(machine.tiflash ? [tiflashComponent(machine.tiflash)] : []),
+  ];
+  // A layout that shares machines has one with all components of the pool, and lists it first.
+  const kinds = machines.map(componentsOn);
+  const pools = groupBy(machines, (machine) => {
+    const own = componentsOn(machine);
+    return kinds.find((kind) => own.every((component) => kind.includes(component))) ?? own;
+  });
+  return [...pools].map(([components, own]) => {
+    const ownPods = components.flatMap((component) => pods[roleOf(component)] ?? []);
+    const cpuCores = sum(ownPods.map(({ cpu }) => cpu));
+    const memoryBytes = sum(ownPods.map(({ memory }) => parseKubernetesQuantity(memory) ?? 0));
+    const node = ownPods[0]?.node ?? smallestNodeFor({ cpuCores, memoryBytes });
+    const zones = hasZones ? [...groupBy(own, ({ zone }) => zone)] : [];
+    return {
+      components,
+      labels: pools.size > 1 ? { [poolKey]: components.join('-') } : {},
+      count: own.length,
+      byZone: Object.fromEntries(zones.map(([zone, { length }]) => [zone, length])),
+      node: { cores: node.cpuCores, memoryBytes: node.memoryBytes },
+      requests: { cores: cpuCores, memoryBytes },
+    };
+  });
+}
+
+/** Returns the Nodes of the pools, each with what Kubernetes and its DaemonSets leave for Pods. */
+export function nodesOfPools(pools: readonly NodePool[]): KubernetesNode[] {
+  return pools.flatMap(({ components, labels, count, byZone, node }) => {
+    const zones = Object.entries(byZone).flatMap(([zone, nodes]) => Array<string>(nodes).fill(zone));
+    const allocatable = podShareOf({ cpuCores: node.cores, memoryBytes: node.memoryBytes });
+    return Array.from({ length: count }, (_, index) => {
+      const [name, zone] = [[...components, index].join('-'), zones[index]];
+      const own = new Map(Object.entries(labels)).set(hostnameKey, name);
+      return { name, labels: zone === undefined ? own : own.set(zoneKey, zone), ...allocatable };
+    });
+  });
+}
+
+/** Returns the first set of which the scheduler can leave a Pod Pending on exactly these pools. */
+export function pendingSetOn(pools: readonly NodePool[], { kubernetes }: Cluster): PodSet | undefined {
+  const onPools = kubernetes && { ...kubernetes, nodes: nodesOfPools(pools) };
+  return onPools?.podSets.find((set) => podOutcomeOf(onPools, set)?.pending.most);
+}

@@ -1,0 +1,45 @@
+/** Asks the scheduler's engine about written files on the pools that come with them. */
+
+import { strict as assert } from 'node:assert';
+import { describeWritten } from '#core/generate/new/cluster-files';
+import { nodesOfPools } from '#core/generate/new/node-pools';
+import { podOutcomeOf } from '#core/input/formats/operator/pod-outcomes';
+import type { NodePool } from '#core/model/results/design-result';
+import type { InputFile } from '#core/workspace/files';
+
+/** Asserts that in every placement all Pods start, and no two of a component share a Node. */
+export function assertStarts(files: readonly InputFile[], pools: readonly NodePool[]): void {
+  const { kubernetes } = describeWritten(files).source.cluster;
+  assert.ok(kubernetes && kubernetes.podSets.length >= 3);
+  const onPools = { ...kubernetes, nodes: nodesOfPools(pools) };
+  for (const set of onPools.podSets) {
+    const { pending, mostOnNode, isComplete } = podOutcomeOf(onPools, set) ?? {};
+    assert.deepEqual([set.name, pending?.most, mostOnNode, isComplete], [set.name, 0, 1, true]);
+  }
+}
+
+const machines = `catalogue: # example prices
+  - { name: small, cpu: 8, memory: 16 GiB, disk: 500 GB, price: 0.3 USD/h, for: [pd, tiproxy, monitoring] }
+  - { name: big, cpu: 48, memory: 192 GiB, disk: 1 TB, price: 1 USD/h }`;
+
+/** Plans whose designs have every component between them, each with the pools besides those of PD, TiDB and TiKV. */
+export const plansWithPools = [
+  [
+    'three zones',
+    'monitoring',
+    `workload: { data: 2 TB, qps: 20k }\nobjectives: { survive: zone }\n${machines}`,
+  ],
+  [
+    'three regions with TiFlash',
+    'tiflash monitoring',
+    `workload: { qps: 2000, tables: [{ rows: 1e9, row: 200 B, tiflash: 2 }] }\nobjectives: { survive: region }\n${machines}`,
+  ],
+  [
+    'TiFlash on S3, TiProxy and TiCDC',
+    'tiflash-write tiflash-compute tiproxy ticdc monitoring',
+    `workload: { qps: 2000, cdc: all, tables: [{ rows: 5e10, row: 200 B, tiflash: 2 }] }
+proxy: tiproxy
+prices: { s3: 0.001 USD/GB/month }
+${machines}`,
+  ],
+] as const;
