@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { nodeList } from '../../core/test/examples/node-list';
 import type { Figure } from './figures';
 import { topology } from './topologies';
 
@@ -66,6 +67,48 @@ const application = Object.entries({
 
 const cpuHook = `process.on('exit', () => { const { user, system } = process.cpuUsage(); console.error(user + system); });`;
 
+/** Returns the CPU time of `check` for some paths in `folder`, divided by that for the paths of `base`. */
+function cpuRatios(folder: string, paths: readonly string[], base: readonly string[]): number[] {
+  writeFileSync(join(folder, 'hook.cjs'), cpuHook);
+  const cpuTimeOf = (names: readonly string[]) => {
+    const args = [
+      '-r',
+      join(folder, 'hook.cjs'),
+      'dist/cli.cjs',
+      'check',
+      ...names.map((name) => join(folder, name)),
+      '--format',
+      'json',
+    ];
+    const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
+    if (!stdout.includes('"tidbcluster"')) throw new Error('the manifest was not checked');
+    return Number(stderr);
+  };
+  return Array.from({ length: runs }, () => cpuTimeOf(paths) / cpuTimeOf(base));
+}
+
+/** Measures `check` of 150 Pods with 1,000 Nodes, as a multiple of the CPU time without the Nodes. */
+export async function measureNodes(): Promise<Figure[]> {
+  const folder = mkdtempSync(join(tmpdir(), 'regionwise-nodes-'));
+  try {
+    const spread =
+      '  topologySpreadConstraints: [{ topologyKey: topology.kubernetes.io/zone }, { topologyKey: kubernetes.io/hostname }]\n';
+    const large = manifest
+      .replace('tikv: { replicas: 3', 'tikv: { replicas: 120')
+      .replace('replicas: 2', 'replicas: 27')
+      .replaceAll('config: {}', '$&, limits: { cpu: 8, memory: 32Gi }');
+    writeFileSync(join(folder, 'shop.yaml'), large + spread);
+    const pools = [8, 16, 32, 64].map((cpu) => ({ name: `c${cpu}`, cpu, zones: { a: 84, b: 83, c: 83 } }));
+    writeFileSync(join(folder, 'nodes.json'), nodeList(pools).text);
+    const values = cpuRatios(folder, ['shop.yaml', 'nodes.json'], ['shop.yaml']);
+    return [
+      { name: 'check of 150 Pods with 1,000 Nodes, against the manifest alone', unit: '×', aim: 2, values },
+    ];
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
 /** Measures `check` of one manifest among 3,000 unrelated files, as a multiple of the CPU time of that manifest alone. */
 export async function measureTree(): Promise<Figure[]> {
   const folder = mkdtempSync(join(tmpdir(), 'regionwise-tree-'));
@@ -76,17 +119,7 @@ export async function measureTree(): Promise<Figure[]> {
     }
     mkdirSync(join(folder, 'db'));
     writeFileSync(join(folder, 'db/shop.yaml'), manifest);
-    writeFileSync(join(folder, 'hook.cjs'), cpuHook);
-    const cpuTimeOf = (path: string) => {
-      const args = ['-r', join(folder, 'hook.cjs'), 'dist/cli.cjs', 'check', path, '--format', 'json'];
-      const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
-      if (!stdout.includes('"tidbcluster"')) throw new Error('the manifest was not checked');
-      return Number(stderr);
-    };
-    const values = Array.from(
-      { length: runs },
-      () => cpuTimeOf(folder) / cpuTimeOf(join(folder, 'db/shop.yaml')),
-    );
+    const values = cpuRatios(folder, ['.'], ['db/shop.yaml']);
     return [
       { name: 'check among 3,000 unrelated files, against the manifest alone', unit: '×', aim: 3, values },
     ];

@@ -16,7 +16,7 @@ import { measureExactness } from './exactness';
 import { type Figure, print } from './figures';
 import { caseFiles, ownFiles } from './files';
 import { measureFirstFrame } from './first-frame';
-import { measureFolder, measureTree } from './folder';
+import { measureFolder, measureNodes, measureTree } from './folder';
 import { measureSamples, measureSchemaImport } from './import';
 import { measureInputs } from './inputs';
 import { measureAnswers, measureBareLenses, measureKeys, measureOpen, measureStart } from './language-server';
@@ -62,6 +62,7 @@ async function main(words: readonly string[]): Promise<void> {
     { name: 'hint', run: measureEditHint },
     { name: 'busy', run: measureBusy },
     { name: 'folder', run: measureFolder },
+    { name: 'nodes', run: measureNodes },
     { name: 'tree', run: measureTree },
     { name: 'policies', run: async () => measurePolicies() },
     { name: 'matrix', run: async () => measureMatrix() },

@@ -9,6 +9,7 @@ import { pd } from './pd';
 import { pdHttp } from './pd-http';
 import { pdStates } from './pd-states';
 import { pdVerdicts } from './pd-verdicts';
+import { pods } from './pods';
 import { published } from './published';
 import { raftConfchange } from './raft/confchange';
 import { raftInteraction } from './raft/interaction';
@@ -29,6 +30,7 @@ export const suites: ReadonlyMap<string, Suite> = new Map([
   ['pd-states', pdStates],
   ['pd-verdicts', pdVerdicts],
   ['tikv-config', tikvConfig],
+  ['pods', pods],
   ['tidb', tidb],
   ['cluster', cluster],
   ['tiup', tiup],

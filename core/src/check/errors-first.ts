@@ -10,6 +10,7 @@ import { rendered } from '../base/messages/rendered';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesWithNodesOf } from '../input/cluster/described-in';
 import { dumpCode } from '../input/formats/pd/messages';
+import { startTroubleOf } from '../model/description/pods/pending';
 import { type AnswerOutcome, nowCondition } from '../model/results/outcome';
 import type { Warned } from '../model/results/results';
 import { trouble, withCheck } from '../model/results/verdict';
@@ -37,7 +38,18 @@ export function errorsFirst(
   language: Language,
   unread = unreadFiles(cluster, workspace),
 ): AnswerOutcome {
-  const outcome = withFilesCondition(plainOutcome, cluster, workspace, language, unread);
+  const start = startTroubleOf(cluster);
+  const started = start
+    ? rendered<AnswerOutcome>(
+        withCheck(
+          plainOutcome,
+          { what: 'pods', trouble: trouble(start.status, start.text) },
+          plainOutcome.decidedBy !== nowCondition,
+        ),
+        language,
+      )
+    : plainOutcome;
+  const outcome = withFilesCondition(started, cluster, workspace, language, unread);
   return namedAsBase(withPatchCondition(outcome, cluster, workspace, language), cluster, workspace, language);
 }
 

@@ -104,7 +104,14 @@ describe('why on the command line', () => {
     const parse = (...args: string[]) => JSON.parse(why('--format', 'json', ...args).out) as WhyResult;
     const common = ['schema', 'outcome', 'cluster', 'path', 'question', 'failed', 'verdict', 'next'];
     const overall = parse();
-    assert.deepEqual(Object.keys(overall), [...common, 'overall', 'assumptions', 'symptoms', 'compared']);
+    assert.deepEqual(Object.keys(overall), [
+      ...common,
+      'overall',
+      'assumptions',
+      'symptoms',
+      'compared',
+      'notUp',
+    ]);
     assert.equal(overall.schema, 'regionwise/why/1');
     assert.deepEqual(overall.overall?.regions, { source: 'dump', count: 1, well: 0, helped: 0, stuck: 1 });
     const [blocked] = overall.overall?.blockedBy ?? [];

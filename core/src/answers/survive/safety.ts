@@ -11,6 +11,7 @@ import { stateGapOf } from '../../input/formats/pd/state-gap';
 import { uncheckedLoad } from '../../model/capacity/load-assumptions';
 import { absentNodes } from '../../model/description/absent-nodes';
 import type { FailureDomain } from '../../model/description/failures/levels';
+import { startTroubleOf } from '../../model/description/pods/pending';
 import { levelWord, partName } from '../../model/results/names';
 import type { Safety } from '../../model/results/safety';
 import { stopsService } from '../../model/results/service';
@@ -31,6 +32,7 @@ const messages = {
   unknown: tr('It is not known whether the cluster survives the loss of one {level}: {why}.'),
   down: tr('Already down: {names}.'),
   onlyIf: tr('it does if {condition}'),
+  pending: tr('some Pods may find no Node, and stay Pending'),
   unknownLevel: tr('the {level} of the stores is unknown'),
   missing: tr('the files lack {missing}'),
 };
@@ -137,6 +139,8 @@ function missingFactIn(
 ): Message | undefined {
   const missing = byRole.stores.length === 0 ? ['TiKV'] : cluster.missing;
   if (missing.length > 0) return message(messages.missing, { missing: listOf(missing) });
+  const start = startTroubleOf(cluster.source.cluster);
+  if (start !== undefined && start.status !== 'warning') return message(messages.pending);
   const gap = stateGapOf(asDeployed(cluster.source.cluster));
   if (gap !== undefined) return gap;
   if (isUnknown) return message(messages.unknownLevel, { level: levelWord(level) });

@@ -17,7 +17,7 @@ export interface Range {
 }
 
 export interface ZoneCount extends Range {
-  /** The count in one allowed placement, which is as even as any. */
+  /** The count in the most even of the allowed placements. */
   readonly even: number;
 }
 

@@ -1,6 +1,8 @@
 /** Says what holds for a cluster's Pods wherever kube-scheduler may put them. It has no scoring. */
 
 import { groupBy } from '../../base/collections/maps';
+import { remembered } from '../../base/collections/remembered';
+import { sum } from '../../base/collections/sum';
 import { boundsOf, type Problem } from './bounds';
 import { isByHost, refusalOfEmpty } from './filters';
 import { hostnameKey, type KubernetesNode, type NodeGroup, type Pod } from './model';
@@ -24,12 +26,21 @@ export function outcomesOf(problem: Problem): ReadonlyMap<Workload, Outcome | un
 }
 
 /** Splits the workloads where they neither select one another nor compete for the resources of a Node. */
-function independentParts({ workloads, groups }: Problem): Workload[][] {
-  const scarce = groups.filter(
-    (group) => (group.node.cpuCores ?? group.node.memoryBytes) !== undefined && !isAmple(group, workloads),
-  );
+function independentParts(problem: Problem): Workload[][] {
+  const { workloads, groups } = problem;
   const mayUse = (pod: Pod, { node, pods }: NodeGroup) =>
     pod.cpuCores + pod.memoryBytes > 0 && (pods.includes(pod) || !refusalOfEmpty(pod, node));
+  const mostOnNode = remembered((workload: Workload) => boundsOf(problem, workload, []).mostOnNode);
+  const mayRunOut = (group: NodeGroup, resource: 'cpuCores' | 'memoryBytes') =>
+    sum(
+      workloads.map((one) =>
+        mayUse(one.pod, group) ? one.pod[resource] * (mostOnNode(one) + one.runsOn.length) : 0,
+      ),
+    ) > (group.node[resource] ?? Infinity);
+  const scarce = groups.filter(
+    (group) =>
+      !isAmple(group, workloads) && (mayRunOut(group, 'cpuCores') || mayRunOut(group, 'memoryBytes')),
+  );
   const affects = (one: Pod, other: Pod) =>
     termsOf(one).some((term) => selects(term, other)) ||
     scarce.some((group) => mayUse(one, group) && mayUse(other, group));

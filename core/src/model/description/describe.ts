@@ -41,6 +41,8 @@ import { hardwareOf, type NodeHardware } from './hardware';
 import { likelyCluster, unknownFactMessages } from './likely';
 import { messages } from './messages';
 import { deadMembers, guessedMachines, type Node, nodesOf } from './nodes';
+import { schedulingAssumptions } from './pods/assumptions';
+import { withoutPendingPods } from './pods/pending';
 import { type RegionSource, regionSource } from './regions';
 import { rulesOf } from './rules';
 import { type DiskReserve, diskReserveOf } from './settings/disk-reserve';
@@ -168,7 +170,9 @@ export function describeCluster(cluster: Cluster, plan?: Plan): Description {
 function describeAnew(written: Cluster, plan: Plan | undefined): Description {
   const standings = standingsOf(written);
   // Merge the dumps into the cluster, and fill in likely values for what an import did not see.
-  const likely = withUnnamedZones(likelyCluster(withDumpedMembers(asRunning(written)), standings));
+  const likely = withUnnamedZones(
+    likelyCluster(withDumpedMembers(asRunning(withoutPendingPods(written))), standings),
+  );
   const cluster = standings.locationLabels === 'unknown' ? likely : withZonesUnknownToPd(likely);
   const statedConfig = pdConfigOf(cluster);
   const version = cluster.version.value;
@@ -263,6 +267,7 @@ function describeAnew(written: Cluster, plan: Plan | undefined): Description {
     ...(machinesZonedBySubnet > 0 ? [message(messages.bySubnet, { count: machinesZonedBySubnet })] : []),
     ...versionRangeMessages(version),
     ...(podsWithAssumedZone(cluster).length > 0 ? [message(messages.podsInTurn)] : []),
+    ...schedulingAssumptions(written),
     ...unlistedAssumption(tables),
     ...spreadAssumption(minUnlabelledReplicas, nodes, config.replication.locationLabels),
   ];

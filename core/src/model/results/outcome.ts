@@ -47,6 +47,7 @@ export type ConditionName =
   // These are about the files and the present state.
   | 'files'
   | 'patches'
+  | 'pods'
   | 'now'
   | 'states'
   | 'zones'

@@ -1,11 +1,14 @@
 import { tr } from '../../base/messages/message';
 import { setPath } from '../../base/text/edit/edit';
 import type { Place } from '../../base/text/tree/node';
+import { selects } from '../../engines/scheduler/selectors';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { PodSet, Zones } from '../../input/cluster/pod-set';
+import { componentKey } from '../../input/formats/operator/pod-labels';
 import { isZoneKey } from '../../input/formats/operator/scheduling';
 import { choiceFix, listed, related } from '../messages';
 import type { Fix, Rule, Violation } from '../rule';
+import { selectorFix } from './idle-constraint';
 import { podSetsOf } from './pod-sets';
 
 /**
@@ -28,12 +31,19 @@ export const noSpread: Rule = {
         ineffectiveAntiAffinity: unmatchedAntiAffinity,
         preferredAntiAffinity,
       } = set.scheduling;
-      if (spread.length > 0 || isPlacedByZones(zones, hasSeveralTiKVSets)) continue;
+      // `k8s/idle-constraint` reports a spread that selects other Pods.
+      if (spread.length + set.constraints.spread.length > 0 || isPlacedByZones(zones, hasSeveralTiKVSets))
+        continue;
       if (preferredAntiAffinity !== undefined && set.instances.length > 1)
         yield onlyPreferredViolation(set, preferredAntiAffinity);
       if (isKeptApart) continue;
       if (unmatchedAntiAffinity !== undefined && set.instances.length > 1) {
-        yield unmatchedSelectorViolation(set, unmatchedAntiAffinity);
+        const [term] = [...set.constraints.antiAffinity, ...set.constraints.preferredAntiAffinity];
+        const isForOthers = podSetsOf(cluster).some(({ constraints }) => term && selects(term, constraints));
+        yield {
+          ...unmatchedSelectorViolation(set, unmatchedAntiAffinity),
+          fixes: term && !isForOthers ? selectorFix(cluster, [set], term) : [],
+        };
         continue;
       }
       const found = set.role === 'pd' ? pdViolation(set) : tikvViolation(cluster, set);
@@ -42,7 +52,7 @@ export const noSpread: Rule = {
   },
 };
 
-/** Returns a fix that spreads PD and TiKV over Nodes, and over zones if `location-labels` has a zone key. */
+/** Returns a fix that spreads PD, TiKV and TiDB over Nodes, and over zones if `location-labels` has a zone key. */
 function spreadFix(cluster: Cluster): Fix[] {
   if (cluster.kind !== 'tidbcluster') return [];
   const zoneLevel = cluster.replication.locationLabels.value.find(isZoneKey);
@@ -52,9 +62,12 @@ function spreadFix(cluster: Cluster): Fix[] {
     zoneLevel === undefined ? [] : [zoneLevel === 'zone' ? 'topology.kubernetes.io/zone' : zoneLevel];
   const keys = [...zoneKeys, 'kubernetes.io/hostname'];
   const hasSeveralTiKVSets = podSetsOf(cluster, 'tikv').length > 1;
-  const sets = podSetsOf(cluster, 'pd', 'tikv').filter(
-    ({ scheduling: { spread, apart: isKeptApart, zones } }) =>
-      spread.length === 0 && !isKeptApart && !isPlacedByZones(zones, hasSeveralTiKVSets),
+  const sets = podSetsOf(cluster, 'pd', 'tikv', 'tidb').filter(
+    ({ role, instances, scheduling: { spread, apart: isKeptApart, zones } }) =>
+      (role !== 'tidb' || instances.length > 1) &&
+      spread.length === 0 &&
+      !isKeptApart &&
+      !isPlacedByZones(zones, hasSeveralTiKVSets),
   );
   const constraints = keys.map((topologyKey) => ({ topologyKey }));
   const edits = sets.flatMap(({ pods }) => setPath(pods, ['topologySpreadConstraints'], constraints));
@@ -82,8 +95,11 @@ function onlyPreferredViolation({ name }: PodSet, at: Place): Violation {
   };
 }
 
-function unmatchedSelectorViolation({ name, countAt }: PodSet, at: Place): Violation {
-  const component = name.replace(/^spec\./, '');
+function unmatchedSelectorViolation(
+  { name, countAt, constraints: { labels } }: PodSet,
+  at: Place,
+): Violation {
+  const component = labels.get(componentKey) ?? '';
   return {
     at,
     template: tr(

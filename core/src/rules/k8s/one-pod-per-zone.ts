@@ -1,9 +1,8 @@
 /** Reports Pods that cannot be scheduled, because a required anti-affinity allows only one of them in each zone. */
 
 import { tr } from '../../base/messages/message';
-import { unnamedZones } from '../../input/formats/operator/pod-outcomes';
+import { type PendingPods, pendingPodsOf } from '../../model/description/pods/pending';
 import type { Rule } from '../rule';
-import { podSetsOf } from './pod-sets';
 
 const messages = {
   named: tr(
@@ -14,6 +13,15 @@ const messages = {
   ),
 };
 
+/** Returns true if each zone runs one of the Pods, and their own anti-affinity refuses the others. */
+export function isOnePerZone({ set, outcome: { zones, pending } }: PendingPods): boolean {
+  return (
+    set.scheduling.onePerZone !== undefined &&
+    zones.size > 0 &&
+    set.instances.length - pending.most === zones.size
+  );
+}
+
 export const onePodPerZone: Rule = {
   code: 'k8s/one-pod-per-zone',
   severity: 'warning',
@@ -21,12 +29,11 @@ export const onePodPerZone: Rule = {
   onFragments: true,
   title: tr('More Pods than their anti-affinity has zones for'),
   check: function* (cluster) {
-    for (const { name, instances, scheduling } of podSetsOf(cluster)) {
-      const { onePerZone, zones: named } = scheduling;
-      const [count, zones] = [instances.length, (named?.values ?? unnamedZones).length];
-      if (onePerZone === undefined || count <= zones) continue;
+    for (const { set, outcome, isCertain: named } of pendingPodsOf(cluster).filter(isOnePerZone)) {
+      const { name, instances, scheduling, countAt } = set;
+      const [count, zones] = [instances.length, outcome.zones.size];
       yield {
-        at: onePerZone.at,
+        at: scheduling.onePerZone?.at ?? countAt,
         severity: named ? 'error' : 'warning',
         template: named ? messages.named : messages.unnamed,
         args: { name, zones, count, pending: count - zones },

@@ -28,8 +28,10 @@ export const spreadKey: Rule = {
     const schedulings = podSetsOf(cluster).map(({ scheduling }) => scheduling);
     const spreadKeys = schedulings.flatMap(({ spread }) => spread);
     const antiAffinityKeys = schedulings.flatMap(({ avoided }) => avoided ?? []);
-    yield* checkTopologyKeys(spreadKeys, messages.inSpread);
-    yield* checkTopologyKeys(antiAffinityKeys, messages.inAntiAffinity);
+    const nodes = cluster.kubernetes?.nodes;
+    const isMissing = ({ topologyKey }: TopologyKey) => !nodes?.some(({ labels }) => labels.has(topologyKey));
+    yield* checkTopologyKeys(spreadKeys.filter(isMissing), messages.inSpread);
+    yield* checkTopologyKeys(antiAffinityKeys.filter(isMissing), messages.inAntiAffinity);
   },
 };
 

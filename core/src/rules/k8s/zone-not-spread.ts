@@ -23,7 +23,8 @@ export const zoneNotSpread: Rule = {
     const [firstConstraint] = spread;
     // Skip the set if its zones are named. If its Pods are not separated in any way, `k8s/no-spread` reports that.
     if (zones !== undefined || (firstConstraint === undefined && !isKeptApart)) return;
-    if (spread.some(({ topologyKey }) => isZoneKey(topologyKey))) return;
+    if (set.scheduling.onePerZone || set.constraints.spread.some(({ topologyKey }) => isZoneKey(topologyKey)))
+      return;
     yield {
       at: set.countAt,
       template: tr(

@@ -129,7 +129,11 @@ describe('the standing of facts, in the files that an import has written', () =>
       const { outcome, overall } = resultOf(why(files));
       const losses = [resultOf(survive(files)), resultOf(simulate(files, { fail: `machine=${hosts[0]}` }))];
       const isShort = copies < wanted;
-      assert.deepEqual([outcome.status, overall?.regions.well === 0], [isShort ? 'warning' : 'ok', isShort]);
+      // The list has no sizes, so it cannot show that nothing else is odd.
+      assert.deepEqual(
+        [outcome.status, overall?.regions.well === 0],
+        [isShort ? 'warning' : 'unknown', isShort],
+      );
       for (const {
         outcome: { status, headline },
       } of losses) {

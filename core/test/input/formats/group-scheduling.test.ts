@@ -24,7 +24,7 @@ spec:
   template: { spec: { overlay: { pod: { spec: { topologySpreadConstraints: [${constraints.join(', ')}] } } } } }
 `);
       assert.deepEqual(
-        kubernetes?.podSets[0]?.scheduling.spread.map(({ topologyKey }) => topologyKey),
+        kubernetes?.podSets[0]?.constraints.spread.map(({ topologyKey }) => topologyKey),
         keys,
       );
     });

@@ -30,7 +30,7 @@ const replies: Readonly<Record<string, unknown>> = {
       rules: [{ group_id: 'pd', id: 'default', role: 'voter', count: 3, location_labels: ['zone'] }],
     },
   ],
-  schedulers: [],
+  schedulers: ['balance-leader-scheduler', 'balance-region-scheduler'],
 };
 
 const hexBytes = Array.from({ length: 256 }, (_, byte) => byte.toString(16).toUpperCase().padStart(2, '0'));

@@ -1,0 +1,94 @@
+/** Says which Pods can stay Pending, and what that does to the cluster. */
+
+import { remembered } from '../../../base/collections/remembered';
+import { type Role, roleName } from '../../../base/facts/roles';
+import { type Message, message, tr } from '../../../base/messages/message';
+import type { Outcome } from '../../../engines/scheduler/outcome';
+import type { Cluster } from '../../../input/cluster/cluster';
+import type { PodSet } from '../../../input/cluster/pod-set';
+import { podOutcomeOf, zoneListsOf } from '../../../input/formats/operator/pod-outcomes';
+
+const messages = {
+  certain: tr('{pending} of {count} {role} would stay Pending'),
+  possible: tr('Up to {pending} of {count} {role} may stay Pending'),
+  unknown: tr('Cannot tell whether every {role} Pod finds a Node'),
+};
+
+export interface PendingPods {
+  readonly set: PodSet;
+  readonly outcome: Outcome;
+  /** True if as many stay Pending in every placement, on Nodes or in zones that the files name. */
+  readonly isCertain: boolean;
+  readonly text: Message;
+}
+
+/** Returns the sets of which some placement leaves a Pod without a Node. */
+export const pendingPodsOf = remembered(({ kubernetes }: Cluster): PendingPods[] =>
+  (kubernetes?.podSets ?? []).flatMap((set) => {
+    const outcome = kubernetes && podOutcomeOf(kubernetes, set);
+    if (!outcome?.pending.most) return [];
+    const { least, most } = outcome.pending;
+    const isCertain =
+      least === most && Boolean(kubernetes?.nodes ?? (kubernetes?.sites?.length || zoneListsOf(set).length));
+    const args = { pending: most, count: set.instances.length, role: roleName(set.role) };
+    return { set, outcome, isCertain, text: message(isCertain ? messages.certain : messages.possible, args) };
+  }),
+);
+
+/** Returns the worst that the scheduler does to the cluster's start, or undefined if every Pod finds a Node. */
+export function startTroubleOf(
+  cluster: Cluster,
+): { readonly status: 'failed' | 'unknown' | 'warning'; readonly text: Message } | undefined {
+  const { kubernetes } = cluster;
+  if (kubernetes === undefined) return undefined;
+  const all = pendingPodsOf(cluster);
+  const fatal = all.find(({ set }) => cannotServe(cluster, set.role));
+  if (fatal) return { status: 'failed', text: fatal.text };
+  const possible = all.find(({ isCertain }) => !isCertain);
+  if (possible) return { status: 'unknown', text: possible.text };
+  const undecided =
+    kubernetes.nodes &&
+    kubernetes.podSets.find(
+      (set) =>
+        set.instances.some((id) => !kubernetes.nodeOfPod?.has(id)) &&
+        !podOutcomeOf(kubernetes, set)?.isComplete,
+    );
+  if (undecided)
+    return { status: 'unknown', text: message(messages.unknown, { role: roleName(undecided.role) }) };
+  return all[0] && { status: 'warning', text: all[0].text };
+}
+
+/** Returns the ids of a role's Pods that never start. A Pod that some output lists keeps the state that it has there. */
+function neverStarted(cluster: Cluster, role?: Role): string[] {
+  const { kubernetes, shown, running } = cluster;
+  const stores = new Set([...(running?.storeOf.keys() ?? [])].map(({ id }) => id));
+  const isListed = (id: string, { role: own }: PodSet) =>
+    kubernetes?.nodeOfPod?.has(id) ||
+    shown?.states.has(id) ||
+    shown?.seenRoles.has(own) ||
+    (own === 'tikv' ? stores.has(id) : stores.size > 0);
+  return pendingPodsOf(cluster).flatMap(({ set, outcome, isCertain }) =>
+    (role ?? set.role) === set.role && (isCertain || kubernetes?.nodes)
+      ? set.instances
+          .filter((id) => !isListed(id, set))
+          .reverse()
+          .slice(0, outcome.pending.least)
+      : [],
+  );
+}
+
+/** TiDB Operator creates no TiKV without a majority of PD, and no TiDB without a store. */
+function cannotServe(cluster: Cluster, role: Role): boolean {
+  const count = cluster.instances.filter((pod) => pod.role === role).length;
+  const started = count - neverStarted(cluster, role).length;
+  return role === 'pd' ? 2 * started <= count : (role === 'tikv' || role === 'tidb') && started === 0;
+}
+
+/** Leaves out the Pods that fit on none of the listed Nodes. A cluster that cannot start stays as it is written. */
+export function withoutPendingPods(cluster: Cluster): Cluster {
+  if (cluster.kubernetes?.nodes === undefined || startTroubleOf(cluster)?.status === 'failed') return cluster;
+  const ids = new Set(neverStarted(cluster));
+  return ids.size === 0
+    ? cluster
+    : { ...cluster, instances: cluster.instances.filter(({ id }) => !ids.has(id)) };
+}
