@@ -55,6 +55,9 @@ describe('the commands that dump a running cluster', () => {
         `${stores}${isOld ? '' : ' --state Up,Offline,Tombstone'} </dev/null > state/store.json`,
       );
       assert.equal(commands.get('rules.json'), `${rules} </dev/null > state/rules.json`);
+      // Only a table of Pods is free of their environment.
+      assert.equal(/ pods -o wide --show-labels </.test(commands.get('pods.txt') ?? ''), text === manifest);
+      for (const file of ['pods.txt', 'nodes.json']) assert.equal(commands.delete(file), text === manifest);
       // Each is read under its name, and none is missing.
       assert.deepEqual(
         [...commands.keys()].map(kindByName).sort(),

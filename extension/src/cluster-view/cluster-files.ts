@@ -75,7 +75,7 @@ export class ClusterFiles {
 
   startWatching(): void {
     if (this.listeners !== undefined) return;
-    const watcher = workspace.createFileSystemWatcher('**/*.{yaml,yml,json,sql}');
+    const watcher = workspace.createFileSystemWatcher('**/*.{yaml,yml,json,sql,txt}');
     // A deleted folder is reported without its files, so a second watcher reports only deletions, of any path.
     const deletions = workspace.createFileSystemWatcher('**', true, true);
     // A newly created file, such as a plan, is not yet a dependency of any answer. So a change on disk also invalidates

@@ -307,7 +307,10 @@ function registerForChanges({ client, connection }: Session): void {
     void connection.client.register(DidChangeConfigurationNotification.type, section);
   }
   if (client.watchesFiles) {
-    const watchers = [{ globPattern: '**/*.{yaml,yml,json,sql,toml}' }];
+    const watchers = [
+      { globPattern: '**/*.{yaml,yml,json,sql,toml}' },
+      { globPattern: '**/state/{pods,nodes}.txt' },
+    ];
     void connection.client.register(DidChangeWatchedFilesNotification.type, { watchers });
   }
 }

@@ -106,7 +106,7 @@ function noteLabels(model: SurvivalModel, note: Note): void {
   );
   if (model.labelsUnknown)
     note(messages.podsUnknown, { levels: unknownPodLabels.join(', '), level: unknownPodLabels[0] ?? '' });
-  if (pods.length > 0) note(messages.pods);
+  if (pods.some(({ kubernetesNode }) => kubernetesNode === undefined)) note(messages.pods);
   for (const level of cluster.standings.storeLabels === 'unknown' ? [] : locationLabels) {
     const unlabelledStores = byRole.stores.filter((node) => {
       return node.address !== undefined && domainOf(node, level) === undefined;

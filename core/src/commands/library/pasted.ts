@@ -28,7 +28,7 @@ import { analyseFile } from '../../workspace/workspace';
 import { askBesideTopology, pastedDumpPath } from './beside-topology';
 import { linkFiles } from './link-files';
 import { type Origin, withOrigins } from './origins';
-import { columnGaps, gapsBesideTopology } from './paste-gaps';
+import { columnGaps, gapsBesideTopology, kubectlGaps } from './paste-gaps';
 
 const messages = {
   missing: tr('{what}: not in the pasted output. {how}'),
@@ -187,20 +187,22 @@ function besideTopology<T extends object>(
 ): Result<T> {
   const candidates = namedFiles.filter(({ path }) => !/\.(?:ya?ml|sql)$/i.test(path));
   const outputs = candidates.flatMap((file) => pastedIn(file) ?? []);
-  if (!options.isWhy) return askBesideTopology(files, outputs, options, command);
   // The import says where a truncated output breaks off.
-  const truncated = outputs.find(({ parts }) => parts.length === 0);
+  const truncated = options.isWhy && outputs.find(({ parts }) => parts.length === 0);
   const refusal = truncated && importFiles([truncated.file], options);
   if (refusal?.ok === false) return refusal;
   const answer = askBesideTopology(files, outputs, options, command);
-  const gaps = [
+  const gapsOfWhy = () => [
     ...gapsBesideTopology(outputs),
     ...candidates
       .filter(
         (file) => !file.state && !outputs.some((output) => output.file === file) && kindOf(file) === 'none',
       )
       .map(({ path }) => message(messages.leftOut, { path })),
-  ].map((gap) => render(gap, options.language));
+  ];
+  const gaps = [...kubectlGaps(files), ...(options.isWhy ? gapsOfWhy() : [])].map((gap) =>
+    render(gap, options.language),
+  );
   if (!answer.ok || gaps.length === 0) return answer;
   const result: T & { readonly warnings?: readonly string[] } = answer.result;
   return {

@@ -76,7 +76,7 @@ export function withControlEdits(proposal: Proposal, changes: ControlEdits): Res
         ok: true,
         result: {
           ...after.result,
-          notes: [...proposal.notes, ...notes],
+          notes: [...after.result.notes, ...notes],
           ...(hasOldPrice && { hasOldPrice }),
         },
       }

@@ -85,7 +85,12 @@ export function whySummary(result: WhyResult, options: SummaryOptions): Summary 
       ...(store ? storeFacts(store) : region ? [question] : []),
     ],
     figures:
-      overall && !isUnseen && !isOnlyOdd && !isGuess && !result.now?.isUpperBound
+      overall &&
+      !isUnseen &&
+      !isOnlyOdd &&
+      !isGuess &&
+      !result.now?.isUpperBound &&
+      result.now?.basis !== 'possible'
         ? regionFigures(overall, language)
         : store
           ? storeFigures(store, language)

@@ -23,6 +23,17 @@ export function placedByLabels(cluster: Cluster, context: RuleContext): boolean 
   return locations.levels.length > 0 && locations.complete && !usesDrAutoSync(cluster, context);
 }
 
+/** Returns true if kubectl shows the Node of every TiKV Pod, and the labels of those Nodes determine where copies go. */
+export function placedByNodes(cluster: Cluster, context: RuleContext): boolean {
+  const listed = cluster.kubernetes?.listedPods;
+  return (
+    listed !== undefined &&
+    context.tikv.every(({ id }) => listed.get(id)?.nodeLabels) &&
+    context.locations.complete &&
+    !usesDrAutoSync(cluster, context)
+  );
+}
+
 /** Returns the coarsest level that has several failure domains. Returns undefined unless `placedByLabels` is true. */
 export function topPlacementLevel(cluster: Cluster, context: RuleContext): LevelWithDomains | undefined {
   return placedByLabels(cluster, context) ? firstSplittingLevel(context.locations) : undefined;

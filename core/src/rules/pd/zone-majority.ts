@@ -2,6 +2,7 @@ import { majorityGroup, survivesAnyOneDomain } from '../../answers/judge/by-coun
 import { majority } from '../../base/facts/majority';
 import { tr } from '../../base/messages/message';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
+import { isZoneLevel } from '../../input/cluster/level-names';
 import type { RuleContext } from '../context';
 import { podSetsOf } from '../k8s/pod-sets';
 import { placedByLabels } from '../labels/levels';
@@ -86,9 +87,27 @@ function violation(
   };
 }
 
-/** Reports a manifest that restricts PD's Pods to one or two zones, so that one zone has the majority. */
+/** Reports a majority that kubectl shows in one zone, or a manifest that restricts PD's Pods to one or two zones. */
 function checkOnKubernetes(cluster: Cluster, context: RuleContext): Violation | undefined {
   const memberCount = context.ofRole('pd').length;
+  const zoneOf = ({ plannedDomains }: Instance) =>
+    plannedDomains?.find(({ key, where }) => where === 'kubectl' && isZoneLevel(key))?.value;
+  const group = memberCount < 3 ? undefined : majorityGroup(context.ofRole('pd'), zoneOf);
+  if (group !== undefined)
+    return {
+      at: group[0].head,
+      severity: 'warning',
+      template: tr(
+        '{count} of {members} PD run in the zone {zone}: {pods}. If it fails, PD has no majority and the whole cluster stops.',
+      ),
+      args: {
+        count: group.length,
+        members: memberCount,
+        zone: zoneOf(group[0]) ?? '',
+        pods: listed(group.map(({ id }) => id)),
+      },
+      topic: 'pd/zone-majority',
+    };
   const sets = podSetsOf(cluster, 'pd');
   const zones = sets.length === 1 ? sets[0]?.scheduling.zones : undefined;
   if (memberCount < 3 || zones === undefined || zones.values.length > 2) return undefined;

@@ -5,8 +5,8 @@
 
 import { maxCopiesInOneDomain, survivesAnyOneDomain } from '../../answers/judge/by-counts';
 import { tr } from '../../base/messages/message';
-import { isolationIndex, topPlacementLevel } from '../labels/levels';
-import { type Domain, domainName, domainPlace } from '../locations';
+import { isolationIndex, placedByNodes, topPlacementLevel } from '../labels/levels';
+import { type Domain, domainName, domainPlace, firstSplittingLevel } from '../locations';
 import { listed, related, relatedForFirstFew } from '../messages';
 import { rulesOfRuleFiles } from '../placement-sets';
 import type { Rule } from '../rule';
@@ -19,7 +19,9 @@ export const tooFewDomains: Rule = {
     const { locations, tikv } = context;
     const { maxReplicas } = cluster.replication;
     const replicas = maxReplicas.value;
-    const level = topPlacementLevel(cluster, context);
+    const level = placedByNodes(cluster, context)
+      ? firstSplittingLevel(locations)
+      : topPlacementLevel(cluster, context);
     if (level === undefined || replicas < 3 || tikv.length < replicas) return;
     const { domains } = level;
     const maxCopiesPerDomain = maxCopiesInOneDomain(domains, replicas);

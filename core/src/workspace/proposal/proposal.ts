@@ -212,7 +212,12 @@ export function reopened(
   if (!proposal.options.growsPools && outgrowsNodes(read, proposal.today.cluster)) {
     const options = { ...proposal.options, growsPools: true };
     return reopened(
-      { ...proposal, options, notes: [...proposal.notes, message(moreNodes)] },
+      {
+        ...proposal,
+        options,
+        notes: [...proposal.notes, message(moreNodes)],
+        caveats: [...(proposal.caveats ?? []), message(moreNodes)],
+      },
       files,
       workspace.files,
     );

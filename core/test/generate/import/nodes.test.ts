@@ -310,7 +310,11 @@ describe('a file that import does not read', () => {
     ],
     ['a manifest', 'apiVersion: pingcap.com/v1alpha1\nkind: TidbCluster\n', /needs no import/],
     ['the values of the Helm chart', values, /helm get manifest/],
-    ['Pods as YAML', 'apiVersion: v1\nitems:\n- apiVersion: v1\n  kind: Pod\n', /-o wide/],
+    [
+      'Pods as YAML that is cut off',
+      'apiVersion: v1\nitems:\n- apiVersion: v1\n  kind: Pod\n',
+      /The YAML breaks off/,
+    ],
     ['other YAML', 'name: x\n', /no known format/],
   ];
   for (const [what, text, wanted] of rows)
