@@ -32,10 +32,14 @@ describe('kubectl get -o json', () => {
       ['NAME', 'STATUS', 'ROLES', 'AGE', 'VERSION', 'LABELS'],
       ['n1', 'Ready', '<none>', '9d', 'v1.30.1', 'a=b'],
     ]);
-    assert.deepEqual(
-      readPasted(list({ kind: 'Node', metadata: { name: 'n1', labels: { a: 'b' } } })),
-      readPasted(table),
-    );
+    for (const text of [table, list({ kind: 'Node', metadata: { name: 'n1', labels: { a: 'b' } } })]) {
+      const read = readPasted(text);
+      assert.ok(read?.ok);
+      assert.deepEqual(
+        read.result.map(({ machines }) => machines),
+        [new Map([['n1', { a: 'b' }]])],
+      );
+    }
   });
 
   it('refuses a truncated list, and ignores unrelated Pods', () => {

@@ -48,7 +48,12 @@ export function readWholeList(text: string): ImportResult {
   return root === undefined ? undefined : readKubectlList(root, 1);
 }
 
-/** Parses each item alone, because a whole list may exceed the limits of the parser. */
+/** The fields that make up most of an item, and that nothing reads. */
+const unusedFields =
+  'annotations|managedFields|images|nodeInfo|addresses|capacity|containers|initContainers|volumes';
+/** The characters after which a batch of items ends, because a whole list may exceed the limits of the parser. */
+const batchLength = 128 * 1024;
+
 function readYamlList(text: string): ImportResult {
   const brokenAt = (offset: number) =>
     importProblem(message(brokenYaml), text.slice(0, offset).split('\n').length);
@@ -58,9 +63,24 @@ function readYamlList(text: string): ImportResult {
   const dash = /^items:\r?\n( *- )/m.exec(text)?.[1] ?? '- ';
   const starts = [...text.matchAll(new RegExp(`^(?:${dash}|[^\\s#])`, 'gm'))];
   const items: Json[] = [];
-  for (const [at, { 0: start, index }] of starts.entries()) {
-    if (start !== dash) continue;
-    const { documents, problems } = parseFile('item.yaml', text.slice(index, starts[at + 1]?.index));
+  const indent = ' '.repeat(dash.length + 2);
+  const unused = new RegExp(
+    `\\n${indent}(?:${unusedFields}):\\r?(?:\\n${indent}[- ][^\\n]*|\\n\\r?(?=\\n))+`,
+    'g',
+  );
+  let batchStart: number | undefined;
+  for (const [at, start] of starts.entries()) {
+    if (start[0] !== dash) continue;
+    const index: number = batchStart ?? start.index;
+    const next = starts[at + 1];
+    batchStart = next?.[0] === dash && next.index - index < batchLength ? index : undefined;
+    if (batchStart !== undefined) continue;
+    const batch = text.slice(index, next?.index);
+    // An unused field may define an anchor.
+    const { documents, problems } = parseFile(
+      'items.yaml',
+      /[:-] &\w/.test(batch) ? batch : batch.replace(unused, ''),
+    );
     if (problems.some(({ code }) => code !== 'yaml/template')) return brokenAt(index);
     items.push(...asArray(toJson(documents[0]?.root, 'kubernetes')));
   }
