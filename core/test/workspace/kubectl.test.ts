@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { stringify } from 'yaml';
 import { outageNow } from '#core/answers/judge/outage-now';
+import { wholeCluster } from '#core/commands/compare/files-to-write';
 import { check, survive } from '#core/index';
 import { describeCluster } from '#core/model/description/describe';
 import type { InputFile } from '#core/workspace/files';
@@ -156,7 +157,16 @@ describe('the Nodes and Pods of kubectl', () => {
     assert.ok(grown);
     assert.match(zonesOf(grown), /^cba[abc]{9}$/);
     assert.equal(grown.notes.length, 1);
+    assert.match(zonesOf(opened(...wholeCluster(today, grown, 'en').files)), /^cba[abc]{9}$/);
   });
+
+  for (const list of [nodes, nodeTable('a1')])
+    it(`gives a written folder the locations and the Nodes of ${list.path}`, () => {
+      const today = opened(manifest(), list, pods('c1 b1 b2'));
+      const copy = opened(...wholeCluster(undefined, today, 'en').files);
+      assert.equal(zonesOf(copy), 'cbb');
+      assert.deepEqual(copy.cluster.kubernetes?.nodes, today.cluster.kubernetes?.nodes);
+    });
 
   it('reuses the lists after a keystroke', () => {
     const { workspace, cluster } = opened(manifest(), nodes, pods('c1 b1 a2'));

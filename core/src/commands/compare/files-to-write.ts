@@ -3,6 +3,7 @@
 import type { Language } from '../../base/messages/message';
 import { copiedFiles } from '../../generate/copy/cluster-files';
 import { copiedDumps } from '../../generate/copy/dumps';
+import { copiedLists } from '../../generate/copy/kubectl-lists';
 import { withSettings } from '../../generate/copy/settings';
 import { isFaithful, withTakenOver } from '../../generate/copy/taken-over';
 import { leaderFileNames } from '../../generate/new/leader-files';
@@ -53,7 +54,9 @@ export function wholeCluster(
   // A scale-out file is written beside today's cluster, and takes over that cluster's facts there too.
   const isPart = version.cluster.kind === 'tiup-scale-out';
   const whole = isPart && 'today' in version ? version.today : version;
-  const files = [...copies, ...copiedDumps(whole.cluster, originals, path)];
+  const [nodes, todaysNodes] = [whole, today].map((one) => one?.cluster.kubernetes?.nodes?.length);
+  const lists = copiedLists(whole.cluster, path, (nodes ?? 0) > (todaysNodes ?? Number.POSITIVE_INFINITY));
+  const files = [...copies, ...copiedDumps(whole.cluster, originals, path), ...lists];
   const workspace = openWorkspace(files);
   const cluster = workspace.clusters.find(
     (one) => one.path === path && (!one.kubernetes || one.name === version.cluster.name),

@@ -82,7 +82,7 @@ export function editedVersion(
     proposal,
     edits,
     caveats: caveatsOf(edited),
-    notes: [...addressNotes(edited), ...edited.notes],
+    notes: [...addressNotes(edited), ...edited.notes.filter((note) => !edited.caveats?.includes(note))],
   };
 }
 

@@ -211,12 +211,13 @@ export function reopened(
   if (read === undefined) return undefined;
   if (!proposal.options.growsPools && outgrowsNodes(read, proposal.today.cluster)) {
     const options = { ...proposal.options, growsPools: true };
+    const note = message(moreNodes);
     return reopened(
       {
         ...proposal,
         options,
-        notes: [...proposal.notes, message(moreNodes)],
-        caveats: [...(proposal.caveats ?? []), message(moreNodes)],
+        notes: [...proposal.notes, note],
+        caveats: [...(proposal.caveats ?? []), note],
       },
       files,
       workspace.files,
