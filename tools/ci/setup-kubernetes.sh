@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs conda-forge's etcd, kube-apiserver and kubectl with micromamba, unless they are there, and prints their folder.
+# Installs conda-forge's etcd, kube-apiserver, kube-scheduler and kubectl with micromamba, unless they are there, and prints their folder.
 # It is below REGIONWISE_KUBERNETES_CACHE, by default below the user's cache folder.
 set -euo pipefail
 

@@ -1,4 +1,4 @@
-/** etcd and kube-apiserver on loopback, with no operator, controller or Node. */
+/** etcd and kube-apiserver on loopback, and kube-scheduler on request. No operator, controller or kubelet runs. */
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { generateKeyPairSync, randomUUID } from 'node:crypto';
 import { once } from 'node:events';
@@ -9,6 +9,9 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 
 const startMs = 120_000;
+
+/** Only Pods that name this scheduler are placed, so those of other checks stay where they are. */
+export const schedulerName = 'under-test';
 
 export interface Run {
   readonly shell?: string;
@@ -22,6 +25,11 @@ async function freePorts(count: number): Promise<number[]> {
   const ports = servers.map((server) => (server.address() as AddressInfo).port);
   await Promise.all(servers.map((server) => once(server.close(), 'close')));
   return ports;
+}
+
+async function killAll(processes: readonly ChildProcess[]): Promise<void> {
+  const running = processes.filter((one) => one.exitCode === null && one.kill('SIGKILL'));
+  await Promise.all(running.map((one) => once(one, 'exit')));
 }
 
 export class ApiServer {
@@ -79,16 +87,26 @@ export class ApiServer {
       'token-auth-file': 'tokens.csv',
       'authorization-mode': 'RBAC',
       'service-cluster-ip-range': '127.77.0.0/24',
-      'disable-admission-plugins': 'ServiceAccount',
+      // No controller would create the accounts, or remove the taint of a new Node.
+      'disable-admission-plugins': 'ServiceAccount,TaintNodesByCondition',
     });
-    const endMs = performance.now() + startMs;
-    while ((await this.run('kubectl get --raw /readyz').catch(() => '')) !== 'ok') {
-      if (performance.now() > endMs || this.processes.some(({ exitCode }) => exitCode !== null))
-        throw new Error(
-          `The servers did not start:\n${readFileSync(join(this.folder, 'log'), 'utf8').slice(-3000)}`,
-        );
-      await setTimeout(500);
-    }
+    await this.until(async () => (await this.run('kubectl get --raw /readyz').catch(() => '')) === 'ok');
+  }
+
+  /** Runs kube-scheduler until `isDone`. It opens no port, and reads all existing objects before it places a Pod. */
+  async schedule(isDone: () => Promise<boolean>): Promise<void> {
+    this.write(
+      'scheduler.json',
+      JSON.stringify({
+        apiVersion: 'kubescheduler.config.k8s.io/v1',
+        kind: 'KubeSchedulerConfiguration',
+        clientConnection: { kubeconfig: this.env.KUBECONFIG },
+        leaderElection: { leaderElect: false },
+        profiles: [{ schedulerName }],
+      }),
+    );
+    this.spawn('kube-scheduler', { config: 'scheduler.json', 'secure-port': '0' });
+    await this.until(isDone).finally(() => killAll(this.processes.splice(-1)));
   }
 
   write(name: string, text: string): void {
@@ -108,9 +126,19 @@ export class ApiServer {
   }
 
   async stop(): Promise<void> {
-    const running = this.processes.filter((one) => one.exitCode === null && one.kill('SIGKILL'));
-    await Promise.all(running.map((one) => once(one, 'exit')));
+    await killAll(this.processes);
     rmSync(this.folder, { recursive: true, force: true });
+  }
+
+  private async until(isDone: () => Promise<boolean>): Promise<void> {
+    const endMs = performance.now() + startMs;
+    while (!(await isDone())) {
+      if (performance.now() > endMs || this.processes.some(({ exitCode }) => exitCode !== null))
+        throw new Error(
+          `A server ended or took too long:\n${readFileSync(join(this.folder, 'log'), 'utf8').slice(-3000)}`,
+        );
+      await setTimeout(500);
+    }
   }
 
   private spawn(program: string, flags: Readonly<Record<string, string>>): void {

@@ -22,7 +22,7 @@ import { partOf } from '../../../tools/mocha/runs';
 import type { ApiServer } from './api-server';
 import { tryReplacingPods } from './moved-pods';
 
-type NamedCheck = readonly [name: string, run: () => Promise<void>];
+export type NamedCheck = readonly [name: string, run: () => Promise<void>];
 
 const shells = ['bash', 'dash'];
 

@@ -1,6 +1,6 @@
 /**
  * Printed kubectl commands against a real API server: `npm run test:kubernetes [-- PATTERN]`. It needs etcd,
- * kube-apiserver and kubectl on PATH, and TiDB Operator's CRDs in $CASES/vectors/crds.
+ * kube-apiserver and kubectl on PATH, and TiDB Operator's CRDs in $CASES/vectors/crds. The full run also needs kube-scheduler.
  */
 
 import { strict as assert } from 'node:assert';
@@ -8,17 +8,23 @@ import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Tally } from '../../../tools/ci/tally';
-import { partOf } from '../../../tools/mocha/runs';
+import { isExhaustive, partOf } from '../../../tools/mocha/runs';
 import { ApiServer } from './api-server';
 import { checks } from './checks';
+import { schedulerChecks } from './scheduler';
 
 async function main(): Promise<void> {
   // docs/internals/ci.md describes this folder, which is not in the repository.
   const crds = resolve(process.env.CASES ?? '../shared', 'vectors/crds');
   const missing = [
-    ...['etcd', 'kube-apiserver', 'kubectl', 'bash', 'dash'].filter(
-      (program) => spawnSync('sh', ['-c', `command -v ${program}`]).status !== 0,
-    ),
+    ...[
+      'etcd',
+      'kube-apiserver',
+      'kubectl',
+      'bash',
+      'dash',
+      ...(isExhaustive ? ['kube-scheduler'] : []),
+    ].filter((program) => spawnSync('sh', ['-c', `command -v ${program}`]).status !== 0),
     ...(existsSync(crds) ? [] : [crds]),
   ];
   assert.ok(missing.length === 0, `Missing: ${missing.join(', ')}. See docs/internals/tests.md.`);
@@ -32,10 +38,11 @@ async function main(): Promise<void> {
     await server.run('kubectl wait crd --all --for=condition=Established --timeout=60s');
     const tally = new Tally('kubernetes');
     const pattern = process.argv[2];
+    const all = [...checks(server), ...(isExhaustive ? schedulerChecks(server) : [])];
     const chosen =
       pattern === undefined
-        ? partOf(checks(server), 4, { keeps: ([name]) => name.includes('secret') })
-        : checks(server).filter(([name]) => new RegExp(pattern).test(name));
+        ? partOf(all, 4, { keeps: ([name]) => name.includes('secret') })
+        : all.filter(([name]) => new RegExp(pattern).test(name));
     for (const [name, check] of chosen) await tally.step(name, check);
     tally.close();
   } finally {

@@ -14,7 +14,7 @@ import {
   type Refusal,
   type SpreadTerm,
 } from './model';
-import { allows, selects, untoleratedTaint } from './selectors';
+import { allows, isClosedTo, selects, untoleratedTaint } from './selectors';
 
 type Filter = (group: NodeGroup) => Refusal | undefined;
 
@@ -44,7 +44,7 @@ export function isByHost({ topologyKey }: PodTerm): boolean {
 export const refusalOfEmpty = rememberedPair((pod: Pod, node: KubernetesNode): Refusal | false => {
   if (!allows(pod.allowedNodes, node)) return { filter: 'node-selector' };
   if (pod.volume && !allows([pod.volume], node)) return { filter: 'volume' };
-  if (node.closed) return { filter: 'closed' };
+  if (isClosedTo(pod, node)) return { filter: 'closed' };
   const taint = untoleratedTaint(pod, node);
   if (taint) return { filter: 'taint', taint };
   const term = pod.spread.find(({ topologyKey }) => !node.labels.has(topologyKey));
@@ -105,7 +105,7 @@ export function countsForSpread(pod: Pod, term: SpreadTerm, node: KubernetesNode
   return (
     pod.spread.every(({ topologyKey }) => node.labels.has(topologyKey)) &&
     (term.ignoresNodeAffinity || allows(pod.allowedNodes, node)) &&
-    !(term.honorsTaints && (node.closed || untoleratedTaint(pod, node)))
+    !(term.honorsTaints && (isClosedTo(pod, node) || untoleratedTaint(pod, node)))
   );
 }
 

@@ -3,12 +3,16 @@
 import { rememberedPair } from '../../base/collections/remembered';
 import type { AllowedNodes, KubernetesNode, Pod, PodTerm, Requirement, Taint } from './model';
 
+/** Kubernetes compares only integers. */
+const integerOf = (text = '') => (/^[+-]?\d+$/.test(text) ? Number(text) : Number.NaN);
+
 /** Returns true if a label's value meets a requirement. The value is undefined if the label is missing. */
 export function meets({ operator, values }: Requirement, value: string | undefined): boolean {
   if (value === undefined) return operator === 'NotIn' || operator === 'DoesNotExist';
   if (operator === 'In' || operator === 'NotIn') return values.includes(value) === (operator === 'In');
-  if (operator === 'Gt') return Number(value) > Number(values[0]);
-  return operator === 'Lt' ? Number(value) < Number(values[0]) : operator === 'Exists';
+  if (operator !== 'Gt' && operator !== 'Lt') return operator === 'Exists';
+  const difference = integerOf(value) - integerOf(values[0]);
+  return operator === 'Gt' ? difference > 0 : difference < 0;
 }
 
 export function allows(terms: AllowedNodes, { name, labels }: KubernetesNode): boolean {
@@ -23,14 +27,23 @@ export const selects = rememberedPair(
     (selector?.every((one) => meets(one, labels.get(one.key))) ?? false),
 );
 
+function tolerates({ tolerations }: Pod, taint: Taint): boolean {
+  return tolerations.some(
+    ({ key, effect, operator, value }) =>
+      (key === '' || key === taint.key) &&
+      (effect === '' || effect === taint.effect) &&
+      (operator === 'Exists' || value === taint.value),
+  );
+}
+
 /** Returns a taint that keeps the Pod off the Node. */
-export function untoleratedTaint({ tolerations }: Pod, { taints }: KubernetesNode): Taint | undefined {
-  const isTolerated = (taint: Taint) =>
-    tolerations.some(
-      ({ key, effect, operator, value }) =>
-        (key === '' || key === taint.key) &&
-        (effect === '' || effect === taint.effect) &&
-        (operator === 'Exists' || value === taint.value),
-    );
-  return taints?.find((taint) => taint.effect !== 'PreferNoSchedule' && !isTolerated(taint));
+export function untoleratedTaint(pod: Pod, { taints }: KubernetesNode): Taint | undefined {
+  return taints?.find((taint) => taint.effect !== 'PreferNoSchedule' && !tolerates(pod, taint));
+}
+
+const cordon: Taint = { key: 'node.kubernetes.io/unschedulable', value: '', effect: 'NoSchedule' };
+
+/** Returns true if the Node's state keeps the Pod off it. A Pod can tolerate a cordon, but never starts on a Node that is down. */
+export function isClosedTo(pod: Pod, { closed }: KubernetesNode): boolean {
+  return closed === 'not-ready' || (closed === 'cordoned' && !tolerates(pod, cordon));
 }
