@@ -113,6 +113,33 @@ describe('the shell functions that replace Pods', () => {
     });
 });
 
+describe('zones_even', () => {
+  const nodes = ['a', 'b', 'c', '']
+    .map((zone) => `n-${zone || 'x'} Ready <none> 9d v1.34.3 ${zone}`)
+    .join('\n');
+  // Each letter is the zone of one Pod. The Node of `x` has no zone, and `-` is Pending.
+  for (const [zones, leaving, status] of [
+    ['abc', '', 0],
+    ['ab', '', 0],
+    ['ccab', '', 0],
+    ['ccab', 'kv-3', 1],
+    ['abcc', 'kv-3', 0],
+    ['aaabbc', '', 1],
+    ['aab', 'kv-10', 1],
+    ['ab-', '', 1],
+    ['abx', '', 1],
+    ['', '', 1],
+  ] as const)
+    it(`exits with ${status} for "${zones}" without "${leaving}"`, () => {
+      const pods = [...zones].map(
+        (zone, at) =>
+          `kv-${at} 1/1 ${zone === '-' ? 'Pending 0 1d <none> <none>' : `Running 1 (2h ago) 1d 10.0.0.1 n-${zone}`} <none> <none>`,
+      );
+      const command = `echo '${['NAME READY', ...pods].join('\n')}' | zones_even zone 3 ${leaving} >/dev/null`;
+      assert.deepEqual(run(command, nodes), [`${status} `, `${status} `]);
+    });
+});
+
 describe('the commands of a recovery', () => {
   it('are valid for a shell', () => {
     const { status, stderr } = spawnSync('sh', ['-n'], { input: allLines().join('\n'), encoding: 'utf8' });

@@ -21,7 +21,7 @@ import { leaderScriptText } from '#core/generate/new/leader-files';
 import type { SimulateResult } from '#core/model/results/results';
 import type { WhyResult } from '#core/model/results/why-result';
 import { filesOf, pairs, runningFilesOf } from '../../core/test/answers/change/drawn';
-import { groups, moves, tidbCluster } from '../../core/test/answers/change/moved-pods';
+import { groups, moves, tidbCluster, zone } from '../../core/test/answers/change/moved-pods';
 import { inputFiles, rule, runbookOf } from '../../core/test/answers/change/written';
 import { describedIn, edited } from '../../core/test/generate/reshape/clusters';
 import { collectText } from '../../server/src/cli/output/collect-text';
@@ -102,7 +102,12 @@ describe('shellcheck', function () {
   });
 
   it('passes the commands that replace Pods', () => {
+    const spread = (tikv: number) =>
+      tidbCluster({ tikv, pod: { topologySpreadConstraints: [{ topologyKey: zone }] } });
+    assertClean(planScript(runbookOf(spread(6), spread(3))));
     const lost = [
+      [spread(6), 'zone=zone-a'],
+      [spread(6), 'zone=zone-a,zone=zone-b'],
       [tidbCluster({}), 'store=orders-tikv-0,pd=orders-pd-0'],
       [groups({}), 'store=kv-tikv-0'],
     ] as const;

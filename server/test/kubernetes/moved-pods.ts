@@ -3,6 +3,7 @@ import { strict as assert } from 'node:assert';
 import type { Action } from '#core/answers/actions/action';
 import {
   deleteNode,
+  deleteNodesOfZone,
   replaceLostInstance,
   replaceLostMember,
   replaceLostStore,
@@ -10,6 +11,8 @@ import {
   replacePendingInstance,
   replacePendingMember,
 } from '#core/answers/actions/pod-replacement';
+import { setupLines } from '#core/answers/actions/setup';
+import { rendered, type Words } from '#core/base/messages/rendered';
 import type { Json } from '#core/base/text/json/value';
 import { yamlOf } from '../../../core/test/answers/change/manifest-pairs';
 import type { ApiServer } from './api-server';
@@ -110,4 +113,35 @@ export async function tryReplacingPods(server: ApiServer): Promise<void> {
     assert.equal(`${before.filter((line) => !after.includes(line))}`, deleted, script);
     before = after;
   }
+  await tryZoneCheck(server, namespace);
+}
+
+/** Runs `zones_even` on kubectl's own tables. Two Pods are in the zone `x`, and one is in `z`. */
+async function tryZoneCheck(server: ApiServer, namespace: string): Promise<void> {
+  const access = { platform: 'kubernetes', cluster: 'db', namespace, version: '' } as const;
+  const objects = ['x1', 'x2', 'z1'].flatMap((name): Json[] => {
+    const metadata = { name, labels: { site: name.charAt(0) } };
+    return [
+      { apiVersion: 'v1', kind: 'Node', metadata },
+      {
+        apiVersion: 'v1',
+        kind: 'Pod',
+        metadata,
+        spec: { nodeName: name, containers: [{ name, image: 'none' }] },
+      },
+    ];
+  });
+  const check = `kubectl get -n ${namespace} pod -l site -o wide | zones_even site 2`;
+  const script = [
+    `kubectl create -n ${namespace} --validate=false -f -`,
+    `kubectl patch -n ${namespace} pod x1 x2 z1 --subresource status -p '{"status":{"phase":"Running"}}'`,
+    ...rendered<Words[]>(setupLines({ commands: [check], access }), 'en'),
+    `${check} x2 && echo even`,
+    `${check} z1 2>/dev/null || echo uneven`,
+    ...['x', 'z'].flatMap((zone) => deleteNodesOfZone('site', zone, '').commands(access)),
+  ];
+  assert.match(
+    await server.run(script.join('\n'), { input: yamlOf(objects) }),
+    /^even$.*^uneven$.*"z1" deleted/ms,
+  );
 }

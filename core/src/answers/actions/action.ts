@@ -20,6 +20,8 @@ export interface ClusterAccess {
   readonly namespace?: string;
   /** The namespace of each Pod that is outside `namespace`, by the Pod's id. */
   readonly podNamespaces?: ReadonlyMap<string, string>;
+  /** The shell variables that commands have in place of guessed Pods, by the Pod's id. */
+  readonly podVariables?: ReadonlyMap<string, string>;
   readonly version: string;
   /** A PD member that is up, as `ADDR:PORT`. On Kubernetes it is the id of the member's Pod. */
   readonly pdAddress?: string;

@@ -4,12 +4,11 @@
  */
 
 import { tr } from '../../base/messages/message';
-import type { Action } from './action';
+import type { Action, ClusterAccess } from './action';
 import { withRevived } from './action';
 import { kubectl, podCommands, scaleCommand, workloadOf } from './kubectl';
-import { commandsByNamespace, podName } from './pods';
+import { commandsByNamespace, podWord } from './pods';
 import { idsOf, irreversible, type NodeName, withRecovery } from './processes';
-import { shellWord } from './shell';
 import { removeNodes, scaleOutCommands } from './tiup';
 
 export const scaleOutEndsWithError = tr(
@@ -40,15 +39,15 @@ export function drainStores(stores: readonly NodeName[]): Action {
  */
 export function recreatePodsEmpty(pods: readonly NodeName[]): Action {
   const ids = idsOf(pods);
-  const claimsOf = (namespacePods: readonly NodeName[]) =>
+  const claimsOf = (access: ClusterAccess, namespacePods: readonly NodeName[]) =>
     namespacePods.flatMap(({ id, role }) => {
-      if (role === 'tiflash') return `data0-${podName(id)}`;
-      return role === 'pd' || role === 'tikv' ? `${role}-${podName(id)}` : [];
+      if (role === 'tiflash') return podWord(access, id, 'data0-');
+      return role === 'pd' || role === 'tikv' ? podWord(access, id, `${role}-`) : [];
     });
   return {
     commands: (access) => [
       ...commandsByNamespace(access, pods, (namespaceAccess, namespacePods) => {
-        const claims = claimsOf(namespacePods).map(shellWord).join(' ');
+        const claims = claimsOf(access, namespacePods).join(' ');
         return claims === '' ? [] : kubectl(namespaceAccess, 'delete pvc', `${claims} --wait=false`);
       }),
       // A Pod on a dead Node never confirms its termination, so the deletion is forced.

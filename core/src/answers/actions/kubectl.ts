@@ -13,7 +13,7 @@ import {
 } from '../../model/difference/kubectl-objects';
 import { type Action, type ActionResult, type ClusterAccess, type ClusterState, withEntry } from './action';
 import { checkEncryptedStart, noWayBack, rollbackStateWithKeys } from './encryption/starts';
-import { commandsByNamespace, podName } from './pods';
+import { commandsByNamespace, podWord } from './pods';
 import { type Secrets, SecretVariables } from './secret-variables';
 import { shellWord, wordOrVariable } from './shell';
 
@@ -53,7 +53,7 @@ export function podCommands(
       kubectl(
         namespaceAccess,
         verb,
-        `${pods.map(({ id }) => shellWord(podName(id))).join(' ')} ${flags}`.trim(),
+        `${[...new Set(pods.map(({ id }) => podWord(access, id)))].join(' ')} ${flags}`.trim(),
       ),
   );
 }

@@ -2,7 +2,7 @@
 
 import { atLeast } from '../../base/facts/versions';
 import type { ClusterAccess } from './action';
-import { accessForPod, podAddress, podName } from './pods';
+import { accessForPod, pdPodName, podAddressWord } from './pods';
 import { hostPort, shellWord, withHereDocument, wordOrVariable } from './shell';
 
 /** Returns the flags for the client certificate. Sources: TiUP's `pkg/cluster/spec`, TiDB Operator's mounts for PD. */
@@ -20,8 +20,8 @@ export function pdUrl({ platform, pdAddress = '', hasTls }: ClusterAccess): stri
 
 /** Returns the prefix that runs a command inside PD's Pod. `flags` are for `kubectl exec`. */
 export function execInPdPod(access: ClusterAccess, flags = ''): string {
-  const { namespace, pdAddress = '' } = accessForPod(access, access.pdAddress);
-  return `kubectl exec${flags} -n ${wordOrVariable('NAMESPACE', namespace)} ${wordOrVariable('PD', podName(pdAddress))} --`;
+  const { namespace } = accessForPod(access, access.pdAddress);
+  return `kubectl exec${flags} -n ${wordOrVariable('NAMESPACE', namespace)} ${wordOrVariable('PD', pdPodName(access))} --`;
 }
 
 /**
@@ -83,11 +83,12 @@ export interface StoreName {
  * Returns PD's ids of the stores as one comma-separated word. If an id is unknown, the shell function `store_id` from
  * `setup.ts` asks PD when the command runs.
  */
-export function storeIdsWord({ platform }: ClusterAccess, stores: readonly StoreName[]): string {
-  const addressOf = platform === 'kubernetes' ? podAddress : hostPort;
-  return stores.every(({ id }) => id !== undefined)
+export function storeIdsWord(access: ClusterAccess, stores: readonly StoreName[]): string {
+  const addressOf = (address: string) =>
+    access.platform === 'kubernetes' ? podAddressWord(access, address) : shellWord(hostPort(address));
+  return stores.every(({ id, address }) => id !== undefined && !access.podVariables?.has(address))
     ? stores.map(({ id }) => id).join(',')
-    : `"$(store_id ${stores.map(({ address }) => shellWord(addressOf(address))).join(' ')})"`;
+    : `"$(store_id ${stores.map(({ address }) => addressOf(address)).join(' ')})"`;
 }
 
 /** Returns TiUP's stores as arguments for the shell function `store_values` and its callers. */

@@ -9,7 +9,7 @@ import { withRevived } from './action';
 import { deleteClaims, kubectl, podCommands, scalePods, workloadOf } from './kubectl';
 import { splitHostPort } from './mysql';
 import { execInPdPod, pdCommand, pdUrl, tlsFlags } from './pd-ctl';
-import { accessForPod, podName } from './pods';
+import { accessForPod, pdPodName, podWord } from './pods';
 import { irreversible, isRunning, withRecovery } from './processes';
 import { shellWord, withOutputCheck, wordOrVariable } from './shell';
 import { nodesFlag, tiupCommand } from './tiup';
@@ -53,7 +53,7 @@ export function forceNewCluster(member: string): Action {
     ...podCommands(access, 'annotate pod', [member], 'runmode=debug --overwrite'),
     `until ${execInPdPod(access)} grep runmode /etc/podinfo/annotations; do sleep 5; done`,
     `${execInPdPod(access)} kill -s TERM 1`,
-    `until ${kubectl(accessForPod(access, member), 'logs', shellWord(podName(member)))} | grep 'entering debug mode'; do sleep 5; done`,
+    `until ${kubectl(accessForPod(access, member), 'logs', podWord(access, member))} | grep 'entering debug mode'; do sleep 5; done`,
     `${execInPdPod(access)} sh -c 'sed "s|tail -f /dev/null|:|; s|^exec /pd-server|& --force-new-cluster|" /usr/local/bin/pd_start_script.sh > /tmp/force.sh; sh /tmp/force.sh > /tmp/force.log 2>&1 &'`,
     waitForPd,
   ];
@@ -125,7 +125,7 @@ export function recoverPd(from: 'old-member' | 'empty'): Action {
       const copyIntoPod = kubectl(
         accessForPod(access, access.pdAddress),
         'cp',
-        `"\${PD_RECOVER:?}" ${wordOrVariable('PD', podName(access.pdAddress ?? ''))}:/tmp/pd-recover`,
+        `"\${PD_RECOVER:?}" ${wordOrVariable('PD', pdPodName(access))}:/tmp/pd-recover`,
       );
       return [
         ...(isKubernetes ? [copyIntoPod] : []),

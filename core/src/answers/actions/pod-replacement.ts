@@ -7,7 +7,7 @@ import { message, tr } from '../../base/messages/message';
 import { type Action, type ClusterAccess, withRevived } from './action';
 import { kubectl, type PodWorkload, podCommands, selector } from './kubectl';
 import { pdCommand } from './pd-ctl';
-import { accessForPod, podAddress, podName } from './pods';
+import { accessForPod, podAddressWord, podName, podWord } from './pods';
 import { shellWord, wordOrVariable } from './shell';
 
 const dataDeleted = tr('The nodes’ data is deleted.');
@@ -22,7 +22,7 @@ function replacing(ids: readonly string[], commands: Action['commands'], dataOf 
 
 /** Returns one command that deletes a Pod and all its claims, but only if `condition` succeeds. */
 function recreation(access: ClusterAccess, id: string, condition: string, flags = ''): string {
-  const claims = shellWord(`tidb.pingcap.com/pod-name=${podName(id)}`);
+  const claims = podWord(access, id, 'tidb.pingcap.com/pod-name=');
   return [
     condition,
     kubectl(accessForPod(access, id), 'delete pvc', `-l ${claims} --wait=false`),
@@ -30,8 +30,8 @@ function recreation(access: ClusterAccess, id: string, condition: string, flags 
   ].join(' &&\n  ');
 }
 
-function memberDeletion(id: string): string {
-  return pdCommand(`member delete name "$(member_name ${shellWord(podName(id))})"`);
+function memberDeletion(access: ClusterAccess, id: string): string {
+  return pdCommand(`member delete name "$(member_name ${podWord(access, id)})"`);
 }
 
 /** A Pod on a dead Node never confirms its termination, so its deletion is forced. */
@@ -39,13 +39,13 @@ const forced = '--force --ignore-not-found';
 
 /** Returns an action that replaces the Pod of a dead PD member. */
 export function replaceLostMember(id: string): Action {
-  return replacing([id], (access) => [recreation(access, id, memberDeletion(id), forced)]);
+  return replacing([id], (access) => [recreation(access, id, memberDeletion(access, id), forced)]);
 }
 
 /** Returns an action that replaces the Pod of a dead store. It does nothing until the store is Tombstone. */
 export function replaceLostStore(id: string): Action {
   return replacing([id], (access) => [
-    recreation(access, id, `store_gone ${shellWord(podAddress(id))}`, forced),
+    recreation(access, id, `store_gone ${podAddressWord(access, id)}`, forced),
   ]);
 }
 
@@ -62,13 +62,21 @@ export const deleteNode: Action = {
   undo: () => [],
 };
 
+/** Returns an action that deletes the Nodes of a lost zone. If `zone` is empty, the user supplies it in `variable`. */
+export function deleteNodesOfZone(key: string, zone: string, variable: string): Action {
+  return {
+    ...deleteNode,
+    commands: () => [`kubectl delete node -l ${key}=${wordOrVariable(`${variable}:?`, zone)}`],
+  };
+}
+
 const reasons = '{.status.conditions[*].reason}';
 
 /** Returns an action that replaces a Pod of PD if no Node can take it. `other` is a member that runs meanwhile. */
 export function replacePendingMember(id: string, other: string): Action {
   return replacing([], (access) => {
     const [status] = podCommands(access, 'get pod', [id], `-o jsonpath='${reasons}'`);
-    const command = `if ${status} | grep -q Unschedulable; then\n  ${recreation(access, id, memberDeletion(id))}\nfi`;
+    const command = `if ${status} | grep -q Unschedulable; then\n  ${recreation(access, id, memberDeletion(access, id))}\nfi`;
     const runIn = (pod: string) => `PD=${shellWord(podName(pod))}`;
     // pd-ctl cannot run in the Pod that is Pending.
     return access.pdAddress === id ? [runIn(other), command, runIn(id)] : [command];

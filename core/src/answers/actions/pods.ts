@@ -5,10 +5,28 @@
 
 import { groupBy } from '../../base/collections/maps';
 import type { ClusterAccess } from './action';
+import { shellWord } from './shell';
 
 /** Returns the name of a Pod. A Pod's id is its name, or `NAME.NAMESPACE` if several Pods have that name. */
 export function podName(id: string): string {
   return id.replace(/\..*/s, '');
+}
+
+/** Returns a shell word with the Pod's name between two texts. A Pod that is only guessed becomes a variable. */
+export function podWord({ podVariables }: ClusterAccess, id: string, prefix = '', suffix = ''): string {
+  const variable = podVariables?.get(id);
+  if (variable === undefined) return shellWord(prefix + podName(id) + suffix);
+  return `${prefix && shellWord(prefix)}\${${variable}:?}${suffix && shellWord(suffix)}`;
+}
+
+/** Returns `podAddress` as a shell word, like `podWord`. */
+export function podAddressWord(access: ClusterAccess, id: string): string {
+  return podWord(access, id, '', podAddress(id).slice(podName(id).length));
+}
+
+/** Returns the name of the Pod in which pd-ctl runs, or the empty string if the user must supply it. */
+export function pdPodName({ pdAddress = '', podVariables }: ClusterAccess): string {
+  return podVariables?.has(pdAddress) ? '' : podName(pdAddress);
 }
 
 /** Returns `access` with the namespace of the Pod `id`. */
@@ -32,7 +50,7 @@ export function commandsByNamespace<Pod extends { readonly id: string }>(
  * Returns the prefix of a Pod's address in PD: `NAME.SERVICE.NAMESPACE`, or `NAME` if the id has no namespace. The
  * Pod `db-tikv-0` has the Service `db-tikv-peer`.
  */
-export function podAddress(id: string): string {
+function podAddress(id: string): string {
   const [name = '', namespace] = id.split('.');
   return namespace === undefined ? name : `${name}.${name.replace(/\d+$/, 'peer')}.${namespace}`;
 }

@@ -126,7 +126,10 @@ export function bringBack(ids: readonly string[], forgotten: readonly string[] =
     commands: (access) => {
       if (access.platform === 'kubernetes') {
         // TiDB Operator v2 generates the suffix of a Pod's name, so the Pods' names are unknown.
-        const podsToDescribe = access.operator === 'v2' || ids.length > maxListedNodes ? [] : ids;
+        const podsToDescribe =
+          access.operator === 'v2' || ids.length > maxListedNodes
+            ? []
+            : ids.filter((id) => !access.podVariables?.has(id));
         return [showNodes(access), ...podCommands(access, 'describe pod', podsToDescribe)];
       }
       const start = tiupCommand(

@@ -17,7 +17,7 @@ import {
 import { sanitizeLine } from '../../base/messages/sanitize';
 import type { ClusterAccess } from './action';
 import { pdCtlOf } from './pd-ctl';
-import { accessForPod, podName } from './pods';
+import { accessForPod, pdPodName } from './pods';
 import { hostPort, shellWord } from './shell';
 
 const messages = {
@@ -30,6 +30,8 @@ const messages = {
   storeGone: tr('fails until the store of this Pod is Tombstone'),
   notGone: tr('PD does not show this store as removed yet:'),
   memberName: tr('the name of the PD member in this Pod'),
+  zonesEven: tr('takes a label, a number of zones and Pods to leave out; fails unless the rest run evenly'),
+  uneven: tr('The zones are not even, or a Pod is not running.'),
   mustShow: tr('prints its input, and fails unless a line matches'),
   jsonText: tr('escapes a text for a string of JSON or YAML'),
   clusterName: tr('set it as in tiup cluster list, or give regionwise --cluster-name'),
@@ -119,6 +121,19 @@ const shellFunctions: Readonly<
       String.raw`  awk '1; /^(Success|[{"]|\[]?$|null$)/ { ok = 1 } END { exit !ok }'`,
     ],
   },
+  // It reads `kubectl get pod -o wide`. The column RESTARTS may have blanks, so the Node is counted from the end.
+  // The line of a Node without the label ends with its version.
+  zones_even: {
+    about: messages.zonesEven,
+    body: (_, language) => [
+      `{ kubectl get nodes -L "$1" --no-headers; cat; } | awk -v zones="$2" -v skip=" $* " '`,
+      '  $1 == "NAME" { pods = 1; next } !pods { zone[$1] = $NF; next } index(skip, " " $1 " ") { next }',
+      '  { z = zone[$(NF - 2)]; print $1, $3, z; if (z ~ /^$|^v1[.]/ || $3 != "Running") bad = 1 }',
+      '  !count[z]++ { used++ } count[z] > most { most = count[z] }',
+      '  END { for (z in count) if (most - (used < zones ? 0 : count[z]) > 1) bad = 1',
+      `    if (bad || !used) { print "${translate(messages.uneven, language)}" > "/dev/stderr"; exit 1 } }'`,
+    ],
+  },
   must_show: {
     about: messages.mustShow,
     body: () => [`awk -v wanted="$1" '1; $0 ~ wanted { ok = 1 } END { exit !ok }'`],
@@ -168,8 +183,9 @@ function definitionsOf({ commands, access }: CommandBlock): Map<string, Wording>
 }
 
 /** Returns the line that sets a variable. If the files give no value, the line stops the script until the user sets it. */
-function variableLine(name: string, { pdAddress = '', version, platform }: ClusterAccess): Wording {
-  const pdMember = platform === 'kubernetes' ? podName(pdAddress) : hostPort(pdAddress);
+function variableLine(name: string, access: ClusterAccess): Wording {
+  const { pdAddress = '', version, platform } = access;
+  const pdMember = platform === 'kubernetes' ? pdPodName(access) : hostPort(pdAddress);
   const value = name === 'PD' ? pdMember : name === 'VERSION' ? version : '';
   if (value !== '') return sanitizeLine(`${name}=${shellWord(value)}`);
   const hint = name === 'CLUSTER' && platform === 'tiup' ? message(messages.clusterName) : '';

@@ -98,7 +98,7 @@ export function changeOutcome(
     {
       what: 'order',
       trouble: unknownVolumes(difference, summary),
-      rests: [...scaleInAssumptions(difference.before, difference.removed), ...apiAssumptions(difference)],
+      rests: [...scaleInAssumptions(today, difference.removed), ...apiAssumptions(difference)],
     },
     ...(unclassified.length === 0
       ? []

@@ -8,7 +8,8 @@ import type { Role } from '../../base/facts/roles';
 import { message, type Template, tr } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
 import { find } from '../../base/text/tree/walk';
-import type { Cluster, Instance } from '../../input/cluster/cluster';
+import type { Instance } from '../../input/cluster/cluster';
+import type { PodSet } from '../../input/cluster/pod-set';
 import { podsWithAssumedZone } from '../../input/formats/operator/domains';
 import { rolesWithUnknownCpu } from '../../model/capacity/load-assumptions';
 import type { Description } from '../../model/description/describe';
@@ -113,24 +114,27 @@ function ownNodeAssumptions(cluster: Description, role: Role): Assumption[] {
 }
 
 /**
- * Returns the assumption that the Pods go to the zones round-robin, in the order of their ordinals. It applies if a set
- * of Pods shrinks and its zones are unknown: a scale-in removes the highest ordinals, wherever they run, and a spread
- * constraint does not restore the balance. A group of TiDB Operator v2 with `schedulePolicies` is exempt, because it
- * removes Pods by zone.
+ * Returns the sets of Pods that shrink while their zones are guessed. A scale-in removes the highest ordinals, wherever
+ * they run, and a spread constraint does not restore the balance. A group of TiDB Operator v2 with `schedulePolicies` is
+ * exempt, because it removes Pods by zone.
  */
-export function scaleInAssumptions(cluster: Cluster, removed: readonly Instance[]): Assumption[] {
-  const shrinkingPodSets = (cluster.kubernetes?.podSets ?? []).filter(
+export function setsShrinkingByGuess({ demand }: Description, removed: readonly Instance[]): PodSet[] {
+  const { cluster } = demand.subject;
+  const guessed = podsWithAssumedZone(cluster);
+  return (cluster.kubernetes?.podSets ?? []).filter(
     ({ instances, spec }) =>
-      !find(spec, 'schedulePolicies') && removed.some(({ id }) => instances.includes(id)),
+      !find(spec, 'schedulePolicies') &&
+      [removed, guessed].every((pods) => pods.some(({ id }) => instances.includes(id))),
   );
-  const hasUnknownZones = podsWithAssumedZone(cluster).some(({ id }) =>
-    shrinkingPodSets.some(({ instances }) => instances.includes(id)),
-  );
+}
+
+/** Returns the assumption that the Pods go to the zones round-robin, if a scale-in depends on it. */
+export function scaleInAssumptions(today: Description, removed: readonly Instance[]): Assumption[] {
   const clause = message(messages.withSource, {
     clause: message(messages.roundRobinZones),
     source: podsSource,
   });
-  return hasUnknownZones ? [{ sources: ['hosts'], clause }] : [];
+  return setsShrinkingByGuess(today, removed).length > 0 ? [{ sources: ['hosts'], clause }] : [];
 }
 
 /** Returns the assumption about the locations of nodes, with the plan key that would state them. */

@@ -358,7 +358,7 @@ export function failureFigures(
     failed,
     equivalentFailures,
   );
-  const healing = healingOf(model, { hit, shares, maxLostCopies: most, pd: service.pd });
+  const healing = healingOf(model, { hit, failed, shares, maxLostCopies: most, pd: service.pd });
   const tiflash = tiflashHealingOf(model, failed, service.pd);
   const recovery = recoveryOf({ healing, service });
   const isTiflashBack = tiflash === undefined || (tiflash.outcome === 'full' && service.pd === 'quorum');

@@ -10,10 +10,13 @@ import { paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printDuration } from '../../base/units/print';
 import type { Rule } from '../../engines/placement/model/rule';
+import type { FailureDomain } from '../../model/description/failures/levels';
+import { storeFailoverOf } from '../../model/description/failures/lost-nodes';
 import { repairDelayMs } from '../../model/description/failures/repair-delay';
 import { unknownIsolationMessage } from '../../model/description/unknown-labels';
 import type { Healing } from '../../model/results/results';
 import type { Service } from '../../model/results/service';
+import { failoverWords } from '../diagnosis/messages/repair';
 import { type Hit, hitOf, survivingShapeOf } from './copies/hit';
 import type { StoreLocations } from './copies/placement-tree';
 import { placeableCopies, type RulePart, sharesStores } from './copies/rule-parts';
@@ -28,6 +31,7 @@ import { isOnTornMachine } from './store-signatures';
 /** The effects of a failure on which the repair depends. `hit` has the failed stores. */
 export interface JudgedFailure {
   readonly hit: Hit;
+  readonly failed: readonly FailureDomain[];
   readonly shares: Shares;
   /** The largest number of copies that one Region has on failed stores. */
   readonly maxLostCopies: number;
@@ -95,7 +99,7 @@ export function healingOf(model: SurvivalModel, failure: JudgedFailure): Unrende
   const noQuorum = shares.unavailable > 0 ? [message(messages.noQuorum)] : [];
   if (shares.degraded === 0 && maxLostCopies > 0)
     return { outcome: 'no-quorum', copies: fewestCopiesLeft, reason: paragraph(noQuorum) };
-  const repair = checkedRepair(model, hit);
+  const repair = checkedRepair(model, failure);
   const reason = paragraph([
     ...noQuorum,
     repair.why,
@@ -116,12 +120,17 @@ const outcomes: readonly Healing['outcome'][] = [
 ];
 
 /** Judges a repair by the locations, and then checks that PD's settings allow it and that the disks have room. */
-function checkedRepair(model: SurvivalModel, hit: Hit): Repair {
+function checkedRepair(model: SurvivalModel, { hit, failed }: JudgedFailure): Repair {
   const repair = repairByLocations(model, hit);
   if (repair.outcome !== 'blocked') return repairByCheckers(model, hit, repair);
-  // TiDB Operator adds up to this many Pods for failed stores, which may unblock the repair.
-  const { failoverPods } = model.cluster;
-  if (failoverPods === 0 || hit.stores.size > failoverPods) return repair;
+  const domains = failed.map(({ path, stores }) => ({
+    path,
+    nodes: stores.flatMap((at) => model.byRole.stores[at] ?? []),
+  }));
+  const failover = storeFailoverOf(model.cluster, domains, hit.stores.size);
+  if (failover === undefined) return repair;
+  if (failover === 'pending')
+    return { ...repair, why: paragraph([repair.why, message(failoverWords.pending)]) };
   return { ...repair, outcome: 'unknown', why: message(messages.failover, { why: repair.why }) };
 }
 

@@ -58,6 +58,10 @@ export function nextStepsOf(ending: Ending): readonly Unrendered<NextStep>[] {
       ...lastingFaultObstacles(ending),
       ...(isGrowth || lowStoreIds.length === 0 ? [] : lowSpaceObstacles(cluster, lowStoreIds)),
     ],
+    ended:
+      lastPeriod.domains.length === 0 && ending.healsMs !== undefined
+        ? { domains: ending.worstPeriod.domains, forMs: ending.stage.faults.longestMs }
+        : undefined,
     hindsight: { ...hindsightOf(ending), isRecovered: forced + emptied > 0 },
   });
   return isGrowth || isLimitReached(growthLimit(ending), ending) ? [...steps, sizeStep(ending)] : steps;

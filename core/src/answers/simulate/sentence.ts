@@ -9,12 +9,13 @@ import type { Role } from '../../base/facts/roles';
 import { type Message, message, type Template, tr, type Wording } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
 import { printBytes, printDuration, printShare } from '../../base/units/print';
+import { storeFailoverOf } from '../../model/description/failures/lost-nodes';
 import { ifIsolationAllows } from '../../model/description/unknown-labels';
 import { sameMachineMessage } from '../../simulator/pd/same-machine';
 import { type PdHit, pdLosses, timestampWaitMs } from '../../simulator/simulation/pd-leader';
 import { nodesIn, silences } from '../../simulator/simulation/script/script';
 import { assumedData, timeAssuming } from '../conditions/assumed-data';
-import { repairWords } from '../diagnosis/messages/repair';
+import { failoverWords, repairWords } from '../diagnosis/messages/repair';
 import { perhapsFailed, unknownLocation } from '../survive/unknown-location';
 import { type Ending, regionsAtEnd, selectorNames } from './ending';
 import { electionsOf, rtoOf } from './leaderless';
@@ -141,8 +142,7 @@ function healingMessages(ending: Ending): Message[] {
     stage.periods.some(({ degraded }) => degraded > 0);
   const wasMarkedDown = stage.ledger.repairs.length > 0 || stage.events.some(({ what }) => what === 'down');
   const downStoreCount = stage.storesOf(nodesIn(lastPeriod.domains)).length;
-  // TiDB Operator can add up to `failoverPods` Pods to replace stores that stay down.
-  const hasFailover = obstacles.length > 0 && downStoreCount > 0 && cluster.failoverPods >= downStoreCount;
+  const failover = obstacles.length > 0 && storeFailoverOf(cluster, lastPeriod.domains, downStoreCount);
   return [
     ...repairMessages(ending),
     ...(wasAway ? [message(wasMarkedDown ? messages.backLater : messages.back, { time })] : []),
@@ -152,7 +152,7 @@ function healingMessages(ending: Ending): Message[] {
         why: sentence,
       }),
     ),
-    ...(hasFailover ? [message(repairWords.failover)] : []),
+    ...(failover ? [message(failoverWords[failover])] : []),
     ...sameMachineMessage(sameMachineShare),
   ];
 }

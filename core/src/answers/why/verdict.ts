@@ -5,13 +5,14 @@ import { listOf, paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printShare } from '../../base/units/print';
 import { absentNodes } from '../../model/description/absent-nodes';
+import { storeFailoverOf } from '../../model/description/failures/lost-nodes';
 import { deadMembers } from '../../model/description/nodes';
 import { ifIsolationAllows } from '../../model/description/unknown-labels';
 import { isBucket } from '../../model/results/bucket';
 import { partName } from '../../model/results/names';
 import type { BlockedBy, RegionCounts, WhyResult } from '../../model/results/why-result';
 import { sameMachineMessage } from '../../simulator/pd/same-machine';
-import { repairWords } from '../diagnosis/messages/repair';
+import { failoverWords, repairWords } from '../diagnosis/messages/repair';
 import { backlogOf, s3OutageMessages } from '../judge/without-bucket';
 import { perhapsFailed, unknownLocation } from '../survive/unknown-location';
 import type { Hypothesis } from './hypothesis';
@@ -97,8 +98,7 @@ function repairSentences(
   areCopiesMissing: boolean,
 ): readonly Message[] {
   const stores = new Set(domains.flatMap(({ nodes }) => nodes.filter(({ role }) => role === 'tikv')));
-  // TiDB Operator adds at most `failoverPods` Pods to replace TiKV stores that stay down.
-  const getsFailoverPods = areCopiesMissing && stores.size > 0 && stores.size <= described.failoverPods;
+  const failover = areCopiesMissing && storeFailoverOf(described, domains, stores.size);
   const failedDomainNames = listOf(domains.map(({ path }) => partName(path, { among: described.nodes })));
   const share = printShare(counts.helped / Math.max(1, counts.count));
   // Even if the failure hits no store, PD may have unrelated work, such as repairs for a store that was already silent.
@@ -116,7 +116,7 @@ function repairSentences(
     ...(counts.stuck > 0
       ? []
       : ifIsolationAllows(isolationDoubt, message(summaryTemplate, { failed: failedDomainNames, share }))),
-    ...(getsFailoverPods ? [message(repairWords.failover)] : []),
+    ...(failover ? [message(failoverWords[failover])] : []),
     ...sameMachineMessage(together),
     ...(roomUpTo === undefined ? [] : [message(repairWords.room, { fill: printShare(roomUpTo) })]),
   ];

@@ -14,6 +14,7 @@ import { withAssumedData } from '../../model/capacity/losses/assumed-fill';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import { resolveFailure } from '../../model/description/failures/failure-domain';
+import { coversZones } from '../../model/description/failures/lost-nodes';
 import { usedPartsOf } from '../../model/description/store-disks';
 import type { SymptomResult } from '../../model/results/symptom';
 import { verdictOf } from '../../model/results/verdict';
@@ -289,12 +290,14 @@ class Question {
       question,
       failed: domains.map(({ path }) => path),
       verdict,
-      next: verdict.ok
-        ? []
-        : withoutRepeatedSetup([
-            ...(domains.length === 0 ? dumpSteps(this.described, facts.leaderless) : []),
-            ...nextStepsFrom({ ...reached, canStayDown: nodesThatCanStayDown(this.described, domains) }),
-          ]),
+      // Even if PD repairs everything, a lost zone limits which Pods can start.
+      next:
+        verdict.ok && !(this.described.isKubernetes && domains.some(coversZones))
+          ? []
+          : withoutRepeatedSetup([
+              ...(domains.length === 0 ? dumpSteps(this.described, facts.leaderless) : []),
+              ...nextStepsFrom({ ...reached, canStayDown: nodesThatCanStayDown(this.described, domains) }),
+            ]),
       ...part,
       assumptions,
     };

@@ -1,52 +1,58 @@
 import { tr } from '../../base/messages/message';
-import { readInteger } from '../../base/text/tree/scalar';
 import { scalarAt } from '../../base/text/tree/walk';
-import type { PodSet } from '../../input/cluster/pod-set';
+import { unnamedZones } from '../../input/formats/operator/pod-outcomes';
 import { isZoneSpread } from '../../input/formats/operator/scheduling';
+import { podsInOutage } from '../../model/description/failures/pods-in-outage';
+import { maxFailoverCountOf } from '../../model/description/settings/failover';
 import { related, settingFix } from '../messages';
 import type { Rule } from '../rule';
-import { podSetsOf } from './pod-sets';
 
-/** The default of `maxFailoverCount`. Source: pkg/apis/pingcap/v1alpha1/defaulting/tidbcluster.go. */
-const defaultMaxFailoverCount = 3;
+const messages = {
+  pending: tr(
+    'When a zone is down, the constraint on {key} leaves failover Pods of {name} Pending. maxFailoverCount: 0 turns failover off, also for the loss of a single Node.',
+  ),
+  members: tr(
+    'Failover can leave too many PD in one zone after a lost zone returns. Until then, the constraint on {key} leaves its Pods Pending. maxFailoverCount: 0 turns failover off, also for the loss of a single Node.',
+  ),
+  stores: tr(
+    'Failover Pods of {name} can keep an original store from starting after a lost zone returns. Until then, the constraint on {key} leaves them Pending. maxFailoverCount: 0 turns failover off, also for the loss of a single Node.',
+  ),
+};
 
-/**
- * Reports replacement Pods that would stay Pending. TiDB Operator creates them when a zone fails, but a topology spread
- * constraint may forbid more Pods in the other zones.
- */
+/** Reports failover Pods that a constraint on zones leaves Pending while a zone is down, however many Nodes are free. */
 export const failoverCannotSchedule: Rule = {
   code: 'k8s/failover-cannot-schedule',
   severity: 'information',
   title: tr('Failover Pods that cannot be scheduled'),
   check: function* (cluster) {
-    if (cluster.kind !== 'tidbcluster') return;
-    for (const set of podSetsOf(cluster, 'pd', 'tikv', 'tidb', 'tiflash')) {
-      const zoneSpread = set.scheduling.spread.find(isZoneSpread);
-      // `set.pods` is the YAML map that describes the Pods, such as `spec.tikv`.
-      const writtenCount = scalarAt(set.pods, 'maxFailoverCount');
-      // If `maxFailoverCount` is not set, report only TiKV: one finding for the cluster is enough.
-      if (zoneSpread === undefined || (writtenCount === undefined && set.role !== 'tikv')) continue;
-      const parsed = writtenCount === undefined ? undefined : readInteger(writtenCount, 'kubernetes');
-      const count = parsed === undefined ? defaultMaxFailoverCount : parsed.ok ? parsed.value : 0;
-      if (count <= 0 || allowsReplacement(set, zoneSpread.maxSkew)) continue;
+    const { kubernetes } = cluster;
+    if (kubernetes === undefined) return;
+    for (const set of kubernetes.podSets) {
+      const { role, constraints, scheduling } = set;
+      const term = [...constraints.spread, ...constraints.antiAffinity].find(isZoneSpread);
+      const written = scalarAt(set.pods, 'maxFailoverCount');
+      const most = written?.template ? 0 : maxFailoverCountOf(cluster, set);
+      // The default is reported only for the components whose failover can cost a quorum.
+      if (!term || most === 0 || (!written && role !== 'tikv' && role !== 'pd')) continue;
+      const sites = scheduling.zones?.values.map(({ name }) => name) ?? unnamedZones;
+      if (sites.length < 2) continue;
+      const onAssumedNodes = { ...kubernetes, nodes: undefined, nodeOfPod: undefined, sites };
+      const pods = podsInOutage(onAssumedNodes, { zones: sites.slice(0, 1), pods: new Set() })(set);
+      const count = Math.min(most, pods?.lost ?? 0);
+      if (!pods || pods.room(count) === count) continue;
       yield {
-        at: writtenCount ?? set.countAt,
-        template: tr(
-          'When a zone is down, TiDB Operator creates up to {count} replacement Pods for {name}, and the spread over {key} leaves them Pending. Set maxFailoverCount: 0, or a larger maxSkew.',
-        ),
-        args: { count, name: set.name, key: zoneSpread.topologyKey },
+        at: written ?? set.countAt,
+        template:
+          role === 'pd' && pods.mayReturnElsewhere(count)
+            ? messages.members
+            : (role === 'tikv' || role === 'tiflash') && pods.blocksReturn(count)
+              ? messages.stores
+              : messages.pending,
+        args: { name: set.name, key: term.topologyKey },
         fixes: settingFix(set.pods, ['maxFailoverCount'], 0),
-        related: [related(zoneSpread.at, tr('The constraint.'))],
+        related: [related(term.at, tr('The constraint.'))],
         topic: 'k8s/failover-cannot-schedule',
       };
     }
   },
 };
-
-/**
- * Returns true if a zone may take one more Pod while a failed zone has none, assuming three zones. `maxSkew` is the
- * largest allowed difference between the Pod counts of two zones.
- */
-function allowsReplacement({ instances }: PodSet, maxSkew: number): boolean {
-  return maxSkew > Math.ceil(instances.length / 3);
-}

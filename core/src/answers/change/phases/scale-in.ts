@@ -17,6 +17,7 @@ import { countedNodes } from '../difference/phrases';
 import { allHealthy, type Runbook, type StepKind } from '../runbook';
 import { awaitStores, begunConditions, isScaledIn } from './begun-scale-in';
 import { addDrainStep, isReplacement } from './drain';
+import { checkedScaleIn } from './real-zones';
 import { addScaleOutSteps } from './scale-out';
 import { isUp, wavesOf } from './waves';
 
@@ -131,6 +132,7 @@ export function addScaleInSteps(runbook: Runbook, instances: readonly Instance[]
       runbook.hasPendingMoves && index === waves.length - 1 ? [runbook.configureOperation('apply')] : [];
     const begun = wave.filter((store) => isScaledIn(difference.before, store));
     const toBegin = wave.filter((store) => !begun.includes(store));
+    const removal = checkedScaleIn(runbook, toBegin);
     runbook.add({
       kind: {
         ...kindOf(first, cluster),
@@ -143,13 +145,14 @@ export function addScaleInSteps(runbook: Runbook, instances: readonly Instance[]
         ...(first.role === 'pd' && index === 0 && !isDead ? movePdLeader(runbook) : []),
         // The model still needs the effect of the scale-in that has begun, and the rollback can still cancel it.
         ...(begun.length === 0 ? [] : [{ ...scaleIn(begun), commands: () => [] }]),
-        ...(toBegin.length === 0 ? [] : deployer.scaleIn(toBegin)),
+        ...removal.commands,
         ...(isReplaced
           ? [expectStores(storeNamesIn(runbook.state, wave), 'state_name', 'Offline|gone')]
           : []),
         deployer.show,
       ],
       before: [
+        ...removal.before,
         ...begunConditions(runbook, begun),
         ...(hasSeveralWaves ? [message(noOtherWave)] : []),
         ...(isReplaced ? [message(newStoresProven)] : []),

@@ -30,21 +30,37 @@ import {
 import { adviseOnStuckRemoval } from './cases/removing-stuck';
 import { adviseReplacingNodes } from './cases/replacement';
 import { adviseAddingStores } from './cases/room';
+import { adviseOnScheduling, withPodsLookedUp } from './cases/scheduling';
 import { adviseFallingBackToTikv } from './cases/tiflash-fallback';
 import { adviseOnTiflashReplicas } from './cases/tiflash-replicas';
 import type { ClusterTrouble, TroubleObstacle } from './trouble';
 import { silentStores } from './trouble';
 import { namedByDomain, withDomainRestartsMerged } from './whole-domains';
 
+/** A recovery restarts Pods, and an ended failure has left its harm already. The scheduler then matters earlier. */
+function schedulingAt(position: 'first' | 'before-recovery' | 'after-restarts'): Adviser {
+  return (context) => {
+    const { pods, pd, noQuorumShare } = context.trouble;
+    const wanted = pods?.isOver
+      ? 'first'
+      : pd === 'lost' || noQuorumShare > 0
+        ? 'before-recovery'
+        : 'after-restarts';
+    return position === wanted ? adviseOnScheduling(context) : [];
+  };
+}
+
 /** The advisers, most urgent first. Restoring the service comes before restoring redundancy. */
 const advisers: readonly Adviser[] = [
   adviseStoppingOneByOne,
+  schedulingAt('first'),
   adviseLongerDownTime,
   adviseOnPartialFailures,
   adviseRestoringPdMajority,
   adviseRestoringQuorums,
   adviseRestartingTidb,
   adviseRestartingPdMembers,
+  schedulingAt('before-recovery'),
   adviseRecovery,
   // Changing a setting takes one command, so it comes before everything that needs a machine.
   adviseFallingBackToTikv,
@@ -52,6 +68,7 @@ const advisers: readonly Adviser[] = [
   adviseOnSlowStores,
   adviseRestartingStores,
   adviseOnFullDisks,
+  schedulingAt('after-restarts'),
   adviseAddingStores,
   adviseOnPendingFailover,
   adviseOnTiflashReplicas,
@@ -70,15 +87,16 @@ const diskSpaceReasons: ReadonlySet<string> = new Set(['low-space', 'low-space-r
 
 /** Returns the steps to take now, in order. The list is empty if nothing is wrong. */
 export function adviceFor(trouble: ClusterTrouble): readonly Advice[] {
+  const nameOf = (id: string) => (trouble.podVariables?.has(id) ? `$${trouble.podVariables.get(id)}` : id);
   const context: AdviceContext = {
     trouble: { ...trouble, obstacles: mergedObstacles(trouble) },
-    listNames: (ids) => namedByDomain(trouble, ids) ?? abbreviatedList(ids, maxNamedNodes),
+    listNames: (ids) => namedByDomain(trouble, ids) ?? abbreviatedList(ids.map(nameOf), maxNamedNodes),
   };
   const advice = (isAllLost(trouble) ? [adviseAfterTotalLoss] : advisers).flatMap((adviser) =>
     adviser(context),
   );
   return withDomainRestartsMerged(
-    withOtherServersStarted(withNetworkRestored(advice, trouble), context),
+    withOtherServersStarted(withNetworkRestored(withPodsLookedUp(advice, trouble), trouble), context),
     trouble,
   );
 }

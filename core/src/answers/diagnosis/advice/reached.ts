@@ -11,13 +11,16 @@ import { overflowedZoneOf } from '../../../model/capacity/losses/overflowed-zone
 import { isCountedEmpty } from '../../../model/description/absent-nodes';
 import type { Description } from '../../../model/description/describe';
 import type { FailedDomain } from '../../../model/description/failures/failed-domain';
+import { storeFailoverOf } from '../../../model/description/failures/lost-nodes';
 import { zonesOf } from '../../../model/description/failures/zones';
 import type { Node } from '../../../model/description/nodes';
 import { holdsRegions } from '../../../model/description/stores';
 import type { NextStep } from '../../../model/results/next-step';
 import type { Service } from '../../../model/results/service';
+import { survivingPdMember } from './cases/pd-rebuild';
 import { commandTargetOf } from './command-target';
 import { nextSteps } from './next-steps';
+import { podTroubleOf, podVariablesOf } from './pod-trouble';
 import { siteRules } from './site-rules';
 import type { ClusterTrouble, TroubledStore, TroubleObstacle } from './trouble';
 import { failedStores, silentStores } from './trouble';
@@ -41,6 +44,8 @@ export interface ReachedState
    * (`together`), and whether an unsafe recovery has run.
    */
   readonly hindsight?: Pick<ClusterTrouble, 'away' | 'together' | 'isRecovered'>;
+  /** A simulated failure that has ended, with its duration. */
+  readonly ended?: { readonly domains: readonly FailedDomain[]; readonly forMs: number } | undefined;
   /** PD's ids of stores that have left the cluster and still hold voters. */
   readonly removed?: readonly number[];
   /** Failed nodes that can stay down while all Regions regain a quorum. */
@@ -63,14 +68,22 @@ export function clusterTroubleOf(reached: ReachedState): ClusterTrouble {
     missingCopyShare,
     obstacles,
     removed = [],
+    ended,
   } = reached;
   // If Regions have no quorum, `about` is dropped, because a recovery must name every lost store.
   const stores: readonly TroubledStore[] = [
     ...troubledStores(noQuorumShare > 0 ? { cluster, domains } : reached),
     ...removed.map((id) => ({ address: `store ${id}`, id, state: 'Down' as const, isRemoved: true })),
   ];
+  const target = commandTargetOf(cluster, domains);
   return {
-    ...commandTargetOf(cluster, domains),
+    ...target,
+    pods: podTroubleOf(cluster, ended?.domains ?? domains, ended?.forMs),
+    podVariables: podVariablesOf(
+      cluster,
+      domains,
+      service.pd === 'lost' ? survivingPdMember(target) : target.pdAddress,
+    ),
     ...reached.hindsight,
     ...survivorsOf(reached),
     volumes: volumeKindsByPod(cluster.demand.subject.cluster),
@@ -91,7 +104,7 @@ export function clusterTroubleOf(reached: ReachedState): ClusterTrouble {
     ].map(({ id }) => id),
     noCopyShare,
     missingCopyShare,
-    obstacles: obstacles.map((obstacle) => refineStoreShortage(cluster, stores, obstacle)),
+    obstacles: obstacles.flatMap((obstacle) => refineStoreShortage(reached, stores, obstacle)),
   };
 }
 
@@ -166,20 +179,21 @@ function troubledStores({
  * for a failover Pod.
  */
 function refineStoreShortage(
-  { failoverPods, stores: describedStores }: Description,
+  { cluster, domains }: ReachedState,
   unwellStores: readonly TroubledStore[],
   obstacle: TroubleObstacle,
-): TroubleObstacle {
+): TroubleObstacle | [] {
   if (obstacle.reason !== 'too-few-stores') return obstacle;
   const { tiflash } = obstacle;
   const role = tiflash === undefined ? 'tikv' : 'tiflash';
-  const idsOfRole = new Set(describedStores.flatMap(({ node }) => (node.role === role ? [node.id] : [])));
+  const idsOfRole = new Set(cluster.stores.flatMap(({ node }) => (node.role === role ? [node.id] : [])));
   const stores = unwellStores.filter(({ address }) => idsOfRole.has(address));
   const failed = failedStores({ stores }).map(({ address }) => address);
   if (failed.length > 0) {
-    // TiDB Operator replaces up to `failoverPods` failed stores.
-    const getsFailoverPods = tiflash === undefined && failed.length <= failoverPods;
-    return getsFailoverPods ? { reason: 'failover-room', stores: failed } : obstacle;
+    const failover = tiflash === undefined && storeFailoverOf(cluster, domains, failed.length);
+    // The advice on scheduling says what Pending failover Pods need.
+    if (failover === 'pending') return [];
+    return failover ? { reason: 'failover-room', stores: failed } : obstacle;
   }
   const leaving = stores.map(({ address }) => address);
   return leaving.length === 0 ? obstacle : { ...obstacle, reason: 'removing-stuck', stores: leaving };

@@ -4,6 +4,7 @@ import type { VolumeKind } from '../../../input/formats/operator/volume-kind';
 import type { FailedDomain } from '../../../model/description/failures/failed-domain';
 import type { ClusterAccess } from '../../actions/action';
 import type { NodeName } from '../../actions/processes';
+import type { PodTrouble } from './pod-trouble';
 import type { SiteRules } from './site-rules';
 
 /** The state of a troubled cluster as plain data, from which the advice is built. Fractions are 0..1. */
@@ -21,6 +22,7 @@ export interface ClusterTrouble extends ClusterAccess {
   readonly deadNodes: readonly NodeName[];
   /** The kind of each Pod's volumes, by the Pod's id. */
   readonly volumes?: ReadonlyMap<string, VolumeKind>;
+  readonly pods?: PodTrouble | undefined;
   /** The domains above the machine level, such as zones and racks, that have failed as a whole. */
   readonly wideDomains?: readonly FailedDomain[];
   /** Returns the zones of the TiKV stores with these addresses, as far as PD knows them. */

@@ -17,6 +17,7 @@ const messages = {
   forPd: tr('Bring back {domains}. Nothing else works without PD’s majority.'),
   others: tr('Do not stop or remove another node before that.'),
   changeNoNode: tr('Do not stop, add or remove a node before that.'),
+  store: tr('the store of {domains}'),
   stores: tr('the {count} stores of {domains}'),
 };
 
@@ -45,16 +46,22 @@ function enclosingDomains({ wideDomains: failedDomains = [] }: ClusterTrouble, i
 }
 
 /**
- * Returns a phrase such as "the 3 stores of zone z1". Returns undefined unless `ids` has several nodes and they are
- * exactly the stores of some failed domains.
+ * Returns a phrase such as "the 3 stores of zone z1". Returns undefined unless `ids` has several nodes or a guessed
+ * Pod, and they are exactly the stores of some failed domains.
  */
 export function namedByDomain(trouble: ClusterTrouble, ids: readonly string[]) {
-  const enclosing = ids.length < 2 ? undefined : enclosingDomains(trouble, ids);
+  const enclosing =
+    ids.length < 2 && !ids.some((id) => trouble.podVariables?.has(id))
+      ? undefined
+      : enclosingDomains(trouble, ids);
   if (enclosing === undefined) return undefined;
   const stores = idsOf(enclosing.nodes.filter(isStore));
   const isAllStores = stores.length === ids.length && stores.every((id) => ids.includes(id));
   return isAllStores
-    ? message(messages.stores, { count: ids.length, domains: enclosing.domains })
+    ? message(ids.length === 1 ? messages.store : messages.stores, {
+        count: ids.length,
+        domains: enclosing.domains,
+      })
     : undefined;
 }
 

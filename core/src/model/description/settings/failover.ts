@@ -1,19 +1,26 @@
-/** Models the automatic failover of TiDB Operator for TiKV stores that stay down. */
+/** Reads the settings of TiDB Operator's automatic failover. Source: TiDB Operator, Automatic Failover. */
 
-import { asMap, asScalar } from '../../../base/text/tree/walk';
+import { readInteger } from '../../../base/text/tree/scalar';
+import { scalarAt } from '../../../base/text/tree/walk';
 import type { Cluster } from '../../../input/cluster/cluster';
-import { findPath } from '../../../input/formats/keys';
+import type { PodSet } from '../../../input/cluster/pod-set';
 
-/** The default of `maxFailoverCount`. */
+/** The default of `maxFailoverCount`. Source: pkg/apis/pingcap/v1alpha1/defaulting/tidbcluster.go. */
 const defaultMaxFailoverCount = 3;
 
-/**
- * Returns the largest number of Pods that TiDB Operator adds. It adds one Pod for each store that PD has shown as
- * Down for five minutes. Returns 0 unless the file is a TidbCluster manifest: TiUP and TiDB Operator 2 have no
- * failover. Source: TiDB Operator, Automatic Failover.
- */
-export function failoverPodsOf({ kind, root }: Cluster): number {
-  if (kind !== 'tidbcluster') return 0;
-  const text = asScalar(findPath(asMap(root), 'spec.tikv.maxFailoverCount')?.value)?.text;
-  return text !== undefined && /^\d+$/.test(text) ? Number(text) : defaultMaxFailoverCount;
+/** How long a member must be unhealthy, or a store Down, before TiDB Operator adds a Pod for it. */
+export const failoverPeriodMs = 5 * 60_000;
+
+/** Returns the most Pods that TiDB Operator adds to a set. Version 2 has no failover. */
+export function maxFailoverCountOf({ kind }: Cluster, { role, pods }: PodSet): number {
+  if (kind !== 'tidbcluster' || !['pd', 'tikv', 'tidb', 'tiflash'].includes(role)) return 0;
+  const written = scalarAt(pods, 'maxFailoverCount');
+  const parsed = written && readInteger(written, 'kubernetes');
+  return parsed?.ok ? Math.max(0, parsed.value) : defaultMaxFailoverCount;
+}
+
+/** Returns the most Pods that TiDB Operator adds for TiKV stores that stay Down. */
+export function failoverPodsOf(cluster: Cluster): number {
+  const set = cluster.kubernetes?.podSets.find(({ role }) => role === 'tikv');
+  return set ? maxFailoverCountOf(cluster, set) : 0;
 }

@@ -15,6 +15,7 @@ import {
 import { idsOf, type NodeName } from '../../../actions/processes';
 import type { Advice, Adviser } from '../advice';
 import { failedStores } from '../trouble';
+import { evenZonesSteps } from './scheduling';
 
 const messages = {
   follow: tr(
@@ -28,6 +29,9 @@ const messages = {
     'PD needs another store for the replicas: a failover Pod, or one more Pod from a scale-out. Until then it refuses, or the store stays Offline.',
   ),
   failover: tr('The Pod returns as an empty store. A failover Pod stays until you set recoverFailover.'),
+  keepZone: tr(
+    'The recreated Pod may start in another zone. To prevent that, cordon the Nodes of the other zones until it has a Node.',
+  ),
   find: tr(
     'Only if the volume of {nodes} is lost for good, look up the instance of each lost Pod, and its Node.',
   ),
@@ -49,10 +53,9 @@ export const adviseReplacingPods: Adviser = ({ trouble, listNames }) => {
   const dead = deadNodes.filter(
     ({ id, role }) => !cutOff.includes(id) && (role === 'pd' || failed.some(({ address }) => address === id)),
   );
+  const isWide = wideDomains.length > 0 || Boolean(trouble.pods?.lostZones.length);
   const kindOf = ({ id }: NodeName) => volumes?.get(id) ?? 'unknown';
-  const following = dead.filter(
-    (pod) => kindOf(pod) === 'shared' || (kindOf(pod) === 'zonal' && wideDomains.length === 0),
-  );
+  const following = dead.filter((pod) => kindOf(pod) === 'shared' || (kindOf(pod) === 'zonal' && !isWide));
   const lost = dead.filter((pod) => !following.includes(pod));
   const [members, stores] = [lost.filter((pod) => !isStore(pod)), lost.filter(isStore)];
   const step = (
@@ -69,12 +72,13 @@ export const adviseReplacingPods: Adviser = ({ trouble, listNames }) => {
             commands,
             unless: paragraph(warnings.map((warning) => message(warning))),
             // A whole zone nearly always comes back.
-            ...(wideDomains.length > 0 && { isFallback: true }),
+            ...(isWide && { isFallback: true }),
           },
         ];
   const caveatFor = (pods: readonly NodeName[]) =>
     pods.some((pod) => kindOf(pod) === 'unknown') ? messages.unknown : messages.deletesData;
   const release = step(messages.follow, following, [deleteNode], messages.switchedOff);
+  const check = evenZonesSteps(trouble, idsOf(lost));
   if (operator === 'v2') {
     const roles = [...new Set(lost.map(({ role }) => role))];
     return [
@@ -86,6 +90,7 @@ export const adviseReplacingPods: Adviser = ({ trouble, listNames }) => {
         caveatFor(lost),
       ),
       ...step(messages.instance, lost, [deleteNode, ...roles.map(replaceLostInstance)], messages.deletesData),
+      ...check,
     ];
   }
   const deletions = failed.filter(({ address }) => idsOf(stores).includes(address)).map(deleteStore);
@@ -99,6 +104,13 @@ export const adviseReplacingPods: Adviser = ({ trouble, listNames }) => {
       caveatFor(stores),
       ...(trouble.missingCopyShare > 0 ? [messages.needsStore] : []),
     ),
-    ...step(messages.pod, stores, idsOf(stores).map(replaceLostStore), messages.failover),
+    ...step(
+      messages.pod,
+      stores,
+      idsOf(stores).map(replaceLostStore),
+      messages.failover,
+      ...(check.length > 0 && !isWide ? [messages.keepZone] : []),
+    ),
+    ...check,
   ];
 };

@@ -40,7 +40,10 @@ const messages = {
  * Returns the PD member from which PD can be rebuilt, or undefined if there is none or the version is too old.
  * `pdAddress` names a member that is up.
  */
-export function survivingPdMember({ pdAddress, version }: ClusterTrouble): string | undefined {
+export function survivingPdMember({
+  pdAddress,
+  version,
+}: Pick<ClusterTrouble, 'pdAddress' | 'version'>): string | undefined {
   return pdAddress !== '' && atLeast(version, fromOldMemberSince) ? pdAddress : undefined;
 }
 
@@ -106,9 +109,12 @@ function rebuildStep({ trouble, listNames }: AdviceContext): Advice {
   const survivor = survivingPdMember(trouble);
   if (survivor !== undefined) {
     return {
-      title: message(messages.fromSurvivor, { members: listNames(trouble.pdFailed), survivor }),
+      title: message(messages.fromSurvivor, {
+        members: listNames(trouble.pdFailed),
+        survivor: listNames([survivor]),
+      }),
       commands: [forceNewCluster(survivor), recoverPd('old-member'), restartPd([survivor])],
-      unless: message(messages.fromSurvivorWarning, { survivor }),
+      unless: message(messages.fromSurvivorWarning, { survivor: listNames([survivor]) }),
     };
   }
   const members = pdMembersStartedEmpty(trouble);
