@@ -222,7 +222,9 @@ describe('the account of a disk', () => {
 
   // With nine stores, two must hold a zone's 2,080 GiB. That is 52 % of each disk, but 92 % with the other files.
   fullRunIt('counts the other files in the remedy as in the order', () => {
-    const { needs, remedies } = resultOf(size(withDump(filesOf(2, ''), [[1040, 800]])));
+    const { needs, remedies } = resultOf(
+      size(withDump(filesOf(2, 'objectives: { repair: in-place }'), [[1040, 800]])),
+    );
     const count = needs.find(({ component }) => component === 'tikv')?.count.mid ?? 0;
     assert.ok(count > 9);
     assert.deepEqual(remedies.find(({ kind }) => kind === 'nodes')?.changes, [{ key: 'tikv', value: count }]);

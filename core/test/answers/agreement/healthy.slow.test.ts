@@ -34,13 +34,14 @@ const rows: readonly (readonly [title: string, layout: Layout, marks: Marks])[] 
   ],
   [
     'three zones of two stores: a repair sends all replicas of one to the other, 50 + 50 %',
-    { zones: [2, 2, 2] },
+    { zones: [2, 2, 2], repair: 'in-place' },
     { check: 'resources/no-room-after-loss', size: 'nodes warning, repair warning', loss: 'repair warning' },
   ],
-  ['the same at 35 %', { zones: [2, 2, 2], full: 35 }, tick],
+  ['the same at 35 %', { zones: [2, 2, 2], full: 35, repair: 'in-place' }, tick],
+  ['the same at 50 %, if a repair may use other zones: five disks end at 60 %', { zones: [2, 2, 2] }, tick],
   [
     'the hybrid cluster: only the other store of a machine can take a lost store’s replicas and keep them apart',
-    { zones: [3], storesEach: 2, tidbMemory: '30G' },
+    { zones: [3], storesEach: 2, tidbMemory: '30G', repair: 'in-place' },
     { check: 'resources/no-room-after-loss', size: 'nodes failed, repair warning', loss: 'repair warning' },
   ],
   [

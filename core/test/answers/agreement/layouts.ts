@@ -18,6 +18,7 @@ export interface Layout {
   readonly tiproxy?: number;
   /** Of each TiKV disk, in percent. */
   readonly full?: number;
+  readonly repair?: 'in-place';
 }
 
 /** Cores, GiB of memory and GB of disk. */
@@ -44,11 +45,15 @@ function planOf(layout: Layout, rest: string): InputFile {
   const { zones, full = 50, tiflash = 0, ticdc, tiproxy } = layout;
   const table = `{ name: orders, rows: 1e9, row: 500 B, primary: auto_random, tiflash: ${Math.min(2, tiflash)} }`;
   const workload = ['qps: 2000', ...(tiflash ? [`tables: [${table}]`] : []), ...(ticdc ? ['cdc: all'] : [])];
+  const objectives = [
+    zones.length > 1 && 'survive: zone',
+    layout.repair && `repair: ${layout.repair}`,
+  ].filter(Boolean);
   const lines = [
     'version: v8.5.1',
     `workload: { ${workload.join(', ')} }`,
     `observed: { storeUsed: ${full * 20} GB }`,
-    ...(zones.length > 1 ? ['objectives: { survive: zone }'] : []),
+    ...(objectives.length > 0 ? [`objectives: { ${objectives.join(', ')} }`] : []),
     ...(tiproxy ? ['proxy: tiproxy'] : []),
   ];
   return { path: 'topology.plan.yaml', text: `${lines.join('\n')}\n${rest}\n` };
