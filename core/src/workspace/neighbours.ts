@@ -41,6 +41,7 @@ const dumpNames = [
   'members',
   'health',
   'rules',
+  'scheduler-show',
   'paused-schedulers',
   'evict-leader',
   'grant-leader',

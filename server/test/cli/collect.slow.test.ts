@@ -32,6 +32,7 @@ describe('regionwise collect', () => {
         'paused-schedulers.json',
         'region.json',
         'rules.json',
+        'scheduler-show.json',
         'store.json',
       ]);
     });

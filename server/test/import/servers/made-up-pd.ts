@@ -68,6 +68,7 @@ export function madeUpPd(count: number): Handler {
       const regions = Array.from({ length }, (_, index) => regionText(first + index, count));
       return { body: `{"count":${length},"regions":[${regions.join()}]}` };
     }
+    if (url.includes('status=paused')) return { body: '[]' };
     const name = url.replace('/pd/api/v1/', '').replace(/\?.*/, '');
     const json = name === 'regions/count' ? { count } : replies[name];
     return json === undefined ? { status: 404, body: '404 page not found' } : { body: JSON.stringify(json) };

@@ -26,6 +26,7 @@ const descriptions = {
   config: tr('PD’s settings in effect.'),
   members: tr('PD members: their names and addresses.'),
   health: tr('Which PD members are alive.'),
+  schedulers: tr('The schedulers that run.'),
   paused: tr('Schedulers that are paused.'),
   evict: tr('Stores whose leaders are evicted, if any.'),
   grant: tr('Stores that all leaders are moved to, if any.'),
@@ -70,6 +71,7 @@ export function dumpCommands(target: CommandTarget, folder: string): readonly Du
     dump('members.json', 'member', descriptions.members),
     dump('health.json', 'health', descriptions.health),
     dump('rules.json', rulesCommand, descriptions.rules, 'feature is disabled'),
+    dump('scheduler-show.json', 'scheduler show', descriptions.schedulers, '^null'),
     ...(isRecent
       ? [
           dump('paused-schedulers.json', 'scheduler show --status paused', descriptions.paused, '^null'),
