@@ -26,6 +26,7 @@ import { outcomes } from './outcomes';
 import { ownMachines } from './own-machines';
 import { palette } from './palette';
 import { planning } from './plan';
+import { pods } from './pods';
 import { purchases } from './purchases';
 import { reshape } from './reshape';
 import { rightFiles } from './right-files';
@@ -57,6 +58,7 @@ const walks = {
   tutorial,
   closedFiles,
   oddStore,
+  pods,
   // This walk leaves the folder of the samples.
   design,
   importClipboard,

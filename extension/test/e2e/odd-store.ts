@@ -31,4 +31,19 @@ export async function oddStore(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.webview().getByText('regionwise why --pd').waitFor();
     await workbench.screenshot('odd-clipboard');
   });
+
+  for (const [name, file, says] of [
+    ['a filtered list', 'filtered-stores-1/down.txt', 'The other stores are not listed'],
+    ['an SQL table', 'sql-used-size-1/query.txt', 'Possible cause'],
+  ] as const)
+    await tally.step(`${name} gets an answer that names what it cannot show`, async () => {
+      await workbench.closeAll();
+      await page.evaluate(
+        (text) => navigator.clipboard.writeText(text),
+        readFileSync(join(recordings, file), 'utf8'),
+      );
+      await workbench.runCommand('Regionwise: Explain Stores from Clipboard');
+      await workbench.webview().getByText(says).first().waitFor();
+      await workbench.screenshot(`odd-${name.split(' ').at(-1)}`);
+    });
 }

@@ -24,7 +24,11 @@ export function allowedNodesOf({
   ].filter(({ key, values }) => key !== 'metadata.name' || values[0]);
   const affinity = mapAt(own, 'affinity') ?? mapAt(spec, 'affinity');
   const terms = itemsOf(mapAt(affinity, 'nodeAffinity', requiredKey), 'nodeSelectorTerms');
-  return terms.length === 0 ? [selected] : terms.map(({ map }) => [...selected, ...requirementsOf(map)]);
+  // In Kubernetes, an empty term allows no Node.
+  const filled = terms.filter(({ map }) =>
+    entries(map).some(({ value }) => asSequence(value)?.items.length !== 0),
+  );
+  return terms.length === 0 ? [selected] : filled.map(({ map }) => [...selected, ...requirementsOf(map)]);
 }
 
 /** Returns the requirements of a label selector, or of one term of a node affinity. */

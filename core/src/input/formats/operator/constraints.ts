@@ -78,10 +78,13 @@ function requestOf(
   const sidecars = [...mapsAt(own, 'additionalContainers'), ...mapsAt(own, 'containers')]
     .filter((map) => textAt(map, 'name') !== labels.get(componentKey))
     .map((map) => mapAt(map, 'resources'));
-  const requests = [...sidecars, mapAt(own, 'slowLogTailer')].map(
-    (map) => scalarAt(mapAt(map, 'requests'), resource) ?? scalarAt(mapAt(map, 'limits'), resource),
-  );
-  return sum([container.requests[resource] ?? container.limits[resource], ...requests].map(amountOf));
+  const requestIn = (map: MapNode | undefined) =>
+    amountOf(scalarAt(mapAt(map, 'requests'), resource) ?? scalarAt(mapAt(map, 'limits'), resource));
+  const running =
+    amountOf(container.requests[resource] ?? container.limits[resource]) +
+    sum([...sidecars, mapAt(own, 'slowLogTailer')].map(requestIn));
+  // Init containers run one at a time, before the others.
+  return Math.max(running, ...mapsAt(own, 'initContainers').map((map) => requestIn(mapAt(map, 'resources'))));
 }
 
 function readTerm(map: MapNode, { namespace, labels }: PodIdentity): Term | undefined {
