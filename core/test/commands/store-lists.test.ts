@@ -86,6 +86,20 @@ describe('what a list of stores covers', () => {
       assert.ok(safety?.answer === 'safe' || outcome?.status !== 'ok');
     });
 
+  for (const [state, capacity, recovers] of [
+    ['Disconnected', '0B', false],
+    ['Disconnected', '1TiB', true],
+    ['Down', '0B', true],
+  ] as const)
+    it(`${recovers ? 'offers' : 'withholds'} a recovery for two ${state} stores of ${capacity}`, () => {
+      const silent = [2, 3]
+        .map((zone) => store(zone, state))
+        .map((one) => ({ ...one, status: { ...one.status, capacity, available: capacity } }));
+      const answer = why([paste(json(store(1), ...silent))]);
+      assert.ok(answer.ok);
+      assert.equal(JSON.stringify(answer.result).includes('remove-failed-stores'), recovers);
+    });
+
   it('reports an outage only if the dead stores still have all leaders', () => {
     const dead = all.map((one) => ({ ...one, store: { ...one.store, state_name: 'Down' } }));
     const marks = [dead, dead.slice(1)].map((stores) => {

@@ -6,14 +6,17 @@ import { abbreviatedList } from '../../base/messages/name-lists';
 import { paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printShare } from '../../base/units/print';
+import { hasNotReported } from '../../input/formats/pd/stores';
 import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
 import type { NextStep } from '../../model/results/next-step';
 import { type Headline, headlineOf, nowCondition } from '../../model/results/outcome';
 import type { Warned } from '../../model/results/results';
 import { trouble, withCheck } from '../../model/results/verdict';
+import { pdCommand } from '../actions/pd-ctl';
 import { locationStep } from '../diagnosis/advice/collect';
 import { commandTargetOf } from '../diagnosis/advice/command-target';
+import { commandsWithSetup } from '../diagnosis/advice/next-steps';
 import { nextStepsFrom } from '../diagnosis/advice/reached';
 import { type OutageNow, outageNow } from './outage-now';
 
@@ -139,8 +142,28 @@ export function withOutageFirst<Result extends Unrendered<Warned>>(
       next:
         outage.lacksZones && !isPdLost
           ? [locationStep(commandTargetOf(cluster, []))]
-          : nextStepsFrom(endState),
+          : !isPdLost && awaitsFirstHeartbeats(cluster)
+            ? [listAgainStep(cluster), ...nextStepsFrom(endState).slice(0, 1)]
+            : nextStepsFrom(endState),
     },
+  };
+}
+
+const listAgain = tr(
+  'Some stores have not reported to this PD leader, so PD may just have restarted. List them again in a minute. If they are gone for good, `regionwise simulate` on the topology shows the recovery.',
+);
+
+/** A new PD leader shows a healthy store as Disconnected until its first heartbeat, which is no reason for a recovery. */
+function awaitsFirstHeartbeats({ source }: Description): boolean {
+  return [...(source.cluster.running?.storeOf.values() ?? [])].some(
+    (store) => store.state === 'Disconnected' && hasNotReported(store),
+  );
+}
+
+function listAgainStep(cluster: Description): Unrendered<NextStep> {
+  return {
+    title: message(listAgain),
+    ...commandsWithSetup([pdCommand('store')], commandTargetOf(cluster, [])),
   };
 }
 

@@ -86,7 +86,7 @@ export function hasTiflashPort(address: string): boolean {
 }
 
 /** Returns whether a store has not reported yet. A new PD leader shows sizes of zero until the store's first heartbeat. */
-function hasNotReported({ state, capacityBytes, availableBytes }: RunningStore): boolean {
+export function hasNotReported({ state, capacityBytes, availableBytes }: RunningStore): boolean {
   return state !== 'Up' && capacityBytes === undefined && availableBytes?.value === 0;
 }
 
