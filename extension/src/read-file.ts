@@ -35,10 +35,10 @@ export const workspaceDisk: Disk<Uri> = {
 
 /**
  * Reads a file that is not open in the editor, such as the plan of an open topology. Returns null unless it is YAML,
- * JSON, SQL or TOML.
+ * JSON, SQL, TOML or a saved table of kubectl.
  */
 export async function readFile({ uri, bytesMost }: ReadFileParams): Promise<ReadFileAnswer> {
-  if (!/\.(?:ya?ml|json|sql|toml)$/i.test(uri)) return null;
+  if (!/\.(?:ya?ml|json|sql|toml)$|\/state\/(?:pods|nodes)\.txt$/i.test(uri)) return null;
   return (await readText(workspaceDisk, Uri.parse(uri, true), bytesMost)) ?? null;
 }
 

@@ -38,6 +38,8 @@ export async function oddStore(workbench: Workbench, editor: Editor, tally: Tall
   ] as const)
     await tally.step(`${name} gets an answer that names what it cannot show`, async () => {
       await workbench.closeAll();
+      // Only a page with the focus may write to the clipboard.
+      await workbench.openFile('odd/topology.yaml');
       await page.evaluate(
         (text) => navigator.clipboard.writeText(text),
         readFileSync(join(recordings, file), 'utf8'),

@@ -5,7 +5,7 @@ import { changeDocument, changeSummary } from '#core/present';
 import { readClusterVersionFlag } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
-import { readVersions } from '../files/versions';
+import { readVersions, splitOperands } from '../files/versions';
 import { clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
 import { changeText } from '../output/change-text';
 import { printWarnings } from '../output/warnings';
@@ -56,12 +56,13 @@ export const change: Command = {
 };
 
 async function run(call: Call): Promise<ExitCode | Refusal> {
-  const { paths, flags, language, terminal } = call;
+  const { paths, lists } = await splitOperands(call);
+  const { flags, language, terminal } = call;
   const [from, to] = paths;
   if (from === undefined || to === undefined || paths.length > 2) return refuse(message(needsTwoOperands));
   const versionOption = readClusterVersionFlag(flags);
   if (isRefusal(versionOption)) return versionOption;
-  const versions = await readVersions(paths, call);
+  const versions = await readVersions(paths, call, lists);
   if (isRefusal(versions)) return versions;
   const [todayFiles = [], wantedFiles = []] = versions;
   if (isRefusal(todayFiles)) return todayFiles;

@@ -8,7 +8,7 @@ import { comparePage } from '../../report/compare/page';
 import { readClusterVersionFlag } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
-import { readVersions } from '../files/versions';
+import { readVersions, splitOperands } from '../files/versions';
 import { filesIn } from '../files/write-new';
 import { writeFilesAndPage } from '../files/write-report';
 import {
@@ -97,11 +97,12 @@ export const compare: Command = {
 };
 
 async function run(call: Call): Promise<ExitCode | Refusal> {
-  const { paths, flags, language, terminal, reportSkippedInput } = call;
+  const { paths, lists } = await splitOperands(call);
+  const { flags, language, terminal, reportSkippedInput } = call;
   if (paths.length === 0) return refuse(message(needsOperand));
   const versionOption = readClusterVersionFlag(flags);
   if (isRefusal(versionOption)) return versionOption;
-  const versions = await readVersions(paths, call);
+  const versions = await readVersions(paths, call, lists);
   if (isRefusal(versions)) return versions;
   const [today = [], ...others] = versions;
   if (isRefusal(today)) return today;
