@@ -6,10 +6,10 @@ import type { Rule } from '../rule';
 
 const messages = {
   named: tr(
-    'The required anti-affinity of {name} allows one Pod per zone, so at most {zones} of its {count} Pods can run. The others stay Pending. Spread the Pods over the zones with a spread constraint instead.',
+    'The required anti-affinity of {name} allows one Pod per zone, so at most {zones} of its {count} Pods can run. The others stay Pending. Spread the Pods over the zones with a spread constraint instead. Several of them then fail with one zone.',
   ),
   unnamed: tr(
-    'The required anti-affinity of {name} allows one Pod per zone, so at most as many Pods as zones can run. With {zones} zones, {pending} of its {count} Pods would stay Pending. Spread the Pods over the zones with a spread constraint instead.',
+    'The required anti-affinity of {name} allows one Pod per zone, so at most as many Pods as zones can run. With {zones} zones, {pending} of its {count} Pods would stay Pending. Spread the Pods over the zones with a spread constraint instead. Several of them then fail with one zone.',
   ),
 };
 

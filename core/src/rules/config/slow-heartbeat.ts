@@ -5,12 +5,12 @@ import { sourceOf } from '../../base/text/tree/place';
 import { asScalar } from '../../base/text/tree/walk';
 import { disconnectedAfterMs } from '../../engines/placement/store/state';
 import { amountOf } from '../../input/config/value';
-import { eachSetting } from '../config/setting-checks';
 import { valueFix } from '../messages';
 import type { Rule } from '../rule';
+import { eachSetting } from './setting-checks';
 
 export const slowHeartbeat: Rule = {
-  code: 'tikv/slow-heartbeat',
+  code: 'config/slow-heartbeat',
   severity: 'warning',
   title: tr('A store heartbeat that is too slow for PD'),
   onFragments: true,
