@@ -218,8 +218,8 @@ export class Documents {
         ...(link === 'listed' && { isRelevant: (text: string) => isWorthReading(path, text) }),
       }),
     );
-    const settings = [document, ...this.topologies(document)].flatMap(({ uri, path }) =>
-      settingsCandidatesOf(uri, path, this.workspaceFolders),
+    const settings = [document, ...this.topologies(document)].flatMap((one) =>
+      settingsCandidatesOf(one, this.workspaceFolders),
     );
     return [...candidates, ...new Map(settings.map((one) => [one.uri, one])).values()];
   }
@@ -309,11 +309,11 @@ export class Documents {
   }
 
   /** Returns the existing settings files that apply to a document, nearest first, and at most one per folder. */
-  private settingsOf({ uri, path }: Pick<Neighbour, 'uri' | 'path'>): {
+  private settingsOf(from: FileAddress): {
     readonly candidate: SettingsCandidate;
     readonly file: RelatedFile;
   }[] {
-    const existing = settingsCandidatesOf(uri, path, this.workspaceFolders).flatMap((candidate) => {
+    const existing = settingsCandidatesOf(from, this.workspaceFolders).flatMap((candidate) => {
       const file = this.available(candidate);
       return file?.getText() === undefined ? [] : [{ candidate, file }];
     });

@@ -1,5 +1,4 @@
-import { resolvePath } from '#core/workspace';
-import { type Neighbour, resolveUri } from './neighbours';
+import { type FileAddress, locate, type Neighbour } from './neighbours';
 
 /** A settings file that may apply to a document. */
 export interface SettingsCandidate extends Neighbour {
@@ -16,11 +15,8 @@ const settingsNames = ['.regionwise.yaml', '.regionwise.yml'];
  * Returns the candidate settings files of a document, nearest first, from its folder up to the workspace folder.
  * Outside the workspace, only the document's own folder is searched.
  */
-export function settingsCandidatesOf(
-  uri: string,
-  path: string,
-  folders: readonly string[],
-): SettingsCandidate[] {
+export function settingsCandidatesOf(from: FileAddress, folders: readonly string[]): SettingsCandidate[] {
+  const { uri, path } = from;
   if (uri.startsWith('untitled:')) return [];
   const workspaceFolder = folders.find((folder) => uri.startsWith(`${folder}/`));
   // This list has one item for each step up to the workspace folder: two for `WORKSPACE/a/b/topology.yaml`.
@@ -35,10 +31,10 @@ export function settingsCandidatesOf(
   const pathSegments = path.split('/');
   return relativeFolders.flatMap((folder, stepsUp) =>
     settingsNames.flatMap((name) => {
-      const settingsUri = resolveUri(uri, folder + name);
-      if (settingsUri === undefined || settingsUri === uri) return [];
+      const file = locate(from, folder + name);
+      if (file === undefined || file.uri === uri) return [];
       const within = pathSegments.slice(-stepsUp - 1).join('/');
-      return [{ uri: settingsUri, path: resolvePath(path, folder + name), named: false, folder, within }];
+      return [{ ...file, named: false, folder, within }];
     }),
   );
 }

@@ -1,6 +1,6 @@
 /** Finds the URIs of the files that belong to a document. */
 
-import { cached } from '#core/base';
+import { cached, remembered } from '#core/base';
 import { resolvePath } from '#core/workspace';
 
 /**
@@ -24,23 +24,21 @@ export type FileAddress = Pick<Neighbour, 'uri' | 'path'>;
 
 /** Returns the file that a document calls `name`. An untitled document has no folder, and so names none. */
 export function locate(from: FileAddress, name: string): FileAddress | undefined {
-  const uri = from.uri.startsWith('untitled:') ? undefined : resolveUri(from.uri, name);
-  return uri === undefined ? undefined : { uri, path: resolvePath(from.path, name) };
-}
-
-/** Resolves a relative path against a document's URI. Returns undefined if the result is not a valid URI. */
-export function resolveUri(uri: string, relative: string): string | undefined {
-  if (resolvedUriCache.size > maxCachedUris) resolvedUriCache.clear();
-  const encoded = relative.split(/[/\\]/).map(encodeURIComponent).join('/');
-  return cached(resolvedUriCache, `${uri} ${encoded}`, () => {
-    try {
-      return new URL(encoded, uri).href;
-    } catch {
-      return undefined;
-    }
+  return cached(locatedFrom(from), name, () => {
+    const uri = from.uri.startsWith('untitled:') ? undefined : resolveUri(from.uri, name);
+    return uri === undefined ? undefined : { uri, path: resolvePath(from.path, name) };
   });
 }
 
-/** A cache for `resolveUri`, because every keystroke resolves the same few paths. */
-const resolvedUriCache = new Map<string, string | undefined>();
-const maxCachedUris = 1000;
+/** A cache for `locate`, because every keystroke looks for the same few files. */
+const locatedFrom = remembered((_: FileAddress) => new Map<string, FileAddress | undefined>());
+
+/** Resolves a relative path against a document's URI. Returns undefined if the result is not a valid URI. */
+export function resolveUri(uri: string, relative: string): string | undefined {
+  const encoded = relative.split(/[/\\]/).map(encodeURIComponent).join('/');
+  try {
+    return new URL(encoded, uri).href;
+  } catch {
+    return undefined;
+  }
+}

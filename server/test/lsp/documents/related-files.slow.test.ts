@@ -60,7 +60,8 @@ describe('language server: files beside a document', () => {
     await client.diagnostics(scaled);
     await client.diagnostics(bad);
     // The dumps lie beside the base.
-    const isDump = (uri: string) => /^file:\/\/\/c\/state\/[a-z-]+\.json$/.test(uri);
+    const isDump = (uri: string) =>
+      /^file:\/\/\/c\/state\/(?:[a-z-]+\.json|(?:nodes|pods)\.(?:txt|yaml))$/.test(uri);
     assert.ok([...client.asked].some(isDump));
     assert.deepEqual([...client.asked].filter((uri) => !isDump(uri)).sort(), [
       'file:///c/.regionwise.yaml',
