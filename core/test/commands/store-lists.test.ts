@@ -38,6 +38,7 @@ describe('what a list of stores covers', () => {
     ['» label store zone z1', true],
     ['$ curl pd:2379/pd/api/v1/stores?state=1', true],
     ['$ curl "pd:2379/pd/api/v1/stores?state=0&state=1"', false],
+    ['$ tiup cluster display db -N 10.0.1.1:20160', true],
     [`${sql} order by 1;`, false],
     [`${sql} WHERE store_id < 3;`, true],
     [`${sql} limit 2;`, true],
@@ -99,6 +100,12 @@ describe('what a list of stores covers', () => {
       assert.ok(answer.ok);
       assert.equal(JSON.stringify(answer.result).includes('remove-failed-stores'), recovers);
     });
+
+  it('answers about one store that is Up', () => {
+    const answer = why([topology, paste(JSON.stringify(store(2)))]);
+    assert.ok(answer.ok);
+    assert.deepEqual([answer.result.store?.peers, answer.result.outcome.status], [90, 'unknown']);
+  });
 
   it('reports an outage only if the dead stores still have all leaders', () => {
     const dead = all.map((one) => ({ ...one, store: { ...one.store, state_name: 'Down' } }));

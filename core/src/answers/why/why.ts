@@ -128,7 +128,11 @@ class Question {
   }
 
   answer(): Result<Unrendered<WhyResult>> {
-    const { store, region } = this.request;
+    const { store, region, fail } = this.request;
+    // The output of one store that is Up says nothing about the cluster, so the answer is about that store.
+    const [single, second] = this.described.source.cluster.running?.state.singleStores ?? [];
+    if (single?.state === 'Up' && (second ?? store ?? region ?? fail) === undefined)
+      return this.ofStore(String(single.id));
     if (region !== undefined) return this.ofRegion(region, store);
     return store === undefined ? this.overall() : this.ofStore(store);
   }

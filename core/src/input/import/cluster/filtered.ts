@@ -3,9 +3,9 @@
 import { filteredKey } from '../../formats/pd/store-lists';
 import type { Inventory } from '../inventory';
 
-/** Source: tikv/pd, tools/pd-ctl/pdctl/command/store_command.go and label_command.go. */
+/** Source: tikv/pd, tools/pd-ctl/pdctl/command/store_command.go and label_command.go; `tiup cluster display --help`. */
 const filters =
-  /\bstores?[\s/]+check\b|\blabels?[\s/]+stores?\b|\bjq\b.*\bselect\b|\btikv_store_status\b.*\bwhere\b/i;
+  /\bstores?[\s/]+check\b|\blabels?[\s/]+stores?\b|\bjq\b.*\bselect\b|\btikv_store_status\b.*\bwhere\b|\sdisplay\s.*\s(?:-N|--node)/i;
 
 /** Returns the output of `command`, marked as filtered if that selects stores. */
 export function withCoverage(part: Inventory, command: string): Inventory {
