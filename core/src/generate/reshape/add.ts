@@ -40,10 +40,11 @@ export function add(
   const after = isFirst
     ? withFirstPods(proposal, count, component)
     : adding(chosenMachines(proposal, count, component, place.result))(proposal);
+  if (placeText === undefined) return after;
   // Pods go to a chosen zone only if a set of Pods is bound to it.
   const countIn = (one: Proposal) =>
     nodesIn(described(one), place.result).filter((node) => componentOf(node) === component).length;
-  return !after.ok || countIn(after.result) === countIn(proposal) + count ? after : podZoneRefusal;
+  return !after.ok || countIn(after.result) >= countIn(proposal) + count ? after : podZoneRefusal;
 }
 
 /** Writes the section of a TidbCluster for a component that it lacks. Its Pods request the advised hardware. */

@@ -138,7 +138,7 @@ describe('edits of manifests', () => {
     describedIn(files).nodes.filter((node) => node.role === role).length;
   for (const folder of ['kubernetes', 'operator-v2'])
     it(`add Pods and replicas to the sample ${folder}`, () => {
-      const files = sample(folder);
+      const files = sample(folder).filter(({ path }) => !path.endsWith('nodes.json'));
       const after = edited(files, 'add 3 tikv', 'add tidb', 'replicas 5');
       assert.deepEqual(
         ['tikv', 'tidb'].map((role) => count(after, role) - count(files, role)),
@@ -149,6 +149,13 @@ describe('edits of manifests', () => {
       assert.match(replication(spreadOut), /^5 by \S*zone/);
       assert.equal(count(spreadOut, 'tikv'), 3 * Math.ceil(count(after, 'tikv') / 3));
     });
+
+  it('add Pods beside one that is Pending', () => {
+    const files = sample('kubernetes');
+    const text = edited(files, 'add 3 tikv').find(({ path }) => path.endsWith('tidb-cluster.yaml'))?.text;
+    assert.equal(count(files, 'tikv'), 5);
+    assert.match(text ?? '', /replicas: 9/);
+  });
 
   for (const [constraints, hasSites] of [
     ['', true],
