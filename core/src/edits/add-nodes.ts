@@ -15,6 +15,7 @@ import type { Cluster, Instance } from '../input/cluster/cluster';
 import type { PodSet } from '../input/cluster/pod-set';
 import { sectionOfRole } from '../input/schemas/tiup/topology';
 import type { Description } from '../model/description/describe';
+import { withoutPendingPods } from '../model/description/pods/pending';
 import type { Component } from '../model/results/size-result';
 import { instancesOf, roleOf } from '../model/sizing/components';
 import type { Addressing } from '../workspace/proposal/proposal';
@@ -36,7 +37,14 @@ export function addNodes(
     undeployedStores(cluster).some(({ role }) => orders.some(({ component }) => roleOf(component) === role))
   )
     return undefined;
-  return addMachines(description, newMachinesOf(description, orders, addressing));
+  const machines = newMachinesOf(description, orders, addressing);
+  const [written, started] = [description.source.cluster, withoutPendingPods(description.source.cluster)];
+  if (written === started) return addMachines(description, machines);
+  // An order counts the Pods that are Pending too. They need a Node, but the manifest has them already.
+  const unwritten = [...groupBy(machines, ({ component }) => component)].flatMap(([component, own]) =>
+    own.slice(instancesOf(written, component).length - instancesOf(started, component).length),
+  );
+  return unwritten.length === 0 ? undefined : addMachines(description, unwritten);
 }
 
 /** Works like `addNodes`, for machines that have been made already. */
