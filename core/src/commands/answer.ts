@@ -45,6 +45,8 @@ export interface AnswerOptions<Preview = never> extends VersionOptions {
   readonly onStep?: OnStep<Preview>;
 }
 
+type Command<T> = (cluster: Cluster, plan: Plan | undefined, workspace: Workspace) => Result<T>;
+
 /** Reads the files, and returns their only cluster or the one that the options name. */
 export function openCluster(
   files: readonly InputFile[],
@@ -67,7 +69,7 @@ export function openCluster(
 export function answerFrom<T extends Warned>(
   files: readonly InputFile[],
   options: AnswerOptions,
-  command: (cluster: Cluster, plan: Plan | undefined) => Result<T>,
+  command: Command<T>,
 ): Result<T> {
   const opened = openCluster(files, options);
   return opened.ok
@@ -84,11 +86,11 @@ export function answerOn<T extends Warned>(
   workspace: Workspace,
   cluster: Cluster,
   language: Language,
-  command: (cluster: Cluster, plan: Plan | undefined) => Result<T>,
+  command: Command<T>,
   { showsAmount = false } = {},
 ): Result<T> {
   const plan = workspace.plans.get(cluster);
-  const answer = command(cluster, plan);
+  const answer = command(cluster, plan, workspace);
   if (!answer.ok) {
     const clusterFiles = workspace.files.filter(({ path }) => filesOf(cluster).includes(path));
     // If a file has a syntax error, report that error instead, because it is the likely cause of the problem.

@@ -33,6 +33,8 @@ export interface InputFile {
    * The nodes that the file lists. Set only for pasted output beside a topology, such as `tiup cluster display` output.
    */
   readonly nodes?: readonly ImportedNode[];
+  /** Set if the command that printed `nodes` selected only some. */
+  readonly isFiltered?: true;
   /** The encoding of the file, if it is not UTF-8. */
   readonly encoding?: string;
   /** Why an existing plan or dump could not be read, as a sentence with its path. `text` is then empty. */

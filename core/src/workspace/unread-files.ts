@@ -12,9 +12,9 @@ import type { Cluster } from '../input/cluster/cluster';
 import { baseOf, filesOf, isIn } from '../input/cluster/described-in';
 import { gapOf } from '../input/formats/pd/dump';
 import { dumpCode, messages as dumpMessages } from '../input/formats/pd/messages';
-import { hasOnlyFilteredList, mismatchMessage } from '../input/formats/pd/state-gap';
+import { mismatchMessage, onlyFilteredList } from '../input/formats/pd/state-gap';
 import { isDumpName, isPlanName } from './neighbours';
-import { folderOf, sameFolder } from './paths';
+import { folderOf, nameOf, sameFolder } from './paths';
 import { planPath } from './plans';
 import { clustersBeside } from './state';
 import { dumpsReach } from './tree/scopes';
@@ -58,13 +58,13 @@ export function unreadFiles(cluster: Cluster, workspace: Workspace): readonly Un
 
 /** Returns the lists of stores that can be read, but do not describe all stores of this cluster. */
 function unfittingLists(cluster: Cluster, { files }: Workspace): UnreadFile[] {
-  const { unmatchedOutput, running } = cluster;
-  const isFiltered = hasOnlyFilteredList(cluster);
-  if (unmatchedOutput === undefined && !isFiltered) return [];
+  const { unmatchedOutput } = cluster;
+  const filteredPath = onlyFilteredList(cluster);
+  if (unmatchedOutput === undefined && filteredPath === undefined) return [];
   return files.flatMap((file): UnreadFile[] => {
     const { path, companion } = file;
     const common = { file, severity: 'warning' } as const;
-    if (isFiltered && path === running?.state.place.block.path) {
+    if (path === filteredPath) {
       const [headline, reason] = [message(messages.someStores), message(messages.filtered, { path })];
       return [{ ...common, code: dumpCode.count, headline, reason, blocksAnswers: false }];
     }
@@ -122,10 +122,6 @@ export function unreadFindings(workspace: Workspace): Finding[] {
       return { ...finding, message: message(messages.misnamed, { topology: nameOf(cluster.path) }), at };
     }),
   );
-}
-
-function nameOf(path: string): string {
-  return path.slice(path.lastIndexOf('/') + 1);
 }
 
 /** Returns the files whose plans apply to a cluster. A proposal also uses the plan of its base. */

@@ -300,10 +300,11 @@ function withShownStates(cluster: Cluster, files: readonly InputFile[]): Cluster
   const fullySeenRoles = [...groupBy(cluster.instances, ({ role }) => role)].flatMap(([role, instances]) =>
     instances.every(({ id }) => seenIds.has(id)) ? role : [],
   );
+  const filteredPath = pastedOutputs.find(({ isFiltered }) => isFiltered)?.path;
   // Keep `unseen` as it is. It lists the settings that are unknown, such as `max-replicas`.
   const { unseen = new Set([]), seenRoles = [] } = cluster.shown ?? {};
   return {
     ...withoutOfflineMarks(cluster, ({ id }) => seenIds.has(id)),
-    shown: { unseen, seenRoles: new Set([...seenRoles, ...fullySeenRoles]), states, pdLeader },
+    shown: { unseen, seenRoles: new Set([...seenRoles, ...fullySeenRoles]), states, pdLeader, filteredPath },
   };
 }

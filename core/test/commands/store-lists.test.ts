@@ -74,6 +74,25 @@ describe('what a list of stores covers', () => {
       { ...saved(json(store(7), store(8, 'Down')), 'state/store.json'), companion: true },
       /^unknown.*matches no node/,
     ],
+    [
+      'a filtered display',
+      paste(
+        `$ tiup cluster display db -N 10.0.1.1:20160\n${display.replace('db1.lan:20160  tikv  db1.lan  20160  Down', '10.0.1.1:20160  tikv  10.0.1.1  20160  Up')}`,
+      ),
+      /^unknown.*only some stores/,
+    ],
+    ['a list that breaks off', paste(json(...all).slice(0, 200)), /^refused.*paste.txt/],
+    ['an empty file', paste('\n'), /^refused paste.txt is empty/],
+    [
+      'an error instead of a list',
+      paste('ssh: connection timed out\n'),
+      /^refused paste.txt was not understood/,
+    ],
+    [
+      'a plan file that cannot be read',
+      { path: 'topology.plan.yaml', text: 'other: 1\n' },
+      /^unknown.*topology.plan.yaml/,
+    ],
     ['an unlisted store that is down', saved(json(...all, store(4, 'Down'))), /^(?:unsafe|unknown)/],
   ];
   for (const [name, file, expected] of rows)

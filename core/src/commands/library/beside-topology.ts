@@ -41,7 +41,10 @@ export function askBesideTopology<T>(
   );
   const filesWithNodes = files.map((file) => {
     const nodes = nodesByFile.get(file);
-    return nodes?.length ? { ...file, nodes } : file;
+    const isFiltered = outputs.some(
+      (output) => output.file === file && output.parts.some((part) => part.isFiltered),
+    );
+    return nodes?.length ? { ...file, nodes, ...(isFiltered && { isFiltered }) } : file;
   });
   // `check` gets no pasted dumps. Git hooks run it on every file of a repository, where unrelated JSON could be
   // mistaken for PD's settings.

@@ -5,7 +5,7 @@
 
 import { withFields } from '../../base/collections/lazy-fields';
 import { remembered } from '../../base/collections/remembered';
-import { type Language, message, render, tr } from '../../base/messages/message';
+import { type Language, type Message, message, render, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import type { OnStep } from '../../base/steps';
 import { parseFile } from '../../base/text/parse';
@@ -39,6 +39,12 @@ const messages = {
   sectionNotMerged: tr(
     '`{key}` is taken from {path} alone. To combine it with the pasted output, run `regionwise import` and edit the plan file that it writes.',
   ),
+  empty: tr(
+    '{path} is empty. The command that wrote it may have failed. Run that again, or leave the file out.',
+  ),
+  notUnderstood: tr(
+    '{path} was not understood, and it may show a node that is down. Save it again, or leave it out.',
+  ),
   leftOut: tr('{path} was not understood, and this answer leaves it out.'),
 };
 
@@ -49,6 +55,8 @@ interface Options {
   readonly isCheck?: true;
   /** True for `why`, which can answer from dumps alone, and asks for what it lacks in its own next steps. */
   readonly isWhy?: true;
+  /** The level of `survive --require`, whose exit code must not rest on a file that was left out. */
+  readonly require?: string | undefined;
 }
 
 interface Pasted {
@@ -137,6 +145,8 @@ export function withPasted<T extends object>(
   const unrecognisedFiles = isCheck
     ? []
     : namedFiles.filter((file) => !sources.includes(file) && kindOf(file) === 'none');
+  const problem = refusalOf(unrecognisedFiles, options);
+  if (problem !== undefined) return { ok: false, problem };
   // The import collects the placement policies in one new file. Prefer the user's own SQL files, so that findings keep
   // their line numbers. But a schema's statements may affect the policies, so with a schema only `check` uses the
   // originals.
@@ -178,7 +188,16 @@ export function withPasted<T extends object>(
   return { ok: true, result: finishImported?.(resultWithWarnings, sources) ?? resultWithWarnings };
 }
 
-/** Runs `command` on a topology with the pasted output among `namedFiles`. `why` also names what it cannot read. */
+/** Returns why there is no answer without these unrecognised files, or undefined if a warning is enough. */
+function refusalOf(files: readonly InputFile[], { isWhy, require: level }: Options): Message | undefined {
+  const empty = isWhy ? undefined : files.find(({ text }) => text.trim() === '');
+  if (empty !== undefined) return message(messages.empty, { path: empty.path });
+  return level === undefined
+    ? undefined
+    : files[0] && message(messages.notUnderstood, { path: files[0].path });
+}
+
+/** Runs `command` on a topology with the pasted output among `namedFiles`, and names what it cannot read. */
 function besideTopology<T extends object>(
   files: readonly InputFile[],
   namedFiles: readonly InputFile[],
@@ -188,21 +207,22 @@ function besideTopology<T extends object>(
   const candidates = namedFiles.filter(({ path }) => !/\.(?:ya?ml|sql)$/i.test(path));
   const outputs = candidates.flatMap((file) => pastedIn(file) ?? []);
   // The import says where a truncated output breaks off.
-  const truncated = options.isWhy && outputs.find(({ parts }) => parts.length === 0);
+  const truncated = options.isCheck ? undefined : outputs.find(({ parts }) => parts.length === 0);
   const refusal = truncated && importFiles([truncated.file], options);
   if (refusal?.ok === false) return refusal;
+  const isRead = (file: InputFile) =>
+    outputs.some((output) => output.file === file) ||
+    kindOf(file) !== 'none' ||
+    kubectlOutputOf(file) !== undefined;
+  const unrecognisedFiles = options.isCheck ? [] : candidates.filter((file) => !file.state && !isRead(file));
+  const problem = refusalOf(unrecognisedFiles, options);
+  if (problem !== undefined) return { ok: false, problem };
   const answer = askBesideTopology(files, outputs, options, command);
-  const gapsOfWhy = () => [
-    ...gapsBesideTopology(outputs),
-    ...candidates
-      .filter(
-        (file) => !file.state && !outputs.some((output) => output.file === file) && kindOf(file) === 'none',
-      )
-      .map(({ path }) => message(messages.leftOut, { path })),
-  ];
-  const gaps = [...kubectlGaps(files), ...(options.isWhy ? gapsOfWhy() : [])].map((gap) =>
-    render(gap, options.language),
-  );
+  const gaps = [
+    ...kubectlGaps(files),
+    ...(options.isWhy ? gapsBesideTopology(outputs) : []),
+    ...unrecognisedFiles.map(({ path }) => message(messages.leftOut, { path })),
+  ].map((gap) => render(gap, options.language));
   if (!answer.ok || gaps.length === 0) return answer;
   const result: T & { readonly warnings?: readonly string[] } = answer.result;
   return {

@@ -37,6 +37,8 @@ export interface Shown {
   readonly states: ReadonlyMap<string, ShownState>;
   /** The addresses of the Tombstones that an import left out, although they are not pruned yet. */
   readonly tombstones?: readonly string[];
+  /** The path of an output whose command selected only some nodes. */
+  readonly filteredPath?: string | undefined;
   /** The id of the PD leader. */
   readonly pdLeader?: string | undefined;
 }

@@ -6,6 +6,7 @@
 import { formatIn, tr } from '#core/base';
 import { alternativeListName, alternativesSuffix, type ListEntry, parseList, wantedOf } from '#core/commands';
 import { type Cluster, clusterId } from '#core/input';
+import { nameOf } from '#core/workspace';
 import { languageOf, type Session } from '../session';
 import type { Alternative, Alternatives } from '../work/proposal/alternatives';
 import type { OpenDocument } from './document';
@@ -30,8 +31,7 @@ export interface ListFile {
   readonly problem: string | undefined;
 }
 
-const fileNameOf = (path: string) => path.slice(path.lastIndexOf('/') + 1);
-const folderOf = ({ path }: Cluster) => `${fileNameOf(path).replace(/\.[^.]*$/, '')}${alternativesSuffix}`;
+const folderOf = ({ path }: Cluster) => `${nameOf(path).replace(/\.[^.]*$/, '')}${alternativesSuffix}`;
 
 function uriBeside({ documents }: Session, { uri }: OpenDocument, { path }: Cluster, file: string) {
   return uri.startsWith('untitled:') ? undefined : resolveUri(documents.uriAt(path) ?? uri, file);
@@ -73,7 +73,7 @@ export async function readCopies(
     const folder = `${folderOf(cluster)}/${number}`;
     const uriOf = (name: string) => uriBeside(session, document, cluster, `${folder}/${name}`) ?? '';
     const files = await documents.withDocument(
-      uriOf(fileNameOf(cluster.path)),
+      uriOf(nameOf(cluster.path)),
       async ({ inputFiles }) => inputFiles,
     );
     if (files === undefined) continue;

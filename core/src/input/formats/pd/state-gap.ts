@@ -24,16 +24,17 @@ export function mismatchMessage({ path, instances }: Cluster, { address }: Unmat
   return message(dumpMessages.noCluster, args);
 }
 
-/** Returns true if every list of stores is filtered, and no other output has the state of each TiKV. */
-export function hasOnlyFilteredList({ running, shown }: Cluster): boolean {
-  return running?.state.singleStores !== undefined && shown?.seenRoles.has('tikv') !== true;
+/** Returns the path of a filtered list, unless another output has the state of each TiKV. */
+export function onlyFilteredList({ running, shown }: Cluster): string | undefined {
+  if (running?.state.stores !== undefined || shown?.seenRoles.has('tikv')) return undefined;
+  return running?.state.singleStores ? running.state.place.block.path : shown?.filteredPath;
 }
 
 /** Returns a clause on why a further loss cannot be called safe, or undefined if the lists leave no such doubt. */
 export function stateGapOf(cluster: Cluster): Message | undefined {
   const { running, unmatchedOutput } = cluster;
   if (unmatchedOutput?.areAllUp === false) return message(messages.unmatched, { path: unmatchedOutput.path });
-  if (hasOnlyFilteredList(cluster)) return message(messages.filtered);
+  if (onlyFilteredList(cluster) !== undefined) return message(messages.filtered);
   const down = [...(running?.unlisted ?? [])]
     .flatMap((instance) => running?.storeOf.get(instance) ?? [])
     .find(({ state, regions }) => isDownState(state) && regions !== 0);
