@@ -33,6 +33,7 @@ export interface ScenarioRequest extends AnswerOptions<SimulateResult> {
   readonly untilMs?: number;
   /** True to simulate the plan's writes and growth, as if the scenario had `writes: plan`. */
   readonly writes?: boolean;
+  readonly regions?: boolean;
 }
 
 /**
@@ -59,8 +60,8 @@ export function simulateScenario(
   );
   if (!runnable.ok) return runnable;
   const { script, cluster } = runnable.result;
-  const { seed = script.seed, untilMs = script.untilMs } = request;
-  const steps = simulatingScript({ ...script, seed, untilMs }, request.language);
+  const { seed = script.seed, untilMs = script.untilMs, regions } = request;
+  const steps = simulatingScript({ ...script, seed, untilMs, regions }, request.language);
   return toEnd(simulatingOn(workspace, cluster, request.language, steps), request.onStep);
 }
 

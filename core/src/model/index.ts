@@ -66,8 +66,14 @@ export type {
 export { resourceNames } from './results/resource';
 export type { LoneResult, SimulateResult, SurviveResult, Warned } from './results/results';
 export { atLeast, countBySeverity, severities } from './results/severity';
+export {
+  beforeMs,
+  type ExampleRegion,
+  type RegionLogEntry,
+  type SimulatedStep,
+} from './results/simulation/course';
 export { hasKnownDisks, isInS3 } from './results/simulation/disk-fill';
-export type { SimulatedEvent } from './results/simulation/event';
+export { eventSentence, type SimulatedEvent } from './results/simulation/event';
 export { lastingErrors } from './results/simulation/lasting';
 export type { Figure, Holding, LimitCurve, QuickSizeResult, SizeResult } from './results/size-result';
 export { recoveryOf } from './results/state';

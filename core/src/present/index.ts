@@ -41,7 +41,15 @@ export {
 export { arePriced, remedyCost, remedyNote } from './summaries/remedies';
 export { simulateSummary } from './summaries/simulate';
 export { repairBlock } from './summaries/simulate/block-reason';
-export { eventSentence } from './summaries/simulate-sections';
+export {
+  hasRegionTable,
+  type RegionTable,
+  type ReplicaMark,
+  regionTable,
+  regionWords,
+  replicaMarks,
+  storySpeaker,
+} from './summaries/simulate/region-table';
 export { doubtsOf, isHeadlineAboutNodeCount, printNodeHardware, sizeSummary } from './summaries/size';
 export { shortageSections } from './summaries/size-basis';
 export {

@@ -1,8 +1,14 @@
 /** This module computes what the timeline of a simulation shows at one point in time. */
 
 import { type Language, printShare, punctuation, render } from '#core/base';
-import { idsIn, isInS3, type SeenNode, type SimulateResult, type TopologyInstance } from '#core/model';
-import { eventSentence } from '#core/present';
+import {
+  eventSentence,
+  idsIn,
+  isInS3,
+  type SeenNode,
+  type SimulateResult,
+  type TopologyInstance,
+} from '#core/model';
 import { nodeNumbersById } from './choice';
 import { diskShares, type Shares } from './curves';
 import { fillLevelOf, type NodeState } from './picture/appearance';

@@ -7,12 +7,13 @@
 import { formatIn, type Language, monthMs, printDuration, render, type Template, tr } from '#core/base';
 import {
   width as columnsOf,
+  eventSentence,
   idsIn,
   lastingErrors,
   type SimulatedEvent,
   type SimulateResult,
 } from '#core/model';
-import { eventSentence, repairBlock } from '#core/present';
+import { repairBlock } from '#core/present';
 import type { Point, Tick } from './chart';
 import { allCurves, hasVisibleChange, type Shares } from './curves';
 

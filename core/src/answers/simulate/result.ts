@@ -26,6 +26,8 @@ import { companionLosses } from '../judge/companions';
 import { withOutageFirst } from '../judge/outage-first';
 import { lastingRepairPrice, undecidedRoles } from './after-simulation';
 import { simulationAssumptionsOf } from './assumptions';
+import { examplesOf } from './course/examples';
+import { storeNames } from './course/store-names';
 import { type Ending, selectorNames } from './ending';
 import { timeline } from './events';
 import { expectationResults } from './expectations';
@@ -42,6 +44,7 @@ import { repairOf } from './repair-result';
 import { drAutoSyncOf, replicationMessages } from './replication';
 import { tiflashOnS3Result } from './s3/tiflash-result';
 import { failureMessage, lossMessages } from './sentence';
+import { stepsOf } from './steps';
 import { losesWrites, storeWrites, writeMessages, writesResultOf } from './writes';
 
 /** Returns the result of a simulation. `triedSteps` are extra next steps to advise, each tested in another simulation. */
@@ -110,6 +113,7 @@ export function simulationResultOf(
   const repair = repairOf(ending, maxSafeFill);
   const repairPrice = lastingRepairPrice(ending);
   const timeAssumes = [repair, ...operations].some((one) => one?.bytes) && assumedData(ending.cluster);
+  const events = timeline(ending, stores, client.recoveredMs);
   const result: SimulationFigures = {
     schema: 'regionwise/simulate/1',
     cluster: cluster.name,
@@ -138,7 +142,9 @@ export function simulationResultOf(
     ...(timeAssumes && { timeAssumes }),
     stores,
     absences: absencesOf(ending),
-    events: timeline(ending, stores, client.recoveredMs),
+    events,
+    steps: stepsOf(ending, { events, client, stores, unavailable }),
+    ...(stage.history && { examples: examplesOf(ending, stage.history) }),
     ...(drAutoSync && { drAutoSync }),
     ...(s3 && { tiflash: s3.tiflash }),
     ...(companions.length > 0 && { companions }),
@@ -184,6 +190,7 @@ function storesOf(ending: Ending): SimulatedStore[] {
     const fullAtMs = ledger.fullAtMs[storeIndex] ?? Number.NaN;
     return {
       address: node.id,
+      ...storeNames(script.cluster).get(node.id),
       role: node.role === 'tikv' ? 'tikv' : node.tiflashMode === 'write' ? 'tiflash-write' : 'tiflash',
       capacityBytes: world.capacityOf(storeIndex),
       ...(store.capacityBytes === 0 ? { isCapacityAssumed: true } : {}),

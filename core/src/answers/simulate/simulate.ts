@@ -70,7 +70,12 @@ export function* simulatingScript(
       problem: message(messages.tooFar, { until: printDuration(untilMs), max: maxDays }),
     };
   }
-  const ending = yield* runningScript(script, untilMs, maxRegions);
+  // The examples come from the same run as the figures.
+  const ending = yield* runningScript(
+    guessedScript ? { ...script, regions: false } : script,
+    untilMs,
+    maxRegions,
+  );
   if (!ending.ok) return ending;
   const guessedEnding =
     guessedScript && (yield* mapProgress(runningScript(guessedScript, untilMs, maxRegions), () => undefined));
@@ -87,7 +92,7 @@ export function* simulatingScript(
   const curedRun =
     cure &&
     (yield* mapProgress(
-      runningScript({ ...cure.script, untilMs: horizonMs }, horizonMs, maxRegions),
+      runningScript({ ...cure.script, untilMs: horizonMs, regions: false }, horizonMs, maxRegions),
       () => undefined,
     ));
   const triedSteps = cure && curedRun?.ok ? cureStep(cure, ending.result, curedRun.result) : [];

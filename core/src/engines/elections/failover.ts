@@ -2,7 +2,7 @@ import { majority } from '../../base/facts/majority';
 import type { RandomStream } from '../../base/random';
 import { type ElectionTimes, simulateTrials, type Trial } from './distribution';
 import { type FailoverQuestion, lossNoticeRangeMs } from './questions';
-import { RegionGroup } from './region-group';
+import { type MessageListener, RegionGroup } from './region-group';
 
 /**
  * Returns the times in ms from the loss of a leader's store until a new leader serves. They are infinite if the
@@ -34,11 +34,16 @@ export interface Failover extends FailoverQuestion {
 }
 
 /** Simulates one Region with Raft nodes driven as in TiKV, and returns the time until a new leader can serve. */
-export function simulateFailover(failover: Failover, random: RandomStream): Trial {
+export function simulateFailover(
+  failover: Failover,
+  random: RandomStream,
+  listener?: MessageListener,
+): Trial {
   const { voters, survivors, settings, how, hang } = failover;
   if (survivors < majority(voters)) return { ms: Number.POSITIVE_INFINITY, events: 0 };
   const group = new RegionGroup(voters, settings, random, failover.latencyMs);
   loseStores(group, failover, random);
+  if (listener !== undefined) group.listen(listener);
   // Each survivor notices the loss of store 1, the leader's, at a random time in this interval.
   const [earliestMs, latestMs] = lossNoticeRangeMs[how];
   for (let id = voters - survivors + 1; id <= voters; id++) {

@@ -17,6 +17,8 @@ const hopsToSettle = 10;
 /** The limit on simulated events. An election stays far below it, unless a tick is shorter than a message's latency. */
 const maxEvents = 20_000;
 
+export type MessageListener = (message: Message, ms: number) => void;
+
 /** The peer on a store whose process is running. */
 interface RunningPeer {
   readonly id: number;
@@ -59,6 +61,7 @@ export class RegionGroup {
   /** The leader's id in each term. */
   private readonly leaders = new Map<number, number>();
   private readonly raftSettings: Settings;
+  private onSend: ((message: Message) => void) | undefined;
 
   /**
    * Creates a group on the stores with the ids 1 to `voters`. The stores have run for a long time, so their ticks are
@@ -111,6 +114,12 @@ export class RegionGroup {
     this.advanceBy(this.latencyMs);
     for (const id of ids) this.stop(id);
     this.storesLosingPower.clear();
+  }
+
+  /** Calls `listener` with each Raft message that is sent from now on, and with the ms since now. */
+  listen(listener: MessageListener): void {
+    const fromMs = this.nowMs;
+    this.onSend = (message) => listener(message, this.nowMs - fromMs);
   }
 
   /** Returns the index of the last entry on a store's disk. */
@@ -297,6 +306,7 @@ export class RegionGroup {
   }
 
   private send(message: Message): void {
+    this.onSend?.(message);
     const running = this.runningPeers.get(message.to);
     if (running !== undefined && !this.deafStores.has(running.id))
       this.schedule(this.latencyMs, running, () => running.peer.receive(message, this.nowMs));

@@ -13,6 +13,7 @@ import type { Overload } from './overload';
 import type { Resource } from './resource';
 import type { Safety } from './safety';
 import type { Service } from './service';
+import type { ExampleRegion, SimulatedStep } from './simulation/course';
 import type { SimulatedEvent } from './simulation/event';
 import type { OutageResult } from './simulation/lasting';
 import type { DrAutoSyncResult } from './simulation/replication-result';
@@ -241,6 +242,10 @@ export interface SimulateResult extends Warned, Partial<WrittenResult> {
   readonly stores: readonly SimulatedStore[];
   readonly absences: readonly Absence[];
   readonly events: readonly SimulatedEvent[];
+  /** The run in at most seven steps. */
+  readonly steps: readonly SimulatedStep[];
+  /** One Region for each fate, the worst first. Present only on request. */
+  readonly examples?: readonly ExampleRegion[];
   readonly drAutoSync?: DrAutoSyncResult;
   /** Present only with TiFlash on S3. */
   readonly tiflash?: TiflashResult;

@@ -10,7 +10,7 @@ import { markOf } from '../../model/results/outcome';
 import { resourceNames } from '../../model/results/resource';
 import type { SimulateResult } from '../../model/results/results';
 import { diskFill, isInS3 } from '../../model/results/simulation/disk-fill';
-import type { SimulatedEvent } from '../../model/results/simulation/event';
+import { eventSentence } from '../../model/results/simulation/event';
 import type { SimulatedStore } from '../../model/results/simulation/store-result';
 import { scopeName } from '../../model/sizing/components';
 import type { Cell, Section, Value } from '../summary';
@@ -68,11 +68,6 @@ export function expectationValues({ expect, scenario }: SimulateResult, language
 
 function sourceOf(path: string | undefined, line: number | undefined): Value['source'] {
   return path === undefined || line === undefined ? undefined : { path, line };
-}
-
-/** Joins an event's subject and predicate, as in `z2 fails`. No space follows a Chinese character. */
-export function eventSentence({ name, what }: Pick<SimulatedEvent, 'name' | 'what'>): string {
-  return /\p{Script=Han}$/u.test(name) ? name + what : `${name} ${what}`;
 }
 
 export function simulateSections(result: SimulateResult, language: Language): Section[] {

@@ -87,6 +87,7 @@ export function* runningSimulation(
     if (!mayGoOn()) return { ok: false, problem: message(tooMuchWork, { time: printDuration(world.nowMs) }) };
     if (writing !== undefined) yield meter.advanceByTime(world.nowMs / untilMs);
     probes.recordValues();
+    stage.history?.noteChanges();
     if (world.nowMs >= untilMs) break;
     const dueMs = Math.min(
       queue.nextMs,
@@ -100,6 +101,7 @@ export function* runningSimulation(
     if (isBusy && world.nowMs < nextMs) continue;
     for (const part of pd.balancingLeaders(nextMs))
       yield meter.advanceInStep(nextMs < untilMs ? 0 : 0.5 + part / 2);
+    stage.history?.noteChanges();
     isQuiet = !isBusy && !Number.isFinite(dueMs);
     if (isQuiet && writing === undefined) break;
     if (isQuiet && endMs === undefined && (writing?.writes.busyUntilMs(pd.cluster) ?? 0) <= world.nowMs) {

@@ -25,6 +25,7 @@ import { Faults } from './faults';
 import { Gaps } from './gaps';
 import { Ledger } from './ledger';
 import { Pd } from './pd';
+import { RegionHistory } from './region-history';
 import { Replication } from './replication';
 import { type ExpectedOutage, Reweighting } from './reweighting';
 import { nodesIn, type Operation, type Script, type Step, silences } from './script/script';
@@ -46,6 +47,9 @@ export interface Period extends Outage, BlockedRequests {
   readonly service: Service;
   /** Among the Regions that have TiFlash copies, the share with all of those copies down. */
   readonly tiflashOutage: number;
+  /** The leaders after the elections, and the copies, by store index. */
+  readonly leaders: readonly number[];
+  readonly peers: readonly number[];
   /** The simulated Regions without a quorum. */
   readonly offline: readonly Region[];
 }
@@ -142,6 +146,8 @@ export class Stage {
   readonly writing: WriteSteps | undefined;
   /** Undefined unless the cluster uses DR auto-sync. */
   readonly replication: Replication | undefined;
+  /** Undefined unless example Regions are asked for. */
+  readonly history: RegionHistory | undefined;
   /** Nodes that have joined and not left. */
   readonly members: Set<Node>;
   /** The initial figures of each store, by store index. */
@@ -188,6 +194,7 @@ export class Stage {
     // A store that is down from the start has already lost its leaders. Elect new ones now, so that no request waits
     // for them.
     if (this.downBefore.size > 0) elect(this.world, this.random);
+    this.history = script.regions ? new RegionHistory(this.pd) : undefined;
     this.replication =
       cluster.requests.drAutoSync && new Replication(this.pd, cluster.requests.drAutoSync, writes?.absences);
   }
@@ -241,7 +248,9 @@ export class Stage {
     this.switchStores(silent);
     const gone = this.goneForGood();
     const isGone = (storeId: number) => this.storeMatches(storeId, (node) => gone.has(node));
+    this.history?.noteChanges();
     this.reweighting.adjustWeights(isGone);
+    this.history?.noteCorrections();
     const { reaches } = faults;
     // In a network partition, `storesReach` tells whether two stores can reach each other.
     const storesReach =
@@ -249,11 +258,16 @@ export class Stage {
       ((storeId: number, otherStoreId: number) =>
         this.storeMatches(storeId, (a) => this.storeMatches(otherStoreId, (b) => reaches(a, b))));
     this.gaps.resume((id) => world.isUp(id), nowMs);
-    this.gaps.note(elect(world, this.random, storesReach), loss, nowMs);
+    const elections = elect(world, this.random, storesReach);
+    this.gaps.note(elections, loss, nowMs);
     this.ledger.recount();
     const serving = members.filter((node) => !silent.has(node));
     const outage = outageOf(world, isGone);
+    this.history?.noteElections(elections, isGone, outage.noQuorum);
+    const figures = this.before.map((_, storeIndex) => world.figuresOf(storeIndex));
     this.periods.push({
+      leaders: figures.map(({ leaders }) => leaders),
+      peers: figures.map(({ peers }) => peers),
       tMs: nowMs,
       settings: pd.cluster,
       haveCopiesMoved: this.reweighting.hasMoved,

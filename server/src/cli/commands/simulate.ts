@@ -103,6 +103,7 @@ export const simulate: Command = {
       type: 'switch',
       about: tr('the workload’s writes and growth go on; without a failure, a year is simulated'),
     },
+    { name: 'regions', type: 'switch', about: tr('show one example Region for each fate, with its story') },
     allFlag,
     clusterFlag,
     clusterNameFlag,
@@ -139,7 +140,8 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   if (isRefusal(answer)) return answer;
   if (!answer.ok) return refuse(answer.problem);
   const { result } = answer;
-  printer.finish(result);
+  const { examples: _, ...withoutExamples } = result;
+  printer.finish(flags.has('regions') ? result : withoutExamples);
   const htmlPath = flags.text('html');
   const refusal =
     htmlPath === undefined ? undefined : await writeSimulationReport(call, input.files, result, htmlPath);
@@ -170,6 +172,8 @@ function runSimulation(
     untilMs: times.until === undefined ? undefined : Math.max(0, times.until - (times.at ?? 0)),
     cluster: flags.text('cluster'),
     writes: flags.has('writes'),
+    // The saved page always has the table.
+    regions: flags.has('regions') || flags.text('html') !== undefined,
     clusterName: flags.text('cluster-name'),
     set: flags.all('set'),
     ...versionOption,

@@ -14,3 +14,8 @@ export interface SimulatedEvent {
   /** The line in the scenario file that caused this event, counted from 0. */
   readonly line?: number;
 }
+
+/** Joins an event's subject and predicate, as in `z2 fails`. No space follows a Chinese character. */
+export function eventSentence({ name, what }: Pick<SimulatedEvent, 'name' | 'what'>): string {
+  return /\p{Script=Han}$/u.test(name) ? name + what : `${name} ${what}`;
+}

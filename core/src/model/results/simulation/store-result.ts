@@ -14,6 +14,10 @@ export interface StoreMoment {
 
 export interface SimulatedStore {
   readonly address: string;
+  /** For TiKV: the shortest name that no other TiKV has, such as its host label. */
+  readonly name?: string;
+  /** For TiKV: its coarsest failure domain that groups stores, such as `zone=z1`. */
+  readonly location?: string;
   readonly role: 'tikv' | 'tiflash' | 'tiflash-write' | 'tiflash-compute';
   readonly capacityBytes: number;
   /** True if no file gives the size of the disk, so its fill is unknown. */

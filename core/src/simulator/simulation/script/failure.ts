@@ -55,16 +55,18 @@ export interface OneFailure {
   readonly untilMs?: number;
   /** True if the plan's writes and growth are simulated. `fail` may then be empty. */
   readonly writes?: boolean;
+  /** True to add example Regions to the result. */
+  readonly regions?: boolean | undefined;
   readonly seed: number;
 }
 
 /** Returns the script of a single failure, with a heal step if `healsMs` is given. */
 export function failureScript(cluster: Description, request: OneFailure): Result<Script> {
-  const { fail, how = 'crash', healsMs, untilMs, seed } = request;
+  const { fail, how = 'crash', healsMs, untilMs, seed, regions } = request;
   const problem = request.writes === true ? noPlannedWrites(cluster) : undefined;
   if (problem !== undefined) return { ok: false, problem };
   const writing = request.writes === true ? { writing: { isPlanned: true, tables: new Set<string>() } } : {};
-  const script = { start: cluster, cluster, untilMs, expectations: [], seed, ...writing };
+  const script = { start: cluster, cluster, untilMs, expectations: [], seed, regions, ...writing };
   if (fail === '' && request.writes === true)
     return { ok: true, result: { ...script, steps: [], untilMs: untilMs ?? defaultGrowthMs } };
   const failure = failureStep(cluster, fail, modes[how]);

@@ -19,6 +19,8 @@ export interface Script {
   readonly seed: number;
   /** Present if data is written, deleted or recovered. */
   readonly writing?: Writing;
+  /** True to record what happens to each Region, for the examples. */
+  readonly regions?: boolean | undefined;
   /** The scenario file, and the time of the first step in that file. */
   readonly file?: { readonly path: string; readonly firstMs: number };
 }

@@ -1,0 +1,250 @@
+/** Tells a simulation in a few named steps, which it picks from the run's events and periods. */
+
+import { groupBy } from '../../base/collections/maps';
+import {
+  localized,
+  type Message,
+  message,
+  render,
+  type Template,
+  tr,
+  type Wording,
+} from '../../base/messages/message';
+import { abbreviatedList } from '../../base/messages/name-lists';
+import { paragraph } from '../../base/messages/punctuation';
+import type { Unrendered } from '../../base/messages/rendered';
+import { printShare } from '../../base/units/print';
+import type { SimulateResult } from '../../model/results/results';
+import { beforeMs, type SimulatedStep } from '../../model/results/simulation/course';
+import { eventSentence } from '../../model/results/simulation/event';
+import { type SharePoint, shareAt } from '../../simulator/simulation/shares';
+import type { Period } from '../../simulator/simulation/stage';
+import { plainReasons } from '../diagnosis/messages/reasons';
+import { openIsolation } from './course/repair-story';
+import { storeName } from './course/store-names';
+import type { Ending } from './ending';
+import { operationName } from './operations';
+import { repairSoFar } from './repair-result';
+
+const names = {
+  before: tr('Before'),
+  leaders: tr('New leaders'),
+  evicted: tr('Leaders move'),
+  served: tr('Service is back'),
+  repair: tr('Repair starts'),
+  repaired: tr('Repaired'),
+  partly: tr('Partly repaired'),
+  blocked: tr('No repair'),
+  unknown: tr('Repair unknown'),
+  end: tr('End'),
+};
+
+const messages = {
+  before: tr('Each Region has one leader, which needs a majority of its replicas.'),
+  noPd: tr('PD has no majority, so all requests fail.'),
+  offline: tr('{share} of the Regions have no majority, so they cannot elect a leader.'),
+  electing: tr('{share} of the Regions have no leader until they elect one.'),
+  disturbed: tr('All Regions have a leader, but {share} of the requests wait or fail.'),
+  degraded: tr('All Regions have a leader, and {share} of them lack a replica.'),
+  healthy: tr('All Regions have a leader and all their replicas.'),
+  served: tr('Applications work as before.'),
+  repair: tr('PD starts to rebuild the missing replicas on other stores.'),
+  repaired: tr('PD has rebuilt the replicas on {stores}.'),
+  lacking: tr('{share} of the Regions still lack a replica.'),
+  stillOffline: tr('{share} of the Regions stay offline, because PD cannot repair them without a majority.'),
+  event: tr('{event}.'),
+};
+
+/** A row of more steps does not fit beside a file. */
+const maxSteps = 7;
+
+type Figures = Pick<Unrendered<SimulateResult>, 'events' | 'client' | 'stores'> & {
+  readonly unavailable: readonly SharePoint[];
+};
+
+/** A possible step. Without a `sentence`, it gets one on the state of the Regions. */
+interface Candidate extends Pick<SimulatedStep, 'kind' | 'tMs'> {
+  readonly name: Wording;
+  readonly sentence?: Wording | undefined;
+  /** True if moves of copies end here. */
+  readonly endsMoves?: boolean;
+}
+
+/** Returns the steps in the order of time. The first is before the first event, and the last shows how the run ends. */
+export function stepsOf(ending: Ending, figures: Figures): Unrendered<SimulatedStep>[] {
+  const { horizonMs, isCutShort, script, stage } = ending;
+  const found = [...scriptedSteps(ending, figures), ...leaderSteps(ending, figures), ...repairSteps(ending)];
+  const needsEnd = isCutShort || script.writing !== undefined || found.length === 0;
+  const end = needsEnd ? [{ ...step('end', horizonMs, names.end), endsMoves: true }] : [];
+  const candidates = [...found, ...end]
+    .filter(({ tMs }) => tMs <= horizonMs)
+    .sort((a, b) => a.tMs - b.tMs)
+    .filter(({ tMs }, index, all) => tMs !== all[index - 1]?.tMs);
+  const perStore = (values: readonly number[]) => figures.stores.map((_, index) => values[index] ?? 0);
+  const before = {
+    leaders: perStore(stage.before.map(({ leaders }) => leaders)),
+    peers: perStore(stage.before.map(({ peers }) => peers)),
+  };
+  const steps = mostTelling(candidates, ending).map(({ endsMoves, ...candidate }) => {
+    const { tMs, kind } = candidate;
+    const period = periodAt(ending, tMs);
+    // The figures of a period are those of its start, so only the next one has the moves.
+    const next = endsMoves ? (stage.periods.find((one) => one.tMs >= tMs) ?? ending.lastPeriod) : period;
+    const earlier = stage.periods.findLast((one) => one.tMs < tMs) ?? before;
+    // At a failure, the old leaders are gone and the new ones are not elected yet.
+    const leaders =
+      kind === 'failure'
+        ? period.leaders.map((count, index) => Math.min(count, earlier.leaders[index] ?? 0))
+        : (next === ending.lastPeriod ? next : period).leaders;
+    const sentence = candidate.sentence ?? stateSentence(ending, figures, candidate);
+    return { ...candidate, sentence, leaders: perStore(leaders), peers: perStore(next.peers) };
+  });
+  return [
+    {
+      kind: 'before',
+      tMs: beforeMs,
+      name: message(names.before),
+      sentence: message(messages.before),
+      ...before,
+    },
+    ...steps,
+  ];
+}
+
+function step(kind: Candidate['kind'], tMs: number, name: Template, sentence?: Wording): Candidate {
+  return { kind, tMs, name: message(name), sentence };
+}
+
+function periodAt({ stage, lastPeriod }: Ending, tMs: number): Period {
+  return stage.periods.findLast((period) => period.tMs <= tMs) ?? lastPeriod;
+}
+
+/** Keeps the first step, the last, the worst and the one after it. The scenario's own events fill the rest. */
+function mostTelling(candidates: readonly Candidate[], { worstPeriod }: Ending): Candidate[] {
+  const worst = Math.max(
+    0,
+    candidates.findLastIndex(({ tMs }) => tMs <= worstPeriod.tMs),
+  );
+  const isScripted = ({ kind }: Candidate) => ['failure', 'heal', 'operation'].includes(kind);
+  const ranked = new Set([
+    ...[0, -1, worst, worst + 1].flatMap((index) => candidates.at(index) ?? []),
+    ...candidates.filter(isScripted),
+    ...candidates,
+  ]);
+  return [...ranked].slice(0, maxSteps - 1).sort((a, b) => a.tMs - b.tMs);
+}
+
+function sentenceOf({ name, what }: { readonly name: Wording; readonly what: Wording }): Message {
+  return localized((language) =>
+    eventSentence({ name: render(name, language), what: render(what, language) }),
+  );
+}
+
+/** Returns the failures, heals and operations of the script, and the ends of the operations. */
+function scriptedSteps({ script, operations }: Ending, { events }: Figures): Candidate[] {
+  const kinds = { fail: 'failure', heal: 'heal', do: 'operation' } as const;
+  // Among the events of one time, those of the script come first.
+  const starts = script.steps.flatMap(({ kind, atMs }) => {
+    const event = events.find(({ tMs }) => tMs === atMs);
+    return event ? { kind: kinds[kind], tMs: event.tMs, name: sentenceOf(event) } : [];
+  });
+  const ends = operations.flatMap((progress): Candidate[] => {
+    const name = sentenceOf({ name: operationName(progress), what: message(tr('is done')) });
+    return progress.endsMs === undefined
+      ? []
+      : [{ kind: 'operation', tMs: progress.endsMs, name, endsMoves: true }];
+  });
+  return [...starts, ...ends];
+}
+
+/** Returns the end of each wave of elections, and the evictions. Without elections, it returns the end of the interruption. */
+function leaderSteps(ending: Ending, { client, events }: Figures): Candidate[] {
+  const { gaps } = ending.stage;
+  // Regions that had no quorum elect their leaders after the stores return, and not after the failure.
+  const waves = groupBy(
+    gaps.all.filter(({ toMs }) => Number.isFinite(toMs)),
+    ({ hasKeptQuorum, fromMs, toMs }) => (hasKeptQuorum ? fromMs : periodAt(ending, toMs).tMs),
+  );
+  const elections = [...waves.values()].map((wave) =>
+    step('leaders', Math.round(wave.reduce((last, { toMs }) => Math.max(last, toMs), 0)), names.leaders),
+  );
+  const evictions = ending.stage.events.flatMap(({ tMs, what, subject }) => {
+    const isEviction = what === 'slow' || what === 'handsOver';
+    const event = isEviction && events.find((one) => one.tMs === tMs && one.subject === subject);
+    return event
+      ? step('leaders', tMs, names.evicted, message(messages.event, { event: sentenceOf(event) }))
+      : [];
+  });
+  const { service } = ending.lastPeriod;
+  const servedMs = service.pd === 'unknown' || service.tidb === 0 ? 0 : (client.recoveredMs?.mid ?? 0);
+  const isTold = servedMs === 0 || elections.some(({ tMs }) => tMs >= (ending.healsMs ?? 0));
+  const isAfterHeal = elections.length === 0 || servedMs > (ending.healsMs ?? 0);
+  return [
+    ...elections,
+    ...evictions,
+    ...(!isTold && isAfterHeal ? [step('served', servedMs, names.served, message(messages.served))] : []),
+  ];
+}
+
+function repairSteps(ending: Ending): Candidate[] {
+  const { stage, cluster, lastPeriod, obstacles, horizonMs, isCutShort } = ending;
+  const { startsMs, endsMs } = repairSoFar(ending);
+  const { missingShare, repairs } = stage.ledger;
+  if (cluster.openIsolation.length > 0 && startsMs !== undefined)
+    return [step('blocked', startsMs, names.unknown, message(openIsolation))];
+  const remainder =
+    lastPeriod.noQuorum > 0
+      ? message(messages.stillOffline, { share: printShare(lastPeriod.noQuorum) })
+      : paragraph([
+          message(messages.lacking, { share: printShare(missingShare) }),
+          ...(stage.pd.hasMajority
+            ? obstacles.slice(0, 1).map(({ sentence }) => sentence)
+            : [message(plainReasons['no-pd'])]),
+        ]);
+  const downMs =
+    (stage.pd.hasMajority && stage.events.findLast(({ what }) => what === 'down')?.tMs) ||
+    Math.min(horizonMs, stage.nowMs);
+  const steps =
+    startsMs === undefined ? [] : [step('repair', startsMs, names.repair, message(messages.repair))];
+  if (missingShare > 0 && !isCutShort) {
+    const name = startsMs === undefined ? names.blocked : names.partly;
+    return [
+      ...steps,
+      { ...step('blocked', Math.max(downMs, endsMs ?? 0), name, remainder), endsMoves: true },
+    ];
+  }
+  if (endsMs === undefined) return steps;
+  const targets = new Set(repairs.map(({ target }) => target));
+  const stores = cluster.stores.flatMap(({ store }, index) =>
+    targets.has(index) ? storeName(stage.script.cluster, store.id) : [],
+  );
+  // A store may have come back before PD had replaced all its copies.
+  const isWhole = lackingAt(ending, endsMs) === 0;
+  const sentence = message(messages.repaired, { stores: abbreviatedList(stores, 4) });
+  return isWhole && endsMs < (ending.healsMs ?? Number.POSITIVE_INFINITY)
+    ? [...steps, { ...step('repaired', endsMs, names.repaired, sentence), endsMoves: true }]
+    : steps;
+}
+
+function lackingAt({ curve }: Ending, tMs: number): number {
+  return curve.findLast((point) => point.tMs <= tMs)?.underReplicated ?? 0;
+}
+
+/** Returns the worst that is true at a step. */
+function stateSentence(ending: Ending, { unavailable, client }: Figures, { tMs, kind }: Candidate): Message {
+  const { service, noQuorum } = periodAt(ending, tMs);
+  if (service.pd === 'lost') return message(messages.noPd);
+  const [template, share] = (
+    [
+      [messages.offline, noQuorum],
+      [messages.electing, shareAt(unavailable, tMs)],
+      // Clients find a new leader a moment after its election.
+      [
+        messages.disturbed,
+        kind === 'leaders' && client.recoveredMs !== null ? 0 : shareAt(client.errors, tMs),
+      ],
+      [messages.degraded, lackingAt(ending, tMs)],
+    ] as const
+  ).find(([, one]) => one > 0) ?? [messages.healthy, 0];
+  return message(template, { share: printShare(share) });
+}
