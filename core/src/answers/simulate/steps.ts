@@ -43,6 +43,7 @@ const messages = {
   before: tr('Each Region has one leader, which needs a majority of its replicas.'),
   noPd: tr('PD has no majority, so all requests fail.'),
   offline: tr('{share} of the Regions have no majority, so they cannot elect a leader.'),
+  both: tr('{share} of the Regions have no majority, and another {electing} must elect a leader.'),
   electing: tr('{share} of the Regions have no leader until they elect one.'),
   disturbed: tr('All Regions have a leader, but {share} of the requests wait or fail.'),
   degraded: tr('All Regions have a leader, and {share} of them lack a replica.'),
@@ -234,6 +235,10 @@ function lackingAt({ curve }: Ending, tMs: number): number {
 function stateSentence(ending: Ending, { unavailable, client }: Figures, { tMs, kind }: Candidate): Message {
   const { service, noQuorum } = periodAt(ending, tMs);
   if (service.pd === 'lost') return message(messages.noPd);
+  const electing = shareAt(unavailable, tMs) - noQuorum;
+  // The curve rounds its shares to nine digits.
+  if (noQuorum > 0 && electing > 1e-8)
+    return message(messages.both, { share: printShare(noQuorum), electing: printShare(electing) });
   const [template, share] = (
     [
       [messages.offline, noQuorum],

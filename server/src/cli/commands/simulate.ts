@@ -28,6 +28,7 @@ import {
 import { cliMessages } from '../messages';
 import { reportTitle, reportWrittenMessage } from '../output/messages';
 import { AnswerPrinter, inputFlagsOf } from '../output/print-answer';
+import { regionsText } from '../output/regions-text';
 import { Progress } from '../progress';
 import { readDurationFlag } from '../time-flag';
 import { setFlag } from '../workload-flags';
@@ -140,6 +141,10 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   if (isRefusal(answer)) return answer;
   if (!answer.ok) return refuse(answer.problem);
   const { result } = answer;
+  if (flags.has('regions') && flags.text('format') !== 'json') {
+    printer.preview(result);
+    call.terminal.out(regionsText(result, call, flags.has('all')));
+  }
   const { examples: _, ...withoutExamples } = result;
   printer.finish(flags.has('regions') ? result : withoutExamples);
   const htmlPath = flags.text('html');
