@@ -45,7 +45,7 @@ export function fewestPlacedVoters(cluster: Description): number {
  * `survive` cannot judge are not counted.
  */
 export const expectedOutage: ExpectedOutage = (cluster, failed) => {
-  const outage = { unavailable: 0, lost: 0 };
+  const outage = { unavailable: 0, lost: 0, degraded: 0, intact: 0 };
   for (const [model, share] of failed.length === 0 ? [] : modelsWithShares(cluster)) {
     // Treat the failed nodes as one unnamed failure domain. Its members are certain, so `possibleMembers` is empty.
     const domain = {
@@ -56,13 +56,15 @@ export const expectedOutage: ExpectedOutage = (cluster, failed) => {
     // With a sample, `regionDamageOf` averages the damage over equivalent failures. Only this failure is passed, so
     // nothing is averaged.
     const equivalentFailures = [[domain]];
-    const { unavailable, lost } = regionDamageOf(
+    const { unavailable, lost, degraded } = regionDamageOf(
       model,
       [domain, model.alreadyFailed],
       equivalentFailures,
     ).shares;
     outage.unavailable += share * unavailable;
     outage.lost += share * lost;
+    outage.degraded += share * degraded;
+    outage.intact += share * (1 - unavailable - degraded);
   }
   return outage;
 };

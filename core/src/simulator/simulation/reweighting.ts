@@ -6,7 +6,7 @@
  * scaled to its calculated share.
  */
 
-import type { Region } from '../../engines/placement/model/region';
+import { isLearner, type Region } from '../../engines/placement/model/region';
 import { voterCount } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
@@ -19,12 +19,12 @@ import type { Pd } from './pd';
 
 /**
  * Returns the shares of all Regions, 0..1, that lose their quorum (`unavailable`) or all voters (`lost`) if these
- * TiKV stores fail.
+ * TiKV stores fail. The others lack a voter (`degraded`), or are `intact`.
  */
 export type ExpectedOutage = (
   cluster: Description,
   failed: readonly Node[],
-) => { readonly unavailable: number; readonly lost: number };
+) => Readonly<Record<'unavailable' | 'lost' | 'degraded' | 'intact', number>>;
 
 /** Returns true if a store's disk is permanently lost. */
 type IsGone = (storeId: number) => boolean;
@@ -94,17 +94,29 @@ export class Reweighting {
       world.liveCopiesOf(region) === region.peers.length || this.stratumOf(region, isGone) === 'served';
     if (isHarmless && world.regions.every(serves)) return;
     const strata = this.strata(isGone);
-    const { unavailable, lost } = this.hasMoved
-      ? this.estimateOutage(strata, silentBefore, goneIndexes)
-      : {
-          unavailable: this.expected(this.start, this.nodesAt(silentIndexes)).unavailable,
-          lost: this.expected(this.start, this.nodesAt(goneIndexes)).lost,
-        };
+    const calculated = this.hasMoved ? undefined : this.expected(this.start, this.nodesAt(silentIndexes));
+    const { unavailable, lost } = calculated
+      ? { ...calculated, lost: this.expected(this.start, this.nodesAt(goneIndexes)).lost }
+      : this.estimateOutage(strata, silentBefore, goneIndexes);
     if (unavailable === 0 && !this.hasMoved) this.replaceStrays(strata);
     if (lost > 0 && strata.lost.length === 0) this.addRareRegion(strata, 'lost', goneIndexes, isGone);
     if (unavailable > lost && strata.down.length === 0)
       this.addRareRegion(strata, 'down', silentIndexes, isGone);
     this.weigh(strata, unavailable, lost);
+    if (calculated && unavailable > 0) this.weighServed(strata.served, calculated);
+  }
+
+  /** Divides the weight of the served Regions between those that lack a voter and the others, as calculated. */
+  private weighServed(ids: readonly number[], { degraded, intact }: ReturnType<ExpectedOutage>): void {
+    const { world } = this;
+    const isIntact = (id: number) =>
+      world.regions[id - 1]?.peers.every((peer) => isLearner(peer) || world.isUp(peer.storeId));
+    const [intactIds, degradedIds] = [ids.filter(isIntact), ids.filter((id) => !isIntact(id))];
+    // If the rules ask for more voters than PD can place, no Region counts as intact, apart from a rounding error.
+    if (intactIds.length === 0 || degradedIds.length === 0 || Math.min(degraded, intact) < 1e-9) return;
+    const factor = this.shareOf(ids) / (degraded + intact);
+    this.scale(intactIds, intact * factor);
+    this.scale(degradedIds, degraded * factor);
   }
 
   /** Estimates the outage after copies have moved. Uses the sample if it has enough affected Regions. */
