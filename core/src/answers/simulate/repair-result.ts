@@ -1,9 +1,11 @@
 /** Reports what PD rebuilt, how long that took, and how the time depends on the amount of data. */
 
 import { fillsAround } from '../../base/facts/assumed-fill';
+import { isStore } from '../../input/cluster/cluster';
 import type { Description } from '../../model/description/describe';
 import type { RepairResult } from '../../model/results/results';
 import type { RepairOutcome as Repair } from '../../simulator/simulation/ledger';
+import { harmedByFailover, podTroubleOf } from '../diagnosis/advice/pod-trouble';
 import type { Ending } from './ending';
 
 /**
@@ -39,8 +41,22 @@ export function repairOf(ending: Ending, maxSafeFill: number | undefined): Repai
       ...(isOfTiflash && { tiflash: true as const }),
     })),
     together: sameMachineShare,
+    ...podsField(ending),
     ...rangeField(cluster, repair, maxSafeFill),
   };
+}
+
+/** Returns what the scheduler leaves open, because the simulation moves only replicas. */
+function podsField({ script, stage, healsMs, lastPeriod, worstPeriod }: Ending): Pick<RepairResult, 'pods'> {
+  const pods =
+    lastPeriod.domains.length === 0 && healsMs !== undefined
+      ? podTroubleOf(script.cluster, worstPeriod.domains, stage.faults.longestMs)
+      : podTroubleOf(script.cluster, lastPeriod.domains);
+  if (pods === undefined || pods.suspectedZones.length > 0) return {};
+  if (pods.isOver) return harmedByFailover(pods).length > 0 ? { pods: 'displaced' } : {};
+  return pods.sets.some(({ set, failoverPods, room }) => isStore(set) && room(failoverPods) < failoverPods)
+    ? { pods: 'pending' }
+    : {};
 }
 
 type RepairRange = NonNullable<RepairResult['range']>;

@@ -353,6 +353,8 @@ export interface RepairResult {
   }[];
   /** The share of the Regions that the repair leaves with two copies on one machine. */
   readonly together: number;
+  /** On Kubernetes: failover Pods of a store stay `pending`, or a zone's Pods may be `displaced` once it has returned. */
+  readonly pods?: 'pending' | 'displaced';
   /** The possible range of the result, if the amount of data is assumed or labels that affect it are unknown. */
   readonly range?: {
     readonly endsMs: { readonly low: number | null; readonly high: number | null };

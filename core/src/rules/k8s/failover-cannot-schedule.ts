@@ -2,6 +2,7 @@ import { tr } from '../../base/messages/message';
 import { scalarAt } from '../../base/text/tree/walk';
 import { unnamedZones } from '../../input/formats/operator/pod-outcomes';
 import { isZoneSpread } from '../../input/formats/operator/scheduling';
+import { volumeKindOf } from '../../input/formats/operator/volume-kind';
 import { podsInOutage } from '../../model/description/failures/pods-in-outage';
 import { maxFailoverCountOf } from '../../model/description/settings/failover';
 import { related, settingFix } from '../messages';
@@ -45,7 +46,7 @@ export const failoverCannotSchedule: Rule = {
         template:
           role === 'pd' && pods.mayReturnElsewhere(count)
             ? messages.members
-            : (role === 'tikv' || role === 'tiflash') && pods.blocksReturn(count)
+            : (role === 'tikv' || role === 'tiflash') && pods.blocksReturn(count, volumeKindOf(set, cluster))
               ? messages.stores
               : messages.pending,
         args: { name: set.name, key: term.topologyKey },

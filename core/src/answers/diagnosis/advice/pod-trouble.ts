@@ -2,12 +2,14 @@
 
 import { isStore } from '../../../input/cluster/cluster';
 import { podsWithAssumedZone } from '../../../input/formats/operator/domains';
+import { type VolumeKind, volumeKindOf } from '../../../input/formats/operator/volume-kind';
 import type { Description } from '../../../model/description/describe';
 import type { FailedDomain } from '../../../model/description/failures/failed-domain';
 import { coversZones, outageOf } from '../../../model/description/failures/lost-nodes';
 import type { SetInOutage } from '../../../model/description/failures/pods-in-outage';
 import { repairDelayMs } from '../../../model/description/failures/repair-delay';
 import { failoverPeriodMs, maxFailoverCountOf } from '../../../model/description/settings/failover';
+import { zoneCountOf } from '../../actions/pod-zones';
 
 export interface PodTrouble {
   readonly lostZones: readonly string[];
@@ -18,7 +20,7 @@ export interface PodTrouble {
   /** True if the failure has ended. */
   readonly isOver: boolean;
   /** Each set of Pods, with the number of failover Pods that TiDB Operator creates for it. */
-  readonly sets: readonly (SetInOutage & { readonly failoverPods: number })[];
+  readonly sets: readonly (SetInOutage & { readonly failoverPods: number; readonly volume: VolumeKind })[];
 }
 
 /** Returns what a failure that lasts `forMs` means for the Pods. It is undefined on TiUP, and if nothing has failed. */
@@ -38,7 +40,9 @@ export function podTroubleOf(
     const pods = outage.of(set);
     const failsOver = !isStore(set) || forMs > failoverPeriodMs + repairDelayMs(cluster);
     const most = failsOver ? maxFailoverCountOf(written, set) : 0;
-    return pods ? { failoverPods: Math.min(most, pods.lost), ...pods } : [];
+    return pods
+      ? { failoverPods: Math.min(most, pods.lost), volume: volumeKindOf(set, written), ...pods }
+      : [];
   });
   return {
     lostZones: outage.zones,
@@ -47,6 +51,21 @@ export function podTroubleOf(
     isOver: forMs < Infinity,
     sets,
   };
+}
+
+/** Returns the sets that failover can leave uneven or Pending when a zone returns. Failover needs PD's majority. */
+export function harmedByFailover({ sets, lostZones }: PodTrouble): PodTrouble['sets'] {
+  const members = sets.filter(({ set }) => set.role === 'pd');
+  const spare = members.reduce((total, { set, lost }) => total + set.instances.length - 2 * lost, 0);
+  if (lostZones.length === 0 || (members.length > 0 && spare <= 0)) return [];
+  return sets.filter(
+    ({ set, volume, failoverPods, mayReturnElsewhere, blocksReturn }) =>
+      failoverPods > 0 &&
+      zoneCountOf(set) > 0 &&
+      (set.role === 'pd'
+        ? mayReturnElsewhere(failoverPods)
+        : isStore(set) && blocksReturn(failoverPods, volume)),
+  );
 }
 
 /**

@@ -11,6 +11,7 @@ import { selects } from '../../../engines/scheduler/selectors';
 import type { KubernetesIdentity } from '../../../input/cluster/cluster';
 import type { PodSet } from '../../../input/cluster/pod-set';
 import { schedulingProblemOf, zoneOfNode } from '../../../input/formats/operator/pod-outcomes';
+import type { VolumeKind } from '../../../input/formats/operator/volume-kind';
 
 /** What is lost, besides the listed Nodes that are not Ready. */
 export interface NodeLoss {
@@ -30,10 +31,10 @@ export interface SetInOutage {
   readonly room: (count: number) => number;
   /** Returns true if more of `count` new Pods start once the lost Node objects are deleted. */
   readonly gainsByDeletion: (count: number) => boolean;
-  /** Returns true if a healthy Pod stays Pending once it is recreated. `isBound` says that its volume is tied to its zone. */
-  readonly blocksRestart: (isBound: boolean) => boolean;
-  /** Returns true if `count` failover Pods can keep a lost Pod from returning to the zone of its volume. */
-  readonly blocksReturn: (count: number) => boolean;
+  /** Returns true if a healthy Pod stays Pending once it is recreated. */
+  readonly blocksRestart: (volume: VolumeKind) => boolean;
+  /** Returns true if `count` failover Pods can keep a lost Pod from returning to its volume. */
+  readonly blocksReturn: (count: number, volume: VolumeKind) => boolean;
   /** Returns true if a lost Pod without its volume may return to another zone, once `count` failover Pods run. */
   readonly mayReturnElsewhere: (count: number) => boolean;
 }
@@ -43,6 +44,9 @@ type Placement = readonly NodeGroup[];
 const isLost = ({ node }: NodeGroup) => node.closed === 'not-ready';
 const zoneOf = ({ node }: NodeGroup) => zoneOfNode(node);
 const asLost = (node: KubernetesNode): KubernetesNode => ({ ...node, closed: 'not-ready' });
+const inZone = (zone: string) => (group: NodeGroup) => zoneOf(group) === zone;
+const onNode = (node: KubernetesNode) => (group: NodeGroup) => group.node === node;
+const isFree = (volume: VolumeKind) => volume === 'none' || volume === 'shared';
 const countOf = (pod: Pod, groups: Placement) =>
   sum(groups.map(({ count, pods }) => count * pods.filter((one) => one === pod).length));
 
@@ -90,58 +94,70 @@ function answersFor(set: PodSet, own: readonly Pod[], during: Placement): SetInO
     Math.min(...own.map((pod) => withNewPods(placement, pod, count).started));
   const lostZonesOf = (pod: Pod) => [...new Set(lost.filter(({ pods }) => pods.includes(pod)).map(zoneOf))];
   // Failover Pods that are Pending start before the Terminating Pods are created again.
-  const afterReturn = (pod: Pod, count: number) => {
+  const afterReturn = (pod: Pod, count: number, home?: NodeGroup) => {
     const { placement, started } = withNewPods(during, pod, count);
-    const reopened = placement.map((group) =>
-      isLost(group) ? { ...group, node: { ...group.node, closed: undefined }, pods: [] } : group,
+    const reopen = ({ node }: NodeGroup) => ({ ...node, closed: undefined });
+    const node = home && reopen(home);
+    const reopened = (home ? withNode(placement, home, [], node) : placement).map((group) =>
+      isLost(group) ? { ...group, node: reopen(group), pods: [] } : group,
     );
-    return withNewPods(reopened, pod, count - started).placement;
+    // Nothing reserves the Node of a local volume, so at worst they start there.
+    const isHome = (group: NodeGroup) => group.node === node;
+    const first = withNewPods(reopened, pod, count - started, isHome);
+    return { isHome, ...withNewPods(first.placement, pod, count - started - first.started) };
   };
+  const losesZone = (pod: Pod, count: number) =>
+    lostZonesOf(pod).some((zone) => {
+      const returning = countOf(pod, lost.filter(inZone(zone)));
+      return withNewPods(afterReturn(pod, count).placement, pod, returning, inZone(zone)).started < returning;
+    });
+  const losesNode = (pod: Pod, count: number) =>
+    lost.some((home) => {
+      if (!home.pods.includes(pod)) return false;
+      const { placement, isHome } = afterReturn(pod, count, home);
+      return !takers(placement, pod).some(isHome);
+    });
   return {
     set,
     lost: sum(own.map((pod) => countOf(pod, lost))),
     isDealt: own.length > 1,
     room: (count) => roomOn(during, count),
     gainsByDeletion: (count) => roomOn(live, count) > roomOn(during, count),
-    blocksRestart: (isBound) =>
+    blocksRestart: (volume) =>
       own.some((pod) =>
         live.some((group) => {
           if (!group.pods.includes(pod)) return false;
-          const without = withNode(during, group, group.pods.toSpliced(group.pods.indexOf(pod), 1));
-          return takers(without, pod, isBound ? zoneOf(group) : undefined).length === 0;
+          // The copy keeps this Node apart from its equals.
+          const node = { ...group.node };
+          const without = withNode(during, group, group.pods.toSpliced(group.pods.indexOf(pod), 1), node);
+          const reaches = volume === 'local' ? onNode(node) : inZone(zoneOf(group));
+          return !takers(without, pod).some((one) => isFree(volume) || reaches(one));
         }),
       ),
-    blocksReturn: (count) =>
-      own.some((pod) =>
-        lostZonesOf(pod).some((zone) => {
-          const returning = countOf(
-            pod,
-            lost.filter((group) => zoneOf(group) === zone),
-          );
-          return withNewPods(afterReturn(pod, count), pod, returning, zone).started < returning;
-        }),
-      ),
+    blocksReturn: (count, volume) =>
+      !isFree(volume) &&
+      own.some((pod) => losesZone(pod, count) || (volume === 'local' && losesNode(pod, count))),
     mayReturnElsewhere: (count) =>
       own.some((pod) =>
-        takers(afterReturn(pod, count), pod).some((group) => !lostZonesOf(pod).includes(zoneOf(group))),
+        takers(afterReturn(pod, count).placement, pod).some(
+          (group) => !lostZonesOf(pod).includes(zoneOf(group)),
+        ),
       ),
   };
 }
 
-/** Returns the Nodes on which the Pod may start. `zone` is that of its volume. */
-function takers(placement: Placement, pod: Pod, zone?: string): NodeGroup[] {
+/** Returns the Nodes on which the Pod may start, apart from its volume. */
+export function takers(placement: Placement, pod: Pod): NodeGroup[] {
   const counted = placement.map((group) => (isLost(group) ? { ...group, pods: [] } : group));
   const filters = [nodeFilter(pod, counted), nodeFilter({ ...pod, spread: [] }, placement)];
-  return placement.filter(
-    (group) => (zone ?? zoneOf(group)) === zoneOf(group) && !filters.some((refuses) => refuses(group)),
-  );
+  return placement.filter((group) => !filters.some((refuses) => refuses(group)));
 }
 
 /** Starts up to `count` Pods, one after another. */
-function withNewPods(before: Placement, pod: Pod, count: number, zone?: string) {
+function withNewPods(before: Placement, pod: Pod, count: number, reaches = (_: NodeGroup) => true) {
   let [placement, started] = [before, 0];
   for (; started < count; started++) {
-    const group = emptiest(takers(placement, pod, zone), placement, [pod]);
+    const group = emptiest(takers(placement, pod).filter(reaches), placement, [pod]);
     if (group === undefined) break;
     placement = withNode(placement, group, [...group.pods, pod]);
   }
@@ -169,8 +185,8 @@ function emptiest(candidates: Placement, placement: Placement, pods: readonly Po
   for (const group of placement)
     for (const pod of group.pods)
       if (pods.includes(pod)) counts.set(zoneOf(group), (counts.get(zoneOf(group)) ?? 0) + group.count);
-  const inZone = (group: NodeGroup) => counts.get(zoneOf(group)) ?? 0;
-  return candidates.toSorted((a, b) => inZone(a) - inZone(b) || a.pods.length - b.pods.length)[0];
+  const zoneLoad = (group: NodeGroup) => counts.get(zoneOf(group)) ?? 0;
+  return candidates.toSorted((a, b) => zoneLoad(a) - zoneLoad(b) || a.pods.length - b.pods.length)[0];
 }
 
 /** Changes one Node of a group, and keeps equal Nodes together. */

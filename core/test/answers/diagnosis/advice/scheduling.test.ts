@@ -33,10 +33,39 @@ describe('Pods while Nodes are lost', () => {
       const { kubernetes, set } = storesOf(count, skew);
       const pods = podsInOutage(kubernetes, { zones: ['a'], pods: new Set() })(set) ?? assert.fail();
       assert.deepEqual(
-        [pods.room(5), pods.blocksRestart(true), pods.blocksReturn(count / 3), pods.gainsByDeletion(5)],
+        [
+          pods.room(5),
+          pods.blocksRestart('zonal'),
+          pods.blocksReturn(count / 3, 'zonal'),
+          pods.gainsByDeletion(5),
+        ],
         [room, blocksRestart, blocksReturn, true],
       );
     });
+
+  // The failover Pod may take the store's Node. Only a zonal volume can then move on to an empty one.
+  for (const [volume, isBlocked] of [
+    ['local', true],
+    ['zonal', false],
+    ['shared', false],
+  ] as const)
+    it(`failover ${isBlocked ? 'can' : 'cannot'} keep one of 3 stores from its ${volume} volume`, () => {
+      const { kubernetes, set } = storesOf(3);
+      const pods = podsInOutage(kubernetes, { zones: ['a'], pods: new Set() })(set);
+      assert.equal(pods?.blocksReturn(1, volume), isBlocked);
+    });
+
+  it('a local volume keeps a restarted Pod from leaving its cordoned Node', () => {
+    const { kubernetes, set } = storesOf(3);
+    const nodes = ['a1', 'b1', 'c1', 'b2'].map((name) => ({
+      name,
+      labels: new Map(Object.entries({ [zone]: name.charAt(0), [host]: name })),
+      closed: name === 'b1' ? ('cordoned' as const) : undefined,
+    }));
+    const nodeOfPod = new Map(set.instances.map((id, at) => [id, nodes[at]?.name ?? '']));
+    const pods = podsInOutage({ ...kubernetes, nodes, nodeOfPod }, { zones: ['a'], pods: new Set() })(set);
+    assert.deepEqual([pods?.blocksRestart('local'), pods?.blocksRestart('zonal')], [true, false]);
+  });
 
   for (const [spare, room] of [
     ['a2', 1],
@@ -114,6 +143,7 @@ describe('the steps on Kubernetes', () => {
         seed: 1,
       });
       assert.ok(answer.ok);
+      assert.equal(answer.result.repair?.pods, roles && 'displaced');
       assert.equal(
         /Check the zones of (.*?) after/.exec(JSON.stringify(answer.result.verdict.next))?.[1],
         roles,

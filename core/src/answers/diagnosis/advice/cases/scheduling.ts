@@ -1,6 +1,6 @@
 /**
  * Builds the advice on what Kubernetes' scheduler does during and after a failure. Each effect was seen with
- * kube-scheduler 1.34.3 and TiDB Operator v1.6.6, except those of a schedule policy.
+ * kube-scheduler 1.34.3 and TiDB Operator v1.6.6, except those of a schedule policy and the return to a local volume.
  */
 
 import { roleName } from '../../../../base/facts/roles';
@@ -14,7 +14,7 @@ import { deleteNode, deleteNodesOfZone } from '../../../actions/pod-replacement'
 import { checkZones, zoneCountOf, zoneKeyOf } from '../../../actions/pod-zones';
 import { podName } from '../../../actions/pods';
 import type { Advice, Adviser } from '../advice';
-import type { PodTrouble } from '../pod-trouble';
+import { harmedByFailover, type PodTrouble } from '../pod-trouble';
 import type { ClusterTrouble } from '../trouble';
 
 const messages = {
@@ -39,6 +39,9 @@ const messages = {
   ),
   stores: tr(
     'Failover Pods of {sets} can leave an original store Pending, even with recoverFailover, until its zone has a free Node and the other zones have as many stores.',
+  ),
+  localStores: tr(
+    'Failover Pods of {sets} can leave an original store Pending, even with recoverFailover. Its local volume ties it to its own Node, so a free Node in its zone does not help.',
   ),
   prevention: tr('maxFailoverCount: 0 prevents this, but also turns off failover for a single Node.'),
   even: tr('After you have replaced a Pod, check that the zones of {sets} are even.'),
@@ -70,10 +73,6 @@ function about({ pods }: ClusterTrouble, template: Template, sets: Sets, count =
   return sets.length === 0 ? [] : [message(template, args)];
 }
 
-function isBound({ volumes }: ClusterTrouble, { instances: [first = ''] }: PodSet): boolean {
-  return !['none', 'shared'].includes(volumes?.get(first) ?? '');
-}
-
 /** Says which Pods stay Pending while Nodes are lost, what failover leaves behind, and how to give the Nodes up. */
 export const adviseOnScheduling: Adviser = ({ trouble }) => {
   const { pods } = trouble;
@@ -97,7 +96,7 @@ export const adviseOnScheduling: Adviser = ({ trouble }) => {
       ...short.flatMap((one) =>
         one.starting > 0 && !one.isDealt ? about(trouble, messages.few, [one], one.starting) : [],
       ),
-      ...say(messages.restart, ({ set, blocksRestart }) => blocksRestart(isBound(trouble, set))),
+      ...say(messages.restart, ({ volume, blocksRestart }) => blocksRestart(volume)),
       ...about(trouble, messages.untilDeleted, freed),
       ...say(messages.untilAdded, (one) => !freed.includes(one)),
     ]),
@@ -120,19 +119,9 @@ export const adviseOnScheduling: Adviser = ({ trouble }) => {
   return [pending, ...returnSteps(trouble, pods), ...deletion];
 };
 
-/** Returns the check for what failover can leave behind when a zone returns. Failover needs PD's majority. */
-function returnSteps(trouble: ClusterTrouble, { sets, lostZones }: PodTrouble): Advice[] {
-  const members = sets.filter(({ set }) => set.role === 'pd');
-  const spare = members.reduce((total, { set, lost }) => total + set.instances.length - 2 * lost, 0);
-  if (lostZones.length === 0 || (members.length > 0 && spare <= 0)) return [];
-  const harmed = sets.filter(
-    ({ set, failoverPods, mayReturnElsewhere, blocksReturn }) =>
-      failoverPods > 0 &&
-      zoneCountOf(set) > 0 &&
-      (set.role === 'pd'
-        ? mayReturnElsewhere(failoverPods)
-        : isStore(set) && isBound(trouble, set) && blocksReturn(failoverPods)),
-  );
+/** Returns the check for what failover can leave behind when a zone returns. */
+function returnSteps(trouble: ClusterTrouble, pods: PodTrouble): Advice[] {
+  const harmed = harmedByFailover(pods);
   return about(trouble, messages.returned, harmed).map((title) => ({
     title: paragraph([
       title,
@@ -144,7 +133,12 @@ function returnSteps(trouble: ClusterTrouble, { sets, lostZones }: PodTrouble): 
       ...about(
         trouble,
         messages.stores,
-        harmed.filter(({ set }) => isStore(set)),
+        harmed.filter(({ set, volume }) => isStore(set) && volume !== 'local'),
+      ),
+      ...about(
+        trouble,
+        messages.localStores,
+        harmed.filter(({ set, volume }) => isStore(set) && volume === 'local'),
       ),
     ]),
     commands: harmed.map(({ set, failoverPods }) => checkZones(trouble, set, addedPods(set, failoverPods))),
