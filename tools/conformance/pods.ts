@@ -9,6 +9,7 @@ import { check, type InputFile, survive } from '#core/index';
 import type { Cluster } from '#core/input/cluster/cluster';
 import { podOutcomeOf, schedulingProblemOf } from '#core/input/formats/operator/pod-outcomes';
 import { type NodePool, nodeList } from '../../core/test/examples/node-list';
+import { type EventRecording, judgedEvents } from './pod-events';
 import type { Aim, Suite } from './suite';
 
 /** The Node of each Pod, or null if it is Pending. */
@@ -27,7 +28,11 @@ export const pods: Suite = {
   kind: 'aims',
   endings: ['.jsonl'],
   run(files) {
-    const all = files.flatMap(({ text }) => text.trim().split('\n')).map((line) => judged(JSON.parse(line)));
+    const recordings = files
+      .flatMap(({ text }) => text.trim().split('\n'))
+      .map((line): Recording | EventRecording => JSON.parse(line));
+    const all = recordings.flatMap((one) => ('runs' in one ? judged(one) : []));
+    const events = recordings.flatMap((one) => ('steps' in one ? judgedEvents(one, clusterOf) : []));
     const losses = all.flatMap((one) => one.losses);
     const [pending, started] = [all.filter((one) => one.hasPending), all.filter((one) => !one.hasPending)];
     const unharmed = losses.filter(({ isHarmed }) => !isHarmed);
@@ -47,6 +52,16 @@ export const pods: Suite = {
         'inputs with a Pending Pod, and no warning or a tick',
         pending,
         (one) => !one.warns || one.hasTick,
+      ),
+      none(
+        'steps of failures and changes that the engine does not allow',
+        events.flatMap(({ steps }) => steps),
+        ({ agrees }) => !agrees,
+      ),
+      none(
+        'claims about Pods in a failure that a run contradicts',
+        events.flatMap(({ claims }) => claims),
+        ({ agrees }) => !agrees,
       ),
       note(none('warnings although every Pod started', started, (one) => one.warns)),
       note(none('losses called unsafe although no run was', unharmed, ({ answer }) => answer === 'unsafe')),
@@ -75,16 +90,21 @@ function none<Item extends { name: string }>(
   };
 }
 
-function judged({ name, files: written, pools, runs }: Recording) {
-  const files = [...written, nodeList(pools)];
+function clusterOf(files: readonly InputFile[]): Cluster {
   let cluster: Cluster | undefined;
   withPasted(files, { language: 'en' }, (prepared) => {
     const opened = openCluster(prepared, { language: 'en' });
     if (opened.ok) cluster = opened.result.cluster;
     return { ok: true, result: {} };
   });
-  const [read, checked] = [cluster, check(files)];
-  if (read === undefined || !checked.ok) throw new Error(`${name} is refused`);
+  if (cluster === undefined) throw new Error('A manifest is refused');
+  return cluster;
+}
+
+function judged({ name, files: written, pools, runs }: Recording) {
+  const files = [...written, nodeList(pools)];
+  const [read, checked] = [clusterOf(files), check(files)];
+  if (!checked.ok) throw new Error(`${name} is refused`);
   const losses = (['zone', 'machine'] as const).map((level) => {
     const answer = survive(files, { require: level });
     return {
