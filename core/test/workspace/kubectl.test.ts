@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { stringify } from 'yaml';
 import { outageNow } from '#core/answers/judge/outage-now';
 import { wholeCluster } from '#core/commands/compare/files-to-write';
-import { check, survive } from '#core/index';
+import { change, check, simulate, survive, why } from '#core/index';
 import { describeCluster } from '#core/model/description/describe';
 import type { InputFile } from '#core/workspace/files';
 import { proposalBetween, proposalOf, reopened } from '#core/workspace/proposal/proposal';
@@ -147,6 +147,47 @@ describe('the Nodes and Pods of kubectl', () => {
   ] as const)
     it(`finds ${basis ?? 'no'} loss of quorums if ${name}`, () => {
       assert.equal(outageNow(describeCluster(opened(manifest(6), ...files).cluster))?.basis, basis);
+    });
+
+  // The two may share a zone. Three of six stores cannot, and hold a majority of (3 × 3 + 1) / 20 of the Regions.
+  for (const places of ['c1 b1 a1! a2! b2 c2', 'c1! b1 a1 a2! b2 c2'])
+    it(`says only what holds in any zones of ${places}`, () => {
+      const files = [manifest(6), { ...plan, text: 'sites: [a, b, c]' }, pods(places)];
+      const answer = survive(files, { require: 'zone' });
+      assert.ok(answer.ok);
+      const { outcome, safety } = answer.result;
+      assert.match(outcome.headline, /^2 TiKV are down.*one more.* 50.% of the data/);
+      assert.deepEqual([outcome.status, safety?.answer, safety?.unsafe], ['failed', 'unsafe', []]);
+      assert.match(safety?.sentence ?? '', /there is a zone/);
+      const marks = [
+        why(files, { fail: 'zone=b' }),
+        simulate(files, { fail: 'zone=b' }),
+        why(files, { fail: 'db-tikv-1' }),
+      ];
+      assert.deepEqual(
+        marks.map((one) => one.ok && one.result.outcome.status),
+        ['unknown', 'unknown', 'failed'],
+      );
+    });
+
+  for (const [objective, status] of [
+    ['', 'warning'],
+    ['objectives: { survive: zone }', 'failed'],
+  ])
+    it(`marks a scale-in to 2, 1 and 0 stores as ${status} with "${objective}"`, () => {
+      const goal = { ...plan, text: `observed: { storeUsed: 1 GiB }\n${objective}` };
+      const answer = change([manifest(4), goal, nodeTable(), pods('c1 c2 a1 b1')], [manifest(3), goal]);
+      assert.equal(answer.ok && answer.result.outcome.status, status);
+      assert.match(JSON.stringify(answer), /If zone c fails/);
+    });
+
+  for (const [from, to, step] of [
+    ['spec:', 'spec:\n  schedulerName: volcano', /schedulerName: volcano/],
+    ['shop', 'shop, labels: { app.kubernetes.io/instance: helm }', /select the TiKV Pods/],
+  ] as const)
+    it(`names ${step.source} in the step for a spread that proves nothing`, () => {
+      const answer = survive([{ path: 'db.yaml', text: manifest().text.replace(from, to) }]);
+      assert.match(JSON.stringify(answer.ok && answer.result.next), step);
     });
 
   it('keeps the Pods in place in another version, and lets the pools grow for an edit', () => {

@@ -131,11 +131,16 @@ export function withOutageFirst<Result extends Unrendered<Warned>>(
   };
   return {
     ...result,
-    outcome: { ...outcome, ...headlineOf(outcome.status, headline), decidedBy: nowCondition },
+    // A certain failure keeps its headline, because "Cannot tell" would not explain the mark.
+    outcome:
+      outage.lacksZones && !isCertain && outcome.status === 'failed'
+        ? outcome
+        : { ...outcome, ...headlineOf(outcome.status, headline), decidedBy: nowCondition },
     now: {
       unavailable,
       basis,
       ...(outage.isUpperBound && { isUpperBound: true }),
+      ...(outage.lacksZones && { lacksZones: true }),
       isPdLost,
       down: [...downPdMembers, ...stores].map(({ id }) => id),
       sentence: cause,

@@ -9,8 +9,6 @@
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import { spareMembers } from '../../base/facts/majority';
-import { isZoneLevel } from '../../input/cluster/level-names';
-import { podsWithAssumedZone } from '../../input/formats/operator/domains';
 import { absentNodes, isCountedEmpty } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
 import { serviceWithout } from '../../model/description/failures/service';
@@ -20,11 +18,13 @@ import type { DescribedStore } from '../../model/description/stores';
 import type { OutageNowResult } from '../../model/results/outcome';
 import { copysetsOf } from './copies/copyset-builder';
 import { Copysets } from './copies/copysets';
+import { areZonesGuessed, chancesInAnyZones } from './guessed-zones';
 import { expectedOutage, fewestPlacedVoters } from './outage';
 import { isPartlyRebuilt, mostWithoutQuorum } from './outage-bound';
 
 /** An ongoing outage. `unavailable` is the fraction of Regions without a quorum, and `basis` says how it was obtained. */
-export interface OutageNow extends Pick<OutageNowResult, 'unavailable' | 'basis' | 'isUpperBound'> {
+export interface OutageNow
+  extends Pick<OutageNowResult, 'unavailable' | 'basis' | 'isUpperBound' | 'lacksZones'> {
   /** The fraction of Regions, 0..1, that have no reachable voter with data. */
   readonly lost: number;
   /** The TiKV stores that do not answer. Empty if all Regions have a quorum. */
@@ -33,8 +33,6 @@ export interface OutageNow extends Pick<OutageNowResult, 'unavailable' | 'basis'
   readonly removed: readonly number[];
   /** The PD members that are down. Empty if PD has a majority. */
   readonly members: readonly Node[];
-  /** True if the outage depends on the zones of Pods, which are only guessed. */
-  readonly lacksZones?: true;
 }
 
 type Shares = Pick<OutageNow, 'unavailable' | 'lost' | 'basis' | 'isUpperBound' | 'lacksZones'>;
@@ -125,7 +123,9 @@ function expectedShares(
   )
     return noOutage;
   if (areZonesGuessed(cluster, unreachableWithData)) {
-    const share = shareInAnyZones(tikv.length, unreachableWithData.length, fewestPlacedVoters(cluster));
+    const voters = fewestPlacedVoters(cluster);
+    const chances = chancesInAnyZones(tikv.length, unreachableWithData.length, voters);
+    const share = sum(chances.slice(spareMembers(voters) + 1));
     if (share < 1 - 1e-9) return { unavailable: share, lost: 0, basis: 'possible', lacksZones: true };
   }
   const { unavailable, lost } = expectedOutage(cluster, unreachableWithData);
@@ -149,25 +149,4 @@ function expectedShares(
 function isPlacementUnknown({ standings, unknownLabels }: Description): boolean {
   const { storeLabels, locationLabels, policies } = standings;
   return unknownLabels.length > 0 || [storeLabels, locationLabels, policies].includes('unknown');
-}
-
-/** Returns true if PD places by zone, and only a guess says whether these Pods share one. */
-function areZonesGuessed({ demand }: Description, down: readonly Node[]): boolean {
-  const guessed = new Set(podsWithAssumedZone(demand.subject.cluster).map(({ id }) => id));
-  return (
-    new Set(down.map(({ machine }) => machine)).size > 1 &&
-    down.some(
-      ({ id, isDown, labels }) => isDown && guessed.has(id) && labels.some(({ key }) => isZoneLevel(key)),
-    )
-  );
-}
-
-/** Returns the mean share of Regions without a quorum, 0..1, over all choices of `down` stores (hypergeometric). */
-function shareInAnyZones(stores: number, down: number, voters: number): number {
-  const choose = (n: number, k: number): number => (k === 0 ? 1 : (choose(n - 1, k - 1) * n) / k);
-  const ways = Array.from(
-    { length: voters + 1 },
-    (_, hit) => choose(down, hit) * choose(stores - down, voters - hit),
-  );
-  return sum(ways.slice(spareMembers(voters) + 1)) / sum(ways);
 }

@@ -23,6 +23,7 @@ import { limitChecks } from '../conditions/limits';
 import { lossChecks } from '../conditions/loss-checks';
 import { afterNamedLoss } from '../judge/losses';
 import { withOutageFirst } from '../judge/outage-first';
+import { outageNow } from '../judge/outage-now';
 import { perhapsFailed } from '../survive/unknown-location';
 import { statesOf, undecidedRoles } from './after-simulation';
 import type { Ending } from './ending';
@@ -265,7 +266,7 @@ function requestCheck(
   const mayBeArtefact =
     areQuorumsUnknown &&
     (unavailable.at(-1)?.share || lastPeriod.noQuorum) > 0 &&
-    !stopsService(lastPeriod.service);
+    (!stopsService(lastPeriod.service) || outageNow(ending.script.start)?.lacksZones);
   if (recoveredMs === null && !mayBeArtefact) {
     const share = printShare(errors.at(-1)?.share ?? 1);
     return { what: 'requests', trouble: trouble('failed', message(messages.failing, { share })) };

@@ -2,11 +2,14 @@
 
 import { roleName } from '../../base/facts/roles';
 import { message, tr } from '../../base/messages/message';
-import { listOf } from '../../base/messages/punctuation';
+import { listOf, paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
+import { selects } from '../../engines/scheduler/selectors';
 import { unnamedZoneSpread, wouldSitesLocateStores } from '../../input/formats/operator/domains';
+import { isZoneSpread } from '../../input/formats/operator/scheduling';
 import type { Description } from '../../model/description/describe';
 import { memberRoles } from '../../model/description/failures/levels';
+import { unknownConstraints } from '../../model/description/pods/assumptions';
 import { levelWord } from '../../model/results/names';
 import type { NextStep } from '../../model/results/next-step';
 import type { SurvivalModel } from '../judge/model';
@@ -17,6 +20,7 @@ const messages = {
   spread: tr(
     'Spread the TiKV Pods evenly over the zones with `{key}` in the manifest, or save the output of `pd-ctl store` as state/store.json.',
   ),
+  idle: tr('Make the spread over the zones select the TiKV Pods. `regionwise check` shows why it does not.'),
   dump: tr(
     'Save the output of `pd-ctl store` as state/store.json beside the manifest. It has the labels of the stores.',
   ),
@@ -56,10 +60,17 @@ function podStep({ kind, demand }: Description): Unrendered<NextStep> {
   const commands = ['kubectl get nodes --show-labels'];
   const { cluster } = demand.subject;
   if (wouldSitesLocateStores(cluster)) return { title: message(messages.sites), commands, keys: ['sites'] };
-  const areTikvPodsSpread = cluster.kubernetes?.podSets.every(
-    (set) => set.role !== 'tikv' || set.scheduling.zones?.even || unnamedZoneSpread(set),
-  );
-  if (areTikvPodsSpread) return { title: message(messages.dump), commands: [] };
+  const sets = cluster.kubernetes?.podSets ?? [];
+  const stores = sets.filter(({ role }) => role === 'tikv');
+  const unknown = unknownConstraints(stores, sets);
+  if (stores.every((set) => set.scheduling.zones?.even || unnamedZoneSpread(set)))
+    return { title: paragraph([...unknown, message(messages.dump)]), commands: [] };
+  if (
+    stores.some(({ constraints: pod }) =>
+      pod.spread.some((term) => isZoneSpread(term) && !selects(term, pod)),
+    )
+  )
+    return { title: message(messages.idle), commands: [] };
   const key = kind === 'operator-v2' ? 'schedulePolicies' : 'topologySpreadConstraints';
   return { title: message(messages.spread, { key }), commands };
 }

@@ -63,7 +63,7 @@ const waitingReasons: readonly string[] = [
  * loss (`lossChecks`).
  */
 export function whyOutcome(
-  { service, described: cluster, failedStoreIds, domains }: Hypothesis,
+  { service, described: cluster, failedStoreIds, domains, outage }: Hypothesis,
   // `verdict.ok` is true if nothing blocks PD.
   { verdict, overall, store }: Pick<Unrendered<WhyResult>, 'verdict' | 'overall' | 'store'>,
   noQuorumShare: number,
@@ -88,6 +88,8 @@ export function whyOutcome(
     lossChecks(cluster, [
       { after: afterLoss, survives: [message(messages.survives, { failure })], breaks: breachHeadlines },
     ]);
+  // Regions that were generated in guessed zones prove nothing.
+  if (outage?.lacksZones) return verdictOf(lossConditions ?? [], [message(messages.unknown)]);
   const pdLossTrouble = lossConditions?.find(({ what }) => what === 'pd')?.trouble;
   // `openIsolation` has entries if labels are missing, so that it is unknown whether `isolation-level` allows a repair.
   const dependsOnUnknownLocations = service.pd === 'unknown' || cluster.openIsolation.length > 0;

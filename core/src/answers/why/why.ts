@@ -17,7 +17,6 @@ import { resolveFailure } from '../../model/description/failures/failure-domain'
 import { coversZones } from '../../model/description/failures/lost-nodes';
 import { usedPartsOf } from '../../model/description/store-disks';
 import type { SymptomResult } from '../../model/results/symptom';
-import { verdictOf } from '../../model/results/verdict';
 import type { WhyResult } from '../../model/results/why-result';
 import { withoutRepeatedSetup } from '../diagnosis/advice/next-steps';
 import { obstaclesOfBlockedRegion, obstaclesOfWhyObstacle } from '../diagnosis/advice/obstacle';
@@ -284,11 +283,7 @@ class Question {
     const notUp = isAboutStores ? nodesNotUp(this.described, part.store?.address) : [];
     const result: Unrendered<WhyResult> = {
       schema: 'regionwise/why/1',
-      // Regions that were generated in guessed zones prove nothing.
-      outcome:
-        domains.length === 0 && this.hypothesis.outage?.lacksZones
-          ? verdictOf([], [question])
-          : whyOutcome(this.hypothesis, { verdict, ...part }, facts.noQuorumShare, needsAttention(notUp)),
+      outcome: whyOutcome(this.hypothesis, { verdict, ...part }, facts.noQuorumShare, needsAttention(notUp)),
       cluster: this.described.name,
       path: this.described.path,
       question,

@@ -122,6 +122,8 @@ export interface OutageNowResult {
   readonly basis: 'counted' | 'expected' | 'possible';
   /** Set if `unavailable` is only the most that the stores' Region counts allow. A dump of the Regions gives the share. */
   readonly isUpperBound?: true;
+  /** True if the outage depends on the zones of Pods, which no file shows. Shares are then means over the possible zones. */
+  readonly lacksZones?: true;
   readonly isPdLost: boolean;
   /** The ids of the nodes whose return ends the outage. */
   readonly down: readonly string[];

@@ -56,6 +56,9 @@ const messages = {
   within: tr('within the {time} simulated'),
   running: tr('not done'),
   together: tr('{share} of the Regions then have two replicas on one machine'),
+  pending: tr('replicas rebuilt after {time}, but failover Pods stay Pending'),
+  displaced: tr('ends after {time} only if all Pods return to their zones'),
+  guessedZones: tr('The figures above rest on guessed zones, and may be far off.'),
   doneAfter: tr('done after {time}'),
   copied: tr('copies {bytes}, starting after {time}'),
   operations: tr('Operations'),
@@ -297,7 +300,7 @@ function repairValue(result: SimulateResult, language: Language): Value | undefi
       : undefined;
   if (repair.endsMs === null) return unfinished(messages.running);
   return {
-    text: format(messages.doneAfter, time(repair.endsMs)),
+    text: format(messages[repair.pods ?? 'doneAfter'], time(repair.endsMs)),
     status,
     note: [
       result.timeAssumes,
@@ -334,6 +337,7 @@ function notesOf(result: SimulateResult, language: Language): Value[] {
   const unmet = expectations.filter(({ status }) => status === 'failed');
   const counts = { met: expect.length - unmet.length, count: expect.length };
   return [
+    ...(result.now?.lacksZones ? [{ text: format(messages.guessedZones) }] : []),
     ...(roles === ''
       ? []
       : [{ text: format(messages.unplaced, { roles }), status: 'unknown' as const, isCaveat: true }]),

@@ -201,7 +201,9 @@ function rowsOf(levels: readonly Level[], result: SurviveResult, language: Langu
       example.unavailable > 0 || stopsService(example.service) ? example : worstRepair(failuresOfSameSize);
     // An example is named only if the failures of this row differ in their effect.
     const namesExample =
-      service.status === 'failed' && (worst.bad < worst.count || example.count < worst.count);
+      service.status === 'failed' &&
+      !result.now?.lacksZones &&
+      (worst.bad < worst.count || example.count < worst.count);
     const names = namesExample ? example.domains.map((path) => partName(path)).join(' + ') : '';
     return [
       [format(template, { level: name }), service, repairCell(failureForRepair ?? example, language), names],

@@ -2,6 +2,7 @@
 
 import { type Message, message, tr } from '../../../base/messages/message';
 import type { Cluster } from '../../../input/cluster/cluster';
+import type { PodSet } from '../../../input/cluster/pod-set';
 import { unknownConstraintOf } from '../../../input/formats/operator/pod-outcomes';
 
 const messages = {
@@ -19,17 +20,22 @@ const messages = {
   ),
 };
 
-export function schedulingAssumptions({ kubernetes }: Cluster): Message[] {
-  if (kubernetes === undefined) return [];
-  const { podSets, nodes, nodeOfPod } = kubernetes;
-  const unplaced = podSets.filter(({ instances }) => instances.some((id) => !nodeOfPod?.has(id)));
-  const unknown = unplaced.flatMap((set) => {
+/** Names each constraint of these sets that the engine does not know. */
+export function unknownConstraints(sets: readonly PodSet[], podSets: readonly PodSet[]): Message[] {
+  return sets.flatMap((set) => {
     const at = unknownConstraintOf(set, podSets);
     const key = at === set.constraints.scheduler ? 'schedulerName' : 'topologyKey';
     return at
       ? message(messages.unknown, { name: set.name, text: `${key}: ${at.block.text.slice(at.from, at.to)}` })
       : [];
   });
+}
+
+export function schedulingAssumptions({ kubernetes }: Cluster): Message[] {
+  if (kubernetes === undefined) return [];
+  const { podSets, nodes, nodeOfPod } = kubernetes;
+  const unplaced = podSets.filter(({ instances }) => instances.some((id) => !nodeOfPod?.has(id)));
+  const unknown = unknownConstraints(unplaced, podSets);
   const ofNodes = nodes
     ? [messages.listed, ...(nodes.some(({ taints }) => !taints) ? [messages.table] : [])]
     : [messages.assumed];

@@ -1,0 +1,91 @@
+/** Judges quorums by counts alone, while several TiKV Pods are down and no file shows whether they share a zone. */
+
+import { remembered } from '../../base/collections/remembered';
+import { sum } from '../../base/collections/sum';
+import { spareMembers } from '../../base/facts/majority';
+import { isZoneLevel } from '../../input/cluster/level-names';
+import { podsWithAssumedZone, scheduledZoneCount } from '../../input/formats/operator/domains';
+import { absentNodes } from '../../model/description/absent-nodes';
+import type { Description } from '../../model/description/describe';
+import type { FailureDomain } from '../../model/description/failures/levels';
+import { coversZones } from '../../model/description/failures/lost-nodes';
+import type { Node } from '../../model/description/nodes';
+import type { Service } from '../../model/results/service';
+import { rangeForAnyPlacement, sharesOf } from './copies/shares';
+import type { SurvivalModel } from './model';
+
+/** Returns true if PD places by zone, and only a guess says whether these Pods share one. */
+export function areZonesGuessed({ demand }: Description, down: readonly Node[]): boolean {
+  const guessed = new Set(podsWithAssumedZone(demand.subject.cluster).map(({ id }) => id));
+  return (
+    new Set(down.map(({ machine }) => machine)).size > 1 &&
+    down.some(
+      ({ id, isDown, labels }) => isDown && guessed.has(id) && labels.some(({ key }) => isZoneLevel(key)),
+    )
+  );
+}
+
+/** Returns the chances that 0, 1, 2… voters of a Region are down, over all choices of `down` stores (hypergeometric). */
+export function chancesInAnyZones(stores: number, down: number, voters: number): number[] {
+  const choose = (n: number, k: number): number => (k === 0 ? 1 : (choose(n - 1, k - 1) * n) / k);
+  const ways = Array.from(
+    { length: voters + 1 },
+    (_, hit) => choose(down, hit) * choose(stores - down, voters - hit),
+  );
+  return ways.map((count) => count / sum(ways));
+}
+
+/** Returns the number of stores that are down, if their guessed zones would decide about a quorum. Otherwise it is 0. */
+export const downInGuessedZones = remembered(
+  ({ cluster, byRole, copysets, placed }: SurvivalModel): number => {
+    const down = [...absentNodes(cluster).silent].filter(({ role }) => role === 'tikv');
+    // With one store for each voter, the zones make no difference.
+    return !copysets &&
+      byRole.stores.length > placed &&
+      down.length > spareMembers(placed) &&
+      areZonesGuessed(cluster, down)
+      ? down.length
+      : 0;
+  },
+);
+
+/**
+ * Returns the mean effect of a further loss over all zones that the Pods may have, or undefined if no guess decides.
+ * `harms` says that this very loss breaks a quorum, and `kindHarms` that some loss of its kind does.
+ */
+export function lossInAnyZones(model: SurvivalModel, failed: readonly FailureDomain[]) {
+  const silent = downInGuessedZones(model);
+  if (silent === 0) return undefined;
+  const { cluster, byRole, down, placed } = model;
+  const all = byRole.stores.length;
+  const storesIn = (isWide: boolean) =>
+    failed.flatMap((one) => (coversZones(one) === isWide ? one.stores : []));
+  const [inZones, named] = [new Set(storesIn(true)).size, new Set([...down, ...storesIn(false)]).size];
+  // Some zone has at most its share of the named stores.
+  const count = inZones + Math.ceil((named * (all - inZones)) / all);
+  const chances = chancesInAnyZones(all, count, placed);
+  const zones = Math.max(1, scheduledZoneCount(cluster.demand.subject.cluster));
+  const spareZones = Math.max(1, Math.floor(spareMembers(placed) / Math.ceil(placed / zones)));
+  const fewest = Math.max(inZones, named);
+  const range = {
+    low: rangeForAnyPlacement(fewest, all, placed).low,
+    high: rangeForAnyPlacement(count, all, placed).high,
+  };
+  // A running cluster can be uneven, so all stores that are down may share a zone.
+  const harms = range.low > 0 || fewest > Math.max(silent, spareZones * Math.ceil(all / zones));
+  return {
+    damage: { chances, range, shares: sharesOf(chances, model), most: Math.min(count, placed) },
+    harms,
+    kindHarms: harms || (spareZones === 1 && count > down.size),
+  };
+}
+
+/** Replaces the figures of a loss that rest on the guess. */
+export function inAnyZones<Damage extends { readonly service: Service }>(
+  model: SurvivalModel,
+  failed: readonly FailureDomain[],
+  guessed: Damage,
+): Damage {
+  const loss = lossInAnyZones(model, failed);
+  return loss ? { ...guessed, ...loss.damage, service: { ...guessed.service, ok: false } } : guessed;
+}
