@@ -19,6 +19,7 @@ import type { TimeRange } from '../../model/results/results';
 import type { SimulatedEvent } from '../../model/results/simulation/event';
 import type { SimulatedStore } from '../../model/results/simulation/store-result';
 import { nodesIn, type Step, silences } from '../../simulator/simulation/script/script';
+import type { Progress } from '../../simulator/simulation/stage';
 import { type Ending, selectorNames } from './ending';
 import { electionsOf, gapQuantileMs } from './leaderless';
 import { operationName } from './operations';
@@ -140,6 +141,12 @@ export function timeline(
   return events.sort((a, b) => a.tMs - b.tMs);
 }
 
+/** Returns what an operation does at `tMs`, which is its time in the script or its end. */
+export function operationPhrase({ startsMs, endsMs }: Progress, tMs: number): Template {
+  if (startsMs === undefined) return messages.refused;
+  return endsMs === tMs ? messages.ends : messages.begins;
+}
+
 function addStepEvents({ operations, stage }: Ending, step: Step, tMs: number, add: AddEvent): void {
   if (step.kind === 'heal') {
     // A store is "buried" if an unsafe recovery has removed it. It cannot come back, because PD refuses it.
@@ -151,15 +158,7 @@ function addStepEvents({ operations, stage }: Ending, step: Step, tMs: number, a
     add(tMs, isBuried ? messages.buried : messages.heals, step.subject, step);
   }
   const progress = operations.find(({ operation }) => operation === step);
-  if (progress !== undefined) {
-    const what =
-      progress.startsMs === undefined
-        ? messages.refused
-        : progress.endsMs === tMs
-          ? messages.ends
-          : messages.begins;
-    add(tMs, what, operationName(progress), step);
-  }
+  if (progress !== undefined) add(tMs, operationPhrase(progress, tMs), operationName(progress), step);
   if (step.kind !== 'fail') return;
   add(tMs, failurePhrases[step.how.kind], step.subject, step);
   const pdMembers = nodesIn(step.domains).flatMap(({ role, name }) => (role === 'pd' ? [name] : []));

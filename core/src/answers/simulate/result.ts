@@ -143,7 +143,7 @@ export function simulationResultOf(
     stores,
     absences: absencesOf(ending),
     events,
-    steps: stepsOf(ending, { events, client, stores, unavailable }),
+    steps: stepsOf(ending, { events, client, stores, unavailable, ...writesResult }),
     ...(stage.history && { examples: examplesOf(ending, stage.history) }),
     ...(drAutoSync && { drAutoSync }),
     ...(s3 && { tiflash: s3.tiflash }),

@@ -14,15 +14,18 @@ import { abbreviatedList } from '../../base/messages/name-lists';
 import { paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printShare } from '../../base/units/print';
+import { isBucket } from '../../model/results/bucket';
 import type { SimulateResult } from '../../model/results/results';
 import { beforeMs, type SimulatedStep } from '../../model/results/simulation/course';
 import { eventSentence } from '../../model/results/simulation/event';
+import { lastingErrors } from '../../model/results/simulation/lasting';
 import { type SharePoint, shareAt } from '../../simulator/simulation/shares';
-import type { Period } from '../../simulator/simulation/stage';
+import type { Period, Progress } from '../../simulator/simulation/stage';
 import { plainReasons } from '../diagnosis/messages/reasons';
 import { openIsolation } from './course/repair-story';
 import { storeName } from './course/store-names';
 import type { Ending } from './ending';
+import { operationPhrase } from './events';
 import { operationName } from './operations';
 import { repairSoFar } from './repair-result';
 
@@ -36,10 +39,30 @@ const names = {
   partly: tr('Partly repaired'),
   blocked: tr('No repair'),
   unknown: tr('Repair unknown'),
+  low: tr('Low on space'),
+  full: tr('Disk full'),
   end: tr('End'),
 };
 
+const operationNames: Readonly<Record<Progress['operation']['what'], Template>> = {
+  scaleIn: tr('Scale-in'),
+  scaleOut: tr('Scale-out'),
+  evictLeader: tr('Eviction'),
+  restart: tr('Restart'),
+  recover: tr('Recovery'),
+  apply: tr('Change'),
+  set: tr('Change'),
+  write: tr('Writing'),
+  delete: tr('Deletion'),
+  drop: tr('Deletion'),
+  split: tr('Split'),
+};
+
 const messages = {
+  low: tr('The first store reaches low-space-ratio, so PD moves no more replicas to it.'),
+  full: tr('TiKV starts to refuse writes for lack of space.'),
+  noBucket: tr('TiFlash cannot reach S3. The Regions on TiKV are online.'),
+  pdLeader: tr('If PD’s leader is hit, all requests wait or fail until PD has elected another.'),
   before: tr('Each Region has one leader, which needs a majority of its replicas.'),
   noPd: tr('PD has no majority, so all requests fail.'),
   offline: tr('{share} of the Regions have no majority, so they cannot elect a leader.'),
@@ -59,7 +82,7 @@ const messages = {
 /** A row of more steps does not fit beside a file. */
 const maxSteps = 7;
 
-type Figures = Pick<Unrendered<SimulateResult>, 'events' | 'client' | 'stores'> & {
+type Figures = Pick<Unrendered<SimulateResult>, 'events' | 'client' | 'stores' | 'writes'> & {
   readonly unavailable: readonly SharePoint[];
 };
 
@@ -67,6 +90,8 @@ type Figures = Pick<Unrendered<SimulateResult>, 'events' | 'client' | 'stores'> 
 interface Candidate extends Pick<SimulatedStep, 'kind' | 'tMs'> {
   readonly name: Wording;
   readonly sentence?: Wording | undefined;
+  /** What happens in full, if `name` is shorter. It precedes the sentence. */
+  readonly event?: Message;
   /** True if moves of copies end here. */
   readonly endsMoves?: boolean;
 }
@@ -74,7 +99,12 @@ interface Candidate extends Pick<SimulatedStep, 'kind' | 'tMs'> {
 /** Returns the steps in the order of time. The first is before the first event, and the last shows how the run ends. */
 export function stepsOf(ending: Ending, figures: Figures): Unrendered<SimulatedStep>[] {
   const { horizonMs, isCutShort, script, stage } = ending;
-  const found = [...scriptedSteps(ending, figures), ...leaderSteps(ending, figures), ...repairSteps(ending)];
+  const found = [
+    ...scriptedSteps(ending, figures),
+    ...leaderSteps(ending, figures),
+    ...repairSteps(ending),
+    ...diskSteps(figures),
+  ];
   const needsEnd = isCutShort || script.writing !== undefined || found.length === 0;
   const end = needsEnd ? [{ ...step('end', horizonMs, names.end), endsMoves: true }] : [];
   const candidates = [...found, ...end]
@@ -86,7 +116,7 @@ export function stepsOf(ending: Ending, figures: Figures): Unrendered<SimulatedS
     leaders: perStore(stage.before.map(({ leaders }) => leaders)),
     peers: perStore(stage.before.map(({ peers }) => peers)),
   };
-  const steps = mostTelling(candidates, ending).map(({ endsMoves, ...candidate }) => {
+  const steps = mostTelling(candidates, ending).map(({ endsMoves, event, ...candidate }) => {
     const { tMs, kind } = candidate;
     const period = periodAt(ending, tMs);
     // The figures of a period are those of its start, so only the next one has the moves.
@@ -97,7 +127,8 @@ export function stepsOf(ending: Ending, figures: Figures): Unrendered<SimulatedS
       kind === 'failure'
         ? period.leaders.map((count, index) => Math.min(count, earlier.leaders[index] ?? 0))
         : (next === ending.lastPeriod ? next : period).leaders;
-    const sentence = candidate.sentence ?? stateSentence(ending, figures, candidate);
+    const state = candidate.sentence ?? stateSentence(ending, figures, candidate);
+    const sentence = event ? paragraph([message(messages.event, { event }), state]) : state;
     return { ...candidate, sentence, leaders: perStore(leaders), peers: perStore(next.peers) };
   });
   return [
@@ -143,19 +174,36 @@ function sentenceOf({ name, what }: { readonly name: Wording; readonly what: Wor
 
 /** Returns the failures, heals and operations of the script, and the ends of the operations. */
 function scriptedSteps({ script, operations }: Ending, { events }: Figures): Candidate[] {
-  const kinds = { fail: 'failure', heal: 'heal', do: 'operation' } as const;
-  // Among the events of one time, those of the script come first.
-  const starts = script.steps.flatMap(({ kind, atMs }) => {
-    const event = events.find(({ tMs }) => tMs === atMs);
-    return event ? { kind: kinds[kind], tMs: event.tMs, name: sentenceOf(event) } : [];
+  const operationStep = (progress: Progress, tMs: number, what: Template): Candidate => ({
+    kind: 'operation',
+    tMs,
+    name: sentenceOf({ name: message(operationNames[progress.operation.what]), what: message(what) }),
+    event: sentenceOf({ name: operationName(progress), what: message(what) }),
   });
-  const ends = operations.flatMap((progress): Candidate[] => {
-    const name = sentenceOf({ name: operationName(progress), what: message(tr('is done')) });
-    return progress.endsMs === undefined
+  const starts = script.steps.flatMap((step): Candidate[] => {
+    // Among the events of one time, those of the script come first.
+    const event = events.find(({ tMs }) => tMs === step.atMs);
+    const progress = operations.find(({ operation }) => operation === step);
+    if (event === undefined) return [];
+    if (progress) return [operationStep(progress, event.tMs, operationPhrase(progress, event.tMs))];
+    return [{ kind: step.kind === 'fail' ? 'failure' : 'heal', tMs: event.tMs, name: sentenceOf(event) }];
+  });
+  const ends = operations.flatMap((progress) => {
+    const { endsMs } = progress;
+    return endsMs === undefined
       ? []
-      : [{ kind: 'operation', tMs: progress.endsMs, name, endsMoves: true }];
+      : { ...operationStep(progress, endsMs, operationPhrase(progress, endsMs)), endsMoves: true };
   });
   return [...starts, ...ends];
+}
+
+/** Returns the times at which the writes fill the disks. */
+function diskSteps({ writes }: Figures): Candidate[] {
+  const { lowSpaceMs, fullMs } = writes ?? {};
+  return [
+    ...(fullMs ? [step('disk', fullMs, names.full, message(messages.full))] : []),
+    ...(lowSpaceMs ? [step('disk', lowSpaceMs, names.low, message(messages.low))] : []),
+  ];
 }
 
 /** Returns the end of each wave of elections, and the evictions. Without elections, it returns the end of the interruption. */
@@ -233,7 +281,7 @@ function lackingAt({ curve }: Ending, tMs: number): number {
 
 /** Returns the worst that is true at a step. */
 function stateSentence(ending: Ending, { unavailable, client }: Figures, { tMs, kind }: Candidate): Message {
-  const { service, noQuorum } = periodAt(ending, tMs);
+  const { service, noQuorum, domains } = periodAt(ending, tMs);
   if (service.pd === 'lost') return message(messages.noPd);
   const electing = shareAt(unavailable, tMs) - noQuorum;
   // The curve rounds its shares to nine digits.
@@ -245,9 +293,15 @@ function stateSentence(ending: Ending, { unavailable, client }: Figures, { tMs, 
       [messages.electing, shareAt(unavailable, tMs)],
       // Clients find a new leader a moment after its election.
       [
-        messages.disturbed,
+        client.isPdLeaderAssumed &&
+        kind === 'failure' &&
+        lastingErrors(client.errors) === undefined &&
+        shareAt(client.errors, tMs) === 1
+          ? messages.pdLeader
+          : messages.disturbed,
         kind === 'leaders' && client.recoveredMs !== null ? 0 : shareAt(client.errors, tMs),
       ],
+      [messages.noBucket, Number(domains.some(isBucket))],
       [messages.degraded, lackingAt(ending, tMs)],
     ] as const
   ).find(([, one]) => one > 0) ?? [messages.healthy, 0];

@@ -7,6 +7,7 @@ import { fitRegion } from '../../../engines/placement/fit/fit-region';
 import type { ClusterView } from '../../../engines/placement/model/cluster-view';
 import type { Region } from '../../../engines/placement/model/region';
 import { labelValue } from '../../../engines/placement/store/label';
+import { isMachineLevel } from '../../../input/cluster/level-names';
 import { levelName, partName } from '../../../model/results/names';
 import type { RegionLogEntry, RegionState } from '../../../model/results/simulation/course';
 import { type RegionChange, voterStores } from '../../../simulator/simulation/region-history';
@@ -25,6 +26,7 @@ const messages = {
   removes: tr('PD removes the voter on {source}.'),
   balances: tr('PD moves the replica on {source} to {target}, to balance the stores.'),
   apart: tr('PD takes {own}, because the others are in {others}.'),
+  ownHost: tr('PD chooses by Region score among the hosts without one.'),
   together: tr('{own} then has {count}, because no other {level} can keep them further apart.'),
   noLocations: tr('PD knows no locations here, so it chooses by Region score.'),
   unknownLocations: tr('The files do not show the locations, so the real PD may choose another store.'),
@@ -109,6 +111,7 @@ function reasonsFor(
   if (level === undefined || own === undefined || others.length === 0)
     return [message(hasUnknownLabels ? messages.unknownLocations : messages.noLocations)];
   const count = 1 + others.filter((place) => place === own).length;
+  if (count === 1 && isMachineLevel(level)) return [message(messages.ownHost)];
   return [
     count === 1
       ? message(messages.apart, { own, others: listOf([...new Set(others)].sort()) })

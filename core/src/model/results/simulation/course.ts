@@ -18,6 +18,7 @@ export interface SimulatedStep {
     | 'repair'
     | 'repaired'
     | 'blocked'
+    | 'disk'
     | 'end';
   /** The first step has -1. */
   readonly tMs: number;
