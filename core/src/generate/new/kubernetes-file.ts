@@ -5,7 +5,9 @@ import type { SizedRole } from '../../base/facts/hardware';
 import type { Language } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
 import { stringText } from '../../base/text/edit/render';
+import { hostnameKey } from '../../engines/scheduler/model';
 import type { TiFlashMode } from '../../input/cluster/cluster';
+import { zoneKey } from '../../input/formats/operator/pod-outcomes';
 import type { NodePool } from '../../model/results/design-result';
 import type { Component } from '../../model/results/size-result';
 import { poolLines } from '../../present/summaries/design/pools';
@@ -17,16 +19,13 @@ import { cacheCapacity, isOnS3, policyFileName, s3Settings } from './tiflash-s3'
 import { levelsOf } from './tiup-file';
 import { defaultCopies, type Purpose } from './wishes';
 
-export const zoneKey = 'topology.kubernetes.io/zone';
-export const hostKey = 'kubernetes.io/hostname';
-
 /**
  * Returns PD's location label for a level. If TiDB reads from the replica in its own zone (`readsClose`), the label
  * must have the short name `zone`. TiDB Operator translates short names to the Node's labels.
  */
 export function storeLabel({ readsClose }: Layout, level: string): string {
   if (readsClose) return level;
-  return level === 'host' ? hostKey : `topology.kubernetes.io/${level}`;
+  return level === 'host' ? hostnameKey : `topology.kubernetes.io/${level}`;
 }
 
 /** Returns the Pods that `new` writes. `diskBytes` is undefined if the disk has not been sized yet. */
@@ -54,7 +53,7 @@ export function kubernetesFile(
   const count = (role: SizedRole) => machines.filter((machine) => machine[role]).length;
   const pools = nodePoolsOf(layout, pods);
   const selector = (component: Component) => selectorLines(pools, component);
-  const spreadKeys = hasZones ? [zoneKey, hostKey] : [hostKey];
+  const spreadKeys = hasZones ? [zoneKey, hostnameKey] : [hostnameKey];
   const locationLabels = levelsOf(layout).map((level) => storeLabel(layout, level));
   const nodeKeys = levelsOf(layout).flatMap((level) =>
     level === 'host' ? [] : `topology.kubernetes.io/${level}`,

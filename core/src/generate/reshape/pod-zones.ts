@@ -8,14 +8,14 @@ import { flowText } from '../../base/text/edit/render';
 import type { Edit, MapNode } from '../../base/text/tree/node';
 import { asSequence, find, itemsAt } from '../../base/text/tree/walk';
 import { setReplication } from '../../edits/set-replication';
+import { hostnameKey } from '../../engines/scheduler/model';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { namedZonesOf } from '../../input/formats/operator/domains';
-import { unnamedZones } from '../../input/formats/operator/pod-outcomes';
+import { unnamedZones, zoneKey } from '../../input/formats/operator/pod-outcomes';
 import { isZoneKey, isZoneSpread } from '../../input/formats/operator/scheduling';
 import { instancesOf } from '../../model/sizing/components';
 import type { Proposal } from '../../workspace/proposal/proposal';
-import { hostKey, zoneKey } from '../new/kubernetes-file';
 import { defaultCopies } from '../new/wishes';
 import { withOrderedNodes } from './layout';
 import { adding, times } from './machines';
@@ -106,7 +106,7 @@ function constraintEdits(map: MapNode, key: string): readonly Edit[] {
   const list = asSequence(find(map, constraintsKey)?.value);
   return list?.items.length
     ? insertItem(list, { topologyKey: key })
-    : setPath(map, [constraintsKey], [{ topologyKey: key }, { topologyKey: hostKey }]);
+    : setPath(map, [constraintsKey], [{ topologyKey: key }, { topologyKey: hostnameKey }]);
 }
 
 /** Returns the edits that spread a group of TiDB Operator v2 over the zones. */
@@ -120,7 +120,7 @@ function withZoneLevel(key: string): Step {
   return (proposal) => {
     const { cluster } = proposal;
     const levels = cluster.replication.locationLabels.value;
-    const wanted = [key, ...levels, ...(levels.some(isMachineLevel) ? [] : [hostKey])];
+    const wanted = [key, ...levels, ...(levels.some(isMachineLevel) ? [] : [hostnameKey])];
     return changed(proposal, {
       edits: levels.some(isZoneKey) ? [] : setReplication(cluster, 'location-labels', wanted),
     });

@@ -1,12 +1,11 @@
 import { leavesNoQuorum, majorityGroup } from '../../answers/judge/by-counts';
 import { groupBy } from '../../base/collections/maps';
 import { tr } from '../../base/messages/message';
+import { hostnameKey } from '../../engines/scheduler/model';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { listed } from '../messages';
 import type { Rule, Violation } from '../rule';
-
-const hostnameLabel = 'kubernetes.io/hostname';
 
 export const oneNode: Rule = {
   code: 'k8s/one-node',
@@ -22,7 +21,7 @@ export const oneNode: Rule = {
 /** Returns the Kubernetes Node that a Pod runs on, from kubectl, the plan or the Pod's labels. */
 function nodeOf({ plannedDomains, labels }: Instance): string | undefined {
   const isHostname = ({ key, where }: Instance['labels'][number]) =>
-    key === hostnameLabel || (where === 'kubectl' && isMachineLevel(key));
+    key === hostnameKey || (where === 'kubectl' && isMachineLevel(key));
   return (plannedDomains?.find(isHostname) ?? labels.find(isHostname))?.value;
 }
 
