@@ -59,6 +59,8 @@ export interface FoundDesign extends Accepted {
   >;
   /** The arrangement and the machines of a new cluster. Undefined if the design adds nodes to today's cluster. */
   readonly candidate?: Candidate;
+  /** Set if the scheduler's engine cannot tell whether all Pods start on the design's pools. */
+  readonly undecidedStart?: Message | undefined;
   /** Notes from the search, such as the keys of the plan that it did not use. */
   readonly notes: readonly Message[];
 }

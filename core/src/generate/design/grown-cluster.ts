@@ -38,6 +38,7 @@ import { openWorkspace } from '../../workspace/workspace';
 import { copiedFiles } from '../copy/cluster-files';
 import { withSettings } from '../copy/settings';
 import { gracefulSeconds } from '../new/layout';
+import { poolsToGrow } from '../new/node-pools';
 import { withFlags } from '../what-if/flags';
 import { orderEdits } from '../what-if/nodes';
 import { withControlEdits } from '../what-if/rewrite';
@@ -217,9 +218,12 @@ export function* designGrownCluster(
   const costs = designCostsOf(wish, verdict.cluster, nodes, withoutPrice === undefined);
   const budgetProblem = overBudget(wish, costs.costPerMonth);
   if (budgetProblem !== undefined) return reject('budget', budgetProblem);
+  const { cluster } = verdict.cluster.demand.subject;
+  const pools = poolsToGrow(cluster, nodes);
   const design = {
     replicas: verdict.cluster.demand.subject.replicas,
     ...costs,
+    ...(pools.length > 0 && { pools }),
     survives: survivedLevelOf(wish),
     limit: verdict.size.bottleneck,
   } as const;

@@ -15,10 +15,11 @@ import type { Steps } from '../../base/steps';
 import { asMap, find } from '../../base/text/tree/walk';
 import { printBytes } from '../../base/units/print';
 import { intendedWord } from '../../input/formats/schema/intended-word';
+import { pendingPodsOf, undecidedStartOf } from '../../model/description/pods/pending';
 import type { NodePool } from '../../model/results/design-result';
 import type { NodeMachine } from '../../model/results/size-result';
 import { evenShare } from '../new/layout';
-import { pendingSetOn } from '../new/node-pools';
+import { onPools } from '../new/node-pools';
 import { acceptOrRefuse, type Refused } from './accept';
 import { arrangementsOf, domainsOf, spreadLevel, versionOf } from './arrangements';
 import {
@@ -175,13 +176,17 @@ export function* designNewCluster(wish: Wish, replicaCounts: readonly number[] =
   }
 }
 
-/** Refuses an accepted design if one of its Pods may not start on its pools. */
+/** Refuses an accepted design if one of its Pods may not start on its pools, and records if that is unknown. */
 function unlessPending(
   verdict: Accepted | Refused,
   pools: readonly NodePool[] | undefined,
-): Accepted | Refused {
-  const set = pools && !('cause' in verdict) && pendingSetOn(pools, verdict.cluster.source.cluster);
-  return set ? { cause: 'other', reason: message(messages.pending, { name: set.name }) } : verdict;
+): (Accepted & Pick<FoundDesign, 'undecidedStart'>) | Refused {
+  if (pools === undefined || 'cause' in verdict) return verdict;
+  const cluster = onPools(pools, verdict.cluster.source.cluster);
+  const [pending] = pendingPodsOf(cluster);
+  return pending
+    ? { cause: 'other', reason: message(messages.pending, { name: pending.set.name }) }
+    : { ...verdict, undecidedStart: undecidedStartOf(cluster) };
 }
 
 /** Tells the proposer which machine types or counts were refused. Returns false if no other type or count would help. */

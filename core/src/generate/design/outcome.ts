@@ -38,6 +38,7 @@ const messages = {
   forTests: tr('For tests, not for production: {headline}'),
   testMachines: tr('A cluster for tests, not for production'),
   short: tr('It is only {share} likely to last {horizon} months. The main risk is {name} {resource}.'),
+  undecidedStart: tr('{reason}, because there are too many placements to try.'),
   noQps: tr('The QPS is unknown, so only the data decides the counts. Give it with --qps or workload.qps.'),
   earlierWarnings: tr('The topology had warnings before, and still has them. `regionwise check` lists them.'),
 };
@@ -66,8 +67,9 @@ export function risksOf(wish: Wish, found: FoundDesign): Message[] {
 }
 
 /** Returns further reasons why the verdict is not `ok`, beyond those of `risksOf`. */
-export function doubtsOf({ size: { outcome }, cluster, findings }: FoundDesign): Message[] {
+export function doubtsOf({ size: { outcome }, cluster, findings, undecidedStart }: FoundDesign): Message[] {
   return [
+    ...(undecidedStart ? [message(messages.undecidedStart, { reason: undecidedStart })] : []),
     ...(outcome.status === 'ok'
       ? []
       : [localized((language) => outcome.headline + punctuation(language).stop)]),
@@ -91,7 +93,7 @@ export function sentenceOf(wish: Wish, { design }: FoundDesign): Message {
  * not survive its simulated failure.
  */
 export function designOutcome(wish: Wish, found: FoundDesign, simulationProblem?: Message): AnswerOutcome {
-  const { size, cluster, findings, design } = found;
+  const { size, cluster, findings, design, undecidedStart } = found;
   const { language, from: todaysFiles, horizon, onlyCheapest } = wish.options;
   const plainHeadlines = headlinesOf(design, wish);
   const cost = costMessage(design.costPerMonth, design.costUnit);
@@ -126,6 +128,7 @@ export function designOutcome(wish: Wish, found: FoundDesign, simulationProblem?
     ...(simulationProblem
       ? [{ what: 'design' as const, trouble: trouble('failed', simulationProblem) }]
       : []),
+    ...(undecidedStart ? [{ what: 'pods' as const, trouble: trouble('unknown', undecidedStart) }] : []),
     ...(onlyCheapest ? [] : soundness),
     ...size.outcome.conditions.map(({ what, status, rests: assumedFacts }) => ({
       what,

@@ -1,5 +1,5 @@
 /**
- * Groups the machines of a new cluster into Kubernetes node pools. Without pools, PD would start first and take the
+ * Groups the machines of a cluster into Kubernetes node pools. Without pools, PD would start first and take the
  * largest Nodes, because the scheduler prefers the emptiest.
  */
 
@@ -8,13 +8,13 @@ import { sum } from '../../base/collections/sum';
 import { companionRoles, type NodeShape, type SizedRole } from '../../base/facts/hardware';
 import { podShareOf, smallestNodeFor } from '../../base/facts/pod-share';
 import { parseKubernetesQuantity } from '../../base/units/bytes';
-import { hostnameKey, type KubernetesNode } from '../../engines/scheduler/model';
+import { type AllowedNodes, hostnameKey, type KubernetesNode } from '../../engines/scheduler/model';
 import type { Cluster, TiFlashMode } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
-import { podOutcomeOf, zoneKey } from '../../input/formats/operator/pod-outcomes';
-import type { NodePool } from '../../model/results/design-result';
+import { zoneKey } from '../../input/formats/operator/pod-outcomes';
+import type { DesignNodes, NodePool } from '../../model/results/design-result';
 import type { Component } from '../../model/results/size-result';
-import { roleOf } from '../../model/sizing/components';
+import { instancesOf, roleOf } from '../../model/sizing/components';
 import type { Layout, Machine } from './layout';
 
 export interface Resources {
@@ -82,8 +82,53 @@ export function nodesOfPools(pools: readonly NodePool[]): KubernetesNode[] {
   });
 }
 
-/** Returns the first set of which the scheduler can leave a Pod Pending on exactly these pools. */
-export function pendingSetOn(pools: readonly NodePool[], { kubernetes }: Cluster): PodSet | undefined {
-  const onPools = kubernetes && { ...kubernetes, nodes: nodesOfPools(pools) };
-  return onPools?.podSets.find((set) => podOutcomeOf(onPools, set)?.pending.most);
+function setsWithPrometheus({ kubernetes }: Cluster): PodSet[] {
+  return [...(kubernetes?.podSets ?? []), ...(kubernetes?.prometheus ?? []).map(({ set }) => set)];
+}
+
+/** Returns the cluster on exactly these pools, with Prometheus among the Pods to place. */
+export function onPools(pools: readonly NodePool[], cluster: Cluster): Cluster {
+  const { kubernetes } = cluster;
+  if (kubernetes === undefined) return cluster;
+  const podSets = setsWithPrometheus(cluster);
+  return { ...cluster, kubernetes: { ...kubernetes, podSets, nodes: nodesOfPools(pools) } };
+}
+
+/** Returns a pool for each component of a manifest that has gained Pods, with a Node for each Pod. */
+export function poolsToGrow(grown: Cluster, nodes: readonly DesignNodes[]): NodePool[] {
+  return nodes.flatMap(({ component, count, added, byZone, each }) => {
+    const ids = new Set(instancesOf(grown, component).map(({ id }) => id));
+    const pods = setsWithPrometheus(grown)
+      .filter(({ instances }) => instances.some((id) => ids.has(id)))
+      .map(({ constraints }) => constraints);
+    if (added <= 0 || pods.length === 0) return [];
+    // The count relies on `each`, even if a Pod requests less. With sidecars, it may request more.
+    const cpuCores = Math.max(each.cores, ...pods.map((pod) => pod.cpuCores));
+    const memoryBytes = Math.max(each.memoryBytes, ...pods.map((pod) => pod.memoryBytes));
+    const node = smallestNodeFor({ cpuCores, memoryBytes });
+    return {
+      components: [component],
+      labels: commonLabels(pods.flatMap(({ allowedNodes }) => allowedNodes)),
+      count,
+      added,
+      byZone,
+      node: { cores: node.cpuCores, memoryBytes: node.memoryBytes },
+      requests: { cores: cpuCores, memoryBytes },
+    };
+  });
+}
+
+/** Returns the labels for which all terms require the same single value. */
+function commonLabels(terms: AllowedNodes): Record<string, string> {
+  const [first = [], ...others] = terms.map(
+    (term) =>
+      new Map(
+        term
+          .filter(({ operator, values }) => operator === 'In' && values.length === 1)
+          .map(({ key, values: [value = ''] }) => [key, value]),
+      ),
+  );
+  return Object.fromEntries(
+    [...first].filter(([key, value]) => others.every((one) => one.get(key) === value)),
+  );
 }

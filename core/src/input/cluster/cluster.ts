@@ -195,6 +195,7 @@ export interface ListedPod {
 }
 
 export interface MonitorPods {
+  readonly set: PodSet;
   readonly section: Section;
   readonly instances: readonly Instance[];
 }

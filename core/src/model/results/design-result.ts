@@ -87,7 +87,7 @@ export interface Design {
   /** The part of `costPerMonth` for TiFlash's data in S3 at the horizon. Absent without S3. */
   readonly s3CostPerMonth?: number;
   readonly nodes: readonly DesignNodes[];
-  /** The node pools to create. Present for a new cluster on Kubernetes. */
+  /** On Kubernetes: the node pools to create, or those of today's cluster that get more Pods. */
   readonly pools?: readonly NodePool[];
   /** What to buy now and later. The last purchase brings the cluster to `nodes`; without growth it is the only one. */
   readonly purchases: readonly Purchase[];
@@ -217,6 +217,8 @@ export interface NodePool {
   /** The labels by which the Pods select these Nodes. Empty if all components share all Nodes. */
   readonly labels: Readonly<Record<string, string>>;
   readonly count: number;
+  /** How many of these Nodes are for new Pods. Present only if today's cluster grows. */
+  readonly added?: number;
   /** The number of Nodes in each zone that has some. Empty if the zones do not matter. */
   readonly byZone: Readonly<Record<string, number>>;
   /** The size of each Node, of which Kubernetes reserves a part. */

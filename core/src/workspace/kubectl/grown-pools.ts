@@ -1,23 +1,65 @@
 /** Lets the pools of Nodes grow with a proposal, because whoever adds or enlarges Pods also buys their Nodes. */
 
+import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
+import { sum } from '../../base/collections/sum';
+import { type Message, message, tr } from '../../base/messages/message';
+import { paragraph } from '../../base/messages/punctuation';
 import { hostnameKey, type KubernetesNode } from '../../engines/scheduler/model';
 import type { Cluster } from '../../input/cluster/cluster';
-import { podOutcomeOf } from '../../input/formats/operator/pod-outcomes';
+import type { PodSet } from '../../input/cluster/pod-set';
+import { pendingPodsOf, undecidedStartOf } from '../../model/description/pods/pending';
+
+const messages = {
+  lack: tr('Add more or larger Kubernetes Nodes first, unless an autoscaler does.'),
+  onToday: tr('{pods} on today’s Nodes.'),
+  undecided: tr('{reason}, so this may need more Kubernetes Nodes.'),
+  noSizes: tr('The list of Kubernetes Nodes shows no sizes, so check that they have room for these Pods.'),
+};
+
+const resources = ['cpuCores', 'memoryBytes'] as const;
+
+/** Returns `later` on the Nodes that are listed for today. It is undefined without a list, or without more or larger Pods. */
+function onTodaysNodes(later: Cluster, { kubernetes: today }: Cluster): Cluster | undefined {
+  const { kubernetes } = later;
+  if (kubernetes === undefined || today?.nodes === undefined) return undefined;
+  const { nodes } = today;
+  const oldOf = ({ name }: PodSet) => today.podSets.find((set) => set.name === name);
+  const isLarger = (set: PodSet) =>
+    resources.some((key) => set.constraints[key] > (oldOf(set)?.constraints[key] ?? 0));
+  const hasMore = (set: PodSet) => set.instances.length > (oldOf(set)?.instances.length ?? 0);
+  if (!kubernetes.podSets.some((set) => isLarger(set) || hasMore(set))) return undefined;
+  const nodeOfPod = new Map(today.nodeOfPod);
+  const podsByNode = groupBy(
+    kubernetes.podSets.flatMap((set) => set.instances.map((id) => ({ id, set }))),
+    ({ id }) => nodeOfPod.get(id),
+  );
+  // A Pod with larger requests is created again, and must find another Node if its own has no room.
+  for (const node of nodes) {
+    const pods = podsByNode.get(node.name) ?? [];
+    if (resources.some((key) => sum(pods.map(({ set }) => set.constraints[key])) > (node[key] ?? Infinity)))
+      for (const { id, set } of pods) if (isLarger(set)) nodeOfPod.delete(id);
+  }
+  return { ...later, kubernetes: { ...kubernetes, nodes, nodeOfPod } };
+}
 
 /** Returns true if `later` has more or larger Pods than today's cluster, and the listed Nodes may not take them all. */
-export function outgrowsNodes({ kubernetes: later }: Cluster, { kubernetes: today }: Cluster): boolean {
-  if (later?.nodes === undefined) return false;
-  const grows = later.podSets.some(({ name, instances, constraints }) => {
-    const old = today?.podSets.find((set) => set.name === name);
-    return (
-      !old ||
-      instances.length > old.instances.length ||
-      constraints.cpuCores > old.constraints.cpuCores ||
-      constraints.memoryBytes > old.constraints.memoryBytes
-    );
-  });
-  return grows && later.podSets.some((set) => podOutcomeOf(later, set)?.pending.most);
+export function outgrowsNodes(later: Cluster, today: Cluster): boolean {
+  const cluster = onTodaysNodes(later, today);
+  return cluster !== undefined && pendingPodsOf(cluster).length > 0;
+}
+
+/** Returns sentences on the Pods of `later` that today's listed Nodes may not take, or none if they take all. */
+export function lackOfNodes(later: Cluster, today: Cluster): Message[] {
+  const cluster = onTodaysNodes(later, today);
+  if (cluster === undefined) return [];
+  const pending = pendingPodsOf(cluster).map(({ text }) => message(messages.onToday, { pods: text }));
+  if (pending.length > 0) return [paragraph([...pending, message(messages.lack)])];
+  const reason = undecidedStartOf(cluster);
+  if (reason) return [message(messages.undecided, { reason })];
+  return today.kubernetes?.nodes?.some(({ cpuCores }) => cpuCores === undefined)
+    ? [message(messages.noSizes)]
+    : [];
 }
 
 /** The most Nodes that are added to a long list. */

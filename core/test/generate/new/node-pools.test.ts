@@ -2,7 +2,8 @@ import { strict as assert } from 'node:assert';
 import { gib } from '#core/base/units/factors';
 import { describeWritten } from '#core/generate/new/cluster-files';
 import { starterPools, starterTopology } from '#core/generate/new/files';
-import { pendingSetOn } from '#core/generate/new/node-pools';
+import { onPools } from '#core/generate/new/node-pools';
+import { pendingPodsOf } from '#core/model/description/pods/pending';
 import { fullRunIt } from '../../../../tools/mocha/runs';
 import { assertStarts } from './on-pools';
 
@@ -68,6 +69,21 @@ describe('the node pools of `new`', () => {
     const { cluster } = describeWritten([
       { ...file, text: file.text.replaceAll(/.*nodeSelector:.*\n/g, '') },
     ]).source;
-    assert.equal(pendingSetOn(pools, cluster)?.role, 'tikv');
+    assert.equal(pendingPodsOf(onPools(pools, cluster))[0]?.set.role, 'tikv');
+  });
+
+  it('leave a Prometheus Pending that selects another pool', () => {
+    const { file, pools } = written(9, 3);
+    const text = `${file.text}---
+apiVersion: pingcap.com/v1alpha1
+kind: TidbMonitor
+metadata: { name: tidb }
+spec: { clusters: [{ name: tidb }], prometheus: {}, nodeSelector: { dedicated: monitoring } }
+`;
+    const { cluster } = describeWritten([{ ...file, text }]).source;
+    assert.deepEqual(
+      pendingPodsOf(onPools(pools, cluster)).map(({ set }) => set.role),
+      ['monitoring'],
+    );
   });
 });

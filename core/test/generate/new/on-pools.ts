@@ -1,19 +1,19 @@
 /** Asks the scheduler's engine about written files on the pools that come with them. */
 
 import { strict as assert } from 'node:assert';
+import type { Outcome } from '#core/engines/scheduler/outcome';
 import { describeWritten } from '#core/generate/new/cluster-files';
-import { nodesOfPools } from '#core/generate/new/node-pools';
+import { onPools } from '#core/generate/new/node-pools';
 import { podOutcomeOf } from '#core/input/formats/operator/pod-outcomes';
 import type { NodePool } from '#core/model/results/design-result';
 import type { InputFile } from '#core/workspace/files';
 
 /** Asserts that in every placement all Pods start, and no two of a component share a Node. */
 export function assertStarts(files: readonly InputFile[], pools: readonly NodePool[]): void {
-  const { kubernetes } = describeWritten(files).source.cluster;
+  const { kubernetes } = onPools(pools, describeWritten(files).source.cluster);
   assert.ok(kubernetes && kubernetes.podSets.length >= 3);
-  const onPools = { ...kubernetes, nodes: nodesOfPools(pools) };
-  for (const set of onPools.podSets) {
-    const { pending, mostOnNode, isComplete } = podOutcomeOf(onPools, set) ?? {};
+  for (const set of kubernetes.podSets) {
+    const { pending, mostOnNode, isComplete }: Partial<Outcome> = podOutcomeOf(kubernetes, set) ?? {};
     assert.deepEqual([set.name, pending?.most, mostOnNode, isComplete], [set.name, 0, 1, true]);
   }
 }

@@ -5,7 +5,10 @@ import type { MapNode, ParsedFile } from '../../../base/text/tree/node';
 import { booleanOf } from '../../../base/text/tree/scalar';
 import { asMap, find, mapAt, scalarAt, textAt } from '../../../base/text/tree/walk';
 import type { Cluster, MonitorPods } from '../../cluster/cluster';
+import type { PodSet } from '../../cluster/pod-set';
+import { readConstraints } from './constraints';
 import { kindOf, objectsOf } from './kind';
+import { componentKey, instanceKey } from './pod-labels';
 import { podNames } from './pod-names';
 import { podCount, podsOf } from './pods';
 import { componentContainer, podResources, quantityAt } from './resources';
@@ -68,7 +71,7 @@ function monitorsOf({ kubernetes, name }: Cluster, files: readonly ParsedFile[])
 function prometheusOf(root: MapNode): MonitorPods[] {
   const spec = mapAt(root, 'spec');
   const prometheusPair = find(spec, 'prometheus');
-  if (kindOf(root) !== 'TidbMonitor' || prometheusPair === undefined || Number(textAt(spec, 'shards')) > 1)
+  if (kindOf(root) !== 'TidbMonitor' || !spec || !prometheusPair || Number(textAt(spec, 'shards')) > 1)
     return [];
   const name = textAt(mapAt(root, 'metadata'), 'name') ?? '';
   const replicas = scalarAt(spec, 'replicas');
@@ -82,17 +85,36 @@ function prometheusOf(root: MapNode): MonitorPods[] {
     key: prometheusPair.key,
     place: prometheusPair,
   } as const;
+  const container = componentContainer(prometheusSpec, 'prometheus');
   const instances = podsOf(podNames(name, 'monitor', replicas === undefined ? 1 : podCount(replicas)), {
     role: 'monitoring',
     section: section.name,
     port: 9090,
     labels: [],
-    resources: podResources(componentContainer(prometheusSpec, 'prometheus'), diskBytes),
+    resources: podResources(container, diskBytes),
     place: prometheusPair,
     head: prometheusPair.key,
     node: prometheusSpec,
   });
-  return [{ section, instances }];
+  const template = { pods: spec, spec, container };
+  const namespace = textAt(mapAt(root, 'metadata'), 'namespace') ?? '';
+  const labels = new Map([
+    [instanceKey, name],
+    [componentKey, 'monitor'],
+  ]);
+  const set: PodSet = {
+    ...template,
+    role: section.role,
+    name: section.name,
+    instances: instances.map(({ id }) => id),
+    countAt: replicas ?? section.key,
+    head: section.key,
+    constraints: readConstraints(template, { namespace, labels }),
+    scheduling: { spread: [], apart: false, mustBeApart: false },
+    config: undefined,
+    learnerConfig: undefined,
+  };
+  return [{ section, instances, set }];
 }
 
 /**

@@ -46,16 +46,21 @@ export function startTroubleOf(
   if (fatal) return { status: 'failed', text: fatal.text };
   const possible = all.find(({ isCertain }) => !isCertain);
   if (possible) return { status: 'unknown', text: possible.text };
+  const undecided = undecidedStartOf(cluster);
+  if (undecided) return { status: 'unknown', text: undecided };
+  return all[0] && { status: 'warning', text: all[0].text };
+}
+
+/** Names the first role for which a constraint is unknown, or the search over the listed Nodes reached its limit. */
+export function undecidedStartOf({ kubernetes }: Cluster): Message | undefined {
   const undecided =
-    kubernetes.nodes &&
+    kubernetes?.nodes &&
     kubernetes.podSets.find(
       (set) =>
         set.instances.some((id) => !kubernetes.nodeOfPod?.has(id)) &&
         !podOutcomeOf(kubernetes, set)?.isComplete,
     );
-  if (undecided)
-    return { status: 'unknown', text: message(messages.unknown, { role: roleName(undecided.role) }) };
-  return all[0] && { status: 'warning', text: all[0].text };
+  return undecided && message(messages.unknown, { role: roleName(undecided.role) });
 }
 
 /** Returns the ids of a role's Pods that never start. A Pod that some output lists keeps the state that it has there. */

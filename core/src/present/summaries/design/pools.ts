@@ -1,4 +1,4 @@
-/** Words the node pools of a new cluster on Kubernetes, for its manifest and for the answers of `new` and `design`. */
+/** Words the node pools of a cluster on Kubernetes, for its manifest and for the answers of `new` and `design`. */
 
 import { formatIn, type Language, tr } from '../../../base/messages/message';
 import { joinList, punctuation } from '../../../base/messages/punctuation';
@@ -7,10 +7,14 @@ import { printHardwareBytes } from '../../../base/units/print';
 import type { NodePool } from '../../../model/results/design-result';
 import type { NextStep } from '../../../model/results/next-step';
 import { wrapped } from '../../../model/results/width';
+import { componentNames } from '../../../model/sizing/components';
 
 const messages = {
   shared: tr('Before the first start, provide these Kubernetes Nodes'),
   labelled: tr('Before the first start, create node pools with these labels'),
+  grown: tr('The Kubernetes Nodes of the roles that grow, including today’s'),
+  added: tr('{added} for {role}'),
+  growStep: tr('Before you apply the manifest, provide a Kubernetes Node for each new Pod: {nodes}.'),
   size: tr('{count} machines with {cores} cores and {memory}.'),
   sizeInZones: tr('{count} machines with {cores} cores and {memory} ({zones}).'),
   inZone: tr('{nodes} in {zone}'),
@@ -19,6 +23,15 @@ const messages = {
 };
 
 const labelsOf = ({ labels }: NodePool) => Object.entries(labels).map((label) => label.join('='));
+
+const grows = ({ added }: NodePool) => added !== undefined;
+
+/** Names a pool of today's cluster by its role, because it may have no label of its own. */
+function roleWithLabels(pool: NodePool, language: Language): string {
+  const { comma, remark } = punctuation(language);
+  const labels = labelsOf(pool).join(comma);
+  return pool.components.map((one) => componentNames[one]).join(comma) + (labels && remark(labels));
+}
 
 /** Returns a heading, and an item for each pool with its label, its size and its zones. */
 export function poolList(pools: readonly NodePool[], language: Language): { title: string; items: string[] } {
@@ -37,10 +50,10 @@ export function poolList(pools: readonly NodePool[], language: Language): { titl
       zones,
       ...amounts(pool.node),
     });
-    return [...labelsOf(pool), size + sentence + format(messages.requests, amounts(pool.requests))].join(
-      colon,
-    );
+    const names = grows(pool) ? [roleWithLabels(pool, language)] : labelsOf(pool);
+    return [...names, size + sentence + format(messages.requests, amounts(pool.requests))].join(colon);
   });
+  if (pools.some(grows)) return { title: format(messages.grown), items };
   return { title: format(pools.length > 1 ? messages.labelled : messages.shared), items };
 }
 
@@ -58,6 +71,13 @@ export function poolLines(pools: readonly NodePool[], language: Language, column
 
 /** Returns the step that names the labels. The table of the design has the sizes and the zones. */
 export function poolStep(pools: readonly NodePool[], language: Language): NextStep {
+  const format = formatIn(language);
+  if (pools.some(grows)) {
+    const nodes = pools.map((pool) =>
+      format(messages.added, { added: pool.added ?? 0, role: roleWithLabels(pool, language) }),
+    );
+    return { title: format(messages.growStep, { nodes: joinList(nodes, language) }), commands: [] };
+  }
   const labels = joinList(pools.flatMap(labelsOf), language);
-  return { title: formatIn(language)(messages.step, { labels }), commands: [] };
+  return { title: format(messages.step, { labels }), commands: [] };
 }
