@@ -25,6 +25,7 @@ import type { ClusterReport, MadeBy, ReportData } from '../model/results/report'
 import type { Warned } from '../model/results/results';
 import { pictureOf } from '../present/picture/picture';
 import { topologyOf } from '../present/picture/topology';
+import { settingPlaces } from '../present/setting-places';
 import { filesAbout } from '../workspace/files-about';
 import { withoutLaterStates, withScenarioInstances } from '../workspace/joining';
 import { proposalOf } from '../workspace/proposal/proposal';
@@ -186,6 +187,7 @@ function* clusterReport(
     ...(cluster.version.origin === 'default' && { isVersionAssumed: true }),
     topology,
     picture: pictureOf(topology, described, language),
+    settings: settingPlaces(cluster, lines),
     ...(described && { seen: seenNodes(cluster, described) }),
     ...(unanswerableReason === undefined ? {} : { unfilled: render(unanswerableReason, language) }),
     ...(sized && { size: sized }),

@@ -69,6 +69,7 @@ export { atLeast, countBySeverity, severities } from './results/severity';
 export {
   beforeMs,
   type ExampleRegion,
+  fates,
   type RegionLogEntry,
   type SimulatedStep,
 } from './results/simulation/course';

@@ -11,6 +11,7 @@ export {
 export { changeDocument, changeHeadings, maxLinksPerStep, stepFacts } from './change-document';
 export { addressOf, componentKeyOf, machinesIn } from './picture/machines';
 export { pictureOf } from './picture/picture';
+export { zoneRemarksAt } from './picture/remarks';
 export { topologyOf } from './picture/topology';
 export { sarif } from './sarif';
 export { changeSummary } from './summaries/change';
@@ -40,7 +41,6 @@ export {
 } from './summaries/parts';
 export { arePriced, remedyCost, remedyNote } from './summaries/remedies';
 export { simulateSummary } from './summaries/simulate';
-export { repairBlock } from './summaries/simulate/block-reason';
 export {
   hasRegionTable,
   type RegionTable,

@@ -43,7 +43,7 @@ export function connectClicks(send: (message: DownMessage, clicked: HTMLElement)
     const downAfterClick =
       drawing === null
         ? down.filter(({ path }) => path !== part.path)
-        : afterClick(part, down, queryAll(drawing, '[data-fail]').map(partOf));
+        : afterClick(part, down, queryAll(drawing.closest('.panel'), '[data-fail]').map(partOf));
     const [add, remove] = [pathsOnlyIn(downAfterClick, down), pathsOnlyIn(down, downAfterClick)];
     send({ type: 'down', cluster: clusterId, isFirst: down.length === 0, add, remove }, button);
     downPartsByCluster.set(cluster, downAfterClick);

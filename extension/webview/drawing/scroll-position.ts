@@ -5,7 +5,7 @@
 
 /**
  * Records the screen position of a clicked part. Call the returned function after the report is replaced. It scrolls
- * the same part back under the pointer, and focuses it.
+ * the same part back under the pointer, and focuses it. The click that starts a simulation leads to its steps instead.
  */
 export function holdScrollPosition(clicked: HTMLElement): () => void {
   // Each drawn part has its name in the attribute `data-fail`. Without it, the click was on a button that restores a
@@ -19,15 +19,20 @@ export function holdScrollPosition(clicked: HTMLElement): () => void {
     );
   // A machine whose stores have different labels is drawn several times, so record which occurrence was clicked.
   const index = Math.max(0, occurrencesIn(drawing).indexOf(clicked));
+  const wasSimulated = clicked.closest('.cluster:has(.simulation)') !== null;
+  const sameKind = clicked.closest('.regions') ? '.regions' : '.topology:not(.regions)';
   return () => {
     const panel = document.querySelector('.cluster.open .panel.open');
-    const restoreButton =
-      fail === undefined ? panel?.querySelector<HTMLElement>('[data-part-down]') : undefined;
-    const part = restoreButton ?? occurrencesIn(panel)[index];
+    const isStart = !wasSimulated && Boolean(panel?.querySelector('.simulation'));
+    if (isStart) scrollTo({ top: 0, behavior: 'instant' });
+    const samePart =
+      fail === undefined || isStart ? undefined : occurrencesIn(panel?.querySelector(sameKind))[index];
+    const part = samePart ?? panel?.querySelector<HTMLElement>('[data-part-down]') ?? occurrencesIn(panel)[0];
     if (part === undefined) return;
     // Never take the focus away from the text editor.
     if (document.hasFocus()) part.focus({ preventScroll: true });
-    if (fail !== undefined) scrollPartTo(part, top);
+    // The table is at the top of the page, where scrolling or added space would hide the steps.
+    if (samePart && !samePart.closest('.regions')) scrollPartTo(samePart, top);
   };
 }
 

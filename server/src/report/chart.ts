@@ -98,7 +98,7 @@ export function lineChart(chart: Chart): Markup {
   const lines = series.map((curve) => {
     const pathData = pathDataOf(curve, toPixelY);
     const area = curve.cssClasses.includes('area')
-      ? html`<path class="${curve.cssClasses} band" d="${pathData}V${heightPx}H0Z"/>`
+      ? html`<path class="${curve.cssClasses} band" d="${pathData}V${heightPx}H${roundToTenth(1000 * (curve.points[0]?.x ?? 0))}Z"/>`
       : undefined;
     return html`${area}<path class="${curve.cssClasses}" d="${pathData}"/>`;
   });

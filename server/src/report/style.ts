@@ -1,6 +1,7 @@
 import { barStyle } from './capacity/bar-style';
 import { whatIfStyle } from './capacity/what-if-style';
 import { designStyle } from './compare/style';
+import { courseStyle } from './course/style';
 import { overviewStyle } from './overview/style';
 import { pictureStyle } from './picture-style';
 
@@ -121,9 +122,8 @@ main:has(> .notice > *) { padding-bottom: 96px; }
 .about { margin-left: 37px; }
 .tiles { display: grid; gap: 10px; margin-top: 14px; }
 .tiles { grid-template-columns: repeat(4, minmax(0, 1fr)); }
-.simulation .tiles { margin-top: 10px; }
 .simulation + details { margin-top: 0; }
-.simulation h4 + .tiles, h4 + .tiles { margin-top: 0; }
+h4 + .tiles { margin-top: 0; }
 .tiles > div { padding: 10px 14px; border: 1px solid var(--line); border-radius: 8px; }
 .tiles dd { color: var(--faint); font-size: 12px; line-height: 1.4; }
 .tiles .value { margin: 1px 0 3px; color: color-mix(in srgb, var(--tone, var(--fg)) 88%, var(--fg)); font-size: 20px; font-weight: 650; line-height: 1.3; }
@@ -176,6 +176,7 @@ details > div { margin-bottom: 14px; overflow-x: auto; font-size: 13px; }
 .findings p + p { color: var(--faint); font-size: 12.5px; }
 .findings .link { margin-right: 6px; }
 ${pictureStyle}
+${courseStyle}
 ${overviewStyle}
 ${barStyle}
 ${whatIfStyle}

@@ -71,7 +71,7 @@ export function statusSign(status: OutcomeStatus): Markup {
 }
 
 /** Returns the figures as a row of boxes, or undefined if there are none. */
-export function tiles(figures: readonly SummaryFigure[]): Markup | undefined {
+function tiles(figures: readonly SummaryFigure[]): Markup | undefined {
   const tile = ({ label, text, status, note }: SummaryFigure) =>
     html`<div><dt>${label}</dt><dd class="value ${status}">${prose(text)}</dd>${note && html`<dd>${prose(note)}</dd>`}</div>`;
   return figures.length === 0 ? undefined : html`<dl class="tiles">${figures.map(tile)}</dl>`;
@@ -126,7 +126,7 @@ function collapsedSummarySection(
   return collapsedSection(view.id, title, count, body);
 }
 
-function nestedList(items: readonly ListItem[], view: View, cssClass = 'items'): Markup | undefined {
+export function nestedList(items: readonly ListItem[], view: View, cssClass = 'items'): Markup | undefined {
   const itemMarkup = (item: ListItem) =>
     html`<li>${valueMarkup(item, view)}${nestedList(toValue(item).items ?? [], view)}</li>`;
   return items.length === 0 ? undefined : html`<ul class="${cssClass}">${items.map(itemMarkup)}</ul>`;

@@ -7,36 +7,17 @@
 import { formatIn, type Language, monthMs, printDuration, render, type Template, tr } from '#core/base';
 import {
   width as columnsOf,
-  eventSentence,
   idsIn,
   lastingErrors,
   type SimulatedEvent,
   type SimulateResult,
 } from '#core/model';
-import { repairBlock } from '#core/present';
 import type { Point, Tick } from './chart';
 import { allCurves, hasVisibleChange, type Shares } from './curves';
 
 const messages = {
-  back: tr('service is back'),
-  repairs: tr('repair starts'),
-  repaired: tr('repair is done'),
-  blocked: tr('repair stops'),
   low: tr('low on space'),
   full: tr('full'),
-  starts: tr('{operation} starts'),
-  ends: tr('{operation} is done'),
-  scaleIn: tr('scale-in'),
-  scaleOut: tr('scale-out'),
-  evictLeader: tr('eviction'),
-  restart: tr('restart'),
-  recover: tr('unsafe recovery'),
-  apply: tr('change'),
-  write: tr('writing'),
-  delete: tr('delete'),
-  drop: tr('drop'),
-  split: tr('split'),
-  set: tr('setting changes'),
 };
 
 /**
@@ -67,7 +48,7 @@ const tickDistancesMs = [
 const maxTickIntervals = 6;
 
 /** Returns true if a run has writes (`series`), and no node fails or is absent. */
-function isLinear({ series, failure, absences }: SimulateResult): boolean {
+export function isLinear({ series, failure, absences }: SimulateResult): boolean {
   return series !== undefined && failure === '' && absences.length === 0;
 }
 
@@ -78,7 +59,7 @@ export function sliderStopsOf(runs: readonly SimulateResult[]): number[] {
     return Array.from({ length: linearSteps + 1 }, (_, step) => (endMs * step) / linearSteps);
   }
   // The times that get a stop: each event, each onset of client errors, the last point of the error curve, the start
-  // and end of each node's absence, the worst time, and the end of the run.
+  // and end of each node's absence, each step, and the end of the run.
   const times = runs.flatMap((run) => {
     const { events, absences, client, horizonMs } = run;
     const errorOnsets = client.errors.filter(
@@ -87,13 +68,13 @@ export function sliderStopsOf(runs: readonly SimulateResult[]): number[] {
     return [
       ...[...events, ...errorOnsets, ...client.errors.slice(-1)].map(({ tMs }) => tMs),
       ...absences.flatMap(({ fromMs, toMs }) => [fromMs, toMs ?? 0]).filter((tMs) => tMs <= horizonMs),
-      worstTime(run),
       Math.max(1, horizonMs),
     ];
   });
-  const sortedTimes = [...new Set([0, ...times])].sort((a, b) => a - b);
-  const requiredTimes = [...runs.map(worstTime), sortedTimes.at(-1)];
-  // If there are too many times, keep only every n-th, plus the worst times and the end.
+  const stepTimes = runs.flatMap(({ steps }) => steps.slice(1).map(({ tMs }) => tMs));
+  const sortedTimes = [...new Set([0, ...times, ...stepTimes])].sort((a, b) => a - b);
+  const requiredTimes = [...stepTimes, sortedTimes.at(-1)];
+  // If there are too many times, keep only every n-th, plus the steps and the end.
   const eventStops = sortedTimes.filter(
     (tMs, index) =>
       index % Math.ceil(sortedTimes.length / maxEventStops) === 0 || requiredTimes.includes(tMs),
@@ -180,26 +161,17 @@ function initiatingEvents({ events }: SimulateResult): SimulatedEvent[] {
   );
 }
 
-/** Returns the axis ticks for the events, with short names, the most important first. */
+/** Returns the axis ticks for the steps and for a lack of disk space, the most important first. */
 export function eventTicks(result: SimulateResult, stops: readonly number[], language: Language): Tick[] {
   const format = formatIn(language);
-  const { events, client, repair, stores, unplaced, operations } = result;
+  const { events, steps, stores } = result;
   const milestoneAt = (tMs: number | null | undefined, name: Template) =>
     tMs ? [{ tMs, name: format(name) }] : [];
-  const withName = (event: SimulatedEvent) => ({ tMs: event.tMs, name: eventName(event) });
   const [firstLowSpaceMs] = stores.flatMap(({ fullAtMs }) => fullAtMs ?? []).sort((a, b) => a - b);
-
-  const operationTicks = (timeKey: 'startsMs' | 'endsMs', template: Template) =>
-    operations.flatMap(({ what, [timeKey]: tMs }) => {
-      const operation = format(messages[what]);
-      return tMs === null
-        ? []
-        : [{ tMs, name: what === 'set' ? operation : format(template, { operation }) }];
-    });
-  const operationStarts = operationTicks('startsMs', messages.starts);
-  const initiatingTicks = initiatingEvents(result).map(
-    (event) => operationStarts.find(({ tMs }) => tMs === event.tMs) ?? withName(event),
-  );
+  const stepTicks = steps
+    .filter(({ kind }) => kind !== 'before' && kind !== 'end')
+    // A shortened address could look like another address.
+    .map(({ tMs, name }) => ({ tMs, name: columnsOf(name) > maxLabelColumns ? undefined : name }));
   const endMs = stops.at(-1) ?? 0;
   const stepMs = tickDistancesMs.find((step) => step * maxTickIntervals >= endMs) ?? endMs;
   const roundTimes = Array.from({ length: Math.floor(endMs / stepMs) + 1 }, (_, index) => index * stepMs);
@@ -211,25 +183,14 @@ export function eventTicks(result: SimulateResult, stops: readonly number[], lan
   const ticks = isLinear(result)
     ? [
         ...diskSpaceTicks,
-        ...initiatingTicks.filter(({ tMs }) => tMs > 0),
+        ...stepTicks.filter(({ tMs }) => tMs > 0),
         ...[endMs, ...roundTimes].map(withoutName),
       ]
     : [
-        ...initiatingTicks.slice(0, 1),
+        ...stepTicks.slice(0, 1),
         ...diskSpaceTicks,
-        ...milestoneAt(unplaced.length === 0 ? client.recoveredMs?.mid : undefined, messages.back),
-        ...initiatingTicks.slice(1),
-        ...operationTicks('endsMs', messages.ends),
-        ...milestoneAt(
-          repair?.bytes ? repair.endsMs : undefined,
-          repairBlock(result) === undefined ? messages.repaired : messages.blocked,
-        ),
-        ...milestoneAt(repair?.bytes ? repair.startsMs : undefined, messages.repairs),
+        ...stepTicks.slice(1).reverse(),
         ...milestoneAt(firstLowSpaceMs, messages.low),
-        ...events
-          .toReversed()
-          .map(withName)
-          .filter(({ name }) => !name.endsWith('…')),
         ...events.map(({ tMs }) => withoutName(tMs)),
       ];
   return ticks.map(({ tMs, name }) => ({
@@ -237,15 +198,4 @@ export function eventTicks(result: SimulateResult, stops: readonly number[], lan
     label: timeLabel(tMs, result, language),
     event: name,
   }));
-}
-
-function eventName(event: SimulatedEvent): string {
-  const text = eventSentence(event);
-  if (columnsOf(text) <= maxLabelColumns) return text;
-  // Cut at a word boundary, because a truncated address could look like another address.
-  const words = text.split(' ');
-  const fittingWordCount = words.findIndex(
-    (_, index) => columnsOf(words.slice(0, index + 1).join(' ')) >= maxLabelColumns,
-  );
-  return `${words.slice(0, fittingWordCount).join(' ')}…`;
 }

@@ -66,7 +66,7 @@ export function reportData(
   const madeBy = { version: '0.1.0', command: 'regionwise demo samples --html out/report.html' };
   const data = report(analyse(files, { language }), { title: 'Regionwise report', madeBy });
   if (fail === undefined) return data;
-  const answer = simulate(files, { fail, seed: 1, language });
+  const answer = simulate(files, { fail, seed: 1, language, regions: true });
   assert.ok(answer.ok);
   return {
     ...data,

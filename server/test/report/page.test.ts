@@ -95,8 +95,9 @@ describe('the report page', () => {
       'failures',
       [
         '✓ Survives the loss of zone z3',
-        'Data lost none',
-        'failed requests 0 % Regions missing a replica 100 %',
+        'Data lost: none',
+        'lose their leader 2 of 3, online',
+        'Regions missing a replica 100 %',
         'one zone ✓ stays up',
       ],
     ],

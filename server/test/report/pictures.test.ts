@@ -1,15 +1,14 @@
 import { strict as assert } from 'node:assert';
 import { analyse } from '#core/check/analyse';
-import { instancesIn } from '#core/model';
 import { describeCluster } from '#core/model/description/describe';
 import { pictureOf, topologyOf } from '#core/present';
 import { roundTicks } from '#server/report/chart';
 import { clusterSvg } from '#server/report/compare/svg';
+import { momentAt } from '#server/report/course/moments';
 import { fullestDisk } from '#server/report/curves';
 import { drawCluster } from '#server/report/drawing';
-import { momentAt } from '#server/report/moments';
 import { fillLevelOf } from '#server/report/picture/appearance';
-import { axisPositionOf, eventTicks, sliderStopsOf, worstTime } from '#server/report/time-axis';
+import { axisPositionOf, eventTicks, sliderStopsOf } from '#server/report/time-axis';
 import { reportData, textOf, topologyText } from './fixture';
 
 describe('an axis', () => {
@@ -163,36 +162,37 @@ describe('the timeline', () => {
     const [cluster] = reportData(topologyText(3, 2), { plan, fail }).clusters;
     const [result] = cluster?.simulations ?? [];
     assert.ok(cluster !== undefined && result !== undefined);
-    return { result, instances: instancesIn(cluster.topology) };
+    return {
+      result,
+      at: (tMs: number) => momentAt(tMs, result, { stops: [0, 1], curves: [] }, cluster, 'en'),
+    };
   };
 
   for (const [fail, mark] of [
-    ['host=h3-2', 'repair is done'],
-    ['host=h3-2,host=h1-2', 'repair stops'],
+    ['host=h3-2', 'Repaired'],
+    ['host=h3-2,host=h1-2', 'Partly repaired'],
   ])
     it(`marks the end of the repair as the figure does, without ${fail}: ${mark}`, () => {
       const { result } = run(`workload: { data: 20 GB }\n${hardware}`, fail);
       const names = eventTicks(result, sliderStopsOf([result]), 'en').map(({ event }) => event ?? '');
       assert.deepEqual(
-        names.filter((name) => /^repair (?:is done|stops)/.test(name)),
+        names.filter((name) => /repaired/i.test(name)),
         [mark],
       );
     });
 
-  it('stops at every event and at the worst moment, and names its marks', () => {
-    const { result, instances } = run(`workload: { data: 20 GB }\n${hardware}`);
+  it('stops at every event and at every step, and names its marks', () => {
+    const { result, at } = run(`workload: { data: 20 GB }\n${hardware}`);
     const stops = sliderStopsOf([result]);
-    for (const tMs of [worstTime(result), ...result.events.map((event) => event.tMs)])
+    for (const tMs of [...result.steps.slice(1), ...result.events].map((one) => one.tMs))
       assert.equal(axisPositionOf(stops, tMs), stops.indexOf(tMs) / (stops.length - 1));
     assert.deepEqual(
       eventTicks(result, stops, 'en')
         .slice(0, 4)
         .map(({ event }) => event),
-      ['h3-2 fails', 'service is back', 'repair is done', 'repair starts'],
+      ['h3-2 fails', 'Repaired', 'Repair starts', 'New leaders'],
     );
-    const [first, last] = [0, result.repair?.endsMs ?? 0].map((tMs) =>
-      momentAt(tMs, result, [], instances, 'en'),
-    );
+    const [first, last] = [0, result.repair?.endsMs ?? 0].map((tMs) => at(tMs));
     assert.deepEqual(first?.states, { 11: 'failed' });
     // Every second store shares its disk with PD and TiDB. The other store of the zone takes all copies.
     assert.deepEqual(
@@ -227,7 +227,7 @@ describe('the timeline', () => {
   });
 
   it('shows no fill if the data is assumed', () => {
-    const { result, instances } = run(hardware);
-    assert.match(momentAt(0, result, [], instances, 'en').fills, /^-+$/);
+    const { at } = run(hardware);
+    assert.match(at(0).fills, /^-+$/);
   });
 });

@@ -14,7 +14,7 @@ describe('the pictures of writes', () => {
     [3 * 365 * dayMs, '0 s, 6 months, 12 months, 18 months, 24 months, 30 months, 36 months'],
   ] as const) {
     it(`have round ticks at equal distances: ${labels}`, () => {
-      const result = writtenResult([{}, { tMs: endMs }]);
+      const result = { ...writtenResult([{}, { tMs: endMs }]), steps: [] };
       const ticks = eventTicks(result, sliderStopsOf([result]), 'en').sort((a, b) => a.x - b.x);
       const places = new Map(ticks.map(({ label, x }) => [label, x]));
       assert.equal([...places.keys()].join(', '), labels);

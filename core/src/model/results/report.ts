@@ -2,6 +2,7 @@
 
 import type { Language } from '../../base/messages/message';
 import type { Words } from '../../base/messages/rendered';
+import type { Position } from '../../base/text/tree/lines';
 import type { DocumentKind } from '../../input/cluster/cluster';
 import type { CheckedFile, FixResult } from './check-result';
 import type { NextStep } from './next-step';
@@ -53,6 +54,14 @@ export interface ObjectiveVerdict extends OverallVerdict, AnswerOutcome {
   readonly sentence: Words;
 }
 
+/** Where a file sets a server's setting. */
+export interface SettingPlace {
+  readonly component: 'pd' | 'tikv';
+  readonly key: string;
+  readonly path: string;
+  readonly at: Position;
+}
+
 export interface ClusterReport {
   /** True if the files have nodes or hardware that the deployed cluster lacks. Only an editor knows that. */
   readonly hasPendingOrder?: boolean;
@@ -67,6 +76,8 @@ export interface ClusterReport {
   readonly isVersionAssumed?: true;
   readonly topology: TopologyNode;
   readonly picture: Picture;
+  /** The settings to which the story of a Region can link. */
+  readonly settings?: readonly SettingPlace[];
   /** The nodes that are known not to be up, and the stores whose fill was measured. */
   readonly seen?: readonly SeenNode[];
   /** Set if the file is a template with unfilled placeholders. The sentence says why survival cannot be judged. */

@@ -8,7 +8,10 @@ import { mainCopiesOf } from '../../model/capacity/places/main-copies';
 import type { Description } from '../../model/description/describe';
 import { usualRoundTripMs } from '../../model/facts/round-trips';
 import { bucketPath } from '../../model/results/bucket';
+import type { PictureZone } from '../../model/results/picture/picture';
 import { instancesIn, type TopologyNode } from '../../model/results/picture/topology';
+import type { SimulateResult } from '../../model/results/results';
+import type { SimulatedStep } from '../../model/results/simulation/course';
 import { isMainPartKnown } from '../summaries/size-budgets';
 import { bucketText } from '../summaries/size-lines';
 
@@ -21,6 +24,7 @@ const messages = {
   copy: tr('1 replica'),
   copies: tr('{count} replicas'),
   meanCopies: tr('about {count} replicas'),
+  noCopies: tr('no replica up'),
   allLeaders: tr('★ leaders'),
   someLeaders: trAs('zone', 'leads'),
   noLeaders: trAs('zone', 'no leaders'),
@@ -78,16 +82,57 @@ export function zoneRemarks(
   const leading = held.filter(({ leads }) => leads).length === 1 ? messages.allLeaders : messages.someLeaders;
   return new Map(
     held.map(({ zone, copies, leads }) => {
-      const count = Number(copies.toPrecision(2));
-      const isWhole = Math.abs(copies - Math.round(copies)) < 1e-6;
       const remarks = [
-        isWhole ? (count === 1 ? messages.copy : messages.copies) : messages.meanCopies,
         ...(held.length > 1 ? [leads ? leading : messages.noLeaders] : []),
         ...(isAssumed ? [messages.assumed] : []),
       ];
-      return [zone, remarks.map((remark) => format(remark, { count: printNumber(count) }))];
+      return [zone, [copiesText(copies, language), ...remarks.map((remark) => format(remark))]];
     }),
   );
+}
+
+function copiesText(copies: number, language: Language): string {
+  const count = Number(copies.toPrecision(2));
+  const isWhole = Math.abs(copies - Math.round(copies)) < 1e-6;
+  const template = isWhole ? (count === 1 ? messages.copy : messages.copies) : messages.meanCopies;
+  return formatIn(language)(template, { count: printNumber(count) });
+}
+
+/** Returns a zone's remarks at a step of a simulation. Replicas and leaders on the stores `downIds` do not count. */
+export function zoneRemarksAt(
+  { node, remarks }: PictureZone,
+  { stores, steps: [before], writes }: SimulateResult,
+  step: SimulatedStep,
+  downIds: ReadonlySet<string>,
+  language: Language,
+): readonly string[] {
+  const [copiesBefore, ...others] = remarks;
+  if (before === undefined || copiesBefore === undefined) return remarks;
+  const format = formatIn(language);
+  const ids = new Set(instancesIn(node).map(({ id }) => id));
+  const total = (counts: readonly number[], includes = (_: string) => true) =>
+    sum(
+      stores.map(({ role, address }, index) =>
+        role === 'tikv' && includes(address) ? (counts[index] ?? 0) : 0,
+      ),
+    );
+  const isUpHere = (id: string) => ids.has(id) && !downIds.has(id);
+  const regions = total(before.leaders);
+  if (regions === 0) return remarks;
+  // Writes split Regions. The counts are rounded for each store, so the means have only two decimals.
+  const growth = writes ? total(step.peers) / total(before.peers) : 1;
+  const mean = (peers: number) => Math.round((100 * peers) / regions) / 100;
+  const copies = mean(total(step.peers, isUpHere) / growth);
+  const isUnchanged = copies === mean(total(before.peers, (id) => ids.has(id)));
+  const leads = total(step.leaders, isUpHere) > 0;
+  return [
+    isUnchanged ? copiesBefore : copies === 0 ? format(messages.noCopies) : copiesText(copies, language),
+    ...others.map((text) =>
+      text === format(messages.assumed) || leads === (text !== format(messages.noLeaders))
+        ? text
+        : format(leads ? messages.someLeaders : messages.noLeaders),
+    ),
+  ];
 }
 
 /** Returns how much data the Write Nodes keep in their bucket. */

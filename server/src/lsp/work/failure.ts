@@ -26,6 +26,8 @@ import { openTried, type Tried } from './proposal/tried';
 export interface SimulationJobParams extends JobParams, Run {
   /** The proposal to simulate in the place of today's cluster. */
   readonly tried?: Tried | undefined;
+  /** True to add the example Regions, which only a report shows. */
+  readonly regions?: boolean;
 }
 
 /** A simulation's result or problem. `played` is the result, as `regionwise simulate --format json` prints it. */
@@ -46,11 +48,11 @@ export function* failure(
   todaysAnalysis: Analysis,
   { path, tried, cluster: clusterIdOrName = tried?.cluster, ...request }: SimulationJobParams,
 ): Generator<unknown, SimulatedAnswer | undefined> {
-  const { language } = request;
+  const { language, regions = true } = request;
   const opened = tried && (yield* openTried(todaysAnalysis, tried, language));
   if (opened?.ok === false) return { problem: render(opened.problem, language) };
   const analysis = opened?.result.analysis ?? todaysAnalysis;
-  if (request.scenario !== undefined) return yield* simulateScenario(analysis, path, language, request.seed);
+  if (request.scenario !== undefined) return yield* simulateScenario(analysis, path, request);
   const clusters = clustersOfDocument(analysis, path).filter((cluster) =>
     matchesIdOrName(cluster, clusterIdOrName),
   );
@@ -67,7 +69,7 @@ export function* failure(
     const answer = yield* simulationCache.getOrCompute(answerCacheKey(cluster, plan, request), function* () {
       const steps = function* () {
         const script = scriptOf(describeCluster(cluster, plan), plan, request);
-        return script.ok ? yield* simulatingScript(script.result, language) : script;
+        return script.ok ? yield* simulatingScript({ ...script.result, regions }, language) : script;
       };
       return toAnswer(yield* simulatingOn(analysis, cluster, language, steps()), language);
     });
@@ -81,8 +83,7 @@ export function* failure(
 function* simulateScenario(
   analysis: Analysis,
   path: string,
-  language: Language,
-  seed: number | undefined,
+  { language, seed, regions }: Pick<SimulationJobParams, 'language' | 'seed' | 'regions'>,
 ): Generator<unknown, SimulatedAnswer> {
   const runnable = runnableScenario(analysis, path);
   if (!runnable.ok) return { problem: render(runnable.problem, language) };
@@ -91,10 +92,11 @@ function* simulateScenario(
     path,
     language,
     seed,
+    regions,
     analysis.files.map((file) => [file.path, file.parsed.text]),
   ]);
   const answer = yield* simulationCache.getOrCompute(cacheKey, function* () {
-    const steps = simulatingScript({ ...script, seed: seed ?? script.seed }, language);
+    const steps = simulatingScript({ ...script, seed: seed ?? script.seed, regions }, language);
     return toAnswer(yield* simulatingOn(analysis, cluster, language, steps), language);
   });
   return 'played' in answer ? { ...answer, cluster: clusterId(cluster) } : answer;

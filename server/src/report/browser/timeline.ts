@@ -1,81 +1,112 @@
 /**
- * This script animates the timeline of a simulation. Each position of its slider has a `Moment`: the time, the values
- * of the curves and the state of each node.
+ * This script moves a simulation through time. The steps, the slider and the play button all choose one `Moment`, which
+ * the table, the story, the drawing and the chart then show.
  */
 
+import { connectArrowKeys } from '../../protocol/arrow-keys';
 import { on, prepare } from '../../protocol/page-events';
-import type { Moment } from '../moments';
+import type { Moment } from '../course/moments';
+import { drawMoment } from './draw-moment';
 
-/** The time for which the animation shows each moment. */
-const stepMs = 450;
+/** How long *Play* stays at a step, and at a moment between two steps. */
+const [stepMs, passingMs] = [2200, 70];
 
-/** A cache of each timeline's moments, with the JSON text that they were parsed from. */
-const momentsCache = new WeakMap<Element, { readonly text: string; readonly moments: readonly Moment[] }>();
+interface Position {
+  /** The JSON text of the moments. */
+  readonly text: string;
+  readonly moments: readonly Moment[];
+  now: Moment;
+  isPaused?: boolean;
+}
+
+const positions = new WeakMap<Element, Position>();
 
 /** Stops the running animation. Undefined if none is running. */
 let pause: (() => void) | undefined;
 
-/** Makes the slider and the play button move the figures and the drawing through the time of a simulation. */
+/** Connects the controls of all simulations. The document receives `regionwise-step` with the index of each step shown. */
 export function connectTimelines(): void {
-  prepare('.timeline', (timeline) => {
+  prepare('.timeline', open);
+  const choose = (control: Element, isWanted: (moment: Moment) => boolean) => {
     pause?.();
-    const jsonText = timeline.dataset.moments ?? '[]';
-    const slider = timeline.querySelector('input');
-    // A new simulation opens at the slider's default, which is its worst moment. An unchanged one keeps the user's
-    // slider position.
-    if (slider !== null && momentsCache.get(timeline)?.text !== jsonText) slider.value = slider.defaultValue;
-    momentsCache.set(timeline, { text: jsonText, moments: JSON.parse(jsonText) });
-    move(timeline, 0);
+    const timeline = control.closest('.timeline');
+    const moment = timeline && positions.get(timeline)?.moments.findLast(isWanted);
+    if (moment) show(timeline, moment);
+  };
+  const chooseStep = (button: HTMLElement) =>
+    choose(button, ({ step, isStep }) => isStep && step === Number(button.dataset.step));
+  on('click', '.course [data-step]', chooseStep);
+  connectArrowKeys('.course', '[data-step]', chooseStep);
+  on('input', '.timeline .chart input', (slider) => {
+    if (slider instanceof HTMLInputElement) choose(slider, ({ stop }) => stop === slider.valueAsNumber);
   });
-  on('input', '.timeline', (timeline) => {
+  on('click', '.regions tbody td', (cell) => cell.parentElement?.querySelector('label')?.click());
+  on('click', '.play', (button) => {
+    const timeline = button.closest('.timeline');
+    const position = timeline && positions.get(timeline);
+    if (!position) return;
+    const wasPlaying = button.matches('.playing');
     pause?.();
-    move(timeline, 0);
-  });
-  on('click', '[data-pause]', (button) => {
-    const timeline = button.closest<HTMLElement>('.timeline');
-    const wasPlaying = button.textContent === button.dataset.pause;
-    pause?.();
-    if (timeline !== null && !wasPlaying) play(timeline, button);
+    if (wasPlaying) position.isPaused = true;
+    else play(timeline, position, button);
   });
 }
 
-/** Starts the animation. If the slider is at the end, it first jumps back to the start. */
-function play(timeline: HTMLElement, button: HTMLElement): void {
-  const label = button.textContent;
-  if (move(timeline, 0).isAtEnd) move(timeline, Number.NEGATIVE_INFINITY);
-  button.textContent = button.dataset.pause ?? '';
-  const timer = setInterval(() => move(timeline, 1).isAtEnd && pause?.(), stepMs);
+/** Opens a new simulation as the page has drawn it. An unchanged one keeps the user's moment and Region. */
+function open(timeline: HTMLElement): void {
+  pause?.();
+  const { moments: text = '[]', opening } = timeline.dataset;
+  const moments: readonly Moment[] = JSON.parse(text);
+  const old = positions.get(timeline);
+  const now = old?.text === text ? old.now : moments[Number(opening)];
+  if (now === undefined) return;
+  if (old?.text !== text)
+    for (const radio of timeline.querySelectorAll<HTMLInputElement>('.regions input'))
+      radio.checked = radio.defaultChecked;
+  const position = { text, moments, now };
+  positions.set(timeline, position);
+  show(timeline, now);
+  // An editor's script may come after this one.
+  if (document.readyState === 'loading') addEventListener('DOMContentLoaded', () => announce(position.now));
+  else announce(now);
+}
+
+function announce({ step: index }: Moment): void {
+  document.dispatchEvent(new CustomEvent('regionwise-step', { detail: { index } }));
+}
+
+function show(timeline: Element, moment: Moment, isPlaying = false): void {
+  const position = positions.get(timeline);
+  if (position === undefined) return;
+  const isNewStep = position.now.step !== moment.step;
+  [position.now, position.isPaused] = [moment, false];
+  drawMoment(timeline, moment, isPlaying);
+  if (isNewStep) announce(moment);
+}
+
+/** Plays from before the failure, or from a pause, to the last step. With reduced motion, it shows only the steps. */
+function play(timeline: Element, { moments, now, isPaused }: Position, button: HTMLElement): void {
+  const isCalm =
+    matchMedia('(prefers-reduced-motion: reduce)').matches || document.body.matches('.vscode-reduce-motion');
+  const queue = moments
+    .slice(0, moments.findLastIndex(({ isStep }) => isStep) + 1)
+    .filter(({ tMs, isStep }) => (isStep || !isCalm) && (!isPaused || tMs > now.tMs));
+  const setPlaying = (isPlaying: boolean) => {
+    button.classList.toggle('playing', isPlaying);
+    button.title = button.dataset[isPlaying ? 'pause' : 'play'] ?? '';
+  };
+  let timer: ReturnType<typeof setTimeout> | undefined;
   pause = () => {
-    clearInterval(timer);
-    button.textContent = label;
+    clearTimeout(timer);
+    setPlaying(false);
     pause = undefined;
   };
-}
-
-/** Moves the slider by `stepCount` steps, and draws the moment at the new position. With 0, it only redraws. */
-function move(timeline: HTMLElement, stepCount: number): { readonly isAtEnd: boolean } {
-  const slider = timeline.querySelector('input');
-  const moments = momentsCache.get(timeline)?.moments ?? [];
-  const index = Math.max(0, (slider?.valueAsNumber ?? 0) + stepCount);
-  const moment = moments[index];
-  if (slider !== null && moment !== undefined) {
-    slider.valueAsNumber = index;
-    draw(timeline, moment);
-    const figures = [...timeline.querySelectorAll('.legend li')].map(({ textContent }) => textContent);
-    slider.ariaValueText = [moment.time, moment.text, ...figures].join(' · ');
-  }
-  return { isAtEnd: index >= moments.length - 1 };
-}
-
-function draw(timeline: HTMLElement, { time, text, values, states, fills }: Moment): void {
-  for (const element of timeline.querySelectorAll('[data-time]')) element.textContent = time;
-  timeline.querySelector('[data-text]')?.replaceChildren(text);
-  for (const [index, element] of timeline.querySelectorAll('[data-value]').entries())
-    element.textContent = values[index] ?? '';
-  for (const { dataset } of timeline.querySelectorAll<HTMLElement>('[data-node]')) {
-    const index = Number(dataset.node);
-    dataset.state = states[index] ?? '';
-    // `fills` has one base-36 digit for each node, which says how full its disk is.
-    if (dataset.fill !== undefined) dataset.fill = String(Number.parseInt(fills[index] ?? '0', 36));
-  }
+  const advance = () => {
+    const moment = queue.shift();
+    if (moment) show(timeline, moment, true);
+    if (queue.length === 0) pause?.();
+    else timer = setTimeout(advance, moment?.isStep ? stepMs : passingMs);
+  };
+  setPlaying(true);
+  advance();
 }

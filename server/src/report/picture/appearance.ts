@@ -1,6 +1,6 @@
 /** Defines what a tab adds to the picture of a cluster: the states of the nodes, the fill of the disks, and buttons. */
 
-import type { TopologyInstance, TopologyNode } from '#core/model';
+import type { PictureZone, TopologyInstance, TopologyNode } from '#core/model';
 import type { FailureButtons } from '../choice';
 import type { Markup } from '../markup';
 
@@ -30,6 +30,8 @@ export interface DrawingAppearance {
   readonly showsRealState?: true;
   /** Returns true for an instance that a proposal adds. */
   readonly isNew?: (instance: TopologyInstance) => boolean;
+  /** Returns a zone's remarks, in place of those of the healthy cluster. */
+  readonly remarksOf?: (zone: PictureZone) => readonly string[] | undefined;
   /** Returns what a zone gets besides its nodes: attributes, and markup beside its name. */
   readonly extrasOf?: (zone: TopologyNode) => ZoneExtras | undefined;
   /** Returns the attributes that make a text of the picture a button. */

@@ -71,7 +71,9 @@ function frame({ node, remark, level, link, zones, isIgnored }: PictureCity, con
   return html`${link && html`<p class="trip">${link.map((line, index) => html`<small>${index > 0 ? line : remarkOf({ kind: 'link', subject: 'region' }, line, context)}</small> `)}</p>`}<div class="region${head && ' framed'}${isIgnored ? ' ignored' : ''}" data-zones="${zones.length}">${head}${zones.map((zone) => card(zone, context))}</div>`;
 }
 
-function card({ node, name, remarks, cells, isIgnored }: PictureZone, context: Context): Markup {
+function card(zone: PictureZone, context: Context): Markup {
+  const { node, name, cells, isIgnored } = zone;
+  const remarks = context.remarksOf?.(zone) ?? zone.remarks;
   const { isDense, rows } = context.picture;
   const { attributes, head } = context.extrasOf?.(node) ?? {};
   const title = html`<p>${head}${label(node, name, context)} <small>${remarks.map((text, index) => html`${index > 0 ? ' · ' : ''}<span class="unit">${text}</span>`)}</small></p>`;
@@ -169,7 +171,11 @@ function bucket({
 }
 
 /** Returns a part of the picture: a button if a click on it does something, and otherwise a plain element. */
-function part(attributes: Markup, button: Markup | undefined, text: Markup | string | undefined): Markup {
+export function part(
+  attributes: Markup,
+  button: Markup | undefined,
+  text: Markup | string | undefined,
+): Markup {
   return button === undefined
     ? html`<span ${attributes}>${text}</span>`
     : html`<button type="button" ${attributes} ${button}>${text}</button>`;

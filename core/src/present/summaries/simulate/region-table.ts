@@ -154,6 +154,8 @@ function markOf(
 
 /** Returns a function that replaces the leading parts that all long names share, as in `…2.11` for `10.0.2.11`. */
 function shortenerOf(names: readonly string[]): (name: string) => string {
+  // A label that is only a number comes with its level, as in `host 30`, which a column has no room for.
+  if (names.every((name) => /^\S+ \d+$/.test(name))) return (name) => name.replace(/^\S+ /, '');
   let prefix = names.some((name) => name.length > 7) ? (names[0]?.replace(/[^.-]*$/, '') ?? '') : '';
   while (names.some((name) => !name.startsWith(prefix))) prefix = prefix.replace(/[^.-]*.$/, '');
   return (name) => (prefix === '' ? name : `…${name.slice(prefix.length)}`);

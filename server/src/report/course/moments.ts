@@ -1,0 +1,154 @@
+/** This module computes what the timeline of a simulation shows at one point in time. */
+
+import { type Language, printShare, punctuation, render } from '#core/base';
+import {
+  beforeMs,
+  type ClusterReport,
+  eventSentence,
+  idsIn,
+  instancesIn,
+  isInS3,
+  type SimulateResult,
+} from '#core/model';
+import { hasRegionTable, regionTable, replicaMarks, type Value, zoneRemarksAt } from '#core/present';
+import { nodeNumbersById } from '../choice';
+import { diskShares, type Shares } from '../curves';
+import { fillLevelOf, type NodeState } from '../picture/appearance';
+import { axisPositionOf, timeLabel } from '../time-axis';
+
+/** What changes in the table of example Regions. */
+export interface TableMoment {
+  /** The shape in each cell, row by row, or a space. */
+  readonly marks: string;
+  /** The indexes of the columns whose store is down. */
+  readonly down: readonly number[];
+  readonly up: readonly Value[];
+  /** The disk use of each column in per cent. The list is empty if no disk is known. */
+  readonly disks: readonly (readonly [text: string, trend: 'grown' | ''])[];
+}
+
+/** The state of the cluster at a step, or at a position of the slider. */
+export interface Moment {
+  readonly tMs: number;
+  /** The index of the last step so far. `isStep` is true at that step's own time. */
+  readonly step: number;
+  readonly isStep: boolean;
+  /** The nearest position of the slider. */
+  readonly stop: number;
+  /** The remarks of each zone in the drawing. */
+  readonly remarks: readonly (readonly string[])[];
+  readonly table: TableMoment | undefined;
+  readonly time: string;
+  /** The events at this time. If there are none, the most recent events, followed by their time. */
+  readonly text: string;
+  /** The value of each curve. */
+  readonly values: readonly string[];
+  /** The state of each instance and of S3, keyed by its number in the cluster's drawing. Healthy ones are omitted. */
+  readonly states: Readonly<Record<number, NodeState>>;
+  /** How full the disk of each instance is, as one base-36 digit per instance, or `-` if that is unknown. */
+  readonly fills: string;
+}
+
+/** The maximum number of events named for one moment. The table of events lists all. */
+const maxNamedEvents = 2;
+
+/** Returns the state at the time `tMs`, counted from the first event. */
+export function momentAt(
+  tMs: number,
+  result: SimulateResult,
+  { stops, curves }: { readonly stops: readonly number[]; readonly curves: readonly Shares[] },
+  { picture, seen: realNodes = [] }: ClusterReport,
+  language: Language,
+): Moment {
+  const { events, steps, stores, absences, lowSpaceRatio } = result;
+  const instances = instancesIn(picture.topology);
+  const punctuationMarks = punctuation(language);
+  const usedShareByStore = diskShares(result, tMs);
+  // An absence is a period in which a node is failed, impaired or outside the cluster.
+  const idsWithFullDisk = idsIn(
+    absences.filter(({ why }) => why === 'fullDisk'),
+    'impaired',
+    tMs,
+  );
+  // Show no fill level if the amount of data is only assumed (`lowSpaceRatio` is then undefined), if the disk's size is
+  // only assumed, or if the data is in S3.
+  const knownShares = stores.flatMap((store, index) => {
+    const isFull = idsWithFullDisk.has(store.address);
+    return lowSpaceRatio === undefined || store.isCapacityAssumed || (isInS3(store) && !isFull)
+      ? []
+      : [[store.address, isFull ? 1 : (usedShareByStore[index] ?? 0)] as const];
+  });
+  const diskShareById = new Map(knownShares);
+  const idsByState = (['failed', 'outside', 'impaired'] as const).map((state) => ({
+    state,
+    // A node that joins later is also outside before the first event.
+    ids: idsIn(absences, state, state === 'outside' ? Math.max(0, tMs) : tMs),
+  }));
+  // A node that was down before stays down, until the simulation brings it back.
+  const returnedIds = new Set(absences.flatMap(({ id, toMs }) => (toMs !== null && toMs <= tMs ? id : [])));
+  const stillDownIds = new Set(
+    realNodes.flatMap(({ id, state }) => (state === 'down' && !returnedIds.has(id) ? id : [])),
+  );
+  idsByState.unshift({ state: 'failed', ids: stillDownIds });
+  // A node gets the first state in `idsByState` that lists it. Otherwise it is `low` if its disk is low on space.
+  const states = [...nodeNumbersById(instances)].flatMap(([id, index]) => {
+    const isLow = (diskShareById.get(id) ?? 0) >= (lowSpaceRatio ?? 1);
+    const state = idsByState.find(({ ids }) => ids.has(id))?.state ?? (isLow ? 'low' : undefined);
+    return state === undefined ? [] : [[index, state] as const];
+  });
+  const lastEventMs = events.findLast((event) => event.tMs <= tMs)?.tMs;
+  const eventTexts = events.filter((event) => event.tMs === lastEventMs).map(eventSentence);
+  const text = [
+    ...eventTexts.slice(0, maxNamedEvents),
+    ...(eventTexts.length > maxNamedEvents ? ['…'] : []),
+  ].join(' · ');
+  const stepIndex = steps.findLastIndex((one) => one.tMs <= tMs);
+  const step = steps[stepIndex];
+  const downIds = new Set(idsByState.flatMap(({ state, ids }) => (state === 'failed' ? [...ids] : [])));
+  return {
+    tMs,
+    step: stepIndex,
+    isStep: step?.tMs === tMs,
+    stop: tMs === beforeMs ? 0 : Math.round(axisPositionOf(stops, tMs) * (stops.length - 1)),
+    remarks: picture.cities
+      .flatMap(({ zones }) => zones)
+      .map((zone) => (step ? zoneRemarksAt(zone, result, step, downIds, language) : zone.remarks)),
+    table: hasRegionTable(result) ? tableAt(tMs, result, diskShareById, language) : undefined,
+    time: step?.kind === 'before' ? step.name : timeLabel(tMs, result, language),
+    text:
+      lastEventMs === undefined || lastEventMs === tMs
+        ? text
+        : text + punctuationMarks.remark(timeLabel(lastEventMs, result, language)),
+    values: curves.map((curve) => {
+      const point = curve.findLast((one) => one.tMs <= tMs);
+      return point ? render(printShare(point.share), language) : '–';
+    }),
+    states: Object.fromEntries(states),
+    fills: instances
+      .map(({ id }) => (diskShareById.has(id) ? fillLevelOf(diskShareById.get(id) ?? 0).toString(36) : '-'))
+      .join(''),
+  };
+}
+
+function tableAt(
+  tMs: number,
+  result: SimulateResult,
+  diskShareById: ReadonlyMap<string, number>,
+  language: Language,
+): TableMoment {
+  const { groups, rows } = regionTable(result, tMs, language);
+  const stores = groups.flatMap((group) => group.stores);
+  const sharesBefore = diskShares(result, beforeMs);
+  const percentOf = (share = 0) => Math.round(100 * share);
+  const hasDisks = stores.some(({ address }) => diskShareById.has(address));
+  return {
+    marks: rows.flatMap(({ cells }) => cells.map((mark) => (mark ? replicaMarks[mark].shape : ' '))).join(''),
+    down: stores.flatMap(({ isDown }, column) => (isDown ? column : [])),
+    up: rows.map(({ up }) => up),
+    disks: (hasDisks ? stores : []).map(({ address, index, isDown }) => {
+      if (isDown || !diskShareById.has(address)) return ['', ''];
+      const percent = percentOf(diskShareById.get(address));
+      return [String(percent), percent > percentOf(sharesBefore[index]) ? 'grown' : ''];
+    }),
+  };
+}

@@ -1,0 +1,37 @@
+/** Draws the named steps of a simulation, with the button that plays them. */
+
+import { type Language, tr, translate } from '#core/base';
+import type { SimulateResult } from '#core/model';
+import { html, type Markup } from '../markup';
+import { isLinear, timeLabel, worstTime } from '../time-axis';
+import type { Moment } from './moments';
+
+const messages = {
+  steps: tr('Steps of the simulation'),
+  play: tr('Play'),
+  pause: tr('Pause'),
+};
+
+/** Returns the time of the step that a page opens on: the worst state that outlasts the elections, or the end of the writes. */
+export function openingTime(result: SimulateResult): number {
+  const { steps, horizonMs } = result;
+  const worstMs = isLinear(result) ? horizonMs : worstTime(result);
+  const index = steps.findLastIndex(({ tMs }) => tMs <= worstMs);
+  const isElecting = steps[index]?.kind === 'failure' && steps[index + 1]?.kind === 'leaders';
+  return steps[isElecting ? index + 1 : index]?.tMs ?? 0;
+}
+
+/** Returns the row of steps and their sentences. The sentences lie on top of each other, so that the table never moves. */
+export function stepRow(result: SimulateResult, opening: Moment, language: Language): Markup {
+  const isCurrent = (index: number) => String(index === opening.step);
+  const buttons = result.steps.map(
+    ({ kind, name, tMs }, index) =>
+      html`<button type="button" data-step="${index}" aria-current="${isCurrent(index)}" title="${name}"><b>${name}</b> <span>${kind === 'before' ? '' : timeLabel(tMs, result, language)}</span></button>`,
+  );
+  const sentences = result.steps.map(
+    ({ sentence }, index) => html`<p data-told="${isCurrent(index)}">${sentence}</p>`,
+  );
+  const play = translate(messages.play, language);
+  return html`<div class="course" role="group" aria-label="${translate(messages.steps, language)}"><button type="button" class="play scripted" title="${play}" data-play="${play}" data-pause="${translate(messages.pause, language)}"></button><div>${buttons}</div></div>
+<div class="sentences" aria-live="polite">${sentences}<p data-told="false" aria-hidden="true"><b data-time></b> <span data-text></span></p></div>`;
+}

@@ -1,0 +1,84 @@
+import { fates } from '#core/model';
+import { replicaMarks } from '#core/present';
+import { storesWidthsPx } from './regions';
+
+/** The width of the table's first and last column together. */
+const wordsPx = 215;
+const upright =
+  '[data-down] .name { writing-mode: vertical-rl; rotate: 180deg; max-height: 76px; padding: 3px 0; }';
+const uprightRules = storesWidthsPx.map(
+  (px) => `@container (max-width: ${px + wordsPx}px) { [data-needs="${px}"] ${upright} }`,
+);
+const mark = (kind: keyof typeof replicaMarks) => `[data-mark="${replicaMarks[kind].shape}"]`;
+
+/**
+ * The styles of a simulation's top: `.figures` below the headline, the steps in `.course`, their `.sentences`, the
+ * table `.regions`, and the `.story` of its selected row.
+ */
+export const courseStyle = `
+.simulation .toolbar { gap: 0 16px; margin: 6px 0 -16px; }
+.simulation .toolbar .again { padding-inline: 0; border: 0; }
+.simulation .toolbar .again:hover { text-decoration: underline; }
+.figures { margin-top: 5px; color: var(--faint); font-size: 12.5px; }
+.figures .value { font-weight: 600; }
+.figures + .notes { margin-top: 4px; font-size: 12.5px; }
+.course { display: flex; gap: 6px; max-width: 860px; margin-top: 14px; }
+.course > div { display: grid; flex: 1; grid-auto-flow: column; grid-auto-columns: minmax(48px, auto); gap: 3px; min-width: 0; }
+@media (max-width: 460px) { .course > div { grid-auto-flow: row; grid-template-columns: repeat(3, minmax(0, 1fr)); } }
+.course [data-step] { display: flex; flex-direction: column; justify-content: space-between; min-width: 0; padding: 4px; border-top: 3px solid var(--line); font-size: 11.5px; line-height: 16px; text-align: left; }
+.course b { display: -webkit-box; max-width: 100%; overflow: hidden; -webkit-box-orient: vertical; -webkit-line-clamp: 3; font-weight: 600; }
+.course [data-step]:hover { background: var(--raised); }
+.course [data-step][aria-current=true] { padding-top: 2px; border-top: 5px solid var(--link); background: color-mix(in srgb, var(--link) 11%, var(--bg)); }
+.play { display: grid; flex: none; place-items: center; width: 32px; height: 43px; border: 1px solid transparent; border-radius: 6px; background: var(--link); }
+.play::before { content: ""; width: 11px; height: 12px; background: var(--bg); clip-path: polygon(10% 0, 100% 50%, 10% 100%); }
+.play.playing::before { border-inline: 4px solid var(--bg); box-sizing: border-box; background: none; clip-path: none; }
+.sentences { display: grid; align-items: center; margin: 8px 0 6px; font-size: 13px; line-height: 1.4; }
+.sentences p { grid-area: 1 / 1; min-width: 0; }
+.sentences p:last-child { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+[data-told=false] { visibility: hidden; }
+.scrolls { position: relative; container-type: inline-size; overflow-x: auto; }
+.regions table { width: auto; min-width: min(100%, 620px); font-size: 12px; line-height: 1.25; }
+.regions :is(th, td) { padding: 0; text-align: center; vertical-align: middle; }
+.regions tr > :first-child { width: 180px; min-width: 104px; padding: 2px 6px; text-align: left; white-space: normal; }
+.regions tr > :last-child { width: 108px; min-width: 108px; padding-left: 6px; text-align: left; white-space: nowrap; }
+.regions thead tr > :is(:first-child, :last-child) { padding-bottom: 4px; }
+.regions thead th { vertical-align: bottom; }
+.regions .stores { border-inline: 1px solid var(--line); }
+.regions .name { display: block; max-width: 110px; margin: auto; padding: 0 2px; overflow: hidden; color: var(--fg); font-size: 11px; text-align: center; text-overflow: ellipsis; }
+.regions [scope=colgroup] { background: var(--bg); }
+.regions [scope=colgroup] .name { width: 0; min-width: 100%; font-size: 12px; font-weight: 650; }
+[data-needs=more] ${upright}
+${uprightRules.join('\n')}
+col[data-down=true] { background: color-mix(in srgb, var(--red) 9%, var(--bg)); }
+.regions:not(.choosing) [data-down=true] .name, .regions.choosing [aria-pressed=true] { color: color-mix(in srgb, var(--red) 80%, var(--fg)); text-decoration: line-through; }
+.regions tbody tr { height: 30px; }
+.regions tbody :is(tr, label) { cursor: pointer; }
+.regions tbody tr:hover th { color: var(--link); }
+.regions tr:has(:checked) { outline: 1px solid var(--link); outline-offset: -1px; }
+.regions tr:has(input:focus-visible) { outline: 3px solid var(--focus); outline-offset: -3px; }
+.regions tfoot tr { height: 26px; border-top: 1px solid var(--line); color: var(--faint); }
+[data-disk=grown] { color: var(--fg); font-weight: 700; }
+[data-mark] { display: inline-block; width: 17px; height: 17px; border-radius: 50%; color: var(--bg); font: 700 11px/17px var(--sans); text-align: center; vertical-align: middle; forced-color-adjust: none; }
+[data-mark]:not(${mark('follower')})::before { content: attr(data-mark); }
+${mark('leader')} { background: var(--blue); }
+${mark('follower')} { background: color-mix(in srgb, var(--blue) 40%, var(--bg)); box-shadow: inset 0 0 0 1.5px var(--blue); scale: .7; }
+${mark('rebuilt')} { background: var(--green); font-size: 13px; line-height: 16px; }
+${mark('down')} { color: var(--red); font-size: 13px; }
+.regions figcaption { font-size: 11.5px; }
+.regions figcaption > span { display: inline-block; }
+.regions figcaption .unit { margin-right: 3px; }
+figcaption [data-mark] { margin: -2px 3px 0 0; zoom: .85; }
+.story { display: none; font-size: 12.5px; }
+${fates.map((fate) => `.regions:has([value=${fate}]:checked) ~ .${fate}`).join(', ')} { display: block; }
+.story h4 { margin: 12px 0 4px; }
+.story ol { display: grid; grid-template-columns: auto auto minmax(0, 1fr); gap: 0 10px; max-height: 320px; overflow-y: auto; }
+.story li { display: grid; grid-column: 1 / -1; grid-template-columns: subgrid; padding: 1px 0 1px 8px; border-left: 2px solid var(--link); }
+.story [data-later] { border-left: 2px dotted var(--line); color: var(--faint); }
+.story .link { min-height: 0; line-height: inherit; }
+.simulation .card > p .unit { text-decoration: none; }
+@media (prefers-reduced-motion: no-preference) {
+  body:not(.vscode-reduce-motion) [data-mark] { transition: background-color .3s, scale .3s; }
+}
+:is(.vscode-high-contrast, .vscode-high-contrast-light) .course [aria-current=true] { box-shadow: 0 0 0 1px var(--link); }
+@media (forced-colors: active) { .play, .course [data-step] { forced-color-adjust: none; color: var(--fg); } }
+@media print { .story ol { max-height: none; } }`;

@@ -1,0 +1,191 @@
+/** Draws the parts of a simulation that share one position in time: the steps, the table, the drawing and the chart. */
+
+import { formatIn, type Language, monthMs, printDuration, printShare, render, tr } from '#core/base';
+import {
+  beforeMs,
+  type ClusterReport,
+  componentNames,
+  hasKnownDisks,
+  instancesIn,
+  type SimulateResult,
+} from '#core/model';
+import { lineChart, type Tick } from '../chart';
+import {
+  allCurves,
+  type Curve,
+  diskShares,
+  failedRequests,
+  fullestDisk,
+  hasVisibleChange,
+  type Shares,
+} from '../curves';
+import { drawCluster } from '../drawing';
+import type { View } from '../links';
+import { html, type Markup } from '../markup';
+import { type DrawingAppearance, nodeStates } from '../picture/appearance';
+import { axisPositionOf, eventTicks, pointsOf, sliderStopsOf } from '../time-axis';
+import { writeCharts } from '../write-charts';
+import { type Moment, momentAt } from './moments';
+import { regionsBlock } from './regions';
+import { openingTime, stepRow } from './steps';
+
+const messages = {
+  slider: tr('Time since the first event'),
+  lowSpace: tr('low space'),
+  add: tr('add {name}'),
+  cluster: tr('The cluster'),
+};
+
+interface RunCurve extends Curve {
+  readonly shares: Shares;
+  /** False for a constant curve, which would only flatten the others. The legend still shows its value. */
+  readonly isDrawn: boolean;
+  readonly isStepped: boolean;
+}
+
+/**
+ * Returns the parts at the most telling step, so that they need no script. `advice` goes below the table, or below the
+ * pictures if there is no table.
+ */
+export function timeline(result: SimulateResult, today: ClusterReport, advice: Markup, view: View): Markup {
+  const { language } = view;
+  const { scenario = '', failure, steps, writes } = result;
+  // A scenario that adds nodes has its own picture, which includes them.
+  const cluster = { ...today, picture: today.scaledOut?.[scenario] ?? today.picture };
+  // The charts of writes share the axis, and have no values before the run.
+  const stops = [...(writes ? [] : [beforeMs]), ...sliderStopsOf([result])];
+  const curves = curvesOf(result, cluster);
+  const axis = { stops, curves: curves.map(({ shares }) => shares) };
+  const times = [...new Set([...stops, ...steps.map(({ tMs }) => tMs)])].sort((a, b) => a - b);
+  const moments = times.map((tMs) => momentAt(tMs, result, axis, cluster, language));
+  const opening = momentAt(openingTime(result), result, axis, cluster, language);
+  const table = regionsBlock(result, opening, cluster, view);
+  const picture = drawing(cluster, moments, opening, view);
+  const chart = curveChart(result, curves, stops, opening, language);
+  const written = writeCharts(result, stops, language);
+  // The picture that shows what the run is about comes first: a failure, a disk that fills, or the writes.
+  const isAboutDisks = writes?.lowSpaceMs !== null || writes.growth;
+  const pictures =
+    failure !== '' || !writes
+      ? [picture, chart, written]
+      : isAboutDisks
+        ? [chart, picture, written]
+        : [written, chart, picture];
+  return html`<div class="timeline${writes && ' written'}" data-moments="${JSON.stringify(moments)}" data-opening="${times.indexOf(opening.tMs)}">${stepRow(result, opening, language)}${table ? [table, advice, pictures] : [pictures, advice]}</div>`;
+}
+
+/**
+ * Returns a label for the time axis at the month in which growth requires more nodes, if that month is within the run.
+ */
+function addNodesTick(
+  { writes, horizonMs }: SimulateResult,
+  stops: readonly number[],
+  language: Language,
+): Tick[] {
+  const { month, component } = writes?.growth ?? {};
+  if (!month || component === undefined || month * monthMs > horizonMs) return [];
+  const event = formatIn(language)(messages.add, { name: componentNames[component] });
+  return [
+    {
+      x: axisPositionOf(stops, month * monthMs),
+      label: render(printDuration(month * monthMs), language),
+      event,
+    },
+  ];
+}
+
+/** Returns the curves that have something to show, each with its value before the run if that is known. */
+function curvesOf(result: SimulateResult, { seen = [] }: ClusterReport): RunCurve[] {
+  // Two main curves are drawn even if they are constant:
+  // - the fullest disk, if the run tracks disk usage;
+  // - the failed requests, if the run has a failure or does not track disk usage.
+  const tracksDiskUse = result.writes !== undefined && hasKnownDisks(result);
+  const isMainCurve = ({ name }: Curve) =>
+    name === fullestDisk.name
+      ? tracksDiskUse
+      : name === failedRequests.name && (!tracksDiskUse || result.failure !== '');
+  const wasHealthy = seen.every(({ state }) => state !== 'down');
+  return allCurves.flatMap((curve) => {
+    const during = curve.sharesOf(result);
+    if (!isMainCurve(curve) && !during.some(({ share }) => share > 0)) return [];
+    const isDisk = curve === fullestDisk;
+    const share = isDisk ? Math.max(0, ...diskShares(result, beforeMs)) : 0;
+    const shares = isDisk || wasHealthy ? [{ tMs: beforeMs, share }, ...during] : during;
+    return {
+      ...curve,
+      shares,
+      isDrawn: isMainCurve(curve) || hasVisibleChange(shares),
+      isStepped: !(tracksDiskUse && isDisk),
+    };
+  });
+}
+
+/** Returns the chart with its legend and its slider. */
+function curveChart(
+  result: SimulateResult,
+  curves: readonly RunCurve[],
+  stops: readonly number[],
+  opening: Moment,
+  language: Language,
+): Markup {
+  const format = formatIn(language);
+  const drawnCurves = curves.filter(({ isDrawn }) => isDrawn);
+  const { lowSpaceRatio = 1 } = result;
+  const showsDiskCurve = drawnCurves.some(({ name }) => name === fullestDisk.name);
+  const chart = lineChart({
+    label: drawnCurves.map(({ name }) => format(name)).join(' · '),
+    series: drawnCurves
+      .map(({ cssClasses, shares, isStepped }) => ({
+        cssClasses,
+        points: pointsOf(
+          stops,
+          shares.filter(({ tMs }) => tMs >= (stops[0] ?? 0)),
+        ),
+        isStepped,
+      }))
+      .reverse(),
+    ticks: [...addNodesTick(result, stops, language), ...eventTicks(result, stops, language)],
+    yMax: drawnCurves
+      .flatMap((curve) => curve.shares)
+      .reduce((max, { share }) => Math.max(max, Math.min(1, share)), showsDiskCurve ? lowSpaceRatio : 0.01),
+    yLabel: (share) => render(printShare(share), language),
+    limits: showsDiskCurve
+      ? [{ y: lowSpaceRatio, label: format(messages.lowSpace), cssClasses: 'information' }]
+      : [],
+    overlay: html`<input type="range" min="0" max="${stops.length - 1}" value="${opening.stop}" aria-label="${format(messages.slider)}"/>`,
+  });
+  const legend = curves.map(
+    (curve, index) =>
+      html`<li>${curve.isDrawn ? html`<i class="${curve.cssClasses}"></i>` : undefined}${format(curve.name)} <b data-value>${opening.values[index]}</b></li>`,
+  );
+  return html`<ul class="legend">${legend}</ul>${chart}
+<p class="moment"><b data-time>${opening.time}</b><span data-text>${opening.text}</span></p>`;
+}
+
+function drawing(
+  { id, picture, survive }: ClusterReport,
+  moments: readonly Moment[],
+  opening: Moment,
+  view: View,
+): Markup {
+  const instances = instancesIn(picture.topology);
+  const zones = picture.cities.flatMap((city) => city.zones);
+  const nodeNumbers = new Map(instances.map((instance, index) => [instance, index]));
+  const appearance: DrawingAppearance = {
+    title: html`${formatIn(view.language)(messages.cluster)} · <span data-time>${opening.time}</span>`,
+    remarksOf: (zone) => opening.remarks[zones.indexOf(zone)],
+    // In `states`, the state of the S3 bucket follows those of the instances.
+    bucketState: opening.states[instances.length],
+    // `fills` has one base-36 digit for each instance, or `-` if its disk usage is unknown.
+    caption: /[^-]/.test(opening.fills) ? 'filled' : 'squares',
+    states: nodeStates.filter((state) => moments.some(({ states }) => Object.values(states).includes(state))),
+    stateOf: (instance) => opening.states[nodeNumbers.get(instance) ?? -1],
+    fillOf: (instance) => {
+      const digit = opening.fills[nodeNumbers.get(instance) ?? -1] ?? '-';
+      return digit === '-' ? undefined : Number.parseInt(digit, 36);
+    },
+  };
+  const rows = picture.rows.map((row) => ({ ...row, lines: row.linesWithoutFill }));
+  // `survive.alone` holds the effect of losing each single failure domain or process.
+  return drawCluster({ ...picture, rows }, survive?.alone ?? [], appearance, { ...view, cluster: id });
+}
