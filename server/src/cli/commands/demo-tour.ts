@@ -1,27 +1,29 @@
 /**
- * Implements `demo --tour`. The tour has four steps: a mistake in a cluster's files, the fix, a simulated failure, and
- * the sizing. The fix is applied only in memory.
+ * Implements `demo --tour`. The tour has five steps: a mistake in a cluster's files, a simulated failure, the fix, the
+ * same failure again, and the sizing. The fix is applied only in memory.
  */
 
 import { formatIn, message, type Template, tr } from '#core/base';
 import { analyse, fixAll } from '#core/check';
 import { check, simulate, size, survive } from '#core/index';
 import type { SimulateResult } from '#core/model';
-import { simulateSummary, sizeSummary } from '#core/present';
+import { hasRegionTable, simulateSummary, sizeSummary } from '#core/present';
 import type { InputFile } from '#core/workspace';
 import { type Call, type Refusal, refuse } from '../command';
 import { commandLine } from '../command-line';
 import { findingLines } from '../output/check-text';
 import { changedLines } from '../output/diff';
+import { regionTableLines } from '../output/regions-text';
 import { summaryHead } from '../output/summary-text';
 import { sourceLines } from '../text/excerpt';
 import { outcomeLine } from '../text/outcome';
 
 const messages = {
   mistake: tr('A mistake'),
-  fix: tr('Its fix (only in memory here; the next steps use it)'),
+  fix: tr('The fix (only in memory here; the next steps use it)'),
   nothingToFix: tr('No mistake with a safe fix'),
   failure: tr('A failure'),
+  sameFailure: tr('The same failure after the fix'),
   size: tr('The size'),
   severalClusters: tr('--tour shows one cluster: name its file or folder'),
   next: tr('Try it on your own cluster:'),
@@ -61,8 +63,9 @@ export function runTour(originalFiles: readonly InputFile[], call: Call): Tour |
   // Fail one domain of the first level, such as one zone.
   const domainToFail = survivalAfterFix.result.levels[0]?.failures.find(({ domains }) => domains.length === 1)
     ?.domains[0];
-  const simulated =
-    domainToFail === undefined ? undefined : simulate(fixedFiles, { language, fail: domainToFail });
+  const simulateOn = (files: readonly InputFile[]) =>
+    domainToFail === undefined ? undefined : simulate(files, { language, fail: domainToFail, regions: true });
+  const simulated = simulateOn(fixedFiles);
   if (simulated?.ok === false) return refuse(simulated.problem);
 
   const originalTextOf = (path: string) => originalFiles.find((file) => file.path === path)?.text ?? '';
@@ -79,24 +82,46 @@ export function runTour(originalFiles: readonly InputFile[], call: Call): Tour |
   const verdictAfter = outcomeLine(survivalAfterFix.result.outcome, style);
   const printOptions = { ...call, all: false };
 
+  const failureStep = (
+    title: Template,
+    run: ReturnType<typeof simulateOn>,
+    headOf: (result: SimulateResult) => string,
+  ): Step[] => {
+    if (domainToFail === undefined || !run?.ok) return [];
+    const lines = [headOf(run.result), ...tableAfterElections(run.result, call)];
+    return [{ title, command: ['simulate', '--fail', domainToFail, '--regions'], lines }];
+  };
+  const headline = ({ outcome }: SimulateResult) => outcomeLine(outcome, style);
+  const withFigures = (result: SimulateResult) =>
+    summaryHead(simulateSummary(result, { language }), printOptions).trimEnd();
+  // The domain may not exist before the fix.
+  const failureBefore = mistakeLines
+    ? failureStep(messages.failure, simulateOn(originalFiles), headline)
+    : [];
   const steps: Step[] =
     mistakeLines === undefined
       ? [{ title: messages.nothingToFix, command: ['check'], lines: [verdictAfter] }]
       : [
           { title: messages.mistake, command: ['check'], lines: [...mistakeLines, verdictBefore] },
+          ...failureBefore,
           { title: messages.fix, command: ['check', '--fix'], lines: [...diffLines, verdictAfter] },
         ];
-  if (domainToFail !== undefined && simulated !== undefined) {
-    const summaryStart = summaryHead(simulateSummary(simulated.result, { language }), printOptions);
-    steps.push({
-      title: messages.failure,
-      command: ['simulate', '--fail', domainToFail],
-      lines: [summaryStart.trimEnd()],
-    });
-  }
+  steps.push(
+    ...failureStep(
+      failureBefore.length > 0 ? messages.sameFailure : messages.failure,
+      simulated,
+      withFigures,
+    ),
+  );
   const summaryStart = summaryHead(sizeSummary(sized.result, { language }), printOptions);
   steps.push({ title: messages.size, command: ['size'], lines: [summaryStart.trimEnd()] });
   return { text: tourText(steps, call), files: fixedFiles, simulations: simulated ? [simulated.result] : [] };
+}
+
+/** Returns the example Regions once all that have a majority have a leader again. */
+function tableAfterElections(result: SimulateResult, call: Call): string[] {
+  const { tMs = 0 } = result.steps.find(({ kind }) => kind === 'leaders') ?? {};
+  return hasRegionTable(result) ? ['', ...regionTableLines(result, tMs, call)] : [];
 }
 
 function tourText(steps: readonly Step[], { language, style, paths }: Call): string {

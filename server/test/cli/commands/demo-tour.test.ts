@@ -19,7 +19,7 @@ describe('the tour of `npm start`', () => {
   });
   afterEach(() => rmSync(cwd, { recursive: true }));
 
-  it('shows a mistake, its fix, the loss of a zone and the size, and changes no file', async () => {
+  it('shows a mistake, the loss of a zone before and after its fix, and the size, and changes no file', async () => {
     const { code, out, err } = await run(start);
     assert.deepEqual({ code, err }, { code: 0, err: '' });
     assert.match(out, /1\. A mistake\n.*config\/unknown-key.*✕ Losing one zone.*\n2\. /s);
@@ -27,21 +27,30 @@ describe('the tour of `npm start`', () => {
       out,
       /- +replication\.location-label: .*\n +\+ +replication\.location-labels: .*\n✓ Survives/,
     );
-    assert.match(out, /3\. A failure\n.*--fail zone=z1\n✓ Survives the loss of zone z1.*4\. The size\n/s);
-    assert.ok(out.split('\n').length <= 50, out);
+    assert.match(
+      out,
+      /2\. A failure\n.*--fail zone=z1 --regions\n✕ .*lose the majority.*1 of 3, offline.*\n3\. /s,
+    );
+    assert.match(
+      out,
+      /4\. The same failure.*✓ Survives the loss of zone z1.*2 of 3, online.*5\. The size\n/s,
+    );
+    assert.ok(out.split('\n').length <= 70, out);
     assert.match(read('out/report.html'), /Survives the loss of zone z1/);
     assert.equal(read(topology), readFileSync(topology, 'utf8'));
   });
 
   it('shows the answers of the commands that it names', async () => {
     const steps = (await run(start)).out.split(/^(?:\d\. |Try it ).*\n/m).slice(1, -1);
-    assert.equal(steps.length, 4);
+    assert.equal(steps.length, 5);
     for (const step of steps) {
       const [command = '', ...lines] = step.trimEnd().split('\n');
       const { out } = await run(command.replace('$ npx regionwise ', ''));
       if (command.endsWith('--fix')) assert.match(read(topology), /location-labels:/);
       // The last line of the first step is the headline of `survive`.
-      else assert.ok(out.includes(lines.slice(0, -1).join('\n')), `${step}\n${out}`);
+      else
+        for (const part of lines.slice(0, -1).join('\n').split('\n\n'))
+          assert.ok(out.includes(part), `${part}\n${out}`);
     }
   });
 
