@@ -124,9 +124,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     registerForCluster(commands.showReport, (uri, tab) =>
       reports.open(uri, { tab: tab === 'bill' ? tab : readTab(tab) }),
     ),
-    registerForCluster(commands.simulateFailure, (uri, fail, cluster) =>
-      simulateFailure(services, uri, fail, cluster),
-    ),
+    registerForCluster(commands.simulateFailure, (uri, ...args) => simulateFailure(services, uri, ...args)),
     registerForCluster(
       commands.playScenario,
       (uri, beside) => runScenario(services, uri, beside),

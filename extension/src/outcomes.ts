@@ -13,7 +13,7 @@ import {
   workspace,
 } from 'vscode';
 import type { SimulatedDown } from '../../server/src/protocol/clusters';
-import type { OutcomeLine, Shown } from '../../server/src/protocol/requests';
+import type { OutcomeLine, Shown, SimulateAnswer } from '../../server/src/protocol/requests';
 import type { RunCaption } from '../../server/src/protocol/run-caption';
 import { failedParts, runName, takesDown } from '../../server/src/protocol/run-name';
 import { afterLineDecoration, afterLineStyle } from './after-line';
@@ -49,6 +49,8 @@ interface DrawnSimulation {
   /** The simulation's name and verdict in words. Undefined until the server's answer has arrived. */
   readonly caption: RunCaption | undefined;
   readonly files: ReadonlyMap<string, FileAnnotations>;
+  /** The annotations of the step that the report shows, for all files. They hide those of the end. */
+  stepLines?: readonly OutcomeLine[] | undefined;
   /** True if the text has changed and the failure is not simulated again, so that the annotations would be wrong. */
   outdated: boolean;
   /** The JSON of the last simulation to whose failed machine the editors have scrolled. */
@@ -121,13 +123,17 @@ export class Outcomes implements Disposable {
       }));
   }
 
-  draw(uri: Uri, failure: Shown, lines: readonly OutcomeLine[], caption?: RunCaption): void {
+  draw(
+    uri: Uri,
+    failure: Shown,
+    { lines = [], stepLines = [], caption }: Partial<SimulateAnswer> = {},
+  ): void {
+    const allLines = [...lines, ...stepLines.flat()];
     const files = new Map<string, FileAnnotations>();
-    const fileOf = (line: OutcomeLine) => (line.uri === undefined ? uri : Uri.parse(line.uri)).toString();
     // Track the scenario file too, because editing it also makes the annotations outdated.
     const scenario = failure.scenario === undefined ? [] : [Uri.parse(failure.scenario).toString()];
-    for (const file of new Set([...lines.map(fileOf), ...scenario])) {
-      const fileLines = lines.filter((line) => fileOf(line) === file);
+    for (const file of new Set([...allLines.map((line) => fileOf(line, uri)), ...scenario])) {
+      const fileLines = lines.filter((line) => fileOf(line, uri) === file);
       const document = workspace.textDocuments.find((each) => each.uri.toString() === file);
       const text = document?.getText();
       files.set(file, {
@@ -139,11 +145,23 @@ export class Outcomes implements Disposable {
     const before = this.drawn.get(uri.toString())?.scrolledFor;
     const scrolledFor = lines.length > 0 ? JSON.stringify(failure) : before;
     if (scrolledFor !== before)
-      for (const [file, annotations] of files)
-        if (!scenario.includes(file)) revealFirstFailed(file, annotations);
+      for (const file of files.keys())
+        if (!scenario.includes(file))
+          revealFirstFailed(
+            file,
+            allLines.filter((line) => fileOf(line, uri) === file),
+          );
     this.drawn.set(uri.toString(), { uri, failure, caption, files, outdated: false, scrolledFor });
     this.redraw();
     this.changes.fire(uri);
+  }
+
+  /** Shows the annotations of one step of the drawn simulation, or without `lines` those of its end. */
+  drawStep(uri: Uri, lines: readonly OutcomeLine[] | undefined): void {
+    const drawn = this.drawn.get(uri.toString());
+    if (drawn === undefined) return;
+    drawn.stepLines = lines;
+    this.redraw();
   }
 
   clear(uri: Uri): void {
@@ -199,7 +217,8 @@ export class Outcomes implements Disposable {
         file.textNow ??= text;
         // The file changed while it was closed, so the positions of its lines are unknown.
         if (file.textNow !== text) return [];
-        return moveMarks(file.lines, file.simulatedText, text).map((line) => ({
+        const lines = drawn.stepLines?.filter((line) => fileOf(line, drawn.uri) === uri.toString());
+        return moveMarks(lines ?? file.lines, file.simulatedText, text).map((line) => ({
           line,
           simulationName: drawn.caption?.name ?? '',
         }));
@@ -231,8 +250,12 @@ export class Outcomes implements Disposable {
   }
 }
 
+function fileOf({ uri }: OutcomeLine, topology: Uri): string {
+  return (uri === undefined ? topology : Uri.parse(uri)).toString();
+}
+
 /** Scrolls the visible editors of a file to its first failed machine. The cursor and the focus stay where they are. */
-function revealFirstFailed(file: string, { lines }: FileAnnotations): void {
+function revealFirstFailed(file: string, lines: readonly OutcomeLine[]): void {
   const failed = lines.flatMap(({ state, line }) => (state === 'failed' ? line : []));
   if (failed.length === 0) return;
   const line = Math.min(...failed);

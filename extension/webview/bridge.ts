@@ -67,6 +67,10 @@ document.addEventListener('click', (event) => {
   api.postMessage(message);
 });
 
+document.addEventListener('regionwise-step', (event) => {
+  if (event instanceof CustomEvent) api.postMessage({ type: 'step', index: event.detail.index });
+});
+
 connectActs((message) => api.postMessage(message));
 connectVersions((message) => api.postMessage(message));
 connectFocus();

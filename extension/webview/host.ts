@@ -54,6 +54,8 @@ export interface ReportEditor {
    * when `answer` arrives.
    */
   draw(shown: Shown | undefined, answer?: Answer): void;
+  /** Replaces those annotations with the ones of the step that the page shows. */
+  drawStep(lines: SimulateAnswer['lines']): void;
   /** Handles the page's messages that `ReportHost` does not handle itself. */
   handleMessage(message: PageMessage): void;
   /** Returns true if the page is visible. No requests are sent for a hidden page. */
@@ -64,7 +66,8 @@ export interface ReportEditor {
  * The server's answer. Besides the page, it may have the run's outcome for each line of the topology, or the reason why
  * the run could not be simulated.
  */
-export type Answer = ReportPage & Partial<Pick<SimulateAnswer, 'lines' | 'caption' | 'problem'>>;
+export type Answer = ReportPage &
+  Partial<Pick<SimulateAnswer, 'lines' | 'stepLines' | 'caption' | 'problem'>>;
 
 /** What a report should show. */
 export interface ShowOptions {
@@ -94,6 +97,8 @@ export class ReportHost {
    * frame's script has started.
    */
   private frame: { html: string; clicks: number } | undefined;
+  /** The index of the step that the page shows. */
+  private step: number | undefined;
   private runningRequest: AbortController | undefined;
   private timer: ReturnType<typeof setTimeout> | undefined;
   /** True if a refresh is needed. The refresh starts once the page is visible and no request is running. */
@@ -169,7 +174,7 @@ export class ReportHost {
     this.whatIfRequests.cancel();
     this.cancel();
     this.markStale('files');
-    [this.page, this.frame] = [undefined, undefined];
+    [this.page, this.frame, this.step] = [undefined, undefined, undefined];
   }
 
   /** Cancels the running request and the scheduled refresh. */
@@ -224,6 +229,7 @@ export class ReportHost {
     else if (message.type === 'foreseen') void this.whatIfRequests.foresee(message);
     else if (message.type === 'proposals') this.onProposals(message.histories);
     else if (message.type === 'version') void this.showVersion(message);
+    else if (message.type === 'step') this.showStep(message.index);
     else if (message.type === 'clear') void this.simulate(undefined);
     else this.editor.handleMessage(message);
   }
@@ -264,6 +270,14 @@ export class ReportHost {
   /** Annotates the files with the run, unless that is about a proposal. */
   private draw(answer?: Answer): void {
     this.editor.draw(this.proposals.tried ? undefined : this.shown, answer);
+    if (this.step !== undefined) this.showStep(this.step);
+  }
+
+  /** Makes the annotations follow a step. Those of a stale page belong to another text or run. */
+  private showStep(index: number): void {
+    this.step = index;
+    const lines = this.page?.stepLines?.[index];
+    if (lines !== undefined && this.status.stale === undefined) this.editor.drawStep(lines);
   }
 
   private async refresh(mode?: 'headline first'): Promise<void> {

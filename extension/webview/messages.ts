@@ -79,6 +79,12 @@ export interface DesignMessage {
   readonly index: number;
 }
 
+/** The page shows the step of its simulation with this index. */
+interface StepMessage {
+  readonly type: 'step';
+  readonly index: number;
+}
+
 /** A request for new content, sent as the user edits a form. `inputs` has the changed values, by control name. */
 export interface InputsMessage {
   readonly type: 'inputs';
@@ -174,6 +180,7 @@ export type PageMessage =
   | InputsMessage
   | ForeseenMessage
   | DesignMessage
+  | StepMessage
   | TicksMessage
   | RevealMessage
   | SimulateMessage
@@ -219,8 +226,8 @@ export function readMessage(value: unknown): PageMessage | undefined {
   }
   if (value.type === 'ticks' && Array.isArray(value.ticks))
     return { type: 'ticks', ticks: value.ticks.map((tick) => tick === true) };
-  if (value.type === 'design' && isNonNegativeInteger(value.index))
-    return { type: 'design', index: value.index };
+  if ((value.type === 'design' || value.type === 'step') && isNonNegativeInteger(value.index))
+    return { type: value.type, index: value.index };
   if (value.type === 'inputs' && isNonNegativeInteger(value.serial) && isRecord(value.inputs)) {
     const { serial, form, cluster } = value;
     const formIds = typeof form === 'string' && typeof cluster === 'string' && { form, cluster };

@@ -11,7 +11,7 @@ import {
   window,
   workspace,
 } from 'vscode';
-import { commands, type Shown, settingsSection } from '../../server/src/protocol/requests';
+import { commands, type OutcomeLine, type Shown, settingsSection } from '../../server/src/protocol/requests';
 import type { Session } from '../src/client';
 import { topologyOf } from '../src/commands/topology-finder';
 import { detectIn } from '../src/detect-in';
@@ -163,7 +163,11 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
   draw(shown: Shown | undefined, answer?: Answer): void {
     if (this.panel && answer) this.panel.title = answer.title;
     if (shown === undefined) this.outcomes.clear(this.uri);
-    else this.outcomes.draw(this.uri, shown, answer?.lines ?? [], answer?.caption);
+    else this.outcomes.draw(this.uri, shown, answer);
+  }
+
+  drawStep(lines: readonly OutcomeLine[]): void {
+    this.outcomes.drawStep(this.uri, lines);
   }
 
   handleMessage(message: PageMessage): void {
@@ -215,6 +219,8 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
     panel.onDidDispose(() => {
       this.panel = undefined;
       this.switchCount += 1;
+      // Without the report, nothing would say which step the annotations show.
+      this.outcomes.drawStep(this.uri, undefined);
       host.discardPage();
       for (const subscription of subscriptions) subscription.dispose();
     });

@@ -24,6 +24,7 @@ export type { AcceptedOrder } from './lenses/figure';
 export { hasSlowHoldings, heldDataTitle, lensHoldings } from './lenses/holds';
 export { lensAcceptedOrders, type SizeRow, sizeLenses } from './lenses/size';
 export { whyNoTopology } from './look-alike';
+export { findingLossOf, mayCostQuorum } from './outcomes/finding-loss';
 export { outcomeLines } from './outcomes/outcome-lines';
 export { scenarioAnnotations } from './outcomes/scenario-marks';
 export { planHover } from './plan/formulas';

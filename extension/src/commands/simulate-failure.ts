@@ -10,16 +10,17 @@ import { runScenario, showNothingToSimulate } from './run-scenario';
 /**
  * Runs *Simulate Failure…*. It adds a part, such as a zone or a machine, to what is down in the displayed simulation.
  * The user picks the part from the server's menu, unless `fail` names it. The outcome is then drawn into the editor,
- * and the report opens.
+ * and the report opens. With the mode `alone`, the part replaces the displayed simulation.
  */
 export async function simulateFailure(
   services: SimulationServices,
   uri: Uri,
   fail?: unknown,
   cluster?: unknown,
+  mode?: unknown,
 ): Promise<void> {
   const requestedFailure = parseSimulationArguments(fail, cluster);
-  const displayedFailure = services.outcomes.extendableFailureOf(uri);
+  const displayedFailure = mode === 'alone' ? undefined : services.outcomes.extendableFailureOf(uri);
   if (requestedFailure !== undefined && displayedFailure === undefined)
     return simulate(services, uri, requestedFailure);
   const params: MenuParams = { uri: uri.toString(), shown: displayedFailure };

@@ -15,6 +15,7 @@ import { clusterView } from './cluster-view';
 import { design } from './design';
 import { editHint } from './edit-hint';
 import { startEditor } from './editor';
+import { whatFails } from './film/what-fails';
 import { firstMinute } from './first-minute';
 import { following } from './following';
 import { importClipboard } from './import';
@@ -49,6 +50,7 @@ const walks = {
   lenses,
   bare,
   editHint,
+  whatFails,
   whatIf,
   purchases,
   reshape,

@@ -23,7 +23,7 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.pick('Zone z3');
     await waitForLineMark(workbench, '10.1.3.1', /✕ down · 2 of 3 PD left/);
     await waitForLineMark(workbench, '10.1.3.2', /✕ down · 2 of 3 TiDB left/);
-    await waitForLineMark(workbench, '10.1.1.2', /connections 33\.3 % → 50 %/);
+    await waitForLineMark(workbench, '10.1.1.2', /50 % more connections/);
     await workbench.webview().getByRole('heading', { name: 'Failure of z3' }).waitFor();
     await workbench.screenshot('outcomes');
   });
@@ -124,7 +124,7 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.openFile('kubernetes/tidb-cluster.yaml');
     await workbench.runCommand('Regionwise: Simulate Failure…');
     await workbench.pick('orders-tikv-0');
-    await waitForLineMark(workbench, 'replicas: 6', /✕ 1 of 6 Pods down/);
+    await waitForLineMark(workbench, 'replicas: 6', /✕ 1 down, leaders/);
     await workbench.screenshot('outcomes-manifest');
   });
 

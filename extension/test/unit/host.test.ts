@@ -13,6 +13,11 @@ let pendingTimer: (() => void) | undefined;
 /** The possible replies of the fake server to the request for a page named `html`. */
 const replies: Readonly<Record<string, (html: string) => Answer | null | Promise<never>>> = {
   page: (html) => ({ title: '', html }),
+  steps: (html) => ({
+    title: '',
+    html,
+    stepLines: ['up', 'down'].map((text) => [{ line: 0, text, hover: '', state: 'same' }]),
+  }),
   broken: () => ({ title: '', html: 'half', broken: syntaxError }),
   gone: () => ({ title: '', html: '', problem: 'no z1' }),
   nothing: () => null,
@@ -58,6 +63,7 @@ async function run(steps: string): Promise<{ page: string; requests: number }> {
         [html, marks] = ['', [sentence]];
       },
       draw: () => undefined,
+      drawStep: (lines) => marks.push(...lines.map(({ text }) => text)),
       handleMessage: () => undefined,
       isVisible: () => isVisible,
     },
@@ -75,6 +81,7 @@ async function run(steps: string): Promise<{ page: string; requests: number }> {
     ready: (uri) => host.handleMessage({ type: 'ready', uri }),
     fail: (part) => click([part], []),
     back: (part) => click([], [part]),
+    step: (index) => host.handleMessage({ type: 'step', index: Number(index) }),
     fix: () => host.handleMessage({ type: 'act', action: { kind: 'ask' } }),
     type: () => ++edits && host.edited(),
     retry: () => host.handleMessage({ type: 'retry' }),
@@ -140,6 +147,11 @@ describe('the host of a report', () => {
     ['fail z1, status, pause, last page', 'a0+z1', 2],
     ['sight off, type, pause', 'a0, stale', 0],
     ['sight off, type, pause, sight on, last page', 'a1', 1],
+    // The marks follow the step without a request, and never come from a stale page.
+    ['fail z1, last steps, step 1', 'a0+z1, down', 1],
+    ['fail z1, last steps, step 9', 'a0+z1', 1],
+    ['fail z1, last steps, type, step 1', 'a0+z1, stale', 1],
+    ['fail z1, last steps, step 0, status, pause, last steps', 'a0+z1, up', 2],
     // No answer.
     ['type, pause, last broken', 'a0, stale, line 3', 1],
     ['type, pause, last broken, fail z1, last broken, type, pause, last page', 'a2+z1', 3],

@@ -15,6 +15,7 @@ const pauseMs = 150;
 /** The jobs that the editor requests automatically, without a command from the user. */
 type AutomaticJob =
   | 'takeDowns'
+  | 'findingLoss'
   | 'verdict'
   | 'survival'
   | 'plan'

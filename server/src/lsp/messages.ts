@@ -113,6 +113,7 @@ export const jobTexts = {
   survival: tr('what the cluster survives'),
   failure: tr('the simulation'),
   lossVerdict: tr('the simulation'),
+  findingLoss: tr('what the cluster survives'),
   takeDowns: tr('what the cluster survives'),
   report: tr('the report'),
   plan: tr('the objectives in the plan file'),

@@ -238,6 +238,8 @@ export interface SimulateAnswer {
   readonly expect?: readonly (ExpectationLine & { readonly got: string; readonly ok: boolean })[];
   /** The outcomes to draw on the lines of the instances and of the scenario. */
   readonly lines: readonly OutcomeLine[];
+  /** The same for each step of the simulation. `lines` are those of the last. */
+  readonly stepLines?: readonly (readonly OutcomeLine[])[];
   /** The whole report including the simulation, as in `ReportAnswer`. */
   readonly html: string;
   readonly title: string;

@@ -108,6 +108,10 @@ export class Answers implements ReportEditor {
     if (this.host.page === answer) this.menu.offer(choices?.scenarios ?? [], shown, answer.caption?.name);
   }
 
+  drawStep(lines: NonNullable<Answer['lines']>): void {
+    this.editors.draw(lines);
+  }
+
   handleMessage(message: PageMessage): void {
     const { host, menu } = this;
     const uri = message.type === 'reveal' && host.uriOf(message.path);

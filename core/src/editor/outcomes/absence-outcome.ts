@@ -7,9 +7,11 @@ import { absenceKinds } from '../../model/results/absences';
 
 const messages = {
   removed: tr('✕ scaled in after {time}'),
-  leaving: tr('↓ its scale-in does not end'),
-  back: tr('✕ down for {time}, then back'),
+  leaving: tr('↓ scale-in does not end'),
+  back: tr('↻ back after {time}'),
   restarted: tr('↻ restarted after {time}'),
+  leavingNow: tr('↓ scaling in'),
+  notYet: tr('not joined yet'),
   joins: tr('+ joins'),
   neverJoins: tr('✕ does not join'),
   withDuration: tr('{what} for {time}'),
@@ -25,11 +27,12 @@ const impairmentTexts: Readonly<Partial<Record<Absence['why'], Template>>> = {
 /**
  * Describes the most serious absence of one node. Returns undefined if there is none. Also returns undefined if the
  * node is still down at the end, because the caller describes that case. `state` selects the colour: `failed` is a
- * failure, `filling` a warning, and `same` neutral.
+ * failure, `filling` a warning, and `same` neutral. `isEnd` is false if the run goes on.
  */
 export function absenceOutcome(
   absences: readonly Absence[],
   language: Language,
+  isEnd: boolean,
 ): { readonly state: 'failed' | 'filling' | 'same'; readonly text: string } | undefined {
   const format = (template: Template, ms = 0, what = '') =>
     render(message(template, { time: printDuration(ms), what }), language);
@@ -38,13 +41,17 @@ export function absenceOutcome(
   if (removed !== undefined) return { state: 'failed', text: format(messages.removed, removed.fromMs) };
   if (unended.some(({ why }) => absenceKinds[why] === 'failed')) return undefined;
   if (unended.some(({ why }) => why === 'notJoined'))
-    return { state: 'failed', text: format(messages.neverJoins) };
+    return isEnd
+      ? { state: 'failed', text: format(messages.neverJoins) }
+      : { state: 'same', text: format(messages.notYet) };
   if (unended.some(({ why }) => why === 'leaving'))
-    return { state: 'filling', text: format(messages.leaving) };
+    return isEnd
+      ? { state: 'filling', text: format(messages.leaving) }
+      : { state: 'same', text: format(messages.leavingNow) };
   const [lastingImpairment] = unended.flatMap(({ why }) => impairmentTexts[why] ?? []);
   if (lastingImpairment !== undefined) return { state: 'filling', text: format(lastingImpairment) };
   const outages = absences.filter(({ why }) => absenceKinds[why] === 'failed' && why !== 'restart');
-  if (outages.length > 0) return { state: 'failed', text: format(messages.back, durationMs(outages)) };
+  if (outages.length > 0) return { state: 'filling', text: format(messages.back, durationMs(outages)) };
   const [pastImpairment] = absences.flatMap(({ why }) => impairmentTexts[why] ?? []);
   if (pastImpairment !== undefined) {
     const ms = durationMs(absences.filter(({ why }) => impairmentTexts[why] === pastImpairment));

@@ -15,7 +15,7 @@ export interface LineOutcome {
   readonly head: Place;
   /** Selects the colour of the text. `filling` is a warning, `full` a severe warning, and `same` neutral. */
   readonly state: OutcomeState;
-  /** The text shown after the line, at most 40 columns wide. */
+  /** The text shown after the line, with one figure. */
   readonly text: string;
   /** The text of the hover. */
   readonly detail: string;
@@ -26,23 +26,28 @@ export interface LineOutcome {
 const messages = {
   allDown: tr('✕ all {count} Pods down'),
   someDown: tr('✕ {gone} of {count} Pods down'),
+  othersToo: tr('✕ {gone} down, {text}'),
   eachPod: tr('each Pod {text}'),
   somePods: tr('some Pods {text}'),
 };
 
-/** The maximum width of the text after a line. */
-const maxColumns = 40;
+/** The width of the text after an instance's line that is visible between the explorer and the report. */
+const maxColumns = 28;
 
 /** The maximum number of Pods that a hover lists by name. */
 const maxListedPods = 12;
 
-/** Returns one outcome for each line, in the order of the instances. Lines with nothing to report are omitted. */
+/**
+ * Returns one outcome for each line, in the order of the instances. Lines with nothing to report are omitted. `step` is
+ * an index into the result's steps, by default the last.
+ */
 export function outcomeLines(
   result: SimulateResult,
   instances: readonly Instance[],
   language: Language,
+  step?: number,
 ): LineOutcome[] {
-  const instanceOutcomes = outcomesOf(result, instances, language);
+  const instanceOutcomes = outcomesOf(result, instances, language, step);
   const byHead = new Map<Place, Outcome[]>();
   for (const [index, { head }] of instances.entries())
     if (instanceOutcomes[index]) append(byHead, head, instanceOutcomes[index]);
@@ -56,9 +61,9 @@ export function outcomeLines(
 }
 
 /** Drops the last ` · ` parts of a text until it fits. The first part is always kept. */
-export function shortenToFit(text: string): string {
+export function shortenToFit(text: string, columns = maxColumns): string {
   const parts = text.split(' · ');
-  while (parts.length > 1 && width(parts.join(' · ')) > maxColumns) parts.pop();
+  while (parts.length > 1 && width(parts.join(' · ')) > columns) parts.pop();
   return parts.join(' · ');
 }
 
@@ -68,14 +73,15 @@ function mergeOutcomes(outcomes: readonly Outcome[], language: Language): Omit<L
   if (first !== undefined && second === undefined) {
     const { text, detail } = first;
     // If the text will be shortened, the hover shows it in full.
-    return shortenToFit(text) === text || detail === text
-      ? first
-      : { ...first, detail: `${text}  \n${detail}` };
+    if (detail === '' || detail === text) return { ...first, detail: text };
+    return shortenToFit(text) === text ? first : { ...first, detail: `${text}  \n${detail}` };
   }
   const format = formatIn(language);
   const count = outcomes.length;
   const failedPods = outcomes.filter(({ state }) => state === 'failed');
-  const survivorWithText = outcomes.find(({ state, text }) => state !== 'failed' && text !== '');
+  const mostAffected = (['full', 'filling', 'grows', 'same'] as const)
+    .map((worst) => outcomes.find(({ state, text }) => state === worst && text !== ''))
+    .find(Boolean);
   const detail = outcomes
     .slice(0, maxListedPods)
     .map((outcome) => `${outcome.id}: ${outcome.text === '' ? outcome.detail : outcome.text}`)
@@ -83,12 +89,10 @@ function mergeOutcomes(outcomes: readonly Outcome[], language: Language): Omit<L
     .join('  \n');
   if (failedPods.length === count)
     return { state: 'failed', text: format(messages.allDown, { count }), detail };
-  const text = survivorWithText?.text ?? '';
+  const text = mostAffected?.text ?? '';
   if (failedPods.length === 0) {
     // Do not say "each Pod" if only some Pods are affected, for example by a slow disk. Each text starts with a symbol
     // such as ▲ or ↑, so comparing the first characters shows whether the effects differ.
-    const mostAffected =
-      outcomes.find(({ state }) => state === 'filling' || state === 'full') ?? survivorWithText;
     if (mostAffected !== undefined && outcomes.some((outcome) => outcome.text[0] !== mostAffected.text[0])) {
       const textWithId = `${mostAffected.id} ${mostAffected.text}`;
       const fits = width(shortenToFit(textWithId)) <= maxColumns;
@@ -99,11 +103,12 @@ function mergeOutcomes(outcomes: readonly Outcome[], language: Language): Omit<L
       };
     }
     return {
-      state: survivorWithText?.state ?? 'same',
+      state: mostAffected?.state ?? 'same',
       text: text === '' ? '' : format(messages.eachPod, { text }),
       detail,
     };
   }
-  const state = survivorWithText?.state === 'full' ? 'full' : 'filling';
-  return { state, text: format(messages.someDown, { gone: failedPods.length, count }), detail };
+  const state = mostAffected?.state === 'full' ? 'full' : 'filling';
+  const args = { gone: failedPods.length, count, text: text.replace(/^↑ /, '') };
+  return { state, text: format(text === '' ? messages.someDown : messages.othersToo, args), detail };
 }

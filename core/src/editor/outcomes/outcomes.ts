@@ -3,26 +3,31 @@
  * absence is a period in which a node is down, impaired or outside the cluster.
  */
 
+import { groupBy } from '../../base/collections/maps';
+import { sum } from '../../base/collections/sum';
 import { majority } from '../../base/facts/majority';
 import { roleName } from '../../base/facts/roles';
-import { type Format, formatIn, type Language, type Template, tr } from '../../base/messages/message';
 import {
-  naturalByteFamily,
-  printBytes,
-  printDuration,
-  printNumber,
-  printShare,
-} from '../../base/units/print';
+  type Format,
+  formatIn,
+  type Language,
+  type Message,
+  message,
+  render,
+  tr,
+} from '../../base/messages/message';
+import { naturalByteFamily, printBytes, printNumber, printShare } from '../../base/units/print';
 import type { Instance } from '../../input/cluster/cluster';
 import { isDownState } from '../../input/cluster/shown';
 import { idsIn } from '../../model/results/absences';
 import { bucketPath } from '../../model/results/bucket';
 import { markOf } from '../../model/results/outcome';
 import type { SimulateResult } from '../../model/results/results';
-import { diskFill, isInS3 } from '../../model/results/simulation/disk-fill';
+import { diskFill, hasKnownDisks, isInS3 } from '../../model/results/simulation/disk-fill';
 import type { SimulatedStore } from '../../model/results/simulation/store-result';
 import { tiflashNodeNames } from '../../present/summaries/simulate/tiflash';
 import { absenceOutcome } from './absence-outcome';
+import { type MarkedRun, untilStep } from './until-step';
 import { writeEffectOn } from './write-marks';
 
 /**
@@ -45,26 +50,23 @@ const messages = {
   down: tr('✕ down'),
   downInRealCluster: tr('✕ down in the real cluster'),
   takesOver: tr('↑ takes over changefeeds'),
-  allOffline: tr('✕ down · its Regions have no quorum'),
-  someOffline: tr('✕ down · some Regions have no quorum'),
+  allOffline: tr('✕ down · data offline'),
+  someOffline: tr('✕ down · some data offline'),
   inState: tr('✕ {state}'),
-  full: tr('▲ low space after {time} · {before} → {after}'),
-  grows: tr('{mark} disk {before} → {after} · +{peers} peers'),
-  growsAndLeads: tr('{mark} disk {before} → {after} · +{peers} peers · +{leaders} leaders'),
-  leads: tr('↑ {leaders} leaders'),
-  same: tr(''),
-  moreData: tr('↑ {data} times the data'),
-  moreLeaders: tr('↑ {leads} times the leaders'),
+  full: tr('▲ low space: disk {after}'),
+  grows: tr('{mark} disk {before} → {after}'),
+  moreData: tr('↑ {share} more data'),
+  moreLeaders: tr('↑ leaders {before} → {after}'),
   storeDetail: tr(
     'leaders {leadersBefore} → {leadersAfter}, peers {peersBefore} → {peersAfter}, {usedBefore} → {usedAfter} of {capacity}',
   ),
   shrinks: tr('↓ disk {before} → {after}'),
-  lessData: tr('↓ {data} times the data'),
+  lessData: tr('↓ {share} less data'),
   noLeaders: tr('↓ no leaders'),
   downWithSurvivors: tr('✕ down · {left} of {count} {role} left'),
   possiblyDown: tr('? may be down too · location unknown'),
-  noMajority: tr('✕ PD has no majority · {left} of {count} left'),
-  connections: tr('↑ connections {before} → {after}'),
+  noMajority: tr('✕ PD has no majority'),
+  connections: tr('↑ {share} more connections'),
   noBucket: tr('▲ loses S3'),
   serves: tr('keeps serving'),
 };
@@ -72,7 +74,7 @@ const messages = {
 /** The text for each companion component, shown if all its nodes are down. */
 const allCompanionsDownTexts = {
   ticdc: tr('✕ down · changefeeds stop'),
-  monitoring: tr('✕ down · no metrics or alerts'),
+  monitoring: tr('✕ down · no monitoring'),
   alertmanager: tr('✕ down · no alerts'),
 };
 
@@ -85,12 +87,21 @@ const minUnchangedPeerShare = 0.95;
 /** The time that stands for the end of the simulation. */
 const endMs = Number.POSITIVE_INFINITY;
 
-/** Returns one outcome for each instance, in the same order. */
+/** Returns one outcome for each instance, in the same order. `step` is an index into the run's steps. */
 export function outcomesOf(
-  result: SimulateResult,
+  run: SimulateResult,
   instances: readonly Instance[],
   language: Language,
+  step = run.steps.length - 1,
 ): Outcome[] {
+  const result = untilStep(run, step);
+  const knowsDisks = hasKnownDisks(result);
+  const hasRepairWarning = markOf(run, 'repair') !== undefined;
+  const isElection = result !== run && run.steps[step]?.kind === 'leaders';
+  // All stores show the same figure, so that they can be compared: the leaders, until replicas move.
+  const showsData = !isElection && result.stores.some(({ before, after }) => after.peers > before.peers);
+  const allLeaders = sum(result.stores.map(({ before }) => before.leaders));
+  const absencesById = groupBy(result.absences, ({ id }) => id);
   const stores = new Map(result.stores.map((store) => [store.address, store]));
   const idsDownAtEnd = idsIn(result.absences, 'failed', endMs);
   const format = formatIn(language);
@@ -120,21 +131,14 @@ export function outcomesOf(
   return instances.map((instance): Outcome => {
     const { id } = instance;
     const store = stores.get(id);
-    const absence = absenceOutcome(
-      result.absences.filter((absence) => absence.id === id),
-      language,
-    );
+    const absence = absenceOutcome(absencesById.get(id) ?? [], language, result === run);
     if (store === undefined)
       return absence === undefined ? nonStoreOutcome(instance) : { id, ...absence, detail: absence.text };
-    // Disk figures are shown only if the amount of data is known and the store keeps it on its disk.
-    const hasDiskFigures = result.lowSpaceRatio !== undefined && !isInS3(store);
-    const state = hasDiskFigures
-      ? stateOf(store, markOf(result, 'repair') !== undefined)
-      : stateWithoutDisks(store);
-    const args = { ...messageArgumentsOf(store), mark: state === 'filling' ? '▲' : '↑' };
-    const detail = hasDiskFigures ? format(messages.storeDetail, args) : '';
-    if (absence !== undefined && (absence.state === 'failed' || state === 'failed')) {
-      const text = state === 'failed' ? `${absence.text} · ${store.after.state}` : absence.text;
+    const hasDiskFigures = knowsDisks && !isInS3(store);
+    const isUp = store.after.state === 'Up';
+    const detail = hasDiskFigures ? format(messages.storeDetail, detailArgumentsOf(store)) : '';
+    if (absence !== undefined && (absence.state === 'failed' || !isUp)) {
+      const text = isUp ? absence.text : `${absence.text} · ${store.after.state}`;
       return { id, state: absence.state, text, detail };
     }
     if (isDown(store)) {
@@ -145,7 +149,9 @@ export function outcomesOf(
       const text = format(messages.noBucket);
       return { id, state: 'filling', text, detail: result.tiflash?.notes[0] ?? text };
     }
-    const writeEffect = state === 'failed' ? undefined : writeEffectOn(result, store, language);
+    if (!isUp)
+      return { id, state: 'failed', text: format(messages.inState, { state: store.after.state }), detail };
+    const writeEffect = isElection ? undefined : writeEffectOn(result, store, language);
     if (writeEffect !== undefined) {
       const isWriteWarning = writeEffect.state === 'full' || writeEffect.state === 'filling';
       const parts = isWriteWarning ? [writeEffect.text, absence?.text] : [absence?.text, writeEffect.text];
@@ -156,50 +162,39 @@ export function outcomesOf(
         detail,
       };
     }
-    const change = format(
-      hasDiskFigures ? templateOf(store, state) : templateWithoutDisks(store, state),
-      args,
-    );
-    const text = [absence?.text ?? '', change].filter((part) => part !== '').join(' · ');
+    const dataChange = hasDiskFigures ? diskChange(store, hasRepairWarning) : sizeChange(store);
+    const [state = 'same', change] =
+      (isElection ? undefined : dataChange) ?? leaderChange(store, allLeaders, showsData) ?? [];
+    const text = [absence?.text, change && render(change, language)].filter(Boolean).join(' · ');
     return { id, state: absence?.state === 'filling' && state !== 'full' ? 'filling' : state, text, detail };
   });
 }
 
 /**
  * Returns a function that gives the outcome of an instance that is not a store. If the instance stays up, the outcome
- * describes its worst moment: for PD, a loss of the majority, and for TiDB or TiProxy, its peak share of the
- * connections.
+ * is a lost majority for PD, and the added connections for TiDB or TiProxy.
  */
 function nonStoreOutcomes(
   instances: readonly Instance[],
-  { absences, perhapsFailed, companions }: SimulateResult,
+  { absences, perhapsFailed, companions }: MarkedRun,
   format: Format,
 ): (instance: Instance) => Outcome {
   const toOutcome = (id: string, state: OutcomeState, text: string): Outcome => {
     return { id, state, text, detail: text === '' ? format(messages.serves) : text };
   };
   const possiblyDownIds = new Set(perhapsFailed);
-  const absentIdsAt = (tMs: number) => ({
-    failed: idsIn(absences, 'failed', tMs),
-    outside: idsIn(absences, 'outside', tMs),
-  });
+  const [failed, outside] = [idsIn(absences, 'failed', endMs), idsIn(absences, 'outside', endMs)];
   const joining = new Set(absences.flatMap(({ id, why }) => (why === 'notJoined' ? [id] : [])));
-  const absentAtEnd = absentIdsAt(endMs);
-  const absentAtEachChange = [...new Set(absences.map(({ fromMs }) => fromMs))].map(absentIdsAt);
   return ({ id, role }) => {
     const instancesOfRole = instances.filter((each) => each.role === role);
-    // Counts the role's instances that are in the cluster at one moment (`count`), and those of them that are up
-    // (`left`).
-    const countAt = ({ failed, outside }: typeof absentAtEnd) => {
-      const members = instancesOfRole.filter((each) => !outside.has(each.id));
-      return { count: members.length, left: members.filter((each) => !failed.has(each.id)).length };
-    };
+    const members = instancesOfRole.filter((each) => !outside.has(each.id));
+    const [count, left] = [members.length, members.filter((each) => !failed.has(each.id)).length];
     const displayedRole = ['pd', 'tidb', 'tiproxy', 'ticdc'].includes(role) ? roleName(role) : undefined;
     const companion = companions?.find((one) => one.role === role);
     if (companion?.takeOver.includes(id))
       return { id, state: 'grows', text: format(messages.takesOver), detail: companion.sentence };
-    if (absentAtEnd.failed.has(id)) {
-      if (companion !== undefined && countAt(absentAtEnd).left === 0)
+    if (failed.has(id)) {
+      if (companion !== undefined && left === 0)
         return {
           id,
           state: 'failed',
@@ -211,79 +206,63 @@ function nonStoreOutcomes(
         'failed',
         displayedRole === undefined
           ? format(messages.down)
-          : format(messages.downWithSurvivors, { ...countAt(absentAtEnd), role: displayedRole }),
+          : format(messages.downWithSurvivors, { left, count, role: displayedRole }),
       );
     }
     if (possiblyDownIds.has(id)) return toOutcome(id, 'filling', format(messages.possiblyDown));
-    const counts = absentAtEachChange.map(countAt);
-    const countsWithoutMajority = counts.find(({ left, count }) => left < majority(count));
-    if (role === 'pd' && countsWithoutMajority !== undefined)
-      return toOutcome(id, 'full', format(messages.noMajority, countsWithoutMajority));
+    if (role === 'pd' && left < majority(count)) return toOutcome(id, 'full', format(messages.noMajority));
     const countBefore = instancesOfRole.filter((each) => !joining.has(each.id)).length;
-    const fewestLeft = Math.min(...counts.map(({ left }) => left));
-    if ((role === 'tidb' || role === 'tiproxy') && fewestLeft < countBefore) {
-      const args = { before: printShare(1 / countBefore), after: printShare(1 / fewestLeft) };
+    if ((role === 'tidb' || role === 'tiproxy') && left < countBefore) {
+      const args = { share: printShare(countBefore / left - 1, 'rough') };
       return toOutcome(id, 'grows', format(messages.connections, args));
     }
     return toOutcome(id, 'same', '');
   };
 }
 
-/** Returns the state of a store whose disk figures are known. */
-function stateOf(store: SimulatedStore, hasRepairWarning: boolean): OutcomeState {
+/** The colour and the one figure of a store that is up, or undefined if that figure has not changed. */
+type Change = readonly [OutcomeState, Message] | undefined;
+
+function diskChange(store: SimulatedStore, hasRepairWarning: boolean): Change {
   const { before, after, fullAtMs } = store;
-  if (after.state !== 'Up') return 'failed';
-  if (fullAtMs !== null) return 'full';
-  if (after.peers <= before.peers) return 'same';
-  return hasRepairWarning && diskFill(store, 'after') > nearlyFull ? 'filling' : 'grows';
+  const [fillBefore, fill] = [diskFill(store, 'before'), diskFill(store, 'after')];
+  const args = { before: printShare(fillBefore, 'rough'), after: printShare(fill, 'rough') };
+  if (fullAtMs !== null) return ['full', message(messages.full, args)];
+  // On a nearly empty disk, both figures would read the same.
+  if (Math.round(100 * fill) === Math.round(100 * fillBefore)) return sizeChange(store);
+  if (after.peers < before.peers * minUnchangedPeerShare) return ['same', message(messages.shrinks, args)];
+  if (after.peers <= before.peers) return undefined;
+  const isWarning = hasRepairWarning && fill > nearlyFull;
+  return [isWarning ? 'filling' : 'grows', message(messages.grows, { mark: isWarning ? '▲' : '↑', ...args })];
 }
 
-/** Returns the state from peer counts only, for a store without meaningful disk figures. */
-function stateWithoutDisks({ before, after }: SimulatedStore): OutcomeState {
-  if (after.state !== 'Up') return 'failed';
-  return after.peers > before.peers ? 'grows' : 'same';
+/** Returns the change in data, which is known without the size of the disk. */
+function sizeChange({ before, after }: SimulatedStore): Change {
+  if (before.usedBytes === 0 || after.peers === before.peers) return undefined;
+  const factor = after.usedBytes / before.usedBytes;
+  const args = { share: printShare(Math.abs(factor - 1), 'rough') };
+  if (factor > 1) return ['grows', message(messages.moreData, args)];
+  return factor < minUnchangedPeerShare ? ['same', message(messages.lessData, args)] : undefined;
 }
 
-function templateWithoutDisks({ before, after }: SimulatedStore, state: OutcomeState): Template {
-  if (state === 'failed') return messages.inState;
-  if (before.peers === 0) return messages.same;
-  if (state === 'grows') return messages.moreData;
-  if (after.peers < before.peers * minUnchangedPeerShare) return messages.lessData;
-  if (after.leaders === 0 && before.leaders > 0) return messages.noLeaders;
-  // A gain of up to 5 % in leaders is not worth reporting.
-  return after.leaders > before.leaders * 1.05 ? messages.moreLeaders : messages.same;
+/** Returns the change in the store's share of all leaders. */
+function leaderChange({ before, after }: SimulatedStore, allLeaders: number, omitsGain: boolean): Change {
+  if (after.leaders === 0) return before.leaders > 0 ? ['same', message(messages.noLeaders)] : undefined;
+  const [old, now] = [before.leaders / allLeaders, after.leaders / allLeaders];
+  // Whole per cent would hide the gains in a large cluster.
+  const [precision, scale] = now < 0.1 ? (['usual', 1000] as const) : (['rough', 100] as const);
+  if (omitsGain || Math.round(scale * now) <= Math.round(scale * old)) return undefined;
+  return [
+    'grows',
+    message(messages.moreLeaders, { before: printShare(old, precision), after: printShare(now, precision) }),
+  ];
 }
 
-function templateOf(store: SimulatedStore, state: OutcomeState): Template {
-  const gainsLeaders = store.after.leaders > store.before.leaders;
-  switch (state) {
-    case 'failed':
-      return messages.inState;
-    case 'full':
-      return messages.full;
-    case 'filling':
-    case 'grows':
-      return gainsLeaders ? messages.growsAndLeads : messages.grows;
-    case 'same':
-      if (store.after.peers < store.before.peers * minUnchangedPeerShare) return messages.shrinks;
-      if (store.after.leaders === 0 && store.before.leaders > 0) return messages.noLeaders;
-      return gainsLeaders ? messages.leads : messages.same;
-  }
-}
-
-function messageArgumentsOf(store: SimulatedStore) {
-  const { before, after, fullAtMs } = store;
+function detailArgumentsOf(store: SimulatedStore) {
+  const { before, after } = store;
   const printCount = (value: number) => printNumber(Math.round(value));
   const family = naturalByteFamily(store.capacityBytes);
   return {
-    state: after.state,
-    before: printShare(diskFill(store, 'before')),
-    after: printShare(diskFill(store, 'after')),
-    time: fullAtMs === null ? '' : printDuration(fullAtMs),
-    leaders: printCount(after.leaders - before.leaders),
-    peers: printCount(after.peers - before.peers),
-    data: printFactor(before.usedBytes, after.usedBytes),
-    leads: printFactor(before.leaders, after.leaders),
     leadersBefore: printCount(before.leaders),
     leadersAfter: printCount(after.leaders),
     peersBefore: printCount(before.peers),
@@ -292,9 +271,4 @@ function messageArgumentsOf(store: SimulatedStore) {
     usedAfter: printBytes(after.usedBytes, family),
     capacity: printBytes(store.capacityBytes, family),
   };
-}
-
-/** Formats the factor by which a number has changed. */
-function printFactor(before: number, after: number): string {
-  return before === 0 ? '∞' : String(Math.round((after / before) * 10) / 10);
 }

@@ -5,6 +5,9 @@ import { formatOutcome, formatShortOutcome, statusMarks } from '../../model/resu
 import type { SimulateResult } from '../../model/results/results';
 import { shortenToFit } from './outcome-lines';
 
+/** The maximum width of the text after an expectation. */
+const maxColumns = 40;
+
 const messages = {
   met: tr('met · got {got}'),
   missed: tr('not met · got {got}'),
@@ -40,7 +43,10 @@ export function scenarioAnnotations(
       return {
         line,
         state: styleByStatus[status],
-        text: shortenToFit(`${statusMarks[status]} ${format(ok ? messages.met : messages.missed, { got })}`),
+        text: shortenToFit(
+          `${statusMarks[status]} ${format(ok ? messages.met : messages.missed, { got })}`,
+          maxColumns,
+        ),
         hover: format(messages.detail, { text, got }),
       };
     });

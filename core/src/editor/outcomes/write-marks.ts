@@ -2,9 +2,9 @@
 
 import { formatIn, type Language, type Template, tr } from '../../base/messages/message';
 import { printDuration, printShare } from '../../base/units/print';
-import type { SimulateResult } from '../../model/results/results';
 import { diskFill, hasKnownDisks, isInS3 } from '../../model/results/simulation/disk-fill';
 import type { SimulatedStore } from '../../model/results/simulation/store-result';
+import type { MarkedRun } from './until-step';
 
 const messages = {
   full: tr('full in {time}'),
@@ -15,7 +15,7 @@ const messages = {
 };
 
 /** The smallest change of a disk's fill, as a fraction, that is reported. */
-const minReportedFillChange = 0.005;
+const minReportedFillChange = 0.01;
 
 /**
  * Returns the text, with the most important part first, or undefined if the writes did not change the store. `state`
@@ -23,7 +23,7 @@ const minReportedFillChange = 0.005;
  * data, and the neutral `same` for less data.
  */
 export function writeEffectOn(
-  result: SimulateResult,
+  result: MarkedRun,
   store: SimulatedStore,
   language: Language,
 ): { readonly state: 'full' | 'filling' | 'grows' | 'same'; readonly text: string } | undefined {
@@ -46,7 +46,12 @@ export function writeEffectOn(
     ...spaceWarning,
     ...(isHot ? [format(messages.hot), format(messages.leads, { share: peakWriteShare })] : []),
     ...(hasDiskFigures && Math.abs(fillAfter - fillBefore) >= minReportedFillChange
-      ? [format(messages.disk, { before: printShare(fillBefore), after: printShare(fillAfter) })]
+      ? [
+          format(messages.disk, {
+            before: printShare(fillBefore, 'rough'),
+            after: printShare(fillAfter, 'rough'),
+          }),
+        ]
       : []),
   ];
   if (parts.length === 0) return undefined;

@@ -84,7 +84,7 @@ describe('the answer to a failure describes its worst lasting state', () => {
       'b2:4000': '✕ down · 1 of 2 TiDB left',
       'a2:20160': '✕ down',
       'b2:20160': '✕ down',
-      'b3:20160': '✕ down · its Regions have no quorum',
+      'b3:20160': '✕ down · data offline',
     });
   });
 

@@ -32,13 +32,14 @@ function assertMarksFit(
 ) {
   const answer = simulate(files, { ...run, language });
   assert.ok(answer.ok, answer.ok ? '' : answer.problem);
+  const { instances } = clusterOf(files);
   const marks = [
-    ...outcomeLines(answer.result, clusterOf(files).instances, language),
+    ...answer.result.steps.flatMap((_, step) => outcomeLines(answer.result, instances, language, step)),
     ...('scenario' in run ? scenarioAnnotations(answer.result, 0, language) : []),
   ];
   assert.ok(marks.length > 0);
   assert.deepEqual(
-    marks.map(({ text }) => text).filter((text) => width(text) > 40 || text.includes('…')),
+    marks.map(({ text }) => text).filter((text) => width(text) > 40 || /…|NaN|∞/.test(text)),
     [],
   );
 }

@@ -38,13 +38,13 @@ spec:
 `;
 
 /** What stands behind which line, numbered from 1, with the line itself. */
-function drawn(text: string, fail: string, healsMs?: number): string[] {
+function drawn(text: string, fail: string, healsMs?: number, step?: number): string[] {
   const files = [{ path: 'cluster.yaml', text }];
   const [cluster] = analyse(files, { language: 'en' }).clusters;
   const heals = healsMs === undefined ? {} : { healsMs };
   const answer = simulate(files, { fail, seed: 1, language: 'en', ...heals });
   assert.ok(answer.ok && cluster !== undefined);
-  return outcomeLines(answer.result, cluster.instances, 'en').map(({ head, state, text: said }) => {
+  return outcomeLines(answer.result, cluster.instances, 'en', step).map(({ head, state, text: said }) => {
     const line = text.slice(0, absolute(head).from).split('\n').length;
     return `${line} ${text.split('\n')[line - 1]?.trim()} | ${state} | ${said}`;
   });
@@ -59,12 +59,10 @@ describe('the outcome of a failure on the lines of a file', () => {
       [
         '6 - host: 10.0.0.1 | failed | ✕ down · 2 of 3 PD left',
         '10 - host: 10.0.0.1 | failed | ✕ down · 1 of 2 TiDB left',
-        '11 - host: 10.0.0.2 | grows | ↑ connections 50 % → 100 %',
-        '13 - host: 10.0.0.1 | failed | ✕ down · no metrics or alerts',
+        '11 - host: 10.0.0.2 | grows | ↑ 100 % more connections',
+        '13 - host: 10.0.0.1 | failed | ✕ down · no monitoring',
         '15 - host: 10.0.0.1 | failed | ✕ down',
-        '18 - host: 10.0.0.2 | same | ↑ 1.3 times the leaders',
-        '21 - host: 10.0.0.3 | same | ↑ 1.3 times the leaders',
-        '24 - host: 10.0.0.4 | grows | ↑ 2 times the data',
+        '24 - host: 10.0.0.4 | grows | ↑ 100 % more data',
       ],
     ],
     [
@@ -78,7 +76,7 @@ describe('the outcome of a failure on the lines of a file', () => {
       topology,
       'pd=pd-10.0.0.2-2379,pd=pd-10.0.0.3-2379',
       [
-        '6 - host: 10.0.0.1 | full | ✕ PD has no majority · 1 of 3 left',
+        '6 - host: 10.0.0.1 | full | ✕ PD has no majority',
         '7 - host: 10.0.0.2 | failed | ✕ down · 1 of 3 PD left',
         '8 - host: 10.0.0.3 | failed | ✕ down · 1 of 3 PD left',
       ],
@@ -87,7 +85,7 @@ describe('the outcome of a failure on the lines of a file', () => {
       'a Pod of a component',
       manifest,
       'store=shop-tikv-1',
-      ['8 tikv: { replicas: 4 } | filling | ✕ 1 of 4 Pods down'],
+      ['8 tikv: { replicas: 4 } | filling | ✕ 1 down, 33 % more data'],
     ],
     [
       'all Pods of a component',
@@ -100,12 +98,28 @@ describe('the outcome of a failure on the lines of a file', () => {
     it(what, () => assert.deepEqual(drawn(text, fail), lines));
   }
 
-  it('says when an instance comes back', () => {
+  it('says that an instance is down, and at the end that it is back', () => {
+    assert.deepEqual(drawn(topology, 'tidb=10.0.0.2:4000', 600_000, 1), [
+      '10 - host: 10.0.0.1 | grows | ↑ 100 % more connections',
+      '11 - host: 10.0.0.2 | failed | ✕ down · 1 of 2 TiDB left',
+    ]);
     assert.deepEqual(drawn(topology, 'tidb=10.0.0.2:4000', 600_000), [
-      '10 - host: 10.0.0.1 | grows | ↑ connections 50 % → 100 %',
-      '11 - host: 10.0.0.2 | failed | ✕ down for 10 min, then back',
+      '11 - host: 10.0.0.2 | filling | ↻ back after 10 min',
     ]);
   });
+
+  // The stores of z2 and z3 share the lost quarter of the leaders. The other store of z1 gets all its replicas.
+  const steps = [
+    ['before the failure', 0, /^$/],
+    ['at the failure', 1, /^15 ✕ down$/],
+    ['after the elections', 2, /^15 ✕ down,18 ↑ leaders 25 % → 3[6-9] %,21 ↑ leaders 25 % → 3[6-9] %$/],
+    ['after the repair', 4, /^15 ✕ down,24 ↑ 100 % more data$/],
+  ] as const;
+  for (const [when, step, marks] of steps)
+    it(`has the figure of the step ${when}`, () => {
+      const lines = drawn(topology, 'store=10.0.0.1:20160', undefined, step);
+      assert.match(lines.map((line) => line.replace(/ - .*\|/, '')).join(), marks);
+    });
 });
 
 describe('the outcome of a scenario', () => {
@@ -120,7 +134,7 @@ describe('the outcome of a scenario', () => {
       first,
       /^✕ scaled in after .+ · Tombstone$/,
     ],
-    ['the part that heals', partly, tidb, /^✕ down for 5 min, then back$/],
+    ['the part that heals', partly, tidb, /^↻ back after 5 min$/],
     ['the part that does not', partly, first, /^✕ down$/],
     ['a slow disk', [slow], first, /^! slow disk · ↓ no leaders$/],
     ['a disk that was slow', [slow, `at: 2 min, heal: "store=${first}"`], first, /^! slow disk for 2 min/],

@@ -18,7 +18,7 @@ import { messages, progressTexts } from '../messages';
 import { withProgress } from '../progress';
 import { languageOf, type Session } from '../session';
 import type { SimulatedAnswer } from '../work/failure';
-import type { BuiltReport } from '../work/report';
+import type { BuiltReport, LineInFile } from '../work/report';
 import { fileUrisByPath, type JobControl, makeReport, toReportPage } from './report';
 import { captionOf } from './run-caption';
 import { validateTried } from './what-if';
@@ -162,26 +162,29 @@ async function simulateAndReport(
   if (builtReport === undefined) return null;
   const { failure } = builtReport;
   if (failure === undefined) return emptyAnswer;
-  const { sentence, ok, lines } = failure;
+  const { sentence, ok } = failure;
   const urisByPath = fileUrisByPath(session, document);
-  const instanceLines = (document.revision === reportRevision ? lines : []).flatMap(
-    ({ path, ...line }): OutcomeLine[] => {
-      const otherUri = urisByPath[path];
-      if (path === document.path) return [line];
-      return otherUri === undefined ? [] : [{ ...line, uri: otherUri }];
-    },
-  );
+  const withUri = ({ path, ...line }: LineInFile): OutcomeLine[] => {
+    const otherUri = urisByPath[path];
+    if (path === document.path) return [line];
+    return otherUri === undefined ? [] : [{ ...line, uri: otherUri }];
+  };
   const isUneditedScenario = run.scenario !== undefined && document.revision === simulatedRevision;
   const annotations = isUneditedScenario
     ? scenarioAnnotations(result, eventsLine(session, document), language)
     : [];
   const scenarioLines = annotations.map((annotation) => ({ ...annotation, uri: document.uri }));
+  const stepLines = (document.revision === reportRevision ? failure.stepLines : []).map((lines) => [
+    ...lines.flatMap(withUri),
+    ...scenarioLines,
+  ]);
   return {
     ...verdict,
     ...toReportPage(builtReport, urisByPath),
     sentence,
     ok,
-    lines: [...instanceLines, ...scenarioLines],
+    lines: stepLines.at(-1) ?? scenarioLines,
+    stepLines,
   };
 }
 

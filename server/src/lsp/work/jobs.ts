@@ -4,6 +4,7 @@ import { costs, design } from './design';
 import { designTab, editProblems } from './design-tab';
 import { failure } from './failure';
 import { editHint } from './hints/edit-hint';
+import { findingLoss } from './hints/finding-loss';
 import { storeHints } from './hints/store-hints';
 import { holdings } from './holdings';
 import { lossVerdict } from './loss-verdict';
@@ -28,6 +29,7 @@ export const jobs = {
   survival,
   failure,
   lossVerdict,
+  findingLoss,
   takeDowns,
   report,
   plan,

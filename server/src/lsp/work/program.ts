@@ -68,8 +68,8 @@ export class WorkerProgram {
       (file): InputFile => ({ ...file, text: file.text ?? this.texts.get(file.path) ?? '' }),
     );
     this.texts = new Map(inputFiles.map(({ path, text }) => [path, text]));
-    // Only a report shows findings, so other jobs skip the rules.
-    const withRules = job === 'report';
+    // Only these jobs need the findings, so the others skip the rules.
+    const withRules = job === 'report' || job === 'findingLoss';
     const key = JSON.stringify([today, files.map(({ text: _, ...file }) => file)]);
     const cachedEntry = this.analysisCache.get(withRules);
     if (cachedEntry?.key === key && inputFiles.every(({ text }, index) => text === cachedEntry.texts[index]))

@@ -39,6 +39,8 @@ export interface ReportJobParams extends JobParams {
   readonly links?: Readonly<Record<string, string>>;
 }
 
+export type LineInFile = OutcomeLine & { readonly path: string };
+
 /** A finished report page. With a simulation, `failure` has the outcome for each instance. */
 export interface BuiltReport {
   readonly title: string;
@@ -50,8 +52,8 @@ export interface BuiltReport {
   readonly failure?: {
     readonly sentence: string;
     readonly ok: boolean;
-    /** The outcome of each instance, which the editor shows beside the instance in its file. Line numbers start at 0. */
-    readonly lines: readonly (OutcomeLine & { readonly path: string })[];
+    /** For each step of the run, the outcomes that the editor shows beside the instances. */
+    readonly stepLines: readonly (readonly LineInFile[])[];
   };
 }
 
@@ -144,12 +146,12 @@ export function* report(
         tab: 'failures',
         proposed: { ...proposed, cluster: withRuns(proposed.cluster) },
       }),
-      failure: { sentence, ok, lines: [] },
+      failure: { sentence, ok, stepLines: [] },
     };
   return {
     ...pageInfo,
     html: reportPage({ ...data, clusters: data.clusters.map(withRuns) }, { ...options, down }, requestedRuns),
-    failure: { sentence, ok, lines: instanceOutcomeLines(analysis, cluster, result, language) },
+    failure: { sentence, ok, stepLines: instanceOutcomeLines(analysis, cluster, result, language) },
   };
 }
 
@@ -172,33 +174,35 @@ function brokenFile(
   return error && refusal && { sentence: render(refusal, language), path: error.path, line: error.line - 1 };
 }
 
-/** Returns the outcome of each instance with its line. It includes the instances that a scenario adds. */
+/** Returns the outcome of each instance with its line, for each step. It includes the instances that a scenario adds. */
 function instanceOutcomeLines(
   analysis: Analysis,
   cluster: Cluster,
   result: SimulateResult,
   language: Language,
-): NonNullable<BuiltReport['failure']>['lines'] {
+): LineInFile[][] {
   const { files, lines } = analysis;
   const scenario = files.find(({ path }) => path === result.scenario)?.read.scenario;
   const { instances } = scenario === undefined ? cluster : withScenarioInstances(cluster, scenario, analysis);
-  return outcomeLines(result, instances, language).flatMap(
-    ({ head: instancePlace, state, text, detail, down }) => {
-      const { path } = instancePlace.block;
-      const lineIndex = lines.get(path);
-      return lineIndex === undefined
-        ? []
-        : [
-            {
-              path,
-              line: toRange(instancePlace, lineIndex).start.line,
-              text,
-              hover: detail,
-              state,
-              down: down.filter(isPrintable),
-            },
-          ];
-    },
+  return result.steps.map((_, step) =>
+    outcomeLines(result, instances, language, step).flatMap(
+      ({ head: instancePlace, state, text, detail, down }) => {
+        const { path } = instancePlace.block;
+        const lineIndex = lines.get(path);
+        return lineIndex === undefined
+          ? []
+          : [
+              {
+                path,
+                line: toRange(instancePlace, lineIndex).start.line,
+                text,
+                hover: detail,
+                state,
+                down: down.filter(isPrintable),
+              },
+            ];
+      },
+    ),
   );
 }
 

@@ -90,7 +90,8 @@ describe('language server: scenarios', () => {
     const { scenarios } = await client.request<ScenariosAnswer>('regionwise/scenarios', { uri: topology });
     assert.equal(scenarios[0]?.label, 'add-stores.scenario.yaml');
     const { lines } = await play({ ...scenarios.at(-1)?.runs[0]?.run });
-    assert.match(lines[0]?.text ?? '', /^✕ scaled in after .+ · Tombstone$/);
+    assert.match(lines[0]?.text ?? '', /^✕ scaled in after [^·]+$/);
+    assert.match(lines[0]?.hover ?? '', /^✕ scaled in after .+ · Tombstone/);
   });
 
   fullRunIt('draws the stores that join, and a second run beside the first', async () => {

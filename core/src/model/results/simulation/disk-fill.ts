@@ -13,7 +13,10 @@ export function diskFill(store: SimulatedStore, when: 'before' | 'after'): numbe
  * Returns false if the amount of data or the size of a disk is assumed, because it would then be misleading to say
  * how full the disks are. A result has `lowSpaceRatio` only if the amount of data is known.
  */
-export function hasKnownDisks({ lowSpaceRatio, stores }: SimulateResult): boolean {
+export function hasKnownDisks({
+  lowSpaceRatio,
+  stores,
+}: Pick<SimulateResult, 'lowSpaceRatio' | 'stores'>): boolean {
   return lowSpaceRatio !== undefined && !stores.some(({ isCapacityAssumed }) => isCapacityAssumed);
 }
 

@@ -1,0 +1,85 @@
+import { cpSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Tally } from '../../../../tools/ci/tally';
+import { drawnHint } from '../edit-hint';
+import type { Editor } from '../editor';
+import { waitForLineMark } from '../outcomes';
+import type { Workbench } from '../workbench';
+import { animatedPng, type Frame } from './animated-png';
+
+/**
+ * Tests the way from a finding to its failure, and from its fix to the same failure survived. The marks on the lines
+ * must follow the steps. The walk also records the animation of the README.
+ */
+export async function whatFails(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
+  const folder = join(editor.workspace, 'shop');
+  cpSync('samples/one-letter', folder, { recursive: true });
+  const { page } = workbench;
+  const report = workbench.webview();
+  const headline = (words: string) =>
+    report.locator('main:not([data-stale]) .panel.open .verdict', { hasText: words });
+  const [lost, survivor] = ['10.1.1.11', '10.1.2.11'];
+
+  const frames: Frame[] = [];
+  const record = async (ms: number) => {
+    const path = `out/screenshots/what-fails-${frames.length}.png`;
+    frames.push({ ms, png: await page.locator('.part.editor').screenshot({ path }) });
+  };
+  const choose = async (title: string) => {
+    await workbench.goTo(11, 20);
+    const action = page.locator('.action-widget .monaco-list-row', { hasText: title }).first();
+    await workbench.repeatUntil(async () => {
+      for (const key of ['Escape', 'Control+.']) await page.keyboard.press(key);
+    }, action);
+    while (!(await action.evaluate((row) => row.matches('.focused')))) await page.keyboard.press('ArrowDown');
+    await record(2500);
+    await page.keyboard.press('Enter');
+  };
+  const showStep = async (name: string, ofLost: RegExp, ofSurvivor: RegExp, ms: number) => {
+    const button = report.locator('.course [data-step]', { hasText: name });
+    await workbench.clickUntil(button, button.and(report.locator('[aria-current=true]')));
+    await waitForLineMark(workbench, lost, ofLost);
+    await waitForLineMark(workbench, survivor, ofSurvivor);
+    await record(ms);
+  };
+
+  await tally.step('a misspelt location-label shows the failure that takes data offline', async () => {
+    await workbench.closeAll();
+    await workbench.openFile('shop/topology.yaml');
+    await workbench.runCommand('Regionwise: Show Report');
+    await headline('Losing one zone').waitFor();
+    await workbench.lenses(/destroys\sdata/);
+    await choose('Show what fails');
+    await headline('22.6 % of the data is offline').waitFor();
+    await workbench.lenses(/Simulated/);
+    await page.locator('.notification-toast').waitFor({ state: 'hidden' });
+    await showStep('Before', /^$/, /^$/, 1500);
+    await showStep('New leaders', /✕ down · data offline/, /leaders/, 4000);
+  });
+
+  await tally.step(
+    'after the fix, the same failure is survived, and the marks follow its steps',
+    async () => {
+      await choose('Rename');
+      await headline('Survives the loss of zone z1').waitFor();
+      await drawnHint(workbench, 'survives');
+      await workbench.lenses(/✓\sSimulated/);
+      await showStep('Before', /^$/, /^$/, 1500);
+      await showStep('z1 fails', /^✕ down$/, /^$/, 1500);
+      // Six stores take over from nine, so each has about half as much again.
+      await showStep('New leaders', /^✕ down$/, /^↑ leaders 11 % → 1[5-8] %$/, 2500);
+      await showStep('Repaired', /^✕ down$/, /^↑ disk 34 % → 5[0-2] %$/, 4000);
+      writeFileSync('out/screenshots/what-fails.png', animatedPng(frames));
+    },
+  );
+
+  await tally.step('the marks return to the end of the run when the report closes', async () => {
+    await showStep('Before', /^$/, /^$/, 0);
+    await workbench.tab(/report · topology\.yaml/).click({ button: 'middle' });
+    await waitForLineMark(workbench, survivor, /disk/);
+    await workbench.save();
+    await workbench.clearSimulations();
+    await workbench.closeAll();
+    rmSync(folder, { recursive: true });
+  });
+}
