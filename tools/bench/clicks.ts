@@ -16,7 +16,8 @@ interface Times {
 export function measureClicks(): Promise<Figure[]> {
   return inPlayground(async (open) => {
     const figures = async (stores: number, aim: number): Promise<Figure[]> => {
-      const times = await clickTimes(await open([{ name: 'topology.yaml', text: rackedText(stores / 30) }]));
+      const report = await open([{ name: 'topology.yaml', text: rackedText(stores / 30) }]);
+      const times = await clickTimes(report);
       const click = `a click in the drawing of ${stores} stores`;
       return [
         {
@@ -26,6 +27,18 @@ export function measureClicks(): Promise<Figure[]> {
           values: times.map(({ headline }) => headline),
         },
         { name: `${click}, to the new picture`, unit: 'ms', aim, values: times.map(({ whole }) => whole) },
+        {
+          name: `${click}, from the headline to the table of Regions`,
+          unit: 'ms',
+          aim: 300,
+          values: times.map(({ headline, whole }) => whole - headline),
+        },
+        {
+          name: `a click on a step, with ${stores} stores`,
+          unit: 'ms',
+          aim: 50,
+          values: await report.locator('.course [data-step]').evaluateAll(stepTimes),
+        },
       ];
     };
     return [...(await figures(30, 150)), ...(await figures(150, 300))];
@@ -42,6 +55,20 @@ async function clickTimes(report: FrameLocator): Promise<Times[]> {
     times.push(await timer.evaluate(({ elapsed }) => elapsed));
   }
   return times.slice(1);
+}
+
+/** Runs in the frame. Returns the time in ms from a click on each step until it is painted. */
+async function stepTimes(steps: HTMLElement[]): Promise<number[]> {
+  const times: number[] = [];
+  scrollTo(0, 0);
+  for (const step of steps) {
+    await new Promise((resolve) => setTimeout(resolve, 400));
+    const fromMs = performance.now();
+    step.click();
+    await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+    times.push(performance.now() - fromMs);
+  }
+  return times;
 }
 
 /** Runs in the frame. Where no early headline comes, the headline shows with the whole answer. */

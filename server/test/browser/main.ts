@@ -11,6 +11,7 @@ import { isScenarioName } from '#core/workspace/neighbours';
 import { launchChromium, testArgs } from '../../../tools/ci/chromium';
 import { Tally } from '../../../tools/ci/tally';
 import { partOf } from '../../../tools/mocha/runs';
+import { course } from './course';
 import { playground } from './playground';
 import { reports } from './reports';
 import { commandLine, failureOf, filesIn, samples, withoutTime } from './samples';
@@ -163,6 +164,7 @@ async function main(): Promise<void> {
       assert.deepEqual(await diagnosticCodes(page, readFileSync(path, 'utf8')), expected);
     });
     await reports(browser, tally);
+    await course(browser, tally);
     await tally.step(
       'the language server plays in a worker of its own what the command line plays',
       async () => {

@@ -75,14 +75,14 @@ export async function reports(browser: Browser, tally: Tally): Promise<void> {
     }
   });
   await tally.step(
-    'the slider opens on the lasting state, and goes through every event by keyboard',
+    'the slider opens after the elections, and goes through every event by keyboard',
     async () => {
       await open(page, threeZones);
       const [result] = threeZones.clusters[0]?.simulations ?? [];
       const slider = page.getByRole('slider');
       assert.match(
         (await slider.getAttribute('aria-valuetext')) ?? '',
-        /Waiting or failed requests 0 %.*missing a replica 100 %/,
+        /^\d\d s · .*Waiting or failed requests \d(?:\.\d+)? %.*missing a replica 100 %/,
       );
       await slider.press('Home');
       const seen: string[] = [];
@@ -90,7 +90,8 @@ export async function reports(browser: Browser, tally: Tally): Promise<void> {
         seen.push((await slider.getAttribute('aria-valuetext')) ?? '');
         await slider.press('ArrowRight');
       }
-      assert.match(seen[0] ?? '', /^0 s · .*Waiting or failed requests 100 %/);
+      assert.match(seen[0] ?? '', /^Before · Waiting or failed requests 0 %/);
+      assert.match(seen[1] ?? '', /^0 s · .*Waiting or failed requests 100 %/);
       assert.ok(result !== undefined && result.events.length > 5);
       for (const { what } of result.events) assert.ok(seen.join().includes(what), what);
     },
@@ -126,6 +127,8 @@ export async function reports(browser: Browser, tally: Tally): Promise<void> {
       assert.deepEqual([await one.getByRole('tabpanel').count(), await one.getByRole('tab').count()], [5, 0]);
       assert.equal(await one.locator('.cards .store[data-state=failed]').count(), 3);
     }
+    await plain.getByText('lose a follower').click();
+    assert.equal(await plain.locator('.story:visible').getAttribute('class'), 'story lost-follower');
     await page.emulateMedia({ media: 'screen' });
     await plain.close();
   });
@@ -157,7 +160,7 @@ export async function reports(browser: Browser, tally: Tally): Promise<void> {
 /** The report of some files, with a failure simulated in it where one is given. */
 function dataOf(files: Files, language: Language, fail?: string): ReportData {
   const data = report(analyse(files, { language }), { title: 'Regionwise', madeBy: { version: '0.0.0' } });
-  const answer = fail === undefined ? undefined : simulate(files, { fail, seed: 1, language });
+  const answer = fail === undefined ? undefined : simulate(files, { fail, seed: 1, language, regions: true });
   const clusters = data.clusters.map((cluster) =>
     answer?.ok === true && cluster.name === answer.result.cluster && cluster.path === answer.result.path
       ? { ...cluster, simulations: [answer.result] }

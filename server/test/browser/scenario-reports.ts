@@ -14,9 +14,9 @@ import { filesIn } from './samples';
 
 /** How many nodes are drawn in a state, from one change to the next. */
 const walks = [
-  ['second-failure', 'failed', [1, 2]],
+  ['second-failure', 'failed', [0, 1, 2]],
   ['maintenance', 'failed', [0, 1, 0]],
-  ['full-disk', 'impaired', [1, 0]],
+  ['full-disk', 'impaired', [0, 1, 0]],
   ['remove-store', 'outside', [0, 1]],
 ] as const;
 
@@ -28,6 +28,7 @@ export async function scenarioReports(browser: Browser, tally: Tally): Promise<v
       const answer = simulateScenario(files, {
         scenario: `samples/${sample}/${name}.scenario.yaml`,
         language,
+        regions: true,
       });
       assert.ok(answer.ok);
       return answer.result;

@@ -19,14 +19,21 @@ export async function swaps(page: Page, tally: Tally): Promise<void> {
     await page.keyboard.insertText(text);
   };
 
-  await tally.step('an answer is swapped in, and the clicked part stays under the pointer', async () => {
+  await tally.step('the first click shows the steps, and later ones stay under the pointer', async () => {
     const text = topologyText(3, 3).replace('host: h3-3', `host: "${markup}"`);
     const files = await pack(JSON.stringify({ name: 'swaps', files: [{ name: 'topology.yaml', text }] }));
     await page.goto(`${page.url().split('#')[0]}#files=${files}`);
     await part('host h2-1').waitFor();
     await report.locator('body').evaluate((body) => body.classList.add('first'));
+    await part('zone z1').click();
+    await current(/as down:\s+zone z1/);
+    assert.equal(await report.locator('.course').evaluate(() => scrollY), 0);
+    for (const answer of [/as down:\s+zone z1\s+h2-2/, /as down:\s+zone z1(?!\s+h2-2)/]) {
+      await report.locator('.regions [aria-label="Fail h2-2"]').click();
+      await current(answer);
+    }
+    await part('host h2-1').evaluate((one) => one.scrollIntoView({ block: 'center' }));
     for (const [title, answer] of [
-      ['zone z1', /as down:\s+zone z1/],
       ['host h2-1', /as down:\s+zone z1\s+h2-1/],
       ['host h2-1', /as down:\s+zone z1(?!\s+h2-1)/],
     ] as const) {

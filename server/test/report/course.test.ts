@@ -1,0 +1,21 @@
+import { strict as assert } from 'node:assert';
+import { reportPage } from '#server/report/page';
+import { reportData, topologyText } from './fixture';
+
+describe('the course of a simulation in a page', () => {
+  const text = topologyText(3, 1);
+
+  it('links the settings that the file has, and shows no unknown disks', () => {
+    const edited = text.replace('  pd:\n', '$&    schedule:\n      max-store-down-time: 10m\n');
+    const page = reportPage(reportData(edited, { fail: 'zone=z3' }));
+    assert.match(page, /data-line="3" data-character="6">max-store-down-time</);
+    assert.match(page, /\(raft-election-timeout-ticks\)/);
+    assert.doesNotMatch(page, /Disk used/);
+  });
+
+  it('has steps but no table if no TiKV fails', () => {
+    const page = reportPage(reportData(text, { fail: 'tidb=10.0.1.1:4000' }));
+    assert.match(page, /data-step="1"/);
+    assert.doesNotMatch(page, /class="regions/);
+  });
+});
