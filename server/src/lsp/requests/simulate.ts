@@ -105,7 +105,8 @@ async function simulateAndReport(
   ): Promise<SimulatedAnswer | null> => {
     // A job uses the document's latest reading, so bring that up to date.
     session.documents.read(runDocument);
-    const jobParams = { ...runToSimulate, path: runDocument.path, language, tried };
+    const regions = !withoutReport && runToSimulate === run;
+    const jobParams = { ...runToSimulate, path: runDocument.path, language, tried, regions };
     const purpose = withoutReport ? 'verdict' : 'report';
     const onRunProgress = (fraction: number, headline?: string) =>
       onProgress(progressStart + progressPerRun * fraction, headline);

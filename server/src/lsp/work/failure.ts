@@ -48,7 +48,7 @@ export function* failure(
   todaysAnalysis: Analysis,
   { path, tried, cluster: clusterIdOrName = tried?.cluster, ...request }: SimulationJobParams,
 ): Generator<unknown, SimulatedAnswer | undefined> {
-  const { language, regions = true } = request;
+  const { language, regions } = request;
   const opened = tried && (yield* openTried(todaysAnalysis, tried, language));
   if (opened?.ok === false) return { problem: render(opened.problem, language) };
   const analysis = opened?.result.analysis ?? todaysAnalysis;
