@@ -1,7 +1,7 @@
 /**
  * `npm run bench [-- word…]`: figures, never assertions. With words, only the measurements whose name has one
  * of them. The cases that other servers were measured with are taken from `$CASES`, where they are at hand.
- * With `BASE=folder`, `start`, `check`, `key`, `why` and `disks` also measure that built checkout and print the ratios.
+ * With `BASE=folder`, `start`, `check`, `key`, `full`, `why` and `disks` also measure that built checkout and print the ratios.
  */
 
 import { measureAssist } from './assist';
@@ -31,6 +31,7 @@ import { measureSliders } from './sliders';
 import { measureSteady } from './steady';
 import { measureMatrix, measurePolicies, measureYear } from './survival';
 import { measureUnequalDisks } from './unequal-disks/measure';
+import { measureNearlyFull } from './unequal-disks/typing';
 import { measureWhy } from './why';
 import { measureWrites } from './writes';
 
@@ -57,6 +58,7 @@ async function main(words: readonly string[]): Promise<void> {
     })),
     ...files.map((set) => ({ name: `answer ${set.name}`, run: () => measureAnswers(set) })),
     ...files.map((set) => ({ name: `assist ${set.name}`, run: () => measureAssist(set) })),
+    { name: 'full', run: () => compareBuilds(measureNearlyFull) },
     { name: 'bare', run: () => measureBareLenses(ownFiles) },
     { name: 'rival key open', run: () => measureRival(ownFiles) },
     { name: 'hint', run: measureEditHint },

@@ -1,6 +1,15 @@
 /** Runs the rules over a workspace, applies settings and suppressions, and collects the findings and their fixes. */
 
-export { type Analysis, type AnalysisOptions, analyse, withFindingsOf } from './analyse';
+export {
+  type Analysis,
+  type AnalysisOptions,
+  analyse,
+  clusterErrors,
+  hasSlowRules,
+  slowFindings,
+  withFindingsOf,
+  withMoreFindings,
+} from './analyse';
 export { toFindingResult } from './check';
 export { errorsFirst, withErrors } from './errors-first';
 export { type FixedFiles, fixAll } from './fix';

@@ -12,6 +12,7 @@ export { standInsOf } from './cluster/stand-ins';
 export { configHelp } from './config/help';
 export { findPath } from './formats/keys';
 export { withUnnamedZones } from './formats/operator/domains';
+export { withMonitorPods } from './formats/operator/monitors';
 export {
   balancers,
   type DumpKind,

@@ -35,7 +35,7 @@ export interface Rule extends Described {
    * differ only in these arguments are joined into one, so their fixes must work when all are applied together.
    */
   readonly varyingArgs?: readonly string[];
-  /** True if the rule may place a sample of Regions. Under placement rules, that takes too long for a keystroke. */
+  /** True if the rule may place a sample of Regions or search for a count of nodes. That takes too long for a keystroke. */
   readonly usesSample?: true;
   /** True if some violations are errors, although the rule's own severity is lower. */
   readonly raisesToError?: true;

@@ -35,4 +35,5 @@ export { unanswerable } from './unanswerable';
 export { templateRefusal } from './unfilled';
 export { unreadParts } from './unread';
 export { blockingUnreadFile, unreadFiles, unreadHeadline } from './unread-files';
+export type { Workspace } from './workspace';
 export { type AnalysedFile, analyseFile, openWorkspace } from './workspace';

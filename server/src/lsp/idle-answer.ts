@@ -4,10 +4,11 @@
  */
 
 import type { CancellationToken } from 'vscode-languageserver';
-import type { OpenDocument } from './documents/document';
+import { remembered } from '#core/base';
+import type { OpenDocument, Reading } from './documents/document';
 import { CancellationTokenSource } from './protocol-values';
 import { languageOf, type Session } from './session';
-import type { JobAnswerOf, JobParamsOf } from './work/jobs';
+import type { JobAnswerOf, JobName, JobParamsOf } from './work/jobs';
 
 /** The debounce delay after an edit. A job that takes a second must not start on every keystroke. */
 const pauseMs = 150;
@@ -20,9 +21,8 @@ type AutomaticJob =
   | 'survival'
   | 'plan'
   | 'costs'
-  | 'acceptedOrders'
-  | 'holdings'
-  | 'savings'
+  | 'sizeRows'
+  | 'sizeHover'
   | 'remedies';
 
 /** The parameters of a job, without the path and the language, which come from the document. */
@@ -58,7 +58,7 @@ export async function answerWhenIdle<W extends AutomaticJob>(
  * Runs a job once typing has paused, and refreshes the lenses if the answer has changed. The lenses show
  * `initialAnswer` until the job has answered once.
  */
-export function refreshLensesWith<W extends 'costs' | 'acceptedOrders' | 'holdings' | 'savings'>(
+export function refreshLensesWith<W extends 'costs'>(
   session: Session,
   document: OpenDocument,
   job: W,
@@ -79,6 +79,32 @@ export function refreshLensesWith<W extends 'costs' | 'acceptedOrders' | 'holdin
         await session.connection.sendRequest('workspace/codeLens/refresh');
     })
     .catch((error: unknown) => session.log.report(job, error));
+}
+
+/** The work that `inTurn` has in progress for a document, by job. */
+const turnsOf = remembered((_: OpenDocument) => new Map<JobName, Promise<void>>());
+
+/**
+ * Calls `work` until the document's latest reading `isDone`, and returns that reading. A search cannot be interrupted,
+ * so only one runs at a time, and the texts that are typed meanwhile are skipped.
+ */
+export async function inTurn(
+  { documents }: Session,
+  document: OpenDocument,
+  job: JobName,
+  isDone: (reading: Reading) => boolean,
+  work: (reading: Reading) => Promise<void>,
+): Promise<Reading> {
+  const [turns, wasOpen] = [turnsOf(document), documents.has(document)];
+  let reading = documents.read(document);
+  while (!isDone(reading)) {
+    const turn = turns.get(job) ?? work(reading).finally(() => turns.delete(job));
+    turns.set(job, turn);
+    await turn;
+    if (wasOpen && !documents.has(document)) break;
+    reading = documents.read(document);
+  }
+  return reading;
 }
 
 /** Returns the most recent answer, which may belong to an older text. */

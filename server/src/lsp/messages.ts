@@ -120,9 +120,11 @@ export const jobTexts = {
   change: tr('the change plan'),
   design: tr('the search for designs'),
   costs: tr('the costs of the objectives'),
-  acceptedOrders: tr('the number of TiKV that is needed'),
-  holdings: tr('the number of TiKV that is needed'),
-  savings: tr('the number of TiKV that is needed'),
+  sizeRows: tr('the number of TiKV that is needed'),
+  sizeHover: tr('the number of TiKV that is needed'),
+  slowRules: tr('the objectives in the plan file'),
+  buttonChanges: tr('the proposal'),
+  lensEffect: tr('the number of TiKV that is needed'),
   difference: tr('the comparison with the deployed version'),
 };
 

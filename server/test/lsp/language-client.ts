@@ -29,6 +29,8 @@ const sharesProcess = Boolean(process.env.TESTS_FOLDER) && !isExhaustive && !pro
 export interface ClientOptions {
   /** Always starts the bundle in a process of its own, with a real worker and empty caches. */
   readonly alone?: boolean;
+  /** Always runs the server inside the test's process. */
+  readonly here?: boolean;
   /** The script of another server, to be measured beside ours. */
   readonly script?: string;
   /** What stands between the script and `--stdio`. */
@@ -133,7 +135,7 @@ export class LanguageClient {
 
   static async ready(options: ClientOptions = {}): Promise<LanguageClient> {
     const client =
-      sharesProcess && !options.alone && options.script === undefined
+      options.here || (sharesProcess && !options.alone && options.script === undefined)
         ? new LanguageClient(serverHere(options.isClockStopped ?? false), options)
         : LanguageClient.spawn(options);
     await client.initialize();

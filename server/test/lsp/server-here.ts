@@ -3,6 +3,7 @@
  * longer than most tests do. The messages still pass through JSON-RPC.
  */
 
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { PassThrough } from 'node:stream';
 import { createConnection, StreamMessageReader, StreamMessageWriter } from 'vscode-languageserver/node';
 import type { Host } from '#server/lsp/host';
@@ -12,6 +13,9 @@ import { serve } from '#server/lsp/server';
 import { WorkerProgram } from '#server/lsp/work/program';
 import { today } from '#server/today';
 import type { RunningServer } from './server-process';
+
+/** Holds true while the code of a worker runs. */
+export const insideWorker = new AsyncLocalStorage<boolean>();
 
 /** Starts a server. After `end`, none of its timers, jobs and watchers runs any more. */
 export function serverHere(isClockStopped: boolean): RunningServer {
@@ -37,10 +41,11 @@ export function serverHere(isClockStopped: boolean): RunningServer {
     },
     startThread: (onMessage) => {
       const program = new WorkerProgram({ defer: soon, nowMs: services.nowMs }, (message) =>
-        soon(onMessage.bind(undefined, structuredClone(message))),
+        insideWorker.run(false, soon, onMessage.bind(undefined, structuredClone(message))),
       );
       return {
-        post: (message) => soon(() => program.handleMessage(structuredClone(message))),
+        post: (message) =>
+          insideWorker.run(true, soon, () => program.handleMessage(structuredClone(message))),
         end: () => {},
       };
     },

@@ -80,6 +80,7 @@ export function memoryHover(
     language,
     format: formatIn(language),
     today: undefined,
+    isQuick: false,
     holdings: [],
   };
   const figures = memoryFigures(context, affectedInstances(cluster, path, offset, keys)).map(

@@ -106,11 +106,11 @@ export function countFigures(
   return [{ ...figure, titles: [...totalTitles, ...figure.titles.slice(-1)] }];
 }
 
-/** The most stores whose losses are judged between two keystrokes. */
+/** The most stores whose losses are judged for the quick lenses. */
 const maxQuickStores = 200;
 
 /** Returns true if the verdict on an order of TiKV needs a sample of Regions, or covers very many stores. */
-export function hasSlowVerdict(described: Description, { count, present, because }: Order): boolean {
+function hasSlowVerdict(described: Description, { count, present, because }: Order): boolean {
   const { placement } = described.demand.subject.cluster;
   return (
     because !== null &&
@@ -119,13 +119,9 @@ export function hasSlowVerdict(described: Description, { count, present, because
 }
 
 /** Returns the order of TiKV that the verdict accepts, or undefined while a slow verdict is still missing. */
-function acceptedOrder({ described, acceptedOrders }: LensContext, proposed: Order): Order | undefined {
-  if (acceptedOrders === undefined || !hasSlowVerdict(described, proposed))
-    return ordersOf(described).find(({ component }) => component === 'tikv');
-  // An answer may be that for an earlier text. It counts only if it starts from the same numbers.
-  return acceptedOrders.find(
-    ({ proposedCount, order }) => order.present === proposed.present && proposedCount === proposed.count.mid,
-  )?.order;
+function acceptedOrder({ described, isQuick }: LensContext, proposed: Order): Order | undefined {
+  if (isQuick && hasSlowVerdict(described, proposed)) return undefined;
+  return ordersOf(described).find(({ component }) => component === 'tikv');
 }
 
 /**

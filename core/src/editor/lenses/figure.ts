@@ -1,6 +1,5 @@
 /** Defines a figure, which is one lens above a section, and the context that figures are computed from. */
 
-import type { Order } from '../../answers/size/order';
 import type { Format, Language } from '../../base/messages/message';
 import type { Description } from '../../model/description/describe';
 import type { OutcomeStatus } from '../../model/results/outcome';
@@ -8,20 +7,14 @@ import type { Saving } from '../../model/results/proposal/saving';
 import type { Holding } from '../../model/results/size-result';
 import type { Section } from '../../present/summary';
 
-/** The order of TiKV that the verdict has accepted, and the count that the search had proposed for it. */
-export interface AcceptedOrder {
-  readonly proposedCount: number;
-  readonly order: Order;
-}
-
 export interface LensContext {
   readonly described: Description;
   readonly language: Language;
   readonly format: Format;
   /** Today's date, such as `2027-06-30`. Without it, lenses count months from now instead of naming them. */
   readonly today: string | undefined;
-  /** The answers of `lensAcceptedOrders` so far. Without this field, the lenses wait for the verdict themselves. */
-  readonly acceptedOrders?: readonly AcceptedOrder[] | undefined;
+  /** True to leave out the figures that can take seconds. */
+  readonly isQuick: boolean;
   readonly holdings: readonly Holding[];
   readonly saving?: Saving | undefined;
 }

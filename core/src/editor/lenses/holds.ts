@@ -21,10 +21,10 @@ const enterMysql = tr('Enter the size in MySQL');
 const enterUsed = tr('Enter the used space');
 const measureRows = tr('Measure a sample of rows');
 
-/** The most nodes whose holdings are computed between two keystrokes. */
+/** The most nodes whose holdings are computed for the quick lenses. */
 const maxQuickNodes = 200;
 
-/** Returns true if the caller of `sizeLenses` should run `lensHoldings` apart, and pass its result. */
+/** Returns true if `lensHoldings` can take seconds. */
 export function hasSlowHoldings({ instances }: Cluster): boolean {
   return instances.length > maxQuickNodes;
 }

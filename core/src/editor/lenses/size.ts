@@ -5,26 +5,21 @@
 
 import { unreadForCounts, unreadHeadlines } from '../../answers/conditions/unread';
 import { sizingForLenses } from '../../answers/size/listed';
-import type { Order } from '../../answers/size/order';
-import { ordersOf } from '../../answers/size/verdict/accepted-orders';
 import type { Role } from '../../base/facts/roles';
 import { formatIn, type Language, render, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { absolute } from '../../base/text/tree/place';
-import { exactly } from '../../base/units/quantity';
 import type { Cluster, Instance, Section } from '../../input/cluster/cluster';
 import { withMonitorPods } from '../../input/formats/operator/monitors';
 import type { Plan } from '../../input/formats/plan/plan';
 import { describeCluster } from '../../model/description/describe';
 import { headlineOf, statusMarks } from '../../model/results/outcome';
-import type { Saving } from '../../model/results/proposal/saving';
-import type { Holding } from '../../model/results/size-result';
 import { componentOf } from '../../model/sizing/components';
 import { knowsLoad } from '../../model/sizing/demand';
 import { diskFigures, memoryFigures } from './budgets';
-import { countFigures, cpuFigures, hasSlowVerdict } from './count';
-import { type AcceptedOrder, isFailedOrWarning, type LensContext, type LensFigure } from './figure';
-import { holdingFigures, lensHoldings } from './holds';
+import { countFigures, cpuFigures } from './count';
+import { isFailedOrWarning, type LensContext, type LensFigure } from './figure';
+import { hasSlowHoldings, holdingFigures, lensHoldings } from './holds';
 import { idleMemoryFigures } from './idle-memory';
 import { bucketFigures, cacheFigures } from './s3';
 
@@ -54,18 +49,15 @@ export function sizeLenses(
   cluster: Cluster,
   plan: Plan | undefined,
   language: Language,
-  today?: string,
-  acceptedOrders?: readonly AcceptedOrder[],
-  holdings: readonly Holding[] = lensHoldings(cluster, plan, language),
-  saving?: Saving,
+  { today, isQuick = false, saving }: Partial<Pick<LensContext, 'today' | 'isQuick' | 'saving'>> = {},
 ): SizeRow[] {
   const context = {
     described: describeCluster(cluster, plan),
     language,
     format: formatIn(language),
     today,
-    acceptedOrders,
-    holdings,
+    isQuick,
+    holdings: isQuick && hasSlowHoldings(cluster) ? [] : lensHoldings(cluster, plan, language),
     saving,
   };
   // The Pods of a TidbMonitor are added, so that its section gets a row too.
@@ -73,18 +65,6 @@ export function sizeLenses(
   return clusterWithMonitors.sections
     .filter(({ role }) => rolesWithLenses.includes(role))
     .flatMap((section) => rowsOf(context, section, nodesIn(clusterWithMonitors, section)));
-}
-
-/** Returns the accepted order of TiKV if its verdict is slow. The caller runs this apart, and passes the result to `sizeLenses`. */
-export function lensAcceptedOrders(cluster: Cluster, plan: Plan | undefined): AcceptedOrder[] {
-  const described = describeCluster(cluster, plan);
-  const isTikv = ({ component }: Order) => component === 'tikv';
-  const proposed = sizingForLenses(described).orders.find(isTikv);
-  const order =
-    proposed && hasSlowVerdict(described, proposed) ? ordersOf(described).find(isTikv) : undefined;
-  return proposed && order
-    ? [{ proposedCount: proposed.count.mid, order: { ...order, count: exactly(order.count.mid) } }]
-    : [];
 }
 
 /** Returns the nodes of a section. Stores that are only in a dump belong to the first section of their role. */

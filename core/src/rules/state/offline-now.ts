@@ -24,6 +24,7 @@ export const offlineNow: Rule = {
   code: 'state/offline-now',
   severity: 'error',
   title: tr('Data is offline now'),
+  usesSample: true,
   check: function* (cluster, { plan }) {
     const outage = outageIn(cluster, plan);
     if (outage === undefined) return;

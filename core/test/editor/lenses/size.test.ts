@@ -5,7 +5,7 @@ import { analyse } from '#core/check/analyse';
 import { hoverContextAt } from '#core/editor/hover/context';
 import { figureParagraphs, memoryHover } from '#core/editor/hover/sizing';
 import { costLens } from '#core/editor/lenses/cost';
-import { lensAcceptedOrders, sizeLenses } from '#core/editor/lenses/size';
+import { sizeLenses } from '#core/editor/lenses/size';
 import { type FixtureCommand, type FixtureInput, runFixtures } from '../../fixtures';
 
 const topology = `server_configs: { pd: { replication.location-labels: [zone] } }
@@ -32,13 +32,10 @@ function opened({ args, files: given }: FixtureInput) {
   const [cluster] = analysis.clusters;
   assert.ok(cluster !== undefined);
   const plan = analysis.plans.get(cluster);
-  const rows = sizeLenses(
-    cluster,
-    plan,
-    language,
-    args.get('today'),
-    args.has('pending') ? [] : lensAcceptedOrders(cluster, plan),
-  ).filter(({ section }) => (args.get('only') ?? section.role).split(',').includes(section.role));
+  const rows = sizeLenses(cluster, plan, language, {
+    today: args.get('today'),
+    isQuick: args.has('pending'),
+  }).filter(({ section }) => (args.get('only') ?? section.role).split(',').includes(section.role));
   return { analysis, files, cluster, plan, rows, language } as const;
 }
 

@@ -10,6 +10,7 @@ import type { Session } from '../session';
 import { warmUpOnLongFile } from '../warm-up';
 import { documentDiagnostics } from './document-diagnostics';
 import { firstScreenDiagnostics } from './first-screen';
+import { completeReading } from './slow-findings';
 import { sendStatus } from './status';
 
 /**
@@ -41,17 +42,43 @@ export function deliverDiagnostics(
   const current = documentDiagnostics(session, document);
   if (hasClientPulled) {
     // After a syntax error, the last good diagnostics stay visible for a while. The repeat call comes when they expire,
-    // so ask for a new pull. The same goes for the diagnostics that lacked the slow rules during typing.
-    if (isRepeat && (document.lastGood?.brokenAtMs !== undefined || document.isSlowToCheck))
-      refreshPulledDiagnostics(session);
+    // so ask for a new pull.
+    if (isRepeat && document.lastGood?.brokenAtMs !== undefined) refreshPulledDiagnostics(session);
   } else if (isFirstDelivery && client.pullsDiagnostics) {
     return Math.max(0, document.openedAtMs + graceMs - host.nowMs());
   } else {
     pushOrWithdraw(session, document, current.diagnostics);
   }
   sendStatus(session, document);
+  completeAfterPause(session, document);
   if (document.kind !== 'none') warmUpOnLongFile(session, document);
   return current.expiresInMs;
+}
+
+/** The slow rules start once no edit has come for this long. */
+const typingPauseMs = 300;
+
+/** Runs the slow rules once the user stops typing, and delivers the diagnostics again if they have changed. */
+function completeAfterPause(session: Session, document: OpenDocument): void {
+  const { documents, host } = session;
+  const reading = documents.read(document);
+  if (reading.pending === undefined) return;
+  const { diagnostics: shown } = documentDiagnostics(session, document);
+  const isCurrent = () => documents.has(document) && document.currentReading === reading;
+  const complete = async () => {
+    if (isCurrent()) await completeReading(session, document);
+    if (!isCurrent()) return;
+    const { diagnostics } = documentDiagnostics(session, document);
+    if (JSON.stringify(diagnostics) === JSON.stringify(shown)) return;
+    if (session.hasClientPulled) refreshPulledDiagnostics(session);
+    else push(session, document, diagnostics);
+    sendStatus(session, document);
+  };
+  // The edit may have been in another document, such as the plan.
+  const editedAtMs = Math.max(...documents.all().map((one) => one.editedAtMs));
+  host.after(Math.max(0, editedAtMs + typingPauseMs - host.nowMs()), () => {
+    complete().catch((error: unknown) => session.log.report('slowRules', error));
+  });
 }
 
 /** Asks a pulling client to request diagnostics again, because they have changed without an edit. */

@@ -27,11 +27,11 @@ export function documentDiagnostics(session: Session, document: OpenDocument): S
   const fresh = freshDiagnostics(session, document, reading);
   const lastGood = document.lastGood;
   const nowMs = session.host.nowMs();
-  const expiresInMs = reading.completeAtMs && Math.max(0, reading.completeAtMs - nowMs);
-  if (lastGood === undefined || !reading.hasSyntaxError) return { diagnostics: fresh, expiresInMs };
+  if (lastGood === undefined || !reading.hasSyntaxError)
+    return { diagnostics: fresh, expiresInMs: undefined };
   lastGood.brokenAtMs ??= nowMs;
   const remainingMs = lastGood.brokenAtMs + keepOldDiagnosticsMs - nowMs;
-  if (remainingMs <= 0) return { diagnostics: fresh, expiresInMs };
+  if (remainingMs <= 0) return { diagnostics: fresh, expiresInMs: undefined };
   return { diagnostics: withLastGoodDiagnostics(fresh, lastGood), expiresInMs: remainingMs };
 }
 

@@ -2,26 +2,20 @@
 
 import type { CancellationToken, Hover, HoverParams, Position } from 'vscode-languageserver';
 import { absolute, type Place, sanitize, translate } from '#core/base';
-import {
-  figureParagraphs,
-  hoverContextAt,
-  memoryHover,
-  policySummary,
-  storeRestrictions,
-  topologyHover,
-} from '#core/editor';
-import { type Cluster, clusterId, type Instance, isIn, type Section } from '#core/input';
+import { hoverContextAt, memoryHover, policySummary, storeRestrictions, topologyHover } from '#core/editor';
+import { type Cluster, type Instance, isIn, type Section } from '#core/input';
 import { unanswerable } from '#core/workspace';
 import type { ClustersParams, SimulatedDown } from '../../protocol/clusters';
 import { commands } from '../../protocol/requests';
 import { withoutCommandLineAdvice } from '../../report/sentences';
+import { askLink, commandUri } from '../command-links';
 import { toRange } from '../convert';
 import type { OpenDocument } from '../documents/document';
-import { answerWhenIdle } from '../idle-answer';
+import { answerWhenIdle, askOnce } from '../idle-answer';
 import { verdictLines } from '../lenses/cluster-row';
-import { askArguments, clustersWithSectionsIn, sectionFigures } from '../lenses/sizing';
 import { messages } from '../messages';
 import { languageOf, type Session } from '../session';
+import { clustersWithSectionsIn } from '../work/document-clusters';
 import { findingHover } from './finding';
 import { asLiteralMarkdown } from './markdown';
 import { planOrScenarioHover } from './own-file';
@@ -146,31 +140,29 @@ function containsOffset(place: Place, offset: number): boolean {
 }
 
 /** Explains the figures of the lenses above a line. On a memory setting, shows the memory budget of the machine. */
-function sizingHover(session: Session, document: OpenDocument, position: Position): string[] {
-  const paragraphs = [sectionParagraphs, settingParagraphs].flatMap((paragraphsOf) =>
-    paragraphsOf(session, document, position),
-  );
+async function sizingHover(session: Session, document: OpenDocument, position: Position): Promise<string[]> {
+  const ofSetting = settingParagraphs(session, document, position);
+  const paragraphs = [...(await sectionParagraphs(session, document, position)), ...ofSetting];
   return paragraphs.length === 0
     ? []
     : [[...paragraphs, ...reportLink(session, document, 'capacity')].join('\n\n')];
 }
 
 /** Explains the sizing figures of the sections that start on the cursor's line. */
-function sectionParagraphs(session: Session, document: OpenDocument, { line }: Position): string[] {
+async function sectionParagraphs(
+  session: Session,
+  document: OpenDocument,
+  { line }: Position,
+): Promise<string[]> {
   const { analysis, lines } = session.documents.read(document);
-  const language = languageOf(session, document.uri);
   const isOnCursorLine = (place: Place) =>
     isIn(place, document.path) && toRange(place, lines).start.line === line;
   const hasSectionOnLine = ({ sections, kubernetes }: Cluster) =>
     kubernetes?.prometheus?.some(({ section }) => isOnCursorLine(section.key)) ||
     sections.some(({ key }) => isOnCursorLine(key));
-  return clustersWithSectionsIn(analysis, document.path)
-    .filter(hasSectionOnLine)
-    .flatMap((cluster) =>
-      sectionFigures(analysis, cluster, document, language)
-        .filter(({ section }) => isOnCursorLine(section.key))
-        .flatMap(({ figures }) => figureParagraphs(figures, language, askLink(session, document, cluster))),
-    );
+  if (!clustersWithSectionsIn(analysis, document.path).some(hasSectionOnLine)) return [];
+  const uri = session.client.runsCommands ? document.uri : undefined;
+  return (await askOnce(session, document, 'sizeHover', { line, uri })) ?? [];
 }
 
 /** Shows the memory budget if the cursor is on a memory setting of a cluster that can be modelled. */
@@ -179,7 +171,12 @@ function settingParagraphs(session: Session, document: OpenDocument, position: P
   const offset = document.offsetAt(position);
   const context = hoverContextAt(analysis, document.path, offset, languageOf(session, document.uri));
   if (context?.cluster === undefined || unanswerable(context.cluster, analysis) !== undefined) return [];
-  return memoryHover(context, document.path, offset, askLink(session, document, context.cluster));
+  return memoryHover(
+    context,
+    document.path,
+    offset,
+    session.client.runsCommands ? askLink(document.uri, context.cluster) : undefined,
+  );
 }
 
 /** Returns a link to a tab of the report, or an empty list if the client does not run commands. */
@@ -187,20 +184,4 @@ function reportLink(session: Session, { uri }: OpenDocument, tab: 'capacity' | '
   if (!session.client.runsCommands) return [];
   const title = tab === 'capacity' ? messages.openCapacity : messages.openFailures;
   return [`[${translate(title, languageOf(session, uri))}](${commandUri(commands.showReport, uri, tab)})`];
-}
-
-/** Returns the links that ask for a key of the plan or for a sample of rows, or undefined if the client does not run commands. */
-function askLink(session: Session, { uri }: OpenDocument, cluster: Cluster) {
-  return session.client.runsCommands
-    ? (key: string | undefined) =>
-        key === undefined
-          ? commandUri(commands.measureSample, uri, clusterId(cluster))
-          : commandUri(commands.sizeCluster, ...askArguments(uri, key, cluster))
-    : undefined;
-}
-
-function commandUri(command: string, ...args: string[]): string {
-  // Escape parentheses, because a parenthesis in the file's name would end the Markdown link.
-  const query = encodeURIComponent(JSON.stringify(args)).replaceAll('(', '%28').replaceAll(')', '%29');
-  return `command:${command}?${query}`;
 }

@@ -21,7 +21,7 @@ import { designLenses } from './design-lens';
 import { fitLenses, type LensDraft } from './lens-line';
 import { placeRows } from './lens-rows';
 import { planCommand, planLenses } from './plan-lens';
-import { sizingLensRows } from './sizing';
+import { loadSizeRows, sizingLensRows } from './sizing';
 import { fitVerdict, lensVerdict, type VerdictSlot } from './verdict-lens';
 
 const syntaxError = tr('The file has a syntax error');
@@ -47,9 +47,11 @@ interface LensData {
  * the sizing figures and the differences from the deployed version. While the text has a syntax error, the previous
  * lenses are kept, because a disappearing lens makes the text jump.
  */
-export function codeLenses(session: Session, { textDocument }: CodeLensParams): CodeLens[] {
+export async function codeLenses(session: Session, { textDocument }: CodeLensParams): Promise<CodeLens[]> {
   const document = session.documents.get(textDocument.uri);
   if (document === undefined || !session.settings.of(textDocument.uri).codeLens.enabled) return [];
+  await loadSizeRows(session, document);
+  if (!session.documents.has(document)) return [];
   const reading = session.documents.read(document);
   if (reading.kind === 'none' && isEmptyTopologyFile(document.path, document.getText())) {
     return [topLens(session, document, 'newTopology')];

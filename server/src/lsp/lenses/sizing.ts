@@ -1,99 +1,77 @@
 /** Builds the sizing lenses. Each section of a topology, such as `tikv_servers`, gets one row of them. */
 
-import type { Language } from '#core/base';
-import type { Analysis } from '#core/check';
-import { hasSlowHoldings, type SizeRow, sizeLenses } from '#core/editor';
-import { type Cluster, clusterId, isDescribedIn, isIn, sizeKeys } from '#core/input';
 import { statusMarks } from '#core/model';
-import { unanswerable, unreadFiles } from '#core/workspace';
+import { unreadFiles } from '#core/workspace';
 import { commands } from '../../protocol/requests';
-import { toRange } from '../convert';
+import { askArguments } from '../command-links';
 import type { OpenDocument, Reading } from '../documents/document';
-import { lastAnswer, refreshLensesWith } from '../idle-answer';
-import { languageOf, type Session } from '../session';
+import { askOnce, inTurn } from '../idle-answer';
+import type { Session } from '../session';
+import { clustersWithSectionsIn } from '../work/document-clusters';
+import type { PlacedRow } from '../work/sizing/size-rows';
 import { type LensRow, linesBetween } from './lens-rows';
+
+/** The figures belong to one reading, so they never describe an older text. */
+const rowsByReading = new WeakMap<Reading, readonly PlacedRow[]>();
+
+/**
+ * Returns the sizing figures of the document's latest text. A client that can refresh its lenses first gets the quick
+ * figures, and is asked to refresh when the others are known.
+ */
+export async function loadSizeRows(session: Session, document: OpenDocument): Promise<readonly PlacedRow[]> {
+  // The text that could be read may lack nodes, so its sizes would be wrong.
+  const isDone = (reading: Reading) =>
+    rowsByReading.has(reading) ||
+    reading.hasSyntaxError ||
+    clustersWithSectionsIn(reading.analysis, document.path).length === 0;
+  const latest = await inTurn(session, document, 'sizeRows', isDone, async (reading) => {
+    const answer = await askOnce(session, document, 'sizeRows', {
+      isQuick: session.client.refreshesCodeLenses,
+    });
+    rowsByReading.set(reading, answer?.rows ?? []);
+    if (answer?.isQuick && document.currentReading === reading)
+      completeRows(session, document, reading).catch((error: unknown) =>
+        session.log.report('sizeRows', error),
+      );
+  });
+  return rowsByReading.get(latest) ?? [];
+}
+
+async function completeRows(session: Session, document: OpenDocument, reading: Reading): Promise<void> {
+  const { rows } = (await askOnce(session, document, 'sizeRows', { isQuick: false })) ?? {};
+  if (rows === undefined || JSON.stringify(rows) === JSON.stringify(rowsByReading.get(reading))) return;
+  rowsByReading.set(reading, rows);
+  delete reading.lenses;
+  if (session.documents.has(document)) await session.connection.sendRequest('workspace/codeLens/refresh');
+}
 
 /**
  * Returns the row of each section. A click asks for the value that a lens assumes, or else opens the report's tab
  * *Capacity*. The first lens of a row also carries the section's warning (`note`), which the client draws after the
  * section's key.
  */
-export function sizingLensRows(session: Session, document: OpenDocument, reading: Reading): LensRow[] {
-  // The text that could be read may lack nodes, so its sizes would be wrong.
-  if (reading.hasSyntaxError) return [];
-  const { uri, path } = document;
-  const { analysis, lines } = reading;
+export function sizingLensRows(_: Session, { uri }: OpenDocument, reading: Reading): LensRow[] {
+  const { analysis } = reading;
   const command = { command: commands.showReport, arguments: [uri, 'capacity'] };
-  const clusters = clustersWithSectionsIn(analysis, path);
-  // A slow verdict on the order of TiKV comes from the worker.
-  if (clusters.some((cluster) => analysis.plans.has(cluster) || cluster.running !== undefined))
-    refreshLensesWith(session, document, 'acceptedOrders', {});
-  if (clusters.some((cluster) => analysis.plans.has(cluster)))
-    refreshLensesWith(session, document, 'savings', {});
-  if (clusters.some(hasSlowHoldings)) refreshLensesWith(session, document, 'holdings', {});
-  return clusters.flatMap((cluster) => {
+  return (rowsByReading.get(reading) ?? []).flatMap(({ key, place, figures, note, ...row }) => {
+    const cluster = analysis.clusters[row.cluster];
+    if (cluster === undefined) return [];
     // While the plan or a dump cannot be read, the rows stay in place but show `?` instead of ticks.
     const mark = statusMarks[unreadFiles(cluster, analysis).length === 0 ? 'ok' : 'unknown'];
-    return sectionFigures(analysis, cluster, document, languageOf(session, uri)).map(
-      ({ section, figures, note }) => ({
-        lines: linesBetween(toRange(section.key, lines), toRange(section.place, lines)),
-        lenses: figures.map(({ titles, about, asks, tooltip }, index) => ({
-          titles: titles.map((title) => title.replace(statusMarks.ok, mark)),
-          command: {
-            ...(asks === undefined
-              ? command
-              : { command: commands.sizeCluster, arguments: askArguments(uri, asks, cluster) }),
-            ...(tooltip && { tooltip }),
-          },
-          // The end of this lens may be cut off, so that the lens before it keeps the room for its assumption.
-          ...((about === 'memory' || about === 'fill') && { isSpare: true as const }),
-          ...(index === 0 && note && { note: { ...note, linesAbove: 0 } }),
-        })),
-      }),
-    );
+    return {
+      lines: linesBetween(key, place),
+      lenses: figures.map(({ titles, about, asks, tooltip }, index) => ({
+        titles: titles.map((title) => title.replace(statusMarks.ok, mark)),
+        command: {
+          ...(asks === undefined
+            ? command
+            : { command: commands.sizeCluster, arguments: askArguments(uri, asks, cluster) }),
+          ...(tooltip && { tooltip }),
+        },
+        // The end of this lens may be cut off, so that the lens before it keeps the room for its assumption.
+        ...((about === 'memory' || about === 'fill') && { isSpare: true as const }),
+        ...(index === 0 && note && { note: { ...note, linesAbove: 0 } }),
+      })),
+    };
   });
-}
-
-/** Returns the arguments of the command that asks for a key. The data is asked in the form, which offers its measures. */
-export function askArguments(uri: string, key: string, cluster: Cluster): string[] {
-  return [uri, key, clusterId(cluster), ...(sizeKeys.includes(key) ? [] : ['alone'])];
-}
-
-/** Returns the clusters that have sections in a file. A TidbMonitor may be in a separate file. */
-export function clustersWithSectionsIn({ clusters }: Analysis, path: string): Cluster[] {
-  return clusters.filter(
-    (cluster) =>
-      isDescribedIn(cluster, path) ||
-      cluster.kubernetes?.prometheus?.some(({ section }) => isIn(section.key, path)),
-  );
-}
-
-/**
- * Returns the sizing figures of the sections in a file, or none for a cluster that cannot be modelled. They take only
- * milliseconds, so they are computed here. Only a slow verdict on the order of TiKV, a saving, and what a very large
- * cluster holds come from the worker thread's last answer.
- */
-export function sectionFigures(
-  analysis: Analysis,
-  cluster: Cluster,
-  document: OpenDocument,
-  language: Language,
-): SizeRow[] {
-  if (cluster.fragment || unanswerable(cluster, analysis) !== undefined) return [];
-  const acceptedOrders = new Map(Object.entries(lastAnswer(document, 'acceptedOrders', {}) ?? {})).get(
-    cluster.name,
-  );
-  const holdings = new Map(Object.entries(lastAnswer(document, 'holdings', {}) ?? {})).get(
-    clusterId(cluster),
-  );
-  const found = new Map(Object.entries(lastAnswer(document, 'savings', {}) ?? {})).get(clusterId(cluster));
-  return sizeLenses(
-    cluster,
-    analysis.plans.get(cluster),
-    language,
-    analysis.today,
-    acceptedOrders ?? [],
-    hasSlowHoldings(cluster) ? (holdings ?? []) : undefined,
-    found?.instanceCount === cluster.instances.length ? found.saving : undefined,
-  ).filter(({ section }) => isIn(section.key, document.path));
 }

@@ -2,14 +2,14 @@
 
 import type { Range } from 'vscode-languageserver';
 import { type FileChange, punctuation } from '#core/base';
-import { WhatIf } from '#core/commands';
+import type { Wanted } from '#core/generate';
 import { clusterId, currencyOf } from '#core/input';
 import type { RemedyKind } from '#core/model';
 import { arePriced, remedyCost } from '#core/present';
 import { toRange, touches } from '../convert';
-import type { OpenDocument } from '../documents/document';
+import { isSameInput, type OpenDocument } from '../documents/document';
 import { askOnce } from '../idle-answer';
-import { sectionFigures } from '../lenses/sizing';
+import { loadSizeRows } from '../lenses/sizing';
 import { languageOf, type Session } from '../session';
 
 /** Matches the codes of the findings that a remedy ends. */
@@ -35,17 +35,12 @@ export async function remediesAt(
   const isAtFinding = findings.some(
     ({ code, at }) => shortageCodes.test(code) && touches(toRange(at, lines), range),
   );
-  const cluster = clusters.find((candidate) => {
-    const section = candidate.sections.find(
-      ({ key }) => key.block.path === document.path && touches(toRange(key, lines), range),
-    );
-    const hasNote =
-      section &&
-      sectionFigures(analysis, candidate, document, language).some(
-        (row) => row.section === section && row.note,
-      );
-    return hasNote || (isAtFinding && clusters.length === 1);
-  });
+  const isAtSection = clusters.some(({ sections }) =>
+    sections.some(({ key }) => key.block.path === document.path && touches(toRange(key, lines), range)),
+  );
+  const rows = isAtSection ? await loadSizeRows(session, document) : [];
+  const row = rows.find(({ key, note }) => note && touches(key, range));
+  const cluster = isAtFinding && clusters.length === 1 ? clusters[0] : row && analysis.clusters[row.cluster];
   if (cluster === undefined) return [];
   const params = { path: cluster.path, cluster: clusterId(cluster) };
   const remedies = (await askOnce(session, document, 'remedies', params)) ?? [];
@@ -57,14 +52,23 @@ export async function remediesAt(
   });
 }
 
-/** Returns the changes of a remedy for the present text of the files, or undefined if it no longer applies. */
-export function remedyChanges(
+/** Returns the changes of a remedy or of an edit of the cluster's shape, or undefined if it no longer applies. */
+export async function proposedChanges(
   session: Session,
   document: OpenDocument,
-  { cluster: id, kind }: RemedyReference,
-): readonly FileChange[] | undefined {
-  const { analysis, clusters } = session.documents.read(document);
-  const cluster = clusters.find((candidate) => clusterId(candidate) === id);
-  const changes = cluster && new WhatIf(analysis, cluster, { language: 'en' }).changes({ remedy: kind });
-  return changes?.ok && changes.result.length > 0 ? changes.result : undefined;
+  id: string,
+  wanted: Wanted,
+): Promise<readonly FileChange[] | undefined> {
+  const reading = session.documents.read(document);
+  const cluster = reading.clusters.find((candidate) => clusterId(candidate) === id);
+  if (cluster === undefined) return undefined;
+  const params = { path: cluster.path, language: languageOf(session, document.uri), cluster: id, wanted };
+  const answer = await session.jobRunner.run({
+    job: 'proposalChanges',
+    params,
+    document,
+    purpose: JSON.stringify(wanted),
+  });
+  const isCurrent = session.documents.has(document) && isSameInput(session.documents.read(document), reading);
+  return isCurrent && answer && 'changes' in answer && answer.changes.length > 0 ? answer.changes : undefined;
 }

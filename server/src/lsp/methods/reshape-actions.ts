@@ -1,8 +1,7 @@
 /** Offers the edits of a cluster that fit a line of its topology, as refactorings. */
 
 import type { CodeActionParams, Command } from 'vscode-languageserver';
-import { type FileChange, formatIn, type Place, render, tr } from '#core/base';
-import { WhatIf } from '#core/commands';
+import { formatIn, type Place, render, tr } from '#core/base';
 import { editsAt } from '#core/generate';
 import { clusterId, isIn } from '#core/input';
 import { unanswerable } from '#core/workspace';
@@ -97,17 +96,4 @@ export async function editsAtLine(
     });
   }
   return [];
-}
-
-/** Returns the changes of an edit for the present text of the files, or undefined if it no longer fits. */
-export function editChanges(
-  session: Session,
-  document: OpenDocument,
-  { cluster: id, edit }: EditReference,
-): readonly FileChange[] | undefined {
-  const { analysis, clusters } = session.documents.read(document);
-  const cluster = clusters.find((candidate) => clusterId(candidate) === id);
-  const language = languageOf(session, document.uri);
-  const changes = cluster && new WhatIf(analysis, cluster, { language }).changes({ edits: [edit] });
-  return changes?.ok && changes.result.length > 0 ? changes.result : undefined;
 }

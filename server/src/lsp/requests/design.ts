@@ -52,6 +52,6 @@ export async function answerDesign(
 function temporaryPlanDocument({ host }: Session, text: string): OpenDocument {
   const path = 'topology.plan.yaml';
   const document = new OpenDocument(`untitled:${path}`, path, 'yaml', 0, text, 0);
-  document.reading([], { governed: new Map(), today: host.today(), nowMs: host.nowMs() });
+  document.reading([], { governed: new Map(), today: host.today() });
   return document;
 }

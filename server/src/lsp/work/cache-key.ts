@@ -1,5 +1,7 @@
-import { remembered } from '#core/base';
+import { type Pair, parseTomlText, remembered } from '#core/base';
+import { clusterErrors } from '#core/check';
 import type { Cluster, Plan } from '#core/input';
+import { unreadFiles, type Workspace } from '#core/workspace';
 
 /** The number of answers that a cache of the side bar keeps. With fewer than it has clusters, each showing starts anew. */
 export const keptClusters = 64;
@@ -8,6 +10,29 @@ export const keptClusters = 64;
 export function answerCacheKey(cluster: Cluster, plan: Plan | undefined, request: object): string {
   return `${jsonWithoutPlaces(request)} ${cachedJsonOf(cluster)} ${plan && cachedJsonOf(plan)}`;
 }
+
+/** Returns the key of all clusters of a workspace. */
+export function clustersKey({ clusters, plans }: Workspace, request: object): string {
+  return clusters.map((cluster) => answerCacheKey(cluster, plans.get(cluster), request)).join('\n');
+}
+
+/** Returns the key of an answer that also depends on errors and on unread files. A wrong log level can be such an error. */
+export function checkedCacheKey(cluster: Cluster, workspace: Workspace, request: object): string {
+  const faults = [...clusterErrors(cluster, workspace), ...unreadFiles(cluster, workspace)];
+  return answerCacheKey(cluster, workspace.plans.get(cluster), [request, faults.map(({ code }) => code)]);
+}
+
+/** The settings that only the rules read. Every other setting counts, also an unknown one. */
+const settingsWithoutEffect: ReadonlySet<string> = new Set([
+  'log-level',
+  'log.level',
+  'log.format',
+  'log.enable-timestamp',
+  'log.slow-threshold',
+  'log.expensive-threshold',
+  'logger.level',
+  'instance.tidb_slow_log_threshold',
+]);
 
 const cachedJsonOf = remembered(jsonWithoutPlaces);
 
@@ -24,8 +49,20 @@ function contentOf(value: unknown): unknown {
   if (typeof value !== 'object' || value === null || !('block' in value)) return value;
   // The cases are a scalar, a map, a key-value pair, a list and an alias.
   if ('text' in value) return value.text;
-  if ('pairs' in value) return value.pairs;
+  if ('pairs' in value) return entriesOf(value.pairs as readonly Pair[]);
   if ('key' in value && 'value' in value) return [value.key, value.value];
   if ('items' in value) return value.items;
   return 'target' in value ? contentOf(value.target) : undefined;
+}
+
+/** Returns the keys and values of a map that an answer may read. `parent` is the map's own key. */
+function entriesOf(pairs: readonly Pair[], parent = ''): unknown[] {
+  return pairs.flatMap(({ key, value }) => {
+    const name = key.kind === 'scalar' ? key.text : '';
+    if (settingsWithoutEffect.has(name) || settingsWithoutEffect.has(`${parent}.${name}`)) return [];
+    // A manifest has its settings, and their comments, in a string of TOML.
+    const toml = name === 'config' && value?.kind === 'scalar' ? parseTomlText(value.text) : undefined;
+    const content = toml?.problems.length === 0 ? toml.root : value;
+    return [[key, content?.kind === 'map' ? entriesOf(content.pairs, name) : content]];
+  });
 }

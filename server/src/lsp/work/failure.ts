@@ -15,7 +15,7 @@ import { analyseFile, unanswerable } from '#core/workspace';
 import type { Run } from '../../protocol/requests';
 import { withoutCommandLineAdvice } from '../../report/sentences';
 import { messages } from '../messages';
-import { answerCacheKey } from './cache-key';
+import { checkedCacheKey } from './cache-key';
 import { clustersOfDocument } from './document-clusters';
 import type { JobParams } from './job-params';
 import { LruCache } from './lru-cache';
@@ -66,13 +66,16 @@ export function* failure(
       continue;
     }
     const plan = analysis.plans.get(cluster);
-    const answer = yield* simulationCache.getOrCompute(answerCacheKey(cluster, plan, request), function* () {
-      const steps = function* () {
-        const script = scriptOf(describeCluster(cluster, plan), plan, request);
-        return script.ok ? yield* simulatingScript({ ...script.result, regions }, language) : script;
-      };
-      return toAnswer(yield* simulatingOn(analysis, cluster, language, steps()), language);
-    });
+    const answer = yield* simulationCache.getOrCompute(
+      checkedCacheKey(cluster, analysis, request),
+      function* () {
+        const steps = function* () {
+          const script = scriptOf(describeCluster(cluster, plan), plan, request);
+          return script.ok ? yield* simulatingScript({ ...script.result, regions }, language) : script;
+        };
+        return toAnswer(yield* simulatingOn(analysis, cluster, language, steps()), language);
+      },
+    );
     if ('played' in answer) return { ...answer, cluster: clusterId(cluster) };
     firstProblem ??= answer;
   }

@@ -5,8 +5,8 @@ import type { OpenDocument } from '../documents/document';
 import type { Host, Thread } from '../host';
 import type { JobAnswerOf, JobName, JobParamsOf } from './jobs';
 import type { FromWorker, SentFile } from './messages';
-import { startJob } from './program';
-import { type OnProgress, runInSlices } from './slices';
+import { WorkerProgram } from './program';
+import type { OnProgress } from './slices';
 
 /** The idle time after which the worker is stopped to free its memory. */
 const maxIdleMs = 5 * 60_000;
@@ -93,11 +93,7 @@ export class JobRunner {
    * again.
    */
   private dispatch(id: number, request: JobRequest<JobName>): void {
-    this.thread ??= this.start();
-    if (this.thread === undefined) {
-      this.runOnThisThread(id, request).catch((error: unknown) => this.takePending(id)?.fail(toError(error)));
-      return;
-    }
+    this.thread ??= this.start() ?? this.startOnThisThread();
     const { job, params, document } = request;
     const files = document.inputFiles.map(
       ({ text, ...file }): SentFile => (this.sentTexts.get(file.path) === text ? file : { ...file, text }),
@@ -171,21 +167,10 @@ export class JobRunner {
     return pendingJob;
   }
 
-  /** Runs a job on the server's own thread, in time slices. */
-  private async runOnThisThread(
-    id: number,
-    { job, params, document, onProgress, onPartial }: JobRequest<JobName>,
-  ): Promise<void> {
-    const { latestReading } = document;
-    if (latestReading === undefined) return this.takePending(id)?.settle(undefined);
-    const answer = await runInSlices(
-      this.host,
-      startJob(job, latestReading.analysis, params),
-      () => !this.pendingJobs.has(id),
-      (share, headline) => onProgress?.(share, headline),
-      onPartial,
-    );
-    this.takePending(id)?.settle(answer);
+  /** Runs the worker's program on the server's own thread, in time slices. */
+  private startOnThisThread(): Thread {
+    const program = new WorkerProgram(this.host, (message) => this.handleMessage(message));
+    return { post: (message) => program.handleMessage(message), end: () => {} };
   }
 }
 
@@ -196,8 +181,4 @@ export class JobRunner {
 function replacementKey({ job, params, document, purpose }: JobRequest<JobName>): string {
   const scope = ['cluster' in params && params.cluster, 'question' in params && params.question];
   return JSON.stringify([job, document.uri, scope, purpose]);
-}
-
-function toError(error: unknown): Error {
-  return error instanceof Error ? error : new Error(String(error));
 }

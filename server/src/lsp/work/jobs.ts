@@ -1,4 +1,3 @@
-import { acceptedOrders } from './accepted-orders';
 import { change, difference } from './change';
 import { costs, design } from './design';
 import { designTab, editProblems } from './design-tab';
@@ -6,17 +5,19 @@ import { failure } from './failure';
 import { editHint } from './hints/edit-hint';
 import { findingLoss } from './hints/finding-loss';
 import { storeHints } from './hints/store-hints';
-import { holdings } from './holdings';
 import { lossVerdict } from './loss-verdict';
 import { plan } from './plan';
 import { proposalChanges } from './proposal/changes';
 import { editForm } from './proposal/edit-form';
 import { report, savedReport } from './report';
+import { buttonChanges } from './sizing/button-changes';
+import { lensEffect, sizeHover, sizeRows } from './sizing/size-rows';
+import { slowRules } from './sizing/slow-rules';
 import { survival } from './survival';
 import { takeDowns } from './take-downs';
 import { tree } from './tree';
 import { verdict } from './verdict';
-import { purchaseRequestText, remedies, savings, whatIf } from './what-if';
+import { purchaseRequestText, remedies, whatIf } from './what-if';
 
 /**
  * The background jobs: all tasks of the language server that may take more than 50 ms. They run on the worker thread
@@ -39,9 +40,11 @@ export const jobs = {
   storeHints,
   design,
   costs,
-  acceptedOrders,
-  holdings,
-  savings,
+  sizeRows,
+  sizeHover,
+  lensEffect,
+  slowRules,
+  buttonChanges,
   tree,
   whatIf,
   remedies,

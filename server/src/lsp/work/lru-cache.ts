@@ -29,6 +29,10 @@ export class LruCache<T> {
     }
   }
 
+  has(key: string): boolean {
+    return this.answers.has(key);
+  }
+
   private storeAsNewest(key: string, answer: T): T {
     this.answers.delete(key);
     this.answers.set(key, answer);

@@ -10,11 +10,12 @@ import {
   formatOutcome,
   formatShortOutcome,
   hasSameCause,
+  type SizeResult,
   statusMarks,
 } from '#core/model';
 import { inlineMarkdown, sizeSummary, summaryMarkdown } from '#core/present';
 import type { ReportTab } from '../../protocol/requests';
-import { answerCacheKey } from './cache-key';
+import { answerCacheKey, checkedCacheKey } from './cache-key';
 import { clustersOfDocument } from './document-clusters';
 import type { JobParams } from './job-params';
 import { type LensAnswer, refusalLensAnswer } from './lens-answer';
@@ -34,6 +35,8 @@ export interface ObjectiveAnswer extends LensAnswer {
   readonly fail?: string;
 }
 
+const sizeCache = new LruCache<SizeResult>(2);
+const survivalCache = new LruCache<AnswerOutcome>(2);
 const judgementCache = new LruCache<readonly NamedObjectiveJudgement[]>(8);
 
 /** Returns the answer for a lens of a plan, or undefined if there is no such cluster, plan or objective. */
@@ -66,11 +69,14 @@ export function* plan(
     };
   };
   if (question === 'needs') {
-    const answer = yield* withProportionateHeadline(
-      yield* withSaving(sizeDescribed(cluster, clusterPlan, language), cluster, analysis, { language }),
-      cluster,
-      analysis,
-      { language },
+    const answer = yield* sizeCache.getOrCompute(
+      checkedCacheKey(cluster, analysis, { language }),
+      function* () {
+        const size = yield* withSaving(sizeDescribed(cluster, clusterPlan, language), cluster, analysis, {
+          language,
+        });
+        return yield* withProportionateHeadline(size, cluster, analysis, { language });
+      },
     );
     const { outcome } = answer;
     const summary = sizeSummary(withErrors(answer, cluster, analysis, language), { language });
@@ -90,7 +96,9 @@ export function* plan(
   const verdict = objectiveVerdict(
     description,
     judgement,
-    yield* survivalOutcome(description, language),
+    yield* survivalCache.getOrCompute(answerCacheKey(cluster, clusterPlan, { language }), () =>
+      survivalOutcome(description, language),
+    ),
     language,
   );
   const fail = question === 'rto' && verdict.topic === 'failures' ? judgement.failure : undefined;

@@ -5,6 +5,15 @@ import { type JobName, type JobParamsOf, jobs } from './jobs';
 import type { FromWorker, JobMessage, ToWorker } from './messages';
 import { runInSlices } from './slices';
 
+type Rules = 'all' | 'quick';
+
+/** The rules whose findings a job reads. All other jobs skip the rules. */
+const rulesByJob: Partial<Record<JobName, Rules>> = {
+  report: 'all',
+  buttonChanges: 'all',
+  findingLoss: 'quick',
+};
+
 /** A cached analysis with its inputs: the texts of the files, and a key for everything else. */
 interface CachedAnalysis {
   readonly key: string;
@@ -23,8 +32,8 @@ export class WorkerProgram {
   private texts: ReadonlyMap<string, string> = new Map();
   /** The most recent analysis, whose unchanged blocks the next one reuses. */
   private previous: Analysis | undefined;
-  /** The last analysis with the rules (key `true`) and without them (`false`). Each is reused while no file changes. */
-  private readonly analysisCache = new Map<boolean, CachedAnalysis>();
+  /** The last analysis for each choice of rules. Each is reused while no file changes. */
+  private readonly analysisCache = new Map<Rules | undefined, CachedAnalysis>();
 
   constructor(
     private readonly host: Pick<Host, 'defer' | 'nowMs'>,
@@ -68,27 +77,29 @@ export class WorkerProgram {
       (file): InputFile => ({ ...file, text: file.text ?? this.texts.get(file.path) ?? '' }),
     );
     this.texts = new Map(inputFiles.map(({ path, text }) => [path, text]));
-    // Only these jobs need the findings, so the others skip the rules.
-    const withRules = job === 'report' || job === 'findingLoss';
+    const rules = rulesByJob[job];
     const key = JSON.stringify([today, files.map(({ text: _, ...file }) => file)]);
-    const cachedEntry = this.analysisCache.get(withRules);
+    const cachedEntry = this.analysisCache.get(rules);
     if (cachedEntry?.key === key && inputFiles.every(({ text }, index) => text === cachedEntry.texts[index]))
       return cachedEntry.analysis;
     const { previous } = this;
+    // A new analysis moves the blocks that it shares with those of other texts, so an undo must not bring them back.
+    for (const [choice, { texts }] of this.analysisCache)
+      if (inputFiles.some(({ text }, index) => text !== texts[index])) this.analysisCache.delete(choice);
     const analysis = analyse(inputFiles, {
       language: 'en',
       today,
       ...(previous === undefined ? {} : { previous }),
-      ...(withRules ? {} : { withoutRules: true as const }),
+      ...(rules ? { withoutSamples: rules === 'quick' } : { withoutRules: true as const }),
     });
-    this.analysisCache.set(withRules, { key, texts: inputFiles.map(({ text }) => text), analysis });
+    this.analysisCache.set(rules, { key, texts: inputFiles.map(({ text }) => text), analysis });
     this.previous = analysis;
     return analysis;
   }
 }
 
 /** Starts the job with this name, and returns its generator. */
-export function startJob<W extends JobName>(
+function startJob<W extends JobName>(
   job: W,
   analysis: Analysis,
   params: JobParamsOf<W>,

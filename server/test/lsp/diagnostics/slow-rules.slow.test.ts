@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { filesOf, usual } from '../../../../core/test/answers/agreement/realistic';
+import { zoned } from '../../../../core/test/cluster-of';
 import { LanguageClient } from '../language-client';
 
 const hasFinding = ({ code }: { code?: unknown }) => code === 'resources/no-room-after-loss';
@@ -24,15 +25,36 @@ async function openAndType(client: LanguageClient): Promise<string> {
 }
 
 describe('language server: the rules that need a sample', () => {
-  it('are left out during typing if the cluster has a policy', async () => {
-    const client = await LanguageClient.ready({ files: new Map(), isClockStopped: true });
-    assert.ok(!(await client.diagnostics(await openAndType(client))).some(hasFinding));
+  it('keep their underline during typing, on the line to which it has moved', async () => {
+    const client = await LanguageClient.ready({ files: new Map() });
+    const uri = await openAndType(client);
+    const lineOf = async () => (await client.diagnostics(uri)).find(hasFinding)?.range.start.line ?? -1;
+    const line = await lineOf();
+    client.edit(uri, 'tikv_servers', '\n\ntikv_servers');
+    assert.equal(await lineOf(), line + 2);
     await client.stop();
   });
 
-  it('run after a pause in typing', async () => {
+  it('withdraw it after a pause, if the edit has ended its cause', async () => {
     const client = await LanguageClient.ready({ files: new Map() });
-    await untilFinding(client, await openAndType(client), 2);
+    const uri = await openAndType(client);
+    const planUri = uri.replace('.yaml', '.plan.yaml');
+    await client.diagnostics(uri);
+    client.edit(planUri, client.text(planUri), 'version: v8.5.0\n');
+    await client.until(() =>
+      client.published.find(
+        (one) => one.uri === uri && one.version === 2 && !one.diagnostics.some(hasFinding),
+      ),
+    );
+    await client.stop();
+  });
+
+  it('report an outage that only a comment shows', async () => {
+    const client = await LanguageClient.ready();
+    const uri = client.open(
+      zoned(3, 1).replaceAll(/(10\.0\.[12]\.1)(\n +config)/g, '$1 # regionwise: state=Down$2'),
+    );
+    assert.ok((await client.pull(uri)).items.some(({ code }) => code === 'state/offline-now'));
     await client.stop();
   });
 });

@@ -63,17 +63,22 @@ describe('language server: the lenses of a cluster without a plan', () => {
     );
   });
 
-  it('gets what a very large cluster holds from the worker', async () => {
-    const uri = open({ counts: { ...counts, tikv: 210, tiflash: 0 } });
-    const isHolding = (title: string) => title.startsWith('Fits');
-    let titles = await titlesOf(uri);
-    assert.equal(titles.find(isHolding), undefined);
-    while (!titles.some(isHolding)) titles = await titlesOf(uri);
-    // 209 stores × 1.5 TB × 79 %.
-    assert.match(
-      (await commandsOf(uri)).find(({ title }) => isHolding(title))?.tooltip ?? '',
-      /247 TB on disk/,
+  it('first gets the quick lenses of a very large cluster, and what it holds after a refresh', async () => {
+    const editor = await LanguageClient.ready({
+      capabilities: { workspace: { codeLens: { refreshSupport: true } } },
+    });
+    const refreshed = new Promise<void>((resolve) =>
+      editor.connection.onRequest('workspace/codeLens/refresh', () => resolve()),
     );
+    const uri = editor.open(
+      bareFilesOf({ ...usualBare, counts: { ...counts, tikv: 210, tiflash: 0 } })[0]?.text ?? '',
+    );
+    const lenses = async () => JSON.stringify(await editor.ask('textDocument/codeLens', uri));
+    assert.doesNotMatch(await lenses(), /Fits/);
+    await refreshed;
+    // 209 stores × 1.5 TB × 79 %.
+    assert.match(await lenses(), /Fits.*247 TB on disk/);
+    await editor.stop();
   });
 
   it('asks for larger disks as size does, in place of dozens of nodes', async () => {

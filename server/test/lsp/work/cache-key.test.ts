@@ -6,6 +6,7 @@ import { answerCacheKey } from '../../../src/lsp/work/cache-key';
 const topology = `server_configs:
   pd:
     schedule.max-store-down-time: 30m
+    log: { level: info, file.max-days: 3 }
   tikv:
     raftstore: { raft-election-timeout-ticks: 10 }
     rocksdb.defaultcf.compression-per-level: [lz4, zstd]
@@ -26,6 +27,10 @@ function basis(text: string): string {
 describe('an answer that the server has kept', () => {
   const edits = [
     ['a comment', 'pd_servers:', '# PD\npd_servers:', true],
+    ['a log level', '  tikv:\n', '  tikv:\n    log.level: warn\n', true],
+    ['a nested log level', 'level: info', 'level: warn', true],
+    ['the number of log files', 'max-days: 3', 'max-days: 4', false],
+    ['a setting that nobody knows', '  tikv:\n', '  tikv:\n    log.colour: red\n', false],
     ['a setting of PD', '30m', '10m', false],
     ['a nested setting', 'ticks: 10', 'ticks: 20', false],
     ['an item of a list', 'zstd', 'lz4', false],
@@ -36,4 +41,14 @@ describe('an answer that the server has kept', () => {
       assert.equal(basis(topology.replace(from, to)) === basis(topology), holds);
     });
   }
+
+  const manifest = (toml: string) =>
+    `apiVersion: pingcap.com/v1alpha1\nkind: TidbCluster\nmetadata: { name: a }\nspec:\n  pd: { replicas: 3 }\n  tikv:\n    replicas: 3\n    config: |\n      [log]\n      ${toml}\n`;
+  for (const [toml, holds] of [
+    ['level = "warn" # less noise', true],
+    ['file.max-days = 4', false],
+  ] as const)
+    it(`${holds ? 'is reused' : 'is recomputed'} after ${toml} in a manifest`, () => {
+      assert.equal(basis(manifest(toml)) === basis(manifest('level = "info"')), holds);
+    });
 });

@@ -49,7 +49,7 @@ class Place {
 
   play(text: string, fail = 'zone=z1', token = CancellationToken.None) {
     const document = new OpenDocument('file:///topology.yaml', 'topology.yaml', 'yaml', 1, text, 0);
-    document.reading([], { nowMs: 0, governed: new Map(), today: '2027-06-30' });
+    document.reading([], { governed: new Map(), today: '2027-06-30' });
     const asked = { path: document.path, language: 'en', fail, seed: 1 } as const;
     return this.work.run({ job: 'failure', params: asked, document, token });
   }

@@ -4,7 +4,7 @@ import { type Cluster, clusterId, standInsOf } from '#core/input';
 import { analyseFile, isPlanName } from '#core/workspace';
 import type { ReportActionAnswer } from '../../../protocol/report-action';
 import type { EditedFile, Rollout, WhatIfAction } from '../../../protocol/what-if';
-import type { Reading } from '../../documents/document';
+import { isSameInput } from '../../documents/document';
 import { validateWhatIf } from '../what-if';
 import { keepAction, withoutApplied } from './alternatives';
 import { pageAction } from './keep';
@@ -72,13 +72,6 @@ export async function whatIfAction(
 export function rolloutOf(target: ActionTarget, cluster: Cluster, changes: readonly FileChange[]): Rollout {
   target.document.beforeApply ??= target.document.inputFiles;
   return editedFilesOf(target, cluster, changes);
-}
-
-function isSameInput({ analysis: one }: Reading, { analysis: other }: Reading): boolean {
-  return (
-    one.files.length === other.files.length &&
-    one.files.every(({ parsed }, index) => parsed.text === other.files[index]?.parsed.text)
-  );
 }
 
 function editedFilesOf(

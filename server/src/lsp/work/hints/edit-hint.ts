@@ -5,6 +5,7 @@ import { type EditEffect, editEffect } from '#core/commands';
 import { clusterId } from '#core/input';
 import { type InputFile, type OpenedCluster, openWorkspace, unanswerable } from '#core/workspace';
 import { fileHasSyntaxError } from '../../documents/syntax-error';
+import { checkedCacheKey } from '../cache-key';
 import { clustersOfDocument } from '../document-clusters';
 import type { JobParams } from '../job-params';
 
@@ -71,6 +72,11 @@ function* newEffect({ earlierText, text, ...sides }: EditHintParams): Generator<
     }
     return effects;
   }
+  const meaningOf = (ownText: string) =>
+    clustersIn([{ ...baseline, text: ownText }, ...withoutDumps], path)
+      .map(({ cluster, workspace }) => checkedCacheKey(cluster, workspace, {}))
+      .join();
+  if (meaningOf(earlierText) === meaningOf(text)) return null;
   const earlier = cache.known.get(earlierText) ?? (yield* effectsOf(earlierText));
   const now = cache.known.get(text) ?? (yield* effectsOf(text));
   cache.known = new Map([

@@ -4,16 +4,22 @@ import { symptomsOf } from '#core/answers';
 import type { Analysis } from '#core/check';
 import { type SymptomHint, symptomHint } from '#core/present';
 import { unanswerable } from '#core/workspace';
+import { clustersKey } from '../cache-key';
 import { clustersOfDocument } from '../document-clusters';
 import type { JobParams } from '../job-params';
+import { LruCache } from '../lru-cache';
+
+const hintCache = new LruCache<SymptomHint[]>(4);
 
 export function* storeHints(
   analysis: Analysis,
   { path, language }: JobParams,
 ): Generator<unknown, SymptomHint[]> {
-  yield;
-  return clustersOfDocument(analysis, path)
-    .filter((cluster) => !cluster.fragment && unanswerable(cluster, analysis) === undefined)
-    .flatMap((cluster) => symptomsOf(cluster, analysis.plans.get(cluster), language))
-    .map((symptom) => symptomHint(symptom, language));
+  return yield* hintCache.getOrCompute(clustersKey(analysis, { path, language }), function* () {
+    yield;
+    return clustersOfDocument(analysis, path)
+      .filter((cluster) => !cluster.fragment && unanswerable(cluster, analysis) === undefined)
+      .flatMap((cluster) => symptomsOf(cluster, analysis.plans.get(cluster), language))
+      .map((symptom) => symptomHint(symptom, language));
+  });
 }

@@ -30,7 +30,7 @@ export function* proposalChanges(
 }
 
 /** Returns the change without its links into the parsed file, which would be copied to the other thread with it. */
-function detached(change: FileChange): FileChange {
+export function detached(change: FileChange): FileChange {
   const block = { path: change.path, text: change.before, start: 0 };
   return {
     ...change,

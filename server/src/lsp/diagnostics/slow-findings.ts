@@ -1,0 +1,45 @@
+import type { CodeActionParams } from 'vscode-languageserver';
+import { toRange, touches } from '../convert';
+import type { OpenDocument, Reading } from '../documents/document';
+import { inTurn } from '../idle-answer';
+import { languageOf, type Session } from '../session';
+
+/** Returns the document's latest reading, once the worker has added the findings of the slow rules. */
+export function completeReading(session: Session, document: OpenDocument): Promise<Reading> {
+  return inTurn(
+    session,
+    document,
+    'slowRules',
+    ({ pending }) => pending === undefined,
+    async (reading) => {
+      const known = reading.pending?.carried;
+      const params = {
+        path: document.path,
+        language: languageOf(session, document.uri),
+        knownKey: known?.key,
+      };
+      const answer = await session.jobRunner.run({ job: 'slowRules', params, document });
+      // Without an answer, the worker has ended, and the user has been told.
+      document.complete(reading, answer?.key, answer ? (answer.findings ?? known?.findings ?? []) : []);
+    },
+  );
+}
+
+/**
+ * Returns true if the actions at a range must wait for the slow rules. They do not wait where only the quick rules
+ * have a finding, because the fix of a label must come at once.
+ */
+export function mayHaveSlowFix(
+  { documents }: Session,
+  document: OpenDocument,
+  { range }: CodeActionParams,
+): boolean {
+  const { pending, findings, lines } = documents.read(document);
+  const countIn = (list: Reading['findings'] = []) =>
+    list.filter(({ at }) => touches(toRange(at, lines), range)).length;
+  const quickCount = countIn(pending?.quick.byFile.get(document.path));
+  const isAtSection = pending?.quick.clusters.some(({ sections }) =>
+    sections.some(({ key }) => key.block.path === document.path && touches(toRange(key, lines), range)),
+  );
+  return pending !== undefined && (isAtSection || quickCount === 0 || countIn(findings) > quickCount);
+}

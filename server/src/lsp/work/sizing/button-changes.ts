@@ -1,0 +1,38 @@
+/** The background job behind the report's buttons that apply a fix or add nodes. */
+
+import { type FileChange, render } from '#core/base';
+import { type Analysis, checkFixes, toFindingResult, withFindingsOf } from '#core/check';
+import { orderFix } from '#core/commands';
+import { clusterId } from '#core/input';
+import type { FixAction, OrderAction } from '../../../protocol/report-action';
+import { editsDigest, fixDigest } from '../../../report/acts/fix-digest';
+import type { JobParams } from '../job-params';
+
+/** Returns the button's changes, or none unless the files still produce exactly the edits whose hash is its `digest`. */
+// This job never yields, because during a pause, another job could change the offsets of the places.
+export function* buttonChanges(
+  analysis: Analysis,
+  {
+    action,
+    cluster: id,
+  }: JobParams & { readonly action: FixAction | OrderAction; readonly cluster: string | undefined },
+): Generator<unknown, readonly FileChange[]> {
+  if (action.kind === 'fix') return fixChanges(withFindingsOf(new Set([action.path]), analysis), action);
+  const cluster = analysis.clusters.find((one) => clusterId(one) === id);
+  const order = cluster && orderFix(cluster, analysis);
+  return order && editsDigest(order.fix) === action.digest ? order.changes : [];
+}
+
+function fixChanges(analysis: Analysis, { path, code, digest }: FixAction): readonly FileChange[] {
+  const findings = (analysis.byFile.get(path) ?? []).filter((finding) => finding.code === code);
+  for (const finding of findings) {
+    const result = toFindingResult(finding, analysis);
+    // The digest was computed from the fix's rendered form. Find that form first, then look up the original fix by its
+    // title.
+    const matchingFix = result.fixes.find((renderedFix) => fixDigest(result, renderedFix) === digest);
+    const fix = finding.fixes.find(({ title }) => render(title, analysis.language) === matchingFix?.title);
+    const checked = fix && checkFixes([{ finding, fix }], analysis);
+    if (checked?.ok) return checked.result;
+  }
+  return [];
+}
