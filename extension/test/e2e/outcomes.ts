@@ -29,10 +29,10 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
   });
 
   await tally.step(
-    'the headline and the drawing are visible without scrolling, and axe finds no violations',
+    'the headline, the steps and the table are visible without scrolling, and axe finds no violations',
     async () => {
       const report = workbench.webview();
-      for (const part of ['.panel.open .verdict', '.simulation .cards']) {
+      for (const part of ['.panel.open .verdict', '.course', '.regions']) {
         await report.locator(part).waitFor();
         const isSeen = await report.locator(part).evaluate((element) => {
           const { top, bottom } = element.getBoundingClientRect();

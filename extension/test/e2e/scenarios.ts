@@ -34,6 +34,8 @@ export async function scenarios(workbench: Workbench, editor: Editor, tally: Tal
     );
     await workbench.pick('full-disk.scenario.yaml', () => workbench.screenshot('scenario-choice'));
     await waitForHeading('Scenario full-disk');
+    const lastStep = workbench.webview().locator('.course [data-step]').last();
+    await workbench.clickUntil(lastStep, lastStep.and(workbench.webview().locator('[aria-current=true]')));
     await waitForLineMark(workbench, '10.30.1.12', /full disk for 30 min/);
     await workbench.clickUntil(
       workbench.webview().getByRole('button', { name: 'Compare with…' }),

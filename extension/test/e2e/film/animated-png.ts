@@ -1,6 +1,6 @@
 /** Joins screenshots into an animated PNG (APNG). A viewer without animation shows the first frame. */
 
-import { crc32, deflateSync, inflateSync } from 'node:zlib';
+import { crc32 } from 'node:zlib';
 
 export interface Frame {
   readonly png: Buffer;
@@ -18,7 +18,7 @@ export function animatedPng(frames: readonly Frame[]): Buffer {
   const chunks = frames.flatMap(({ png, ms }, index) => {
     if (!dataOf(png, 'IHDR').equals(header))
       throw new Error(`Frame ${index} has another size or colour type.`);
-    const pixels = deflateSync(inflateSync(dataOf(png, 'IDAT')), { level: 9 });
+    const pixels = dataOf(png, 'IDAT');
     const [size, offset, delay] = [header.subarray(0, 8), words(0, 0), words(ms * 0x10000 + 1000)];
     return [
       chunk('fcTL', words(sequence++), size, offset, delay, Buffer.of(0, 0)),

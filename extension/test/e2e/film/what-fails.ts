@@ -7,6 +7,9 @@ import { waitForLineMark } from '../outcomes';
 import type { Workbench } from '../workbench';
 import { animatedPng, type Frame } from './animated-png';
 
+/** The part of the window that the animation shows: the file and the report. */
+const clip = { x: 48, y: 35, width: 1392, height: 700 };
+
 /**
  * Tests the way from a finding to its failure, and from its fix to the same failure survived. The marks on the lines
  * must follow the steps. The walk also records the animation of the README.
@@ -18,15 +21,16 @@ export async function whatFails(workbench: Workbench, editor: Editor, tally: Tal
   const report = workbench.webview();
   const headline = (words: string) =>
     report.locator('main:not([data-stale]) .panel.open .verdict', { hasText: words });
+  const toggleSideBar = () => workbench.runCommand('View: Toggle Primary Side Bar Visibility');
   const [lost, survivor] = ['10.1.1.11', '10.1.2.11'];
 
   const frames: Frame[] = [];
   const record = async (ms: number) => {
     const path = `out/screenshots/what-fails-${frames.length}.png`;
-    frames.push({ ms, png: await page.locator('.part.editor').screenshot({ path }) });
+    frames.push({ ms, png: await page.screenshot({ path, clip }) });
   };
   const choose = async (title: string) => {
-    await workbench.goTo(11, 20);
+    await workbench.goTo(11, 6);
     const action = page.locator('.action-widget .monaco-list-row', { hasText: title }).first();
     await workbench.repeatUntil(async () => {
       for (const key of ['Escape', 'Control+.']) await page.keyboard.press(key);
@@ -35,17 +39,18 @@ export async function whatFails(workbench: Workbench, editor: Editor, tally: Tal
     await record(2500);
     await page.keyboard.press('Enter');
   };
-  const showStep = async (name: string, ofLost: RegExp, ofSurvivor: RegExp, ms: number) => {
+  const showStep = async (name: string, ofLost: RegExp, ofSurvivor: RegExp, ms?: number) => {
     const button = report.locator('.course [data-step]', { hasText: name });
     await workbench.clickUntil(button, button.and(report.locator('[aria-current=true]')));
     await waitForLineMark(workbench, lost, ofLost);
     await waitForLineMark(workbench, survivor, ofSurvivor);
-    await record(ms);
+    if (ms !== undefined) await record(ms);
   };
 
   await tally.step('a misspelt location-label shows the failure that takes data offline', async () => {
     await workbench.closeAll();
     await workbench.openFile('shop/topology.yaml');
+    await toggleSideBar();
     await workbench.runCommand('Regionwise: Show Report');
     await headline('Losing one zone').waitFor();
     await workbench.lenses(/destroys\sdata/);
@@ -64,8 +69,7 @@ export async function whatFails(workbench: Workbench, editor: Editor, tally: Tal
       await headline('Survives the loss of zone z1').waitFor();
       await drawnHint(workbench, 'survives');
       await workbench.lenses(/✓\sSimulated/);
-      await showStep('Before', /^$/, /^$/, 1500);
-      await showStep('z1 fails', /^✕ down$/, /^$/, 1500);
+      await showStep('z1 fails', /^✕ down$/, /^$/, 2500);
       // Six stores take over from nine, so each has about half as much again.
       await showStep('New leaders', /^✕ down$/, /^↑ leaders 11 % → 1[5-8] %$/, 2500);
       await showStep('Repaired', /^✕ down$/, /^↑ disk 34 % → 5[0-2] %$/, 4000);
@@ -74,12 +78,13 @@ export async function whatFails(workbench: Workbench, editor: Editor, tally: Tal
   );
 
   await tally.step('the marks return to the end of the run when the report closes', async () => {
-    await showStep('Before', /^$/, /^$/, 0);
+    await showStep('Before', /^$/, /^$/);
     await workbench.tab(/report · topology\.yaml/).click({ button: 'middle' });
     await waitForLineMark(workbench, survivor, /disk/);
     await workbench.save();
     await workbench.clearSimulations();
     await workbench.closeAll();
+    await toggleSideBar();
     rmSync(folder, { recursive: true });
   });
 }
