@@ -48,7 +48,10 @@ export function simulationSection(result: SimulateResult, cluster: ClusterReport
   const { outcome, explanation, figures, notes, next, sections } = summary;
   const troubles = notes.filter(({ status }) => status === 'failed' || status === 'warning');
   const otherNotes = notes.filter((note) => !troubles.includes(note));
-  const advice = html`${nestedList(otherNotes, view, 'notes')}${nextSteps(next, view)}${chipRows(view).shown}`;
+  const advice = {
+    notes: nestedList(otherNotes, view, 'notes'),
+    next: html`${nextSteps(next, view)}${chipRows(view).shown}`,
+  };
   const items = figures.map(({ label, ...value }) => ({
     ...value,
     text: label + punctuation(language).colon + value.text,

@@ -44,10 +44,15 @@ interface RunCurve extends Curve {
 }
 
 /**
- * Returns the parts at the most telling step, so that they need no script. `advice` goes below the table, or below the
+ * Returns the parts at the most telling step, so that they need no script. `next` goes below the table, or below the
  * pictures if there is no table.
  */
-export function timeline(result: SimulateResult, today: ClusterReport, advice: Markup, view: View): Markup {
+export function timeline(
+  result: SimulateResult,
+  today: ClusterReport,
+  { notes, next }: Readonly<Record<'notes' | 'next', Markup | undefined>>,
+  view: View,
+): Markup {
   const { language } = view;
   const { scenario = '', failure, steps, writes } = result;
   // A scenario that adds nodes has its own picture, which includes them.
@@ -71,7 +76,7 @@ export function timeline(result: SimulateResult, today: ClusterReport, advice: M
       : isAboutDisks
         ? [chart, picture, written]
         : [written, chart, picture];
-  return html`<div class="timeline${writes && ' written'}" data-moments="${JSON.stringify(moments)}" data-opening="${times.indexOf(opening.tMs)}">${stepRow(result, opening, language)}${table ? [table, advice, pictures] : [pictures, advice]}</div>`;
+  return html`<div class="timeline${writes && ' written'}" data-moments="${JSON.stringify(moments)}" data-opening="${times.indexOf(opening.tMs)}">${stepRow(result, opening, language)}${table}${notes}${table ? [next, pictures] : [pictures, next]}</div>`;
 }
 
 /**

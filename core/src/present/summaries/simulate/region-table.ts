@@ -99,7 +99,7 @@ export function regionTable(result: SimulateResult, tMs: number, language: Langu
   const used = new Set(
     examples.flatMap(({ states }) => states.flatMap(({ stores, down }) => [...stores, ...down])),
   );
-  const tikv = result.stores.flatMap((store, index) => (store.role === 'tikv' ? { ...store, index } : []));
+  const tikv = result.stores.flatMap((store, index) => (store.role === 'tikv' ? { index, ...store } : []));
   const shown = tikv.length > maxStores ? tikv.filter(({ address }) => used.has(address)) : tikv;
   const failed = idsIn(absences, 'failed', tMs);
   const shorten = shortenerOf(shown.map(({ address, name = address }) => name));
