@@ -25,7 +25,8 @@ export function answerOverall(
   const { domains, circumstances } = hypothesis;
   const origin = originOf(hypothesis);
   const afterRepair = aftermathIfRepaired(hypothesis);
-  const rawCensus = afterRepair?.census ?? withOutageShare(hypothesis, origin, censusNow(hypothesis, origin));
+  const rawCensus =
+    afterRepair?.census ?? withOutageShare(hypothesis, origin, censusNow(hypothesis, origin, index));
   // Sampled Regions are numbered from 1, so their ids must be mapped back to those of the dump.
   const isSampled = afterRepair !== undefined || origin === 'made';
   const census = isSampled ? withDumpedExampleIds(hypothesis, rawCensus) : rawCensus;
@@ -67,10 +68,12 @@ function aftermathIfRepaired(hypothesis: Hypothesis): Aftermath | undefined {
   );
 }
 
-function censusNow(hypothesis: Hypothesis, origin: RegionSource): Census {
+function censusNow(hypothesis: Hypothesis, origin: RegionSource, index: RegionIndex | undefined): Census {
   const { cluster, circumstances } = hypothesis;
   const weight = origin === 'made' ? hypothesis.layout.weight : 1;
-  return censusOf(regionsWithNeeds(cluster.view, regionsNow(hypothesis, origin), circumstances), weight);
+  // The index already has the dump's Regions, which are slow to read again.
+  const regions = index && origin !== 'made' ? index.regions : regionsNow(hypothesis, origin);
+  return censusOf(regionsWithNeeds(cluster.view, regions, circumstances), weight);
 }
 
 /**

@@ -45,7 +45,7 @@ const peer = fc.record(
 const region = fc.record(
   {
     id: fc.nat(30),
-    start_key: fc.constantFrom('', '7480', 'a "quoted" \\ key', 'ключ'),
+    start_key: fc.constantFrom('', '7480', 'a "quoted" \\ key', 'ключ', '{', '}', '}{'),
     peers: fc.array(peer, { maxLength: 4 }),
     leader: peer,
     down_peers: fc.constantFrom(null, [{ down_seconds: 12.5, peer: { id: 3, store_id: 2 } }]),
@@ -55,6 +55,54 @@ const region = fc.record(
 );
 
 describe('a dump of Regions that is read in pieces', () => {
+  const listWith = (second: string) =>
+    `{"count": 3, "regions": [\n{"id": 1, "peers": [{"store_id": 1}]},\n${second},\n{"id": 3}\n]}`;
+  const readByCharacter = (text: string) =>
+    readDump(
+      'region.json',
+      text.slice(0, text.indexOf('\n')),
+      inPieces(
+        text,
+        Array.from(text, (_, at) => at),
+      ),
+    );
+
+  for (const [second, id, startKey] of [
+    ['{"id": 2, "start_key": "{"}', 2, '{'],
+    ['{"id": 2, "start_key": "}"}', 2, '}'],
+    ['{"id": "2", "start_key": "\\"}{"}', 2, '"}{'],
+    // 2^53 + 1 is rounded to the nearest number that JavaScript has.
+    ['{"id": 9007199254740993}', 2 ** 53, ''],
+  ] as const)
+    it(`reads ${second} and its neighbours`, () => {
+      const text = listWith(second);
+      for (const dump of [readDump('region.json', text), readByCharacter(text)])
+        assert.deepEqual(
+          toldBy(dump, new LineIndex(text)).regions?.map((one) => [one.id, one.startKey]),
+          [
+            [1, ''],
+            [id, startKey],
+            [3, ''],
+          ],
+        );
+    });
+
+  // `^` marks the fault.
+  for (const second of [
+    '{"id": 2 ^"peers": []}',
+    '{"peers": [{"id": ^02}]}',
+    '{"id": 2,^}',
+    '{"start_key": ^"74\n80"}',
+  ])
+    it(`points at the fault in ${JSON.stringify(second)}`, () => {
+      const text = listWith(second.replace('^', ''));
+      for (const { findings } of [readDump('region.json', text), readByCharacter(text)])
+        assert.deepEqual(
+          findings.map(({ at }) => at.from),
+          [listWith(second).indexOf('^')],
+        );
+    });
+
   it('gives the same result for any piece size, also if it is truncated or not JSON', () => {
     const style = fc.constantFrom(undefined, 2);
     const cuts = fc.array(fc.nat(5000), { maxLength: 30 });
