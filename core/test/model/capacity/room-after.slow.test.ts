@@ -6,7 +6,13 @@ import { type Description, describeCluster } from '#core/model/description/descr
 import { Refill } from '#core/simulator/pd/refill';
 import { openWorkspace } from '#core/workspace/workspace';
 
-function clusterOf(zones: readonly number[], full: number, isolated = false, replicas = 3): Description {
+function clusterOf(
+  zones: readonly number[],
+  full: number,
+  isolated = false,
+  replicas = 3,
+  hosts = '{}',
+): Description {
   const stores = zones.flatMap((count, zone) =>
     Array.from(
       { length: count },
@@ -21,7 +27,7 @@ function clusterOf(zones: readonly number[], full: number, isolated = false, rep
     replication.isolation-level: ${isolated ? 'zone' : '""'}
 tikv_servers:
 ${stores.join('')}`;
-  const plan = `hardware: { tikv: { disk: 1 TB } }\nobserved: { regions: 9000, storeUsed: ${full * 10} GB }\n`;
+  const plan = `hardware: { tikv: { disk: 1 TB } }\nobserved: { regions: 9000, storeUsed: ${full * 10} GB }\nhosts: ${hosts}\n`;
   const { clusters, plans } = openWorkspace(
     [
       { path: 'a.yaml', text },
@@ -60,6 +66,22 @@ describe('the room for a repair', () => {
   for (const [zones, full, isolated, lost, room] of cases)
     it(`is ${room} without ${lost.length} of ${zones.join('+')} stores at ${full} %${isolated ? ', isolated by zone' : ''}`, () => {
       assert.equal(roomWithout(clusterOf(zones, full, isolated), lost), room);
+    });
+
+  // Each of five zones has disks of 1 and 2 TB, so PD balances freely and no sample is placed. Without one zone,
+  // 12 TB are left, of which PD fills 80 %. That is 9.6 TB, or 960 GB for each of today's ten stores.
+  for (const [usedGb, fits] of [
+    [860, true],
+    [900, true],
+    [980, false],
+  ] as const)
+    it(`agrees with PD’s checkers near the limit of unequal disks, at ${usedGb} GB a store`, () => {
+      const largeDisks = [0, 1, 2, 3, 4].map((zone) => `10.0.${zone}.0: { disk: 2 TB }`);
+      const cluster = clusterOf([2, 2, 2, 2, 2], usedGb / 10, false, 3, `{ ${largeDisks.join(', ')} }`);
+      const { lacking, world } = new Refill(cluster).after([0, 1], new Set([0]));
+      const room = roomWithout(cluster, [0, 1]);
+      assert.deepEqual([room !== 'short', lacking.length === 0], [fits, fits]);
+      assert.ok(room !== 'ample' || cluster.stores.every((_, place) => place < 2 || !world.isFull(place)));
     });
 
   it('is found by PD’s checkers wherever the formulas call it ample', () => {
