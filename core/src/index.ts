@@ -17,6 +17,7 @@ import { withPasted, withPastedSteps } from './commands/library/pasted';
 import { inOwnFiles } from './commands/library/set-findings';
 import { withSetKeys } from './commands/library/set-keys';
 import { plainSize, sizeLazily } from './commands/library/size';
+import { surviveFor } from './commands/library/survive';
 import type {
   ChangeOptions,
   CheckOptions,
@@ -29,7 +30,6 @@ import type {
   WhyOptions,
 } from './commands/library/types';
 import { simulate as simulateFailure, simulateScenario } from './commands/simulate';
-import { survive as surviveFiles } from './commands/survive';
 import { why as explain } from './commands/why';
 import { designing } from './generate/design/design';
 import type { CheckResult } from './model/results/check-result';
@@ -77,11 +77,7 @@ export function check(files: readonly InputFile[], options: CheckOptions = {}): 
 
 /** Reports which failures a cluster survives, and the impact of the others. */
 export function survive(files: readonly InputFile[], options: SurviveOptions = {}): Outcome<SurviveResult> {
-  return call('survive', [files], options, (validOptions) =>
-    withPasted(files, validOptions, (preparedFiles) =>
-      withSetKeys(preparedFiles, validOptions, (edited) => surviveFiles(edited, validOptions)),
-    ),
-  );
+  return surviveFor('whole', files, options);
 }
 
 /** Simulates one failure or a scenario file in virtual time. The same seed gives the same result. */

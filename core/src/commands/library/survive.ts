@@ -1,0 +1,23 @@
+/** Runs `survive` for the library, and for the command line, which often shows only the summary. */
+
+import type { SurviveResult } from '../../model/results/results';
+import type { InputFile } from '../../workspace/files';
+import { survive } from '../survive';
+import { call } from './call';
+import { withPasted } from './pasted';
+import { withSetKeys } from './set-keys';
+import type { Outcome, SurviveOptions } from './types';
+
+/** Checks the arguments, and returns the whole answer or as much of it as the summary reads. */
+export function surviveFor(
+  extent: 'whole' | 'summary',
+  files: readonly InputFile[],
+  options: SurviveOptions,
+): Outcome<SurviveResult> {
+  const onlySummary = extent === 'summary';
+  return call('survive', [files], options, (validOptions) =>
+    withPasted(files, validOptions, (preparedFiles) =>
+      withSetKeys(preparedFiles, validOptions, (edited) => survive(edited, { onlySummary, ...validOptions })),
+    ),
+  );
+}
