@@ -44,6 +44,18 @@ describe('regionwise/clusters', () => {
     assert.match(tree?.detail ?? '', /^Machine loss takes 20 % offline/);
   });
 
+  it('shows that the cluster of a closed file cannot start, also when it is asked again', async () => {
+    const clash = 'file:///clash/topology.yaml';
+    // Only a rule finds this error: TiDB takes the port of the PD on its machine.
+    const text = healthy.replace('host: 10.1.1.2\n', 'host: 10.1.1.1\n    port: 2379\n');
+    files.set(clash, text);
+    for (const tree of [await treeOf({ uri: clash }), await treeOf({ uri: clash })]) {
+      assert.equal(tree?.status, 'failed');
+      assert.match(tree?.detail ?? '', /1 error/);
+    }
+    files.delete(clash);
+  });
+
   it('leads to the scenarios of a cluster', async () => {
     const answer = await ask({ uri, withTrees: true });
     const [scenario] = answer.clusters[0]?.tree?.children.at(-1)?.children ?? [];
