@@ -44,6 +44,9 @@ jobs:
       - name: Install the command as the README says
         run: npm install --global "./$(npm pack --silent)"
       - run: regionwise --version
+      - run: node esbuild.mjs windows
+      - name: Try the installed command and server
+        run: node dist/windows.cjs "$(npm root --global)/regionwise"
       - name: Try the action on a sample
         if: runner.os == 'Linux'
         uses: ./
