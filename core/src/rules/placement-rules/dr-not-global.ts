@@ -7,7 +7,7 @@ import type { Rule } from '../rule';
 export const drNotGlobal: Rule = {
   code: 'placement-rules/dr-not-global',
   severity: 'warning',
-  title: tr('A rule that DR auto-sync does not see'),
+  title: tr('DR auto-sync ignores rules for a range of keys'),
   check: function* (cluster, context) {
     const mode = drAutoSyncOf(cluster, context);
     if (mode === undefined) return;

@@ -77,7 +77,7 @@ export const messages = {
   onlyUsd: tr('“{text}” is not in USD. Only the keys of `prices` take other currencies'),
   notAQuantity: tr('Expected a quantity, such as {example}'),
   negative: tr('“{text}” is negative; the least is {least}'),
-  tooSmall: tr('“{text}” is less than is possible; the least is {least}'),
+  tooSmall: tr('“{text}” is too small; the minimum is {least}'),
   tooLarge: tr('“{text}” is larger than anything that exists; the limit is {most}. Is the unit correct?'),
   intervalKey: tr('An interval has the keys low, mid and high, not “{key}”'),
   intervalMissing: tr('An interval needs low, mid and high; {missing} is missing'),
