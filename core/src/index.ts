@@ -77,7 +77,7 @@ export function check(files: readonly InputFile[], options: CheckOptions = {}): 
 
 /** Reports which failures a cluster survives, and the impact of the others. */
 export function survive(files: readonly InputFile[], options: SurviveOptions = {}): Outcome<SurviveResult> {
-  return surviveFor('whole', files, options);
+  return surviveFor('everything', files, options);
 }
 
 /** Simulates one failure or a scenario file in virtual time. The same seed gives the same result. */

@@ -1,5 +1,6 @@
 /** Runs `survive` for the library, and for the command line, which often shows only the summary. */
 
+import type { Shown } from '../../answers/survive/shown-repairs';
 import type { SurviveResult } from '../../model/results/results';
 import type { InputFile } from '../../workspace/files';
 import { survive } from '../survive';
@@ -10,14 +11,13 @@ import type { Outcome, SurviveOptions } from './types';
 
 /** Checks the arguments, and returns the whole answer or as much of it as the summary reads. */
 export function surviveFor(
-  extent: 'whole' | 'summary',
+  shown: Shown,
   files: readonly InputFile[],
   options: SurviveOptions,
 ): Outcome<SurviveResult> {
-  const onlySummary = extent === 'summary';
   return call('survive', [files], options, (validOptions) =>
     withPasted(files, validOptions, (preparedFiles) =>
-      withSetKeys(preparedFiles, validOptions, (edited) => survive(edited, { onlySummary, ...validOptions })),
+      withSetKeys(preparedFiles, validOptions, (edited) => survive(edited, { shown, ...validOptions })),
     ),
   );
 }

@@ -30,7 +30,7 @@ export const failureStates = ['ok', 'warning', 'unknown', 'overload', 'partial',
 
 export type FailureState = (typeof failureStates)[number];
 
-export function failureState(failure: Unrendered<FailureEffect>): FailureState {
+export function failureState(failure: Omit<Unrendered<FailureEffect>, 'count' | 'domains'>): FailureState {
   const { status = 'ok', cause } = serviceBreach(failure) ?? {};
   if (status !== 'failed') return status;
   if (cause === 'data-lost') return 'loss';
