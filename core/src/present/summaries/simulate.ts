@@ -54,6 +54,7 @@ const messages = {
   earlier: tr('needed only for a store that was down or leaving before'),
   notStarted: tr('not started'),
   within: tr('within the {time} simulated'),
+  partial: tr('impossible for the offline data'),
   running: tr('not done'),
   together: tr('{share} of the Regions then have two replicas on one machine'),
   pending: tr('replicas rebuilt after {time}, but failover Pods stay Pending'),
@@ -281,7 +282,10 @@ function repairValue(result: SimulateResult, language: Language): Value | undefi
   const blockage = repairBlock(result);
   if (blockage !== undefined) {
     const { block, why, isOfTiflash } = blockage;
-    const text = blockedRepair(block, result.failure.split(','), language, isOfTiflash);
+    const isPartial = block === 'impossible' && repair?.bytes && shareWithoutQuorumAtEnd(result) > 0;
+    const text = isPartial
+      ? format(messages.partial)
+      : blockedRepair(block, result.failure.split(','), language, isOfTiflash);
     return {
       text,
       status: block === 'impossible' && result.outcome.status === 'failed' ? 'failed' : status,

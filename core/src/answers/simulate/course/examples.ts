@@ -23,9 +23,11 @@ const roundingError = 1e-12;
 /** Returns the examples, the worst fate first. Their shares add up to 1. */
 export function examplesOf(run: SimulationRun, history: RegionHistory): Unrendered<ExampleRegion>[] {
   const byFate = groupBy(history.records, ({ fate }) => fate);
+  const usedStores = new Set<number>();
   const sampled = fates.flatMap((fate) => {
     const records = byFate.get(fate) ?? [];
-    const record = typicalOf(records, run.stage);
+    const record = typicalOf(records, run.stage, usedStores);
+    for (const id of record ? voterStores(record.start) : []) usedStores.add(id);
     return record ? { ...record, share: totalShare(records) } : [];
   });
   const offline = withExactLoss(
@@ -57,14 +59,21 @@ function scaledTo(records: readonly RegionRecord[], total: number): RegionRecord
 }
 
 /** Returns the Region with the shortest story among those that end as most do, for example repaired. */
-function typicalOf(records: readonly RegionRecord[], { world }: Stage): RegionRecord | undefined {
+function typicalOf(
+  records: readonly RegionRecord[],
+  { world }: Stage,
+  usedStores: ReadonlySet<number>,
+): RegionRecord | undefined {
   const fromStart = records.filter(({ isLate }) => !isLate);
   const byEnd = groupBy(fromStart.length > 0 ? fromStart : records, ({ start, changes }) => {
     const voters = voterStores(changes.at(-1)?.region ?? start);
     return `${voters.filter((id) => world.isUp(id)).length} of ${voters.length}`;
   });
   const [usual = []] = [...byEnd.values()].sort((a, b) => totalShare(b) - totalShare(a));
-  return usual.toSorted((a, b) => a.changes.length - b.changes.length)[0];
+  // Rows on the same stores would look like one Region.
+  const overlap = ({ start }: RegionRecord) =>
+    start.peers.filter(({ storeId }) => usedStores.has(storeId)).length;
+  return usual.toSorted((a, b) => a.changes.length - b.changes.length || overlap(a) - overlap(b))[0];
 }
 
 /**

@@ -27,7 +27,7 @@ const messages = {
   balances: tr('PD moves the replica on {source} to {target}, to balance the stores.'),
   apart: tr('PD takes {own}, because the others are in {others}.'),
   ownHost: tr('PD chooses by Region score among the hosts without one.'),
-  together: tr('{own} then has {count}, because no other {level} can keep them further apart.'),
+  together: tr('{own} then has {count}, because PD finds no better {level}.'),
   noLocations: tr('PD knows no locations here, so it chooses by Region score.'),
   unknownLocations: tr('The files do not show the locations, so the real PD may choose another store.'),
   constrained: tr('The rule allows only stores with {constraints}.'),
