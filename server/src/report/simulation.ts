@@ -44,7 +44,13 @@ export function simulationSection(result: SimulateResult, cluster: ClusterReport
     view.down && editorRequestButton('save', view),
     (['another', 'compare', 'clear'] as const).map((request) => editorRequestButton(request, view)),
   ];
-  const summary = withCaveatsFolded(simulateSummary(result, { language, input: cluster.input }), view);
+  const causes = labelErrors(result, cluster);
+  // If these are all errors of the files, they replace the general warning.
+  const { errors, ...withoutErrors } = result;
+  const summary = withCaveatsFolded(
+    simulateSummary(errors === causes.length ? withoutErrors : result, { language, input: cluster.input }),
+    view,
+  );
   const { outcome, explanation, figures, notes, next, sections } = summary;
   const troubles = notes.filter(({ status }) => status === 'failed' || status === 'warning');
   const otherNotes = notes.filter((note) => !troubles.includes(note));
@@ -68,8 +74,15 @@ export function simulationSection(result: SimulateResult, cluster: ClusterReport
       : html`<h3 class="unseen">${title}</h3>`;
   return html`<div class="simulation" data-failure="${failure}" data-cluster="${cluster.id}">
 <div class="toolbar">${heading}${buttons}</div>${view.down && downPartButtons(view.down, cluster, language)}
-${verdictHeading(outcome)}${figureLine(figures, result, language)}${nestedList([...(explanation ? [explanation] : []), ...troubles], view, 'notes')}
+${verdictHeading(outcome)}${figureLine(figures, result, language)}${nestedList([...(explanation ? [explanation] : []), ...causes, ...troubles], view, 'notes')}
 ${timeline(result, cluster, advice, view)}${details}${collapsedSections(sections, view)}</div>`;
+}
+
+/** Returns the first error on labels, with a link to its line, if data goes offline. */
+function labelErrors({ outage }: SimulateResult, { file: { path, findings } }: ClusterReport) {
+  const error = findings.find(({ code, severity }) => severity === 'error' && code.startsWith('labels/'));
+  if (error === undefined || outage?.what !== 'quorums') return [];
+  return [{ text: error.message, source: { path, line: error.range.start.line } }];
 }
 
 /**

@@ -144,7 +144,8 @@ export function printDuration(ms: number, precision?: 'exact'): Printed {
 /** Prints a fraction as `70 %` or `33.3 %`. Unless `exact`, a value near 0 is `<0.1 %` and a value near 1 is `>99.9 %`. */
 export function printShare(share: number, precision: Precision = 'usual'): Printed {
   if (precision === 'exact') return printed(percent, printNumber(100 * share));
-  const value = rounded(100 * share, precision === 'rough' ? 0 : 100);
+  // A sum of many small shares can fall just short of 6.25 %, and must print like that exact share.
+  const value = rounded(100 * share * (1 + 1e-12), precision === 'rough' ? 0 : 100);
   const resolution = precision === 'rough' ? 1 : 0.1;
   if (value === 0 && share > 0) return printed(percent, `<${resolution}`);
   if (value === 100 && share < 1) return printed(percent, `>${100 - resolution}`);

@@ -189,7 +189,8 @@ function downtimeValue(result: SimulateResult, language: Language): Value {
   const { recoveredMs, longestMs, errors } = client;
   const time = (ms: number) => ({ time: printDuration(ms) });
   const formatShare = (template: Template, share: number) => format(template, { share: printShare(share) });
-  if (recoveredMs === null || longestMs === null)
+  // The clients count as recovered while a tiny share of the requests fails, but that data stays offline.
+  if (recoveredMs === null || longestMs === null || shareWithoutQuorumAtEnd(result) > 0)
     return {
       text: format(messages.endless),
       status: 'failed',

@@ -45,6 +45,8 @@ export function reasonMessage(blocked: BlockedNeed, explainer: Explainer): Messa
       matchesConstraints(store, rule.labelConstraints),
     ).length;
     const constraints = constraintsText(rule);
+    if (reason === 'fitting-have-one' && constraints === '')
+      return message(plainReasons['every-store-has-one']);
     // If a rule has no constraints, only exclusive labels can keep stores from matching it. PD uses a store with an
     // exclusive label only for rules that name that label.
     const tooFewTemplate = constraints === '' ? messages.exclusive : messages.nobodyFits;
