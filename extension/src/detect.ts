@@ -55,15 +55,7 @@ export const ruleScanLength = 16_384;
 const policyWords = /\b(?:placement\s+policy|set\s+tiflash\s+replica)\b/i;
 
 export type Detected =
-  | 'empty'
-  | 'tiup'
-  | 'operator'
-  | 'plan'
-  | 'scenario'
-  | 'rules'
-  | 'policies'
-  | 'config'
-  | 'none';
+  'empty' | 'tiup' | 'operator' | 'plan' | 'scenario' | 'rules' | 'policies' | 'config' | 'none';
 
 /** Guesses by its name whether a TOML file configures a server, as `tikv.toml` does. */
 export function detectServerConfig(path: string): Detected {

@@ -2,8 +2,7 @@ import { type Arguments, type Message, message, type Template } from './messages
 
 /** The value that was asked for, or the problem that prevents it, as a message for the user. */
 export type Result<T> =
-  | { readonly ok: true; readonly result: T }
-  | { readonly ok: false; readonly problem: Message };
+  { readonly ok: true; readonly result: T } | { readonly ok: false; readonly problem: Message };
 
 /** Returns a failed result with this message as its problem. */
 export function refused(template: Template, args?: Arguments): Result<never> {

@@ -70,8 +70,7 @@ export interface Recovery {
 
 /** The state after an action, or the reason why the action is refused. `instead` suggests an alternative. */
 export type ActionResult =
-  | { readonly state: ClusterState }
-  | { readonly refusal: Message; readonly instead?: Template };
+  { readonly state: ClusterState } | { readonly refusal: Message; readonly instead?: Template };
 
 /** An operation on a cluster. */
 export interface Action {

@@ -36,8 +36,7 @@ export interface Figure<D extends DimensionName = DimensionName> {
 }
 
 export type ParsedQuantity<D extends DimensionName> =
-  | ({ readonly ok: true } & Figure<D>)
-  | { readonly ok: false; readonly problem: QuantityProblem };
+  ({ readonly ok: true } & Figure<D>) | { readonly ok: false; readonly problem: QuantityProblem };
 
 // The patterns of a compound duration such as `1h30m`. Its numbers cannot have exponents, because `1e1e1…` would
 // cause exponential backtracking.

@@ -32,8 +32,7 @@ export type NewFiles = readonly [StarterFile, StarterFile];
 
 /** The next step of `new`: a question to ask, or the finished files, on Kubernetes with their node pools. */
 export type Beginning =
-  | { readonly question: Question }
-  | { readonly files: NewFiles; readonly pools?: readonly NodePool[] };
+  { readonly question: Question } | { readonly files: NewFiles; readonly pools?: readonly NodePool[] };
 
 const messages = {
   exceedsMaxMachines: tr('{data} need more than {machines} machines. Check the amount.'),

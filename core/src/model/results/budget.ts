@@ -11,14 +11,7 @@ import type { OutcomeStatus } from './outcome';
 import type { Component } from './resource';
 
 export type MemoryPartName =
-  | 'block-cache'
-  | 'memtables'
-  | 'raft'
-  | 'queries'
-  | 'connections'
-  | 'regions'
-  | 'caches'
-  | 'system';
+  'block-cache' | 'memtables' | 'raft' | 'queries' | 'connections' | 'regions' | 'caches' | 'system';
 
 /**
  * `repair` is the room for the copies of a failed store, and `reserve` the space that must stay free. `placeholder` is

@@ -23,13 +23,7 @@ export const usualFacts: Facts = {
 
 /** How a topology differs from the usual one. */
 export type Layout =
-  | 'in regions'
-  | 'on S3'
-  | 'pinned to NUMA'
-  | 'no merges'
-  | 'no TiProxy'
-  | 'one replica'
-  | 'with a policy';
+  'in regions' | 'on S3' | 'pinned to NUMA' | 'no merges' | 'no TiProxy' | 'one replica' | 'with a policy';
 
 export const policy = 'CREATE PLACEMENT POLICY five FOLLOWERS=4; ALTER TABLE archive PLACEMENT POLICY=five;';
 

@@ -35,8 +35,7 @@ export type FailureAnswer = { readonly played: string } | { readonly problem: st
 
 /** A `FailureAnswer` whose result also has the id of the simulated cluster. */
 export type SimulatedAnswer =
-  | { readonly played: string; readonly cluster: string }
-  | { readonly problem: string };
+  { readonly played: string; readonly cluster: string } | { readonly problem: string };
 
 const simulationCache = new LruCache<FailureAnswer>(4);
 

@@ -56,8 +56,7 @@ function reasonsForNoWayBack({ kind, args, lost, rollback }: WrittenStep): Messa
 
 /** Either the state after an undo, with the names of the unrestored values, or the reason why the undo is refused. */
 type UndoResult =
-  | { readonly state: ClusterState; readonly unrestored: string[] }
-  | { readonly refusal: Message };
+  { readonly state: ClusterState; readonly unrestored: string[] } | { readonly refusal: Message };
 
 /** Applies a step's undo actions to the state `from`, and compares the result with `old`, the state before the step. */
 function undoStep(

@@ -4,12 +4,7 @@ import { sanitizeLine } from '../../messages/sanitize';
 
 /** A value to be written into a file. */
 export type EditValue =
-  | string
-  | number
-  | boolean
-  | null
-  | readonly EditValue[]
-  | { readonly [key: string]: EditValue };
+  string | number | boolean | null | readonly EditValue[] | { readonly [key: string]: EditValue };
 
 /** Matches the words that some YAML decoder reads as a boolean, as null or as a merge key. */
 const reservedWords = /^(?:y|n|yes|no|on|off|true|false|null|~|<<)$/i;

@@ -29,8 +29,7 @@ export type ScalarProblem = 'null' | 'quoted' | 'type' | 'range' | 'template';
 
 /** The value of a scalar for a field of a certain type, or the reason why it has none. */
 export type FieldValue<T> =
-  | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly problem: ScalarProblem };
+  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly problem: ScalarProblem };
 
 const tagPrefix = 'tag:yaml.org,2002:';
 

@@ -41,9 +41,7 @@ export interface Strategy {
 
 /** The result of a selection: a store, `blocked` if the best stores are temporarily unavailable, or `none`. */
 export type Selection =
-  | { readonly kind: 'store'; readonly id: number }
-  | { readonly kind: 'blocked' }
-  | { readonly kind: 'none' };
+  { readonly kind: 'store'; readonly id: number } | { readonly kind: 'blocked' } | { readonly kind: 'none' };
 
 const none: Selection = { kind: 'none' };
 

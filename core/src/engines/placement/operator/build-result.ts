@@ -8,8 +8,7 @@ export interface BuildError {
 }
 
 export type BuildResult =
-  | { readonly ok: true; readonly operator: Operator }
-  | { readonly ok: false; readonly error: BuildError };
+  { readonly ok: true; readonly operator: Operator } | { readonly ok: false; readonly error: BuildError };
 
 /** Returns the result with another priority for its operator. An error is returned unchanged. */
 export function withPriority(result: BuildResult, priority: PriorityLevel): BuildResult {

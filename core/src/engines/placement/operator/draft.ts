@@ -32,8 +32,7 @@ export interface Draft {
 }
 
 type DraftResult =
-  | { readonly ok: true; readonly draft: Draft }
-  | { readonly ok: false; readonly error: BuildError };
+  { readonly ok: true; readonly draft: Draft } | { readonly ok: false; readonly error: BuildError };
 
 export function buildFailure(
   code: BuildErrorCode,

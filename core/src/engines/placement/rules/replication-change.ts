@@ -7,10 +7,7 @@ import type { ReplicationConfig } from '../model/config';
 import type { Rule } from '../model/rule';
 
 export type ReplicationRefusal =
-  | 'isolation-level-unknown'
-  | 'default-rule-missing'
-  | 'default-rule-narrowed'
-  | 'default-rule-differs';
+  'isolation-level-unknown' | 'default-rule-missing' | 'default-rule-narrowed' | 'default-rule-differs';
 
 export type ReplicationChange =
   | { readonly ok: true; readonly rules: readonly Rule[] }

@@ -35,5 +35,4 @@ export interface RuleError {
 }
 
 export type RuleResult<T> =
-  | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly error: RuleError };
+  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: RuleError };

@@ -47,14 +47,7 @@ export const initialEvictSlowStoreState: EvictSlowStoreState = {
  * it.
  */
 export type SlowStoreReason =
-  | 'none'
-  | 'too-many'
-  | 'not-slow-enough'
-  | 'captured'
-  | 'slow'
-  | 'recovering'
-  | 'recovered'
-  | 'removed';
+  'none' | 'too-many' | 'not-slow-enough' | 'captured' | 'slow' | 'recovering' | 'recovered' | 'removed';
 
 export interface EvictSlowStoreStep {
   readonly state: EvictSlowStoreState;

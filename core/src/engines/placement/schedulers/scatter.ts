@@ -23,12 +23,7 @@ const schedulerName = 'region-scatter';
 const stateFilter = storeStateFilter({ moveRegion: true, scatterRegion: true });
 
 export type ScatterFailure =
-  | 'not-replicated'
-  | 'no-leader'
-  | 'hot'
-  | 'unknown-store'
-  | 'no-store-for-leader'
-  | 'not-built';
+  'not-replicated' | 'no-leader' | 'hot' | 'unknown-store' | 'no-store-for-leader' | 'not-built';
 
 export type ScatterResult =
   | { readonly ok: true; readonly operator: Operator | undefined; readonly counts: GroupCounts }

@@ -41,9 +41,7 @@ export const dumpCommands: Readonly<Record<DumpKind, string>> = {
  * Region, which is not usable as a dump.
  */
 export type DumpContent =
-  | Exclude<DumpKind, 'schedulers' | 'paused' | 'evict-leader' | 'grant-leader'>
-  | 'one'
-  | undefined;
+  Exclude<DumpKind, 'schedulers' | 'paused' | 'evict-leader' | 'grant-leader'> | 'one' | undefined;
 
 /** The JSON keys that identify a kind. */
 const distinctiveKeys: readonly (readonly [string, DumpContent])[] = [

@@ -22,12 +22,7 @@ export const configTypes = [
 export type ConfigType = (typeof configTypes)[number];
 
 export type ConfigDefault =
-  | string
-  | number
-  | boolean
-  | null
-  | readonly (string | number)[]
-  | Readonly<Record<string, never>>;
+  string | number | boolean | null | readonly (string | number)[] | Readonly<Record<string, never>>;
 
 /**
  * The bits of a key's flags:

@@ -8,13 +8,7 @@ import type { DecidingLimit } from '../resource';
 
 /** The limit that keeps the cluster from accepting all writes. */
 export type WriteLimit =
-  | 'hot-region'
-  | 'disk-bandwidth'
-  | 'cpu'
-  | 'network'
-  | 'timestamps'
-  | 'disk-space'
-  | 'unavailable';
+  'hot-region' | 'disk-bandwidth' | 'cpu' | 'network' | 'timestamps' | 'disk-space' | 'unavailable';
 
 /** The extra keys. Either all are present, or none. */
 export interface WrittenResult {

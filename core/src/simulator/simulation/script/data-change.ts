@@ -19,9 +19,7 @@ const messages = {
 
 /** The change, or the key that the event lacks, or a problem with its table. */
 export type DataChangeResult =
-  | DataChange
-  | { readonly lacks: string }
-  | { readonly at: Place; readonly problem: Message };
+  DataChange | { readonly lacks: string } | { readonly at: Place; readonly problem: Message };
 
 /**
  * Returns an event's data change, or undefined if it has none. `dropped` has the names of the tables that earlier
