@@ -62,6 +62,13 @@ describe('the steps and the story of a failure', () => {
       /isolation-level zone forbids/,
     ],
     [
+      'a TiFlash beside three TiKV',
+      `${zoned(3, 1)}tiflash_servers:\n  - host: 10.0.9.1\n`,
+      { fail: 'zone=z3' },
+      'failure leaders blocked',
+      /^(?!.*\(\)).*needs another store/,
+    ],
+    [
       'a lost PD',
       zoned(3, 1),
       { fail: 'zone=z1,zone=z2' },
