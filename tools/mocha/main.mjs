@@ -3,10 +3,10 @@
 // It runs the quick tests, with `--slow` the slow ones, and with `--all` both, at full size.
 // `--times` lists the slowest files.
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { build } from 'esbuild';
+import { bundle, isSlow, testFiles } from './bundle.mjs';
 
 const roots = ['core/test', 'server/test', 'extension/test/unit', 'tools'];
 
@@ -15,22 +15,15 @@ const { values: flags, positionals: paths } = parseArgs({
   allowPositionals: true,
 });
 
-const isSlow = (file) => file.endsWith('.slow.test.ts');
-const testsIn = (folder) =>
-  readdirSync(folder, { recursive: true })
-    .map((file) => `${folder}/${file}`)
-    .filter((file) => file.endsWith('.test.ts') && (flags.all || isSlow(file) === (flags.slow === true)))
-    .sort();
+const isWanted = (file) => flags.all || isSlow(file) === (flags.slow === true);
 // The slow files go first, so that no core waits for one of them at the end.
-const files = (paths.length > 0 ? paths : roots)
-  .flatMap((path) => (statSync(path).isDirectory() ? testsIn(path) : path))
-  .map((file) => file.replaceAll('\\', '/'))
-  .sort((a, b) => isSlow(b) - isSlow(a));
+const files = testFiles(paths.length > 0 ? paths : roots, isWanted).sort((a, b) => isSlow(b) - isSlow(a));
 
 mkdirSync('out', { recursive: true });
 const folder = resolve(mkdtempSync('out/tests-'));
 try {
-  await bundle(join(folder, 'tests.cjs'));
+  writeFileSync(join(folder, 'times'), '');
+  await bundle(files, join(folder, 'tests.cjs'));
   const env = {
     ...(flags.all && { PROPERTY_FACTOR: '1' }),
     ...process.env,
@@ -44,36 +37,6 @@ try {
   if (flags.times) printTimes(join(folder, 'times'));
 } finally {
   rmSync(folder, { recursive: true, force: true });
-}
-
-/** The bundle exports a function for each test file, which runs that file. */
-function bundle(outfile) {
-  const rows = files.map((file) => `${JSON.stringify(resolve(file))}: () => require('./${file}')`);
-  const contents = `require('./tools/mocha/seed.ts'); module.exports = { ${rows.join(',\n')} };`;
-  writeFileSync(join(folder, 'times'), '');
-  return build({
-    stdin: { contents, resolveDir: '.' },
-    outfile,
-    bundle: true,
-    platform: 'node',
-    target: 'node20',
-    mainFields: ['module', 'main'],
-    tsconfig: 'tsconfig.base.json',
-    external: ['esbuild', '@swc/core', 'playwright-core', 'typescript'],
-    sourcemap: true,
-    sourcesContent: false,
-    logLevel: 'warning',
-    plugins: [{ name: 'own-folder', setup: (on) => on.onLoad({ filter: /\.test\.ts$/ }, withOwnFolder) }],
-  });
-}
-
-/** Tests find their fixtures beside their source. */
-function withOwnFolder({ path }) {
-  const contents = readFileSync(path, 'utf8').replaceAll(
-    'import.meta.dirname',
-    JSON.stringify(dirname(path)),
-  );
-  return { contents, loader: 'ts' };
 }
 
 function printTimes(path) {
