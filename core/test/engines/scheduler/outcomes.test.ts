@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
+import { boundsOf } from '#core/engines/scheduler/bounds';
 import { nodeFilter } from '#core/engines/scheduler/filters';
 import { hostnameKey, type KubernetesNode, type NodeGroup, type Pod } from '#core/engines/scheduler/model';
 import type { Workload } from '#core/engines/scheduler/outcome';
@@ -41,6 +42,8 @@ const solve = (nodes: readonly KubernetesNode[], workloads: readonly Workload[])
 
 describe('the outcome of scheduling Pods', () => {
   const [zone, host] = [term('zone'), term(hostnameKey)];
+  const allowedNodes = [[{ key: 'zone', operator: 'In', values: ['a', 'b'] }]];
+  const looseHost = term(hostnameKey, 'kv', 2);
   // The last three are the most Pods that stay Pending, that run in zone a, and that share a Node.
   const rows: readonly (readonly [string, string, number, Partial<Pod>, ...number[]])[] = [
     ['no constraint', 'abc', 3, {}, 0, 3, 3],
@@ -58,6 +61,18 @@ describe('the outcome of scheduling Pods', () => {
       2,
       2,
     ],
+    ['a zone outside the node selector', 'abc', 4, { allowedNodes, spread: [zone] }, 0, 2, 2],
+    [
+      'such a zone that counts',
+      'abc',
+      4,
+      { allowedNodes, spread: [{ ...zone, ignoresNodeAffinity: true }] },
+      2,
+      1,
+      1,
+    ],
+    ['a skew of 2 over spare Nodes', 'aaaa', 3, { affinity: [zone], spread: [looseHost] }, 0, 3, 2],
+    ['a skew of 2 over two Nodes', 'aa', 4, { spread: [looseHost] }, 0, 4, 3],
     ['too few domains', 'aabb', 4, { spread: [{ ...zone, minDomains: 3 }] }, 2, 1, 1],
     ['a label that no Node has', 'abc', 3, { spread: [term('rack')] }, 3, 0, 0],
     ['one Pod for each zone', 'aabbcc', 4, { antiAffinity: [zone] }, 1, 1, 1],
@@ -74,6 +89,18 @@ describe('the outcome of scheduling Pods', () => {
         [outcome.pending.most, outcome.zones.get('a')?.most ?? 0, outcome.mostOnNode],
         expected,
       );
+    });
+
+  for (const [name, pod, isComplete] of [
+    ['a spread by zone and Node', { spread: [zone, host] }, true],
+    ['a spread of other Pods', { spread: [term('zone', 'web')] }, true],
+    ['one Pod for each zone', { antiAffinity: [zone] }, false],
+  ] as const)
+    it(`needs ${isComplete ? 'no' : 'a'} search for ${name}`, () => {
+      const own = workload(6, pod);
+      const problem = { workloads: [own], zoneOf };
+      const groups = groupNodes(nodesIn('aabbcc'), problem);
+      assert.equal(boundsOf({ ...problem, groups }, own, []).isComplete, isComplete);
     });
 
   it('is incomplete if the search reaches its limit', () => {

@@ -11,6 +11,8 @@ export interface Setup {
   readonly disk?: string;
   readonly tikv?: string;
   readonly formulas?: string;
+  /** Further lines of the plan. */
+  readonly more?: string;
 }
 
 /** Equal stores of v8.5.0, on which a byte takes half a byte. */
@@ -21,6 +23,7 @@ function filesOf({
   disk = 'size: 1 TB, bandwidth: 2 GB/s',
   tikv = '',
   formulas = '',
+  more = '',
 }: Setup) {
   const hosts = Array.from({ length: stores }, (_, at) => `{ host: 10.0.0.${at + 1} }`);
   const topology = `server_configs: { tikv: { ${tikv} } }
@@ -32,6 +35,7 @@ tikv_servers: [${hosts.join(', ')}]
 workload: ${workload}
 hardware: { tikv: { cpu: 32, memory: 64 GiB, disks: [{ path: /, ${disk} }] } }
 formulas: { compression_ratio: 0.5, space_amplification: 1, ${formulas} }
+${more}
 `;
   return [
     { path: 'topology.yaml', text: topology },

@@ -137,7 +137,11 @@ export function searchLimit(cluster: Description, search: LimitSearch): FoundLim
 }
 
 /** Returns the value to try next. It lies between those that are known to fit and not to fit, and differs from both. */
-function nextValue(guess: number | undefined, fits: number | undefined, exceeds: number | undefined): number {
+export function nextValue(
+  guess: number | undefined,
+  fits: number | undefined,
+  exceeds: number | undefined,
+): number {
   const [low, high] = [(fits ?? 0) * (1 + precision), (exceeds ?? Infinity) / (1 + precision)];
   if (guess && guess >= (fits ?? 0) && guess <= (exceeds ?? Infinity))
     return Math.min(Math.max(guess, low), high);

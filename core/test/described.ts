@@ -1,0 +1,19 @@
+import { strict as assert } from 'node:assert';
+import { openCluster } from '#core/commands/answer';
+import { type Description, describeCluster } from '#core/model/description/describe';
+import type { InputFile } from '#core/workspace/files';
+
+/** Returns the description of the one cluster in these files, with its plan. */
+export function described(files: readonly InputFile[]): Description {
+  const opened = openCluster(files, { language: 'en' });
+  assert.ok(opened.ok);
+  return describeCluster(opened.result.cluster, opened.result.plan);
+}
+
+/** Works like `described` for the texts of a topology and its plan. */
+export function describedWithPlan(topology: string, plan: string): Description {
+  return described([
+    { path: 'a.yaml', text: topology },
+    { path: 'a.plan.yaml', text: plan },
+  ]);
+}
