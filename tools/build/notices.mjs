@@ -1,5 +1,5 @@
 // The bundles contain other people's code without its comments, so their licences ship in a file beside them.
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 export const noticesFile = 'THIRD-PARTY-NOTICES.txt';
@@ -17,11 +17,20 @@ export function bundledInputs(outputs) {
 
 /** Returns the licences and notices of the packages that these source files belong to. Throws if a package has no licence file. */
 export function noticesOf(inputs) {
-  const folders = inputs.flatMap((path) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? []);
+  const folders = [...inputs, ...inputs.flatMap(inlinedIn)].flatMap(
+    (path) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? [],
+  );
   const sections = new Set([...new Set(folders)].map(sectionOf).sort());
   const head =
     'Regionwise bundles parts of the following packages. Their licences and notices follow their names.';
   return `${[head, ...sections].join(`\n\n${'='.repeat(80)}\n`)}\n`;
+}
+
+/** A minified file may contain other packages, which only its source map names. Their installed copies have the licences. */
+function inlinedIn(path) {
+  if (!path.endsWith('.min.js') || !existsSync(`${path}.map`)) return [];
+  const { sources } = JSON.parse(readFileSync(`${path}.map`, 'utf8'));
+  return sources.flatMap((source) => /node_modules\/.*/.exec(source) ?? []);
 }
 
 function sectionOf(folder) {

@@ -1,5 +1,13 @@
 import { strict as assert } from 'node:assert';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { noticesFile, noticesOf } from './notices.mjs';
@@ -18,7 +26,10 @@ describe('the notices of third parties', () => {
   for (const bundle of ['extension.js', 'server.js', 'cli.cjs', 'index.js']) {
     it(`have the name, the licence and the notice of each package in ${bundle}`, () => {
       const notices = read(`dist/${noticesFile}`);
-      const packages = [...packagesIn(bundle)];
+      // A package that another has inlined is not installed inside that one.
+      const packages = [...packagesIn(bundle)].map((folder) =>
+        existsSync(folder) ? folder : folder.replace(/.*(?=node_modules)/, ''),
+      );
       assert.ok(packages.length > 5);
       const incomplete = packages.filter((folder) => {
         const { name, version } = JSON.parse(read(`${folder}/package.json`));
