@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { runs } from '../../../../tools/mocha/runs';
 import { questions } from './drawn';
+import { filesOf, nearLimit } from './realistic';
 import { contradiction } from './stories';
 
 describe('the commands on one cluster', () => {
@@ -9,7 +10,11 @@ describe('the commands on one cluster', () => {
     fc.assert(
       fc.property(questions, (question) => assert.equal(contradiction(question), undefined)),
       // To shrink a cluster takes minutes: its files say enough.
-      { ...runs(100, 1), endOnFailure: true },
+      {
+        ...runs(100, 1),
+        endOnFailure: true,
+        examples: [[{ files: filesOf(nearLimit), fail: 'zone=z1/host=kv1-10' }]],
+      },
     );
     // Thousands take minutes.
   }).timeout(0);

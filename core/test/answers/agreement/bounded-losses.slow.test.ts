@@ -174,7 +174,25 @@ describe('bounding the losses of unequal disks', () => {
     it(`gives ${command} the marks, the headline and the counts of judging every loss`, () => {
       fc.assert(
         fc.property(drawn, (one) => assert.deepEqual(answerOf(filesOf(one)), answerOf(filesOf(one, true)))),
-        { ...runs(30, 1), endOnFailure: true },
+        // In the example, a zone with two of the eleven stores has a third of the data, so it is about 64 % full.
+        {
+          ...runs(30, 1),
+          endOnFailure: true,
+          examples: [
+            [
+              {
+                zones: [7, 2, 2],
+                racks: 0,
+                replicas: 3,
+                storesEach: 1,
+                fill: 35,
+                qpsEach: 12_000,
+                step: 217,
+                level: 'host',
+              },
+            ],
+          ],
+        },
       );
     }).timeout(0);
 });

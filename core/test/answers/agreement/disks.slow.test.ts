@@ -132,7 +132,21 @@ describe('the account of a disk', () => {
               );
           }
         }),
-        runs(30, 1),
+        {
+          ...runs(30, 1),
+          examples: [
+            [
+              {
+                perZone: 2,
+                used: 700,
+                rows: [
+                  [1040, 150, 1500],
+                  [25, 0, 3000],
+                ],
+              },
+            ],
+          ],
+        },
       );
     }).timeout(0);
 

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { partOf, runs } from '../../../../tools/mocha/runs';
 import { bare, bareFilesOf } from './bare';
 import { contradictions } from './one-judge';
-import { filesOf, type Realistic, realistic, usual } from './realistic';
+import { filesOf, nearLimit, type Realistic, realistic, usual } from './realistic';
 
 const rare: Readonly<Record<string, Partial<Realistic>>> = {
   'one disk is twice as large': { zones: [3, 3], fill: 0.65, largeMachine: 0 },
@@ -195,7 +195,7 @@ describe('one judge', () => {
     // Shrinking a cluster takes minutes, and the drawn values say enough.
     fc.assert(
       fc.property(realistic, (drawn) => assert.deepEqual(contradictions(filesOf(drawn), drawn), [])),
-      { ...runs(45, 1), endOnFailure: true },
+      { ...runs(45, 1), endOnFailure: true, examples: [[nearLimit]] },
     );
   }).timeout(0);
 

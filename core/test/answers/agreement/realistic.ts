@@ -73,6 +73,9 @@ export const usual: Realistic = {
   pick: 0,
 };
 
+/** Five of its six stores would be 64 % × 6 ÷ 5 = 77 % full, which is just below PD's limit. */
+export const nearLimit: Realistic = { ...usual, fill: 0.64, objective: 'host' };
+
 const placed = (...layouts: number[][]) => fc.constantFrom(...layouts);
 
 export const realistic: fc.Arbitrary<Realistic> = fc.record({

@@ -152,7 +152,22 @@ describe('the room on TiKV’s disks', () => {
         (zones, labels, isolation, survive, repair) =>
           assertVerdictTurns(zones, { labels, isolation, plan: { objectives: { survive, repair } } }),
       ),
-      runs(80, 1),
+      {
+        ...runs(80, 1),
+        examples: [
+          [
+            [
+              [1, 2],
+              [2, 2],
+              [1.5, 1.5],
+            ],
+            '[zone, host]',
+            '',
+            'host',
+            'anywhere',
+          ],
+        ],
+      },
     );
   });
 });
