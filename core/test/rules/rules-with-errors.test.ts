@@ -15,10 +15,10 @@ describe('the rules that are run to count errors', () => {
     );
   });
 
-  it('place no sample of Regions', () => {
+  it('place no sample of Regions, except for the size of an outage while nodes are down', () => {
     assert.deepEqual(
-      rulesWithErrors.filter(({ usesSample }) => usesSample),
-      [],
+      rulesWithErrors.filter(({ usesSample }) => usesSample).map(({ code }) => code),
+      ['state/offline-now'],
     );
   });
 });

@@ -30,7 +30,7 @@ import { purchases } from './purchases';
 import { reshape } from './reshape';
 import { rightFiles } from './right-files';
 import { sampleRows } from './sample-rows';
-import { oddStore, pods } from './saved-state';
+import { fullCluster, oddStore, pods } from './saved-state';
 import { scenarios } from './scenarios';
 import { tutorial } from './tutorial';
 import { whatIf } from './what-if';
@@ -60,6 +60,7 @@ const walks = {
   closedFiles,
   oddStore,
   pods,
+  fullCluster,
   // This walk leaves the folder of the samples.
   design,
   importClipboard,

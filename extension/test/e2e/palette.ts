@@ -41,7 +41,7 @@ export async function palette(workbench: Workbench, editor: Editor, tally: Tally
       await workbench.runCommand('Regionwise: Show Report');
       await page.getByPlaceholder('orphan.plan.yaml belongs to no topology').fill('three-zones');
       await workbench.pick('three-zones/topology.yaml', () => workbench.screenshot('cluster-choice'));
-      await workbench.webview().locator('.panel.open .topology').waitFor();
+      await workbench.webview().locator('.panel.open .topology:not(.regions)').waitFor();
       await workbench.closeAll();
       rmSync(plan);
     },

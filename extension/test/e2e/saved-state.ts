@@ -1,5 +1,6 @@
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { nearlyFull } from '../../../server/test/lsp/work/nearly-full';
 import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
 import type { Workbench } from './workbench';
@@ -48,6 +49,27 @@ export async function oddStore(workbench: Workbench, editor: Editor, tally: Tall
       await workbench.webview().getByText(says).first().waitFor();
       await workbench.screenshot(`odd-${name.split(' ').at(-1)}`);
     });
+}
+
+/** Types in a cluster whose findings on capacity come from the worker. */
+export async function fullCluster(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
+  mkdirSync(join(editor.workspace, 'full/state'), { recursive: true });
+  for (const [path, text] of Object.entries(nearlyFull(30, 0.66)))
+    writeFileSync(join(editor.workspace, 'full', path), text);
+
+  await tally.step('a typo in a nearly full cluster is found beside its shortage', async () => {
+    await workbench.closeAll();
+    await workbench.openFile('full/topology.yaml');
+    await workbench.lenses(/has 30/);
+    await workbench.goTo(3, 9);
+    await workbench.type('x');
+    await workbench.problems(/xslow-threshold/);
+    await workbench.problems(/no-room-after-loss/);
+    await workbench.lenses(/has 30/);
+    await workbench.screenshot('full-cluster');
+    await workbench.closePanel();
+    await workbench.save();
+  });
 }
 
 /** Follows the guide for Kubernetes, from the manifest to the real Nodes and Pods. */

@@ -10,6 +10,7 @@ import {
   replicaMarks,
   storySpeaker,
 } from '#core/present';
+import { openingTime } from '../../report/course/steps';
 import { screen, wrapParagraph } from '../text/screen';
 import type { PrintOptions } from './check-text';
 
@@ -30,21 +31,12 @@ export function regionsText(result: SimulateResult, print: Print, showsAll: bool
   const steps = result.steps.slice(1);
   const hasTable = hasRegionTable(result);
   const rowsAt = (tMs: number) => regionTable(result, tMs, language).rows;
-  // Among the steps with the most replicas down, the first one after the elections shows the most.
-  const harmAt = (tMs: number) => {
-    const cells = rowsAt(tMs).flatMap((row) => row.cells);
-    return (
-      (examples.length + 1) * cells.filter((cell) => cell === 'down').length +
-      cells.filter((cell) => cell === 'leader').length
-    );
-  };
-  const [worst] = steps.toSorted((a, b) => harmAt(b.tMs) - harmAt(a.tMs));
+  const worstMs = openingTime(result);
   const stepLines = steps.flatMap((step) => {
     const { tMs, name, sentence } = step;
-    const isNewEnd =
-      step === steps.at(-1) && JSON.stringify(rowsAt(tMs)) !== JSON.stringify(rowsAt(worst?.tMs ?? 0));
+    const isNewEnd = step === steps.at(-1) && JSON.stringify(rowsAt(tMs)) !== JSON.stringify(rowsAt(worstMs));
     const table =
-      hasTable && (step === worst || isNewEnd) ? ['', ...regionTableLines(result, tMs, print), ''] : [];
+      hasTable && (tMs === worstMs || isNewEnd) ? ['', ...regionTableLines(result, tMs, print), ''] : [];
     return [...timedLines(tMs, '', name + punctuation(language).colon + sentence, print), ...table];
   });
   const { rows, caption } = regionTable(result, 0, language);

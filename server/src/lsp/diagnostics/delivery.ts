@@ -58,13 +58,19 @@ export function deliverDiagnostics(
 /** The slow rules start once no edit has come for this long. */
 const typingPauseMs = 300;
 
+/** Each delivery of a document's diagnostics replaces the wait of the one before. */
+const latestWaits = new WeakMap<OpenDocument, object>();
+
 /** Runs the slow rules once the user stops typing, and delivers the diagnostics again if they have changed. */
 function completeAfterPause(session: Session, document: OpenDocument): void {
   const { documents, host } = session;
   const reading = documents.read(document);
   if (reading.pending === undefined) return;
   const { diagnostics: shown } = documentDiagnostics(session, document);
-  const isCurrent = () => documents.has(document) && document.currentReading === reading;
+  const wait = { revision: document.revision };
+  latestWaits.set(document, wait);
+  const isCurrent = () =>
+    documents.has(document) && latestWaits.get(document) === wait && document.revision === wait.revision;
   const complete = async () => {
     if (isCurrent()) await completeReading(session, document);
     if (!isCurrent()) return;

@@ -18,8 +18,10 @@ export function completeReading(session: Session, document: OpenDocument): Promi
         language: languageOf(session, document.uri),
         knownKey: known?.key,
       };
-      const answer = await session.jobRunner.run({ job: 'slowRules', params, document });
-      // Without an answer, the worker has ended, and the user has been told.
+      const answer = await session.jobRunner
+        .run({ job: 'slowRules', params, document })
+        .catch((error: unknown) => void session.log.report('slowRules', error));
+      // If the worker has failed, the findings of the other rules must still be shown.
       document.complete(reading, answer?.key, answer ? (answer.findings ?? known?.findings ?? []) : []);
     },
   );
