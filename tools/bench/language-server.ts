@@ -56,7 +56,7 @@ export async function measureBareLenses({ name, small }: BenchFiles): Promise<Fi
     const lenses = await client.ask<CodeLens[]>('textDocument/codeLens', uri);
     values.push(performance.now() - from);
     await client.stop();
-    if (!lenses.some(({ command }) => command?.title.includes('Holds')))
+    if (!lenses.some(({ command }) => command?.title.includes('Fits')))
       throw new Error('There is no lens for storage.');
   }
   return [

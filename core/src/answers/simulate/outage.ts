@@ -58,7 +58,7 @@ const messages = {
   share: tr('{share}'),
   holds: tr('{parts} holds {down} of its {voters} replicas.'),
   hold: tr('{parts} hold {down} of its {voters} replicas.'),
-  holdsMany: tr('The Regions of that data have no quorum without {parts}.'),
+  holdsMany: tr('Without {parts}, the Regions of that data have no quorum.'),
   noQuorum: tr('Its Regions have no quorum.'),
   pd: tr('Without {parts}, PD has {left} of its {count} members and gives out no timestamps.'),
   tidb: tr('Without {parts}, no TiDB server takes connections.'),

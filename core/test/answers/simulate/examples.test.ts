@@ -69,6 +69,13 @@ describe('the steps and the story of a failure', () => {
       /^(?!.*\(\)).*needs another store/,
     ],
     [
+      'a single replica that returns',
+      zoned(3, 3, { 'replication.max-replicas': 1 }),
+      { ...host, healsMs: 600_000 },
+      'failure heal',
+      /No replica is up.*is back. z2h2 is elected/,
+    ],
+    [
       'a lost PD',
       zoned(3, 1),
       { fail: 'zone=z1,zone=z2' },

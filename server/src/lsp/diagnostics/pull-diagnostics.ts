@@ -15,8 +15,8 @@ export async function pullDiagnostics(
   const document = session.documents.get(params.textDocument.uri);
   if (document === undefined) return closedFileDiagnostics(session, params.textDocument.uri);
   if (session.documents.read(document).kind === 'none') return noDiagnostics();
-  // While the user types, a client that can be asked to pull again does not wait for the slow rules.
-  if (!session.client.pullsDiagnostics || !Number.isFinite(document.editedAtMs)) {
+  // A client that can be asked to pull again does not wait for the slow rules.
+  if (!session.client.pullsDiagnostics) {
     await completeReading(session, document);
     if (!session.documents.has(document)) return noDiagnostics();
   }

@@ -73,7 +73,15 @@ function typicalOf(
   // Rows on the same stores would look like one Region.
   const overlap = ({ start }: RegionRecord) =>
     start.peers.filter(({ storeId }) => usedStores.has(storeId)).length;
-  return usual.toSorted((a, b) => a.changes.length - b.changes.length || overlap(a) - overlap(b))[0];
+  const fewest = usual.reduce(
+    (least, { changes }) => Math.min(least, changes.length),
+    Number.POSITIVE_INFINITY,
+  );
+  const byOverlap = groupBy(
+    usual.filter(({ changes }) => changes.length === fewest),
+    overlap,
+  );
+  return byOverlap.get(Math.min(...byOverlap.keys()))?.[0];
 }
 
 /**

@@ -34,6 +34,7 @@ const messages = {
   severalBack: tr('Its replicas on {stores} are back.'),
   serves: tr('{leader} still leads, because {up} of {count} replicas are a majority.'),
   noMajority: tr('With {up} of {count} replicas up, it is offline: a leader needs {needed} votes.'),
+  noneUp: tr('No replica is up, so it is offline.'),
   noCandidate: tr('No replica can win a majority, so it is offline.'),
   lost: tr('No replica is left. Its data is lost unless one of these disks returns.'),
   elected: tr('{leader} is elected as the leader.'),
@@ -158,10 +159,15 @@ class Replay {
     if (region.leader === null || up.length < needed) {
       [this.leader, this.election] = [undefined, undefined];
       const offline = up.length < needed ? messages.noMajority : messages.noCandidate;
-      this.say(tMs, 'raft', this.isLost ? messages.lost : offline, counts);
+      this.say(
+        tMs,
+        'raft',
+        this.isLost ? messages.lost : up.length === 0 ? messages.noneUp : offline,
+        counts,
+      );
     } else if (leader !== undefined && !isLeaderDown && !hasElected) {
       if (followers.length > 0) this.say(tMs, 'raft', messages.serves, counts);
-    } else if (gap?.toMs === tMs && gap.leaderBackMs === tMs) {
+    } else if (gap?.hasKeptQuorum && gap.toMs === tMs && gap.leaderBackMs === tMs) {
       [this.leader, this.election] = [gap.leaderStoreId, undefined];
       this.say(tMs, 'raft', messages.continues);
     } else {

@@ -1,5 +1,6 @@
 /** Defines a cluster's tree of nested failure domains, for the diagram in the report. */
 
+import { remembered } from '../../../base/collections/remembered';
 import type { Role } from '../../../base/facts/roles';
 import type { Position } from '../../../base/text/tree/lines';
 
@@ -44,6 +45,6 @@ export interface TopologyInstance {
 }
 
 /** Returns all instances below a node. A drawing numbers them in this order. */
-export function instancesIn({ instances, children }: TopologyNode): TopologyInstance[] {
-  return [...instances, ...children.flatMap(instancesIn)];
-}
+export const instancesIn: (node: TopologyNode) => readonly TopologyInstance[] = remembered(
+  ({ instances, children }: TopologyNode) => [...instances, ...children.flatMap(instancesIn)],
+);
