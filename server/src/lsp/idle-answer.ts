@@ -54,19 +54,10 @@ export async function answerWhenIdle<W extends AutomaticJob>(
   }
 }
 
-/**
- * Runs a job once typing has paused, and refreshes the lenses if the answer has changed. The lenses show
- * `initialAnswer` until the job has answered once.
- */
-export function refreshLensesWith<W extends 'costs'>(
-  session: Session,
-  document: OpenDocument,
-  job: W,
-  initialAnswer: JobAnswerOf<W>,
-): void {
-  const params = {} as SpecificParams<W>;
-  const displayedJson = JSON.stringify(lastAnswer(document, job, params) ?? initialAnswer);
-  answerWhenIdle(session, document, job, params, new CancellationTokenSource().token)
+/** Finds the costs of a plan's objectives once typing has paused, and refreshes the lenses if they have changed. */
+export function refreshCostLenses(session: Session, document: OpenDocument): void {
+  const displayedJson = JSON.stringify(lastAnswer(document, 'costs', {}) ?? []);
+  answerWhenIdle(session, document, 'costs', {}, new CancellationTokenSource().token)
     .then(async (result) => {
       if (
         result === undefined ||
@@ -78,7 +69,7 @@ export function refreshLensesWith<W extends 'costs'>(
       if (session.client.refreshesCodeLenses)
         await session.connection.sendRequest('workspace/codeLens/refresh');
     })
-    .catch((error: unknown) => session.log.report(job, error));
+    .catch((error: unknown) => session.log.report('costs', error));
 }
 
 /** The work that `inTurn` has in progress for a document, by job. */

@@ -3,7 +3,7 @@ import { asMap, find, printShare, translate } from '#core/base';
 import { commands } from '../../protocol/requests';
 import { toRange } from '../convert';
 import type { OpenDocument, Reading } from '../documents/document';
-import { lastAnswer, refreshLensesWith } from '../idle-answer';
+import { lastAnswer, refreshCostLenses } from '../idle-answer';
 import { messages } from '../messages';
 import { languageOf, type Session } from '../session';
 import type { LensDraft } from './lens-line';
@@ -26,7 +26,7 @@ export function designLenses(session: Session, document: OpenDocument, reading: 
     },
   );
   // Compute the costs of the current text in the background. The lenses are refreshed if the costs have changed.
-  refreshLensesWith(session, document, 'costs', []);
+  refreshCostLenses(session, document);
   const start = { line: 0, character: 0 };
   return [
     { range: { start, end: start }, titles: [translate(messages.design, languageOf(session, uri))], command },
