@@ -67,7 +67,9 @@ export function simulationResultOf(
           stores.map(({ after }) => after),
         )
       : undefined;
-  const objectives = objectivesOf(ending, client.longestMs ?? Number.POSITIVE_INFINITY);
+  // The clients count as recovered while a tiny share of the requests fails, but offline data misses any objective.
+  const downtimeMs = lastPeriod.noQuorum > 0 ? null : client.longestMs;
+  const objectives = objectivesOf(ending, downtimeMs ?? Number.POSITIVE_INFINITY);
   const operations = operationResults(ending);
   const writesResult = writesResultOf(ending);
   const expect = expectationResults(ending, unavailable, writesResult);

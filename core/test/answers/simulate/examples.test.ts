@@ -154,3 +154,15 @@ describe('the shares of the fates', () => {
       assert.ok(groups.flatMap(({ stores }) => stores).length <= 12);
     });
 });
+
+describe('the objective rto', () => {
+  // Two stores of different zones share 1 ÷ 15² = 0.4 % of the Regions, and two of one zone share none.
+  for (const [other, isMet] of [
+    ['z2h2', false],
+    ['z1h3', true],
+  ] as const)
+    it(`is ${isMet ? 'met' : 'missed'} without z1h2 and ${other} of 45 stores`, () => {
+      const options = { fail: `host=z1h2,host=${other}`, untilMs: 19_000, set: ['objectives.rto=2min'] };
+      assert.equal(run(zoned(3, 15), options).verdict.objectives[0]?.ok, isMet);
+    });
+});
