@@ -128,7 +128,7 @@ class Builder {
     }
     if (storesByValue.size <= 1)
       return this.domain(members, level, context, [...storesByValue.values()][0]?.[0]);
-    const innerContext = { ...context, single: false, unlabelledScore: undefined };
+    const innerContext = { ...context, unlabelledScore: undefined };
     const children = [...storesByValue.values()].map((group) =>
       this.domain(group, level, innerContext, group[0]),
     );
@@ -204,7 +204,7 @@ class Builder {
   /** Returns PD's score for two stores that first differ on `level`. Each level counts 100 times the next finer one. */
   private pairScore(level: number): number {
     const finerLevels = this.stores.levels.length - 1 - level;
-    return finerLevels < 0 ? 0 : 100 ** finerLevels;
+    return 100 ** finerLevels;
   }
 
   /**
