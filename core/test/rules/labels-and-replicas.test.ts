@@ -66,6 +66,25 @@ describe('three replicas in two zones', () => {
     });
 });
 
+describe('the zone with the most replicas', () => {
+  const rows: readonly (readonly [replicas: number, tikv: number[], message?: RegExp])[] = [
+    [3, [1, 1, 1]],
+    [3, [2, 1], /only 2 zones .* 2 of the 3/],
+    [4, [2, 2], /only 2 zones .* 2 of the 4/],
+    [5, [2, 2, 1]],
+    [5, [1, 3, 1], /zone z2 holds 3 of the 5/],
+    // Other rules report an even count that is the only cause, too few replicas, and too few stores.
+    [4, [2, 1, 1]],
+    [2, [2, 2]],
+    [5, [2, 2]],
+  ];
+  for (const [replicas, tikv, message] of rows)
+    it(`is ${message ? '' : 'not '}reported for ${replicas} replicas on ${tikv.join(' + ')} stores`, () => {
+      const found = findingsOf(filesOf({ tikv, replicas }, ''), 'replicas/too-few-domains');
+      assert.match(found[0]?.message ?? '', message ?? /^$/);
+    });
+});
+
 describe('a default placement rule with one replica', () => {
   const rows = [
     ['voters for all keys', {}, 0],

@@ -4,6 +4,7 @@ import { refusedRulePart } from '#core/answers/judge/computable';
 import { hitOf } from '#core/answers/judge/copies/hit';
 import { downInGuessedZones } from '#core/answers/judge/guessed-zones';
 import { repairByLocations } from '#core/answers/judge/healing';
+import { hasLearnersAmongVoters } from '#core/answers/judge/losses';
 import { type SurvivalModel, survivalModels } from '#core/answers/judge/model';
 import { haveOneState } from '#core/answers/judge/one-state';
 import { judgingSelfRepair } from '#core/answers/judge/self-repair';
@@ -35,6 +36,19 @@ describe('the judge’s model', () => {
         refusedRulePart(modelOf({ ...six, rules: [{ count: 1, ...inZones(zone) }] }))?.rule.id,
         refused,
       ));
+
+  for (const [role, zone, isAmong] of [
+    ['learner', 'z1', true],
+    ['learner', 'z3', false],
+    ['voter', 'z1', false],
+  ] as const)
+    it(`has ${isAmong ? 'a' : 'no'} learner among the voters of z1 and z2, with a ${role} in ${zone}`, () => {
+      const rules = [
+        { count: 3, ...inZones('z1', 'z2') },
+        { id: 'more', role, count: 1, ...inZones(zone) },
+      ];
+      assert.equal(hasLearnersAmongVoters(described(filesOf({ ...six, rules }, ''))), isAmong);
+    });
 
   it('tells TiFlash nodes apart by their disks', () => {
     const cluster = describedWithPlan(
@@ -136,6 +150,20 @@ describe('the repair of lost stores', () => {
       const model = modelOf(shape);
       const repair = repairByLocations(model, hitOf(model.tree, new Set(lost)));
       assert.equal(repair.outcome, outcome);
+      assert.match(render(repair.why, 'en'), why);
+    });
+
+  // Three voters and the two replicas of a second rule need five of the six stores. Only voters count as `copies`.
+  for (const [more, lost, outcome, copies, why] of [
+    [{}, [0], 'full', 3 + 2, /rebuilds/],
+    [{}, [0, 2], 'blocked', 6 - 2, /^4 of 5 replicas remain/],
+    [{ role: 'learner' }, [0, 2], 'blocked', 3, /^4 of 5 replicas remain/],
+    [inZones('z1'), [0], 'blocked', 3 + 1, /^For 2 voters .*zone=z1.*: 1 of 2 replicas remain/],
+  ] as const)
+    it(`is ${outcome} under two rules, and leaves ${copies} voters: ${why.source}`, () => {
+      const model = modelOf({ ...six, rules: [{ count: 3 }, { id: 'more', count: 2, ...more }] });
+      const repair = repairByLocations(model, hitOf(model.tree, new Set(lost)));
+      assert.deepEqual([repair.outcome, repair.copies], [outcome, copies]);
       assert.match(render(repair.why, 'en'), why);
     });
 
