@@ -12,7 +12,7 @@ import type { Summary } from '#core/present/summary';
 import { summaryText } from '#server/cli/output/summary-text';
 import { createStyle } from '#server/cli/style';
 import type { Terminal } from '#server/cli/terminal';
-import { questions } from '../../../core/test/answers/agreement/drawn';
+import { questions, tightRepair } from '../../../core/test/answers/agreement/drawn';
 import { partOf, runs } from '../../../tools/mocha/runs';
 
 const plain = createStyle('never', { env: {}, interactive: false } as Terminal);
@@ -85,7 +85,7 @@ describe('an answer in the terminal', () => {
       fc.property(questions, fc.constantFrom('en', 'zh-cn'), ({ files, fail }, language) =>
         assertAnswersFit(files, language, fail),
       ),
-      { ...runs(6), endOnFailure: true },
+      { ...runs(6), endOnFailure: true, examples: [[tightRepair, 'zh-cn']] },
     );
   }).timeout(0);
 

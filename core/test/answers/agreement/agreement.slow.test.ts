@@ -1,8 +1,7 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { runs } from '../../../../tools/mocha/runs';
-import { questions } from './drawn';
-import { filesOf, nearLimit } from './realistic';
+import { questions, tightRepair } from './drawn';
 import { contradiction } from './stories';
 
 describe('the commands on one cluster', () => {
@@ -13,7 +12,7 @@ describe('the commands on one cluster', () => {
       {
         ...runs(100, 1),
         endOnFailure: true,
-        examples: [[{ files: filesOf(nearLimit), fail: 'zone=z1/host=kv1-10' }]],
+        examples: [[tightRepair]],
       },
     );
     // Thousands take minutes.

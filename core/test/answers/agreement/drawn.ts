@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import type { InputFile } from '#core/workspace/files';
 import { bare, bareFailureOf, bareFilesOf } from './bare';
+import { filesOf, nearLimit } from './realistic';
 
 /** A cluster as its files, and a domain that fails. */
 export interface Question {
@@ -67,6 +68,9 @@ export const questions: fc.Arbitrary<Question> = fc.oneof(
   { arbitrary: drawn.map(questionOf), weight: 2 },
   { arbitrary: bareQuestions, weight: 1 },
 );
+
+/** The repair of this loss ends just below PD's limit of disk space. */
+export const tightRepair: Question = { files: filesOf(nearLimit), fail: 'zone=z1/host=kv1-10' };
 
 export function questionOf(cluster: Drawn): Question {
   const { setup, zones, level, at } = cluster;

@@ -296,7 +296,8 @@ describe('a tick for a change', () => {
         );
         assert.deepEqual(worse, []);
       }),
-      { ...runs(100, 4), endOnFailure: true },
+      // After this scale-in, a repair within the zone fills a disk to 25 % × 3 = 75 %, just below PD's limit.
+      { ...runs(100, 1), endOnFailure: true, examples: [[{ ...usual, ...nine(0.25) }, six]] },
     );
     assert.ok(ticks > 0, 'no drawn change got a tick');
   }).timeout(0);

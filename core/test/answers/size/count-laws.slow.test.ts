@@ -58,10 +58,26 @@ function countsOf(drawn: Drawn, sharesDisks = false) {
   return { tikv, tidb };
 }
 
+/** The data compresses to 1,800 GB × 0.4 = 72 % of each disk, and the overhead takes it just past PD's limit. */
+const nearLimit: Drawn = {
+  tikv: [1, 1, 1],
+  tidb: [1, 1, 1],
+  racks: 1,
+  storesPerMachine: 1,
+  isIsolated: false,
+  isShared: false,
+  sql: '',
+  level: 'zone',
+  dataGb: 1800,
+  qps: 1000,
+  growth: '0 %',
+  more: 1.05,
+};
+
 function holds(law: (drawn: Drawn) => void, usualRuns: number) {
   return function (this: Mocha.Context) {
     this.timeout(0);
-    fc.assert(fc.property(clusters, law), runs(200, usualRuns));
+    fc.assert(fc.property(clusters, law), { ...runs(200, usualRuns), examples: [[nearLimit]] });
   };
 }
 

@@ -5,7 +5,7 @@ import { surviving } from '#core/answers/survive/survive';
 import { toEnd } from '#core/base/steps';
 import { change, check, type InputFile, type Outcome, survive } from '#core/index';
 import { describeCluster } from '#core/model/description/describe';
-import { isExhaustive, runs } from '../../../../tools/mocha/runs';
+import { runs } from '../../../../tools/mocha/runs';
 import { opened } from '../../answers/change/written';
 import { size } from '../../lazy-size/library';
 import { type Shape, shapes, type Way, waysOf } from './four-ways';
@@ -68,13 +68,27 @@ function assertLaw(shape: Shape): void {
   }
 }
 
+/** Without a zone, TiDB needs 60 % × 3 ÷ 2 = 90 % of its CPU, so each way must spread that load over the new servers. */
+const nearLimit: Shape = {
+  storesPerZone: 1,
+  tidb: 3,
+  sharesMachines: false,
+  isolation: '',
+  survive: 'zone',
+  load: 'measured',
+  diskUse: 40,
+  cpuUse: 60,
+  growth: 0,
+  followers: 0,
+  rules: 'none',
+  hasDumps: false,
+  addedPerZone: 1,
+  addedTidb: 2,
+};
+
 describe('a proposal of new nodes', () => {
   it('has the same answers as a scale-out file, as a second topology, by hand and by Apply', function () {
     this.timeout(0);
-    // The search for remedies takes seconds on a cluster that is far too small.
-    const drawn = isExhaustive
-      ? shapes
-      : shapes.filter(({ diskUse, cpuUse, growth }) => diskUse < 40 && cpuUse < 85 && growth < 150);
-    fc.assert(fc.property(drawn, assertLaw), runs(200, 1));
+    fc.assert(fc.property(shapes, assertLaw), { ...runs(200, 1), examples: [[nearLimit]] });
   });
 });

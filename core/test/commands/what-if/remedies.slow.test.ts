@@ -17,7 +17,7 @@ import { isWorse } from '#core/model/results/verdict';
 import { sizeSummary } from '#core/present/summaries/size';
 import type { InputFile } from '#core/workspace/files';
 import { proposalOf } from '#core/workspace/proposal/proposal';
-import { fullRunIt, partOf, runs } from '../../../../tools/mocha/runs';
+import { fullRunIt, runs } from '../../../../tools/mocha/runs';
 import { filesOf, realistic, usual } from '../../answers/agreement/realistic';
 import { size } from '../../lazy-size/command';
 import { filesOf as filesOfShape } from '../../model/capacity/clusters';
@@ -184,10 +184,22 @@ function assertAdviceWorks(files: readonly InputFile[]): void {
 }
 
 describe('following the advice of size gives a tick', () => {
-  for (const [name, clusters] of partOf(Object.entries({ measured, estimated }), 2))
-    it(`with ${name} loads`, () => {
-      fc.assert(fc.property(clusters, assertAdviceWorks), { ...runs(20, 1), endOnFailure: true });
-    }).timeout(0);
+  it('with measured loads', () => {
+    // The three disks are just above PD's limit of 80 %.
+    const nearLimit = filesOf({ ...usual, zones: [1, 1, 1], fill: 0.81 }).map(({ path, text }) => ({
+      path,
+      text: path.includes('.plan') ? `${text}prices: { node: 1000 USD/month }\n` : text,
+    }));
+    fc.assert(fc.property(measured, assertAdviceWorks), {
+      ...runs(20, 1),
+      endOnFailure: true,
+      examples: [[nearLimit]],
+    });
+  }).timeout(0);
+
+  fullRunIt('with estimated loads', () => {
+    fc.assert(fc.property(estimated, assertAdviceWorks), { ...runs(20), endOnFailure: true });
+  })?.timeout(0);
 
   fullRunIt('where a learner would take the only store of its zone', () => {
     const cpu = { tidb: 0.2, tikv: 0.5 };

@@ -64,7 +64,11 @@ describe('how long Regions are without a leader', () => {
       // The last write came up to a tick before the loss.
       return first >= maxLeaderLeaseMs - baseTickMs;
     });
-    fc.assert(holds, runs(10));
+    // The shortest timeout has only three values to draw from, so many elections begin as early as they may.
+    fc.assert(holds, {
+      ...runs(10),
+      examples: [[{ heartbeatTicks: 1, more: 2, baseTickMs: 1000, voters: 3 }]],
+    });
   });
 });
 

@@ -30,6 +30,20 @@ const wishes = fc.record({
 
 type Wish = typeof wishes extends fc.Arbitrary<infer Drawn> ? Drawn : never;
 
+/** The fewest stores that survive a zone are enough, so none is left for a repair. */
+const nearLimit: Wish = {
+  terabytes: 1,
+  qps: 1000,
+  reads: 90,
+  growth: 30,
+  level: 1,
+  platform: 'tiup',
+  catalogue: 'aws',
+  hasCompanions: false,
+  hasBackups: false,
+  more: 'terabytes',
+};
+
 const step = { terabytes: 1.5, qps: 10_000, growth: 50, level: 1 };
 
 function planOf({
@@ -140,7 +154,8 @@ until: 365 days
 describe('the recommended design for random requirements', function () {
   this.timeout(600_000);
 
-  for (const wish of fc.sample(wishes, { ...runs(10), seed: Number(process.env.SEED ?? 1) }))
+  const seed = Number(process.env.SEED ?? 1);
+  for (const wish of fc.sample(wishes, { ...runs(10), seed, examples: [nearLimit] }))
     it(`holds in the other commands, and more costs no less: ${Object.values(wish).join(' ')}`, () => {
       const { cheapest, recommended, files, all } = offersFor(wish);
       for (const [design, own] of all) assertSameFigures(design, own);

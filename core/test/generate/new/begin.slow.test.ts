@@ -65,7 +65,11 @@ describe('a new cluster', () => {
     });
     fc.assert(
       fc.property(drawn, (answers) => assert.equal(fault(answers), undefined)),
-      runs(10),
+      // These are the fewest machines in the most zones, and they do not divide evenly.
+      {
+        ...runs(10),
+        examples: [[{ platform: 'tiup', machines: '11', zones: '5', survive: 'machine', data: '2 TB' }]],
+      },
     );
   });
 

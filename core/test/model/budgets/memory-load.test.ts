@@ -118,7 +118,9 @@ describe('what takes memory', () => {
       assert.ok(loaded.every((need, at) => need >= (usual[at] ?? 0)));
       assert.deepEqual(needs(drawn, 512), usual);
     });
-    fc.assert(property, runs(4));
+    // The highest load comes nearest to the limits that follow the machine's memory.
+    const highest = { qps: 50_000, connections: 20_000, cdc: 20_000, tableCount: 50_000, rows: 1e9 };
+    fc.assert(property, { ...runs(4), examples: [[highest, 'connections']] });
   });
 });
 

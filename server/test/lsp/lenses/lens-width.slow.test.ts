@@ -5,7 +5,7 @@ import type { CodeLens } from 'vscode-languageserver';
 import { groupBy } from '#core/base/collections/maps';
 import type { InputFile } from '#core/index';
 import { width } from '#core/model/results/width';
-import { questions } from '../../../../core/test/answers/agreement/drawn';
+import { questions, tightRepair } from '../../../../core/test/answers/agreement/drawn';
 import { fullRunIt, partOf, runs } from '../../../../tools/mocha/runs';
 import { LanguageClient } from '../language-client';
 
@@ -94,7 +94,7 @@ describe('language server: a line of lenses has at most 70 columns before those 
         fc.asyncProperty(questions, fc.boolean(), ({ files }, hasPlan) =>
           assertFit(hasPlan ? files : withoutPlans(files)),
         ),
-        runs(10),
+        { ...runs(10), examples: [[tightRepair, true]] },
       ));
 
     fullRunIt(`a plan with every objective on one line (${language})`, () =>

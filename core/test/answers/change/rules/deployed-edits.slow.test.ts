@@ -8,6 +8,11 @@ import type { InputFile } from '#core/workspace/files';
 import { runs } from '../../../../../tools/mocha/runs';
 import { describedIn, filesOf, type Shape, tryEdits, usualPlan } from '../../../generate/reshape/clusters';
 
+const plan = `version: v8.5.0\n${usualPlan.replace('500 GB', '20 GB')}`;
+
+/** Each zone has one store and must hold one replica, so no store can be spared. */
+const nearLimit: Shape = { tikv: [1, 1, 1], levels: ['zone', 'host'], isolation: 'zone', plan };
+
 const shapes: fc.Arbitrary<Shape> = fc
   .record({
     tikv: fc.constantFrom([1, 1, 1], [2, 2, 2], [2, 1, 1], [3], [1]),
@@ -24,7 +29,7 @@ const shapes: fc.Arbitrary<Shape> = fc
   .map(({ isIsolated, ...shape }) => ({
     ...shape,
     isolation: isIsolated && shape.levels.length > 0 && shape.tikv.length === 3 ? 'zone' : undefined,
-    plan: `version: v8.5.0\n${usualPlan.replace('500 GB', '20 GB')}`,
+    plan,
   }));
 
 const withRules = fc.constantFrom('leaders zone=z1', 'leaders zone=z2', 'layout two-cities');
@@ -83,6 +88,6 @@ describe('a deployed edit', function () {
         assertHasWay('back', deployed.result, start);
         assertHasWay('on', deployed.result, next.result);
       }),
-      runs(100, 1),
+      { ...runs(100, 1), examples: [[nearLimit, 'leaders zone=z1', 'leaders zone=z2']] },
     ));
 });
