@@ -19,13 +19,13 @@ class Place {
   readonly lost: string[] = [];
   readonly work: JobRunner;
 
-  constructor(startThread: Host['startThread'] = (...told) => this.start(...told)) {
+  constructor(startThread: Host['startThread'] | null = (...told) => this.start(...told)) {
     const host: Host = {
       defer: setImmediate,
       after: (_, task) => this.later.push(task),
       nowMs: () => performance.now(),
       today: () => '2027-06-30',
-      startThread,
+      ...(startThread && { startThread }),
     };
     const onLoss = (why: string, orders: readonly { readonly job: string }[]) => {
       this.lost.push(`${orders.map(({ job }) => job).join(', ')}: ${why}`);
@@ -98,8 +98,8 @@ describe('the worker of the language server', () => {
     place.work.end();
   });
 
-  const without: readonly (readonly [string, Host['startThread']])[] = [
-    ['none is offered', undefined],
+  const without: readonly (readonly [string, Host['startThread'] | null])[] = [
+    ['none is offered', null],
     [
       'none may be started',
       () => {
@@ -123,7 +123,7 @@ describe('the worker of the language server', () => {
   for (const [why, startThread] of without) {
     it(`is not needed: the answer is the same where ${why}`, async () => {
       const expected = await answerOfWorker();
-      const alone = new Place(startThread ?? (() => assert.fail('none is there')));
+      const alone = new Place(startThread);
       assert.deepEqual(await alone.play(healthy), expected);
       assert.deepEqual(alone.lost, []);
     });
