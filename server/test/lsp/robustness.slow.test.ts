@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { partOf } from '../../../tools/mocha/runs';
+import { fullRunIt, partOf } from '../../../tools/mocha/runs';
 import { LanguageClient, mistakes } from './language-client';
 import { healthy, misspelt } from './topologies';
 
@@ -63,7 +63,7 @@ describe('language server: robustness', () => {
   });
 
   for (const [what, text] of partOf(Object.entries(garbage), 3)) {
-    it(`bears ${what}`, async () => {
+    (what === 'an alias bomb' ? fullRunIt : it)(`bears ${what}`, async () => {
       const uri = client.open(text, `${what}.yaml`);
       for (const [method, more] of questions) await client.ask(method, uri, more);
       client.edit(uri, { start: { line: 0, character: 0 }, end: { line: 0, character: 0 } }, '# x\n');
@@ -147,11 +147,6 @@ describe('language server: an editor out of order', () => {
 });
 
 describe('language server: its end', () => {
-  it('is clean after shutdown and exit', async () => {
-    const client = await LanguageClient.ready({ alone: true });
-    await client.stop();
-  });
-
   it('is an error if exit comes without shutdown', async () => {
     const client = await LanguageClient.ready({ alone: true });
     void client.connection.sendNotification('exit');

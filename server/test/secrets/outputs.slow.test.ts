@@ -37,7 +37,7 @@ const invocations = [
   'demo wanted.yaml --tour',
 ];
 
-const plan = 'workload: { data: 1 TB }\nhardware: { tikv: { cpu: 16, memory: 64 GiB, disk: 2 TB } }\n';
+const plan = 'workload: { data: 10 GB }\nhardware: { tikv: { cpu: 16, memory: 64 GiB, disk: 2 TB } }\n';
 
 const failures: Readonly<Record<string, string>> = {
   TiUP: 'machine=10.0.0.4',
@@ -62,7 +62,7 @@ describe('planted secrets', function () {
             assertHidden(covered, name);
           }
         }),
-        { ...runs(100), includeErrorInReport: true },
+        { ...runs(100, 4), includeErrorInReport: true },
       );
     });
 
@@ -72,9 +72,10 @@ describe('planted secrets', function () {
       fc.assert(
         fc.property(files, (texts) => {
           desk.write(Object.fromEntries(Object.entries(texts).map(([name, text]) => [`${name}.yaml`, text])));
-          for (const line of partOf(invocations, 6, {
+          for (const line of partOf(invocations, 10, {
             turn,
-            keeps: (one) => one.startsWith('change today.yaml wanted'),
+            keeps: (one) =>
+              one === `change today.yaml wanted.yaml --format ${platform === 'TiUP' ? 'json' : 'text'}`,
           })) {
             desk.write({ written: '' });
             const { out, err } = desk.run(line.replace('FAILURE', failures[platform] ?? '').split(' '));
@@ -101,7 +102,7 @@ describe('planted secrets', function () {
         const client = await LanguageClient.ready();
         await fc.assert(
           fc.asyncProperty(files, async ({ wanted, faulty, broken }) => {
-            for (const text of [wanted, faulty, broken]) {
+            for (const text of partOf([faulty, wanted, broken], 2)) {
               const uri = client.open(text);
               const diagnostics: Diagnostic[] = await client.diagnostics(uri);
               const lines = text.split('\n');

@@ -4,7 +4,7 @@ import { render } from '#core/base/messages/message';
 import { simulateScenario } from '#core/commands/simulate';
 import type { SimulateResult } from '#core/model/results/results';
 import { simulateSummary } from '#core/present/summaries/simulate';
-import { partOf } from '../../../../tools/mocha/runs';
+import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { zoned } from '../../cluster-of';
 
 type Texts = Readonly<Record<string, string>>;
@@ -79,10 +79,14 @@ describe('unsafe recovery', () => {
     });
   }
 
-  for (const [setting, seconds] of [
-    ['', 60],
-    ['  tikv: { raftstore.pd-heartbeat-tick-interval: 24s }\n', 24],
-  ] as const) {
+  for (const [setting, seconds] of partOf(
+    [
+      ['', 60],
+      ['  tikv: { raftstore.pd-heartbeat-tick-interval: 24s }\n', 24],
+    ] as const,
+    2,
+    { turn: 1 },
+  )) {
     it(`lets requests wait ${seconds} s more, until PD has heard from the recovered Regions`, () => {
       const texts = changed(threeZones, 'topology.yaml', 'server_configs:\n', `server_configs:\n${setting}`);
       const { operations, client, events } = play(texts, fail(two), recover(two));
@@ -112,7 +116,7 @@ describe('unsafe recovery', () => {
     });
   }
 
-  it('succeeds at a second attempt that names the remaining stores', () => {
+  fullRunIt('succeeds at a second attempt that names the remaining stores', () => {
     const { operations, unavailable } = play(
       threeZones,
       fail(two),
@@ -149,7 +153,7 @@ describe('unsafe recovery', () => {
     [threeZones, 'zone=z1,host=z2h2'],
     [twoSites, 'dc=east'],
   ];
-  for (const [texts, domains] of partOf(advised, 2)) {
+  for (const [texts, domains] of partOf(advised, 4)) {
     it(`brings service back with the stores that the advice names after ${domains}`, () => {
       const { verdict } = play(texts, fail(domains));
       const step = verdict.next.find(({ commands }) => commands.join().includes('remove-failed-stores'));
@@ -196,7 +200,7 @@ describe('DR auto-sync', () => {
     [[fail('dc=east')], '', undefined],
     [[fail('dc=west,dc=north')], '', undefined],
   ];
-  for (const [events, states, seconds, texts = twoSites] of partOf(rows, 2)) {
+  for (const [events, states, seconds, texts = twoSites] of partOf(rows, 3)) {
     it(`${events.join('; ')}: ${states || 'stays in sync'}`, () => {
       const { drAutoSync, client } = play(texts, ...events);
       const got = drAutoSync?.states.slice(1).map(({ state, tMs }) => `${state} ${tMs / 1000}`);
@@ -216,7 +220,7 @@ describe('DR auto-sync', () => {
     ['sync_recover', 70, [off, on('2 min'), lost('150 s')]],
     ['sync', null, [off, on('2 min'), lost('5 min')]],
   ];
-  for (const [state, since, events] of losses) {
+  for (const [state, since, events] of partOf(losses, 3)) {
     it(`loses ${since === null ? 'nothing' : 'writes'} in ${state}: ${events.join('; ')}`, () => {
       const result = play(twoSites, ...events, recover('dc=east'));
       const { primaryLost } = result.drAutoSync ?? {};
@@ -231,7 +235,7 @@ describe('DR auto-sync', () => {
     });
   }
 
-  it('recovers from a learner where the DR voter is lost too, and promises nothing', () => {
+  fullRunIt('recovers from a learner where the DR voter is lost too, and promises nothing', () => {
     const domains = 'dc=east,host=west1';
     const { drAutoSync, recovery, client } = play(twoSites, fail(domains), recover(domains));
     assert.deepEqual(

@@ -4,7 +4,7 @@ import { Session } from 'node:inspector/promises';
 import { insideWorker } from '../server-here';
 
 /** The callers of each call, by the thread of a server that runs inside the test's process. */
-type Calls = Record<'main' | 'worker', string[]>;
+type Calls = Record<'main' | 'worker', Error[]>;
 
 export class CallCounter {
   private readonly session = new Session();
@@ -13,8 +13,9 @@ export class CallCounter {
   static async of(functions: readonly object[]): Promise<CallCounter> {
     const counter = new CallCounter();
     const { session } = counter;
+    // Only a failing test reads the stacks, because that loads the source map of all tests.
     const note = () =>
-      void counter.calls[insideWorker.getStore() ? 'worker' : 'main'].push(new Error().stack ?? '');
+      void counter.calls[insideWorker.getStore() ? 'worker' : 'main'].push(new Error('called'));
     Object.assign(globalThis, { counted: { functions, note } });
     session.connect();
     await session.post('Debugger.enable');
