@@ -127,7 +127,12 @@ function changeOf(before: string, after: string) {
   if (before === after) return undefined;
   const growth = after.length - before.length;
   let [from, to] = [0, before.length];
-  while (from < to && before[from] === after[from]) from++;
-  while (Math.min(to, to + growth) > from && before[to - 1] === after[to + growth - 1]) to--;
+  const isEqual = (start: number, length: number, shift: number) =>
+    Math.min(to, to + growth) - from >= length &&
+    before.slice(start, start + length) === after.slice(start + shift, start + shift + length);
+  // This runs on every keystroke, and comparing long slices is far quicker than comparing their characters.
+  const lengths = [4096, 64, 1];
+  for (const length of lengths) while (isEqual(from, length, 0)) from += length;
+  for (const length of lengths) while (isEqual(to - length, length, growth)) to -= length;
   return { from, to, growth };
 }

@@ -7,8 +7,8 @@ describe('a finding of the slow rules after an edit', () => {
   const before = 'a: 1\nhost: b\nc: 2\n';
   const fixes = [{ title: '', safe: false, alsoAt: [], edits: [{ path, from: 18, to: 18, text: 'd: 3\n' }] }];
   const findings = [
-    { path, from: 5, to: 9, text: '', code: 'a/b', severity: 'warning', related: [], fixes } as const,
-  ];
+    { path, from: 5, to: 9, text: '', code: 'a/b', severity: 'warning', related: [], fixes },
+  ] as const;
   for (const [name, after, from, fixFrom] of [
     ['nothing', before, 5, 18],
     ['a line above', `#\n${before}`, 7, 20],
@@ -26,5 +26,19 @@ describe('a finding of the slow rules after an edit', () => {
       const [finding] = moved.findings;
       assert.deepEqual([finding?.from, finding?.fixes[0]?.edits[0]?.from], [from, fixFrom]);
       assert.equal(moved.key, fixFrom === undefined ? undefined : 'key');
+    });
+
+  // Long texts are compared in slices, whose ends must not matter.
+  for (const length of [57, 58, 59, 64, 4090, 4091, 4096, 10_000])
+    it(`moves by an inserted line between ${length} other characters on each side`, () => {
+      const padded = (text: string) => new Map([[path, '#'.repeat(length) + text + '#'.repeat(length)]]);
+      const at = (from: number) => ({
+        ...findings[0],
+        fixes: [],
+        from: length + from,
+        to: length + from + 1,
+      });
+      const slow = { key: 'key', findings: [at(3), at(5)], texts: padded(before) };
+      assert.deepEqual(movedFindings(slow, padded('a: 1\n#\nhost: b\nc: 2\n')).findings, [at(3), at(7)]);
     });
 });
