@@ -46,10 +46,15 @@ export async function measureStart({ name, small }: BenchFiles, build: Build): P
 }
 
 /** From the diagnostics of a file of 50 lines without a plan to its sizing lenses, in a server that has just started. */
-export async function measureBareLenses({ name, small }: BenchFiles): Promise<Figure[]> {
+export async function measureBareLenses(
+  { name, small }: BenchFiles,
+  refreshSupport: boolean,
+): Promise<Figure[]> {
   const values: number[] = [];
   for (let run = 0; run < starts; run++) {
-    const client = await LanguageClient.ready();
+    const client = await LanguageClient.ready({
+      capabilities: { workspace: { codeLens: { refreshSupport } } },
+    });
     const uri = client.open(small);
     await firstSeen(client, uri, planted);
     const from = performance.now();
@@ -60,7 +65,12 @@ export async function measureBareLenses({ name, small }: BenchFiles): Promise<Fi
       throw new Error('There is no lens for storage.');
   }
   return [
-    { name: `diagnostics to sizing lenses, 50 lines without a plan, ${name}`, unit: 'ms', aim: 500, values },
+    {
+      name: `diagnostics to sizing lenses, 50 lines without a plan, ${name}${refreshSupport ? ', refreshed later' : ''}`,
+      unit: 'ms',
+      aim: 500,
+      values,
+    },
   ];
 }
 

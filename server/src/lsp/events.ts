@@ -4,6 +4,8 @@ import type {
   DidOpenTextDocumentParams,
   WorkspaceFoldersChangeEvent,
 } from 'vscode-languageserver';
+
+import { mayBeOurs } from '#core/input';
 import { deliverDiagnostics, refreshPulledDiagnostics, withdrawDiagnostics } from './diagnostics/delivery';
 import { readChanges } from './documents/changes';
 import { OpenDocument } from './documents/document';
@@ -96,6 +98,9 @@ function open(session: Session, { textDocument }: DidOpenTextDocumentParams): vo
   const path = session.documents.pathOf(uri);
   const document = new OpenDocument(uri, path, languageId, version, text, session.host.nowMs());
   session.documents.add(document);
+  // The lenses come from the worker, which can start while this thread checks the file.
+  if (session.client.refreshesCodeLenses && languageId === 'yaml' && mayBeOurs(path, text))
+    session.jobRunner.prepare();
   fetchSettings(session, uri);
   scheduleAnalysis(session, document);
   scheduleDependants(session, document);

@@ -38,7 +38,7 @@ interface PendingJob {
 
 /**
  * Runs slow jobs on a single worker, so that keystrokes and hovers never wait for them. The worker starts with the
- * first job. If no worker can be started, the jobs run on this thread in time slices.
+ * first job or with `prepare`. If no worker can be started, the jobs run on this thread in time slices.
  */
 export class JobRunner {
   private thread: Thread | undefined;
@@ -78,6 +78,13 @@ export class JobRunner {
       request.token?.onCancellationRequested(() => this.cancel(id));
       this.dispatch(id, request);
     }) as Promise<JobAnswerOf<W> | undefined>;
+  }
+
+  /** Starts the worker ahead of a job that is about to come. */
+  prepare(): void {
+    if (this.thread !== undefined) return;
+    this.thread = this.start();
+    this.endWhenIdle();
   }
 
   /** Stops the worker. A later job starts a new one. */
@@ -158,13 +165,16 @@ export class JobRunner {
     const pendingJob = this.pendingJobs.get(id);
     this.pendingJobs.delete(id);
     if (this.pendingJobs.size === 0) for (const wake of this.waitingForIdle.splice(0)) wake();
-    if (pendingJob !== undefined && this.pendingJobs.size === 0 && this.thread !== undefined) {
-      const { lastId } = this;
-      this.host.after(maxIdleMs, () => {
-        if (this.lastId === lastId && this.pendingJobs.size === 0) this.end();
-      });
-    }
+    if (pendingJob !== undefined) this.endWhenIdle();
     return pendingJob;
+  }
+
+  private endWhenIdle(): void {
+    if (this.pendingJobs.size > 0 || this.thread === undefined) return;
+    const { lastId } = this;
+    this.host.after(maxIdleMs, () => {
+      if (this.lastId === lastId && this.pendingJobs.size === 0) this.end();
+    });
   }
 
   /** Runs the worker's program on the server's own thread, in time slices. */
