@@ -31,9 +31,10 @@ export const missingCopies: Curve = {
  */
 export function diskShares({ curve, stores }: SimulateResult, tMs: number): number[] {
   const { usedShare = [] } = curve.findLast((point) => point.tMs <= tMs) ?? curve[0] ?? {};
+  const usedByStore = stores.map((store, index) => (isInS3(store) ? 0 : (usedShare[index] ?? 0)));
+  if (stores.every(({ sharedDisk }) => sharedDisk === undefined)) return usedByStore;
   const diskIdByStore = stores.map(({ sharedDisk, address }) => sharedDisk ?? address);
   const usedByDisk = new Map<string, number>();
-  const usedByStore = stores.map((store, index) => (isInS3(store) ? 0 : (usedShare[index] ?? 0)));
   for (const [index, disk] of diskIdByStore.entries())
     usedByDisk.set(disk, (usedByDisk.get(disk) ?? 0) + (usedByStore[index] ?? 0));
   return diskIdByStore.map((disk) => usedByDisk.get(disk) ?? 0);

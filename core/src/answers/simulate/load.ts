@@ -125,6 +125,7 @@ function diskSpacePeaks({ cluster, script, stage, curve, failures }: Ending): Lo
   const filledByScenario = new Set(
     nodesIn(failures.flatMap(({ how, domains }) => (how.kind === 'fullDisk' ? domains : []))),
   );
+  const fillReaderOf = remembered(fillOf);
   const setOf = remembered((nodes: readonly Node[]) => new Set(nodes));
   return (['tikv', 'tiflash'] as const).flatMap((scope) => {
     const storesAmong = remembered((nodes: readonly Node[]) =>
@@ -133,7 +134,7 @@ function diskSpacePeaks({ cluster, script, stage, curve, failures }: Ending): Lo
         .flatMap(({ storeIndex }) => cluster.stores[storeIndex] ?? []),
     );
     const shareOf = (stores: readonly DescribedStore[], usedBytes: readonly number[]) =>
-      fillOf(stores, (store) => usedBytes[indexByStore.get(store) ?? -1] ?? 0);
+      fillReaderOf(stores)((store) => usedBytes[indexByStore.get(store) ?? -1] ?? 0);
     // The used bytes of each store's disk at the start. `otherBytes` is what the disk holds besides the stores' data.
     const atStart = stage.before.map(
       ({ usedBytes }, storeIndex) => usedBytes + (stage.world.otherBytes[storeIndex] ?? 0),
@@ -156,9 +157,9 @@ function diskSpacePeaks({ cluster, script, stage, curve, failures }: Ending): Lo
       .flatMap((stores) => {
         const serves = (nodes: readonly Node[]) => stores.some(({ node }) => setOf(nodes).has(node));
         const diskFill = (usedBytes: readonly number[]) => Math.min(1, shareOf(stores, usedBytes) ?? 0);
-        const points = moments.flatMap(({ tMs, serving, usedBytes }) =>
-          serves(serving) ? [{ tMs, share: diskFill(usedBytes) }] : [],
-        );
+        const points = moments
+          .filter(({ serving }) => serves(serving))
+          .map(({ tMs, usedBytes }) => ({ tMs, share: diskFill(usedBytes) }));
         const name = { scope: stores[0].node.id, resource: 'disk-space' } as const;
         return points.length === 0 ? [] : peakOf(name, diskFill(atStart), points);
       })

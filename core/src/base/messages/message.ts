@@ -28,6 +28,9 @@ export interface Template {
  * then translated as a noun. Without the suffix, the value stays as it is, because it is the key of a label.
  */
 const holePattern = /\{(\w+)(?::term)?\}/g;
+
+/** Most arguments are figures or names, which have no hidden character and no address with a secret. */
+const plainText = /^[\w .,%-]*$/;
 const termHoleEnding = ':term}';
 
 /**
@@ -102,7 +105,8 @@ export function message(template: Template, args: Arguments = {}): Message {
  * passwords in URLs are masked.
  */
 export function render(wording: Wording, language: Language): string {
-  if (typeof wording === 'string') return sanitizeLine(coverAddresses(wording));
+  if (typeof wording === 'string')
+    return plainText.test(wording) ? wording : sanitizeLine(coverAddresses(wording));
   const { template, args } = wording;
   const textOf = (hole: string, name: string) => {
     // A composed text may contain a user's name that looks like a hole, such as `{constructor}`. That name must not

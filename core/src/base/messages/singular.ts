@@ -5,9 +5,12 @@ const countedNoun =
 
 const singularVerbs: Readonly<Record<string, string>> = { ' are': ' is', ' have': ' has' };
 
+const isOne = (value: unknown) => value === 1 || value === '1';
+
 /** Returns an English template with the singular after each hole whose argument is 1. */
 export function withSingulars(template: string, args: Readonly<Record<string, unknown>>): string {
+  if (!Object.values(args).some(isOne)) return template;
   return template.replace(countedNoun, (plural, hole: string, noun: string, verb = '') =>
-    args[hole] === 1 || args[hole] === '1' ? `{${hole}}${noun}${singularVerbs[verb] ?? ''}` : plural,
+    isOne(args[hole]) ? `{${hole}}${noun}${singularVerbs[verb] ?? ''}` : plural,
   );
 }

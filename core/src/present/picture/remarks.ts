@@ -1,5 +1,6 @@
 /** Words what a picture says besides its machines: the application, round trips, copies, leaders and the bucket. */
 
+import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import { formatIn, type Language, tr, trAs } from '../../base/messages/message';
 import { printNumber, printThousands } from '../../base/units/print';
@@ -109,12 +110,12 @@ export function zoneRemarksAt(
   const [copiesBefore, ...others] = remarks;
   if (before === undefined || copiesBefore === undefined) return remarks;
   const format = formatIn(language);
-  const ids = new Set(instancesIn(node).map(({ id }) => id));
-  const total = (counts: readonly number[], includes = (_: string) => true) =>
-    sum(
-      stores.map(({ role, address }, index) =>
-        role === 'tikv' && includes(address) ? (counts[index] ?? 0) : 0,
-      ),
+  const ids = idsOf(node);
+  const total = (counts: readonly number[], includes?: (id: string) => boolean) =>
+    stores.reduce(
+      (all, { role, address }, index) =>
+        role === 'tikv' && includes?.(address) !== false ? all + (counts[index] ?? 0) : all,
+      0,
     );
   const isUpHere = (id: string) => ids.has(id) && !downIds.has(id);
   const regions = total(before.leaders);
@@ -142,3 +143,5 @@ export function bucketRemark(described: Description | undefined, language: Langu
     ? bucketText(budget, language)
     : formatIn(language)(messages.unsized, { bucket: budget?.scope ?? bucketPath });
 }
+
+const idsOf = remembered((node: PictureZone['node']) => new Set(instancesIn(node).map(({ id }) => id)));

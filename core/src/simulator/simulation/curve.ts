@@ -43,8 +43,9 @@ export class Curve<Figures> {
   amend(tMs: number, change: (sample: Timed<Figures>) => Figures): void {
     if (tMs >= this.latestMs) return;
     for (const samples of [this.samples, this.pinned]) {
-      for (const [index, sample] of samples.entries())
+      samples.forEach((sample, index) => {
         if (sample.tMs > tMs) samples[index] = { ...change(sample), tMs: sample.tMs };
+      });
     }
   }
 

@@ -42,6 +42,12 @@ export function voterStores({ peers }: Region): number[] {
   return peers.filter((peer) => !isLearner(peer)).map(({ storeId }) => storeId);
 }
 
+function haveSameVoters(one: Region, other: Region): boolean {
+  if (one.peers === other.peers) return true;
+  const [ids, otherIds] = [voterStores(one), voterStores(other)];
+  return ids.length === otherIds.length && ids.every((id, index) => id === otherIds[index]);
+}
+
 /** Returns true if a Region with this fate has no quorum at some time. */
 export function losesQuorum(fate: Fate): boolean {
   return fate === 'lost-all' || fate === 'lost-majority';
@@ -121,9 +127,7 @@ export class RegionHistory {
       return;
     }
     this.lastSeen[region.id - 1] = region;
-    const hasSameVoters =
-      before.peers === region.peers || `${voterStores(before)}` === `${voterStores(region)}`;
-    if (hasSameVoters && before.leader?.storeId === region.leader?.storeId) return;
+    if (before.leader?.storeId === region.leader?.storeId && haveSameVoters(before, region)) return;
     record.changes.push({ atMs: this.world.nowMs, afterFailures: this.failures.length, region, ...cause });
   }
 

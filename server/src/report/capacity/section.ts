@@ -18,10 +18,30 @@ const messages = {
   aboutFilesOnly: tr('These are about the files, not about the tried values.'),
 };
 
-/** Returns the tab for a complete cluster. */
+/** The tab as it was last drawn for each result, with its other inputs. */
+const lastTabs = new WeakMap<SizeResult, { readonly inputs: string; readonly tab: Markup }>();
+
+/** Returns the tab for a complete cluster. Each simulated failure redraws an editor's page, but not this tab. */
 export function capacitySection(
   size: SizeResult,
-  { input: commandArguments, noSpare: noSpareStoreWarning }: ClusterReport,
+  { input, noSpare }: ClusterReport,
+  { down: _, ...view }: View,
+): Markup {
+  const draw = () => drawTab(size, { input, noSpare }, view);
+  if (view.hrefOf !== undefined) return draw();
+  const inputs = JSON.stringify([input, noSpare, view]);
+  const last = lastTabs.get(size);
+  const tab = last?.inputs === inputs ? last.tab : draw();
+  lastTabs.set(size, { inputs, tab });
+  return tab;
+}
+
+function drawTab(
+  size: SizeResult,
+  {
+    input: commandArguments,
+    noSpare: noSpareStoreWarning,
+  }: { [Key in 'input' | 'noSpare']: ClusterReport[Key] },
   view: View,
 ): Markup {
   const { language, button } = view;

@@ -1,6 +1,6 @@
 /** This module computes what the timeline of a simulation shows at one point in time. */
 
-import { type Language, printShare, punctuation, render } from '#core/base';
+import { type Language, printShare, punctuation, remembered, render } from '#core/base';
 import {
   beforeMs,
   type ClusterReport,
@@ -52,6 +52,8 @@ export interface Moment {
 /** The maximum number of events named for one moment. The table of events lists all. */
 const maxNamedEvents = 2;
 
+const numbersOf = remembered(nodeNumbersById);
+
 /** Returns the state at the time `tMs`, counted from the first event. */
 export function momentAt(
   tMs: number,
@@ -72,13 +74,12 @@ export function momentAt(
   );
   // Show no fill level if the amount of data is only assumed (`lowSpaceRatio` is then undefined), if the disk's size is
   // only assumed, or if the data is in S3.
-  const knownShares = stores.flatMap((store, index) => {
+  const diskShareById = new Map<string, number>();
+  stores.forEach((store, index) => {
     const isFull = idsWithFullDisk.has(store.address);
-    return lowSpaceRatio === undefined || store.isCapacityAssumed || (isInS3(store) && !isFull)
-      ? []
-      : [[store.address, isFull ? 1 : (usedShareByStore[index] ?? 0)] as const];
+    if (lowSpaceRatio === undefined || store.isCapacityAssumed || (isInS3(store) && !isFull)) return;
+    diskShareById.set(store.address, isFull ? 1 : (usedShareByStore[index] ?? 0));
   });
-  const diskShareById = new Map(knownShares);
   const idsByState = (['failed', 'outside', 'impaired'] as const).map((state) => ({
     state,
     // A node that joins later is also outside before the first event.
@@ -91,16 +92,17 @@ export function momentAt(
   );
   idsByState.unshift({ state: 'failed', ids: stillDownIds });
   // A node gets the first state in `idsByState` that lists it. Otherwise it is `low` if its disk is low on space.
-  const states = [...nodeNumbersById(instances)].flatMap(([id, index]) => {
+  const states: Record<number, NodeState> = {};
+  numbersOf(instances).forEach((index, id) => {
     const isLow = (diskShareById.get(id) ?? 0) >= (lowSpaceRatio ?? 1);
     const state = idsByState.find(({ ids }) => ids.has(id))?.state ?? (isLow ? 'low' : undefined);
-    return state === undefined ? [] : [[index, state] as const];
+    if (state !== undefined) states[index] = state;
   });
   const lastEventMs = events.findLast((event) => event.tMs <= tMs)?.tMs;
-  const eventTexts = events.filter((event) => event.tMs === lastEventMs).map(eventSentence);
+  const lastEvents = events.filter((event) => event.tMs === lastEventMs);
   const text = [
-    ...eventTexts.slice(0, maxNamedEvents),
-    ...(eventTexts.length > maxNamedEvents ? ['…'] : []),
+    ...lastEvents.slice(0, maxNamedEvents).map(eventSentence),
+    ...(lastEvents.length > maxNamedEvents ? ['…'] : []),
   ].join(' · ');
   const stepIndex = steps.findLastIndex((one) => one.tMs <= tMs);
   const step = steps[stepIndex];
@@ -123,7 +125,7 @@ export function momentAt(
       const point = curve.findLast((one) => one.tMs <= tMs);
       return point ? render(printShare(point.share), language) : '–';
     }),
-    states: Object.fromEntries(states),
+    states,
     fills: instances
       .map(({ id }) => (diskShareById.has(id) ? fillLevelOf(diskShareById.get(id) ?? 0).toString(36) : '-'))
       .join(''),

@@ -5,6 +5,7 @@
  */
 
 import { groupBy } from '../../../base/collections/maps';
+import { remembered } from '../../../base/collections/remembered';
 import { tr } from '../../../base/messages/message';
 import type { Result } from '../../../base/result';
 import { refused } from '../../../base/result';
@@ -226,7 +227,7 @@ export function listDomains(layout: Layout): DomainChoice[] {
  * Returns the label keys of stores and of the plan that `location-labels` lacks. Nodes that share a value of such a key can fail
  * together.
  */
-function unlistedKeys({ nodes, levels }: Layout): string[] {
+const unlistedKeys = remembered(({ nodes, levels }: Layout): readonly string[] => {
   const known = new Set(levels.map((level) => level.toLowerCase()));
   const stores = nodes.filter(({ role }) => role === 'tikv');
   const keys = new Map(
@@ -239,7 +240,7 @@ function unlistedKeys({ nodes, levels }: Layout): string[] {
   return [...keys]
     .filter(([lowerCaseKey]) => !known.has(lowerCaseKey) && lowerCaseKey !== 'engine')
     .map(([, key]) => key);
-}
+});
 
 /** One `kind=value` segment of a path. */
 export interface Step {

@@ -1,6 +1,7 @@
 /** Lays out the example Regions of a simulation as a table. The terminal and the report both draw it. */
 
 import { groupBy } from '../../../base/collections/maps';
+import { remembered } from '../../../base/collections/remembered';
 import { formatIn, type Language, render, type Template, tr } from '../../../base/messages/message';
 import { paragraph } from '../../../base/messages/punctuation';
 import { printShare } from '../../../base/units/print';
@@ -96,27 +97,12 @@ export function regionTable(result: SimulateResult, tMs: number, language: Langu
   const format = formatIn(language);
   const { examples = [], absences } = result;
   const stateOf = ({ states }: ExampleRegion) => states.findLast((state) => state.tMs <= tMs) ?? states[0];
-  const used = new Set(
-    examples.flatMap(({ states }) => states.flatMap(({ stores, down }) => [...stores, ...down])),
-  );
-  const tikv = result.stores.flatMap((store, index) => (store.role === 'tikv' ? { index, ...store } : []));
-  const shown = tikv.length > maxStores ? tikv.filter(({ address }) => used.has(address)) : tikv;
+  const { groups: allGroups, tikvCount } = columnsOf(result);
   const failed = idsIn(absences, 'failed', tMs);
-  const shorten = shortenerOf(shown.map(({ address, name = address }) => name));
-  const groups = [...groupBy(shown, ({ location = '' }) => location)].map(([path, stores]) => {
-    const isOneMachine =
-      path !== '' && new Set(stores.map(({ address }) => address.replace(/:\d+$/, ''))).size === 1;
-    return {
-      path,
-      name: partName(path, { among: [] }),
-      stores: stores.map(({ index, address, name = address, before }) => ({
-        index,
-        address,
-        name: isOneMachine && name === address ? address.replace(/.*(?=:\d+$)/, '') : shorten(name),
-        isDown: failed.has(address) || (isDownState(before.state) && !result.failed.includes(address)),
-      })),
-    };
-  });
+  const groups = allGroups.map((group) => ({
+    ...group,
+    stores: group.stores.map((store) => (failed.has(store.address) ? { ...store, isDown: true } : store)),
+  }));
   const columns = groups.flatMap(({ stores }) => stores);
   const rows = examples.flatMap((example) => {
     const state = stateOf(example);
@@ -135,8 +121,8 @@ export function regionTable(result: SimulateResult, tMs: number, language: Langu
     };
   });
   const some =
-    shown.length < tikv.length
-      ? [format(regionWords.someStores, { shown: shown.length, count: tikv.length })]
+    columns.length < tikvCount
+      ? [format(regionWords.someStores, { shown: columns.length, count: tikvCount })]
       : [];
   return { groups, rows, caption: render(paragraph([format(regionWords.caption), ...some]), language) };
 }
@@ -160,3 +146,29 @@ function shortenerOf(names: readonly string[]): (name: string) => string {
   while (names.some((name) => !name.startsWith(prefix))) prefix = prefix.replace(/[^.-]*.$/, '');
   return (name) => (prefix === '' ? name : `…${name.slice(prefix.length)}`);
 }
+
+/** Returns the table's stores by location, as they are before the failure. A timeline asks at each of its moments. */
+const columnsOf = remembered((result: SimulateResult) => {
+  const { examples = [] } = result;
+  const used = new Set(
+    examples.flatMap(({ states }) => states.flatMap(({ stores, down }) => [...stores, ...down])),
+  );
+  const tikv = result.stores.flatMap((store, index) => (store.role === 'tikv' ? { index, ...store } : []));
+  const shown = tikv.length > maxStores ? tikv.filter(({ address }) => used.has(address)) : tikv;
+  const shorten = shortenerOf(shown.map(({ address, name = address }) => name));
+  const groups = [...groupBy(shown, ({ location = '' }) => location)].map(([path, stores]) => {
+    const isOneMachine =
+      path !== '' && new Set(stores.map(({ address }) => address.replace(/:\d+$/, ''))).size === 1;
+    return {
+      path,
+      name: partName(path, { among: [] }),
+      stores: stores.map(({ index, address, name = address, before }) => ({
+        index,
+        address,
+        name: isOneMachine && name === address ? address.replace(/.*(?=:\d+$)/, '') : shorten(name),
+        isDown: isDownState(before.state) && !result.failed.includes(address),
+      })),
+    };
+  });
+  return { groups, tikvCount: tikv.length };
+});
