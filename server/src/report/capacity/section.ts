@@ -21,17 +21,16 @@ const messages = {
 /** The tab as it was last drawn for each result, with its other inputs. */
 const lastTabs = new WeakMap<SizeResult, { readonly inputs: string; readonly tab: Markup }>();
 
-/** Returns the tab for a complete cluster. Each simulated failure redraws an editor's page, but not this tab. */
+/** Returns the tab for a complete cluster. Each simulated failure redraws the page, but not this tab. */
 export function capacitySection(
   size: SizeResult,
-  { input, noSpare }: ClusterReport,
+  { input, noSpare, file, otherFiles }: ClusterReport,
   { down: _, ...view }: View,
 ): Markup {
-  const draw = () => drawTab(size, { input, noSpare }, view);
-  if (view.hrefOf !== undefined) return draw();
-  const inputs = JSON.stringify([input, noSpare, view]);
+  const links = view.hrefOf && [file, ...otherFiles].map(({ path }) => view.hrefOf?.(path));
+  const inputs = JSON.stringify([input, noSpare, view, links]);
   const last = lastTabs.get(size);
-  const tab = last?.inputs === inputs ? last.tab : draw();
+  const tab = last?.inputs === inputs ? last.tab : drawTab(size, { input, noSpare }, view);
   lastTabs.set(size, { inputs, tab });
   return tab;
 }
