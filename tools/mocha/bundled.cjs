@@ -13,6 +13,12 @@ require.extensions['.ts'] = (_, path) => {
 };
 
 exports.mochaHooks = {
+  // Mocha lists the failures only at the end, which a full run reaches after an hour.
+  afterEach() {
+    const test = this.currentTest;
+    if (process.env.PROPERTY_FACTOR && test?.isFailed())
+      console.error(`\nFAILED ${file}: ${test.fullTitle()}\n${test.err?.message}\n${test.err?.cause ?? ''}`);
+  },
   afterAll() {
     appendFileSync(
       join(folder, 'times'),
