@@ -1,7 +1,7 @@
 const { availableParallelism } = require('node:os');
 const { v8Flags } = require('./tools/v8-flags.cjs');
 
-const flags = process.env.TESTS_ARE_SLOW ? v8Flags.slowTests : v8Flags.quickTests;
+const flags = process.env.TESTS_ARE_SLOW ? v8Flags.slowTests : v8Flags.tool;
 
 /** One process a core, each with test files of its own. */
 module.exports = {

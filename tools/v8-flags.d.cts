@@ -1,1 +1,1 @@
-export const v8Flags: Readonly<Record<'tool' | 'quickTests' | 'slowTests' | 'startedByTest', readonly string[]>>;
+export const v8Flags: Readonly<Record<'tool' | 'slowTests' | 'startedByTest', readonly string[]>>;

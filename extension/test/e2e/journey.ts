@@ -104,14 +104,14 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.screenshot('fixed');
   });
 
-  await tally.step('the report is back after a reload', async () => {
+  await tally.fullRunStep('the report is back after a reload', async () => {
     await workbench.reload();
     await workbench
       .webview()
       .getByRole('tab', { name: /^Findings/, selected: true })
       .waitFor();
-    await workbench.closeAll();
   });
+  await workbench.closeAll();
 
   if (isExhaustive) {
     await testWriting(workbench, editor, tally);

@@ -27,7 +27,7 @@ const colourful = ['samples/three-zones', 'samples/six-stores', 'samples/one-sto
 
 export async function reports(browser: Browser, tally: Tally): Promise<void> {
   const page = await browser.newPage({ viewport: { width: 1400, height: 1000 } });
-  const folders = partOf(samples, samples.length, { keeps: (folder) => folder === 'samples/three-zones' });
+  const folders = partOf(samples, samples.length, { turn: samples.indexOf('samples/three-zones') });
   for (const [at, folder] of folders.entries()) {
     await tally.step(`${folder}: what is clicked is what fails, and everybody can read it`, async () => {
       const files = filesIn(folder);
@@ -39,7 +39,7 @@ export async function reports(browser: Browser, tally: Tally): Promise<void> {
     });
   }
   const threeZones = dataOf(filesIn('samples/three-zones'), 'en', 'zone=z3');
-  await tally.step('the list of the clusters leads to one at a time, and back', async () => {
+  await tally.fullRunStep('the list of the clusters leads to one at a time, and back', async () => {
     await open(page, dataOf(folders.flatMap(filesIn), 'en'));
     assert.deepEqual(await problemsOf(page, true), []);
     await page

@@ -74,7 +74,7 @@ export async function scenarioReports(browser: Browser, tally: Tally): Promise<v
     await page.locator('.comparison').screenshot({ path: 'out/screenshots/keys.png' });
     assert.deepEqual(await problemsOf(page, true), []);
   });
-  await tally.step('a year of growth has an axis in months, and everybody can read it', async () => {
+  await tally.fullRunStep('a year of growth has an axis in months, and everybody can read it', async () => {
     await show('zh-cn', 'writes', 'growth');
     const labels = await page.locator('.timeline .chart text:visible').allTextContents();
     assert.ok(labels.includes('12 个月') && labels.includes('空间不足'), labels.join());
