@@ -77,12 +77,15 @@ function headRows(
     const machine = machines.find(({ instances }) => instances.some(({ id }) => id === address));
     const stores = machine?.instances.filter(({ role }) => role === 'tikv') ?? [];
     const own = stores.filter(({ id }) => id === address);
+    // Voice control finds a button by its visible text, so its label must contain that text.
+    const labelled = (title: string) =>
+      title.includes(name.replace('…', '')) ? title : `${name} (${title})`;
     // The only store of a machine has that machine's name, and so stands for it.
     const whole =
       machine && stores.length === 1
-        ? buttons.attributesFor(machine.name || name, machine.node.domains, machine.instances)
+        ? buttons.attributesFor(labelled(machine.name || name), machine.node.domains, machine.instances)
         : undefined;
-    return whole ?? buttons.attributesFor(address, own[0]?.domains ?? [], own);
+    return whole ?? buttons.attributesFor(labelled(address), own[0]?.domains ?? [], own);
   };
   const locations = groups.map(({ path, name, stores }) =>
     name === ''
