@@ -43,6 +43,19 @@ export function tidbCluster({ storageClassName, pod, tikv = 3, pd = 3, tiflash =
   return yamlOf(objectsOf({ 'TidbCluster orders': { spec } }, [], null));
 }
 
+/** TiDB Operator v1 adds the selector of a spread itself. In an overlay of v2, a spread without one counts no Pod. */
+function withSelectors(pod: JsonObject, component: string): JsonObject {
+  const spreads = pod.topologySpreadConstraints;
+  if (!Array.isArray(spreads)) return pod;
+  const labelSelector = { matchLabels: { 'pingcap.com/component': component } };
+  const topologySpreadConstraints = spreads.map((spread) => ({
+    ...spread,
+    whenUnsatisfiable: 'DoNotSchedule',
+    labelSelector,
+  }));
+  return { ...pod, topologySpreadConstraints };
+}
+
 export function groups({ storageClassName, pod, policy, tikv = 3, pd = 3, tiflash = 0 }: Pods): string {
   const volumes = [
     {
@@ -53,20 +66,26 @@ export function groups({ storageClassName, pod, policy, tikv = 3, pd = 3, tiflas
     },
   ];
   const topologies = [...(policy ?? '')].map((name) => ({ topology: { [zone]: name } }));
-  const group = (replicas: number, spec: JsonObject) => ({
+  const group = (component: string, replicas: number, spec: JsonObject) => ({
     spec: {
       cluster: { name: 'orders' },
       replicas,
       schedulePolicies: policy ? [{ type: 'EvenlySpread', evenlySpread: { topologies } }] : null,
-      template: { spec: { version: 'v8.5.0', overlay: pod ? { pod: { spec: pod } } : null, ...spec } },
+      template: {
+        spec: {
+          version: 'v8.5.0',
+          overlay: pod ? { pod: { spec: withSelectors(pod, component) } } : null,
+          ...spec,
+        },
+      },
     },
   });
   const objects = {
     'Cluster orders': { spec: { upgradePolicy: 'Default' } },
-    'PDGroup pd': group(pd, { volumes, config }),
-    'TiKVGroup kv': group(tikv, { volumes }),
-    'TiDBGroup db': group(2, {}),
-    ...(tiflash > 0 && { 'TiFlashGroup olap': group(tiflash, { volumes }) }),
+    'PDGroup pd': group('pd', pd, { volumes, config }),
+    'TiKVGroup kv': group('tikv', tikv, { volumes }),
+    'TiDBGroup db': group('tidb', 2, {}),
+    ...(tiflash > 0 && { 'TiFlashGroup olap': group('tiflash', tiflash, { volumes }) }),
   };
   return yamlOf(objectsOf(objects, [], null));
 }

@@ -151,7 +151,11 @@ const goals: Rows = {
   'objectives.restore': { to: '10 min', up: ['size.nodes:tikv', 'design.cost', ...missedObjective] },
   'objectives.p99': { to: '0.1 ms', up: ['design.cost', ...missedObjective] },
   'objectives.headroom': { to: '90 %', up: ['size.nodes:tikv', 'design.cost', ...missedObjective] },
-  'objectives.repair': { to: 'replace', beside: { 'workload.data': '30 TB', 'objectives.survive': 'host' }, down: ['size.nodes:tikv'] },
+  // Six stores may be 39 % full for `in-place`, 65 % by default and 79 % for `replace`. These amounts fill about 50 and 70 %.
+  'objectives.repair': [
+    { to: 'in-place', beside: { 'workload.data': '4.5 TB' }, up: ['size.nodes:tikv'] },
+    { to: 'replace', beside: { 'workload.data': '6.3 TB' }, down: ['size.nodes:tikv'] },
+  ],
   'objectives.budget': { to: '1 USD/month', idle: true, up: ['design.trouble'] },
   'backups.snapshots': { to: 1000, beside: { 'prices.s3': '1 USD/GB/month' }, up: ['size.cost', 'design.cost'] },
   'backups.log': { to: '1 year', beside: { 'prices.s3': '1 USD/GB/month', 'backups.snapshots': 1 }, up: ['size.cost', 'design.cost'] },
@@ -229,6 +233,8 @@ function machineRows(parent: string, role: SizedRole): Rows {
     [`${parent}.disk`]: undefined,
     [`${parent}.disks`]: disks,
   });
+  // One small disk stops only a repair that must stay in its zone.
+  const inPlace = parent === 'hosts.*' && { 'objectives.repair': 'in-place' };
   const oneDisk = withDisks({ size: '2 TB' });
   const slow = (to: unknown) =>
     speed.map((effect) => ({ ...effect, to, beside: { ...oneDisk, ...effect.beside } }));
@@ -237,12 +243,12 @@ function machineRows(parent: string, role: SizedRole): Rows {
     cpu: { to: 0.1, beside, ...cores },
     numa: { to: 64, beside, layout: 'pinned to NUMA', ...pinned },
     memory: { to: '100 MB', beside, up: shortage },
-    disk: { to: small, beside, ...space },
-    'disks[].size': { to: small, beside: oneDisk, ...space },
+    disk: { to: small, beside: { ...beside, ...inPlace }, ...space },
+    'disks[].size': { to: small, beside: { ...oneDisk, ...inPlace }, ...space },
     // The small disk is mounted at the topology's `global.data_dir`.
     'disks[].path': {
       to: '/data1',
-      beside: withDisks({ path: '/other', size: small }, { path: '/', size: '2 TB' }),
+      beside: { ...withDisks({ path: '/other', size: small }, { path: '/', size: '2 TB' }), ...inPlace },
       ...space,
     },
     'disks[].iops': slow(10),
