@@ -17,7 +17,7 @@ const noInlining = isNode20 ? ['--no-turbo-inlining'] : [];
 const forEngines = [
   '--min-semi-space-size=32',
   '--max-semi-space-size=64',
-  '--initial-old-space-size=1024',
+  '--initial-old-space-size=512',
   '--single-threaded-gc',
   '--no-flush-bytecode',
   lateOptimizer(600_000),
