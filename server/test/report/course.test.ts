@@ -16,12 +16,13 @@ describe('the course of a simulation in a page', () => {
   for (const [kind, topology] of [
     ['their own host labels', text],
     ['the same host label in each zone', text.replace(/host: h[\w-]+/g, 'host: h1')],
-  ])
+  ] as const)
     it(`labels the buttons of stores with their visible names, for ${kind}`, () => {
       const page = reportPage(reportData(topology, { fail: 'zone=z3' }));
       const buttons = [...page.matchAll(/class="name"[^>]* aria-label="([^"]*)"[^>]*><bdi>…?([^<]*)/g)];
       assert.equal(buttons.length, 3);
-      for (const [, label, name] of buttons) assert.ok(label.includes(name), `${label} lacks ${name}`);
+      for (const [, label = '', name = '?'] of buttons)
+        assert.ok(label.includes(name), `${label} lacks ${name}`);
     });
 
   it('has steps but no table if no TiKV fails', () => {

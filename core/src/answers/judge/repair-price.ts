@@ -18,6 +18,9 @@ const messages = {
   more: tr(
     'If {lost} stays down, PD also rebuilds outside {place}: some Regions get more replicas in one {level}, and the full disks go on filling. Replace it in {place}, not in another {level}.',
   ),
+  elsewhere: tr(
+    'If {lost} stays down, the repair fills the disks in {place}, and PD rebuilds the rest elsewhere: some Regions get more replicas in one {level}, and the full disks go on filling.',
+  ),
   store: tr('a store'),
   own: tr('its own {level}'),
 };
@@ -34,7 +37,15 @@ export function repairPriceOf(
     if (overflow === undefined) continue;
     const [only, other] = failed;
     const level = levelName(overflow.level);
-    return message(model.replicas <= 3 ? messages.two : messages.more, {
+    // A replacement belongs where the store was lost, which need not be where the disks fill.
+    const lostPlaces = [...lost].flatMap(({ labels }) => labels.filter(({ key }) => key === overflow.level));
+    const isElsewhere =
+      overflow.name !== undefined &&
+      !other &&
+      !model.cluster.hasUnnamedZones &&
+      lostPlaces.length > 0 &&
+      lostPlaces.every(({ value }) => value.toLowerCase() !== overflow.name?.toLowerCase());
+    return message(isElsewhere ? messages.elsewhere : model.replicas <= 3 ? messages.two : messages.more, {
       lost: only && !other ? partName(only.path) : message(messages.store),
       place:
         overflow.name === undefined || other || model.cluster.hasUnnamedZones

@@ -98,7 +98,7 @@ describe('stores needed', () => {
   }
 
   fullRunIt('are the same in every zone', () => {
-    const plan = `workload: { data: 40 TB }\nhardware: { tikv: { disk: 4 TB } }\n${plainFormulas}`;
+    const plan = `workload: { data: 40 TB }\nobjectives: { repair: in-place }\nhardware: { tikv: { disk: 4 TB } }\n${plainFormulas}`;
     // 40 TB on disks with 3.16 TB of room are 13 stores in each zone, and one may fail.
     assert.equal(value(sized(topology(6, 3), plan), 'tikv.count'), 42);
   });

@@ -7,7 +7,7 @@ import { toEnd } from '../../../base/steps';
 import { mib } from '../../../base/units/factors';
 import { clusterView } from '../../../engines/placement/model/cluster-view';
 import { fleetInService } from '../../../model/capacity/in-service';
-import { situationBehind } from '../../../model/capacity/judge';
+import { type Shortfall, situationBehind } from '../../../model/capacity/judge';
 import { disksIn, hasUnequalDisks } from '../../../model/capacity/limit/tikv-disks';
 import { withColocatedBytes } from '../../../model/description/colocated';
 import { dataOf } from '../../../model/description/data';
@@ -19,8 +19,9 @@ import { lazyInterval } from '../../../model/sizing/intervals';
 import { repairAfter } from '../../judge/after-loss';
 import { findingWantedExamples, modelsToJudge } from '../../judge/losses';
 import type { FoundLimit } from './limit-search';
+import { usagesOf } from './limit-search';
 
-/** The search ends within this fraction of the limit. The sample of Regions is no more exact. */
+/** The formulas' limit stands if each repair ends this fraction below it. The sample of Regions is no more exact. */
 const precision = 0.015;
 
 /**
@@ -33,13 +34,15 @@ export function confirmedLimit(
   demandAt: (bytes: number) => Demand,
   floor: () => number,
 ): FoundLimit {
-  if (!mayLeaveRoomUnused(cluster, found)) return found;
+  const usage = doubtfulRepair(cluster, found);
+  if (usage === undefined) return found;
   const { most } = found.limit;
   let exceeds = most.mid * (1 - precision);
   if (endsEachRepair(withDemand(cluster, demandAt(exceeds)))) return found;
   let fits = floor();
   if (fits === 0 || fits >= exceeds) return found;
-  while (exceeds > fits * (1 + precision)) {
+  // The search's own error adds to that of the sample, so it must be smaller.
+  while (exceeds > fits * (1 + precision / 2)) {
     const middle = (fits + exceeds) / 2;
     if (endsEachRepair(withDemand(cluster, demandAt(middle)))) fits = middle;
     else exceeds = middle;
@@ -47,7 +50,8 @@ export function confirmedLimit(
   const lowered = lazyInterval((end) => Number(((most[end] * fits) / most.mid).toPrecision(4)));
   return {
     ...found,
-    limit: { ...found.limit, most: lowered },
+    limit: { ...found.limit, most: lowered, component: usage.component, resource: usage.resource },
+    usage,
     demand: demandAt(fits),
     scale: 1,
     slack: 1,
@@ -55,13 +59,22 @@ export function confirmedLimit(
   };
 }
 
-/** Returns true if one of several unequal disks must take a replica of most Regions. Only small clusters have one. */
-function mayLeaveRoomUnused(cluster: Description, { way, usage, demand, scale }: FoundLimit): boolean {
+/**
+ * Returns the disk use of the fullest repair in which one of several unequal disks must take a replica of most Regions.
+ * Only small clusters have one. It may stop early even if the formulas find their limit elsewhere.
+ */
+function doubtfulRepair(cluster: Description, { way, demand, scale }: FoundLimit): Shortfall | undefined {
   const fleet = fleetInService(cluster);
-  const isOfRepair = usage.component === 'tikv' && usage.resource === 'disk-space' && usage.failure;
-  if (way !== 'anywhere' || !isOfRepair || scale === 0 || !hasUnequalDisks(fleet)) return false;
-  const serving = disksIn(situationBehind(fleet, demand, { month: 0, end: 'mid' }, usage, way));
-  return serving.some(({ held }) => held > 0.5);
+  if (way !== 'anywhere' || scale === 0 || !hasUnequalDisks(fleet)) return undefined;
+  const today = { month: 0, end: 'mid' } as const;
+  return [...usagesOf(cluster, demand, 'mid', way).values()]
+    .filter(
+      ({ component, resource, failure }) => component === 'tikv' && resource === 'disk-space' && failure,
+    )
+    .sort((a, b) => b.use - a.use)
+    .find((usage) =>
+      disksIn(situationBehind(fleet, demand, today, usage, way)).some(({ held }) => held > 0.5),
+    );
 }
 
 function endsEachRepair(cluster: Description): boolean {

@@ -231,7 +231,8 @@ function useOf(usage: Shortfall | undefined): number {
 /** A cache of the usages, because the searches for the data and for the QPS both begin with today's demand. */
 const usageCache = rememberedPair((_: Description, _demand: Demand) => new Map<string, Trial['usages']>());
 
-function usagesOf(cluster: Description, demand: Demand, end: End, way: RepairWay): Trial['usages'] {
+/** Returns the uses of a trial by their keys. */
+export function usagesOf(cluster: Description, demand: Demand, end: End, way: RepairWay): Trial['usages'] {
   return cached(usageCache(cluster, demand), `${end} ${way}`, () => knownUsages(cluster, demand, end, way));
 }
 

@@ -10,10 +10,14 @@ type Zones = readonly (readonly number[])[];
 interface Variant {
   readonly labels?: string;
   readonly isolation?: string;
+  readonly tikv?: string;
   readonly plan?: object;
 }
 
-function sized(zones: Zones, { labels = '[zone, host]', isolation = '', plan = {} }: Variant = {}) {
+function sized(
+  zones: Zones,
+  { labels = '[zone, host]', isolation = '', tikv = '', plan = {} }: Variant = {},
+) {
   const stores = zones.flatMap((disks, zone) =>
     disks.map((disk, at) => ({
       disk,
@@ -23,6 +27,7 @@ function sized(zones: Zones, { labels = '[zone, host]', isolation = '', plan = {
   );
   const topology = `server_configs:
   pd: { replication.location-labels: ${labels}, replication.isolation-level: "${isolation}" }
+  tikv: { ${tikv} }
 pd_servers: [{ host: 10.0.9.1 }]
 tidb_servers: [{ host: 10.0.9.2 }]
 tikv_servers:
@@ -140,7 +145,15 @@ describe('the room on TiKV’s disks', () => {
     it(`is where PD’s checkers run out of stores, for ${JSON.stringify(zones)}`, () =>
       assertVerdictTurns(zones, { labels: '[zone, rack, host]', plan: { objectives: { survive: 'zone' } } }));
 
+  // By the formulas, the disks of 1.5 TB set the limit with all nodes up. But a repair stops at less data.
+  it('is where a repair stops, also if the formulas find their limit without a failure', () =>
+    assertVerdictTurns([[4], [1.92], [3.84, 1.5], [1.5, 3.84]], {
+      plan: { objectives: { survive: 'host' } },
+    }));
+
   it('is where the verdict on disk space turns, for drawn zones and disks', () => {
+    // A full disk of 4 TB nears the limit on Regions, which would hide the verdict on its space.
+    const tikv = 'coprocessor.region-split-size: 512MiB';
     const zone = fc.array(fc.constantFrom(1, 1.5, 1.92, 2, 3, 3.84, 4), { minLength: 1, maxLength: 6 });
     fc.assert(
       fc.property(
@@ -150,7 +163,7 @@ describe('the room on TiKV’s disks', () => {
         fc.constantFrom('host', 'zone'),
         fc.constantFrom('anywhere', 'in-place'),
         (zones, labels, isolation, survive, repair) =>
-          assertVerdictTurns(zones, { labels, isolation, plan: { objectives: { survive, repair } } }),
+          assertVerdictTurns(zones, { labels, isolation, tikv, plan: { objectives: { survive, repair } } }),
       ),
       {
         ...runs(80, 1),
@@ -170,4 +183,28 @@ describe('the room on TiKV’s disks', () => {
       },
     );
   });
+});
+
+describe('the price of a repair across zones', () => {
+  // One replica takes 1.2 TB. After the loss, z1 should hold all of it, but has only a disk of 1 TB.
+  for (const [zones, survive, price] of [
+    [
+      [
+        [1, 1],
+        [2, 2],
+        [2, 2],
+      ],
+      'host',
+      /rebuilds outside z1: .* Replace it in z1/,
+    ],
+    [
+      [[1], [2, 2], [2, 2], [2, 2]],
+      'zone',
+      /^If z[234] stays down, the repair fills the disks in z1, (?!.*Replace)/,
+    ],
+  ] as const)
+    it(`sends a replacement only to the zone of the lost ${survive}`, () => {
+      const plan = { workload: { sizeOnDisk: '3.6 TB' }, objectives: { survive } };
+      assert.match(sized(zones, { plan }).repairPrice ?? '', price);
+    });
 });
