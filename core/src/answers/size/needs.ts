@@ -13,7 +13,7 @@ import { exactly, type Interval } from '../../base/units/quantity';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { leastDiskOf } from '../../model/budgets/disk/space';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
-import { needsNodes } from '../../model/capacity/judge';
+import { type NodeShortage, needsNodes, type Shortfall } from '../../model/capacity/judge';
 import { repairWayOf } from '../../model/capacity/losses/repair-way';
 import { fillsUnknownDisks } from '../../model/capacity/stated-disks';
 import type { Description } from '../../model/description/describe';
@@ -191,14 +191,21 @@ function reasonFor(
     .filter(([site]) => site.component === component)
     .sort((a, b) => b[1] - a[1]);
   const grownSites = componentSites.filter(([site, machines]) => machines > site.present);
+  const lacksIn = (fewer: Counts) =>
+    search.lacks(fewer, demand, outlook).filter((lack) => lack.component === component);
+  const reasonOf = (lack: Shortfall | NodeShortage) => ('resource' in lack ? lack.resource : 'failures');
+  // Uneven zones can lack what the next smaller order has, such as the room for a repair. That is no reason to buy.
+  const smaller = grownSites.length > 1 ? search.fewer(counts, component) : undefined;
+  const possible = smaller ? lacksIn(smaller).map(reasonOf) : [];
   const reducedCounts = new Map(counts);
   // Remove one machine from each site in turn, until something is lacking. One removal may not be enough, because
   // zones that are kept equal may have a machine or two to spare.
   for (const [site, machines] of grownSites.length > 0 ? grownSites : componentSites) {
     reducedCounts.set(site, Math.max(0, machines - 1));
-    const lacks = search.lacks(reducedCounts, demand, outlook).filter((lack) => lack.component === component);
-    const reason = lacks.find((lack) => !('resource' in lack)) ?? lacks[0];
-    if (reason !== undefined) return 'resource' in reason ? reason.resource : 'failures';
+    const reasons = lacksIn(reducedCounts).map(reasonOf);
+    if (reasons.includes('failures')) return 'failures';
+    const reason = reasons.find((one) => possible.length === 0 || possible.includes(one));
+    if (reason !== undefined) return reason;
   }
   return 'failures';
 }

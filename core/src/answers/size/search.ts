@@ -146,6 +146,7 @@ export class Search {
       // site's own guess is less than half of `perSite`, its search starts at that guess, which saves steps.
       const trimGuess = (sites: readonly Site[]) => (guess(sites) < perSite / 2 ? guess(sites) : maxMachines);
       counts = this.traded(this.withoutSpareNewMachines(counts, this.sites, accepts, trimGuess), accepts);
+      if (this.components.length > 1) counts = this.withoutLastSpares(counts, accepts);
     }
     // Try fewer machines than today for each component that has a known load and needs no new machines.
     for (const [component, componentSites] of groupBy(this.sites, (site) => site.component)) {
@@ -234,6 +235,19 @@ export class Search {
     const relieved = kinds.filter(([{ component }]) => component === 'tikv').slice(0, -1);
     for (const equalSites of [...kinds, ...relieved])
       counts = this.trimmed(counts, equalSites, ({ present }) => present, accepts, guess(equalSites));
+    return counts;
+  }
+
+  /**
+   * Takes the next smaller counts while they are enough. Trimming assumes that equal sites are interchangeable, but on
+   * shared machines the other component loads them unevenly.
+   */
+  private withoutLastSpares(counts: Counts, accepts: Accepts): Counts {
+    for (const component of this.components) {
+      const smaller = this.fewer(counts, component);
+      if (smaller && [...smaller].every(([site, count]) => count >= site.present) && accepts(smaller))
+        return this.withoutLastSpares(smaller, accepts);
+    }
     return counts;
   }
 

@@ -81,6 +81,19 @@ function holds(law: (drawn: Drawn) => void, usualRuns: number) {
   };
 }
 
+function assertTight(drawn: Drawn): void {
+  const cluster = described(opened(drawn));
+  for (const order of ordersOf(cluster)) {
+    const { component, short, because, raisedFrom, count } = order;
+    const basis = basisOf(cluster, order, 12, undefined);
+    if (basis === null) assert.ok(!short || because === 'failures' || raisedFrom !== undefined, component);
+    else {
+      assert.ok(basis.use <= basis.limit && basis.limit < basis.fewer.use, component);
+      assert.ok(basis.fewer.count < count.mid && basis.rows.at(-1)?.count === count.mid, component);
+    }
+  }
+}
+
 describe('a count', () => {
   // TiDB's temporary files grow with the data. A store on the same disk then gets fewer copies, and leaves TiDB more CPU.
   it('can fall with more data only if TiDB shares a disk with a store', () => {
@@ -103,6 +116,29 @@ describe('a count', () => {
     assert.deepEqual([savedTidb(true), savedTidb(false)], [1, 0]);
   });
 
+  // Today's disks are just within their limit. A fifth store would start repairs that do not fit, but it is no order.
+  it('has the reason for which the next smaller order is too small', () => {
+    const drawn = {
+      ...nearLimit,
+      tikv: [1, 1, 2],
+      racks: 2,
+      isShared: true,
+      dataGb: 1104,
+      qps: 31_655,
+      growth: '30 %',
+    } satisfies Drawn;
+    assert.equal(ordersOf(described(opened(drawn)))[0]?.because, 'cpu');
+  });
+
+  it('has no spare TiDB beside unevenly spread stores', () => {
+    for (const tikv of [
+      [1, 2, 2],
+      [2, 1, 2],
+      [2, 2, 1],
+    ])
+      assertTight({ ...nearLimit, tikv, racks: 2, isShared: true, dataGb: 0, qps: 31_655 });
+  });
+
   fullRunIt(
     'never falls with more load if the stores have their own disks, and data orders no TiDB',
     holds((drawn) => {
@@ -121,22 +157,7 @@ describe('a count', () => {
     }, 4),
   );
 
-  it(
-    'is within the limit, and the next smaller count is not',
-    holds((drawn) => {
-      const cluster = described(opened(drawn));
-      for (const order of ordersOf(cluster)) {
-        const { component, short, because, raisedFrom, count } = order;
-        const basis = basisOf(cluster, order, 12, undefined);
-        if (basis === null)
-          assert.ok(!short || because === 'failures' || raisedFrom !== undefined, component);
-        else {
-          assert.ok(basis.use <= basis.limit && basis.limit < basis.fewer.use, component);
-          assert.ok(basis.fewer.count < count.mid && basis.rows.at(-1)?.count === count.mid, component);
-        }
-      }
-    }, 4),
-  );
+  it('is within the limit, and the next smaller count is not', holds(assertTight, 4));
 
   it(
     'can be bought, and then no shortage is left',
