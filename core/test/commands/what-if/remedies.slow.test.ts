@@ -347,10 +347,20 @@ describe('following the advice of size gives a tick', () => {
   fullRunIt('or names the objective that a policy misses with any number of nodes', () => {
     const sql = `CREATE PLACEMENT POLICY p LEADER_CONSTRAINTS="[+zone=z1]" FOLLOWERS=2;
 ALTER RANGE global PLACEMENT POLICY=p;`;
-    const plan = 'workload: { data: 6 TB, qps: 1k }\nobjectives: { survive: zone }';
-    const { workspace, cluster } = asked(filesOfShape({ tikv: [2, 2, 2], sql }, plan));
-    const { noRemedy = '' } = toEnd(new WhatIf(workspace, cluster, { language }).remedying());
-    assert.match(noRemedy, /objective is missed even with the new nodes: If z\d fails/);
+    const remediesFor = (repair: string) => {
+      const plan = `workload: { data: 6 TB, qps: 1k }\nobjectives: { survive: zone, repair: ${repair} }`;
+      const { workspace, cluster } = asked(filesOfShape({ tikv: [2, 2, 2], sql }, plan));
+      return toEnd(new WhatIf(workspace, cluster, { language }).remedying());
+    };
+    assert.match(
+      remediesFor('in-place').noRemedy ?? '',
+      /objective is missed even with the new nodes: If z\d fails/,
+    );
+    // With fewer stores, the leaders fill z1, but no rule keeps a follower out of it.
+    assert.match(
+      remediesFor('anywhere').tried[0]?.remedy.drawback ?? '',
+      /^This remains open afterwards: .* one zone/,
+    );
   });
 });
 
