@@ -184,7 +184,8 @@ function keepsTheFiles(drawn: Drawn): void {
   const removesNodes =
     describedIn(files).nodes.some(({ id }) => !ids.has(id)) ||
     made.some((edit) => /^(remove|move|layout|replace|tiflash-s3)/.test(edit));
-  for (const { path, text } of files) {
+  // The output of kubectl stays with today's cluster, and is not among the written files.
+  for (const { path, text } of files.filter(({ path }) => path !== 'nodes.json')) {
     const newText = after.find((file) => file.path === path)?.text ?? '';
     const lost = (text.match(/# at \S*/g) ?? []).filter(
       (comment) => !newText.includes(comment) && !(removesNodes && /_servers\[|\/hosts\//.test(comment)),
