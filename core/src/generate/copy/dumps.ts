@@ -23,7 +23,7 @@ export function copiedDumps(
   if (state === undefined) return [];
   const nameFor = (kind: DumpContents['kind'], path: string): string | undefined =>
     ({
-      stores: 'store',
+      stores: (state.stores ?? state.singleStores) && 'store',
       regions: undefined,
       config: 'config',
       members: state.members && 'members',

@@ -211,7 +211,9 @@ describe('compare --output', () => {
     return figures;
   };
 
-  for (const [title, files, args, written] of partOf(rows, 14, { keeps: (row) => rows.indexOf(row) < 3 }))
+  for (const [title, files, args, written] of partOf(rows, 14, {
+    keeps: (row) => rows.indexOf(row) < 3 || row[2] === addTikv,
+  }))
     it(`writes a folder that gives the table’s answers, with ${title}`, () => {
       desk.write(files);
       const table = write(...args, '--format', 'json');
