@@ -19,8 +19,10 @@ export const clusterNotHere: Rule = {
     // With TiDB Operator v2, each group object, such as a TiKVGroup, names its Cluster resource. `root` is undefined
     // if no file has that resource.
     if (cluster.kind !== 'operator-v2' || cluster.root !== undefined) return;
-    const [firstSet] = podSetsOf(cluster);
-    const at = scalarAt(mapAt(firstSet?.spec, 'cluster'), 'name');
+    // The finding stays in one file, whichever of the groups' files was named or opened.
+    const [at] = podSetsOf(cluster)
+      .flatMap(({ spec }) => scalarAt(mapAt(spec, 'cluster'), 'name') ?? [])
+      .sort((a, b) => Number(a.block.path > b.block.path) - Number(a.block.path < b.block.path));
     if (at !== undefined) yield { at, template: missingClusterMessage, args: { name: cluster.name } };
   },
 };

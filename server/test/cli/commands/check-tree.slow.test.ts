@@ -122,7 +122,7 @@ describe('a tree of files', () => {
     const everyKind = Object.assign({}, ...environments.map((files, index) => inFolder(`${index}/`, files)));
     await fc.assert(fc.asyncProperty(trees, law), {
       ...runs(40, 3),
-      examples: [[everyKind]],
+      examples: [[everyKind], [{ 'pd.yaml': group('PDGroup', 3), 'tikv.yaml': group('TiKVGroup', 3) }]],
       endOnFailure: true,
     });
   });
