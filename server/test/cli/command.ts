@@ -22,8 +22,9 @@ export interface RunOptions {
 /** Longer than any answer takes: who waits for ever fails, and does not stop the tests. */
 const patienceMs = 120_000;
 
-/** The ids of `nobody`, whom root may be. */
-const nobody = 65534;
+/** Makes root become `nobody`. That happens inside Node, which may be installed where only root can read it. */
+const asNobody =
+  '--import=data:text/javascript,process.setgroups([]);process.setgid(65534);process.setuid(65534)';
 
 /** The `bin` of an installed package. With it, every command runs through that, in a process of its own. */
 const installed = process.env.REGIONWISE_BIN;
@@ -107,13 +108,13 @@ export class Desk {
     const command = builtCommand();
     const isRoot = process.getuid?.() === 0;
     if (humbly && isRoot) chmodSync(this.folder, 0o755);
-    const done = spawnSync(process.execPath, [...nodeFlags, command, ...args], {
+    const flags = humbly && isRoot ? [...nodeFlags, asNobody] : nodeFlags;
+    const done = spawnSync(process.execPath, [...flags, command, ...args], {
       cwd: this.folder,
       input: stdin,
       env: { PATH: process.env.PATH, LC_ALL: 'C', ...env },
       maxBuffer: 256 * 1024 * 1024,
       timeout: patienceMs,
-      ...(humbly && isRoot ? { uid: nobody, gid: nobody } : {}),
     });
     return { code: done.status, out: done.stdout.toString('utf8'), err: done.stderr.toString('utf8') };
   }

@@ -131,7 +131,10 @@ const fairRefusals =
 /** Returns the files in their style, and those of the drawn edits that can be made one after the other. */
 function prepared({ shape, style, seed, edits: wanted }: Drawn) {
   const random = randomStream(seed, 'style');
-  const files = (typeof shape === 'string' ? sample(shape) : filesOf(shape)).map(({ path, text }) => ({
+  // The output of kubectl stays with today's cluster, and is not among the edited files.
+  const editable =
+    typeof shape === 'string' ? sample(shape).filter(({ path }) => path !== 'nodes.json') : filesOf(shape);
+  const files = editable.map(({ path, text }) => ({
     path,
     text: restyled(text, style, () => random.unit()),
   }));
@@ -146,7 +149,16 @@ function prepared({ shape, style, seed, edits: wanted }: Drawn) {
     } else {
       const problem = render(result.problem, language);
       const hasAliases = files.some(({ text }) => /\*a\d/.test(text));
-      assert.ok(fairRefusals.test(problem) || (hasAliases && /anchor|alias/.test(problem)), problem);
+      // An earlier edit may have emptied or renamed the zone.
+      const isZoneEmpty =
+        problem.includes('No TiKV is known to be in zone=z1') &&
+        !describedIn(after).nodes.some(
+          ({ role, labels }) => role === 'tikv' && labels.some(({ value }) => value === 'z1'),
+        );
+      assert.ok(
+        fairRefusals.test(problem) || isZoneEmpty || (hasAliases && /anchor|alias/.test(problem)),
+        problem,
+      );
     }
   }
   return { files, made, after };
@@ -184,8 +196,7 @@ function keepsTheFiles(drawn: Drawn): void {
   const removesNodes =
     describedIn(files).nodes.some(({ id }) => !ids.has(id)) ||
     made.some((edit) => /^(remove|move|layout|replace|tiflash-s3)/.test(edit));
-  // The output of kubectl stays with today's cluster, and is not among the written files.
-  for (const { path, text } of files.filter(({ path }) => path !== 'nodes.json')) {
+  for (const { path, text } of files) {
     const newText = after.find((file) => file.path === path)?.text ?? '';
     const lost = (text.match(/# at \S*/g) ?? []).filter(
       (comment) => !newText.includes(comment) && !(removesNodes && /_servers\[|\/hosts\//.test(comment)),
