@@ -40,7 +40,8 @@ describe('language server: What if', () => {
     });
 
   const rows: readonly [wanted: object, expected: RegExp][] = [
-    [{}, /^▲ Add 3 TiKV .*now.*Data before compression 2 TB.*TiKV − 6 \+.*Role Has Needs/],
+    // The disks are 55 % full, and pass the 65 % that a repair allows within the year.
+    [{}, /^▲ Add 3 TiKV .*by \w+ \d{4}:.*Data before compression 2 TB.*TiKV − 6 \+.*Role Has Needs/],
     [
       { tikv: 9 },
       /^▲ 9 TiKV would last until .*The 6 in the files last until.*overcommitted.*\+2,190 USD a month\..*TiKV 9 .*Fullest TiKV disk.*6 TiKV 9 TiKV/,
