@@ -38,13 +38,19 @@ exports.load = (bundle, name) => {
 };
 
 /**
+ * V8's optimizer takes half of the CPU time of the server's answers, mostly to inline up to 920 bytes of bytecode into each
+ * function. With less, the optimized code is ready sooner. Long commands gain nothing from that.
+ */
+const lessInlining = '--max-inlined-bytecode-size-cumulative=200';
+
+/**
  * V8 lets the heap grow to four times the live data before it collects, and every keystroke leaves garbage.
  * This allows twice the live data; less slows down simulations.
  * Call this before `load`: V8 rejects a cache that was written with other flags.
  */
-exports.limitHeapGrowth = () => {
+exports.tuneForServer = () => {
   if (require('node:worker_threads').isMainThread)
-    require('node:v8').setFlagsFromString('--heap-growing-percent=100');
+    require('node:v8').setFlagsFromString(`--heap-growing-percent=100 ${lessInlining}`);
 };
 
 /**

@@ -9,9 +9,9 @@ const { existsSync } = require('node:fs');
 
 const bundle = fileURLToPath(new URL('../../dist/cli.cjs', import.meta.url));
 if (existsSync(bundle)) {
-  const { growHeapAtOnce, limitHeapGrowth, load } = require('./load.cjs');
+  const { growHeapAtOnce, tuneForServer, load } = require('./load.cjs');
   const command = process.argv[2];
-  if (command === 'lsp') limitHeapGrowth();
+  if (command === 'lsp') tuneForServer();
   else growHeapAtOnce();
   // A cache fits the run that wrote it, so each command that runs much code has its own.
   const withCache = ['check', 'lsp', 'simulate', 'survive', 'size', 'why', 'change', 'design', 'import'];

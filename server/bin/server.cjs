@@ -1,6 +1,6 @@
 // Starts the language server, or its worker, in Node.
 const { join } = require('node:path');
-const { limitHeapGrowth, load } = require('./load.cjs');
+const { tuneForServer, load } = require('./load.cjs');
 
-limitHeapGrowth();
+tuneForServer();
 load(join(__dirname, '../../dist/server.js'), 'server');
