@@ -26,13 +26,13 @@ export async function palette(workbench: Workbench, editor: Editor, tally: Tally
       await workbench.tab('topology.plan.yaml').click({ button: 'middle' });
       await workbench.runCommand('Regionwise: Simulate Failure…');
       await page.getByPlaceholder('What else fails?').press('Escape');
+      await workbench.closeAll();
     },
   );
 
-  await tally.step(
+  await tally.fullRunStep(
     'commands use the last cluster if no editor is open, and ask for one if a plan has no topology',
     async () => {
-      await workbench.closeAll();
       await workbench.runCommand('Regionwise: Simulate Failure…');
       await page.locator('.quick-input-title', { hasText: 'three-zones/topology.yaml' }).waitFor();
       const plan = join(editor.workspace, 'orphan.plan.yaml');

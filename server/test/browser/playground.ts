@@ -90,7 +90,7 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     await page.goBack();
     await page.getByRole('tab', { name: 'topology.plan.yaml' }).waitFor();
   });
-  await tally.step('a link holds the text, and opens in Chinese', async () => {
+  await tally.fullRunStep('a link holds the text, and opens in Chinese', async () => {
     await page.getByRole('button', { name: 'Copy link' }).click();
     await page.waitForURL(/#files=/);
     await report(page).locator('.verdict:visible').first().waitFor();
@@ -103,18 +103,21 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     );
     await other.close();
   });
-  await tally.step('a few answers make a new cluster, and the way back leads to the old one', async () => {
-    await page.getByRole('button', { name: 'New cluster…' }).click();
-    const form = page.frameLocator('#designs iframe');
-    await form.getByRole('textbox', { name: 'Data', exact: true }).fill('750 GB');
-    await form.locator('#result:not([inert]) .write:enabled').first().click();
-    await page.locator('#import', { hasText: 'Next: replace the example addresses' }).waitFor();
-    await report(page).locator('.reshape .verdict:not(.pending)').waitFor();
-    await report(page).getByRole('tab', { name: 'Overview' }).click();
-    await verdict(page, /any one zone/);
-    await page.goBack();
-    await verdict(page, /z3 .* h7 h8 h9 /);
-  });
+  await tally.fullRunStep(
+    'a few answers make a new cluster, and the way back leads to the old one',
+    async () => {
+      await page.getByRole('button', { name: 'New cluster…' }).click();
+      const form = page.frameLocator('#designs iframe');
+      await form.getByRole('textbox', { name: 'Data', exact: true }).fill('750 GB');
+      await form.locator('#result:not([inert]) .write:enabled').first().click();
+      await page.locator('#import', { hasText: 'Next: replace the example addresses' }).waitFor();
+      await report(page).locator('.reshape .verdict:not(.pending)').waitFor();
+      await report(page).getByRole('tab', { name: 'Overview' }).click();
+      await verdict(page, /any one zone/);
+      await page.goBack();
+      await verdict(page, /z3 .* h7 h8 h9 /);
+    },
+  );
   if (isExhaustive) await designs(page, tally, (expected) => verdict(page, expected));
   await acts(page, tally, () => report(page));
   await tally.step('pasted output becomes a cluster, or says why not', () => pasteOutput(page));
@@ -126,7 +129,7 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     await page.locator('#failures').selectOption({ label: 'maintenance.scenario.yaml' });
     await report(page).getByRole('heading', { name: 'Scenario maintenance' }).waitFor();
   });
-  await tally.step('a bulk load asks for its rate and its duration', async () => {
+  await tally.fullRunStep('a bulk load asks for its rate and its duration', async () => {
     const answers = ['10 MB/s', '10 min'];
     const answer = (dialog: Dialog) => void dialog.accept(answers.shift());
     page.on('dialog', answer);
