@@ -37,20 +37,16 @@ export function repairPriceOf(
     if (overflow === undefined) continue;
     const [only, other] = failed;
     const level = levelName(overflow.level);
+    const place = other || model.cluster.hasUnnamedZones ? undefined : overflow.name;
     // A replacement belongs where the store was lost, which need not be where the disks fill.
     const lostPlaces = [...lost].flatMap(({ labels }) => labels.filter(({ key }) => key === overflow.level));
     const isElsewhere =
-      overflow.name !== undefined &&
-      !other &&
-      !model.cluster.hasUnnamedZones &&
+      place !== undefined &&
       lostPlaces.length > 0 &&
-      lostPlaces.every(({ value }) => value.toLowerCase() !== overflow.name?.toLowerCase());
+      lostPlaces.every(({ value }) => value.toLowerCase() !== place.toLowerCase());
     return message(isElsewhere ? messages.elsewhere : model.replicas <= 3 ? messages.two : messages.more, {
       lost: only && !other ? partName(only.path) : message(messages.store),
-      place:
-        overflow.name === undefined || other || model.cluster.hasUnnamedZones
-          ? message(messages.own, { level })
-          : overflow.name,
+      place: place ?? message(messages.own, { level }),
       level,
     });
   }

@@ -95,24 +95,23 @@ function orderOf(cluster: Description, demand: Demand, counter: Counter, horizon
   const { counts, isAccepted } = counter.smallest({ month: horizon, end: 'mid' });
   // If no count is enough, nothing is ordered. The verdict names the cause.
   if (!isAccepted) return fixedOrder(cluster, demand, component, exactly(present));
-  const lacksIn = (siteCounts: Counts, month: number) =>
-    search.lacks(siteCounts, demand, { month, end: 'mid' }).filter((lack) => lack.component === component);
+  const lacksBy = (month: number) => lacksOf(counter, search.today, demand, month);
   const isShort = count.mid > present;
   const reason = isShort || knowsLoad(demand, component) ? reasonFor(counter, demand, horizon) : null;
   // The Compute Nodes that a schedule starts at some hours are not missing at the others.
   const scheduled = (demand.subject.plan?.computeNodes ?? []).map(({ replicas }) => replicas);
   const isScheduled = component === 'tiflash-compute' && isShort && scheduled.includes(count.mid);
-  if (isScheduled && !lacksIn(search.today, horizon).some((lack) => 'resource' in lack))
+  if (isScheduled && !lacksBy(horizon).some((lack) => 'resource' in lack))
     return fixedOrder(cluster, demand, component, exactly(present));
   // The reason `failures` means that only fault tolerance needs this many nodes, so further nodes are spare. But if the
   // disk sizes are unknown, every store may be needed for its space. The reason is then `disk-space`.
   const because =
     !isShort && reason === 'failures' && fillsUnknownDisks(demand, component) ? 'disk-space' : reason;
   const firstShortMonth = isShort
-    ? (fewest((candidateMonth) => lacksIn(search.today, candidateMonth).length > 0, 0, horizon) ?? horizon)
+    ? (fewest((candidateMonth) => lacksBy(candidateMonth).length > 0, 0, horizon) ?? horizon)
     : undefined;
   const add = newNodesOf(cluster, counts, component);
-  const firstLacks = firstShortMonth === undefined ? [] : lacksIn(search.today, firstShortMonth);
+  const firstLacks = firstShortMonth === undefined ? [] : lacksBy(firstShortMonth);
   const onlyFillsDisk = firstLacks.length > 0 && firstLacks.every((lack) => 'isFirstTarget' in lack);
   // The failures under which the deciding resource is lacking, the worst first. An undefined entry means that it is
   // lacking even with all nodes up.
@@ -179,30 +178,35 @@ export function lostLevelOf(cluster: Description, component: Component, failure:
   return new Set(stores.map(({ machine }) => machine)).size < stores.length ? 'machine' : undefined;
 }
 
-/** Returns the reason for a count: what would be lacking with one machine fewer. */
-function reasonFor(
-  { component, search, smallest }: Counter,
+/** Returns what the counter's own component lacks with these counts, by the middle estimates. */
+function lacksOf(
+  { component, search }: Counter,
+  counts: Counts,
   demand: Demand,
   month: number,
-): Resource | 'failures' {
-  const outlook = { month, end: 'mid' } as const;
-  const { counts } = smallest(outlook);
+): (Shortfall | NodeShortage)[] {
+  return search.lacks(counts, demand, { month, end: 'mid' }).filter((lack) => lack.component === component);
+}
+
+/** Returns the reason for a count: what would be lacking with one machine fewer. */
+function reasonFor(counter: Counter, demand: Demand, month: number): Resource | 'failures' {
+  const { component, search, smallest } = counter;
+  const { counts } = smallest({ month, end: 'mid' });
   const componentSites = [...counts]
     .filter(([site]) => site.component === component)
     .sort((a, b) => b[1] - a[1]);
   const grownSites = componentSites.filter(([site, machines]) => machines > site.present);
-  const lacksIn = (fewer: Counts) =>
-    search.lacks(fewer, demand, outlook).filter((lack) => lack.component === component);
-  const reasonOf = (lack: Shortfall | NodeShortage) => ('resource' in lack ? lack.resource : 'failures');
+  const reasonsWith = (fewer: Counts) =>
+    lacksOf(counter, fewer, demand, month).map((lack) => ('resource' in lack ? lack.resource : 'failures'));
   // Uneven zones can lack what the next smaller order has, such as the room for a repair. That is no reason to buy.
   const smaller = grownSites.length > 1 ? search.fewer(counts, component) : undefined;
-  const possible = smaller ? lacksIn(smaller).map(reasonOf) : [];
+  const possible = smaller ? reasonsWith(smaller) : [];
   const reducedCounts = new Map(counts);
   // Remove one machine from each site in turn, until something is lacking. One removal may not be enough, because
   // zones that are kept equal may have a machine or two to spare.
   for (const [site, machines] of grownSites.length > 0 ? grownSites : componentSites) {
     reducedCounts.set(site, Math.max(0, machines - 1));
-    const reasons = lacksIn(reducedCounts).map(reasonOf);
+    const reasons = reasonsWith(reducedCounts);
     if (reasons.includes('failures')) return 'failures';
     const reason = reasons.find((one) => possible.length === 0 || possible.includes(one));
     if (reason !== undefined) return reason;

@@ -26,7 +26,8 @@ export function sortedNaturally<T>(items: readonly T[], nameOf: (item: T) => str
     .map(({ item }) => item);
 }
 
-function compareTexts(one: string, other: string): number {
+/** Compares by UTF-16 code units, because a locale's order differs between machines. */
+export function compareTexts(one: string, other: string): number {
   return one < other ? -1 : Number(one > other);
 }
 

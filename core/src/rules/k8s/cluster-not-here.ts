@@ -1,3 +1,4 @@
+import { compareTexts } from '../../base/collections/natural';
 import { tr } from '../../base/messages/message';
 import { mapAt, scalarAt } from '../../base/text/tree/walk';
 import type { Rule } from '../rule';
@@ -22,7 +23,7 @@ export const clusterNotHere: Rule = {
     // The finding stays in one file, whichever of the groups' files was named or opened.
     const [at] = podSetsOf(cluster)
       .flatMap(({ spec }) => scalarAt(mapAt(spec, 'cluster'), 'name') ?? [])
-      .sort((a, b) => Number(a.block.path > b.block.path) - Number(a.block.path < b.block.path));
+      .sort((a, b) => compareTexts(a.block.path, b.block.path));
     if (at !== undefined) yield { at, template: missingClusterMessage, args: { name: cluster.name } };
   },
 };

@@ -3,7 +3,7 @@
  * the caveats.
  */
 
-import { tr, translate } from '#core/base';
+import { remembered, tr, translate } from '#core/base';
 import { filesHeadline } from '#core/commands';
 import type { ClusterReport, SizeResult } from '#core/model';
 import { doubtsOf, sizeSummary } from '#core/present';
@@ -18,8 +18,8 @@ const messages = {
   aboutFilesOnly: tr('These are about the files, not about the tried values.'),
 };
 
-/** The tab as it was last drawn for each result, with its other inputs. */
-const lastTabs = new WeakMap<SizeResult, { readonly inputs: string; readonly tab: Markup }>();
+/** Holds the tab of a result until its other inputs change. */
+const drawnOf = remembered((_: SizeResult): { tab?: Markup } => ({}));
 
 /** Returns the tab for a complete cluster. Each simulated failure redraws the page, but not this tab. */
 export function capacitySection(
@@ -28,11 +28,9 @@ export function capacitySection(
   { down: _, ...view }: View,
 ): Markup {
   const links = view.hrefOf && [file, ...otherFiles].map(({ path }) => view.hrefOf?.(path));
-  const inputs = JSON.stringify([input, noSpare, view, links]);
-  const last = lastTabs.get(size);
-  const tab = last?.inputs === inputs ? last.tab : drawTab(size, { input, noSpare }, view);
-  lastTabs.set(size, { inputs, tab });
-  return tab;
+  const drawn = drawnOf(size, JSON.stringify([input, noSpare, view, links]));
+  drawn.tab ??= drawTab(size, { input, noSpare }, view);
+  return drawn.tab;
 }
 
 function drawTab(
