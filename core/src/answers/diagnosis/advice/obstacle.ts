@@ -32,7 +32,7 @@ export function obstaclesOfBlockedRegion(
     case 'isolation':
       return [isolationObstacle(cluster, rule)];
     case 'label-constraint':
-    // For the following reasons, every store that suits the rule already has a peer of the Region or is gone, so
+    // For the following reasons, every store that suits the rule already has a replica of the Region or is gone, so
     // another store is needed.
     case 'fitting-have-one':
     case 'every-store-has-one':

@@ -9,7 +9,7 @@ import { constraintsText, ruleName } from './constraints';
 import { checkerFailureMessages } from './failures';
 
 const messages = {
-  noTarget: tr('PD finds no store for a peer of {rule}. {stores}: {why}.'),
+  noTarget: tr('PD finds no store for a replica of the rule {rule}. {stores}: {why}.'),
   nobodyFits: tr(
     '{rule} needs stores with {constraints}: {count} of them, and {found} of {all} fit. Give more stores such labels, or change the rule.',
   ),
@@ -17,7 +17,7 @@ const messages = {
     '{rule} needs {count} stores, and may use {found} of {all}: the others have exclusive labels that it does not name.',
   ),
   fittingHaveOne: tr(
-    'All stores that fit {rule} ({constraints}) already have a peer of the Region. It needs another such store.',
+    'All stores that fit {rule} ({constraints}) already have a replica of the Region. It needs another such store.',
   ),
   failed: tr('PD cannot create the operator: {why}.'),
   andMore: tr('{stores} (and {count} more)'),
@@ -38,7 +38,7 @@ export function reasonMessage(blocked: BlockedNeed, explainer: Explainer): Messa
     return message(messages.failed, {
       why: message(checkerFailureMessages[reason as keyof typeof checkerFailureMessages]),
     });
-  // `fitting-have-one` means that every store that matches the rule already has a peer of the Region.
+  // `fitting-have-one` means that every store that matches the rule already has a replica of the Region.
   if (rule !== undefined && (reason === 'label-constraint' || reason === 'fitting-have-one')) {
     const allStores = explainer.cluster.view.stores;
     const matchingCount = allStores.filter((store) =>
@@ -85,7 +85,7 @@ export function reasonMessage(blocked: BlockedNeed, explainer: Explainer): Messa
 /** The messages for the reasons that need no figures. */
 export const plainReasons = {
   'every-store-has-one': tr(
-    'Every store already has a peer of the Region. Another replica needs another store.',
+    'Every store already has a replica of the Region. Another replica needs another store.',
   ),
   'no-leader': tr(
     'PD cannot repair a Region without a quorum. Bring its stores back, or use unsafe recovery if they are gone for good.',

@@ -29,7 +29,7 @@ const templates: Readonly<Record<RefusalCode, Template>> = {
     '{pendingPeerCount} pending peers, more than max-pending-peer-count ({maxPendingPeerCount}), for now',
   ),
   'low-space': tr(
-    'low space ({usedShare} of {capacityBytes} used, {availableBytes} free), and PD places no peer above {lowSpaceRatio} (low-space-ratio)',
+    'low space ({usedShare} of {capacityBytes} used, {availableBytes} free), and PD places no replica above {lowSpaceRatio} (low-space-ratio)',
   ),
   'has-peer': tr('it has a peer of the Region'),
   'special-use': tr('it is kept for a special use (label specialUse={specialUse})'),
