@@ -43,6 +43,7 @@ const messages = {
   overloadedAllUp: tr('The nodes cannot carry the load'),
   unfinished: tr('An operation does not end'),
   late: { ...tr('Recovery takes up to {got} (goal {wanted})'), short: tr('Recovery takes up to {got}') },
+  never: tr('Does not recover by itself'),
   lostWrites: tr('Confirmed writes may be lost'),
   unknownLocations: {
     ...tr('Cannot tell: the location of {roles} is unknown'),
@@ -81,6 +82,14 @@ const serviceConditions: readonly ConditionName[] = ['quorums', 'pd', 'tidb', 't
 
 export type SimulationFigures = Omit<Unrendered<SimulateResult>, 'outcome' | 'verdict'>;
 export type Objectives = Unrendered<SimulateVerdict>['objectives'];
+
+/** Returns the longest downtime, or null if it never ends. It does not end while any data stays offline, however little. */
+export function longestDowntimeMs(
+  { lastPeriod }: Ending,
+  { longestMs }: Pick<SimulationFigures['client'], 'longestMs'>,
+): number | null {
+  return lastPeriod.noQuorum > 0 ? null : longestMs;
+}
 
 /**
  * Returns the verdict on a simulation. The headline comes from the condition with the worst mark. Ties are broken by
@@ -121,7 +130,13 @@ export function simulateOutcome(
         ? undefined
         : name === 'rpo'
           ? lostWritesTrouble(lossConditions)
-          : trouble('failed', message(messages.late, { got, wanted })),
+          : trouble(
+              'failed',
+              message(longestDowntimeMs(ending, result.client) === null ? messages.never : messages.late, {
+                got,
+                wanted,
+              }),
+            ),
     })),
   ];
   const isOnlyAboutWrites = writes?.status === 'ok' && ending.failures.length === 0;

@@ -36,7 +36,7 @@ import { loadMessages, peakLoadOf } from './load';
 import { nextStepsOf } from './next';
 import { operationMessages, operationResults } from './operations';
 import { offlineByStore, outageOf } from './outage';
-import { type Objectives, type SimulationFigures, simulateOutcome } from './outcome';
+import { longestDowntimeMs, type Objectives, type SimulationFigures, simulateOutcome } from './outcome';
 import { partialFailureMessages } from './partial-failures';
 import { mayHaveLostWrites, recoveredOf, recoveryMessages } from './recovery';
 import { failureRemarks, loweredFillRemarks } from './remarks';
@@ -68,7 +68,7 @@ export function simulationResultOf(
         )
       : undefined;
   // The clients count as recovered while a tiny share of the requests fails, but offline data misses any objective.
-  const downtimeMs = lastPeriod.noQuorum > 0 ? null : client.longestMs;
+  const downtimeMs = longestDowntimeMs(ending, client);
   const objectives = objectivesOf(ending, downtimeMs ?? Number.POSITIVE_INFINITY);
   const operations = operationResults(ending);
   const writesResult = writesResultOf(ending);

@@ -163,6 +163,8 @@ describe('the objective rto', () => {
   ] as const)
     it(`is ${isMet ? 'met' : 'missed'} without z1h2 and ${other} of 45 stores`, () => {
       const options = { fail: `host=z1h2,host=${other}`, untilMs: 19_000, set: ['objectives.rto=2min'] };
-      assert.equal(run(zoned(3, 15), options).verdict.objectives[0]?.ok, isMet);
+      const { verdict, outcome } = run(zoned(3, 15), options);
+      assert.equal(verdict.objectives[0]?.ok, isMet);
+      assert.doesNotMatch(JSON.stringify(outcome), /∞/);
     });
 });
