@@ -57,7 +57,7 @@ export interface Quorums {
 }
 
 export interface RepairObstacle {
-  readonly cause: 'repair-off' | 'no-room' | 'fills-disk';
+  readonly cause: 'repair-off' | 'no-room' | 'fills-disk' | 'unknown-room';
   readonly component: 'tikv' | 'tiflash';
   /** The setting that turns the repair off. */
   readonly setting?: string;
@@ -92,6 +92,7 @@ const messages = {
   cores: tr('the cores are unknown'),
   'repair-off': tr('{setting} stops all repair'),
   'no-room': tr('the disks have no room for the repair'),
+  'unknown-room': tr('the repair may not fit: state hardware.tikv.disk'),
   'no-tiflash-room': tr('the TiFlash disks have no room for the repair'),
   'fills-disk': tr('the repair fills a disk until it takes no more replicas'),
 };
@@ -107,7 +108,7 @@ export function breachesOf(cluster: Description, after: AfterLoss): Breach[] {
   return repair === undefined ? breaches : [...breaches, { what: 'repair', ...repairBreach(repair) }];
 }
 
-/** Works like `breachesOf`, without the condition `repair`. That one is slow to judge, and gives at most a warning. */
+/** Works like `breachesOf`, without the condition `repair`. That one is slow to judge, and never fails. */
 export function breachesBeforeRepair(cluster: Description, after: AfterLoss): Breach[] {
   const breaches = {
     quorums: quorumBreach(after.quorums),
@@ -231,11 +232,11 @@ function loadBreach(
     : undefined;
 }
 
-/** Returns a warning whose `amount` ranks the causes, from the mildest to the worst. */
+/** Returns a breach whose `amount` ranks the causes, from the mildest to the worst. */
 function repairBreach({ cause, component, setting = '' }: RepairObstacle): BreachDetails {
   const why = component === 'tiflash' && cause === 'no-room' ? messages['no-tiflash-room'] : messages[cause];
   return details(
-    'warning',
+    cause === 'unknown-room' ? 'unknown' : 'warning',
     cause,
     message(why, { setting }),
     ['fills-disk', 'no-room', 'repair-off'].indexOf(cause),

@@ -55,7 +55,8 @@ export function likelyOutcomeOf(
   const [worst] = likelyStates
     .flatMap(({ after, paths }) => breachesOf(cluster, after).map((breach) => ({ breach, paths })))
     .sort((a, b) => worstBreachFirst(a.breach, b.breach));
-  if (likelyStates[0] === undefined || worst?.breach.status === 'unknown') return undefined;
+  const staysUnknown = worst?.breach.status === 'unknown' && worst.breach.what !== 'repair';
+  if (likelyStates[0] === undefined || staysUnknown) return undefined;
   return worst ?? { breach: undefined, paths: likelyStates[0].paths };
 }
 

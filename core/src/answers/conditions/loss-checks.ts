@@ -11,7 +11,7 @@ import type { Description } from '../../model/description/describe';
 import { factSources } from '../../model/description/facts';
 import type { Cause } from '../../model/results/breach-result';
 import { stopsService } from '../../model/results/service';
-import { type Assumption, type Check, trouble } from '../../model/results/verdict';
+import { type Assumption, type Check, isWorse, trouble } from '../../model/results/verdict';
 import {
   loadAssumption,
   locationAssumption,
@@ -29,6 +29,7 @@ import {
   lossConditions,
   worstBreachFirst,
 } from './breaches';
+import { fullDisksTrouble } from './full-disks';
 import { likelyHeadlines, likelyOutcomeOf, probablyHolds } from './likely';
 import { tiflashAssumptions } from './tiflash';
 
@@ -56,6 +57,7 @@ const shortWarnings: Partial<Record<Cause, Template>> = {
   busy: tr('Survives with little reserve'),
   'repair-off': tr('Survives, but repair is off'),
   'no-room': tr('Survives, no room to repair'),
+  'unknown-room': tr('Survives, repair may not fit'),
   'fills-disk': tr('Survives, repair fills a disk'),
 };
 
@@ -106,7 +108,7 @@ export function lossChecks(cluster: Description, losses: readonly WordedLoss[]):
       unknownBreach &&
       (unknownBreach.cause === 'unknown-cores' ? { sources: ['hardware'] } : locationAssumption(cluster));
     const rests = [
-      ...(missingFact && what !== 'quorums' ? [missingFact] : []),
+      ...(missingFact && what !== 'quorums' && what !== 'repair' ? [missingFact] : []),
       ...assumptionsOf(cluster, what, losses),
       ...labelAssumptions,
     ];
@@ -114,6 +116,9 @@ export function lossChecks(cluster: Description, losses: readonly WordedLoss[]):
     // A repair that has already left its zone is more urgent than one that may lack room.
     const overflowed = what === 'repair' && worst?.breach.cause !== 'repair-off' && overflowedZoneOf(cluster);
     if (overflowed) return { what, rests, trouble: trouble('warning', overflowed.headline) };
+    const fullDisks = what === 'load' && fullDisksTrouble(cluster);
+    if (fullDisks && (worst === undefined || isWorse(fullDisks.status, worst.breach.status)))
+      return { what, rests, trouble: fullDisks };
     if (worst === undefined) return { what, rests };
     const { breach, loss, weight } = worst;
     // If the data does not fit even without a loss, the headline says that instead of blaming the loss.
@@ -123,7 +128,7 @@ export function lossChecks(cluster: Description, losses: readonly WordedLoss[]):
         rests,
         trouble: { ...trouble('failed', message(messages.overfull)), weight: Number.POSITIVE_INFINITY },
       };
-    if (breach.status === 'unknown' && likelyOutcome !== undefined) {
+    if (breach.status === 'unknown' && what !== 'repair' && likelyOutcome !== undefined) {
       const headlines = likelyHeadlines(likelyOutcome, losses[0]?.level);
       return {
         what,
@@ -153,7 +158,7 @@ export function lossChecks(cluster: Description, losses: readonly WordedLoss[]):
 }
 
 /**
- * Returns the headlines of a breach. For a warning, and for an unknown state of TiFlash, they still say "Survives …",
+ * Returns the headlines of a breach. For a warning, and for a doubt about TiFlash or the room, they still say "Survives …",
  * followed by "but …" or "if …".
  */
 function headlinesOf(breach: Breach, { survives, breaks }: WordedLoss): readonly Message[] {
@@ -162,7 +167,7 @@ function headlinesOf(breach: Breach, { survives, breaks }: WordedLoss): readonly
     ...survives.map((headline) => message(withHeadline, { headline, why })),
     message(withoutHeadline, { why }),
   ];
-  if (status === 'warning')
+  if (status === 'warning' || cause === 'unknown-room')
     return qualifiedHeadlines(messages.but, {
       ...messages.butAlone,
       short: shortWarnings[cause] ?? messages.butAlone,

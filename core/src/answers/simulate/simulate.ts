@@ -113,7 +113,7 @@ export function* runningScript(
   const start = withAssumedData(script.start);
   const first = yield* runningOnce(startingFrom(script, start), untilMs, maxRegions);
   if (!first.ok || !start.data.isAssumed || !lacksRoom(first.result)) return first;
-  for (const data of smallerAmounts(start.data)) {
+  for (const data of smallerAmounts(start)) {
     const run = runningOnce(startingFrom(script, { ...start, data }), untilMs, maxRegions);
     const ending = yield* mapProgress(run, () => undefined);
     if (ending.ok && !lacksRoom(ending.result)) return ending;

@@ -9,8 +9,8 @@ import { type Trouble, trouble } from '../../model/results/verdict';
 import { componentNames, roleOf, scopeName } from '../../model/sizing/components';
 import type { Demand } from '../../model/sizing/demand';
 import type { Outlook } from '../../model/sizing/work';
+import { reserveShortageOf } from '../conditions/reserve-shortage';
 import { type Counter, countersOf } from './count-nodes';
-import { reserveShortageOf } from './holds/reserve-shortage';
 import { maxMachines } from './search';
 
 const messages = {

@@ -37,7 +37,7 @@ export function aftermathOf(
   const first = repaired(cluster, layout, failed, circumstances);
   if (!lacksRoom(first)) return first;
   // An assumed amount proves no lack of room. The Regions shrink here, so that the layout still stands for them.
-  for (const data of smallerAmounts({ ...cluster.data, hasFixedRegions: true })) {
+  for (const data of smallerAmounts({ ...cluster, data: { ...cluster.data, hasFixedRegions: true } })) {
     const aftermath = repaired({ ...cluster, data }, layout, failed, circumstances);
     if (!lacksRoom(aftermath)) return aftermath;
   }

@@ -6,6 +6,7 @@ import type { Unrendered } from '../../base/messages/rendered';
 import { printShare } from '../../base/units/print';
 import { dependsOnUnknownRules } from '../../model/description/facts';
 import { knowsFill } from '../../model/description/fill';
+import { statedFillOf } from '../../model/description/stated-fill';
 import { partName } from '../../model/results/names';
 import type { AnswerOutcome } from '../../model/results/outcome';
 import { type Check, type Trouble, trouble, verdictOf } from '../../model/results/verdict';
@@ -141,10 +142,15 @@ export function whyOutcome(
       ...(isUnseen ? [{ sources: ['--state'] }] : []),
     ],
   };
+  // The conditions of the loss judge a fill that the plan states.
+  const { subject } = cluster.demand;
   const room: Check = {
     what: 'room',
     trouble: troubleIf(
-      failedStoreIds.size > 0 && !allStuckCopiesWait && !knowsFill({ cluster }),
+      failedStoreIds.size > 0 &&
+        !allStuckCopiesWait &&
+        !knowsFill({ cluster }) &&
+        statedFillOf(subject.cluster, subject.plan) === undefined,
       'unknown',
       messages.room,
     ),

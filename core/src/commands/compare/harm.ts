@@ -73,7 +73,9 @@ export function lossHarmsOf(table: FailureTable): LossHarm[] {
 
 function sufferedBy(part: Part, failures: readonly FailureEffect[]): Suffered | undefined {
   const marked = (status: BreachResult['status'], breaches: readonly BreachResult[] = []) =>
-    breaches.filter((one) => one.status === status && (part === 'cluster' || one.what === part));
+    breaches.filter(
+      (one) => one.status === status && (part === 'cluster' ? one.what !== 'repair' : one.what === part),
+    );
   const worstOf = (fatal: readonly BreachResult[]): Suffered => ({
     harm: fatal[0] && (fatal.some(({ cause }) => cause === 'data-lost') ? 'destroys-data' : 'stops-service'),
     isOverload: fatal.every(({ cause }) => cause === 'overload'),

@@ -5,6 +5,7 @@ import { printShare } from '../../base/units/print';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
 import { totalDiskBytes } from '../sizing/measured/measured';
+import { measurableNodes, measuredCountOf } from '../sizing/measured/measured-on';
 import { diskReserveOf } from './settings/disk-reserve';
 
 const messages = {
@@ -27,16 +28,27 @@ export interface StatedShortage {
   readonly text: Message;
 }
 
-/** Returns what the stated fill stops. Undefined if it stops nothing, or if the account of the disks has it in bytes. */
-export function statedShortageOf(cluster: Cluster, plan: Plan | undefined): StatedShortage | undefined {
+/**
+ * Returns the used fraction of the disks. Stores that were added or removed since the measurement count as equal to the
+ * others. Undefined if no share is stated, or if the account of the disks has it in bytes.
+ */
+export function statedFillOf(cluster: Cluster, plan: Plan | undefined): number | undefined {
   const used = plan?.observed.storeUsed?.value;
   if (used?.dimension !== 'share' || totalDiskBytes(cluster) !== undefined) return undefined;
+  const stores = measurableNodes(cluster, 'tikv').length;
+  return Math.min(1, used.mid * (measuredCountOf(cluster, plan, 'tikv') / stores));
+}
+
+/** Returns what the stated fill stops. Undefined if it stops nothing. */
+export function statedShortageOf(cluster: Cluster, plan: Plan | undefined): StatedShortage | undefined {
+  const fill = statedFillOf(cluster, plan);
+  if (fill === undefined) return undefined;
   const disk = {
     capacityBytes: hugeDiskBytes,
-    availableBytes: hugeDiskBytes - Math.round(used.mid * hugeDiskBytes),
+    availableBytes: hugeDiskBytes - Math.round(fill * hugeDiskBytes),
   };
   const refusesWrites = diskReserveOf(cluster)(disk) !== undefined;
-  if (!refusesWrites && used.mid <= cluster.replication.lowSpaceRatio.value) return undefined;
+  if (!refusesWrites && fill <= cluster.replication.lowSpaceRatio.value) return undefined;
   const template = refusesWrites ? messages.full : messages.lowSpace;
-  return { refusesWrites, text: message(template, { share: printShare(used.mid) }) };
+  return { refusesWrites, text: message(template, { share: printShare(fill) }) };
 }

@@ -9,6 +9,7 @@ import type { OutcomeStatus } from './outcome';
  * - `repair-off`: a setting stops the repair.
  * - `no-room`: the rebuilt copies do not fit.
  * - `fills-disk`: the rebuilt copies fill a disk to PD's limit.
+ * - `unknown-room`: the disks are so full that the repair depends on their sizes, which are unknown.
  */
 export type Cause =
   | 'data-lost'
@@ -23,7 +24,8 @@ export type Cause =
   | 'unknown-cores'
   | 'repair-off'
   | 'no-room'
-  | 'fills-disk';
+  | 'fills-disk'
+  | 'unknown-room';
 
 /** A condition that does not hold after one failure. `status` is its mark, which is the same in every command. */
 export interface BreachResult {

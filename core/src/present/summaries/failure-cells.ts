@@ -142,6 +142,7 @@ export function repairCell(failure: FailureResult, language: Language): Value {
       : unmarked(format(messages.unknown));
   }
   const { status, cause } = breaches.find(({ what }) => what === 'repair') ?? {};
+  if (status === 'unknown') return markedValue(status, format(messages.unknown));
   if (status !== undefined)
     return markedValue(
       status,

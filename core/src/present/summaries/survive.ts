@@ -247,7 +247,7 @@ function worstDataOnlyPair({ name, failures, two }: Level): WorstFailure | undef
 function worstRepair(failures: readonly FailureResult[]): FailureResult | undefined {
   const rank = (failure: FailureResult) => {
     const { status = failure.heals ? 'not-needed' : 'waits' } = repairCell(failure, 'en');
-    return ['not-needed', 'ok', 'waits', 'warning', 'failed'].indexOf(status);
+    return ['not-needed', 'ok', 'waits', 'unknown', 'warning', 'failed'].indexOf(status);
   };
   return failures.reduce(
     (worst, failure) => (worst && rank(worst) >= rank(failure) ? worst : failure),

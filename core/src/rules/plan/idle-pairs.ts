@@ -4,9 +4,8 @@ import { databaseRoles, isCompanion, sizedRoles } from '../../base/facts/hardwar
 import type { Cluster } from '../../input/cluster/cluster';
 import { sizeKeys } from '../../input/formats/plan/other-sizes';
 import type { Plan, Table } from '../../input/formats/plan/plan';
-import { statedShortageOf } from '../../model/description/stated-fill';
+import { statedFillOf, statedShortageOf } from '../../model/description/stated-fill';
 import { keepsBackups } from '../../model/sizing/backups/inputs';
-import { totalDiskBytes } from '../../model/sizing/measured/measured';
 import { isClustered } from '../../model/sizing/tables/bytes';
 import { type IdleKey, reasons } from './idle-reasons';
 
@@ -42,6 +41,8 @@ export function idlePairs(cluster: Cluster, plan: Plan): IdleKey[] {
     ],
   ];
   const otherSizes = sizeKeys.filter((key) => key !== dataKey);
+  const givesOnlyFill =
+    statedFillOf(cluster, plan) !== undefined && statedShortageOf(cluster, plan) === undefined;
   const keysOf = (rows: readonly Row[], reason: IdleKey['reason']) =>
     rows.flatMap(([isIdle, keys, other]) =>
       isIdle ? keys.map((key) => ({ path: key.split('.'), reason, other })) : [],
@@ -49,6 +50,7 @@ export function idlePairs(cluster: Cluster, plan: Plan): IdleKey[] {
   return [
     ...keysOf(missingKeyRows(cluster, plan, unpricedRole), reasons.without),
     ...keysOf([[workload.data !== undefined, otherSizes, dataKey]], reasons.secondSize),
+    ...keysOf([[givesOnlyFill, ['observed.storeUsed'], 'hardware.tikv.disk']], reasons.noAmount),
     ...keysOf(overriddenRows, reasons.outranked),
     ...workload.tables.flatMap(overriddenTableKeys),
     ...workload.tables.flatMap(idleKeyType),
@@ -79,13 +81,6 @@ function missingKeyRows(cluster: Cluster, plan: Plan, unpricedRole: string | und
     [!hasQueries && observed.ingest === undefined, ['prices.traffic', 'backups.log'], 'workload.qps'],
     [!hasData, ['workload.growth', 'backups.snapshots', 'backups.log'], 'workload.data'],
     [!hasData && workload.hotData?.value.dimension === 'share', ['workload.hotData'], 'workload.data'],
-    [
-      observed.storeUsed?.value.dimension === 'share' &&
-        totalDiskBytes(cluster) === undefined &&
-        statedShortageOf(cluster, plan) === undefined,
-      ['observed.storeUsed'],
-      'hardware.tikv.disk',
-    ],
     [failures.levels.size === 0, ['failures.repair'], 'failures.host'],
     [unpricedRole !== undefined && !prices.nodes.has('node'), priceKeys, `prices.${unpricedRole}`],
   ];

@@ -5,16 +5,17 @@
 
 import { assumedDiskBytes, type Data } from '../../model/description/data';
 import type { Description } from '../../model/description/describe';
+import { statedFillOf } from '../../model/description/stated-fill';
 import type { DescribedStore } from '../../model/description/stores';
 import type { StoreFigures } from './store-figures';
 
 /**
  * Returns smaller amounts to try in turn, if the assumed one finds no room. That can happen if more than a machine or a
- * zone goes away. The list is empty if the amount is known.
+ * zone goes away. The list is empty if the amount or the fill is known.
  */
-export function smallerAmounts(data: Data): Data[] {
+export function smallerAmounts({ data, demand: { subject } }: Description): Data[] {
   const { assumedFill } = data;
-  if (assumedFill === undefined) return [];
+  if (assumedFill === undefined || statedFillOf(subject.cluster, subject.plan) !== undefined) return [];
   return [2, 4, 16, 256].map((divisor) => {
     const regions = data.hasFixedRegions ? data.regions : Math.ceil(data.regions / divisor);
     const copyBytes = (data.regions * data.copyBytes) / divisor / regions;
@@ -24,15 +25,15 @@ export function smallerAmounts(data: Data): Data[] {
 
 /**
  * Returns the highest initial fill at which no disk ends above the low-space threshold, assuming that all disks grow
- * in proportion to the data. Returns undefined if the amount of data is known or no disk grows. `before` and `after`
- * are indexed by store.
+ * in proportion to the data. Returns undefined if the amount of data or the fill is known, or if no disk grows.
+ * `before` and `after` are indexed by store.
  */
 export function highestSafeFill(
-  { data, view }: Description,
+  { data, view, demand: { subject } }: Description,
   before: readonly StoreFigures[],
   after: readonly StoreFigures[],
 ): number | undefined {
-  if (!data.isAssumed) return undefined;
+  if (!data.isAssumed || statedFillOf(subject.cluster, subject.plan) !== undefined) return undefined;
   const growthFactors = before.map(({ usedBytes }, storeIndex) =>
     usedBytes === 0 ? 1 : (after[storeIndex]?.usedBytes ?? 0) / usedBytes,
   );

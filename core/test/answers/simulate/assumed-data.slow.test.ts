@@ -93,6 +93,12 @@ describe('the assumed amount of data', () => {
     assert.match(timeAssumes ?? '', /2.7 TB on disk, 20 % full/);
   });
 
+  it('does not lower a stated share that finds no room', () => {
+    const answer = simulate(filesOf('isolated', 9, 0, 'observed: { storeUsed: 60 % }'), { fail: '10.0.0.1' });
+    assert.ok(answer.ok);
+    assert.equal(answer.result.repair?.blockedBy[0]?.reason, 'low-space');
+  });
+
   it('is halved for a larger loss, and the answer says how full the disks may be', () => {
     // The last store of the zone gets three times its data, so it may start at 80 % / 3.
     const { timeAssumes, remarks } = run(filesOf('isolated', 9, 0), '10.0.0.1,10.0.0.4');

@@ -14,7 +14,7 @@ import { budgetMark, storeComponents } from '../../../model/results/budget';
 import type { Component } from '../../../model/results/size-result';
 import { type Check, type Trouble, trouble } from '../../../model/results/verdict';
 import { componentNames, instancesOf, roleOf } from '../../../model/sizing/components';
-import { reserveShortageOf } from '../holds/reserve-shortage';
+import { reserveShortageOf } from '../../conditions/reserve-shortage';
 
 const messages = {
   store: tr('Each store needs a disk of at least {size}'),

@@ -14,10 +14,10 @@ import type { Usage } from '../../../model/capacity/usage';
 import type { Description } from '../../../model/description/describe';
 import { componentNames } from '../../../model/sizing/components';
 import type { SingleBudget } from '../../../model/sizing/own-budget';
+import { reserveShortageOf } from '../../conditions/reserve-shortage';
 import { hasHugeStore } from '../holds/arithmetic';
 import { printMostData, printMostQps } from '../holds/holdings';
 import { assumedHeadroomOf } from '../holds/holds';
-import { reserveShortageOf } from '../holds/reserve-shortage';
 import { exhaustedText } from '../holds/wording';
 import type { Order } from '../order';
 

@@ -6,7 +6,7 @@ import { printBytes } from '../../../base/units/print';
 import type { Description } from '../../../model/description/describe';
 import { corePools } from '../../../model/sizing/core-pools';
 import { diskThrottleOf } from '../../../model/sizing/throttled-disks';
-import { reserveNotes } from '../holds/reserve-shortage';
+import { reserveNotes } from '../../conditions/reserve-shortage';
 
 const messages = {
   cores: tr('{key} limits the cores of each {name} to {cores}.'),

@@ -7,6 +7,7 @@ import { assumedDiskBytes, dataAtFill, oneCopyAtFill, physicalSheetOf } from '..
 import type { Description } from '../../description/describe';
 import { levelKeys } from '../../description/failures/levels';
 import { nodesByRole } from '../../description/failures/nodes-by-role';
+import { statedFillOf } from '../../description/stated-fill';
 import { coarsenedFleet } from '../coarsen';
 import { singleFailures } from '../failures';
 import { diskPoolOf, fleetFor } from '../fleet';
@@ -25,11 +26,8 @@ const minFill = 0.01;
 export const assumedFillOf = remembered((cluster: Description): number => {
   if (cluster.data.assumedFill !== undefined) return cluster.data.assumedFill;
   // A share of disks of unknown size gives no amount, but it does give the fill.
-  const observed = cluster.demand.subject.plan?.observed.storeUsed?.value;
-  const fill =
-    observed?.dimension === 'share'
-      ? observed.mid
-      : Math.min(typicalFill.mid, shareOfLimit * inPlaceLimit(cluster));
+  const { cluster: files, plan } = cluster.demand.subject;
+  const fill = statedFillOf(files, plan) ?? Math.min(typicalFill.mid, shareOfLimit * inPlaceLimit(cluster));
   // The fill is rounded as it is printed, so that a user can state the very same value.
   return Math.max(minFill, Number(fill.toFixed(3)));
 });
@@ -47,7 +45,7 @@ export const withAssumedData = remembered((cluster: Description): Description =>
 });
 
 /** Returns the highest mean fill at which no disk passes its limit in the repair of a machine, a rack or a zone. */
-function inPlaceLimit(cluster: Description): number {
+export const inPlaceLimit = remembered((cluster: Description): number => {
   const { demand, colocated } = cluster;
   const fleet = coarsenedFleet(fleetFor(cluster, { unit: 'machine', keys: zoneKeysOf(cluster) }));
   const usableShare = physicalSheetOf(demand).value('usable_share')?.mid ?? 1;
@@ -60,7 +58,7 @@ function inPlaceLimit(cluster: Description): number {
       mostBytes = Math.min(mostBytes, (usableShare * diskBytes - otherBytes) / held);
     }
   return mostBytes / oneCopyAtFill(demand, 1);
-}
+});
 
 /** Returns the label keys of a zone. Without zones, the coarsest level above the machines takes their place. */
 function zoneKeysOf({ levels, nodes }: Description): string[] {

@@ -1,13 +1,13 @@
 /** Says where TiKV's own reserve limits a disk, or fills it so that no number of such stores holds any data. */
 
-import { remembered } from '../../../base/collections/remembered';
-import { type Message, message, tr } from '../../../base/messages/message';
-import { printHardwareBytes, printShare } from '../../../base/units/print';
-import { volumeKindsByPod } from '../../../input/formats/operator/volume-kind';
-import { stopsWritesFirst } from '../../../model/capacity/losses/repair-way';
-import type { Description } from '../../../model/description/describe';
-import { diskReserveOf } from '../../../model/description/settings/disk-reserve';
-import { placeholderBytesOn, raisedReserveShare, reserveSettingOf } from '../../../model/sizing/reserve';
+import { remembered } from '../../base/collections/remembered';
+import { type Message, message, tr } from '../../base/messages/message';
+import { printHardwareBytes, printShare } from '../../base/units/print';
+import { volumeKindsByPod } from '../../input/formats/operator/volume-kind';
+import { stopsWritesFirst } from '../../model/capacity/losses/repair-way';
+import type { Description } from '../../model/description/describe';
+import { diskReserveOf } from '../../model/description/settings/disk-reserve';
+import { placeholderBytesOn, raisedReserveShare, reserveSettingOf } from '../../model/sizing/reserve';
 
 const messages = {
   headline: {
@@ -29,9 +29,16 @@ const messages = {
   ),
 };
 
+interface ReserveShortage {
+  readonly headline: Message;
+  readonly cure: Message;
+  /** True for local volumes, which can be larger than their request. */
+  readonly mayBeLarger?: true;
+}
+
 /** Returns a headline and the cure if TiKV refuses writes on its empty disks, and otherwise undefined. */
 export const reserveShortageOf = remembered(
-  ({ demand: { subject } }: Description): Record<'headline' | 'cure', Message> | undefined => {
+  ({ demand: { subject } }: Description): ReserveShortage | undefined => {
     const { cluster, shapes } = subject;
     const capacityBytes = shapes.tikv.diskBytes ?? 0;
     const availableBytes = capacityBytes - placeholderBytesOn(cluster, capacityBytes);
@@ -40,7 +47,11 @@ export const reserveShortageOf = remembered(
     const args = { size: printHardwareBytes(capacityBytes), reserve: printHardwareBytes(full.reserveBytes) };
     const kinds = volumeKindsByPod(cluster);
     if (cluster.instances.some(({ id, role }) => role === 'tikv' && kinds.get(id) === 'local'))
-      return { headline: message(messages.local, args), cure: message(messages.localCure, args) };
+      return {
+        headline: message(messages.local, args),
+        cure: message(messages.localCure, args),
+        mayBeLarger: true,
+      };
     return { headline: message(messages.headline, args), cure: message(messages.cure, args) };
   },
 );

@@ -1,0 +1,72 @@
+import { strict as assert } from 'node:assert';
+import { simulate, survive, why } from '#core/index';
+import { statusMarks } from '#core/model/results/outcome';
+import { surviveSummary } from '#core/present/summaries/survive';
+import { zoned } from '../../cluster-of';
+
+/** Three zones of three stores. A store's replicas must stay in its zone, so a repair needs a fill of 79 % × 2/3. */
+function filesOf(plan: string) {
+  return [
+    { path: 'a.yaml', text: zoned(3, 3, { 'replication.isolation-level': 'zone' }) },
+    { path: 'a.plan.yaml', text: `version: v8.5.1\n${plan}\n` },
+  ];
+}
+
+function simulated(plan: string, fail: string) {
+  const answer = simulate(filesOf(plan), { fail, untilMs: 60_000 });
+  assert.ok(answer.ok);
+  return answer.result.outcome;
+}
+
+const filled = (percent: number) => `observed: { storeUsed: ${percent} % }`;
+const disks = (size: string) => `hardware: { tikv: { disk: ${size} } }`;
+
+describe('disks of which only the fill or only the size is known', () => {
+  for (const [plan, mark, passesRequire] of [
+    [filled(52), '✓', true],
+    [filled(54), '?', true],
+    [`${filled(54)}\nobjectives: { repair: replace }`, '✓', true],
+    // Three stores have joined since, so the disks are 75 % × 6/9 full.
+    ['observed: { storeUsed: 75 %, nodes: { tikv: 6 } }', '✓', true],
+    // PD stops at 80 %, and TiKV at 95 %.
+    [filled(81), '▲', true],
+    [filled(96), '✕', false],
+    // The reserve and its placeholder file take 5 + 1 GiB.
+    [disks('6 GiB'), '?', false],
+    [`${disks('6 GiB')}\nworkload: { sizeOnDisk: 1 MB }`, '✕', false],
+    [disks('7 GiB'), '✓', true],
+  ] as const)
+    it(`get ${mark} with ${JSON.stringify(plan)}`, () => {
+      const answer = survive(filesOf(plan), { require: 'zone' });
+      assert.ok(answer.ok);
+      assert.equal(statusMarks[answer.result.outcome.status], mark);
+      assert.equal(answer.result.safety?.answer === 'safe', passesRequire);
+      assert.equal(statusMarks[simulated(plan, 'host=z1h2').status], mark);
+    });
+
+  for (const [percent, mark, cell] of [
+    [52, '✓', 'automatic'],
+    [54, '?', 'unknown'],
+    [81, '▲', 'no room'],
+  ] as const)
+    it(`get ${mark} at ${percent} % from why, and in the table of survive`, () => {
+      const files = filesOf(filled(percent));
+      const [explained, survived] = [why(files, { fail: 'host=z1h2' }), survive(files)];
+      assert.ok(explained.ok && survived.ok);
+      assert.equal(statusMarks[explained.result.outcome.status], mark);
+      assert.ok(
+        JSON.stringify(surviveSummary(survived.result, { language: 'en' })).includes(`${mark} ${cell}`),
+      );
+    });
+
+  for (const [percent, fail, mark] of [
+    // Nothing is rebuilt after these two losses.
+    [70, 'pd=10.0.1.1:2379', '✓'],
+    [70, 'zone=z1', '✓'],
+    // The zone's last store gets three times its data.
+    [26, 'host=z1h2,host=z1h3', '✓'],
+    [27, 'host=z1h2,host=z1h3', '?'],
+  ] as const)
+    it(`get ${mark} at ${percent} % without ${fail}`, () =>
+      assert.equal(statusMarks[simulated(filled(percent), fail).status], mark));
+});
