@@ -1,6 +1,8 @@
 // The flags of V8 that make tests and tools faster. Node refuses to start with a flag that its V8 does not know, so they
 // all stand here, and `.ci/run` tries them on Node 20 and the newest.
 
+const { safeFlags } = require('../server/bin/load.cjs');
+
 const isNode20 = process.versions.node.startsWith('20.');
 
 /**
@@ -15,6 +17,7 @@ const noInlining = isNode20 ? ['--no-turbo-inlining'] : [];
 
 /** The engines make many short-lived objects, and the collector's own threads would only wait for a core. */
 const forEngines = [
+  ...safeFlags,
   '--min-semi-space-size=32',
   '--max-semi-space-size=64',
   '--initial-old-space-size=512',

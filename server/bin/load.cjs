@@ -6,11 +6,20 @@ const { createRequire, enableCompileCache } = require('node:module');
 const { dirname, join } = require('node:path');
 const { Script } = require('node:vm');
 
+const [v8Major, v8Minor] = process.versions.v8.split('.').map(Number);
+
+/**
+ * The flags without which V8 can calculate wrong figures. In Node 24 and 26, its compiler Maglev sometimes lets the objects
+ * of one literal share a number, so that each overwrites the others. `server/test/shared-numbers.test.ts` shows that.
+ */
+exports.safeFlags = v8Major > 12 || (v8Major === 12 && v8Minor >= 4) ? ['--no-maglev-escape-analysis'] : [];
+
 /**
  * Runs the CommonJS bundle at an absolute path, with the cache `<name>.cache`.
  * A missing, stale or rejected cache only costs time.
  */
 exports.load = (bundle, name) => {
+  for (const flag of exports.safeFlags) require('node:v8').setFlagsFromString(flag);
   if (process.env.REGIONWISE_DEBUG) {
     // Only Node's own loader reads the source map, which a checkout has beside the minified bundle.
     process.setSourceMapsEnabled(true);

@@ -75,6 +75,7 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.pick('Zone z2');
     await verdict(quoted('Survives the loss of zone z2')).waitFor();
     await waitForLineMark(workbench, '10.1.2.1', /✕ down/);
+    await lens('Clear').waitFor();
     await workbench.screenshot('tutorial-failure');
     await workbench.runCommand('Regionwise: Simulate Failure…');
     await page.getByPlaceholder('What else fails?').fill('h7');

@@ -44,10 +44,10 @@ export function storedBytes(entries: readonly KeyValue[]): { counted: number; di
     writes.add(key, write);
     if (longValue !== undefined) longValues.add(key, longValue);
   }
-  return {
-    counted: countedBytes(entries),
-    disk: writes.diskBytes() + longValues.diskBytes() + filterBytesPerKey * entries.length,
-  };
+  // These stay outside the literal. There, V8 has mixed up the results of two calls: see `safeFlags` in load.cjs.
+  const counted = countedBytes(entries);
+  const disk = writes.diskBytes() + longValues.diskBytes() + filterBytesPerKey * entries.length;
+  return { counted, disk };
 }
 
 /** Packs sorted entries into blocks, and keeps only the sizes of the full ones. */
