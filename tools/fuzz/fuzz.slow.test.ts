@@ -38,6 +38,8 @@ describe('the fuzzer', () => {
     '[a，<<:]',
     '{a: 1, b、<<: 2}',
     '%YAML 1.2',
+    'a: &b {\nc: d}',
+    'a: &b !!seq [\nc]',
     'a: &b\n  c: &b d\n<<: *b',
   ])
     it(`finds nothing in the YAML text ${JSON.stringify(text)}`, () =>

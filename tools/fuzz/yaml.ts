@@ -204,7 +204,7 @@ export const yaml: Reader = {
 function deeperInBrackets(text: string): string | undefined {
   let depth = 0;
   const indented = text.replace(
-    /(?<=^|[\s[{,:])(?:"(?:[^"\\]|\\.)*"|'(?:[^']|'')*')|(?<=^|\s)#[^\n]*|(?<=(?:^|[:?,[{-])\s*)[[{]|[\]}]|\n/gms,
+    /(?<=^|[\s[{,:])(?:"(?:[^"\\]|\\.)*"|'(?:[^']|'')*')|(?<=^|\s)#[^\n]*|(?<=(?:^|[:?,[{-])\s*(?:[&!]\S*\s+)*)[[{]|[\]}]|\n/gms,
     (found) => {
       if (found === '[' || found === '{') depth++;
       if (found === ']' || found === '}') depth = Math.max(0, depth - 1);
