@@ -186,12 +186,10 @@ function usageReader(
     const placed = placedSituation(fleet, serving, situation, demand, diskLoads);
     return usagesIn(placed, diskLoads).map((usage) => ({ failure, isFirstTarget: true, ...usage }));
   };
-  // PD fills small disks first, and the headroom limits each disk before a loss. With `in-place`, the repairs cover that.
-  const judgesBalance = way === 'anywhere' && fleet.tolerance.unit !== 'nothing';
   return {
     allUp: (): Shortfall[] => [
       ...usagesIn(situationAllUp(fleet), loads).map((usage) => ({ failure: undefined, ...usage })),
-      ...(judgesBalance ? firstTargets(coarsenedFleet(fleet).groups, situationAllUp(fleet)) : []),
+      ...(judgesBalance(fleet, way) ? firstTargets(coarsenedFleet(fleet).groups, situationAllUp(fleet)) : []),
     ],
     after: ({
       domain: failure,
@@ -208,6 +206,11 @@ function usageReader(
       ];
     },
   };
+}
+
+/** PD fills small disks first, and the headroom limits each disk before a loss. With `in-place`, the repairs cover that. */
+function judgesBalance({ tolerance }: Fleet, way: RepairWay): boolean {
+  return way === 'anywhere' && tolerance.unit !== 'nothing';
 }
 
 /** Returns the disk use that PD's placement gives with all nodes up. */
@@ -242,8 +245,8 @@ export function situationBehind(
 }
 
 /**
- * Returns the situations after the repairs for which the disks must have room. A store needs its `room` in copies of the
- * data, and its own Raft log besides.
+ * Returns the situations for which the disks must have room: those after the repairs, and PD's balance of unequal disks.
+ * A store needs its `room` in copies of the data, and its own Raft log besides.
  */
 export function repairSituations(fleet: Fleet, demand: Demand, outlook: Outlook): Situation[] {
   const diskLoads = diskLoadsOf(fleet, demand, outlook);
@@ -257,13 +260,17 @@ export function repairSituations(fleet: Fleet, demand: Demand, outlook: Outlook)
     return { ...share, room: share.room + (movedLogs * tikv.perNode) / (tikv.amount / tikv.work.copies) };
   };
   const way = repairWayOf(demand.subject);
-  return (way === 'replace' ? [] : judgedFailures(fleet, demand)).flatMap(({ survivors, situation }) => {
-    const withLogs = (one: Situation) =>
-      one.map(({ group, shares }) => ({ group, shares: shares.map(withMovedLogs) }));
-    return way === 'anywhere'
-      ? [withLogs(situation(way))]
-      : [situation(way), withLogs(placedSituation(fleet, survivors, situation(way), demand, diskLoads))];
-  });
+  const withLogs = (one: Situation) =>
+    one.map(({ group, shares }) => ({ group, shares: shares.map(withMovedLogs) }));
+  const placed = (serving: readonly Group[], situation: Situation) =>
+    withLogs(placedSituation(fleet, serving, situation, demand, diskLoads));
+  const repaired = (way === 'replace' ? [] : judgedFailures(fleet, demand)).flatMap(
+    ({ survivors, situation }) =>
+      way === 'anywhere' ? [withLogs(situation(way))] : [situation(way), placed(survivors, situation(way))],
+  );
+  return repaired.length > 0 && judgesBalance(fleet, way)
+    ? [...repaired, placed(groups, situationAllUp(fleet))]
+    : repaired;
 }
 
 function diskLoadsOf(fleet: Fleet, { works }: Demand, outlook: Outlook): Load[] {

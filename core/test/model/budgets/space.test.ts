@@ -204,6 +204,18 @@ hardware: { default: { disk: 1 TB } }\nhosts: { 10.1.0.1: { disk: ${ownDisk} } }
         );
       },
     );
+    // PD fills the one small disk first. From about 4.9 TB, it passes its limit although every repair would fit.
+    const smallDisk = {
+      hasRacks: false,
+      isolation: '',
+      survive: 'host',
+      ownDisk: '500 GB',
+      month: 0,
+      neighbour: 'monitoring',
+      neighbourHost: '10.1.0.1',
+    } as const;
+    for (const gigabytes of [4800, 4895, 5200])
+      fc.assert(property, { numRuns: 1, examples: [[{ ...smallDisk, machines: [5, 4, 4], gigabytes }]] });
     fc.assert(property, runs(50));
   });
 });
