@@ -34,13 +34,14 @@ export class LiveInputs {
   /** Answers to requests with a lower serial number are outdated, and are ignored. */
   private minAcceptedSerial = 0;
   private timer: number | undefined;
-  /** The control or remedy that had the pointer or the focus last. Undefined after an edit, because typing goes first. */
+  /** The control or remedy that had the pointer, the focus or a key last. An edit clears it, because typing goes first. */
   private target: Target | undefined;
   /** The answers for the values that the user may choose next, by the JSON of those values. */
   private readonly foreseenHtml = new Map<string, string>();
 
   constructor(private readonly send: (message: PageMessage) => void) {
-    for (const type of ['pointerover', 'focusin'] as const)
+    // A key takes the turn back, because scrolling can bring another control under a resting pointer.
+    for (const type of ['pointerover', 'focusin', 'keydown'] as const)
       on(type, '[data-control] [data-step], [data-control], [data-remedy], [data-inputs]', (element) => {
         // Elsewhere in a form, only the remedies are foreseen, and the last control keeps its turn.
         if (element.matches('[data-inputs]') && this.target !== undefined) return;

@@ -88,7 +88,13 @@ async function stepWhenForeseen(slider: HTMLInputElement): Promise<string> {
       addEventListener('message', ({ data }) => {
         if (data?.foreseen !== undefined && !('data' in data.foreseen) === isBack) resolve();
       });
-      if (!isBack) return slider.focus();
+      if (!isBack) {
+        slider.focus();
+        // The pointer rests on another control, but the key decides which values come next.
+        form?.querySelector('[data-step]')?.dispatchEvent(new Event('pointerover', { bubbles: true }));
+        slider.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }));
+        return;
+      }
       slider.stepUp();
       slider.dispatchEvent(new Event('input', { bubbles: true }));
       if (!form?.querySelector('[aria-busy]')) text = form?.textContent ?? '';
