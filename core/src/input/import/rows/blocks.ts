@@ -44,7 +44,7 @@ export function storedBytes(entries: readonly KeyValue[]): { counted: number; di
     writes.add(key, write);
     if (longValue !== undefined) longValues.add(key, longValue);
   }
-  // These stay outside the literal. There, V8 has mixed up the results of two calls: see `safeFlags` in load.cjs.
+  // Inside the literal, these calls can hit a bug of V8 that `server/bin/load.cjs` describes. A library cannot set its flag.
   const counted = countedBytes(entries);
   const disk = writes.diskBytes() + longValues.diskBytes() + filterBytesPerKey * entries.length;
   return { counted, disk };
