@@ -17,9 +17,6 @@ const messages = {
   needsBucket: tr(
     'The first {name} needs the settings of an S3 bucket. The edit `tiflash-s3` writes them, and further nodes can then be added.',
   ),
-  countLast: tr(
-    'The count comes first, as in `add {number} {component}`. To create a zone with that name, write `zone={number}`.',
-  ),
   firstPods: tr('The manifests have no {name} that new Pods could copy. Write its section first.'),
 };
 
@@ -37,9 +34,6 @@ export function add(
     return refused(alreadyOnS3);
   const place: Result<Location> =
     placeText === undefined ? { ok: true, result: {} } : readPlace(described(proposal), placeText);
-  const [number] = /^\d+$/.exec(placeText ?? '') ?? [];
-  if (number !== undefined && (!place.ok || nodesIn(described(proposal), place.result).length === 0))
-    return refused(messages.countLast, { number, component });
   if (cluster.kubernetes === undefined)
     return place.ok ? adding(chosenMachines(proposal, count, component, place.result))(proposal) : place;
   if (!place.ok) return podZoneRefusal;
