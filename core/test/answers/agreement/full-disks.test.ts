@@ -5,9 +5,9 @@ import { surviveSummary } from '#core/present/summaries/survive';
 import { zoned } from '../../cluster-of';
 
 /** Three zones of three stores. A store's replicas must stay in its zone, so a repair needs a fill of 79 % × 2/3. */
-function filesOf(plan: string) {
+function filesOf(plan: string, isolation = 'zone') {
   return [
-    { path: 'a.yaml', text: zoned(3, 3, { 'replication.isolation-level': 'zone' }) },
+    { path: 'a.yaml', text: zoned(3, 3, { 'replication.isolation-level': isolation }) },
     { path: 'a.plan.yaml', text: `version: v8.5.1\n${plan}\n` },
   ];
 }
@@ -58,6 +58,16 @@ describe('disks of which only the fill or only the size is known', () => {
         JSON.stringify(surviveSummary(survived.result, { language: 'en' })).includes(`${mark} ${cell}`),
       );
     });
+
+  it('get no tick for the repair of a whole zone in the other two, at 54 %', () => {
+    const answer = survive(filesOf(filled(54), 'host'));
+    assert.ok(answer.ok);
+    const [zone] = answer.result.levels.find(({ level }) => level === 'zone')?.failures ?? [];
+    assert.deepEqual(
+      zone?.breaches.map(({ cause }) => cause),
+      ['unknown-room'],
+    );
+  });
 
   for (const [percent, fail, mark] of [
     // Nothing is rebuilt after these two losses.
