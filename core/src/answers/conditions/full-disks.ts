@@ -11,10 +11,10 @@ import { reserveShortageOf } from './reserve-shortage';
  */
 export function fullDisksTrouble(cluster: Description): Trouble | undefined {
   if (cluster.dumps.includes('store')) return undefined;
-  const { cluster: files, plan, workload } = cluster.demand.subject;
-  const stated = statedShortageOf(files, plan);
+  const { subject } = cluster.demand;
+  const stated = statedShortageOf(subject);
   if (stated) return trouble(stated.refusesWrites ? 'failed' : 'warning', stated.text);
   const reserve = reserveShortageOf(cluster);
   if (reserve === undefined || reserve.mayBeLarger) return undefined;
-  return trouble(workload.knowsData ? 'failed' : 'unknown', reserve.headline);
+  return trouble(subject.workload.knowsData ? 'failed' : 'unknown', reserve.headline);
 }

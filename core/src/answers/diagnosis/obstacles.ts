@@ -90,8 +90,7 @@ export function schedulingObstacles(
 
 /** Returns an obstacle if the plan says that TiKV's disks are too full, and no file gives their size. */
 function statedFillObstacles({ cluster }: Explainer): readonly Unrendered<Obstacle>[] {
-  const { cluster: files, plan } = cluster.demand.subject;
-  const stated = statedShortageOf(files, plan);
+  const stated = statedShortageOf(cluster.demand.subject);
   if (stated === undefined) return [];
   return [
     obstacleOf(stated.refusesWrites ? 'disk-full' : 'low-space', messages.stated, { text: stated.text }),

@@ -4,6 +4,7 @@ import { message, type Template, tr } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printShare } from '../../base/units/print';
+import { keepsRepairRoom } from '../../input/formats/plan/plan';
 import { dependsOnUnknownRules } from '../../model/description/facts';
 import { knowsFill } from '../../model/description/fill';
 import { statedFillOf } from '../../model/description/stated-fill';
@@ -142,15 +143,13 @@ export function whyOutcome(
       ...(isUnseen ? [{ sources: ['--state'] }] : []),
     ],
   };
-  // The conditions of the loss judge a fill that the plan states.
+  // The conditions of the loss judge a fill that the plan states, unless the plan keeps no room for a repair.
   const { subject } = cluster.demand;
+  const isFillJudged = keepsRepairRoom(subject.plan) && statedFillOf(subject) !== undefined;
   const room: Check = {
     what: 'room',
     trouble: troubleIf(
-      failedStoreIds.size > 0 &&
-        !allStuckCopiesWait &&
-        !knowsFill({ cluster }) &&
-        statedFillOf(subject.cluster, subject.plan) === undefined,
+      failedStoreIds.size > 0 && !allStuckCopiesWait && !knowsFill({ cluster }) && !isFillJudged,
       'unknown',
       messages.room,
     ),

@@ -2,10 +2,9 @@
 
 import { type Message, message, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
-import type { Cluster } from '../../input/cluster/cluster';
-import type { Plan } from '../../input/formats/plan/plan';
 import { totalDiskBytes } from '../sizing/measured/measured';
-import { measurableNodes, measuredCountOf } from '../sizing/measured/measured-on';
+import { measurableNodes } from '../sizing/measured/measured-on';
+import type { Subject } from '../sizing/subject';
 import { diskReserveOf } from './settings/disk-reserve';
 
 const messages = {
@@ -29,19 +28,20 @@ export interface StatedShortage {
 }
 
 /**
- * Returns the used fraction of the disks. Stores that were added or removed since the measurement count as equal to the
- * others. Undefined if no share is stated, or if the account of the disks has it in bytes.
+ * Returns the used fraction of the disks. It follows the stores and the replicas that have changed since the measurement,
+ * as if all disks were equal. Undefined if no share is stated, or if the account of the disks has it in bytes.
  */
-export function statedFillOf(cluster: Cluster, plan: Plan | undefined): number | undefined {
+export function statedFillOf({ cluster, plan, measuredOn, copies }: Subject): number | undefined {
   const used = plan?.observed.storeUsed?.value;
   if (used?.dimension !== 'share' || totalDiskBytes(cluster) !== undefined) return undefined;
   const stores = measurableNodes(cluster, 'tikv').length;
-  return Math.min(1, used.mid * (measuredCountOf(cluster, plan, 'tikv') / stores));
+  return Math.min(1, used.mid * (measuredOn.tikv.count / stores) * (copies / measuredOn.copies));
 }
 
 /** Returns what the stated fill stops. Undefined if it stops nothing. */
-export function statedShortageOf(cluster: Cluster, plan: Plan | undefined): StatedShortage | undefined {
-  const fill = statedFillOf(cluster, plan);
+export function statedShortageOf(subject: Subject): StatedShortage | undefined {
+  const { cluster } = subject;
+  const fill = statedFillOf(subject);
   if (fill === undefined) return undefined;
   const disk = {
     capacityBytes: hugeDiskBytes,

@@ -4,8 +4,8 @@ import { databaseRoles, isCompanion, sizedRoles } from '../../base/facts/hardwar
 import type { Cluster } from '../../input/cluster/cluster';
 import { sizeKeys } from '../../input/formats/plan/other-sizes';
 import type { Plan, Table } from '../../input/formats/plan/plan';
-import { statedFillOf, statedShortageOf } from '../../model/description/stated-fill';
 import { keepsBackups } from '../../model/sizing/backups/inputs';
+import { totalDiskBytes } from '../../model/sizing/measured/measured';
 import { isClustered } from '../../model/sizing/tables/bytes';
 import { type IdleKey, reasons } from './idle-reasons';
 
@@ -42,7 +42,7 @@ export function idlePairs(cluster: Cluster, plan: Plan): IdleKey[] {
   ];
   const otherSizes = sizeKeys.filter((key) => key !== dataKey);
   const givesOnlyFill =
-    statedFillOf(cluster, plan) !== undefined && statedShortageOf(cluster, plan) === undefined;
+    plan.observed.storeUsed?.value.dimension === 'share' && totalDiskBytes(cluster) === undefined;
   const keysOf = (rows: readonly Row[], reason: IdleKey['reason']) =>
     rows.flatMap(([isIdle, keys, other]) =>
       isIdle ? keys.map((key) => ({ path: key.split('.'), reason, other })) : [],

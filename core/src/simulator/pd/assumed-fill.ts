@@ -15,7 +15,7 @@ import type { StoreFigures } from './store-figures';
  */
 export function smallerAmounts({ data, demand: { subject } }: Description): Data[] {
   const { assumedFill } = data;
-  if (assumedFill === undefined || statedFillOf(subject.cluster, subject.plan) !== undefined) return [];
+  if (assumedFill === undefined || statedFillOf(subject) !== undefined) return [];
   return [2, 4, 16, 256].map((divisor) => {
     const regions = data.hasFixedRegions ? data.regions : Math.ceil(data.regions / divisor);
     const copyBytes = (data.regions * data.copyBytes) / divisor / regions;
@@ -33,7 +33,7 @@ export function highestSafeFill(
   before: readonly StoreFigures[],
   after: readonly StoreFigures[],
 ): number | undefined {
-  if (!data.isAssumed || statedFillOf(subject.cluster, subject.plan) !== undefined) return undefined;
+  if (!data.isAssumed || statedFillOf(subject) !== undefined) return undefined;
   const growthFactors = before.map(({ usedBytes }, storeIndex) =>
     usedBytes === 0 ? 1 : (after[storeIndex]?.usedBytes ?? 0) / usedBytes,
   );

@@ -28,6 +28,8 @@ describe('disks of which only the fill or only the size is known', () => {
     [`${filled(54)}\nobjectives: { repair: replace }`, '✓', true],
     // Three stores have joined since, so the disks are 75 % × 6/9 full.
     ['observed: { storeUsed: 75 %, nodes: { tikv: 6 } }', '✓', true],
+    // A third replica was added since, so they are 40 % × 3/2 full.
+    ['observed: { storeUsed: 40 %, replicas: 2 }', '?', true],
     // PD stops at 80 %, and TiKV at 95 %.
     [filled(81), '▲', true],
     [filled(96), '✕', false],
@@ -58,6 +60,12 @@ describe('disks of which only the fill or only the size is known', () => {
         JSON.stringify(surviveSummary(survived.result, { language: 'en' })).includes(`${mark} ${cell}`),
       );
     });
+
+  it('get no tick from why if the plan keeps no room, because nothing has judged the repair', () => {
+    const plan = `${filled(70)}\nworkload: { data: 3 TB }\nobjectives: { repair: replace }`;
+    const answer = why(filesOf(plan), { fail: 'host=z1h2' });
+    assert.equal(answer.ok && answer.result.outcome.status, 'unknown');
+  });
 
   it('get no tick for the repair of a whole zone in the other two, at 54 %', () => {
     const answer = survive(filesOf(filled(54), 'host'));

@@ -87,8 +87,7 @@ export function diskCheck(
   orderedComponents: readonly Component[],
 ): Check {
   const [diskSizeMessage] = diskOrderMessages(cluster, horizon);
-  const { cluster: files, plan } = cluster.demand.subject;
-  const stated = statedShortageOf(files, plan);
+  const stated = statedShortageOf(cluster.demand.subject);
   const smallDisk = stated
     ? trouble('failed', stated.text)
     : (smallDiskTrouble(cluster, horizon, orderedComponents) ?? reserveTrouble(cluster));
@@ -123,9 +122,8 @@ export function unknownDiskNotes(cluster: Description, horizon: number): Message
 
 /** Returns the keys of the plan that would state the unknown disks. */
 function missingKeys(cluster: Description, horizon: number): string[] {
-  const { cluster: files, plan } = cluster.demand.subject;
   const roles = diskOrdersOf(cluster, horizon).map(({ component }) => roleOf(component));
-  if (statedShortageOf(files, plan) !== undefined) roles.push('tikv');
+  if (statedShortageOf(cluster.demand.subject) !== undefined) roles.push('tikv');
   return [...new Set(roles.map((role) => `hardware.${role}.disk`))];
 }
 

@@ -26,8 +26,8 @@ const minFill = 0.01;
 export const assumedFillOf = remembered((cluster: Description): number => {
   if (cluster.data.assumedFill !== undefined) return cluster.data.assumedFill;
   // A share of disks of unknown size gives no amount, but it does give the fill.
-  const { cluster: files, plan } = cluster.demand.subject;
-  const fill = statedFillOf(files, plan) ?? Math.min(typicalFill.mid, shareOfLimit * inPlaceLimit(cluster));
+  const fill =
+    statedFillOf(cluster.demand.subject) ?? Math.min(typicalFill.mid, shareOfLimit * inPlaceLimit(cluster));
   // The fill is rounded as it is printed, so that a user can state the very same value.
   return Math.max(minFill, Number(fill.toFixed(3)));
 });

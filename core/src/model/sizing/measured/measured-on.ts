@@ -37,13 +37,6 @@ export function measurableNodes(cluster: Cluster, role: MeasuredRole): readonly 
   return computeNodes.length > 0 ? computeNodes : instancesOf(cluster, role);
 }
 
-/** Returns the number of nodes of a role on which the measurements were made. */
-export function measuredCountOf(cluster: Cluster, plan: Plan | undefined, role: MeasuredRole): number {
-  return (
-    plan?.observed.nodes?.[role]?.value ?? measurableNodes(cluster.proposed?.today ?? cluster, role).length
-  );
-}
-
 /**
  * Returns the cluster at the time of the measurements. The plan's `observed.nodes`, `cores`, `blockCaches` and
  * `replicas` decide first. The rest comes from today's cluster if `cluster` is a proposal, and otherwise from `cluster` itself. If the files have
@@ -60,7 +53,7 @@ export function measuredOnOf(
   const source = proposed?.today ?? cluster;
   const listed = (role: MeasuredRole) => measurableNodes(source, role).slice(0, nodes?.[role]?.value);
   const ofRole = (role: MeasuredRole): MeasuredNodes => {
-    const count = measuredCountOf(cluster, plan, role);
+    const count = nodes?.[role]?.value ?? listed(role).length;
     return { count, cores: cores?.[role]?.value.mid ?? totalOver(count, coresOf(listed(role))) };
   };
   const tikv = ofRole('tikv');
