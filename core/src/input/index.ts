@@ -40,12 +40,12 @@ export type { Scenario } from './formats/scenario/scenario';
 export { intendedWord } from './formats/schema/intended-word';
 export { isSettings } from './formats/settings/read';
 export { isNamedAfterServer, isTemplateName, mayBeOurs } from './formats/sniff';
-export { isKubectlOutput } from './import/cluster/kubectl-file';
 export { adviceForUnreadableFile } from './import/instead';
 export type { ImportedDump, ImportResult, Inventory } from './import/inventory';
+export { isKubectlOutput } from './import/kubectl/detect';
 export { asPartial, type MeasureOptions, measureCluster } from './import/prometheus/measure';
 export { fitsQuery, queryPath, readReply } from './import/prometheus/query';
-export { looksPasted, readPasted } from './import/read';
+export { hasKnownOutput, looksPasted, readPasted } from './import/read';
 export {
   delimitedFile,
   excerptLimits,

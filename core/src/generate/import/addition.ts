@@ -240,9 +240,10 @@ function factsStillValid(
     ...(state !== undefined && !idsWithNewState.has(node.address) && { state }),
     ...(isLeader && !hasLeader && { isLeader }),
   }));
-  const machines = [...(earlierInventory.machines ?? [])].filter(
-    ([name]) => !newInventories.some((one) => one.machines?.has(name)),
+  const newNames = new Set(
+    newInventories.flatMap((one) => one.kubernetesNodes ?? []).map(({ name }) => name),
   );
+  const kubernetesNodes = (earlierInventory.kubernetesNodes ?? []).filter(({ name }) => !newNames.has(name));
   // A filtered list is merged with the earlier list, and does not replace it.
   const newDumpKinds = new Set(
     newInventories
@@ -250,7 +251,7 @@ function factsStillValid(
       .flatMap((dump) => (fromDump(dump).isFiltered ? [] : dump.kind)),
   );
   return [
-    { ...earlierInventory, nodes: nodes ?? [], machines: new Map(machines) },
+    { ...earlierInventory, nodes: nodes ?? [], kubernetesNodes },
     { dumps: dumps.filter(({ kind }) => kind === 'config' || !newDumpKinds.has(kind)) },
   ];
 }

@@ -8,6 +8,7 @@ import { asMap, textAt } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { Plan, Table } from '../../input/formats/plan/plan';
 import type { ImportedDump, ImportedNode, Inventory, Labels } from '../../input/import/inventory';
+import type { KubectlNode } from '../../input/import/kubectl/listing';
 import { readPasted } from '../../input/import/read';
 import type { InputFile } from '../../workspace/files';
 import { kubectlFileNames } from '../../workspace/kubectl/output';
@@ -66,7 +67,7 @@ export function readEarlier({ topology, files }: EarlierImport): EarlierFacts {
 /** Returns the nodes of the topology. */
 function nodesOf(cluster: Cluster, plan: Plan | undefined): Inventory {
   const { instances, kubernetes, name, tiupName, shown } = cluster;
-  const machines = new Map<string, Labels>();
+  const machines = new Map<string, KubectlNode>();
   const nodes = instances.map((instance): ImportedNode => {
     const { role, id, tiflashMode } = instance;
     // `shown` holds the states that the earlier import recorded in comments. If that import saw the states of a whole
@@ -76,7 +77,8 @@ function nodesOf(cluster: Cluster, plan: Plan | undefined): Inventory {
     const labels = kubernetes && plan?.hosts.get(id)?.labels;
     const location: Labels = Object.fromEntries(labels?.map(({ key, value }) => [key, value]) ?? []);
     const machine = location['kubernetes.io/hostname'] ?? location.host;
-    if (machine !== undefined) machines.set(machine, location);
+    if (machine !== undefined)
+      machines.set(machine, { name: machine, labels: new Map(Object.entries(location)) });
     return {
       component: role,
       address: id,
@@ -90,7 +92,7 @@ function nodesOf(cluster: Cluster, plan: Plan | undefined): Inventory {
   return {
     nodes,
     ...(tiupName !== undefined && { name: tiupName }),
-    ...(kubernetes && { name, namespace: kubernetes.namespace, machines }),
+    ...(kubernetes && { name, namespace: kubernetes.namespace, kubernetesNodes: [...machines.values()] }),
   };
 }
 

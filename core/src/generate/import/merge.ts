@@ -16,6 +16,7 @@ import type {
   Inventory,
   Measurement,
 } from '../../input/import/inventory';
+import { mergedNodes, withLostNodes } from '../../input/import/kubectl/listing';
 import type { Schema } from '../../input/import/schema/schema';
 import type { DumpFacts } from './from-dumps';
 import { mergedDumps } from './merged-dumps';
@@ -55,7 +56,9 @@ export function merge(parts: readonly DumpFacts[], schema: Schema): MergedImport
   const config = configs.length === 0 ? undefined : configs.reduce(mergeConfigs);
   const namespace = nodes.find(({ owner }) => owner)?.owner?.namespace ?? firstDefined('namespace');
   const levels = readReplication([config]).locationLabels.value;
-  const machines = new Map(parts.flatMap((part) => [...(part.machines ?? [])]));
+  const kubernetesNodes = mergedNodes(parts.map((part) => part.kubernetesNodes ?? []));
+  const machines = new Map(kubernetesNodes.map(({ name, labels }) => [name, Object.fromEntries(labels)]));
+  const located = withLostNodes(mergeNodes(withPortsInOrder(nodes)), kubernetesNodes);
   const dumps = mergedDumps(parts.flatMap((part) => part.dumps ?? []));
   const unique = <T>(items: readonly T[], keyOf: (item: T) => string) =>
     [...groupBy(items, keyOf).values()].map(([one]) => one);
@@ -65,7 +68,7 @@ export function merge(parts: readonly DumpFacts[], schema: Schema): MergedImport
     version: firstDefined('version'),
     hasTls: firstDefined('hasTls'),
     exporterPorts: firstDefined('exporterPorts'),
-    nodes: withPodLocations(mergeNodes(withPortsInOrder(nodes)), machines, levels).map(withDataDisk),
+    nodes: withPodLocations(located, machines, levels).map(withDataDisk),
     tables: schema.tables,
     schema,
     dumps,

@@ -6,10 +6,10 @@
 import type { Message } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import type { Interval } from '../../base/units/quantity';
-import type { KubernetesNode } from '../../engines/scheduler/model';
 import type { Role } from '../cluster/cluster';
 import type { RunningStoreState } from '../cluster/running';
 import type { DumpKind } from '../formats/pd/kind';
+import type { KubectlNode, Listing } from './kubectl/listing';
 import type { Script } from './schema/script';
 
 /** What one source says about one cluster. */
@@ -24,10 +24,11 @@ export interface Inventory {
   /** The ports of TiUP's section `monitored`. */
   readonly exporterPorts?: Ports;
   readonly nodes?: readonly ImportedNode[];
-  /** The labels of Kubernetes Nodes, by their names. */
-  readonly machines?: ReadonlyMap<string, Labels>;
-  /** The Kubernetes Nodes, if the output shows all their labels. */
-  readonly kubernetesNodes?: readonly KubernetesNode[];
+  /** True if Regionwise wrote this list of Pods for a proposal. It lacks the Pods that do not run yet. */
+  readonly isCopy?: true;
+  readonly kubernetesNodes?: readonly KubectlNode[];
+  /** What one command of kubectl printed. `readPasted` turns all listings of a text into `nodes` and `kubernetesNodes`. */
+  readonly listing?: Listing;
   /** The tables with their sizes. */
   readonly tables?: readonly ImportedTable[];
   /** The SQL statements about tables. They must be applied after the statements of earlier files. */
@@ -39,6 +40,8 @@ export interface Inventory {
   /** The columns that a table of stores lacks, and that a comparison of the stores needs. */
   readonly lackingColumns?: readonly string[];
   readonly measured?: readonly Measurement[];
+  /** A sentence on a part of the text that was not read, and that may show a node that is down. */
+  readonly gap?: Message;
   readonly warnings?: readonly Message[];
 }
 

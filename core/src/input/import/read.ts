@@ -4,14 +4,18 @@
  */
 
 import { message } from '../../base/messages/message';
+import { parseJsonValue } from '../../base/text/json/value';
 import { readDisplay } from './cluster/display';
 import { withCoverage } from './cluster/filtered';
 import { isClusterInfo, isHardware, readClusterInfo, readHardware } from './cluster/instances';
 import { readJson } from './cluster/json';
-import { readKubectl } from './cluster/kubectl';
-import { readWholeList } from './cluster/kubectl-file';
 import { isStoreStatus, readStoreStatus } from './cluster/store-status';
 import type { ImportResult, Inventory } from './inventory';
+import { isKubectlJson, namesPodOrNode } from './kubectl/detect';
+import { withPodsAndNodes } from './kubectl/gather';
+import { listingOf } from './kubectl/objects';
+import { readKubectlTable } from './kubectl/table';
+import { readKubectlYaml, readWholeYaml } from './kubectl/yaml';
 import { readDdl } from './schema/ddl';
 import { readTableSizes } from './schema/sizes';
 import { readBox } from './tables/box';
@@ -60,13 +64,25 @@ export function hasKnownOutput(head: string): boolean {
  * them. Truncated output gives a problem, and then nothing of the text is used.
  */
 export function readPasted(text: string): ImportResult {
-  return readWholeList(text) ?? withinLineLimit(text, readLines);
+  const whole = readWholeText(text);
+  if (whole === undefined) return withinLineLimit(text, readLines);
+  const gathered = whole.ok ? withPodsAndNodes(whole.result) : whole;
+  return gathered?.ok && gathered.result.length === 0 ? undefined : gathered;
+}
+
+/** Reads a text that has only kubectl's JSON or YAML. Such a text may be long, so it is not split into lines. */
+function readWholeText(text: string): ImportResult {
+  const head = text.slice(0, headLength);
+  if (!isKubectlJson(head)) return namesPodOrNode(head) ? readWholeYaml(text) : undefined;
+  const listing = listingOf(parseJsonValue(text) ?? null, 1);
+  return listing && importedResult({ listing });
 }
 
 /** Reads each recognized output, and then the remaining lines as a schema. */
 function readLines(text: string): ImportResult {
   const { lines, warnings } = withDistinctStores(linesOf(text));
-  const inventories: Inventory[] = [];
+  const blockParts: Inventory[] = [];
+  const hasObjects = namesPodOrNode(text);
   // A table that lacks its header is of no known kind, but its first row may show what it was.
   const firstUnknownRows: Line[] = [];
   const remainingLines: Line[] = [];
@@ -74,13 +90,14 @@ function readLines(text: string): ImportResult {
   let [command, usedDatabase] = ['', ''];
   for (let lineIndex = 0; lineIndex < lines.length; ) {
     const line = lines[lineIndex] ?? { text: '', number: 0 };
-    if (command === '' && schemaLine.test(line.text)) {
+    const objects = hasObjects ? readKubectlYaml({ lines, lineIndex, command }) : undefined;
+    if (objects === undefined && command === '' && schemaLine.test(line.text)) {
       remainingLines.push(line);
       lineIndex++;
       continue;
     }
     // `block` is undefined if no output starts at this line. Its `content` is undefined for output of an unknown kind.
-    const block = readBlock({ lines, lineIndex, command }, usedDatabase);
+    const block = objects ?? readBlock({ lines, lineIndex, command }, usedDatabase);
     if (block?.content?.ok === false) return block.content;
     if (block !== undefined && block.content === undefined && selectAllQuery.test(command)) {
       return importProblem(message(messages.truncatedResult), line.number);
@@ -89,7 +106,7 @@ function readLines(text: string): ImportResult {
       if (block.content === undefined) {
         warnings.push(message(messages.unknownOutput, { line: line.number }));
         if (line.text.startsWith('+')) firstUnknownRows.push(lines[lineIndex + 1] ?? line);
-      } else for (const part of block.content.result) inventories.push(withCoverage(part, command));
+      } else for (const part of block.content.result) blockParts.push(withCoverage(part, command));
       command = '';
     } else if (isPrompt(line.text)) {
       command = line.text;
@@ -101,6 +118,9 @@ function readLines(text: string): ImportResult {
       remainingLines.push(line);
     lineIndex = Math.max(block?.end ?? 0, lineIndex + 1);
   }
+  const gathered = withPodsAndNodes(blockParts, remainingLines);
+  if (!gathered?.ok) return gathered;
+  const inventories = gathered.result;
   const [maskProblem] = inventories.flatMap((part) => equalMasks(part) ?? []);
   if (maskProblem !== undefined) return importProblem(maskProblem, undefined);
   const schema = readRest(remainingLines, inventories.length > 0);
@@ -111,7 +131,8 @@ function readLines(text: string): ImportResult {
     : faultIn([...remainingLines, ...firstUnknownRows], inventories.length > 0);
   if (allInventories.length === 0) return fault ? importProblem(fault, Number(fault.args.line)) : schema;
   if (fault !== undefined) warnings.push(fault);
-  return { ok: true, result: warnings.length === 0 ? allInventories : [...allInventories, { warnings }] };
+  const remarks = warnings.length === 0 ? [] : [{ warnings, ...(fault && { gap: fault }) }];
+  return { ok: true, result: [...allInventories, ...remarks] };
 }
 
 /**
@@ -140,7 +161,7 @@ function readBlock(position: PastePosition, usedDatabase: string): OutputBlock |
   return (
     readJson(position) ??
     readDisplay(position) ??
-    readKubectl(position) ??
+    readKubectlTable(position) ??
     readBox(position, readerFor) ??
     readVertical(position, readerFor) ??
     readDelimited(position, readerFor)

@@ -107,9 +107,10 @@ describe('an import', () => {
         ...on('tidb', ['n1', 'n4']),
         ...on('tikv', ['n2', 'n3', 'n4']),
       ],
-      machines: new Map(
-        Object.entries(zones).map(([name, zone]) => [name, { 'topology.kubernetes.io/zone': zone }]),
-      ),
+      kubernetesNodes: Object.entries(zones).map(([name, zone]) => ({
+        name,
+        labels: new Map([['topology.kubernetes.io/zone', zone]]),
+      })),
     });
     const answer = survive(texts, { all: true });
     assert.ok(answer.ok);

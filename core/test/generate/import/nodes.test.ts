@@ -234,7 +234,7 @@ describe('Pods beside a manifest', () => {
         { path: 'a.yaml', text },
         { path: 'pods.txt', text: listed },
       ],
-      /^state/,
+      /^state\/node-down/,
     );
     assert.deepEqual(
       found.map((one) => /a-tikv\S+/.exec(one)?.[0]),

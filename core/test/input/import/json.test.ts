@@ -36,15 +36,18 @@ describe('kubectl get -o json', () => {
       const read = readPasted(text);
       assert.ok(read?.ok);
       assert.deepEqual(
-        read.result.map(({ machines }) => machines),
-        [new Map([['n1', { a: 'b' }]])],
+        read.result.map(({ kubernetesNodes }) =>
+          kubernetesNodes?.map(({ name, labels }) => [name, ...labels]),
+        ),
+        [[['n1', ['a', 'b']]]],
       );
     }
   });
 
-  it('refuses a truncated list, and ignores unrelated Pods', () => {
+  it('refuses a truncated list, and names one of unrelated Pods', () => {
     assert.equal(readPasted(list(pod(running)).slice(0, -40))?.ok, false);
-    assert.equal(readPasted(list(pod(running, { name: 'nginx' }), null, 7)), undefined);
+    const unrelated = readPasted(list(pod(running, { name: 'nginx' }), null, 7));
+    assert.match(JSON.stringify(unrelated?.ok && unrelated.result[0]?.gap), /no Pod of a TiDB cluster/);
   });
 });
 

@@ -48,7 +48,7 @@ describe('pasted output with a fault', () => {
       3,
       /row breaks off/,
     ],
-    ['two PD groups of Operator v2', pods(['a-pd-x7k2mq'], ['b-pd-x7k2mq']), 2, /PD groups a, b/],
+    ['two PD groups of Operator v2', pods(['a-pd-x7k2mq'], ['b-pd-x7k2mq']), 1, /PD groups a, b/],
   ];
   for (const [name, text, line, pattern] of problems) {
     it(`refuses ${name}`, () => {
@@ -85,7 +85,6 @@ describe('pasted output with a fault', () => {
       ['pd', 'a:2379', 'k', 'v'],
     ]),
     'a cluster of DM': shown.replace('tidb', 'dm'),
-    'Pods of no TiDB': pods(['nginx-0']),
   };
   for (const [name, text] of Object.entries(others)) {
     it(`does not know ${name}`, () =>

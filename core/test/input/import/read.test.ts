@@ -235,21 +235,22 @@ describe('pasted kubectl', () => {
     }
   });
 
-  it('reads the labels of Nodes', () => {
-    const text = aligned([
-      ['NAME', 'STATUS', 'ROLES', 'AGE', 'VERSION', 'ZONE', 'RACK', 'LABELS'],
-      ['n1', 'Ready', '<none>', '9d', 'v1.30.1', 'x', '', 'ssd=,a=b'],
-      ['n2', 'NotReady', '<none>', '9d', 'v1.30.1', '', 'r2', '<none>'],
-    ]);
-    assert.deepEqual(
-      [
-        ...(partsOf(`$ kubectl get no -L topology.kubernetes.io/zone,my.io/rack --show-labels\n${text}`)[0]
-          ?.machines ?? []),
-      ],
-      [
-        ['n1', { 'topology.kubernetes.io/zone': 'x', ssd: '', a: 'b' }],
-        ['n2', { 'my.io/rack': 'r2' }],
-      ],
-    );
-  });
+  const withColumns = aligned([
+    ['NAME', 'STATUS', 'ROLES', 'AGE', 'VERSION', 'ZONE', 'RACK', 'LABELS'],
+    ['n1', 'Ready', '<none>', '9d', 'v1.30.1', 'x', '', 'ssd=,zone=x'],
+    ['n2', 'NotReady', '<none>', '9d', 'v1.30.1', '', 'r2', '<none>'],
+  ]);
+  const withoutLabels = withColumns.replace(/ +\S+$/gm, '');
+  for (const [command, table, expected] of [
+    ['-L zone,my.io/rack --show-labels', withColumns, ['ssd=,zone=x', '']],
+    ['-L zone,my.io/rack', withoutLabels, ['zone=x', 'my.io/rack=r2']],
+    ['', withoutLabels, ['topology.kubernetes.io/zone=x', 'rack=r2']],
+  ] as const)
+    it(`reads the labels of Nodes below "kubectl get no ${command}"`, () => {
+      const nodes = partsOf(`$ kubectl get no ${command}\n${table}`)[0]?.kubernetesNodes ?? [];
+      assert.deepEqual(
+        nodes.map(({ labels }) => [...labels].map((pair) => pair.join('=')).join()),
+        expected,
+      );
+    });
 });

@@ -5,6 +5,8 @@ import { JsonCursor } from '../../../base/text/json/cursor';
 import { asObject, type JsonObject, parseJsonValue } from '../../../base/text/json/value';
 import { type DumpKind, dumpCommands, dumpKindByContent } from '../../formats/pd/kind';
 import type { ImportResult } from '../inventory';
+import { isKubectlJson } from '../kubectl/detect';
+import { listingOf } from '../kubectl/objects';
 import {
   brokenBlock,
   importedResult,
@@ -17,7 +19,6 @@ import type { Line } from '../terminal/lines';
 import { messages } from '../terminal/messages';
 import { readDisplayRows } from './display-rows';
 import { asFiltered } from './filtered';
-import { isKubectlList, readKubectlList } from './kubectl-json';
 
 /** Matches the curly quotes that forums and word processors substitute for `"`. */
 const curlyQuotes = /[“”„]/g;
@@ -40,7 +41,7 @@ export function readJson({ lines, lineIndex, command }: PastePosition): OutputBl
   // With `--format json`, TiUP ends by printing its exit code on standard error.
   if (/^\{\s*"exit_code":\s*0\s*\}$/.test(text)) return { end, content: importedResult() };
   const isDisplay = /^\{\s*"(?:cluster_meta|instances)"/.test(text) && text.includes('"cluster_meta"');
-  const isKubectl = !isDisplay && isKubectlList(text);
+  const isKubectl = !isDisplay && isKubectlJson(text);
   const dumpKind =
     isDisplay || isKubectl ? undefined : (dumpKindByContent(text, 0) ?? schedulerKind(command, text));
   // The kind `one` is the output for a single store or Region, which does not describe a cluster.
@@ -71,9 +72,11 @@ export function readJson({ lines, lineIndex, command }: PastePosition): OutputBl
       end,
       content: isDump ? importedResult({ dumps: [{ kind: dumpKind, text: `${text}\n` }] }) : undefined,
     };
-  const root = asObject(parseJsonValue(text));
+  const root = parseJsonValue(text);
   if (root === undefined) return { end, content: importProblem(message(messages.truncatedJson), line) };
-  return { end, content: isKubectl ? readKubectlList(root, line) : readDisplayJson(root, line, command) };
+  if (isDisplay) return { end, content: readDisplayJson(asObject(root) ?? {}, line, command) };
+  const listing = listingOf(root, line);
+  return { end, content: listing && importedResult({ listing }) };
 }
 
 /** Returns the kind of a reply about schedulers. Usually only the command above such a reply tells what it is. */

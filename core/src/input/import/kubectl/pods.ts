@@ -2,11 +2,11 @@
 
 import { groupBy } from '../../../base/collections/maps';
 import { message } from '../../../base/messages/message';
+import { componentOf } from '../cluster/node';
 import type { ImportedNode, ImportResult } from '../inventory';
-import type { Table } from '../tables/table';
-import { importedResult, importProblem, type Row } from '../terminal/block';
+import { importedResult, importProblem } from '../terminal/block';
 import { messages } from '../terminal/messages';
-import { componentOf, labelsOf } from './node';
+import type { KubectlPod } from './listing';
 
 /**
  * Matches a Pod's name. TiDB Operator v1 uses `CLUSTER-tikv-0`. Operator v2 uses `GROUP-tikv-` and six letters or
@@ -24,12 +24,11 @@ interface Pod {
 }
 
 /**
- * Returns the name and the nodes of each cluster, or undefined if no Pod belongs to a TiDB cluster. `command` is the
- * command line that printed the table.
+ * Returns the name and the nodes of each cluster, or undefined if no Pod belongs to a TiDB cluster. `line` is where
+ * the list starts.
  */
-export function readPods({ rows }: Table, command: string): ImportResult {
-  const commandNamespace = /\s(?:-n|--namespace)[= ]*([a-z\d][a-z\d-]*)(?:\s|$)/.exec(command)?.[1] ?? '';
-  const candidates = rows.flatMap(({ cells }) => podOf(cells, commandNamespace) ?? []);
+export function clustersAmong(listed: readonly KubectlPod[], line: number | undefined): ImportResult {
+  const candidates = listed.flatMap((pod) => podOf(pod) ?? []);
   // Accept a name in the style of Operator v2 only if its namespace has a PD or a TiKV of v2. An unrelated Pod such
   // as `my-tidb-client` matches that style too.
   const v2PdOrTikvPods = candidates.filter(
@@ -48,10 +47,7 @@ export function readPods({ rows }: Table, command: string): ImportResult {
       clusterPods.filter(({ node }) => node.component === 'pd').map(({ prefix }) => prefix),
     );
     if (pdGroups.size > 1)
-      return importProblem(
-        message(messages.severalGroups, { names: [...pdGroups].join(', ') }),
-        rows[0]?.line,
-      );
+      return importProblem(message(messages.severalGroups, { names: [...pdGroups].join(', ') }), line);
   }
   return importedResult(
     ...clusters.map((clusterPods) => {
@@ -65,21 +61,15 @@ export function readPods({ rows }: Table, command: string): ImportResult {
   );
 }
 
-function podOf(cells: Row, defaultNamespace: string): Pod | undefined {
-  const [address, prefix = '', component = '', ordinal] =
-    podName.exec(cells.get('name')?.replace(/^pod\//, '') ?? '') ?? [];
+function podOf({ name, namespace, state, node: machine, labels }: KubectlPod): Pod | undefined {
+  const [address, prefix = '', component = '', ordinal] = podName.exec(name) ?? [];
   if (address === undefined) return undefined;
-  const [ready, containers] = (cells.get('ready') ?? '').split('/');
-  const status = cells.get('status') ?? '';
-  const machine = cells.get('node') ?? '<none>';
-  const node: ImportedNode = {
+  const node = {
     component: componentOf(component),
     address,
-    // A Pod that runs but is not ready serves no requests.
-    state: status === 'Running' && ready !== containers ? 'NotReady' : status,
-    ...(machine === '<none>' ? {} : { machine }),
+    ...(state && { state }),
+    ...(machine && { machine }),
   };
-  const clusterLabel = labelsOf(cells.get('labels') ?? '', '=')['pingcap.com/cluster'];
-  const cluster = clusterLabel ?? (ordinal === undefined ? undefined : prefix);
-  return { node, namespace: cells.get('namespace') ?? defaultNamespace, cluster, prefix };
+  const cluster = labels?.['pingcap.com/cluster'] ?? (ordinal === undefined ? undefined : prefix);
+  return { node, namespace, cluster, prefix };
 }
