@@ -38,7 +38,7 @@ export const workspaceDisk: Disk<Uri> = {
  * JSON, SQL, TOML or a saved table of kubectl.
  */
 export async function readFile({ uri, bytesMost }: ReadFileParams): Promise<ReadFileAnswer> {
-  if (!/\.(?:ya?ml|json|sql|toml)$|\/state\/(?:pods|nodes)\.txt$/i.test(uri)) return null;
+  if (!/\.(?:ya?ml|json|sql|toml)$|\/state\/[^/]*(?:pods|nodes|kubectl)[^/]*\.txt$/i.test(uri)) return null;
   return (await readText(workspaceDisk, Uri.parse(uri, true), bytesMost)) ?? null;
 }
 

@@ -13,6 +13,7 @@ import type { CheckedFile, CheckResult, FindingResult, FixResult } from '../mode
 import { countBySeverity } from '../model/results/severity';
 import { wholeClusters } from '../workspace/choose-cluster';
 import type { InputFile } from '../workspace/files';
+import { listWarnings } from '../workspace/record/findings';
 import { unappliedPatches } from '../workspace/unapplied-patches';
 import { type Analysis, type AnalysisOptions, analyse } from './analyse';
 import { fixesOf, offeredEdits } from './offered-fixes';
@@ -55,7 +56,9 @@ export function toCheckResult(analysis: Analysis, offered = offeredFixesOf(analy
   const partPaths = new Set(analysis.clusters.flatMap(({ fragment, path }) => (fragment ? path : [])));
   const fragments = files.flatMap(({ path }) => (partPaths.has(path) ? path : []));
   const warnings = wholeClusters(analysis).flatMap((cluster) =>
-    unappliedPatches(cluster, analysis).map((note) => render(note, analysis.language)),
+    [...unappliedPatches(cluster, analysis), ...listWarnings(cluster, analysis)].map((note) =>
+      render(note, analysis.language),
+    ),
   );
   return {
     schema: 'regionwise/check/1',

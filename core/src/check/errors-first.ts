@@ -3,7 +3,7 @@
  * never gets a tick.
  */
 
-import { withUnread } from '../answers/conditions/unread';
+import { withUnread, withUnreadFile } from '../answers/conditions/unread';
 import { withFields } from '../base/collections/lazy-fields';
 import { type Language, message, tr } from '../base/messages/message';
 import { rendered } from '../base/messages/rendered';
@@ -14,7 +14,8 @@ import { startTroubleOf } from '../model/description/pods/pending';
 import { type AnswerOutcome, nowCondition } from '../model/results/outcome';
 import type { Warned } from '../model/results/results';
 import { trouble, withCheck } from '../model/results/verdict';
-import { type UnreadFile, unreadFiles, unreadHeadline } from '../workspace/unread-files';
+import { type UnreadFile, unreadHeadlines } from '../workspace/record/entry';
+import { unreadFiles } from '../workspace/record/record';
 import type { Workspace } from '../workspace/workspace';
 import { clusterErrors } from './analyse';
 import { namedAsBase, withPatchCondition } from './base-only';
@@ -82,15 +83,19 @@ function withFilesCondition(
   // The answer of `why` speaks of a store that is not up, and a filtered list does show that.
   const isAboutListedStore =
     outcome.status !== 'ok' && outcome.conditions.some(({ what }) => what === 'scheduling');
-  const unreadableFile = unread.find(({ code }) => !isAboutListedStore || code !== dumpCode.count);
+  const unreadableFile = unread.find(
+    ({ doubt }) => !isAboutListedStore || doubt.finding?.code !== dumpCode.count,
+  );
   if (unreadableFile !== undefined && !isRefused) {
     // The unreadable file takes the headline from other unknown conditions, because it may be their cause. Only data
     // that is offline now is more urgent.
-    const filesCondition = {
-      what: 'files',
-      trouble: trouble('unknown', unreadHeadline(unreadableFile)),
-    } as const;
-    return rendered(withCheck(outcome, filesCondition, !isOffline), language);
+    const filesTrouble = trouble('unknown', ...unreadHeadlines(unreadableFile));
+    const doubted = withUnreadFile(
+      outcome,
+      { path: unreadableFile.path, headlines: filesTrouble.headlines },
+      unread.some(({ doubt }) => doubt.mayHideSurvival),
+    );
+    return rendered(withCheck(doubted, { what: 'files', trouble: filesTrouble }, !isOffline), language);
   }
   if (errors.length === 0) return outcome;
   const [singular, plural] = isRefused

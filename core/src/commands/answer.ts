@@ -3,6 +3,7 @@
 import { withFields } from '../base/collections/lazy-fields';
 import { syntaxRefusal } from '../base/findings/broken-text';
 import { type Language, message, render, tr } from '../base/messages/message';
+import { rendered } from '../base/messages/rendered';
 import type { Result } from '../base/result';
 import type { OnStep } from '../base/steps';
 import { withErrors } from '../check/errors-first';
@@ -11,11 +12,13 @@ import type { Cluster } from '../input/cluster/cluster';
 import { filesOf } from '../input/cluster/described-in';
 import type { Plan } from '../input/formats/plan/plan';
 import { describeCluster } from '../model/description/describe';
+import type { InputFileResult } from '../model/results/input-files';
 import type { Warned } from '../model/results/results';
 import { scaledSizeNotes } from '../model/sizing/data-unit';
 import { chooseCluster } from '../workspace/choose-cluster';
 import type { InputFile } from '../workspace/files';
 import type { OpenedCluster } from '../workspace/proposal/proposal';
+import { inputFilesOf } from '../workspace/record/record';
 import { unreadParts } from '../workspace/unread';
 import {
   openWorkspace,
@@ -114,5 +117,8 @@ export function answerOn<T extends Warned>(
   ];
   const warnings = remarks.map((remark) => render(remark, language));
   const result = withErrors(answer.result, cluster, workspace, language);
-  return { ok: true, result: warnings.length === 0 ? result : withFields(result, { warnings }) };
+  const inputFiles = inputFilesOf(cluster, workspace).map((file) =>
+    rendered<InputFileResult>(file, language),
+  );
+  return { ok: true, result: withFields(result, { inputFiles, ...(warnings.length > 0 && { warnings }) }) };
 }

@@ -6,14 +6,17 @@ import { type Message, message, tr } from '../base/messages/message';
 import { rendered } from '../base/messages/rendered';
 import type { Result } from '../base/result';
 import { toEnd } from '../base/steps';
+import { withNodesDown } from '../input/cluster/as-running';
 import type { Cluster } from '../input/cluster/cluster';
+import type { Plan } from '../input/formats/plan/plan';
 import { describeCluster } from '../model/description/describe';
 import type { SurviveResult } from '../model/results/results';
 import type { Safety } from '../model/results/safety';
 import type { InputFile } from '../workspace/files';
+import type { OpenedCluster } from '../workspace/proposal/proposal';
+import type { UnreadFile } from '../workspace/record/entry';
+import { recordOf, unreadFiles } from '../workspace/record/record';
 import { unappliedPatches } from '../workspace/unapplied-patches';
-import { unreadFiles } from '../workspace/unread-files';
-import type { Workspace } from '../workspace/workspace';
 import { type AnswerOptions, answerFrom } from './answer';
 
 const messages = {
@@ -21,29 +24,59 @@ const messages = {
   patches: tr('its Kustomize patches are not applied'),
 };
 
+type Options = SurviveOptions & SafetyRequest & AnswerOptions;
+
 /** Runs the library's `survive`: which failures one cluster survives. Returns a problem for unusable input. */
-export function survive(
-  files: readonly InputFile[],
-  options: SurviveOptions & SafetyRequest & AnswerOptions,
-): Result<SurviveResult> {
+export function survive(files: readonly InputFile[], options: Options): Result<SurviveResult> {
   return answerFrom(files, options, (cluster, plan, workspace) => {
-    const described = describeCluster(cluster, plan);
-    // The safety question asks whether the cluster survives the loss of one more failure domain. `options.require`
-    // names the level of that domain, and `options.down` lists the domains that are already lost.
-    const hasSafetyQuestion = options.require !== undefined || (options.down ?? []).length > 0;
-    const question = hasSafetyQuestion ? safetyQuestion(described, options) : undefined;
-    if (question?.ok === false) return question;
-    const result = toEnd(surviving(described, options, question?.result), options.onStep);
-    const doubt = result.safety && leftOutOf(cluster, workspace);
-    if (result.safety === undefined || doubt === undefined) return { ok: true, result };
-    const safety = rendered<Safety>(withDoubt(result.safety, doubt), options.language);
-    return { ok: true, result: withFields(result, { safety }) };
+    const refusal = unreadFiles(cluster, workspace).find(({ doubt }) => doubt.refuses === 'require');
+    if (refusal !== undefined && options.require !== undefined) return { ok: false, problem: refusal.reason };
+    const answer = surviveOn(cluster, plan, options);
+    const { safety: judged } = answer.ok ? answer.result : {};
+    const doubt = judged && doubtAbout(judged, { cluster, plan, workspace }, files, options);
+    if (!answer.ok || judged === undefined || doubt === undefined) return answer;
+    const safety = rendered<Safety>(withDoubt(judged, doubt), options.language);
+    return { ok: true, result: withFields(answer.result, { safety }) };
   });
 }
 
-/** Returns a clause on a file that the answer leaves out, and that could change it. */
-function leftOutOf(cluster: Cluster, workspace: Workspace): Message | undefined {
-  const [unread] = unreadFiles(cluster, workspace);
-  if (unread !== undefined) return message(messages.unread, { path: unread.file.path });
+function surviveOn(cluster: Cluster, plan: Plan | undefined, options: Options): Result<SurviveResult> {
+  const described = describeCluster(cluster, plan);
+  // The safety question asks whether the cluster survives the loss of one more failure domain. `options.require`
+  // names the level of that domain, and `options.down` lists the domains that are already lost.
+  const hasSafetyQuestion = options.require !== undefined || (options.down ?? []).length > 0;
+  const question = hasSafetyQuestion ? safetyQuestion(described, options) : undefined;
+  if (question?.ok === false) return question;
+  return { ok: true, result: toEnd(surviving(described, options, question?.result), options.onStep) };
+}
+
+/** Each contradiction doubles the work, so a folder with more is not worked through. */
+const maxContradictions = 2;
+
+/** Returns a clause on what the files leave open, unless the answer is the same whichever way that turns out. */
+function doubtAbout(
+  { answer }: Safety,
+  { cluster, plan, workspace }: OpenedCluster,
+  files: readonly InputFile[],
+  options: Options,
+): Message | undefined {
+  const unread = unreadFiles(cluster, workspace);
+  const isSame = (other: Result<SurviveResult>) => other.ok && other.result.safety?.answer === answer;
+  const isSettled = ({ doubt: { rivals, perhapsDown, mayHideSurvival } }: UnreadFile) => {
+    if (answer !== 'safe' && !mayHideSurvival) return true;
+    if (perhapsDown) return isSame(surviveOn(withNodesDown(cluster, perhapsDown), plan, options));
+    const without = (rival: string) =>
+      survive(
+        files.filter(({ path }) => path !== rival),
+        options,
+      );
+    return unread.length <= maxContradictions && rivals?.every((rival) => isSame(without(rival))) === true;
+  };
+  if (answer === 'unknown') return undefined;
+  const open = unread.find((file) => !isSettled(file));
+  if (open !== undefined) return open.doubt.clause ?? message(messages.unread, { path: open.path });
+  if (answer !== 'safe') return undefined;
+  const broken = recordOf(cluster, workspace).find(({ use }) => use === 'not-understood');
+  if (broken !== undefined) return message(messages.unread, { path: broken.path });
   return unappliedPatches(cluster, workspace).length > 0 ? message(messages.patches) : undefined;
 }

@@ -3,7 +3,7 @@ import { baseOf, filesWithNodesOf } from '../input/cluster/described-in';
 import { hasPrometheusOf } from '../input/formats/operator/monitors';
 import { setsConfiguredBy } from '../input/formats/operator/tidb-cluster';
 import { storageClassesIn } from '../input/formats/operator/volume-kind';
-import { kubectlFilesOf } from './kubectl/apply';
+import { kubectlFilesOf } from './kubectl/choose';
 import { folderOf, resolvePath, sameFolder } from './paths';
 import { clustersFor } from './placement';
 import { scopesOf } from './tree/scopes';

@@ -33,6 +33,8 @@ export interface InputFile {
    * The nodes that the file lists. Set only for pasted output beside a topology, such as `tiup cluster display` output.
    */
   readonly nodes?: readonly ImportedNode[];
+  /** Set if the caller has read the file as pasted output, or has made it from such output. */
+  readonly pasted?: Pasted;
   /** Set if the command that printed `nodes` selected only some. */
   readonly isFiltered?: true;
   /** The encoding of the file, if it is not UTF-8. */
@@ -45,6 +47,13 @@ export interface InputFile {
   readonly copyOf?: string;
 }
 
+export interface Pasted {
+  /** A sentence on a part of the output that was not read. */
+  readonly gap?: Message | undefined;
+  /** True for a file that exists only in memory. */
+  readonly isDerived?: true;
+}
+
 /** A file with its syntax tree (`parsed`), and with the clusters, plan or rules that were read from it (`read`). */
 export interface ReadFile {
   readonly parsed: ParsedFile;
@@ -53,6 +62,9 @@ export interface ReadFile {
   readonly companion?: boolean;
   readonly inFolder?: true | undefined;
   readonly inSubfolder?: true | undefined;
+  readonly state?: true | undefined;
+  /** True for a found file whose rules or policies may apply to a cluster in another folder. */
+  readonly reachesTree?: boolean;
 }
 
 /** A settings file that applies to another file. */

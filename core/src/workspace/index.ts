@@ -4,6 +4,7 @@ export { isClusterFile } from './cluster-file';
 export type { Governed, InputFile } from './files';
 export { filesAbout } from './files-about';
 export { withScenarioInstances } from './joining';
+export { isKubectlName } from './kubectl/output';
 export { type NameUse, namesAround, nameWithin, sameName } from './names';
 export {
   isDumpName,
@@ -21,10 +22,13 @@ export { isSameName, nameOf, resolvePath, sameFolder } from './paths';
 export { planPath } from './plans';
 export type { OpenedCluster } from './proposal/proposal';
 export { differenceIn, type Proposal, proposalOf } from './proposal/proposal';
+export { unreadHeadlines } from './record/entry';
+export { blockingUnreadFile, unreadFiles } from './record/record';
 export { type Renaming, renamingOf } from './rename/rename';
 export { nearestSetting, type SettingsByPath, settingsAmong } from './settings';
 export {
   candidatesFor,
+  dumpFoldersOf,
   type FileView,
   namedTopologies,
   neighbourhoodOf,
@@ -34,6 +38,5 @@ export {
 export { unanswerable } from './unanswerable';
 export { templateRefusal } from './unfilled';
 export { unreadParts } from './unread';
-export { blockingUnreadFile, unreadFiles, unreadHeadline } from './unread-files';
 export type { Workspace } from './workspace';
 export { type AnalysedFile, analyseFile, openWorkspace } from './workspace';

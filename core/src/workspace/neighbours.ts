@@ -18,7 +18,7 @@ import { isSettings } from '../input/formats/settings/read';
 import { hasOurKeys, mayBeOurs, serverOfFile } from '../input/formats/sniff';
 import type { ReadFile } from './files';
 import { baseDirective } from './files';
-import { kubectlFileNames } from './kubectl/output';
+import { isKubectlName, kubectlFileNames } from './kubectl/output';
 import { isKustomization } from './overlays';
 import { nameOf, resolvePath, sameFolder, withSlashes } from './paths';
 import { planPath } from './plans';
@@ -70,7 +70,8 @@ export function isScenarioName(path: string): boolean {
 
 /** Returns true if the path is that of saved output of pd-ctl or kubectl in a `state` folder. */
 export function isDumpName(path: string): boolean {
-  return dumpNames.some((name) => path === name || path.endsWith(`/${name}`));
+  const name = /(?:^|\/)(state\/[^/]+)$/.exec(path)?.[1];
+  return name !== undefined && (dumpNames.includes(name) || isKubectlName(nameOf(name)));
 }
 
 /**

@@ -3,9 +3,8 @@
  * with the comment `# regionwise: base=FILE`.
  */
 
-import { groupBy } from '../base/collections/maps';
 import type { Finding } from '../base/findings/finding';
-import { type Message, message, tr } from '../base/messages/message';
+import { tr } from '../base/messages/message';
 import type { Cluster } from '../input/cluster/cluster';
 import type { Placement } from '../input/cluster/placement';
 import type { TiflashStatement } from '../input/cluster/tiflash-statements';
@@ -14,16 +13,13 @@ import { isTemplateName } from '../input/formats/sniff';
 import { pdSetting } from '../model/description/settings/pd-config';
 import type { ReadFile } from './files';
 import { baseDirective, baseNotFound } from './files';
-import { folderOf, resolvePath, sameFolder } from './paths';
+import { commonFolder, folderOf, resolvePath, sameFolder } from './paths';
 import { areVersions } from './proposal/whole-or-part';
+import { changesDump, namedRivalOf } from './rival-rules';
 import { scopesOf } from './tree/scopes';
 
 const noBase = tr(
   'The topology “{base}” of these policies was not found, or is not a complete cluster, so that labels are not compared. Correct the path, which is relative to this file.',
-);
-
-const leftOut = tr(
-  '{path} is not beside any cluster, so this answer leaves out its placement. If it belongs to this cluster, name the file too.',
 );
 
 const noPlacement: Placement = { ruleFiles: [], policies: [], attachments: [], words: [] };
@@ -38,12 +34,17 @@ export function applyPlacement(clusters: readonly Cluster[], files: readonly Rea
   const placementByCluster = new Map<Cluster, Placement>();
   const tiflashByCluster = new Map<Cluster, readonly TiflashStatement[]>();
   const findings: Finding[] = [];
-  for (const file of files) {
+  const ownersByFile = new Map(
+    files.flatMap((file) =>
+      (file.read.rules ?? file.read.sql) ? [[file, clustersFor(file, { clusters, files })]] : [],
+    ),
+  );
+  const ruleFilesOf = (cluster: Cluster) =>
+    [...ownersByFile].flatMap(([file, owners]) => (file.read.rules && owners.includes(cluster) ? file : []));
+  for (const [file, owners] of ownersByFile) {
     const { parsed, read } = file;
     const { rules, sql } = read;
-    if (rules === undefined && sql === undefined) continue;
     const base = baseDirective(parsed);
-    const owners = clustersFor(file, { clusters, files });
     const acceptsRawKeys = owners.some((cluster) => pdSetting(cluster, 'pd-server.key-type') === 'raw');
     // PD rejects start and end keys that are not encoded, unless it accepts raw keys. The rules of a dump need no
     // check, because PD has accepted them already.
@@ -53,11 +54,14 @@ export function applyPlacement(clusters: readonly Cluster[], files: readonly Rea
     for (const cluster of owners) {
       if (sql?.tiflash.length)
         tiflashByCluster.set(cluster, [...(tiflashByCluster.get(cluster) ?? []), ...sql.tiflash]);
-      if (sql?.hasPolicies === false) continue;
+      const others = rules === undefined ? [] : ruleFilesOf(cluster);
+      if (sql?.hasPolicies === false || namedRivalOf(file, others)) continue;
+      const outranksDump = others.some((other) => changesDump(file, other)) || undefined;
       const { ruleFiles, policies, statesPolicies, attachments, words } =
         placementByCluster.get(cluster) ?? noPlacement;
       placementByCluster.set(cluster, {
-        ruleFiles: rules === undefined ? ruleFiles : [...ruleFiles, rules],
+        ruleFiles:
+          rules === undefined ? ruleFiles : [...ruleFiles, outranksDump ? { ...rules, outranksDump } : rules],
         policies: sql === undefined ? policies : [...policies, ...sql.policies],
         statesPolicies: statesPolicies === true || sql !== undefined,
         attachments: [...attachments, ...(sql?.attachments ?? [])],
@@ -76,13 +80,15 @@ export function applyPlacement(clusters: readonly Cluster[], files: readonly Rea
 
 /**
  * Returns the cluster that a file applies to, with its other versions. If the file names a base, looks only there.
- * Otherwise looks in its folder, and then among the clusters that the user named with it. Returns none if it finds
- * different clusters. A proposal is left out unless it is the named base, because it takes over the rules of today.
+ * Otherwise looks in its folder, then among the clusters that the user named with it, and last in the tree around it.
+ * Returns none if it finds different clusters.
+ * A proposal is left out unless it is the named base, because it takes over the rules of today.
  */
 export function clustersFor(
-  { parsed, read, inFolder }: ReadFile,
+  file: ReadFile,
   { clusters, files }: { readonly clusters: readonly Cluster[]; readonly files: readonly ReadFile[] },
 ): Cluster[] {
+  const { parsed, read, inFolder, reachesTree } = file;
   const { path } = parsed;
   const base = baseDirective(parsed)?.value;
   const wholeClusters = clusters.filter(({ fragment }) => !fragment);
@@ -100,21 +106,29 @@ export function clustersFor(
       : [],
     inFolder ? inScope : deployed,
   ];
-  return ofOneCluster(nearestFirst.find((found) => found.length > 0) ?? []);
+  const nearest = nearestFirst.find((found) => found.length > 0);
+  return ofOneCluster(nearest ?? (reachesTree ? possibleOwners(file, { clusters, files }) : []));
 }
 
-/** Returns a warning for the first file of rules or policies in each folder that no cluster reaches. */
-export function strayPlacement(clusters: readonly Cluster[], files: readonly ReadFile[]): Message[] {
-  const stray = files.filter(
-    (file) =>
-      file.inFolder &&
-      (file.read.rules ?? file.read.sql) &&
-      !clusters.some(({ path }) => sameFolder(path, file.parsed.path)) &&
-      clustersFor(file, { clusters, files }).length === 0,
+/**
+ * Returns the clusters to which a file may belong: those in the nearest folder above it whose tree has any. A file whose
+ * base exists belongs to no other cluster.
+ */
+export function possibleOwners(
+  { parsed }: ReadFile,
+  { clusters, files }: { readonly clusters: readonly Cluster[]; readonly files: readonly ReadFile[] },
+): readonly Cluster[] {
+  const base = baseDirective(parsed)?.value;
+  if (base !== undefined && files.some((file) => file.parsed.path === resolvePath(parsed.path, base)))
+    return [];
+  const deployed = clusters.filter(
+    ({ fragment, base, path }) => !fragment && base === undefined && !isTemplateName(path),
   );
-  return [...groupBy(stray, ({ parsed }) => folderOf(parsed.path)).values()].map(([{ parsed }]) =>
-    message(leftOut, { path: parsed.path }),
-  );
+  const beside = deployed.filter(({ path }) => sameFolder(path, parsed.path));
+  if (beside.length > 0) return beside;
+  const depths = deployed.map(({ path }) => commonFolder([path, parsed.path]).length);
+  const deepest = depths.reduce((one, other) => Math.max(one, other), 0);
+  return deployed.filter((_, at) => depths[at] === deepest);
 }
 
 function ofOneCluster([first, ...others]: readonly Cluster[]): Cluster[] {

@@ -1,8 +1,8 @@
 import { type Message, message, tr } from '../base/messages/message';
 import { type Cluster, isTiKV } from '../input/cluster/cluster';
 import { whyTooLarge } from '../input/formats/count-limits';
+import { blockingUnreadFile } from './record/record';
 import { templateRefusal } from './unfilled';
-import { blockingUnreadFile } from './unread-files';
 import type { Workspace } from './workspace';
 
 const noStores = tr(

@@ -13,6 +13,7 @@ import type { Cluster } from '../input/cluster/cluster';
 import { filesOf } from '../input/cluster/described-in';
 import { isKustomization, isSameObject, pathsUnder } from './overlays';
 import { folderOf, resolvePath, sameFolder } from './paths';
+import type { FileEntry } from './record/entry';
 import type { AnalysedFile, Workspace } from './workspace';
 
 const messages = {
@@ -34,11 +35,17 @@ const editKeys = ['patches', 'patchesStrategicMerge', 'patchesJson6902', 'replac
 const ourKinds = /Tidb(?:Cluster|\.)|(?:PD|TiKV|TiDB|TiFlash|TiCDC|TiProxy|\.[*+])Group|^Cluster$|^\.[*+]/;
 
 /** Returns a sentence for each overlay that may change the cluster, and for each patch that no overlay lists. */
-export const unappliedPatches = rememberedPair(
-  (cluster: Cluster, { files, clusters }: Workspace): Message[] => {
+export function unappliedPatches(cluster: Cluster, workspace: Workspace): Message[] {
+  return leftOutPatches(cluster, workspace).map(({ reason }) => reason);
+}
+
+/** Returns the same as entries of the record of files. */
+export const leftOutPatches = rememberedPair(
+  (cluster: Cluster, { files, clusters }: Workspace): (FileEntry & { readonly reason: Message })[] => {
     if (cluster.kubernetes === undefined) return [];
     const { name } = cluster;
     const overlays = kustomizationsOf(cluster, files).map((file) => ({
+      path: file.path,
       folder: folderOf(file.path) || '.',
       places: [...new Set(editsIn(file, cluster, files))],
     }));
@@ -57,11 +64,13 @@ export const unappliedPatches = rememberedPair(
         ![listed, ...overlays.map(({ places }) => places)].flat().includes(part.path),
     );
     return [
-      ...overlays.flatMap(({ folder, places }) =>
-        places.length === 0 ? [] : message(messages.overlay, { name, folder, places: places.join(', ') }),
+      ...overlays.flatMap(({ path, folder, places }) =>
+        places.length === 0
+          ? []
+          : { path, reason: message(messages.overlay, { name, folder, places: places.join(', ') }) },
       ),
-      ...strays.map(({ path }) => message(messages.patch, { path, name })),
-    ];
+      ...strays.map(({ path }) => ({ path, reason: message(messages.patch, { path, name }) })),
+    ].map((entry) => ({ ...entry, use: 'left-out' }));
   },
 );
 

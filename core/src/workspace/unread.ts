@@ -9,11 +9,10 @@ import { absolute } from '../base/text/tree/place';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesOf, filesWithNodesOf, holdsClusters, isIn } from '../input/cluster/described-in';
 import { planCodes } from '../input/formats/plan/reader';
-import { strayPlacement } from './placement';
 import { planPath } from './plans';
+import { recordOf } from './record/record';
 import { readSuppressions } from './suppress';
 import { baseNotes } from './unapplied-patches';
-import { unreadFiles } from './unread-files';
 import type { AnalysedFile, Workspace } from './workspace';
 
 const messages = {
@@ -48,21 +47,19 @@ export function unreadTopologyProblem({ files }: Workspace): Message | undefined
  * files with errors, the other meaning of an ambiguous figure, and settings that PD rejects.
  */
 export function unreadParts(cluster: Cluster, workspace: Workspace): Message[] {
-  const { files, findings, clusters } = workspace;
+  const { files, findings } = workspace;
   const paths = new Set([
     ...filesWithNodesOf(cluster),
     ...(cluster.placement?.ruleFiles ?? []).map(({ path }) => path),
     ...[...filesOf(cluster), cluster.base ?? []].flat().map(planPath),
   ]);
-  // A plan with a syntax error is still used in part, so it is left to `errorMessagesOf`.
-  const unusedFiles = unreadFiles(cluster, workspace).filter(({ file }) => file.read.plan === undefined);
+  const entries = recordOf(cluster, workspace).filter(({ isQuiet }) => !isQuiet);
   return [
-    ...strayPlacement(clusters, files),
     ...baseNotes(cluster, workspace),
-    ...unusedFiles.map(({ reason }) => reason),
+    ...entries.flatMap(({ reason }) => reason ?? []),
     ...files
       .filter((file) => paths.has(file.path) || file.dump?.contents !== undefined)
-      .filter((file) => !unusedFiles.some((unused) => unused.file === file))
+      .filter((file) => !entries.some(({ path, reason }) => reason && path === file.path))
       .flatMap((file) => errorMessagesOf(file, findings)),
     ...files
       .filter(({ path }) => paths.has(path))

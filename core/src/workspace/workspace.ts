@@ -15,13 +15,14 @@ import { type Dump, readDump } from '../input/formats/pd/dump';
 import { instanceFinder } from '../input/formats/pd/match';
 import { detectRules } from '../input/formats/pd/rules/detect';
 import { type ReadRules, readRules } from '../input/formats/pd/rules/read';
-import { replacedRuleDumps } from '../input/formats/pd/state';
+import { replacedDumps } from '../input/formats/pd/state';
 import type { Plan } from '../input/formats/plan/plan';
 import { type ReadResult, readParsed } from '../input/formats/read';
-import { isKubectlOutput } from '../input/import/cluster/kubectl-file';
-import type { Governed, InputFile, ReadFile } from './files';
+import { isKubectlOutput } from '../input/import/kubectl/detect';
+import type { Governed, InputFile, Pasted, ReadFile } from './files';
 import { joinClusters } from './join';
-import { kubectlFilesOf, withKubectlOutput } from './kubectl/apply';
+import { withKubectlOutput } from './kubectl/apply';
+import { kubectlFilesOf } from './kubectl/choose';
 import { type KubectlOutput, kubectlOutputOf } from './kubectl/output';
 import { kubernetesUpdates } from './kubernetes-updates';
 import { folderOf } from './paths';
@@ -47,6 +48,7 @@ export interface AnalysedFile extends ReadFile {
   readonly encoding: string | undefined;
   /** Why the caller could not read the file. Its text is empty then. */
   readonly unreadable?: Message | undefined;
+  readonly pasted?: Pasted | undefined;
   /** The parsed dump. Only a file that was passed as a dump has one. */
   readonly dump?: Dump;
   /** The Pods and Nodes, if the file is output of kubectl. */
@@ -83,6 +85,8 @@ export interface WorkspaceOptions extends VersionOptions {
   readonly cluster?: string | undefined;
   /** True to make a cluster of each scale-out file, as its findings need. An answer is for all of them together. */
   readonly keepsScaleOutsApart?: boolean;
+  /** True to give each file only the neighbours that it has alone, as its findings need. An answer is for the whole tree. */
+  readonly keepsFoldersApart?: boolean;
   /** True to assume that each pool of the listed Kubernetes Nodes gets as many and as large Nodes as its Pods need. */
   readonly growsPools?: boolean;
 }
@@ -133,6 +137,7 @@ function analyseDump({ path, text, whole }: InputFile, previous?: AnalysedFile):
 function readInput(file: InputFile, previous?: AnalysedFile): AnalysedFile {
   if (previous?.kubectl !== undefined && previous.parsed.text === file.text) return previous;
   const kubectl = kubectlOutputOf(file);
+  if (kubectl?.isMixed) return { ...analyseFile(file.path, file.text, previous), kubectl };
   if (kubectl !== undefined) return { kubectl, ...unparsedFile(file.path, file.text) };
   // `state` is set for a dump.
   return file.state === true ? analyseDump(file, previous) : analyseFile(file.path, file.text, previous);
@@ -157,6 +162,9 @@ export function openWorkspace(
       governed: file.governed ?? [],
       inFolder: file.inFolder,
       inSubfolder: file.inSubfolder,
+      state: file.state,
+      reachesTree: file.inFolder === true && !options.keepsFoldersApart,
+      pasted: file.pasted,
       encoding: file.encoding,
       unreadable: file.unreadable,
     };
@@ -202,7 +210,7 @@ export function openWorkspace(
   const dumps = analysed.flatMap(({ dump }) => (dump === undefined ? [] : [dump]));
   // A folder may have several dumps of the placement rules, of which only the best is used.
   const supersededDumps = new Set(
-    [...groupBy(dumps, ({ path }) => folderOf(path)).values()].flatMap(replacedRuleDumps),
+    [...groupBy(dumps, ({ path }) => folderOf(path)).values()].flatMap(replacedDumps).map(({ dump }) => dump),
   );
   const scenarios = analysed.flatMap(({ read }) => read.scenario ?? []);
   const withPlacement = applyPlacement(

@@ -176,7 +176,9 @@ describe('the Nodes and Pods of kubectl', () => {
   ])
     it(`marks a scale-in to 2, 1 and 0 stores as ${status} with "${objective}"`, () => {
       const goal = { ...plan, text: `observed: { storeUsed: 1 GiB }\n${objective}` };
-      const answer = change([manifest(4), goal, nodeTable(), pods('c1 c2 a1 b1')], [manifest(3), goal]);
+      const members = { ...pods('a1 b1 c1', (at) => `db-pd-${at}`), path: 'pd.txt' };
+      const lists = [nodeTable(), pods('c1 c2 a1 b1'), members];
+      const answer = change([manifest(4), goal, ...lists], [manifest(3), goal]);
       assert.equal(answer.ok && answer.result.outcome.status, status);
       assert.match(JSON.stringify(answer), /If zone c fails/);
     });

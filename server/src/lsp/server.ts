@@ -307,10 +307,7 @@ function registerForChanges({ client, connection }: Session): void {
     void connection.client.register(DidChangeConfigurationNotification.type, section);
   }
   if (client.watchesFiles) {
-    const watchers = [
-      { globPattern: '**/*.{yaml,yml,json,sql,toml}' },
-      { globPattern: '**/state/{pods,nodes}.txt' },
-    ];
+    const watchers = [{ globPattern: '**/*.{yaml,yml,json,sql,toml}' }, { globPattern: '**/state/*.txt' }];
     void connection.client.register(DidChangeWatchedFilesNotification.type, { watchers });
   }
 }

@@ -1,4 +1,4 @@
-/** Makes each condition unknown that depends on a value which the plan states, but which could not be read. */
+/** Makes each condition unknown that depends on a file, or on a value of the plan, which could not be read. */
 
 import { type Message, message, tr, verbatim } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
@@ -119,4 +119,34 @@ function withUnreadValue(outcome: Unrendered<AnswerOutcome>, value: UnreadValue)
     ...(mayBeOutdated ? { ...headlineOf('failed', reason), decidedBy: failure.what } : outcome),
     conditions,
   };
+}
+
+/** The conditions that other placement rules could turn round. */
+const ofRules: Names = ['quorums', 'repair', 'level', ...combined];
+
+/**
+ * Returns the verdict without a ✓ for the quorums, because the file at `path` leaves them open. If `mayHideSurvival`,
+ * the failures that depend on the placement rules are unknown too.
+ */
+export function withUnreadFile(
+  outcome: Unrendered<AnswerOutcome>,
+  { path, headlines }: { readonly path: string; readonly headlines: readonly Message[] },
+  mayHideSurvival: boolean,
+): Unrendered<AnswerOutcome> {
+  const failsAnyway = outcome.conditions.some(
+    ({ what, status }) => status === 'failed' && !ofRules.includes(what),
+  );
+  const demotes = mayHideSurvival && outcome.status === 'failed' && !failsAnyway;
+  const conditions = outcome.conditions.map((condition) => {
+    const { what, status, rests } = condition;
+    return (status === 'ok' && what === 'quorums') || (status === 'failed' && demotes)
+      ? {
+          what,
+          status: 'unknown' as const,
+          rests: [...rests, path],
+          ...(headlines[0] && { reason: headlines[0] }),
+        }
+      : condition;
+  });
+  return { ...(demotes ? headlineOf('unknown', ...headlines) : outcome), conditions };
 }

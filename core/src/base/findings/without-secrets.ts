@@ -20,7 +20,7 @@ export function withoutSecrets(finding: Finding, file: ParsedFile): Finding {
   if (!isSyntaxFinding && secretsOf(file).length === 0) return finding;
   const secretTexts = [
     ...secretTextsAt([finding.at, ...finding.related.map(({ at }) => at)], file),
-    ...(isSyntaxFinding ? secretTextsOnLine(finding.at) : []),
+    ...(isSyntaxFinding ? [...secretTextsOnLine(finding.at), ...environmentAt(finding.at)] : []),
   ];
   if (secretTexts.length === 0) return finding;
   const mask = (message: Message) => maskMessage(message, secretTexts);
@@ -87,6 +87,23 @@ function secretTextsOnLine({ block, from, to }: Place): string[] {
   return secretsInText(line)
     .filter((span) => span.from <= lineBeforePlace.length)
     .map((span) => line.slice(span.from, span.to));
+}
+
+/** Returns the text of a place within a container's `env`. In a broken line, no name tells which value is a secret. */
+function environmentAt({ block, from, to }: Place): string[] {
+  const lines = block.text.slice(Math.max(0, from - 20_000), from).split('\n');
+  const rest = block.text.slice(from, Math.min(to, from + 500) + 500).replace(/\n[\s\S]*/, '');
+  const line = (lines.pop() ?? '') + rest;
+  // The column of a key, which may follow the dash of a list item.
+  const indentOf = (text: string) => text.search(/[^ \t-]/);
+  let indent = indentOf(line);
+  const parents = lines.reverse().filter((above) => {
+    const isParent = indentOf(above) >= 0 && indentOf(above) < indent;
+    if (isParent) indent = indentOf(above);
+    return isParent;
+  });
+  const isInside = [line, ...parents].some((text) => /(?:^|[\s{,"])env"?\s*:/.test(text));
+  return isInside ? [line.trim(), block.text.slice(from, to)].filter(Boolean) : [];
 }
 
 /** Returns the message with the secrets masked in its arguments and in those of nested messages. */

@@ -8,7 +8,7 @@ import { dumpPath } from '../../generate/import/from-dumps';
 import { mergedDumps } from '../../generate/import/merged-dumps';
 import { type DumpKind, kindByName } from '../../input/formats/pd/kind';
 import type { Inventory } from '../../input/import/inventory';
-import type { InputFile } from '../../workspace/files';
+import type { InputFile, Pasted } from '../../workspace/files';
 import { hasPods } from '../../workspace/kubectl/output';
 import { resolvePath } from '../../workspace/paths';
 import { type Origin, withOrigins } from './origins';
@@ -17,6 +17,11 @@ import { type Origin, withOrigins } from './origins';
 export interface PastedOutput {
   readonly file: InputFile;
   readonly parts: readonly Inventory[];
+}
+
+/** Returns what the record of the files must know of a pasted output. */
+export function pastedOf(parts: readonly Inventory[]): Pasted {
+  return { gap: parts.find(({ gap }) => gap)?.gap };
 }
 
 /**
@@ -44,14 +49,19 @@ export function askBesideTopology<T>(
     const isFiltered = outputs.some(
       (output) => output.file === file && output.parts.some((part) => part.isFiltered),
     );
-    return nodes?.length ? { ...file, nodes, ...(isFiltered && { isFiltered }) } : file;
+    const parts = outputs.find((output) => output.file === file)?.parts;
+    const marked = parts ? { ...file, pasted: pastedOf(parts) } : file;
+    return nodes?.length ? { ...marked, nodes, ...(isFiltered && { isFiltered }) } : marked;
   });
   // `check` gets no pasted dumps. Git hooks run it on every file of a repository, where unrelated JSON could be
   // mistaken for PD's settings.
   const savedDumps = files.filter(({ state }) => state);
   const pastedDumps = isCheck ? [] : [...dumpsIn(outputs, savedDumps), ...storeListsIn(outputs, savedDumps)];
   if (pastedDumps.length === 0) return command(filesWithNodes);
-  const answer = command([...filesWithNodes, ...pastedDumps.map(({ file }) => file)]);
+  const answer = command([
+    ...filesWithNodes,
+    ...pastedDumps.map(({ file }) => ({ ...file, pasted: { isDerived: true as const } })),
+  ]);
   // The answer must name the pasted files instead of the in-memory ones.
   return withOrigins(answer, pastedDumps);
 }

@@ -5,7 +5,7 @@
 
 import { withFields } from '../../base/collections/lazy-fields';
 import { remembered } from '../../base/collections/remembered';
-import { type Language, type Message, message, render, tr } from '../../base/messages/message';
+import { type Language, message, render, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import type { OnStep } from '../../base/steps';
 import { parseFile } from '../../base/text/parse';
@@ -25,10 +25,10 @@ import { kubectlOutputOf } from '../../workspace/kubectl/output';
 import { resolvePath } from '../../workspace/paths';
 import { planPath } from '../../workspace/plans';
 import { analyseFile } from '../../workspace/workspace';
-import { askBesideTopology, pastedDumpPath } from './beside-topology';
+import { askBesideTopology, pastedDumpPath, pastedOf } from './beside-topology';
 import { linkFiles } from './link-files';
 import { type Origin, withOrigins } from './origins';
-import { columnGaps, gapsBesideTopology, kubectlGaps } from './paste-gaps';
+import { columnGaps, gapsBesideTopology } from './paste-gaps';
 
 const messages = {
   missing: tr('{what}: not in the pasted output. {how}'),
@@ -39,13 +39,6 @@ const messages = {
   sectionNotMerged: tr(
     '`{key}` is taken from {path} alone. To combine it with the pasted output, run `regionwise import` and edit the plan file that it writes.',
   ),
-  empty: tr(
-    '{path} is empty. The command that wrote it may have failed. Run that again, or leave the file out.',
-  ),
-  notUnderstood: tr(
-    '{path} was not understood, and it may show a node that is down. Save it again, or leave it out.',
-  ),
-  leftOut: tr('{path} was not understood, and this answer leaves it out.'),
 };
 
 interface Options {
@@ -55,8 +48,6 @@ interface Options {
   readonly isCheck?: true;
   /** True for `why`, which can answer from dumps alone, and asks for what it lacks in its own next steps. */
   readonly isWhy?: true;
-  /** The level of `survive --require`, whose exit code must not rest on a file that was left out. */
-  readonly require?: string | undefined;
 }
 
 interface Pasted {
@@ -69,8 +60,8 @@ const kindOf = remembered(({ path, text }: InputFile) => analyseFile(path, text)
 
 /** Parses a file that holds pasted output or a schema, even a truncated one. Returns undefined for other files. */
 export function pastedIn(file: InputFile): Pasted | undefined {
-  const { parts = [], isBroken } = kubectlOutputOf(file) ?? {};
-  if (parts.length > 0 || isBroken) return { file, parts };
+  const { parts = [], broken } = kubectlOutputOf(file) ?? {};
+  if (parts.length > 0 || broken) return { file, parts };
   if (!looksPasted(file.text)) return undefined;
   const kind = kindOf(file);
   // A file of the kind `sql` has placement policies, but it may also be a schema with tables.
@@ -141,12 +132,6 @@ export function withPasted<T extends object>(
   if (plans.length > 1 && hasTopology)
     return { ok: false, problem: message(messages.severalPlans, { paths: pathsOf(plans) }) };
   const plan = hasTopology ? plans[0] : undefined;
-  // Each of these files gets a warning.
-  const unrecognisedFiles = isCheck
-    ? []
-    : namedFiles.filter((file) => !sources.includes(file) && kindOf(file) === 'none');
-  const problem = refusalOf(unrecognisedFiles, options);
-  if (problem !== undefined) return { ok: false, problem };
   // The import collects the placement policies in one new file. Prefer the user's own SQL files, so that findings keep
   // their line numbers. But a schema's statements may affect the policies, so with a schema only `check` uses the
   // originals.
@@ -172,57 +157,51 @@ export function withPasted<T extends object>(
     plan,
     others: unchangedFiles,
   });
-  const answer = command([...origins.map(({ file }) => file), ...unchangedFiles]);
+  // The record of the answer lists the user's files, and not those that were made from them.
+  const readFiles = [...pasted, ...(plan ? [{ file: plan, parts: [] }] : [])].flatMap(({ file, parts }) =>
+    isCheck ||
+    !hasTopology ||
+    unchangedFiles.includes(file) ||
+    origins.some((one) => one.file.path === file.path)
+      ? []
+      : { path: file.path, text: '', pasted: pastedOf(parts) },
+  );
+  const derivedFiles = origins.map(({ file, source }) =>
+    file.path === source.path ? file : { ...file, pasted: { isDerived: true as const } },
+  );
+  const answer = command([...derivedFiles, ...readFiles, ...unchangedFiles]);
   if (!answer.ok) return { ok: false, problem: withOrigins(answer.problem, origins) };
   const result: T & { readonly warnings?: readonly string[] } = withOrigins(answer.result, origins);
   const warnings = [
     ...(result.warnings ?? []),
-    ...[
-      ...notes,
-      ...(options.isWhy ? columnGaps(pasted) : []),
-      ...unrecognisedFiles.map(({ path }) => message(messages.leftOut, { path })),
-    ].map((note) => render(note, language)),
+    ...[...notes, ...(options.isWhy ? columnGaps(pasted) : [])].map((note) => render(note, language)),
     ...(options.isWhy ? imported.result.result.warnings : importWarnings(imported.result.result, language)),
   ];
   const resultWithWarnings = warnings.length === 0 ? result : withFields(result, { warnings });
   return { ok: true, result: finishImported?.(resultWithWarnings, sources) ?? resultWithWarnings };
 }
 
-/** Returns why there is no answer without these unrecognised files, or undefined if a warning is enough. */
-function refusalOf(files: readonly InputFile[], { isWhy, require: level }: Options): Message | undefined {
-  const empty = isWhy ? undefined : files.find(({ text }) => text.trim() === '');
-  if (empty !== undefined) return message(messages.empty, { path: empty.path });
-  return level === undefined
-    ? undefined
-    : files[0] && message(messages.notUnderstood, { path: files[0].path });
-}
-
-/** Runs `command` on a topology with the pasted output among `namedFiles`, and names what it cannot read. */
+/** Runs `command` on a topology with the pasted output among `namedFiles`. */
 function besideTopology<T extends object>(
   files: readonly InputFile[],
   namedFiles: readonly InputFile[],
   options: Options,
   command: (files: readonly InputFile[]) => Result<T>,
 ): Result<T> {
-  const candidates = namedFiles.filter(({ path }) => !/\.(?:ya?ml|sql)$/i.test(path));
-  const outputs = candidates.flatMap((file) => pastedIn(file) ?? []);
-  // The import says where a truncated output breaks off.
-  const truncated = options.isCheck ? undefined : outputs.find(({ parts }) => parts.length === 0);
+  // Output may have been saved under the name of a YAML file. But a Git hook gives `check` YAML that only quotes some.
+  const isCandidate = ({ path, text }: InputFile) =>
+    /\.ya?ml$/i.test(path)
+      ? !options.isCheck && !/^[\w"]+:/m.test(text)
+      : !/\.sql$|(?:^|\/)readme[^/]*$/i.test(path);
+  const outputs = namedFiles.filter(isCandidate).flatMap((file) => pastedIn(file) ?? []);
+  // The import says where a truncated output breaks off. The record of the files says it for that of kubectl.
+  const truncated = options.isCheck
+    ? undefined
+    : outputs.find(({ file, parts }) => parts.length === 0 && kubectlOutputOf(file) === undefined);
   const refusal = truncated && importFiles([truncated.file], options);
   if (refusal?.ok === false) return refusal;
-  const isRead = (file: InputFile) =>
-    outputs.some((output) => output.file === file) ||
-    kindOf(file) !== 'none' ||
-    kubectlOutputOf(file) !== undefined;
-  const unrecognisedFiles = options.isCheck ? [] : candidates.filter((file) => !file.state && !isRead(file));
-  const problem = refusalOf(unrecognisedFiles, options);
-  if (problem !== undefined) return { ok: false, problem };
   const answer = askBesideTopology(files, outputs, options, command);
-  const gaps = [
-    ...kubectlGaps(files),
-    ...(options.isWhy ? gapsBesideTopology(outputs) : []),
-    ...unrecognisedFiles.map(({ path }) => message(messages.leftOut, { path })),
-  ].map((gap) => render(gap, options.language));
+  const gaps = (options.isWhy ? gapsBesideTopology(outputs) : []).map((gap) => render(gap, options.language));
   if (!answer.ok || gaps.length === 0) return answer;
   const result: T & { readonly warnings?: readonly string[] } = answer.result;
   return {
@@ -253,7 +232,7 @@ function worthChecking(candidates: readonly Pasted[]): readonly Pasted[] {
     !isFiltered && (nodes.length > 0 || dumps.some(({ kind }) => kind === 'stores'));
   const plausible = candidates.filter(
     ({ file, parts }) =>
-      !/\.ya?ml$/i.test(file.path) || parts.some((part) => hasNodes(part) || part.machines),
+      !/\.ya?ml$/i.test(file.path) || parts.some((part) => hasNodes(part) || part.kubernetesNodes),
   );
   // Returns true for output that is truncated, or that has nodes or tables.
   const isClearlyPasted = ({ parts }: Pasted) =>

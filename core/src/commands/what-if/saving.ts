@@ -27,7 +27,7 @@ import { addedCost } from '../../model/results/proposal/added-cost';
 import type { Saving } from '../../model/results/proposal/saving';
 import { componentNames } from '../../model/sizing/components';
 import { asToday, type Proposal } from '../../workspace/proposal/proposal';
-import { unreadFiles } from '../../workspace/unread-files';
+import { unreadFiles } from '../../workspace/record/record';
 import type { RemedyOptions } from './effect';
 import { capacityOf } from './prospects';
 

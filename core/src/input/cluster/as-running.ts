@@ -83,3 +83,11 @@ export function withoutOfflineMarks(cluster: Cluster, isOutranked: (store: Insta
 export function isTombstone(cluster: Cluster, instance: Instance): boolean {
   return shownStateOf(cluster, instance) === 'Tombstone';
 }
+
+/** Returns the cluster as it runs if the nodes with these ids are down. */
+export function withNodesDown(cluster: Cluster, ids: readonly string[]): Cluster {
+  const { shown, place: at } = cluster;
+  const down = ids.map((id) => [id, { state: 'Down', word: 'Down', at }] as const);
+  const states = new Map([...(shown?.states ?? []), ...down]);
+  return { ...cluster, shown: { unseen: new Set(), seenRoles: new Set(), ...shown, states } };
+}

@@ -6,6 +6,7 @@
 import type { Role } from '../../base/facts/roles';
 import type { MapNode, Place, YamlNode } from '../../base/text/tree/node';
 import type { KubernetesNode } from '../../engines/scheduler/model';
+import type { KubectlSources } from './kubectl-sources';
 import type { Label } from './label';
 import type { Placement } from './placement';
 import type { PodSet } from './pod-set';
@@ -177,6 +178,8 @@ export interface KubernetesIdentity {
   readonly nodeOfPod?: ReadonlyMap<string, string> | undefined;
   /** What else kubectl shows of each Pod, by the Pod's id. */
   readonly listedPods?: ReadonlyMap<string, ListedPod> | undefined;
+  /** The files that gave all this, and what they leave open. */
+  readonly sources?: KubectlSources | undefined;
   /** The zones of the plan. Without `nodes`, each of them is assumed to have enough Nodes. */
   readonly sites?: readonly string[];
   /** The TidbMonitors and similar objects that watch the cluster. Only the `change` command fills this field. */

@@ -70,6 +70,8 @@ export interface RuleFile {
   readonly path: string;
   /** True if the file is a dump, and therefore has all of PD's rules. */
   readonly isDump?: true;
+  /** True if the user named the file, and it changes the rules of a dump that was only found. */
+  readonly outranksDump?: true;
   readonly shape: RuleFileShape;
   readonly rules: readonly WrittenRule[];
   readonly groups: readonly WrittenGroup[];

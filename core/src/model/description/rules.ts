@@ -57,6 +57,9 @@ export function rulesOf(
   // A dump has all rules that PD holds, including those of policies and TiFlash.
   if (dumpFiles.length > 0) {
     builder.load(dumpFiles.flatMap(changesOf), dumpFiles[0]?.path ?? '');
+    for (const file of ruleFiles)
+      if (file.outranksDump && builder.load(changesOf(file), file.path))
+        builder.assume(messages.rulesFile, { path: file.path });
     return builder.finish([]);
   }
   for (const file of ruleFiles) {

@@ -6,6 +6,7 @@
 import type { Words } from '../../base/messages/rendered';
 import type { Absence } from './absences';
 import type { BreachResult } from './breach-result';
+import type { InputFileResult } from './input-files';
 import type { NextStep } from './next-step';
 import type { OperationResult } from './operation-result';
 import type { AnswerOutcome, ObjectiveName, OutageNowResult } from './outcome';
@@ -130,6 +131,8 @@ export interface Warned {
   readonly warnings?: readonly string[];
   /** The number of errors that `check` finds in the cluster's files. Absent if there are none. */
   readonly errors?: number;
+  /** Each file that could bear on the answer, and what became of it. */
+  readonly inputFiles?: readonly InputFileResult[];
 }
 
 export interface SurviveResult extends Warned {

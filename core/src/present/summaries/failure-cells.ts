@@ -6,9 +6,10 @@
 import { formatIn, type Language, message, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printShare } from '../../base/units/print';
+import { markOf } from '../../model/results/outcome';
 import { overloadOf } from '../../model/results/overload';
 import { resourceNames } from '../../model/results/resource';
-import type { FailureEffect, FailureResult } from '../../model/results/results';
+import type { FailureEffect, FailureResult, Warned } from '../../model/results/results';
 import { stoppedPart } from '../../model/results/service';
 import { recoveryOf, serviceBreach, stopsMoreThanIsLost } from '../../model/results/state';
 import { scopeName } from '../../model/sizing/components';
@@ -18,6 +19,7 @@ import { markedValue } from './parts';
 
 const messages = {
   up: tr('stays up'),
+  upSoFar: tr('stays up by what was read'),
   unknown: tr('unknown'),
   likelyUp: tr('probably stays up'),
   likelyDown: tr('probably down'),
@@ -165,4 +167,11 @@ export function repairCell(failure: FailureResult, language: Language): Value {
   return isRepairNeeded
     ? markedValue('ok', format(messages.automatic))
     : unmarked(format(messages.notNeeded));
+}
+
+/** Takes the tick from a cell of `serviceCell` if the files leave something open, which may turn any row round. */
+export function withFileDoubt(cell: Value, answer: Warned, language: Language): Value {
+  return cell.status === 'ok' && markOf(answer, 'files') === 'unknown'
+    ? markedValue('unknown', formatIn(language)(messages.upSoFar))
+    : cell;
 }

@@ -7,6 +7,7 @@ import type { NextStep } from '../../model/results/next-step';
 import { type OutcomeStatus, statusMarks } from '../../model/results/outcome';
 import type { Warned } from '../../model/results/results';
 import type { Column, Section, Summary, Value } from '../summary';
+import { inputFilesSection } from './input-files';
 
 const messages = {
   assumptions: tr('Assumptions'),
@@ -111,7 +112,7 @@ export function summaryOf(
       ...(outcome.assumes === undefined ? [] : [{ text: outcome.assumes, isCaveat: true }]),
     ],
     next: currentOutage?.next ?? (skipsFixStep ? next : [fixErrorsStep]),
-    sections: [...sections, assumptionSection].filter(
+    sections: [...sections, assumptionSection, inputFilesSection(result.inputFiles ?? [], format)].filter(
       // A table may be costly, so it is read only for a section that has nothing else.
       (section) =>
         Boolean(section.text) || Boolean(section.items?.length) || Boolean(section.table?.rows.length),

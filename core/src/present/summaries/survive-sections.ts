@@ -11,7 +11,7 @@ import { overloadMessage } from '../../model/results/overload';
 import type { CutResult, FailureResult, LevelResult, SurviveResult } from '../../model/results/results';
 import { recoveryOf } from '../../model/results/state';
 import type { Cell, Section } from '../summary';
-import { repairCell, repairNote, serviceCell } from './failure-cells';
+import { repairCell, repairNote, serviceCell, withFileDoubt } from './failure-cells';
 import { leftColumn, rightColumn } from './parts';
 
 const messages = {
@@ -46,10 +46,11 @@ export function surviveSections(result: SurviveResult, language: Language): Sect
     { levels, cuts }: Pick<SurviveResult, 'levels' | 'cuts'>,
     dataClassName?: string,
   ): Section[] =>
-    [...levels.map((level) => levelSection(level, language)), cutSection(cuts, language)].map((section) =>
-      dataClassName === undefined
-        ? section
-        : { ...section, title: dataClassName + punctuation(language).colon + section.title },
+    [...levels.map((level) => levelSection(level, result, language)), cutSection(cuts, language)].map(
+      (section) =>
+        dataClassName === undefined
+          ? section
+          : { ...section, title: dataClassName + punctuation(language).colon + section.title },
     );
   const dataClassSections = (result.classes ?? []).flatMap((dataClass): Section[] => {
     const names = joinList(dataClass.names, language);
@@ -73,7 +74,11 @@ export function surviveSections(result: SurviveResult, language: Language): Sect
   return [...failureSections(result), ...dataClassSections, ...(result.levels.length > 0 ? [terms] : [])];
 }
 
-function levelSection({ level, count, failures }: LevelResult, language: Language): Section {
+function levelSection(
+  { level, count, failures }: LevelResult,
+  result: SurviveResult,
+  language: Language,
+): Section {
   const format = formatIn(language);
   return {
     id: 'failures',
@@ -89,16 +94,16 @@ function levelSection({ level, count, failures }: LevelResult, language: Languag
         rightColumn('TiDB'),
         leftColumn(format(messages.repair)),
       ],
-      rows: failures.map((failure) => failureRow(failure, language)),
+      rows: failures.map((failure) => failureRow(failure, result, language)),
     },
   };
 }
 
-function failureRow(failure: FailureResult, language: Language): Cell[] {
+function failureRow(failure: FailureResult, result: SurviveResult, language: Language): Cell[] {
   const { domains, count, unavailable, degraded, range: unavailableRange, overloaded, healing } = failure;
   const share = printShare(unavailable);
   const bounds = shareRange(unavailableRange.low, unavailableRange.high);
-  const service = serviceCell(failure, language);
+  const service = withFileDoubt(serviceCell(failure, language), result, language);
   const overloadTexts = overloaded
     .map((overload) => render(overloadMessage(overload), language))
     .filter((text) => !service.text.endsWith(text));

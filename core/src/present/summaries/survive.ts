@@ -18,7 +18,7 @@ import type { FailureEffect, FailureResult, FailureTable, SurviveResult } from '
 import { stopsService } from '../../model/results/service';
 import { isWorse } from '../../model/results/verdict';
 import type { Cell, Summary, Value } from '../summary';
-import { repairCell, serviceCell } from './failure-cells';
+import { repairCell, serviceCell, withFileDoubt } from './failure-cells';
 import { commandForSameCluster, leftColumn, repairPriceNotes, type SummaryOptions, summaryOf } from './parts';
 import { surviveSections } from './survive-sections';
 import { yearlyNotes, yearlySections } from './yearly';
@@ -194,7 +194,11 @@ function rowsOf(levels: readonly Level[], result: SurviveResult, language: Langu
   const row = (template: Template, { name, failures }: Level, worst: WorstFailure | undefined): Cell[][] => {
     if (worst === undefined) return [];
     const { example } = worst;
-    const service = serviceCell(example, language, classOf(example, result)?.names);
+    const service = withFileDoubt(
+      serviceCell(example, language, classOf(example, result)?.names),
+      result,
+      language,
+    );
     const failuresOfSameSize = failures.filter(({ domains }) => domains.length === example.domains.length);
     // If the example interrupts the service, show its repair. Otherwise show the worst repair of the row's failures.
     const failureForRepair =

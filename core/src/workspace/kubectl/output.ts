@@ -1,51 +1,53 @@
 /** Reads a file with the output of `kubectl get pods` or `kubectl get nodes`. */
 
 import { remembered } from '../../base/collections/remembered';
-import { type Message, message, tr } from '../../base/messages/message';
-import { isKubectlOutput } from '../../input/import/cluster/kubectl-file';
+import type { Message } from '../../base/messages/message';
 import type { Inventory } from '../../input/import/inventory';
+import { hasKubectlOutput, isKubectlOutput } from '../../input/import/kubectl/detect';
 import { readPasted } from '../../input/import/read';
 import type { InputFile } from '../files';
-
-const messages = {
-  broken: tr('{path} cannot be used. {reason}'),
-  nothing: tr(
-    '{path} lists no Node and no Pod of a TiDB cluster. Save the output of `kubectl get nodes -o json` or `kubectl get pods -o wide -n NAMESPACE`.',
-  ),
-};
+import { nameOf } from '../paths';
 
 export interface KubectlOutput {
-  /** What each command in the file printed. */
+  /** What the commands in the file printed. */
   readonly parts: readonly Inventory[];
-  /** Why the file cannot be used. It never quotes the file, which may have a Pod's environment. */
-  readonly problem?: Message;
-  readonly isBroken?: true;
+  /** Why and where the file cannot be read. It never quotes the file, which may have a Pod's environment. */
+  readonly broken?: { readonly problem: Message; readonly line?: number };
+  /** True if the file has another input too, such as a manifest. */
+  readonly isMixed?: true;
 }
 
-/** The names under which a folder of dumps has such output. */
+/** The usual names of such output in a folder of dumps. They are tried even if the folder cannot be listed. */
 export const kubectlFileNames = ['nodes', 'pods'].flatMap((kind) =>
   ['json', 'yaml', 'txt'].map((format) => `${kind}.${format}`),
 );
 
-/** Returns the content of a file, or undefined if it is not from kubectl. */
+/** Returns true for a name such as `pods.yml`, `all-nodes.json` or `kubectl.txt`. */
+export function isKubectlName(name: string): boolean {
+  return /^(?!\.)(?:[^/]*[^a-z/])?(?:pods|nodes|kubectl)(?:[^a-z/][^/]*)?\.(?:json|ya?ml|txt)$/i.test(name);
+}
+
+/** Returns the content of a file, or undefined if it has nothing from kubectl. */
 export const kubectlOutputOf = remembered(
   ({ path, text, state, inFolder }: InputFile): KubectlOutput | undefined => {
-    const isExpected = state && kubectlFileNames.includes(path.slice(path.lastIndexOf('/') + 1));
-    if (!isExpected && (inFolder || !isKubectlOutput(path, text))) return undefined;
+    const isExpected = state && /^(?:pods|nodes)\b/.test(nameOf(path)) && isKubectlName(nameOf(path));
+    if (!isExpected && (inFolder || !hasKubectlOutput(path, text))) return undefined;
     const read = readPasted(text);
-    if (read?.ok === false) {
-      const args = { path: read.line === undefined ? path : `${path}:${read.line}`, reason: read.problem };
-      return { parts: [], problem: message(messages.broken, args), isBroken: true };
-    }
-    if (read !== undefined) return { parts: read.result };
-    // A Git hook names every YAML file, also the manifest of another application's Pods.
-    return !isExpected && /\.ya?ml$/i.test(path)
-      ? undefined
-      : { parts: [], problem: message(messages.nothing, { path }) };
+    const parts = read?.ok ? read.result : [];
+    if (!isExpected && !isKubectlOutput(path, text))
+      return parts.some(hasLists) ? { parts, isMixed: true } : undefined;
+    if (read?.ok === false) return { parts, broken: read };
+    // What remains is a manifest of another application's Pod, or an object that only refers to Pods.
+    return read !== undefined || isExpected ? { parts } : undefined;
   },
 );
 
 /** Returns whether a part of an output lists Pods. */
 export function hasPods({ namespace }: Inventory): boolean {
   return namespace !== undefined;
+}
+
+/** Returns whether a part of an output lists Pods or Nodes. */
+export function hasLists(part: Inventory): boolean {
+  return hasPods(part) || part.kubernetesNodes !== undefined;
 }

@@ -38,13 +38,23 @@ export function withTodaysPodLocations(
     : withSites({ ...later, instances, kubernetes }, sites);
 }
 
+/** Returns `later` without the doubt about its new Pods, which today's list cannot have. */
+export function withoutNewPodsMissing(later: Cluster, today: Cluster): Cluster {
+  const { kubernetes } = later;
+  if (!kubernetes?.sources?.missingPods.length) return later;
+  const missingPods = kubernetes.sources.missingPods.filter((id) =>
+    today.kubernetes?.sources?.missingPods.includes(id),
+  );
+  return { ...later, kubernetes: { ...kubernetes, sources: { ...kubernetes.sources, missingPods } } };
+}
+
 /** Returns today's Nodes and Pods for the later cluster. A Pod that the change bans from its Node has to move. */
 function withTodaysNodes(
   later: KubernetesIdentity,
   today: KubernetesIdentity | undefined,
 ): KubernetesIdentity {
   if (today?.listedPods === undefined) return later;
-  const { nodes, nodeOfPod = [], listedPods } = today;
+  const { nodes, nodeOfPod = [], listedPods, sources } = today;
   const byName = new Map(nodes?.map((node) => [node.name, node]));
   const isBanned = ({ podSets }: KubernetesIdentity, id: string, name: string) => {
     const [node, set] = [byName.get(name), podSets.find(({ instances }) => instances.includes(id))];
@@ -58,6 +68,7 @@ function withTodaysNodes(
     ...later,
     nodes: later.nodes ?? nodes,
     listedPods,
+    sources,
     nodeOfPod: isUnchanged ? today.nodeOfPod : new Map(staying),
   };
 }

@@ -18,6 +18,7 @@ import { outgrowsNodes } from '../kubectl/grown-pools';
 import { type PlannedCluster, planPath, withFullLevel } from '../plans';
 import { type AnalysedFile, openWorkspace, type Workspace, type WorkspaceOptions } from '../workspace';
 import { asProposed, todayUnder, withBorrowedPlan } from './inherit';
+import { withoutNewPodsMissing } from './pod-locations';
 import { proposedPlan } from './proposed-plan';
 
 const clusterLost = tr('With this value the files would no longer describe a whole cluster.');
@@ -153,7 +154,8 @@ export function filesToReopen(cluster: Cluster, workspace: Workspace): readonly 
 function toInputFile({
   path,
   parsed: { text, whole },
-  dump,
+  state,
+  pasted,
   companion,
   governed,
   inFolder,
@@ -164,7 +166,8 @@ function toInputFile({
     text,
     governed,
     ...(whole && { whole }),
-    ...(dump && { state: true }),
+    ...(state && { state }),
+    ...(pasted && { pasted }),
     ...(companion && { companion }),
     ...(inFolder && { inFolder }),
     ...(inSubfolder && { inSubfolder }),
@@ -225,8 +228,9 @@ export function reopened(
   }
   // No key of the plan can state the other files that a dump showed, so they stay with the proposal.
   const otherBytes = proposal.lacksDumps && proposal.cluster.otherBytes;
+  const edited = withoutNewPodsMissing(otherBytes ? { ...read, otherBytes } : read, proposal.today.cluster);
   const planned = {
-    cluster: withFormerSubnets(otherBytes ? { ...read, otherBytes } : read, proposal.today.cluster),
+    cluster: withFormerSubnets(edited, proposal.today.cluster),
     plan: workspace.plans.get(read),
   };
   return {

@@ -1,182 +1,120 @@
 /**
- * Lists the plans and dumps that exist but cannot be read. Such a file causes a finding. It also makes the commands
- * refuse to answer, or at least keeps their verdict from being ✓.
+ * Accounts for each file that could bear on an answer: it is used, outranked, of another kind, left out, or not
+ * understood. The refusals, the warnings and the doubt of every verdict come from this record.
  */
 
-import { remembered } from '../base/collections/remembered';
-import { syntaxRefusal } from '../base/findings/broken-text';
-import type { Finding } from '../base/findings/finding';
-import { type Message, message, tr } from '../base/messages/message';
-import { asDeployed } from '../input/cluster/as-running';
-import type { Cluster } from '../input/cluster/cluster';
-import { baseOf, filesOf, isIn } from '../input/cluster/described-in';
-import { gapOf } from '../input/formats/pd/dump';
-import { dumpCode, messages as dumpMessages } from '../input/formats/pd/messages';
-import { mismatchMessage, onlyFilteredList } from '../input/formats/pd/state-gap';
-import { isDumpName, isPlanName } from './neighbours';
-import { folderOf, nameOf, sameFolder } from './paths';
-import { planPath } from './plans';
-import { clustersBeside } from './state';
-import { dumpsReach } from './tree/scopes';
-import type { AnalysedFile, Workspace } from './workspace';
+import { groupBy } from '../../base/collections/maps';
+import { remembered, rememberedPair } from '../../base/collections/remembered';
+import { syntaxRefusal } from '../../base/findings/broken-text';
+import { paragraph } from '../../base/messages/punctuation';
+import type { Unrendered } from '../../base/messages/rendered';
+import { asDeployed } from '../../input/cluster/as-running';
+import type { Cluster } from '../../input/cluster/cluster';
+import { baseOf, filesOf, filesWithNodesOf } from '../../input/cluster/described-in';
+import type { InputFileResult } from '../../model/results/input-files';
+import { filesAbout, supportingFiles } from '../files-about';
+import { kubectlFilesOf } from '../kubectl/choose';
+import { isPlanName } from '../neighbours';
+import { folderOf } from '../paths';
+import { planPath } from '../plans';
+import { clustersBeside } from '../state';
+import { dumpsReach } from '../tree/scopes';
+import { leftOutPatches } from '../unapplied-patches';
+import type { AnalysedFile, Workspace } from '../workspace';
+import type { FileEntry, UnreadFile } from './entry';
+import { kubectlFileEntries, openPoints } from './kubectl-lists';
+import { placementEntries } from './placement-files';
+import { unreadPlan } from './plan-files';
+import { outrankedDumps, unfittingLists, unreadOutput } from './saved-output';
+import { isUnknownFile, unknownFile } from './unknown-files';
 
-export interface UnreadFile {
-  readonly file: AnalysedFile;
-  /** A sentence with the path of the file and the cause. */
-  readonly reason: Message;
-  /** The headline for a file that was read, but leaves something unknown. */
-  readonly headline?: Message;
-  /** True if the commands refuse to answer. Otherwise they answer without the unread part, but never with ✓. */
-  readonly blocksAnswers: boolean;
-  readonly code: Finding['code'];
-  readonly severity: Finding['severity'];
-}
-
-const messages = {
-  headline: tr('{name} cannot be read'),
-  unknownStates: tr('Cannot tell which nodes are up'),
-  unmatched: tr('The list of stores matches no node'),
-  someStores: tr('Only some stores are listed'),
-  filtered: tr(
-    '{path} does not list all stores, so the others are only assumed to be up. `pd-ctl store` lists them.',
-  ),
-  unusable: tr('{path} cannot be used. {reason}'),
-  incomplete: tr('{path} leaves a part of the cluster’s state unknown. {reason}'),
-  noPlan: tr('{path} is not used: it cannot be read as a plan file. `regionwise check` shows why.'),
-  misnamed: tr(
-    'This file is named like the plan file of {topology}, but has none of the keys of a plan file, so it is not used. A plan file begins with `workload:`, `hardware:` or `objectives:`.',
-  ),
-};
-
-/** Returns the unread plans and dumps of a cluster. Those that make the commands refuse to answer come first. */
-export function unreadFiles(cluster: Cluster, workspace: Workspace): readonly UnreadFile[] {
-  const deployed = asDeployed(baseOf(cluster, workspace.clusters) ?? cluster);
-  return [...unusableFiles(cluster, workspace), ...unfittingLists(deployed, workspace)].sort(
-    (one, other) => Number(other.blocksAnswers) - Number(one.blocksAnswers),
+/** Returns the entries of the files that are not simply used. A file may have several. */
+export const recordOf = rememberedPair((cluster: Cluster, workspace: Workspace): readonly FileEntry[] => {
+  const { files, clusters, plans } = workspace;
+  const base = baseOf(cluster, clusters);
+  const deployed = asDeployed(base ?? cluster);
+  const { unknown, ofPlans, ofOutput, kubectlFiles } = sortedFiles(files);
+  const planPaths = [...filesOf(cluster), cluster.base ?? cluster.path].map((path) =>
+    planPath(path).toLowerCase(),
   );
-}
+  const sources = cluster.kubernetes?.sources;
+  const lists = kubectlFiles.length > 0 ? kubectlFilesOf(base ?? cluster, clusters, files) : [];
+  return [
+    ...unknown,
+    ...brokenTopologies(cluster, files),
+    ...ofPlans.filter(({ path }) => planPaths.includes(path.toLowerCase())),
+    ...ofOutput.filter(({ path }) => isOutputOf(cluster, path, workspace)),
+    ...(sources ? kubectlFileEntries(lists, sources) : []),
+    ...unfittingLists(deployed, files),
+    ...(sources ? openPoints(cluster, plans.get(cluster), sources) : []),
+    ...placementEntries(cluster, base, workspace),
+  ];
+});
 
-/** Returns the lists of stores that can be read, but do not describe all stores of this cluster. */
-function unfittingLists(cluster: Cluster, { files }: Workspace): UnreadFile[] {
-  const { unmatchedOutput } = cluster;
-  const filteredPath = onlyFilteredList(cluster);
-  if (unmatchedOutput === undefined && filteredPath === undefined) return [];
-  return files.flatMap((file): UnreadFile[] => {
-    const { path, companion } = file;
-    const common = { file, severity: 'warning' } as const;
-    if (path === filteredPath) {
-      const [headline, reason] = [message(messages.someStores), message(messages.filtered, { path })];
-      return [{ ...common, code: dumpCode.count, headline, reason, blocksAnswers: false }];
-    }
-    // Output that was only found beside the file may be that of another topology in the same folder.
-    if (path !== unmatchedOutput?.path || (companion && unmatchedOutput.areAllUp)) return [];
-    const reason = message(messages.unusable, { path, reason: mismatchMessage(cluster, unmatchedOutput) });
-    const headline = message(messages.unmatched);
-    return [{ ...common, code: dumpCode.noCluster, headline, reason, blocksAnswers: !companion }];
+/** The verdict and the warnings name these errors already, as they name all errors of the cluster's own files. */
+function brokenTopologies(cluster: Cluster, files: readonly AnalysedFile[]): FileEntry[] {
+  const paths = filesWithNodesOf(cluster);
+  return sortedFiles(files).withProblems.flatMap((file) => {
+    const reason = paths.includes(file.path) ? syntaxRefusal([file]) : undefined;
+    return reason ? { path: file.path, use: 'not-understood', reason, isQuiet: true } : [];
   });
 }
 
-function unusableFiles(cluster: Cluster, { files, clusters }: Workspace): readonly UnreadFile[] {
-  return unreadAmong(files).filter(({ file: { path, kubectl } }) => {
-    if (kubectl && cluster.kubernetes === undefined) return false;
-    if (isPlanName(path))
-      return plannedFiles(cluster).some(
-        (clusterPath) => planPath(clusterPath).toLowerCase() === path.toLowerCase(),
-      );
-    // A dump belongs to the clusters next to its folder or, if there are none, to every cluster that it reaches.
-    const adjacentClusters = clustersBeside(folderOf(path), clusters);
-    return (
-      (adjacentClusters.length === 0 && dumpsReach(folderOf(path), cluster, files)) ||
-      adjacentClusters.some(({ path }) => path === cluster.path || path === cluster.base)
-    );
-  });
+/** Returns the entries that are the same for every cluster. */
+const sortedFiles = remembered((files: readonly AnalysedFile[]) => {
+  const others = files.filter(({ path, kubectl }) => !isPlanName(path) && kubectl === undefined);
+  return {
+    unknown: others.filter(isUnknownFile).map(unknownFile),
+    ofPlans: files.filter(({ path }) => isPlanName(path)).flatMap(unreadPlan),
+    ofOutput: [...others.flatMap((file) => unreadOutput(file, files)), ...outrankedDumps(files)],
+    withProblems: files.filter(({ parsed }) => parsed.problems.length > 0),
+    kubectlFiles: files.filter(({ kubectl }) => kubectl),
+  };
+});
+
+/** Output belongs to the clusters next to its folder or, if there are none, to every cluster that it reaches. */
+function isOutputOf(cluster: Cluster, path: string, { files, clusters }: Workspace): boolean {
+  const adjacentClusters = clustersBeside(folderOf(path), clusters);
+  return adjacentClusters.length === 0
+    ? dumpsReach(folderOf(path), cluster, files)
+    : adjacentClusters.some((one) => one.path === cluster.path || one.path === cluster.base);
+}
+
+/** Returns the entries that keep the answers from a ✓. Those that make the commands refuse come first. */
+export function unreadFiles(cluster: Cluster, workspace: Workspace): readonly UnreadFile[] {
+  return recordOf(cluster, workspace)
+    .filter((entry): entry is UnreadFile => entry.doubt !== undefined && entry.reason !== undefined)
+    .sort((one, other) => Number(other.doubt.refuses === 'all') - Number(one.doubt.refuses === 'all'));
 }
 
 /** Returns an unread file that makes the commands refuse, because its content could reverse their answer. */
 export function blockingUnreadFile(cluster: Cluster, workspace: Workspace): UnreadFile | undefined {
-  return unreadFiles(cluster, workspace).find(({ blocksAnswers }) => blocksAnswers);
+  return unreadFiles(cluster, workspace).find(({ doubt }) => doubt.refuses === 'all');
 }
 
-/** Names the file in a few words, for a headline or a lens. */
-export function unreadHeadline({ file, headline }: UnreadFile): Message {
-  return headline ?? message(messages.headline, { name: nameOf(file.path) });
-}
-
-/** Returns the findings for unread files. */
-export function unreadFindings(workspace: Workspace): Finding[] {
-  return workspace.clusters.flatMap((cluster) =>
-    unreadFiles(cluster, workspace).flatMap(({ file, code, severity, reason }) => {
-      const { path, parsed, read, companion, unreadable } = file;
-      const finding = { code, severity, related: [], fixes: [] };
-      // A file cannot show a finding if the user did not request it (`companion`), or if it was not loaded or not
-      // recognised. Report it at the first section of its topology instead.
-      if (companion || unreadable !== undefined || (read.kind === 'none' && !isPlanName(path))) {
-        const at = cluster.sections.find(({ key }) => isIn(key, cluster.path))?.key ?? cluster.place;
-        return { ...finding, message: reason, at };
-      }
-      // Errors in dumps and in YAML syntax are already reported. The remaining case is a file with a plan's name but
-      // other content. Report it on its first line.
-      const { text, problems } = parsed;
-      if (!isPlanName(path) || (read.kind !== 'none' && problems.length > 0)) return [];
-      const at = { block: { path, text, start: 0 }, from: 0, to: Math.max(1, text.search(/[\r\n]|$/)) };
-      return { ...finding, message: message(messages.misnamed, { topology: nameOf(cluster.path) }), at };
-    }),
+/** Returns the whole record, with one item for each file. It leaves out found files that concern other clusters. */
+export function inputFilesOf(cluster: Cluster, workspace: Workspace): Unrendered<InputFileResult>[] {
+  const entries = groupBy(
+    [...recordOf(cluster, workspace), ...leftOutPatches(cluster, workspace)],
+    ({ path }) => path,
   );
-}
-
-/** Returns the files whose plans apply to a cluster. A proposal also uses the plan of its base. */
-function plannedFiles(cluster: Cluster): string[] {
-  return [...filesOf(cluster), cluster.base ?? cluster.path];
-}
-
-const unreadAmong = remembered((files: readonly AnalysedFile[]): readonly UnreadFile[] =>
-  files.flatMap((file) => (isPlanName(file.path) ? unreadPlan(file) : unreadDump(file, files))),
-);
-
-/** Returns the plan as unread if it cannot be used. A plan that is empty, or has only comments, is valid. */
-function unreadPlan(file: AnalysedFile): UnreadFile[] {
-  const { path, parsed, read, unreadable } = file;
-  const common = { file, code: 'plan/not-a-plan' };
-  if (unreadable !== undefined)
-    return [{ ...common, reason: unreadable, blocksAnswers: true, severity: 'error' }];
-  const hasContent = /^[ \t]*[^#\s]/m.test(parsed.text);
-  if (read.plan === undefined && hasContent)
-    return [
-      { ...common, reason: message(messages.noPlan, { path }), blocksAnswers: false, severity: 'warning' },
-    ];
-  const reason = syntaxRefusal([file]);
-  return reason === undefined ? [] : [{ ...common, reason, blocksAnswers: false, severity: 'error' }];
-}
-
-function unreadDump(file: AnalysedFile, files: readonly AnalysedFile[]): UnreadFile[] {
-  const { path, dump, unreadable, companion } = file;
-  // A dump of placement rules is parsed as an ordinary file if it was found in a folder or is open in the editor. It
-  // then has no `dump` field, so recognise it by its name and check it for syntax errors.
-  const loadProblem = unreadable ?? (isDumpName(path) ? syntaxRefusal([file]) : undefined);
-  if (loadProblem !== undefined)
-    return [{ file, reason: loadProblem, blocksAnswers: true, code: dumpCode.broken, severity: 'error' }];
-  const { problem, isBroken } = file.kubectl ?? {};
-  if (problem !== undefined)
-    return isBroken
-      ? [{ file, reason: problem, blocksAnswers: true, code: dumpCode.broken, severity: 'error' }]
-      : [{ file, reason: problem, blocksAnswers: false, code: dumpCode.empty, severity: 'warning' }];
-  if (dump === undefined) return [];
-  const hasDumpOf = (kind: string) =>
-    files.some((other) => other.dump?.contents?.kind === kind && sameFolder(other.path, path));
-  const fault = dump.contents
-    ? gapOf(dump, hasDumpOf)
-    : (dump.findings.find(({ severity }) => severity === 'error') ?? dump.findings[0]);
-  if (fault === undefined) return [];
-  // Ignore a file that probably belongs to another program: the user did not request it, its JSON is not from pd-ctl,
-  // and its folder has no real dump.
-  const hasDumps = files.some((other) => other.dump?.contents && sameFolder(other.path, path));
-  if (companion && dump.isForeign && !hasDumps) return [];
-  const { code, severity } = fault;
-  const reason = message(dump.contents ? messages.incomplete : messages.unusable, {
-    path,
-    reason: fault.message,
+  const own = new Set([
+    ...[cluster, baseOf(cluster, workspace.clusters) ?? []]
+      .flat()
+      .flatMap((one) => filesAbout(one, workspace)),
+    ...supportingFiles(cluster, workspace).map(({ path }) => path),
+    ...(workspace.files.find(({ path }) => path === cluster.path)?.governed ?? []).map(({ by }) => by),
+    planPath(cluster.path),
+  ]);
+  const sorted = workspace.files.toSorted((one, other) => (one.path < other.path ? -1 : 1));
+  return sorted.flatMap(({ path, companion, inFolder, pasted, read }) => {
+    const found = entries.get(path) ?? [];
+    const isUsed = own.has(path) || pasted !== undefined;
+    if (pasted?.isDerived || (found.length === 0 && !isUsed && (companion || inFolder || read.scenario)))
+      return [];
+    const use =
+      found.find((entry) => entry.use !== 'used')?.use ?? (isUsed || found.length > 0 ? 'used' : 'other');
+    const reasons = found.flatMap(({ reason }) => reason ?? []);
+    return { path, use, ...(reasons.length > 0 && { reason: paragraph(reasons) }) };
   });
-  const unread = { file, reason, blocksAnswers: severity === 'error', code, severity };
-  const lacksStates = fault.message.template === dumpMessages.unknownState;
-  return [lacksStates ? { ...unread, headline: message(messages.unknownStates) } : unread];
 }

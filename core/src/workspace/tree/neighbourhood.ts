@@ -6,6 +6,7 @@
 import type { Directive } from '../../base/text/tree/node';
 import type { Scenario } from '../../input/formats/scenario/scenario';
 import type { InputFile, ReadFile } from '../files';
+import { isKubectlName } from '../kubectl/output';
 import {
   baseInOtherFolder,
   isWorthReading,
@@ -65,11 +66,20 @@ export function candidatesFor<F extends Located>(main: F, view: FileView<F>): Ca
     for (const { name, named } of neighboursOf(from.path, view.referencesOf(from)?.directives ?? [], listing))
       add(view.locate(from, named ? name : asListed(name, listing)), named ? 'named' : 'implied');
   }
+  // The lists of kubectl have no fixed names, so each folder of dumps is searched for more.
+  for (const dump of dumpFoldersOf([...byPath.values()].map(({ file }) => file))) {
+    for (const name of view.namesBeside(dump).filter(isKubectlName)) add(view.locate(dump, name), 'implied');
+  }
   for (const from of [main, ...topologies]) {
     for (const name of [...namesToSearch(view.namesBeside(from)), ...(view.openBeside?.(from) ?? [])])
       add(view.locate(from, name), 'listed');
   }
   return [...byPath.values()];
+}
+
+/** Returns one file of each folder of dumps among the candidates. The names beside it are needed too. */
+export function dumpFoldersOf<F extends Located>(candidates: readonly F[]): F[] {
+  return candidates.filter(({ path }) => /(?:^|\/)state\/store\.json$/.test(path));
 }
 
 /** Spells a guessed name as its folder does. On a disk that ignores case, two spellings would read one file twice. */

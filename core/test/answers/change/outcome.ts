@@ -4,7 +4,7 @@ import { change } from '#core/commands/change';
 /** The commands and risks of the plan, the reasons of a refusal, or the problem with the files. */
 export function outcome(from: string, to: string, [oldSql, newSql] = ['', '']): string {
   const files = (text: string, sql: string) => [
-    { path: 'policies.sql', text: sql },
+    ...(sql ? [{ path: 'policies.sql', text: sql }] : []),
     { path: 'topology.yaml', text },
     { path: 'topology.plan.yaml', text: 'workload: { data: 50 GB }\n' },
   ];

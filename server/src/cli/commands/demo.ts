@@ -58,7 +58,11 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const htmlPath = flags.text('html');
   const tourResult = flags.has('tour') ? runTour(files, call) : undefined;
   if (isRefusal(tourResult)) return tourResult;
-  const analysis = analyse(tourResult?.files ?? files, { language, today: call.terminal.today() });
+  const analysis = analyse(tourResult?.files ?? files, {
+    language,
+    today: call.terminal.today(),
+    keepsFoldersApart: false,
+  });
   // The report shows the command line that made it.
   const command = commandLine([
     'demo',

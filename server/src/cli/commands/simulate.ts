@@ -256,7 +256,10 @@ async function writeSimulationReport(
   const answer = withPasted(files, { language }, (clusterFiles) =>
     withSetKeys(clusterFiles, { language, cluster: result.path, set: flags.all('set') }, (edited) => ({
       ok: true,
-      result: report(analyse(edited, { language, cluster, keepsScaleOutsApart: false }), options),
+      result: report(
+        analyse(edited, { language, cluster, keepsScaleOutsApart: false, keepsFoldersApart: false }),
+        options,
+      ),
     })),
   );
   if (!answer.ok) return refuse(answer.problem);

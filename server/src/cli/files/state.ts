@@ -1,6 +1,6 @@
 import { isAbsolute, join } from 'node:path';
 import { type Message, message } from '#core/base';
-import { dumpKindByContent, jsonStart, kindByName } from '#core/input';
+import { dumpKindByContent, hasKnownOutput, jsonStart, kindByName } from '#core/input';
 import { type InputFile, isDumpName } from '#core/workspace';
 import { maxDumpBytes, whyUnreadable } from '../../files/input-file';
 import { nodeDisk } from '../../files/node-disk';
@@ -20,7 +20,8 @@ export interface StateFiles {
 }
 
 /**
- * Reads the dumps of `--state`: every `*.json` directly in the folder, and kubectl's lists. Each unreadable file adds an error to
+ * Reads the dumps of `--state`: every `*.json` directly in the folder, kubectl's lists and other known output.
+ * Each unreadable file adds an error to
  * `refusals`.
  */
 export async function readStateFiles(folder: string, terminal: Terminal): Promise<StateFiles> {
@@ -34,10 +35,16 @@ export async function readStateFiles(folder: string, terminal: Terminal): Promis
     const absolute = join(absoluteFolder, name);
     const path = displayPath(absolute, cwd, isAbsolute(folder));
     const fileOrError = await readDump(absolute, path, terminal);
-    if ('text' in fileOrError) files.push({ file: { ...fileOrError, state: true }, absolute });
-    else refusals.push(fileOrError);
+    if (!('text' in fileOrError)) refusals.push(fileOrError);
+    else if (!isLog(name)) files.push({ file: { ...fileOrError, state: true }, absolute });
+    // Other output, such as that of `tiup cluster display`, counts as if the user had named it. Notes do not.
+    else if (hasKnownOutput(fileOrError.text)) files.push({ file: fileOrError, absolute });
   }
   return { files, refusals };
+}
+
+function isLog(name: string): boolean {
+  return /\.(?:txt|log)$/i.test(name) && !isDumpName(`state/${name}`);
 }
 
 /** Returns true for a folder as `collect` writes it: it has a dump of the stores, and no YAML file. */
@@ -57,7 +64,10 @@ async function jsonFilesOf(absoluteFolder: string, folder: string): Promise<stri
   try {
     const entries = await listFolderEntries(absoluteFolder);
     const names = entries
-      .filter(({ name, isFolder }) => isDumpName(`state/${name}`) || (/\.json$/i.test(name) && !isFolder))
+      .filter(
+        ({ name, isFolder }) =>
+          isDumpName(`state/${name}`) || (/\.(?:json|txt|log)$/i.test(name) && !isFolder),
+      )
       .map(({ name }) => name);
     return names.length === 0 ? message(cliMessages.emptyState, { path: folder }) : names;
   } catch (error) {

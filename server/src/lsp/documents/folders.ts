@@ -1,4 +1,4 @@
-import { maxRelatedFiles, mayBelong } from '#core/workspace';
+import { isKubectlName, maxRelatedFiles, mayBelong } from '#core/workspace';
 import type { Host } from '../host';
 import { waitWithTimeout } from '../read-timeout';
 import { resolveUri } from './neighbours';
@@ -78,7 +78,7 @@ export class FolderListingCache {
         this.pending.delete(folder);
         this.listings.set(
           folder,
-          names.filter((name) => /\.(?:ya?ml|json|sql|toml)$/i.test(name)),
+          names.filter((name) => /\.(?:ya?ml|json|sql|toml)$/i.test(name) || isKubectlName(name)),
         );
         this.onListed(folder, Math.max(0, names.filter(mayBelong).length - maxRelatedFiles));
       });

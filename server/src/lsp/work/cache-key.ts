@@ -1,4 +1,4 @@
-import { type Pair, parseTomlText, remembered } from '#core/base';
+import { type Pair, parseTomlText, remembered, render } from '#core/base';
 import { clusterErrors } from '#core/check';
 import type { Cluster, Plan } from '#core/input';
 import { unreadFiles, type Workspace } from '#core/workspace';
@@ -18,8 +18,11 @@ export function clustersKey({ clusters, plans }: Workspace, request: object): st
 
 /** Returns the key of an answer that also depends on errors and on unread files. A wrong log level can be such an error. */
 export function checkedCacheKey(cluster: Cluster, workspace: Workspace, request: object): string {
-  const faults = [...clusterErrors(cluster, workspace), ...unreadFiles(cluster, workspace)];
-  return answerCacheKey(cluster, workspace.plans.get(cluster), [request, faults.map(({ code }) => code)]);
+  const faults = [
+    ...clusterErrors(cluster, workspace).map(({ code }) => code),
+    ...unreadFiles(cluster, workspace).map(({ reason }) => render(reason, 'en')),
+  ];
+  return answerCacheKey(cluster, workspace.plans.get(cluster), [request, faults]);
 }
 
 /** The settings that only the rules read. Every other setting counts, also an unknown one. */

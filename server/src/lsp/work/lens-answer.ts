@@ -3,7 +3,7 @@ import type { Analysis } from '#core/check';
 import type { Cluster } from '#core/input';
 import { statusMarks } from '#core/model';
 import { inlineMarkdown } from '#core/present';
-import { blockingUnreadFile, templateRefusal, unanswerable, unreadHeadline } from '#core/workspace';
+import { blockingUnreadFile, templateRefusal, unanswerable, unreadHeadlines } from '#core/workspace';
 import type { ReportTab } from '../../protocol/requests';
 import { withoutCommandLineAdvice } from '../../report/sentences';
 import { messages } from '../messages';
@@ -33,6 +33,6 @@ export function refusalLensAnswer(
   const title =
     unreadableFile === undefined
       ? translate(templateRefusal(cluster, analysis) ? messages.notFilledIn : messages.tooLarge, language)
-      : `${statusMarks.unknown} ${render(unreadHeadline(unreadableFile), language)}`;
+      : `${statusMarks.unknown} ${render(unreadHeadlines(unreadableFile)[0], language)}`;
   return { titles: [title, '?'], markdown: inlineMarkdown(sentence), tab: 'overview', sentence };
 }

@@ -22,4 +22,10 @@ export const dumpDescribed: readonly Described[] = [
   { code: dumpCode.value, severity: 'warning', title: tr('A value in pd-ctl output that cannot be read') },
   { code: dumpCode.orphan, severity: 'warning', title: tr('Peers on a store that PD does not list') },
   { code: dumpCode.noCluster, severity: 'warning', title: tr('Saved pd-ctl output of another cluster') },
+  {
+    code: dumpCode.partialList,
+    severity: 'information',
+    title: tr('A list of kubectl that lacks a Pod or a Node'),
+  },
+  { code: dumpCode.listsDisagree, severity: 'warning', title: tr('Two lists of kubectl that disagree') },
 ];

@@ -79,4 +79,6 @@ export const dumpCode = {
   value: 'state/bad-value',
   orphan: 'state/unknown-store',
   noCluster: 'state/other-cluster',
+  partialList: 'state/partial-list',
+  listsDisagree: 'state/lists-disagree',
 } as const;

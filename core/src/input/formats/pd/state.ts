@@ -1,5 +1,6 @@
 /** Combines the dumps that were taken at one time into the running state of a cluster. */
 
+import { groupBy } from '../../../base/collections/maps';
 import { present } from '../../../base/collections/present';
 import type { Finding } from '../../../base/findings/finding';
 import { newFinding } from '../../../base/findings/finding';
@@ -92,10 +93,16 @@ function isOneGroup({ contents }: Dump): boolean {
   return contents?.kind === 'rules' && contents.root.kind === 'map';
 }
 
-/** Returns the dumps of placement rules that are superseded by a more complete dump. */
-export function replacedRuleDumps(dumps: readonly Dump[]): readonly Dump[] {
-  const [best, ...others] = dumps.filter(({ contents }) => contents?.kind === 'rules').sort(bestFirst);
-  return best === undefined || isOneGroup(best) ? [] : others;
+/** Returns the dumps of one folder that are not used, each with the more complete dump of its kind. */
+export function replacedDumps(dumps: readonly Dump[]): readonly { readonly dump: Dump; readonly by: Dump }[] {
+  return [...groupBy(dumps.toSorted(bestFirst), ({ contents }) => contents?.kind).values()].flatMap(
+    ([by, ...others]) =>
+      others.flatMap((dump) =>
+        by.contents && dump.contents && !isOneGroup(by) && !mergeContents(by.contents, dump.contents)
+          ? { dump, by }
+          : [],
+      ),
+  );
 }
 
 /** Reports stores that have peers but are missing from the dump of the stores. That dump omits Tombstone stores. */
