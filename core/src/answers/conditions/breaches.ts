@@ -22,7 +22,7 @@ export type LossCondition = (typeof lossConditions)[number];
 /** The state of a cluster after one loss, as computed by the formulas or by a simulation. */
 export interface AfterLoss {
   readonly quorums: Quorums;
-  /** True if the state rests on zones that no file names, so that no failure is certain. */
+  /** True if the state rests on zones that no file names, so that a failure is only possible. */
   readonly isGuess?: true;
   readonly service: Service;
   /**
@@ -54,6 +54,8 @@ export interface Quorums {
   readonly onlyIf?: Message | undefined;
   /** The names of the policies or rules whose data these figures describe. Empty for the cluster's default rules. */
   readonly under?: readonly string[];
+  /** True if these Regions have no voter to spare, so that their outage rests on no guess of the zones. */
+  readonly needsEveryVoter?: boolean;
 }
 
 export interface RepairObstacle {
@@ -119,11 +121,8 @@ export function breachesBeforeRepair(cluster: Description, after: AfterLoss): Br
   return lossConditions.flatMap((what) => {
     const breach = breaches[what];
     if (breach === undefined) return [];
-    return {
-      what,
-      ...breach,
-      status: after.isGuess && breach.status === 'failed' ? 'unknown' : breach.status,
-    };
+    const isGuess = after.isGuess && !(what === 'quorums' && after.quorums.needsEveryVoter);
+    return { what, ...breach, status: isGuess && breach.status === 'failed' ? 'unknown' : breach.status };
   });
 }
 

@@ -64,20 +64,6 @@ export function restsOnUnnamedZones(
   );
 }
 
-/**
- * Returns true if the stores' labels are unknown, and suitable labels would keep every quorum through the loss of any
- * one machine. That requires three replicas on three machines, and no store that is already down.
- */
-export function labelsMayPreventOutage({ standings, nodes, view }: Description): boolean {
-  const stores = nodes.filter(({ role }) => role === 'tikv');
-  return (
-    standings.storeLabels === 'unknown' &&
-    view.config.replication.maxReplicas >= 3 &&
-    new Set(stores.map(({ machine }) => machine)).size >= 3 &&
-    !stores.some(({ isDown }) => isDown)
-  );
-}
-
 /** Returns the word for the level of a domain: `rack` for `zone=z1/rack=r1`. */
 export function levelOfPath(path: string): string {
   return levelWord(path.replace(/=[^=]*$/, ''));

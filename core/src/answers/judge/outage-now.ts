@@ -19,7 +19,7 @@ import type { OutageNowResult } from '../../model/results/outcome';
 import { copysetsOf } from './copies/copyset-builder';
 import { Copysets } from './copies/copysets';
 import { areZonesGuessed, chancesInAnyZones } from './guessed-zones';
-import { expectedOutage, fewestPlacedVoters } from './outage';
+import { expectedOutage, fewestPlacedVoters, isOutageCertain } from './outage';
 import { isPartlyRebuilt, mostWithoutQuorum } from './outage-bound';
 
 /** An ongoing outage. `unavailable` is the fraction of Regions without a quorum, and `basis` says how it was obtained. */
@@ -122,7 +122,8 @@ function expectedShares(
     unreachableWithData.length <= spareMembers(fewestPlacedVoters(cluster))
   )
     return noOutage;
-  if (areZonesGuessed(cluster, unreachableWithData)) {
+  const isCertain = isOutageCertain(cluster, unreachableWithData);
+  if (!isCertain && areZonesGuessed(cluster, unreachableWithData)) {
     const voters = fewestPlacedVoters(cluster);
     const chances = chancesInAnyZones(tikv.length, unreachableWithData.length, voters);
     const share = sum(chances.slice(spareMembers(voters) + 1));
@@ -131,7 +132,7 @@ function expectedShares(
   const { unavailable, lost } = expectedOutage(cluster, unreachableWithData);
   const isAllOffline = unavailable > 1 - 1e-9;
   if (isAllOffline) return { unavailable: 1, lost, basis: 'expected' };
-  const basis = isPlacementUnknown(cluster) ? 'possible' : 'expected';
+  const basis = !isCertain && isPlacementUnknown(cluster) ? 'possible' : 'expected';
   const lostCounts = unreachable.map(({ store }) => store.regionCount);
   const liveCounts = tikv.flatMap(({ state, store }) => (state === 'Up' ? store.regionCount : []));
   if (unavailable === 0 || !hasCounts || !isPartlyRebuilt(lostCounts, liveCounts))

@@ -3,9 +3,11 @@
 import { remembered } from '../../base/collections/remembered';
 import { isDownState } from '../../input/cluster/shown';
 import type { Description } from '../../model/description/describe';
-import { membersAmong } from '../../model/description/failures/levels';
+import { type FailureDomain, membersAmong } from '../../model/description/failures/levels';
+import type { Node } from '../../model/description/nodes';
 import { withStores } from '../../model/description/with-stores';
 import type { ExpectedOutage } from '../../simulator/simulation/reweighting';
+import { certainOutage } from './certain-outage';
 import { refusedRulePart, whyNotComputable } from './computable';
 import { regionDamageOf } from './damage';
 import { survivalClasses } from './data-classes';
@@ -40,6 +42,16 @@ export function fewestPlacedVoters(cluster: Description): number {
   return Math.min(...modelsWithShares(cluster).map(([{ placed }]) => placed));
 }
 
+/** Returns the failed nodes as one unnamed failure domain. Its members are certain, so `possibleMembers` is empty. */
+function domainOf({ byRole }: SurvivalModel, failed: readonly Node[]): FailureDomain {
+  return { path: '', ...membersAmong(byRole, failed), possibleMembers: membersAmong(byRole, []) };
+}
+
+/** Returns true if some Regions have no quorum without the `failed` nodes, whatever the unknown labels are. */
+export function isOutageCertain(cluster: Description, failed: readonly Node[]): boolean {
+  return modelsWithShares(cluster).some(([model]) => certainOutage(model, [domainOf(model, failed)]));
+}
+
 /**
  * Returns the fractions of all Regions that are unavailable or lost when the `failed` nodes are down. Data classes that
  * `survive` cannot judge are not counted.
@@ -47,12 +59,7 @@ export function fewestPlacedVoters(cluster: Description): number {
 export const expectedOutage: ExpectedOutage = (cluster, failed) => {
   const outage = { unavailable: 0, lost: 0, degraded: 0, intact: 0 };
   for (const [model, share] of failed.length === 0 ? [] : modelsWithShares(cluster)) {
-    // Treat the failed nodes as one unnamed failure domain. Its members are certain, so `possibleMembers` is empty.
-    const domain = {
-      path: '',
-      ...membersAmong(model.byRole, failed),
-      possibleMembers: membersAmong(model.byRole, []),
-    };
+    const domain = domainOf(model, failed);
     // With a sample, `regionDamageOf` averages the damage over equivalent failures. Only this failure is passed, so
     // nothing is averaged.
     const equivalentFailures = [[domain]];

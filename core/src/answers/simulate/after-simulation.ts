@@ -133,7 +133,8 @@ function withMeasuredOutage(quorums: Quorums, offline: number, isOutdated: boole
   if (isInDoubt && !isOutdated) return quorums;
   // `unwritable` includes the Regions that the judge takes to be offline.
   const unwritable = quorums.unwritable > quorums.offline ? quorums.unwritable : 0;
-  return { onlyIf: quorums.onlyIf, offline, lost: 0, unwritable, maxOffline: offline };
+  const { onlyIf, needsEveryVoter = false } = quorums;
+  return { onlyIf, needsEveryVoter, offline, lost: 0, unwritable, maxOffline: offline };
 }
 
 function isDiskSpace({ resource }: Pick<Overload, 'resource'>): boolean {

@@ -45,6 +45,7 @@ const messages = {
   survives: tr('Survives the loss of {failure}'),
   fails: { ...tr('If {failure} fails, {why}'), short: tr('One failure can stop the service') },
   cannotTell: tr('Cannot tell: {why}'),
+  unknownQuorums: tr('Cannot tell whether all Regions keep a quorum'),
   repairs: tr('Nothing blocks the repair'),
 };
 
@@ -82,16 +83,22 @@ export function whyOutcome(
     afterLoss !== undefined &&
     stuck > 0 &&
     overall?.blockedBy.every(({ reason }) => waitingReasons.includes(reason)) === true;
-  const breachHeadlines = ({ status, why }: Breach) => [
+  const breachHeadlines = ({ what, status, why }: Breach) => [
     message(status === 'failed' ? messages.fails : messages.cannotTell, { failure, why }),
+    ...(what === 'quorums' && status === 'unknown' ? [message(messages.unknownQuorums)] : []),
   ];
   const lossConditions =
     afterLoss &&
     lossChecks(cluster, [
       { after: afterLoss, survives: [message(messages.survives, { failure })], breaks: breachHeadlines },
     ]);
-  // Regions that were generated in guessed zones prove nothing.
-  if (outage?.lacksZones) return verdictOf(lossConditions ?? [], [message(messages.unknown)]);
+  // Regions that were generated in guessed zones, or without the real labels, prove nothing.
+  const isOutageInDoubt =
+    noQuorumShare > 0 &&
+    overall?.regions.source === 'made' &&
+    lossConditions?.some(({ what, trouble }) => what === 'quorums' && trouble?.status === 'unknown');
+  if (outage?.lacksZones || isOutageInDoubt)
+    return verdictOf(lossConditions ?? [], [message(messages.unknown)]);
   const pdLossTrouble = lossConditions?.find(({ what }) => what === 'pd')?.trouble;
   // `openIsolation` has entries if labels are missing, so that it is unknown whether `isolation-level` allows a repair.
   const dependsOnUnknownLocations = service.pd === 'unknown' || cluster.openIsolation.length > 0;
