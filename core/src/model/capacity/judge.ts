@@ -22,7 +22,7 @@ import { singleFailures } from './failures';
 import { type Fleet, type Group, nodeCount, storesMatching } from './fleet';
 import { leastNodes } from './least-nodes';
 import { displacesVoters } from './losses/displaced-voters';
-import { repairWayOf } from './losses/repair-way';
+import { repairableData, repairWayOf } from './losses/repair-way';
 import { maxSkewOf, placedCopies, proportionalCopies } from './placed-copies';
 import { sampledCopies } from './sampled-copies';
 import { type Share, type Situation, situationOf } from './shares';
@@ -186,31 +186,34 @@ function usageReader(
     const placed = placedSituation(fleet, serving, situation, demand, diskLoads);
     return usagesIn(placed, diskLoads).map((usage) => ({ failure, isFirstTarget: true, ...usage }));
   };
+  const after = ({
+    domain: failure,
+    survivors,
+    situation,
+  }: ReturnType<typeof afterFailures>[number]): Shortfall[] => {
+    // In `situation`, the repair uses all free space. PD does that only after it has filled its first targets.
+    const usages = usagesIn(situation(way), failureLoads).map((usage) => ({ failure, ...usage }));
+    if (way === 'in-place') return [...usages, ...firstTargets(survivors, situation(way), failure)];
+    const onDisks = way === 'anywhere' ? usagesIn(situation(way), diskLoads) : [];
+    return [
+      ...onDisks.map((usage) => ({ failure, ...usage })),
+      ...usages.filter(({ resource }) => resource !== 'disk-space'),
+    ];
+  };
+  const withoutTikvRepair: typeof after = (failure) =>
+    after(failure).filter(({ component, resource }) => component !== 'tikv' || resource !== 'disk-space');
   return {
     allUp: (): Shortfall[] => [
       ...usagesIn(situationAllUp(fleet), loads).map((usage) => ({ failure: undefined, ...usage })),
       ...(judgesBalance(fleet, way) ? firstTargets(coarsenedFleet(fleet).groups, situationAllUp(fleet)) : []),
     ],
-    after: ({
-      domain: failure,
-      survivors,
-      situation,
-    }: ReturnType<typeof afterFailures>[number]): Shortfall[] => {
-      // In `situation`, the repair uses all free space. PD does that only after it has filled its first targets.
-      const usages = usagesIn(situation(way), failureLoads).map((usage) => ({ failure, ...usage }));
-      if (way === 'in-place') return [...usages, ...firstTargets(survivors, situation(way), failure)];
-      const onDisks = way === 'anywhere' ? usagesIn(situation(way), diskLoads) : [];
-      return [
-        ...onDisks.map((usage) => ({ failure, ...usage })),
-        ...usages.filter(({ resource }) => resource !== 'disk-space'),
-      ];
-    },
+    after: repairableData(fleet.rules) === 'none' ? withoutTikvRepair : after,
   };
 }
 
 /** PD fills small disks first, and the headroom limits each disk before a loss. With `in-place`, the repairs cover that. */
-function judgesBalance({ tolerance }: Fleet, way: RepairWay): boolean {
-  return way === 'anywhere' && tolerance.unit !== 'nothing';
+function judgesBalance({ tolerance, rules }: Fleet, way: RepairWay): boolean {
+  return way === 'anywhere' && tolerance.unit !== 'nothing' && repairableData(rules) !== 'none';
 }
 
 /** Returns the disk use that PD's placement gives with all nodes up. */
@@ -268,6 +271,13 @@ export function repairSituations(fleet: Fleet, demand: Demand, outlook: Outlook)
     ({ survivors, situation }) =>
       way === 'anywhere' ? [withLogs(situation(way))] : [situation(way), placed(survivors, situation(way))],
   );
+  if (repairableData(fleet.rules) === 'none')
+    return repaired.map((one) =>
+      one.map(({ group, shares }) => ({
+        group,
+        shares: shares.filter(({ component }) => component !== 'tikv'),
+      })),
+    );
   return repaired.length > 0 && judgesBalance(fleet, way)
     ? [...repaired, placed(groups, situationAllUp(fleet))]
     : repaired;

@@ -7,7 +7,7 @@ import { cached } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import { countTolerance } from '../../engines/placement/settle/follow-counts';
-import { outOfService } from '../description/absent-nodes';
+import { absentNodes, outOfService } from '../description/absent-nodes';
 import type { Description } from '../description/describe';
 import type { Node } from '../description/nodes';
 import { storeDisks } from '../description/store-disks';
@@ -19,6 +19,7 @@ import { imbalance, writableShare } from './disk-fill';
 import { diskOf, foreignBytesOf, groupsWith } from './fleet';
 import { endsInAnyOrder } from './losses/any-order';
 import { type Overflow, overflowOf } from './losses/overflow';
+import { repairableData } from './losses/repair-way';
 import { fleetWithOtherBytes } from './other-bytes';
 import { crowdedCopies, placedCopies } from './placed-copies';
 import { sampledCopies, staysBelowInAnySample } from './sampled-copies';
@@ -97,10 +98,12 @@ function roomWith(
   // A group is a set of equal machines, so the formulas compute only one machine of each group. A `StoreOfGroup` is a
   // store on that machine. Its `process` has an `index`, which selects the same store on each of `group.machines`.
   const { groups, rules } = fleetWithOtherBytes(cluster);
-  const absent = new Set(outOfService(cluster));
+  // The replicas of a lost store stay where they are if PD cannot rebuild them. A store that is emptied still serves.
+  const isRebuilt = component !== 'tikv' || repairableData(rules) !== 'none';
+  const moved = isRebuilt ? new Set([...lost, ...outOfService(cluster)]) : absentNodes(cluster).leaving;
   const remainingGroups = groupsWith(
     groups,
-    stores.flatMap(({ node }) => (lost.has(node) || absent.has(node) ? [] : node)),
+    stores.flatMap(({ node }) => (moved.has(node) ? [] : node)),
   );
   const scoreInputs = { copyBytes, lowSpaceRatio };
   // On a small disk, or with a raised reserve, TiKV may refuse writes before PD stops the repair.
@@ -129,7 +132,7 @@ function roomWith(
   const fillOf = (placedStore: StoreWithCopies) => {
     const { group, process: store } = placedStore;
     const sharing = storeDisks(cluster).get(group.machines[0]?.[store.index]?.id ?? '')?.sharedBy ?? [];
-    const goneStores = sharing.filter((node) => lost.has(node) || absent.has(node));
+    const goneStores = sharing.filter((node) => moved.has(node));
     const bytesOfGoneStores = sum(
       goneStores.map((node) => bytesOn(placedStore, heldBeforeByNode.get(node) ?? 0)),
     );

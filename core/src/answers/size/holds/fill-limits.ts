@@ -17,7 +17,7 @@ import { diskOf, foreignBytesOf } from '../../../model/capacity/fleet';
 import { fleetInService } from '../../../model/capacity/in-service';
 import { replicasOn } from '../../../model/capacity/limit/tikv-disks';
 import { overflowOf } from '../../../model/capacity/losses/overflow';
-import { stopsWritesFirst } from '../../../model/capacity/losses/repair-way';
+import { repairableData, stopsWritesFirst } from '../../../model/capacity/losses/repair-way';
 import type { Description } from '../../../model/description/describe';
 import { levelName } from '../../../model/results/names';
 import type { FillLimits } from '../../../model/results/size/fill-limits';
@@ -46,6 +46,7 @@ const effects = {
   ),
   closer: tr('PD also uses other {level}s. Until you replace the {lost}, the replicas are closer together.'),
   fills: tr('PD rebuilds all its replicas, but fills some disks to their limit.'),
+  some: tr('PD rebuilds its replicas in the Regions that keep a quorum.'),
   noRoom: tr('PD has no room to rebuild all of it.'),
   noHeadroom: tr('A repair uses up the headroom that the plan file asks for.'),
   noWrites: tr('The repair fills a disk until TiKV refuses writes.'),
@@ -123,7 +124,8 @@ export function mysqlSentence({ demand }: Description, { usedBytes, allUp, found
 
 function repairEffect(cluster: Description, room: Room, inPlace: Room, anywhere: Room | undefined): Message {
   const level = anywhere && overflowingLevel(cluster, inPlace, anywhere.usedBytes);
-  if (level === undefined) return message(room === inPlace ? effects.all : effects.fills);
+  const all = repairableData(fleetInService(cluster).rules) === 'all' ? effects.all : effects.some;
+  if (level === undefined) return message(room === inPlace ? all : effects.fills);
   const args = { level: levelName(level), lost: lostLevel(cluster, inPlace) };
   if (room === inPlace) return message(effects.within, args);
   return message(cluster.demand.subject.replicas <= 3 ? effects.offline : effects.closer, args);

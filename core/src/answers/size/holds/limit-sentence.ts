@@ -6,7 +6,9 @@ import { type Message, message, tr } from '../../../base/messages/message';
 import { abbreviatedList } from '../../../base/messages/name-lists';
 import { printHardwareBytes } from '../../../base/units/print';
 import { isAssumedDomain } from '../../../model/capacity/assumed-domains';
+import { fleetInService } from '../../../model/capacity/in-service';
 import type { Disks } from '../../../model/capacity/limit/tikv-disks';
+import { repairableData } from '../../../model/capacity/losses/repair-way';
 import type { Description } from '../../../model/description/describe';
 import { levelName, partLevel, partName } from '../../../model/results/names';
 import { namesOf } from './arithmetic';
@@ -18,6 +20,9 @@ const messages = {
     'Each store has a replica of all data, so no store can rebuild another, and no room is kept for that.',
   ),
   even: tr('All disks fill evenly up to their limit, and no room is kept for a repair.'),
+  noQuorum: tr(
+    'With fewer than three replicas, PD cannot rebuild a lost store, so no room is kept for that.',
+  ),
   others: tr('If one {lost} is lost, the other {count} TiKV must have room to rebuild its replicas.'),
   own: tr('If one {lost} is lost, its replicas are rebuilt within its {level}, on {count} TiKV.'),
   machine: tr('If one store is lost, its replicas are rebuilt on the same machine, on {count} TiKV.'),
@@ -48,6 +53,7 @@ export function limitSentence(cluster: Description, room: Room): Message {
   if (found.leavesRoomUnused) return message(messages.unused, args);
   if (fullest.length === serving.length) {
     if (!isAllUp) return message(messages.others, args);
+    if (repairableData(fleetInService(cluster).rules) === 'none') return message(messages.noQuorum);
     return message(countOf(allUp) <= cluster.demand.subject.copies ? messages.whole : messages.even);
   }
   // The group of the machine that has lost a store is the only one with a single machine and a missing process.

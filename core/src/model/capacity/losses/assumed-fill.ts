@@ -12,6 +12,7 @@ import { coarsenedFleet } from '../coarsen';
 import { singleFailures } from '../failures';
 import { diskPoolOf, fleetFor } from '../fleet';
 import { proportionalCopies } from '../placed-copies';
+import { repairableData } from './repair-way';
 
 /** The share of the limit that is assumed to be used. The rest allows for PD's uneven placement. */
 const shareOfLimit = 0.95;
@@ -50,7 +51,8 @@ export const inPlaceLimit = remembered((cluster: Description): number => {
   const fleet = coarsenedFleet(fleetFor(cluster, { unit: 'machine', keys: zoneKeysOf(cluster) }));
   const usableShare = physicalSheetOf(demand).value('usable_share')?.mid ?? 1;
   let mostBytes = Number.POSITIVE_INFINITY;
-  for (const groups of [fleet.groups, ...singleFailures(fleet).map(({ survivors }) => survivors)])
+  const repaired = repairableData(fleet.rules) === 'none' ? [] : singleFailures(fleet);
+  for (const groups of [fleet.groups, ...repaired.map(({ survivors }) => survivors)])
     for (const { group, process: store, held } of proportionalCopies(groups, fleet.rules)) {
       if (store.component !== 'tikv' || held === 0) continue;
       const diskBytes = diskPoolOf(group, store)?.capacity ?? assumedDiskBytes;

@@ -1,6 +1,9 @@
 /** Decides which room for a repair counts in a cluster. The counts of nodes and the marks of losses both ask here. */
 
+import { groupBy } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
+import { sum } from '../../../base/collections/sum';
+import { spareMembers } from '../../../base/facts/majority';
 import { atLeast } from '../../../base/facts/versions';
 import type { Cluster } from '../../../input/cluster/cluster';
 import { type RepairWay, wantedRepairWay } from '../../../input/formats/plan/plan';
@@ -9,6 +12,7 @@ import { instancesOf } from '../../sizing/components';
 import { diskBytesReader } from '../../sizing/disk-parts';
 import { reserveBytesOn } from '../../sizing/reserve';
 import type { Subject } from '../../sizing/subject';
+import type { CopyRule } from '../copy-rules';
 import { isBeyond } from '../usage';
 
 /** Returns the way that is judged for `wanted`. It is `in-place` instead of `anywhere` if no repair may fill a disk. */
@@ -17,6 +21,23 @@ export function repairWayOf({ cluster, plan }: Subject, wanted = wantedRepairWay
     ? 'in-place'
     : wanted;
 }
+
+/**
+ * Returns for how much of the data PD can rebuild the replicas of a lost TiKV store. A Region with one or two voters loses
+ * its quorum with any of them, and only a leader with a quorum can add a replica (TiDB documentation, TiDB Scheduling). A
+ * lost learner is rebuilt. With `none`, no room is kept for a lost TiKV, but a store that is emptied still needs it.
+ */
+export const repairableData = remembered((rules: readonly CopyRule[]): 'all' | 'some' | 'none' => {
+  const onTikv = rules.filter(({ component }) => component === 'tikv');
+  const classes = [...groupBy(onTikv, ({ dataClass }) => dataClass).values()].map((ofClass) =>
+    ofClass.flatMap(({ merged }) => merged),
+  );
+  const keepQuorum = classes.map(
+    (ofClass) => spareMembers(sum(ofClass.map(({ role, count }) => (role === 'learner' ? 0 : count)))) > 0,
+  );
+  if (keepQuorum.every(Boolean)) return 'all';
+  return keepQuorum.some(Boolean) || classes.flat().some(({ role }) => role === 'learner') ? 'some' : 'none';
+});
 
 /** Returns true if some TiKV refuses writes before PD stops filling its disk. By default, that is so up to 25 GiB. */
 export const stopsWritesFirst = remembered((cluster: Cluster): boolean =>
