@@ -97,6 +97,8 @@ describe('a named file beside a healthy manifest', () => {
       if (expected === 'refused')
         assert.ok(JSON.stringify(survive(files, { require: 'zone' })).includes(path));
       else assert.equal(usesOf(files)[path], 'other');
+      if (path.startsWith('pods'))
+        assert.match(JSON.stringify(survive(files, { require: 'zone' })), /kubectl get pods -o wide/);
       const checked = check(files);
       assert.ok(checked.ok && checked.result.summary.errors === 0);
     });

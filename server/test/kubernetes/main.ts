@@ -11,6 +11,7 @@ import { Tally } from '../../../tools/ci/tally';
 import { isExhaustive, partOf } from '../../../tools/mocha/runs';
 import { ApiServer } from './api-server';
 import { checks } from './checks';
+import { listCheck } from './lists';
 import { schedulerChecks } from './scheduler';
 
 async function main(): Promise<void> {
@@ -38,7 +39,7 @@ async function main(): Promise<void> {
     await server.run('kubectl wait crd --all --for=condition=Established --timeout=60s');
     const tally = new Tally('kubernetes');
     const pattern = process.argv[2];
-    const all = [...checks(server), ...(isExhaustive ? schedulerChecks(server) : [])];
+    const all = [...checks(server), listCheck(server), ...(isExhaustive ? schedulerChecks(server) : [])];
     const chosen =
       pattern === undefined
         ? partOf(all, 4, { keeps: ([name]) => name.includes('secret') })

@@ -24,6 +24,7 @@ import type { InputFile } from '../../workspace/files';
 import { kubectlOutputOf } from '../../workspace/kubectl/output';
 import { resolvePath } from '../../workspace/paths';
 import { planPath } from '../../workspace/plans';
+import { withSaveAdvice } from '../../workspace/record/kubectl-lists';
 import { analyseFile } from '../../workspace/workspace';
 import { askBesideTopology, pastedDumpPath, pastedOf } from './beside-topology';
 import { linkFiles } from './link-files';
@@ -199,7 +200,8 @@ function besideTopology<T extends object>(
     ? undefined
     : outputs.find(({ file, parts }) => parts.length === 0 && kubectlOutputOf(file) === undefined);
   const refusal = truncated && importFiles([truncated.file], options);
-  if (refusal?.ok === false) return refusal;
+  if (truncated && refusal?.ok === false)
+    return { ok: false, problem: withSaveAdvice(refusal.problem, truncated.file.path, truncated.file.text) };
   const answer = askBesideTopology(files, outputs, options, command);
   const gaps = (options.isWhy ? gapsBesideTopology(outputs) : []).map((gap) => render(gap, options.language));
   if (!answer.ok || gaps.length === 0) return answer;

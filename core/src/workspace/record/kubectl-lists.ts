@@ -2,7 +2,7 @@
 
 import { type Message, message, tr } from '../../base/messages/message';
 import { abbreviatedList } from '../../base/messages/name-lists';
-import { listOf } from '../../base/messages/punctuation';
+import { listOf, paragraph } from '../../base/messages/punctuation';
 import { absentStores, shownStateOf } from '../../input/cluster/as-running';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { KubectlSources } from '../../input/cluster/kubectl-sources';
@@ -58,15 +58,24 @@ const commands = { pods: '`kubectl get pods -o wide -n NAMESPACE`', nodes: '`kub
 
 /** Returns the kind of list that the name of a file suggests. */
 function kindByName(path: string) {
-  const kinds = (['pods', 'nodes'] as const).filter((kind) => nameOf(path).includes(kind.slice(0, -1)));
+  const kinds = (['pods', 'nodes'] as const).filter((kind) =>
+    new RegExp(`(?<![a-z])${kind}?(?![a-z])`).test(nameOf(path)),
+  );
   return kinds.length === 1 ? kinds[0] : undefined;
 }
 
 /** Returns a sentence with the command that saves a list properly. */
-export function saveAdvice(path: string): Message {
+function saveAdvice(path: string): Message {
   const kind = kindByName(path);
   const both = message(messages.either, { one: commands.nodes, other: commands.pods });
   return message(messages.save, { commands: kind ? commands[kind] : both });
+}
+
+/** Adds that command to the reason for an unread file, if its name or its rows suggest that kubectl wrote it. */
+export function withSaveAdvice(reason: Message, path: string, text: string): Message {
+  const isFromKubectl =
+    kindByName(path) || /^(?:pod|node)\/|\s(?:Running|NotReady|Ready)\s/m.test(text.slice(0, 4096));
+  return isFromKubectl ? paragraph([reason, saveAdvice(path)]) : reason;
 }
 
 /** Returns the entries of the files that concern a cluster. Files without an entry are simply used. */

@@ -11,13 +11,13 @@ import { faultIn } from '../../input/import/terminal/remains';
 import { isKustomization } from '../overlays';
 import type { AnalysedFile } from '../workspace';
 import { type FileEntry, notUnderstood } from './entry';
-import { saveAdvice } from './kubectl-lists';
+import { withSaveAdvice } from './kubectl-lists';
 
 const messages = {
   empty: tr(
     '{path} is empty. The command that wrote it may have failed. Run that again, or leave the file out.',
   ),
-  failed: tr('{path} cannot be used. {reason} {advice}'),
+  failed: tr('{path} cannot be used. {reason}'),
   syntax: tr(
     '{path} cannot be read: it breaks off or is not valid in line {line}. Save it again, or leave it out.',
   ),
@@ -45,15 +45,13 @@ export function unknownFile({ path, parsed: given }: AnalysedFile): FileEntry {
   const { text, documents, problems } = parsed;
   const other = { path, use: 'other' } as const;
   const refused = (...args: Parameters<typeof message>) =>
-    notUnderstood(path, message(...args), { refuses: 'all' });
+    notUnderstood(path, withSaveAdvice(message(...args), path, text), { refuses: 'all' });
   if (isKustomization(path)) return other;
   // A manifest whose lines are all commented out is no failed export.
   if (isEmptyYaml(text)) return text.includes('#') ? other : refused(messages.empty, { path });
   const head = linesOf(text.slice(0, headLength)).slice(0, 3);
-  const reason = kubectlErrorIn(head);
-  if (reason !== undefined) return refused(messages.failed, { path, reason, advice: saveAdvice(path) });
-  const fault = /\.sql$/i.test(path) && faultIn(head, false);
-  if (fault) return refused(messages.failed, { path, reason: fault, advice: '' });
+  const reason = kubectlErrorIn(head) ?? (/\.sql$/i.test(path) ? faultIn(head, false) : undefined);
+  if (reason !== undefined) return refused(messages.failed, { path, reason });
   if (otherNames.test(path)) return other;
   const isData = /\.(?:ya?ml|json)$/i.test(path);
   const isObject = /^[\s{]*["']?kind["']?\s*:/m.test(text);
@@ -73,5 +71,7 @@ export function unknownFile({ path, parsed: given }: AnalysedFile): FileEntry {
   const hasState = namesPod && /\b(?:phase|allocatable)"?:|\bSTATUS\b/.test(text);
   return error === undefined && isValid && !hasState && roots.length > 0
     ? other
-    : notUnderstood(path, message(messages.unknown, { path }), { refuses: 'require' });
+    : notUnderstood(path, withSaveAdvice(message(messages.unknown, { path }), path, text), {
+        refuses: 'require',
+      });
 }
