@@ -24,7 +24,6 @@ import { filesOf, pairs, runningFilesOf } from '../../core/test/answers/change/d
 import { groups, moves, tidbCluster, zone } from '../../core/test/answers/change/moved-pods';
 import { inputFiles, rule, runbookOf } from '../../core/test/answers/change/written';
 import { describedIn, edited } from '../../core/test/generate/reshape/clusters';
-import { collectText } from '../../server/src/cli/output/collect-text';
 
 const language = 'en';
 
@@ -136,7 +135,7 @@ describe('shellcheck', function () {
 
   it('passes the script of collect', () => {
     const answers = [[], ...clusters].map((files) => collect(files, { language, folder: 'my state' }));
-    assertClean(answers.flatMap((answer) => (answer.ok ? collectText(answer.result, language) : [])));
+    assertClean(answers.flatMap((answer) => (answer.ok ? answer.result.script : [])));
   });
 
   it('passes the next steps of simulate and why', () => {

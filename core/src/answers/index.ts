@@ -4,7 +4,6 @@
  */
 
 export { abbreviatedList } from '../base/messages/name-lists';
-export { shellWord } from './actions/shell';
 export { type Phrase, phrasesOf } from './change/difference/phrases';
 export { isAboutAbsentNodes } from './judge/outage-first';
 export { judgingObjectives, type NamedObjectiveJudgement } from './objectives/objectives';

@@ -4,8 +4,8 @@
  */
 
 import { dumpCommands } from '../answers/diagnosis/advice/collect';
+import { collectScript, standaloneDump } from '../answers/diagnosis/advice/collect-script';
 import { type CommandTarget, commandTargetOf } from '../answers/diagnosis/advice/command-target';
-import { translate } from '../base/messages/message';
 import type { Result } from '../base/result';
 import { describeCluster } from '../model/description/describe';
 import type { CollectResult } from '../model/results/collect-result';
@@ -28,24 +28,27 @@ export function collect(files: readonly InputFile[], options: CollectOptions): R
   if (!opened.ok) return opened;
   const { cluster, plan } = opened.result;
   const target = commandTargetOf(describeCluster(cluster, plan), []);
-  return { ok: true, result: { ...resultFor(target, options), cluster: cluster.name, path: cluster.path } };
+  return {
+    ok: true,
+    result: { ...resultFor(target, options, cluster.name), cluster: cluster.name, path: cluster.path },
+  };
 }
 
 function resultFor(
   target: CommandTarget,
   { folder, language, clusterVersion, clusterName }: CollectOptions,
+  name?: string,
 ): CollectResult {
   const targetWithOptions = {
     ...target,
     version: clusterVersion ?? target.version,
     cluster: target.cluster || (clusterName ?? ''),
   };
+  const dumps = dumpCommands(targetWithOptions);
   return {
     schema: 'regionwise/collect/1',
     folder,
-    dumps: dumpCommands(targetWithOptions, folder).map(({ about, ...dump }) => ({
-      ...dump,
-      about: translate(about, language),
-    })),
+    dumps: dumps.map((dump) => standaloneDump(dump, folder, language)),
+    script: collectScript(dumps, name, folder, language),
   };
 }

@@ -48,15 +48,14 @@ describe('the commands that dump a running cluster', () => {
       const options = { language: 'en', folder: 'state' } as const;
       const answer = collect(files, clusterVersion === undefined ? options : { ...options, clusterVersion });
       assert.ok(answer.ok);
-      const commands = new Map(answer.result.dumps.map(({ file, command }) => [file, command]));
-      const isOld = clusterVersion === 'v4.0.9';
-      assert.equal(
-        commands.get('store.json'),
-        `${stores}${isOld ? '' : ' --state Up,Offline,Tombstone'} </dev/null > state/store.json`,
+      const commands = new Map(
+        answer.result.dumps.map(({ file, command }) => [file, /; save \S+ \w+ (.*); }$/.exec(command)?.[1]]),
       );
-      assert.equal(commands.get('rules.json'), `${rules} </dev/null > state/rules.json`);
+      const isOld = clusterVersion === 'v4.0.9';
+      assert.equal(commands.get('store.json'), `${stores}${isOld ? '' : ' --state Up,Offline,Tombstone'}`);
+      assert.equal(commands.get('rules.json'), rules);
       // Only a table of Pods is free of their environment.
-      assert.equal(/ pods -o wide --show-labels </.test(commands.get('pods.txt') ?? ''), text === manifest);
+      assert.equal(/ pods -o wide --show-labels\b/.test(commands.get('pods.txt') ?? ''), text === manifest);
       for (const file of ['pods.txt', 'nodes.json']) assert.equal(commands.delete(file), text === manifest);
       // Each is read under its name, and none is missing.
       assert.deepEqual(

@@ -41,7 +41,7 @@ describe('regionwise collect', () => {
   for (const reply of partOf(['Failed to get store: connection refused', '[503] no leader'], 2)) {
     it(`fails on "${reply}"`, () => {
       const { code, err } = run('sh', reply);
-      assert.deepEqual([code, err], [1, `${reply}\n`]);
+      assert.deepEqual([code, err.split('\n', 1)], [1, [reply]]);
     });
   }
 

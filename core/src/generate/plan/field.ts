@@ -3,7 +3,14 @@
  * fields. An answer is converted to entries: plan keys with their values. An empty value removes the key.
  */
 
-import { type Language, type Message, type Template, translate } from '../../base/messages/message';
+import {
+  type Language,
+  type Message,
+  render,
+  type Template,
+  translate,
+  type Wording,
+} from '../../base/messages/message';
 import { copyInFlow } from '../../base/text/edit/copy-yaml';
 import { asScalar } from '../../base/text/tree/walk';
 import { planNodeAt } from '../../input/formats/plan/entries';
@@ -22,7 +29,7 @@ interface Appearance<Text> {
   /** An SQL query with which the user can look up the value. */
   readonly sql?: string | undefined;
   /** The shell commands that measure the value from a sample of rows. */
-  readonly commands?: readonly string[] | undefined;
+  readonly commands?: readonly (Text extends string ? string : Wording)[] | undefined;
   /** True if the field is shown in the same row as the previous field. */
   readonly isJoined?: boolean;
   /** True if the field is hidden until the user expands *More*. */
@@ -50,13 +57,8 @@ export function toField(
   language: Language,
 ): AnswerField {
   const { step: _, steps: __, ...question } = toQuestion(definition, [], problem, language);
-  const {
-    kind = definition.choices.length > 0 ? 'choice' : 'text',
-    example,
-    after,
-    sql,
-    commands,
-  } = definition;
+  const { kind = definition.choices.length > 0 ? 'choice' : 'text', example, after, sql } = definition;
+  const commands = definition.commands?.map((command) => render(command, language));
   const { isJoined = false, isRare = false, isFixed = false } = definition;
   const translatedAfter = after && { after: translate(after, language) };
   return { ...question, ...translatedAfter, kind, example, sql, commands, isJoined, isRare, isFixed };

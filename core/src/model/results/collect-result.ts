@@ -9,9 +9,14 @@ export interface CollectResult {
   readonly path?: string;
   /** The folder for the dumps. */
   readonly folder: string;
+  /** The POSIX shell script that saves all dumps, which is the command's text output. */
+  readonly script: string;
   readonly dumps: readonly {
     readonly file: string;
-    /** The shell command that fetches the dump. `${NAME}` is a placeholder for a value that no file gives. */
+    /**
+     * The shell command that saves the dump. It fails and keeps the old file unless the new output is whole.
+     * `${NAME}` is a placeholder for a value that no file gives.
+     */
     readonly command: string;
     /** A command that fails if the file holds an error instead of the dump. */
     readonly check: string;

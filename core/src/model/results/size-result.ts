@@ -244,7 +244,7 @@ export interface Measurement {
   readonly estimated?: Words;
   readonly sentence: Words;
   /** The shell commands that measure it from a sample of rows, if the data is in MySQL. */
-  readonly commands?: readonly string[];
+  readonly commands?: readonly Words[];
 }
 
 /** The use of a resource with all nodes up. */

@@ -5,7 +5,6 @@ import { type Call, type Command, isRefusal, type Refusal, refuse } from '../com
 import { type ExitCode, exitCode } from '../exit';
 import { readInput } from '../files/read';
 import { clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag } from '../flags';
-import { collectText } from '../output/collect-text';
 import { setFlag } from '../workload-flags';
 
 const defaultFolder = 'state';
@@ -66,8 +65,6 @@ async function run({ paths, flags, language, terminal }: Call): Promise<ExitCode
   const answer = withSetKeys(input.files, options, (files) => collectFrom(files, options));
   if (!answer.ok) return refuse(answer.problem);
   const asJson = flags.text('format') === 'json';
-  terminal.out(
-    asJson ? `${JSON.stringify(answer.result, undefined, 2)}\n` : collectText(answer.result, language),
-  );
+  terminal.out(asJson ? `${JSON.stringify(answer.result, undefined, 2)}\n` : answer.result.script);
   return exitCode.clean;
 }

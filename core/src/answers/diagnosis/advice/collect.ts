@@ -5,16 +5,15 @@ import { message, type Template, tr } from '../../../base/messages/message';
 import { balancers } from '../../../input/formats/pd/kind';
 import { kubectl } from '../../actions/kubectl';
 import { pdCtlOf } from '../../actions/pd-ctl';
-import { shellWord } from '../../actions/shell';
+import { type OutputCheck, type SavedOutput, saveInOneCommand } from '../../actions/save-output';
 import type { CommandTarget } from './command-target';
 
 /** A read-only command that dumps part of the state of a running cluster. */
-export interface DumpCommand {
+export interface DumpCommand extends Omit<SavedOutput, 'path'> {
   /** The name of the output file, without its folder. */
   readonly file: string;
-  readonly command: string;
-  /** A command that fails if the file contains an error. It is needed because pd-ctl exits with 0 even then. */
-  readonly check: string;
+  /** True if a run succeeds without this file. */
+  readonly isOptional?: boolean;
   /** A description of the dump's contents. */
   readonly about: Template;
 }
@@ -38,26 +37,14 @@ const descriptions = {
 };
 
 /** Returns the dump commands in the order to run them. The Regions come last, because they take longest. */
-export function dumpCommands(target: CommandTarget, folder: string): readonly DumpCommand[] {
+export function dumpCommands(target: CommandTarget): readonly DumpCommand[] {
   const pdCtl = pdCtlOf(target);
-  // A reply that is not a JSON object or list counts as an error, unless it matches one of `harmlessReplies`.
-  const dump = (
-    file: string,
-    command: string,
-    about: Template,
-    ...harmlessReplies: string[]
-  ): DumpCommand => {
-    const path = shellWord(`${folder}/${file}`);
-    const expected = shellWord([jsonLine, ...harmlessReplies].join('|'));
-    return {
-      file,
-      // The input comes from /dev/null, because pd-ctl reads piped input as more arguments, and would consume the
-      // rest of a piped script.
-      command: `${pdCtl(command)} </dev/null > ${path}`,
-      check: `head -c 999 ${path} | grep -Eq ${expected} || { cat ${path} >&2; false; }`,
-      about,
-    };
-  };
+  const dump = (file: string, command: string, about: Template, check: OutputCheck = 'is_json') => ({
+    file,
+    command: pdCtl(command),
+    check,
+    about,
+  });
   // Rule bundles, `--state` and `--status` came with v5.0 (tools/pd-ctl/pdctl/command of tikv/pd). An unknown version
   // counts as recent.
   const isRecent = target.version === '' || atLeast(target.version, 'v5.0.0');
@@ -65,30 +52,48 @@ export function dumpCommands(target: CommandTarget, folder: string): readonly Du
   const rulesCommand = `config placement-rules ${isRecent ? 'rule-bundle load --out=' : 'show'}`;
   return [
     // These come first, because they work while PD is down.
-    ...(target.platform === 'kubernetes' ? kubectlCommands(target, folder) : []),
+    ...(target.platform === 'kubernetes' ? kubectlCommands(target) : []),
     dump('store.json', isRecent ? 'store --state Up,Offline,Tombstone' : 'store', descriptions.store),
     dump('config.json', 'config show all', descriptions.config),
     dump('members.json', 'member', descriptions.members),
     dump('health.json', 'health', descriptions.health),
-    dump('rules.json', rulesCommand, descriptions.rules, 'feature is disabled'),
-    dump('scheduler-show.json', 'scheduler show', descriptions.schedulers, '^null'),
+    dump('rules.json', rulesCommand, descriptions.rules, 'is_json_or_off'),
+    dump('scheduler-show.json', 'scheduler show', descriptions.schedulers, 'is_json_or_null'),
     ...(isRecent
       ? [
-          dump('paused-schedulers.json', 'scheduler show --status paused', descriptions.paused, '^null'),
-          dump('evict-leader.json', 'scheduler config evict-leader-scheduler', descriptions.evict, '^.404'),
-          dump('grant-leader.json', 'scheduler config grant-leader-scheduler', descriptions.grant, '^.404'),
+          dump(
+            'paused-schedulers.json',
+            'scheduler show --status paused',
+            descriptions.paused,
+            'is_json_or_null',
+          ),
+          dump(
+            'evict-leader.json',
+            'scheduler config evict-leader-scheduler',
+            descriptions.evict,
+            'is_json_or_404',
+          ),
+          dump(
+            'grant-leader.json',
+            'scheduler config grant-leader-scheduler',
+            descriptions.grant,
+            'is_json_or_404',
+          ),
         ]
       : []),
-    // Any reply is accepted, because PD answers with an error if it has no report.
-    ...(canDescribe ? balancers : []).map((type) =>
-      dump(`describe-${type}.json`, `scheduler describe ${type}-scheduler`, descriptions.balancer, '.'),
-    ),
+    // These are optional, because the version may be unknown, and an old pd-ctl has no such command.
+    ...(canDescribe ? balancers : []).map((type) => ({
+      ...dump(
+        `describe-${type}.json`,
+        `scheduler describe ${type}-scheduler`,
+        descriptions.balancer,
+        'is_json_or_off',
+      ),
+      isOptional: true,
+    })),
     dump('region.json', 'region', descriptions.region),
   ];
 }
-
-/** Matches the first line of a JSON reply. An error such as `[500] …` does not match. */
-const jsonLine = '^[{]|^[[]]?$';
 
 /** Returns the command that lists the Pods. A table has no environment, whereas JSON repeats it even in annotations. */
 function podsCommand(target: CommandTarget): string {
@@ -96,20 +101,15 @@ function podsCommand(target: CommandTarget): string {
   return target.podNamespaces ? `kubectl get -A ${rest}` : kubectl(target, 'get', rest);
 }
 
-function kubectlCommands(target: CommandTarget, folder: string): DumpCommand[] {
-  const [pods, nodes] = ['pods.txt', 'nodes.json'].map((file) => shellWord(`${folder}/${file}`));
+function kubectlCommands(target: CommandTarget): DumpCommand[] {
   return [
-    {
-      file: 'pods.txt',
-      command: `${podsCommand(target)} </dev/null > ${pods}`,
-      check: `test -s ${pods} || rm ${pods}`,
-      about: descriptions.pods,
-    },
+    { file: 'pods.txt', command: podsCommand(target), check: 'is_table', about: descriptions.pods },
     {
       file: 'nodes.json',
-      command: `kubectl get nodes -o json </dev/null > ${nodes} || : > ${nodes}`,
-      check: `test -s ${nodes} || rm ${nodes}`,
+      command: 'kubectl get nodes -o json',
+      check: 'is_json',
       about: descriptions.nodes,
+      isOptional: true,
     },
   ];
 }
@@ -118,6 +118,9 @@ function kubectlCommands(target: CommandTarget, folder: string): DumpCommand[] {
 export function locationStep(target: CommandTarget) {
   return {
     title: message(tr('Save where the Pods run, and ask again with both files.')),
-    commands: [`${podsCommand(target)} > pods.txt`, 'kubectl get nodes --show-labels > nodes.txt'],
+    commands: [
+      saveInOneCommand('pods.txt', [podsCommand(target)], '^NAME'),
+      saveInOneCommand('nodes.txt', ['kubectl get nodes --show-labels'], '^NAME'),
+    ],
   };
 }

@@ -9,6 +9,7 @@ import { cents } from '../../../answers/size/prices/bill';
 import { sum } from '../../../base/collections/sum';
 import { type Language, type Message, message, render, tr } from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';
+import { rendered, type Words } from '../../../base/messages/rendered';
 import type { Steps } from '../../../base/steps';
 import { printNumber } from '../../../base/units/print';
 import { placedFleetOf } from '../../../model/capacity/assumed-domains';
@@ -69,7 +70,13 @@ export function* guessesOf(
     });
     if (costPerMonth > 0 || usedSpareCost > 1e-9)
       ranked.push({
-        guess: { key, loads, costPerMonth, sentence, ...commandsToMeasure(demand.subject.plan, key) },
+        guess: {
+          key,
+          loads,
+          costPerMonth,
+          sentence,
+          ...rendered<{ commands?: Words[] }>(commandsToMeasure(demand.subject.plan, key), language),
+        },
         usedSpareCost,
         names,
       });
