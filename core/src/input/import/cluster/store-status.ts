@@ -5,7 +5,8 @@ import { isObject, parseJsonValue } from '../../../base/text/json/value';
 import { parseReadableSize } from '../../../base/units/bytes';
 import { hasTiflashPort } from '../../formats/pd/stores';
 import type { ImportedNode, ImportResult, Labels } from '../inventory';
-import { cellOf, numberOf, type Table } from '../tables/table';
+import { parseCount } from '../schema/size-cells';
+import { cellOf, type DecimalMark, isNull, numberOf, type Table } from '../tables/table';
 import { importedResult, importProblem, type Row } from '../terminal/block';
 import { messages } from '../terminal/messages';
 import { isAddress, storeNode, versionOf } from './node';
@@ -14,11 +15,13 @@ import { isAddress, storeNode, versionOf } from './node';
 const numericColumns = ['leader', 'region'].flatMap((prefix) =>
   ['count', 'weight', 'score', 'size'].map((suffix) => `${prefix}_${suffix}`),
 );
+/** The other columns have whole numbers, in which `6.000` can only be six thousand. */
+const isDecimal = (column: string) => /_(?:weight|score)$/.test(column);
 /** The columns by which `why` compares the stores. */
 const comparedColumns = ['leader_count', 'region_count', 'region_size', 'capacity', 'available'];
 const isSize = (text: string) => /B$/i.test(text) && parseReadableSize(text) !== undefined;
 const validatorByColumn: Readonly<Record<string, (text: string) => boolean>> = {
-  store_id: (text) => /^\d+$/.test(text),
+  store_id: (text) => !/E/i.test(text) && Number.isInteger(parseCount(text)),
   address: isAddress,
   store_state_name: (text) => /^(?:up|offline|tombstone|disconnected|down)$/i.test(text),
   label: (text) => labelsIn(text) !== undefined,
@@ -41,14 +44,18 @@ export function isStoreStatus(columns: readonly string[]): boolean {
 /** Returns the stores as nodes, and also as a dump if they have ids. The dump has only the fields that the table has. */
 export function readStoreStatus({ columns, rows }: Table): ImportResult {
   if (!columns.includes('address')) return importedResult({ warnings: [message(messages.noAddressColumn)] });
+  const decimalMark = decimalMarkOf(rows);
   for (const { cells, line } of rows) {
+    const badNumber = numericColumns.find(
+      (column) => cellOf(cells, column) !== undefined && figureOf(cells, column, decimalMark) === undefined,
+    );
+    if (badNumber !== undefined) return badValue(badNumber, cells, line);
     for (const [column, isValid] of Object.entries(validatorByColumn)) {
       const value = cells.get(column);
-      if (value === undefined || isValid(value)) continue;
-      return importProblem(message(messages.badValue, { column: column.toUpperCase(), value }), line);
+      if (value !== undefined && !isValid(value)) return badValue(column, cells, line);
     }
   }
-  const stores = rows.map(({ cells }) => storeOf(cells));
+  const stores = rows.map(({ cells }) => storeOf(cells, decimalMark));
   const nonTombstones = stores.filter(({ node }) => node.state?.toLowerCase() !== 'tombstone');
   const warningsIfMissing = [
     ['store_state_name', messages.noStateColumn],
@@ -70,8 +77,33 @@ export function readStoreStatus({ columns, rows }: Table): ImportResult {
   });
 }
 
+function badValue(column: string, cells: Row, line: number): ImportResult {
+  return importProblem(
+    message(messages.badValue, { column: column.toUpperCase(), value: cells.get(column) ?? '' }),
+    line,
+  );
+}
+
+/** Returns a comma if some number of the table has a form such as `6.000` Regions, `0,5` or `1.234,567`. */
+function decimalMarkOf(rows: Table['rows']): DecimalMark {
+  const showsComma = (column: string, text = '') =>
+    isDecimal(column)
+      ? /(?:^0|\d{4}|\.\d{3}),\d+$|,(?:\d\d?|\d{4,})$/.test(text)
+      : /^\d+(?:\.\d{3})+$/.test(text);
+  const columns = ['store_id', ...numericColumns];
+  return rows.some(({ cells }) => columns.some((column) => showsComma(column, cells.get(column))))
+    ? ','
+    : '.';
+}
+
+/** Returns the number in a cell, or undefined if it has none. */
+function figureOf(cells: Row, column: string, decimalMark: DecimalMark): number | undefined {
+  const value = isDecimal(column) ? numberOf(cells, column, decimalMark) : parseCount(cellOf(cells, column));
+  return Number.isNaN(value) ? undefined : value;
+}
+
 /** Converts a row to a node, and to the store's entry in the output of `pd-ctl store`. */
-function storeOf(cells: Row) {
+function storeOf(cells: Row, decimalMark: DecimalMark) {
   const address = cells.get('address') ?? '';
   const labels = cells.has('label') ? labelsIn(cells.get('label') ?? '') : undefined;
   // Without STORE_STATE_NAME, the state comes from the number in STORE_STATE: 1 is Offline and 2 is Tombstone. The
@@ -87,7 +119,7 @@ function storeOf(cells: Row) {
     ...(diskBytes ? { diskBytes } : {}),
   };
   const store = {
-    id: numberOf(cells, 'store_id'),
+    id: figureOf(cells, 'store_id', decimalMark),
     address,
     // PD omits this key for a store without labels, so unknown labels need another form.
     labels: labels ? Object.entries(labels).map(([key, value]) => ({ key, value })) : 'unknown',
@@ -98,7 +130,7 @@ function storeOf(cells: Row) {
   const status = {
     capacity,
     available,
-    ...Object.fromEntries(numericColumns.map((column) => [column, numberOf(cells, column)])),
+    ...Object.fromEntries(numericColumns.map((column) => [column, figureOf(cells, column, decimalMark)])),
     last_heartbeat_ts: cellOf(cells, 'last_heartbeat_ts'),
     uptime: cellOf(cells, 'uptime'),
   };
@@ -107,8 +139,10 @@ function storeOf(cells: Row) {
 
 /** Parses `[{"key": "zone", "value": "a"}]` or `null`. Returns undefined for any other text. */
 function labelsIn(text: string): Labels | undefined {
-  if (/^(?:null)?$/i.test(text)) return {};
-  const list = parseJsonValue(text);
+  // DBeaver's text puts JSON in quotes, and a backslash before each quote within. A CSV with bars doubles them.
+  const json = /^".*"$/.test(text) ? text.slice(1, -1).replace(/["\\]"/g, '"') : text;
+  if (isNull(json)) return {};
+  const list = parseJsonValue(json);
   if (!Array.isArray(list) || !list.every(isObject)) return undefined;
   const pairs = list.map(({ key, value = '' }) => [key, value]);
   return pairs.flat().every((word) => typeof word === 'string') ? Object.fromEntries(pairs) : undefined;

@@ -1,10 +1,10 @@
-/** Parses the table that `mysql` draws with `+`, `-` and `|`, in pasted text. */
+/** Parses the table that `mysql`, mycli or DataGrip draws in a frame of `+`, `-` and `|`, in pasted text. */
 
 import { message } from '../../../base/messages/message';
 import { brokenBlock, type OutputBlock, type PastePosition, rowOf } from '../terminal/block';
 import { isPrompt, type Line, nextNonBlank } from '../terminal/lines';
 import { messages } from '../terminal/messages';
-import { addStray, endOfNotes, withStrayLines } from './stray';
+import { addStray, endOfNotes, isEllipsis, withStrayLines } from './stray';
 import { isBorder, isFreeText, type ReaderFor, rowsInSet, type Table } from './table';
 
 /** The maximum number of parts that a row is split into. It keeps one huge line from filling the memory. */
@@ -20,15 +20,17 @@ export function readBox(
   readerFor: ReaderFor,
 ): OutputBlock | undefined {
   const textAt = (index: number) => lines[index]?.text.trimEnd() ?? '';
-  const hasTopBorder = textAt(startIndex).startsWith('+--');
-  if (!hasTopBorder && !textAt(startIndex).startsWith('| ')) return undefined;
+  const hasTopBorder = /^\+-[-+]/.test(textAt(startIndex));
+  if (!hasTopBorder && !textAt(startIndex).startsWith('|')) return undefined;
   const headerIndex = hasTopBorder ? nextNonBlank(lines, startIndex + 1) : startIndex;
   const headerBorderIndex = nextNonBlank(lines, headerIndex + 1);
+  // A table without a frame, such as one in Markdown, is read as delimited text.
+  if (!hasTopBorder && textAt(headerBorderIndex).startsWith('|')) return undefined;
   const columns = columnNamesOf(textAt(headerIndex));
   const reader = readerFor(columns);
   if (reader === undefined && !hasTopBorder) return undefined;
   if (reader === undefined) return { end: endOfUnknownTable(lines, headerIndex), content: undefined };
-  if (!isBorder(textAt(headerBorderIndex)))
+  if (!isBorder(textAt(headerBorderIndex).replaceAll('|', '+')))
     return brokenBlock(lines, headerBorderIndex, message(messages.truncatedTable));
 
   const rows: Table['rows'][number][] = [];
@@ -36,11 +38,14 @@ export function readBox(
   // Stray lines are other text between the rows, such as a warning from the client.
   const strayLineNumbers: number[] = [];
   // A line whose cells are known column names is the header of another table, and not a row.
-  const isRow = (lineIndex: number) =>
-    isWholeRow(textAt(lineIndex), columns) && readerFor(columnNamesOf(textAt(lineIndex))) === undefined;
+  const startsRow = (lineIndex: number) =>
+    textAt(lineIndex).startsWith('|') && readerFor(columnNamesOf(textAt(lineIndex))) === undefined;
+  const isRow = (lineIndex: number) => isWholeRow(textAt(lineIndex), columns) && startsRow(lineIndex);
+  const isLeftOut = (lineIndex: number) =>
+    isEllipsis(textAt(lineIndex)) && isBorder(textAt(lineIndex + 1)) && isRow(lineIndex + 2);
   // A border ends the table only if no row follows it, because some clients draw a border below each row, or above a
   // row of sums.
-  while (!isBorder(textAt(index)) || isRow(index + 1)) {
+  while (!isBorder(textAt(index)) || startsRow(index + 1) || isLeftOut(index + 1)) {
     if (isBorder(textAt(index))) index++;
     if (!textAt(index).startsWith('|')) {
       const next = endOfNotes(lines, index, (line) => line.includes('|'));
@@ -74,7 +79,7 @@ function endOfUnknownTable(lines: readonly Line[], from: number): number {
   for (let index = from; index < lines.length; index++) {
     const text = lines[index]?.text ?? '';
     if (isPrompt(text) || (borders === 0 && !/^[|+]/.test(text))) return index;
-    if (isBorder(text) && ++borders === 2) return index + 1;
+    if (isBorder(text.replaceAll('|', '+')) && ++borders === 2) return index + 1;
   }
   return lines.length;
 }
@@ -97,16 +102,19 @@ function endOfRow(lines: readonly Line[], from: number, columns: readonly string
 }
 
 function isWholeRow(text: string, columns: readonly string[]): boolean {
-  return text.startsWith('| ') && text.endsWith('|') && splitAtBars(text, columns).length >= columns.length;
+  return text.startsWith('|') && text.endsWith('|') && splitAtBars(text, columns).length >= columns.length;
 }
 
 function columnNamesOf(header: string): string[] {
-  return splitAtBars(header).map((name) => name.trim().toLowerCase());
+  return header
+    .slice(1, -1)
+    .split('|', maxRowParts)
+    .map((name) => name.trim().toLowerCase());
 }
 
-function splitAtBars(row: string, columns: readonly string[] = []): string[] {
+function splitAtBars(row: string, columns: readonly string[]): string[] {
   const parts = row.slice(1, -1).split(/(?<= )\|(?= )/, maxRowParts);
-  // Someone who replaces an address by hand may lose the blank beside a bar.
+  // DataGrip puts no blank beside a bar, and someone who replaces an address by hand may lose it.
   const atEveryBar = parts.length < columns.length ? row.slice(1, -1).split('|', maxRowParts) : parts;
   return atEveryBar.length === columns.length ? atEveryBar : parts;
 }

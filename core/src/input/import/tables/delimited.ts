@@ -1,7 +1,7 @@
 /**
- * Parses tab-separated rows, as `mysql -B` prints them, and CSV with commas or semicolons. The text is pasted, so
- * other lines may stand between and after the rows. In this file, "comment" means the cell TABLE_COMMENT, which may
- * span lines.
+ * Parses tab-separated rows, as `mysql -B` prints them, CSV with commas or semicolons, and tables that have bars but no
+ * frame, as in Markdown, DBeaver and psql. The text is pasted, so other lines may stand between and after the rows. In
+ * this file, "comment" means the cell TABLE_COMMENT, which may span lines.
  */
 
 import { message } from '../../../base/messages/message';
@@ -17,9 +17,10 @@ import { messages } from '../terminal/messages';
 import { type DelimitedRecord, type Layout, recordAt, splitCells } from './records';
 import { RowShape } from './row-shape';
 import { addStray, isOtherOutput, withStrayLines } from './stray';
-import { isFreeText, type ReaderFor, type Table } from './table';
+import { isFreeText, isRule, type ReaderFor, rowsInSet, type Table } from './table';
 
-const headerStart = /^"?[a-z_][\w ]{0,40}"? *([\t;,])/i;
+/** Matches a header up to its first delimiter. The first column may number the rows, and be named `#` or not at all. */
+const headerStart = /^"?[\p{L}\w #.]{0,41}"? {0,200}([\t;,|])/u;
 const maxHeaderLength = 16_384;
 
 /** The state of reading one table. */
@@ -37,9 +38,12 @@ interface TableContext {
  * never dropped silently: each is read as a row, causes an error, or is named in a warning.
  */
 export function readDelimited(
-  { lines, lineIndex: headerIndex }: PastePosition,
+  { lines, lineIndex }: PastePosition,
   readerFor: ReaderFor,
 ): OutputBlock | undefined {
+  // psql indents its header, so such a table is first noticed at the rule below it.
+  const isBelowHeader = isRule(lines[lineIndex]?.text ?? '') && lines[lineIndex - 1]?.text.startsWith(' ');
+  const headerIndex = isBelowHeader ? lineIndex - 1 : lineIndex;
   const layout = headerAt(lines, headerIndex);
   const reader = layout && readerFor(layout.columns);
   if (layout === undefined || reader === undefined) return undefined;
@@ -54,6 +58,11 @@ export function readDelimited(
   let end = headerIndex + 1;
   for (let index = nextNonBlank(lines, end); index < lines.length; index = nextNonBlank(lines, end)) {
     if (isKnownHeader(index)) break;
+    if (layout.delimiter === '|' && isRule(lines[index]?.text ?? '')) {
+      end = index + 1;
+      continue;
+    }
+    if (startsOtherTable(context, index)) break;
     const record = rowAt(context, index);
     if (record !== undefined) {
       const { cells } = record;
@@ -83,25 +92,46 @@ export function readDelimited(
     if (!isInComment) addStray(strayLineNumbers, linesBeforeNextRow);
     end = nextRowIndex;
   }
+  // A comment that lists columns is no table.
+  if (rows.length === 0 && lines[headerIndex]?.text.startsWith('# ')) return undefined;
   if (rows.length === 0) return brokenBlock(lines, headerIndex, message(messages.badRow));
+  const footerIndex = nextNonBlank(lines, end);
+  const count = rowsInSet(lines[footerIndex]?.text) ?? 0;
+  if (count > rows.length)
+    return brokenBlock(lines, footerIndex, message(messages.rowCount, { count, found: rows.length }));
   const block = {
     end,
     content: withStrayLines(reader({ columns, rows }), strayLineNumbers, detachedRowsLine),
   };
-  return isFreeText(columns.at(-1)) ? block : warnIfUnterminated(lines, block);
+  const endsInBar = layout.delimiter === '|' && columns.at(-1) === '';
+  return endsInBar || isFreeText(columns.at(-1)) ? block : warnIfUnterminated(lines, block);
 }
 
 function headerAt(lines: readonly Line[], index: number): Layout | undefined {
   const text = lines[index]?.text ?? '';
   const delimiter = text.length > maxHeaderLength ? undefined : headerStart.exec(text)?.[1];
-  if (delimiter !== '\t' && delimiter !== ',' && delimiter !== ';') return undefined;
+  if (delimiter !== '\t' && delimiter !== ',' && delimiter !== ';' && delimiter !== '|') return undefined;
   // The list of columns in a SELECT looks like a header too. Accept such a line only if the next line has values.
-  if (delimiter === ',' && /^\w+ *, |[^,], *$/.test(text)) {
+  if (delimiter === ',' && /^(?:# )?\w+ *, |[^,], *$/.test(text)) {
     const nextCells = splitCells(lines[nextNonBlank(lines, index + 1)]?.text ?? '', delimiter);
-    const isValue = (cell: string) => /^(?:[\d.E+]+|NULL|(?:NON)?CLUSTERED|CREATE .*)$|:\d+$/.test(cell);
+    const isValue = (cell: string) =>
+      /^(?:[\d.E+]+|NULL|(?:NON)?CLUSTERED|CREATE .*)$|:\d+'?$|^'\d+'$/.test(cell);
     if (!nextCells.some(isValue)) return undefined;
   }
-  return { delimiter, columns: splitCells(text, delimiter).map((name) => name.toLowerCase()) };
+  // MySQL Workbench puts `# ` before the first name, and Jira doubles the bars of a header.
+  const names = text.replace(/^# (?=\w)/, '').replaceAll('||', '|');
+  return { delimiter, columns: splitCells(names, delimiter).map((name) => name.toLowerCase()) };
+}
+
+/** Returns whether a line is the header of another table with bars: it has no figures, and a rule stands below it. */
+function startsOtherTable({ lines, layout, shape }: TableContext, index: number): boolean {
+  const text = lines[index]?.text ?? '';
+  return (
+    layout.delimiter === '|' &&
+    isRule(lines[index + 1]?.text ?? '') &&
+    text.includes('|') &&
+    !shape.hasFigures(splitCells(text, '|'))
+  );
 }
 
 function rowAt({ lines, layout, shape }: TableContext, index: number): DelimitedRecord | undefined {
@@ -124,7 +154,7 @@ function rowAt({ lines, layout, shape }: TableContext, index: number): Delimited
 function findNextRow(context: TableContext, from: number): number | undefined {
   const { lines, layout, shape, isKnownHeader } = context;
   for (let index = from + 1; index < lines.length; index++) {
-    if (isKnownHeader(index)) return undefined;
+    if (isKnownHeader(index) || startsOtherTable(context, index)) return undefined;
     const cells = rowAt(context, index)?.cells;
     if (cells === undefined) continue;
     if (shape.hasFigures(cells)) return index;

@@ -1,6 +1,6 @@
 /**
- * Splits one record of CSV or of tab-separated `mysql -B` output into cells. A record may span several lines. Two kinds
- * of cell hold free text: a *comment* is the value of the column TABLE_COMMENT, and a *statement* is the text that
+ * Splits one record of CSV, of tab-separated `mysql -B` output or of a table with bars into cells. A record may span
+ * several lines. Two kinds of cell hold free text: a *comment* is the value of the column TABLE_COMMENT, and a *statement* is the text that
  * `SHOW CREATE TABLE` prints.
  */
 
@@ -8,7 +8,7 @@ import { dsvFormat } from 'd3-dsv';
 import { isPrompt, type Line } from '../terminal/lines';
 import { isFreeText } from './table';
 
-export type Delimiter = '\t' | ',' | ';';
+export type Delimiter = '\t' | ',' | ';' | '|';
 
 export interface Layout {
   readonly delimiter: Delimiter;
@@ -30,7 +30,13 @@ const inQuotes = '[^"]*(?:""[^"]*)*';
 /** Matches the text after an opening quote that is not closed. */
 const openToEnd = new RegExp(`^${inQuotes}$`);
 
-function syntaxOf(delimiter: Delimiter) {
+/** Matches a cell that MySQL Workbench has copied: an SQL string or NULL. */
+const sqlLiteral = /'((?:[^'\\]|\\.)*)'(?:, |$)|NULL(?:, |$)/gy;
+
+/** The delimiters of the formats that may put a cell in quotes. */
+type CsvDelimiter = Exclude<Delimiter, '|'>;
+
+function syntaxOf(delimiter: CsvDelimiter) {
   return {
     parser: dsvFormat(delimiter),
     quotedCell: new RegExp(`(^|${delimiter}) *("${inQuotes}") *(?=${delimiter}|$)`, 'g'),
@@ -43,6 +49,7 @@ const syntaxes = { '\t': syntaxOf('\t'), ',': syntaxOf(','), ';': syntaxOf(';') 
 /** Returns the cells of a text, without the spaces and quotes around them. */
 export function splitCells(text: string, delimiter: Delimiter): string[] {
   if (text.length > maxLineLength) return [];
+  if (delimiter === '|') return text.split(/(?<!\\)\|/).map(withoutMarkdown);
   const { parser, quotedCell } = syntaxes[delimiter];
   // `mysql -B` uses backslash escapes instead of quoting, so its quotes are plain text.
   if (delimiter === '\t' && quotingOf(text, delimiter) !== 'closed') return text.split('\t').map(unescaped);
@@ -51,17 +58,44 @@ export function splitCells(text: string, delimiter: Delimiter): string[] {
 
 /** Returns the record that begins at a line, or undefined if a CSV quote does not close at the end of a cell. */
 export function recordAt(lines: readonly Line[], from: number, layout: Layout): DelimitedRecord | undefined {
-  const quoted = quotedRecord(lines, from, layout.delimiter);
-  if (layout.delimiter !== '\t') return quoted;
+  const { delimiter } = layout;
+  const text = lines[from]?.text ?? '';
+  if (delimiter === '|') return { cells: splitCells(text, delimiter), end: from + 1 };
+  const quoted = quotedRecord(lines, from, delimiter);
+  if (delimiter !== '\t') {
+    const cells = sqlLiterals(text) ?? (quoted ? undefined : backslashQuotedCells(text, delimiter));
+    return cells ? { cells, end: from + 1 } : quoted;
+  }
   const { length: width } = layout.columns;
   // Tab-separated text may or may not use quoting. Treat quotes as plain text if quoting gives the wrong cell count.
-  if (quoted?.cells.length !== width || startsRawStatement(lines[from]?.text ?? ''))
-    return rawRecord(lines, from, layout);
+  if (quoted?.cells.length !== width || startsRawStatement(text)) return rawRecord(lines, from, layout);
   if (quoted.end === from + 1 || joined(lines, from, quoted.end).split('\t').length === width) return quoted;
   // A quoted cell seems to span several lines. But it may be a table comment that merely begins with a quote. So treat
   // quotes as plain text if that gives the right cell count.
   const raw = rawRecord(lines, from, layout);
   return raw.cells.length === width ? raw : quoted;
+}
+
+/** Returns the cells of a row that consists of SQL literals, or undefined for any other text. */
+function sqlLiterals(text: string): string[] | undefined {
+  const matches = text.length > maxLineLength ? [] : [...text.matchAll(sqlLiteral)];
+  return matches.length > 1 && matches.map(([whole]) => whole).join('') === text
+    ? matches.map(([, value = 'NULL']) => value.replace(/\\(['"\\])/g, '$1'))
+    : undefined;
+}
+
+/** Returns the cells of a CSV row that has `\"` for a quote within a cell, as `SELECT … INTO OUTFILE` writes it. */
+function backslashQuotedCells(text: string, delimiter: CsvDelimiter): string[] | undefined {
+  const doubled = text.replaceAll('\\"', '""');
+  return quotingOf(doubled, delimiter) === 'closed' ? splitCells(doubled, delimiter) : undefined;
+}
+
+/** Removes the bold or code marks around a cell, and the backslashes with which DataGrip escapes Markdown's signs. */
+function withoutMarkdown(cell: string): string {
+  return cell
+    .trim()
+    .replace(/^(\*\*|`)([^*`]*)\1$/, '$2')
+    .replace(/\\([\\|`*_()[\]~])/g, '$1');
 }
 
 /** Returns true for the first line of a `CREATE` statement whose line breaks are not escaped. */
@@ -83,7 +117,7 @@ function unescaped(cell: string): string {
  *
  * Only a quote at the start of a cell opens a quoted cell (RFC 4180), so `5" disks` is plain text.
  */
-function quotingOf(text: string, delimiter: Delimiter): 'none' | 'closed' | 'open' | 'broken' {
+function quotingOf(text: string, delimiter: CsvDelimiter): 'none' | 'closed' | 'open' | 'broken' {
   const { quotedCell, quote } = syntaxes[delimiter];
   if (text.length > maxLineLength) return 'broken';
   if (!quote.test(text)) return 'none';
@@ -96,7 +130,7 @@ function quotingOf(text: string, delimiter: Delimiter): 'none' | 'closed' | 'ope
 function quotedRecord(
   lines: readonly Line[],
   from: number,
-  delimiter: Delimiter,
+  delimiter: CsvDelimiter,
 ): DelimitedRecord | undefined {
   for (let index = from; index < lines.length; index++) {
     // A later line continues an open cell, so it is checked with an opening quote before it.

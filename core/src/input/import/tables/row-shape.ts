@@ -38,6 +38,8 @@ export class RowShape {
    */
   hasWidth(cells: readonly string[]): boolean {
     const { length } = this.layout.columns;
+    // A missing last bar shows that the last cell was cut.
+    if (this.layout.delimiter === '|') return cells.length === length;
     if (cells.length === length + 1) return this.hasTrailingDelimiter !== false && cells.at(-1) === '';
     return cells.length >= this.namedColumnCount && cells.length <= length;
   }

@@ -16,7 +16,7 @@ const messages = {
 const maxListedLines = 5;
 /** Matches the start of a boxed table, `\G` output, JSON, a statement, `tiup cluster display` or kubectl's output. */
 const otherOutput =
-  /^(?:\+--|\*{3,} \d|\{\s*(?:"|$)|\[\s*(?:\{|$)|(?:CREATE|ALTER|DROP|RENAME|USE) |(?:create|alter|drop|rename) table |Cluster (?:type|name):|ID +Role |NAME(?:SPACE)? +[A-Z]{4})/;
+  /^(?:\+-[-+]|\*{3,}\[? \d|\{\s*(?:"|$)|\[\s*(?:\{|$)|(?:CREATE|ALTER|DROP|RENAME|USE) |(?:create|alter|drop|rename) table |Cluster (?:type|name):|ID +Role |NAME(?:SPACE)? +[A-Z]{4})/;
 
 /** Returns whether a line ends a result, or begins the output of another command. */
 export function isOtherOutput(text: string): boolean {

@@ -21,9 +21,9 @@ export function isFreeText(column: string | undefined): boolean {
   return column === 'create table' || column === 'create view' || column === 'table_comment';
 }
 
-/** Returns the number in the client's line `3 rows in set (0.01 sec)`, or undefined for any other line. */
+/** Returns the number in a client's line `3 rows in set (0.01 sec)` or `(3 rows)`, or undefined for any other line. */
 export function rowsInSet(text: string | undefined): number | undefined {
-  const count = /^(\d+) rows? in set/.exec(text ?? '')?.[1];
+  const count = /^\(?(\d+) rows?(?: in set|\)\s*$)/.exec(text ?? '')?.[1];
   return count === undefined ? undefined : Number(count);
 }
 
@@ -31,21 +31,34 @@ export function isBorder(text: string): boolean {
   return /^\+-[-+]*\+\s*$/.test(text);
 }
 
+/** Returns whether a line only separates rows, as `|:--|--:|` of Markdown and `---+---` of DBeaver and psql do. */
+export function isRule(text: string): boolean {
+  return /^[-|+: ]+$/.test(text) && /-[ :]*[|+]/.test(text);
+}
+
+/** Returns whether a cell is empty or NULL, in the spelling of any client. */
+export function isNull(text: string): boolean {
+  return /^(?:|null|\(null\)|<null>|&lt;null&gt;|\[null\]|\\N)$/i.test(text);
+}
+
 /** Returns a cell's value, or undefined if it is missing, empty or NULL. */
 export function cellOf(cells: Row, column: string): string | undefined {
   const value = cells.get(column)?.trim();
-  return value === undefined || /^(?:|null|\(null\)|<null>|\\N)$/i.test(value) ? undefined : value;
+  return value === undefined || isNull(value) ? undefined : value;
 }
 
+export type DecimalMark = '.' | ',';
+
 /**
- * Returns a cell's number, or undefined if it has none. Also accepts spreadsheet formats such as `12,000` and
- * `3,3471E+11`.
+ * Returns a cell's number, or undefined if it has none. Also accepts spreadsheet formats such as `12,000`, `1.234,5`
+ * and `3,3471E+11`. `decimalMark` decides only what could be read in two ways, such as `1.250`.
  */
-export function numberOf(cells: Row, column: string): number | undefined {
-  const value = Number(
-    cellOf(cells, column)
-      ?.replace(/^\d{1,3}(?:,\d{3})+$/, (groupedDigits) => groupedDigits.replaceAll(',', ''))
-      .replace(',', '.'),
-  );
-  return Number.isFinite(value) ? value : undefined;
+export function numberOf(cells: Row, column: string, decimalMark: DecimalMark = '.'): number | undefined {
+  const text = cellOf(cells, column) ?? '';
+  const [, whole = '', mark, fraction] =
+    /^([1-9]\d{0,2}([,.'\s])\d{3}(?:\2\d{3})*)(?:(?!\2)[.,](\d+))?$/.exec(text) ?? [];
+  const isGrouped =
+    mark !== undefined && (mark !== decimalMark || text.length > '123.456'.length || fraction !== undefined);
+  const value = Number(isGrouped ? `${whole.replace(/\D/g, '')}.${fraction ?? 0}` : text.replace(',', '.'));
+  return text !== '' && Number.isFinite(value) ? value : undefined;
 }

@@ -1,6 +1,6 @@
 /**
- * Parses pasted output of `mysql` in the `\G` format: numbered rows, each made of `NAME: value` lines. A stray line is
- * a line inside the result that belongs to no row, such as a warning of the client.
+ * Parses pasted output of `mysql` in the `\G` format: numbered rows, each made of `NAME: value` lines, for which mycli
+ * writes `NAME | value`. A stray line is a line inside the result that belongs to no row, such as a warning of the client.
  */
 
 import { message } from '../../../base/messages/message';
@@ -11,10 +11,11 @@ import { addStray, endOfNotes, withStrayLines } from './stray';
 import { isBorder, isFreeText, type ReaderFor, rowsInSet } from './table';
 
 const fieldLine = /^ *(\w+|Create \w+):(?: (.*))?$/;
+const mycliFieldLine = /^(\w+|Create \w+) +\|(?: (.*))?$/;
 
-/** Returns the number in a row's heading, such as `*** 2. row ***`, or undefined for any other line. */
+/** Returns the number in a row's heading, such as `*** 2. row ***` or `***[ 2. row ]***`, or undefined for any other line. */
 function rowNumber(line: Line | undefined): number | undefined {
-  const number = /^\*{3,} (\d+)\. row \*+\s*$/.exec(line?.text ?? '')?.[1];
+  const number = /^\*{3,}\[? (\d+)\. row \]?\*+\s*$/.exec(line?.text ?? '')?.[1];
   return number === undefined ? undefined : Number(number);
 }
 
@@ -78,13 +79,14 @@ function readRow(
 ): { cells: Map<string, string>; end: number } {
   const cells = new Map<string, string>();
   let column = '';
-  // The client aligns the names at their colons, so all fields of a row have the colon in the same position.
-  const colonOffset = lines[from]?.text.indexOf(':');
-  const isField = (text: string) => text.indexOf(':') === colonOffset && fieldLine.test(text);
+  const [mark, field] = lines[from - 1]?.text.includes('[') ? ['|', mycliFieldLine] : [':', fieldLine];
+  // The client aligns the names, so all fields of a row have the colon or the bar in the same position.
+  const markOffset = lines[from]?.text.indexOf(mark);
+  const isField = (text: string) => text.indexOf(mark) === markOffset && field.test(text);
   let end = from;
   for (; end < lines.length; end++) {
     const text = lines[end]?.text ?? '';
-    const [, name, value = ''] = fieldLine.exec(text) ?? [];
+    const [, name, value = ''] = field.exec(text) ?? [];
     if (name !== undefined && !cells.has(name.toLowerCase()) && !text.startsWith('mysql: ')) {
       column = name.toLowerCase();
       cells.set(column, value.trim());

@@ -8,13 +8,23 @@ const prefix = new RegExp(`^(?:[ \\t]{0,8}(?:> ?|${timeStamp})){1,8}`);
 const fence = /^\s*(?:(?:`{3,}|~{3,}) ?[\w-]*|\{(?:code|noformat)(?::[^}]*)?\})\s*$|^```(?!.*` )|```$/g;
 /** Matches the first line of a table of an SQL client, of TiUP or of kubectl. */
 const tableStart =
-  /^(?:\+--|\*{3,} \d+\. row|Cluster (?:type|name):|ID +Role |NAME(?:SPACE)? +[A-Z]{4}|(?:\| |")?(?:STORE_ID|store_id|TYPE|TABLE_(?:CATALOG|SCHEMA|NAME))"?(?:[\t,;]\S| +\|))/;
+  /^(?:\+-[-+]|\*{3,}\[? \d+\. row|Cluster (?:type|name):|ID +Role |NAME(?:SPACE)? +[A-Z]{4}|(?:\| ?|"|# ?[\t,;]?)?(?:STORE_ID|store_id|TYPE|TABLE_(?:CATALOG|SCHEMA|NAME))"?(?:[\t,;]\S| *\|))/;
 const jsonStart = /^(?:» *)?(?:\{\s*(?:["“]|$)|\[\s*(?:[{"]|$))/;
 /** Matches a line whose indented successors belong to it: in JSON, in SQL, or as a block scalar of YAML. */
 const opener = /(?:[{[(]|["\]}\d],|[:-] [|>][-+\d]*)\s*$/;
 const yamlKey = /^(?:[\w./-]+:|-+)\s*$/;
 
-/** Returns the lines without quote marks, time stamps, fences and the indentation of each output. */
+/** Matches a border or a row that mycli draws with box-drawing characters, or a border of `=`. */
+const otherFrame = /^\s*(?:[│┃║] |[┌-╋╒-╬][─-╬]*\s*$|\+=[=+]*\s*$)/;
+
+/** Returns a line of a table's frame as `mysql` draws it, with `+`, `-` and `|`. */
+function withPlainFrame(line: string): string {
+  if (!otherFrame.test(line)) return line;
+  const isRow = /[│┃║]/.test(line);
+  return isRow ? line.replace(/[│┃║]/g, '|') : line.replace(/[─━═=]/g, '-').replace(/[┌-╬]/g, '+');
+}
+
+/** Returns the lines without quote marks, time stamps, fences and the indentation of each output, and with plain frames. */
 export function undecorated(lines: readonly string[]): string[] {
   const plain = lines.map((line, index) => {
     const rest = line.replace(prefix, '');
@@ -22,7 +32,7 @@ export function undecorated(lines: readonly string[]): string[] {
     const hasPrefix =
       rest !== line &&
       (jsonStart.test(rest) || [index - 1, index + 1].some((other) => prefix.test(lines[other] ?? '')));
-    return (hasPrefix ? rest : line).replace(fence, '');
+    return withPlainFrame((hasPrefix ? rest : line).replace(fence, ''));
   });
   outdent(plain, 0, plain.length, leastIndent(plain));
   for (let from = 0; from < plain.length; from++) {

@@ -1,4 +1,4 @@
-/** Names what is wrong with pasted text that no reader took: it is an error, or output without its beginning. */
+/** Names what is wrong with pasted text that no reader took: it is an error, output without its beginning, or a table in an unknown layout. */
 
 import { type Message, message, tr } from '../../../base/messages/message';
 import type { Line } from './lines';
@@ -10,6 +10,9 @@ const messages = {
   failed: tr('Line {line} is an error and not output. Run the command again when its cause is fixed.'),
   headless: tr(
     'The beginning of the output around line {line} is missing, or other text stands before its lines. Copy it again from its first line, or redirect the command to a file.',
+  ),
+  layout: tr(
+    'The table of stores in line {line} has a layout that Regionwise does not read. Export it as CSV with a header, or save the output of `mysql -Be "SELECT * FROM information_schema.tikv_store_status"`.',
   ),
 };
 
@@ -23,18 +26,31 @@ const innerJson =
   /^[^"#]{0,60}"(?:state_name|leader_weight|last_heartbeat_ts|client_urls|max-store-down-time|strictly-match-label)": /;
 /** Matches a row of TIKV_STORE_STATUS, of `tiup cluster display` or of a list of Pods. */
 const innerRow =
-  /^[\s|]*(?:\d+[\s|,;]+[^\s|,;]+:\d+[\s|,;].*\b(?:Up|Down|Offline|Disconnected)\b|LEADER_WEIGHT: \d|\S+:\d+ +(?:pd|tikv|tidb) |\S+-(?:pd|tikv|tidb)-\d+ +\d\/\d )/;
+  /^[\s|]*(?:\d+[\s|,;]+[^\s|,;]+:\d+[\s|,;].*\b(?:Up|Down|Offline|Disconnected)\b|LEADER_WEIGHT(?::| +\|) \d|\S+:\d+ +(?:pd|tikv|tidb) |\S+-(?:pd|tikv|tidb)-\d+ +\d\/\d )/;
+/** Matches a column of TIKV_STORE_STATUS that no other table has, outside of a query. */
+const storeColumn = /^(?!.*select\s).*\bstore_state_name\b/i;
+const storeAddress = /[\w\]]:\d{4,5}\b/;
+const storeState = /\b(?:Up|Down|Offline|Disconnected)\b/;
 /** Matches a line after which YAML or a program embeds text. */
 const embedding = /^apiVersion:|(?:[:-] [|>][-+\d]*|[=(] ?(?:[{[]|`\{?|"""\{?))\s*$/;
+
+/** The most lines from the name of a column to the end of the first row. HTML has each cell on its own line. */
+const linesOfFirstRow = 50;
+
+function hasStore(lines: readonly Line[]): boolean {
+  return [storeAddress, storeState].every((pattern) => lines.some(({ text }) => pattern.test(text)));
+}
 
 /**
  * Returns the first fault in `unreadLines`, which belong to no output that was read. If there `isOtherOutput`, an error
  * counts only if a server was not reached, because sessions often have mistyped commands.
  */
 export function faultIn(unreadLines: readonly Line[], isOtherOutput: boolean): Message | undefined {
-  for (const { text: whole, number: line } of unreadLines) {
+  for (const [index, { text: whole, number: line }] of unreadLines.entries()) {
     const text = whole.slice(0, 500);
     if (embedding.test(text)) return undefined;
+    if (storeColumn.test(text) && hasStore(unreadLines.slice(index, index + linesOfFirstRow)))
+      return message(messages.layout, { line });
     if (innerJson.test(text) || (!isOtherOutput && innerRow.test(text)))
       return message(messages.headless, { line });
     if (!errorLine.test(text)) continue;
