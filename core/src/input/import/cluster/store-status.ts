@@ -7,6 +7,7 @@ import { hasTiflashPort } from '../../formats/pd/stores';
 import type { ImportedNode, ImportResult, Labels } from '../inventory';
 import { parseCount } from '../schema/size-cells';
 import { cellOf, type DecimalMark, isNull, numberOf, type Table } from '../tables/table';
+import { mysqlTimes } from '../tables/times';
 import { importedResult, importProblem, type Row } from '../terminal/block';
 import { messages } from '../terminal/messages';
 import { isAddress, storeNode, versionOf } from './node';
@@ -19,6 +20,7 @@ const numericColumns = ['leader', 'region'].flatMap((prefix) =>
 const isDecimal = (column: string) => /_(?:weight|score)$/.test(column);
 /** The columns by which `why` compares the stores. */
 const comparedColumns = ['leader_count', 'region_count', 'region_size', 'capacity', 'available'];
+const heartbeatColumn = 'last_heartbeat_ts';
 const isSize = (text: string) => /B$/i.test(text) && parseReadableSize(text) !== undefined;
 const validatorByColumn: Readonly<Record<string, (text: string) => boolean>> = {
   store_id: (text) => !/E/i.test(text) && Number.isInteger(parseCount(text)),
@@ -55,7 +57,19 @@ export function readStoreStatus({ columns, rows }: Table): ImportResult {
       if (value !== undefined && !isValid(value)) return badValue(column, cells, line);
     }
   }
-  const stores = rows.map(({ cells }) => storeOf(cells, decimalMark));
+  const heartbeats = mysqlTimes(rows.map(({ cells }) => cellOf(cells, heartbeatColumn) ?? ''));
+  const stores = rows.map(({ cells }, index) => storeOf(cells, decimalMark, heartbeats[index]));
+  // Only its heartbeat shows whether an Offline store still answers.
+  const unclear = rows.find(
+    ({ cells }, index) =>
+      stores[index]?.node.state?.toLowerCase() === 'offline' &&
+      cellOf(cells, heartbeatColumn) !== undefined &&
+      heartbeats[index] === undefined,
+  );
+  if (unclear !== undefined) {
+    const value = unclear.cells.get(heartbeatColumn) ?? '';
+    return importProblem(message(messages.unclearTime, { value }), unclear.line);
+  }
   const nonTombstones = stores.filter(({ node }) => node.state?.toLowerCase() !== 'tombstone');
   const warningsIfMissing = [
     ['store_state_name', messages.noStateColumn],
@@ -103,7 +117,7 @@ function figureOf(cells: Row, column: string, decimalMark: DecimalMark): number 
 }
 
 /** Converts a row to a node, and to the store's entry in the output of `pd-ctl store`. */
-function storeOf(cells: Row, decimalMark: DecimalMark) {
+function storeOf(cells: Row, decimalMark: DecimalMark, heartbeat: string | undefined) {
   const address = cells.get('address') ?? '';
   const labels = cells.has('label') ? labelsIn(cells.get('label') ?? '') : undefined;
   // Without STORE_STATE_NAME, the state comes from the number in STORE_STATE: 1 is Offline and 2 is Tombstone. The
@@ -131,7 +145,7 @@ function storeOf(cells: Row, decimalMark: DecimalMark) {
     capacity,
     available,
     ...Object.fromEntries(numericColumns.map((column) => [column, figureOf(cells, column, decimalMark)])),
-    last_heartbeat_ts: cellOf(cells, 'last_heartbeat_ts'),
+    last_heartbeat_ts: heartbeat,
     uptime: cellOf(cells, 'uptime'),
   };
   return { node, entry: { store, status } };

@@ -22,6 +22,9 @@ export const messages = {
     'The JSON breaks off or is not valid here. Run the command again, and redirect it to a file.',
   ),
   badValue: tr('“{value}” is not a value of {column}. Run the command again, and redirect it to a file.'),
+  unclearTime: tr(
+    'The time “{value}” is ambiguous or in an unknown format, and only it shows whether this Offline store answers. Save LAST_HEARTBEAT_TS as YYYY-MM-DD hh:mm:ss.',
+  ),
   severalClusters: tr(
     'These Pods belong to several clusters: {names}. List one with `kubectl get pods -o wide -n NAMESPACE -l app.kubernetes.io/instance=NAME`. If they share their PD, add the output of `pd-ctl member`.',
   ),

@@ -3,6 +3,7 @@ import { render } from '#core/base/messages/message';
 import { importFiles } from '#core/generate/import/import';
 import { survive, why } from '#core/index';
 import { readPasted } from '#core/input/import/read';
+import { partOf } from '../../../../../tools/mocha/runs';
 import { closedForms, openForms, unreadForms } from './saved-forms';
 
 const label = (zone: string) =>
@@ -25,7 +26,9 @@ function storesIn(
 ): { store: Record<string, unknown>; status: Record<string, unknown> }[] | string {
   const read = readPasted(text);
   if (!read?.ok) return read ? render(read.problem, 'en') : 'unknown';
-  return read.result.flatMap(({ dumps = [] }) => dumps.flatMap((dump) => JSON.parse(dump.text).stores));
+  return read.result.flatMap(({ dumps = [] }) =>
+    dumps.flatMap((dump) => JSON.parse([...dump.text].join('')).stores),
+  );
 }
 
 function answersTo(text: string) {
@@ -85,18 +88,38 @@ describe('a table of stores', () => {
     });
   }
 
-  it('gives the same answers of why, survive and import in every form', function () {
-    this.timeout(0);
-    const wanted = answersTo(reference);
-    assert.deepEqual(
-      wanted.map(({ ok }: { ok: boolean }) => ok),
-      [true, true, true],
-    );
-    for (const [name, write] of Object.entries(openForms).filter(([one]) => one !== 'Markdown in a ticket'))
-      assert.deepEqual(answersTo(write(rows)), wanted, name);
-    for (const [name, write] of Object.entries(closedForms))
-      assert.deepEqual(answersTo(write(rows)), wanted, name);
-  });
+  // The ticket has a second table, which earns a warning.
+  const plainForms = Object.entries(forms).filter(([name]) => name !== 'Markdown in a ticket');
+  for (const [name, write] of partOf(plainForms, 6, { turn: 1 }))
+    it(`gives the same answers of why, survive and import as ${name}`, () => {
+      const wanted = answersTo(reference);
+      assert.ok(wanted.every(({ ok }: { ok: boolean }) => ok));
+      assert.deepEqual(answersTo(write(rows)), wanted);
+    });
+
+  // The heartbeats of a store that is Up and of one that is Offline, and how the latter is read.
+  for (const [newest, other, wanted] of [
+    ['2026-12-31 16:12:52', '2026-12-31 16:10:55.0', '2026-12-31 16:10:55.0'],
+    ['31.12.2026 16:12', '03.12.2026 16:10', '2026-12-03 16:10:00'],
+    ['2026/12/31 16:12', '2026/1/2 6:10:55', '2026-01-02 06:10:55'],
+    ['31/12/2026 16:12', '03/04/2026 16:10', '2026-04-03 16:10:00'],
+    ['12/31/26 4:12 PM', '3/4/26 12:10 AM', '2026-03-04 00:10:00'],
+    ['31.12.2026 16:12', '31.12.2026 16:11', '2026-12-31 16:12:00'],
+    ['31.12.2026 16:12:00', '31.12.2026 16:11:00', '2026-12-31 16:11:00'],
+    ['3/4/2026 16:12', '3/4/2026 16:10', 'refused'],
+    ['46387.675', '46387.674', 'refused'],
+  ])
+    it(`reads the heartbeat ${other} beside ${newest} as ${wanted}`, () => {
+      const stores = storesIn(
+        `STORE_ID;ADDRESS;STORE_STATE_NAME;LAST_HEARTBEAT_TS\n1;a:1;Up;${newest}\n2;b:1;Offline;${other}\n`,
+      );
+      assert.equal(
+        typeof stores === 'string'
+          ? /ambiguous/.test(stores) && 'refused'
+          : stores[1]?.status.last_heartbeat_ts,
+        wanted,
+      );
+    });
 
   for (const [name, write] of Object.entries(unreadForms))
     it(`is refused for its layout as ${name}`, () =>
