@@ -20,7 +20,7 @@ import { addStray, isOtherOutput, withStrayLines } from './stray';
 import { isFreeText, isRule, type ReaderFor, rowsInSet, type Table } from './table';
 
 /** Matches a header up to its first delimiter. The first column may number the rows, and be named `#` or not at all. */
-const headerStart = /^"?[\p{L}\w #.]{0,41}"? {0,200}([\t;,|])/u;
+const headerStart = /^"?(?:# ?\w{0,41}|(?!\d)[\p{L}\w .]{0,41})"? {0,200}([\t;,|])/u;
 const maxHeaderLength = 16_384;
 
 /** The state of reading one table. */
