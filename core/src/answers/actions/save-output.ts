@@ -95,9 +95,9 @@ export function withFunctions(definitions: readonly (readonly string[])[], comma
 export function saveInOneCommand(file: string, commands: readonly string[], pattern: string): Message {
   const temporary = file.replace(/\.\w+$/, '.tmp');
   const writes = commands.map((command, index) => `${command} ${index === 0 ? '>' : '>>'} ${temporary}`);
-  const replace = `grep -q ${shellWord(pattern)} ${temporary} && mv -f ${temporary} ${file}`;
+  const isWhole = `${writes.join(' &&\n  ')} && grep -q ${shellWord(pattern)} ${temporary}`;
   return localized((language) => {
     const warning = shellWord(render(message(messages.oldOrMissing, { file }), language));
-    return `${writes.join(' &&\n  ')} && ${replace} || { rm -f ${temporary}; echo ${warning}; false; }`;
+    return `if ${isWhole}; then mv -f ${temporary} ${file}; else rm -f ${temporary}; echo ${warning}; false; fi`;
   });
 }
