@@ -20,6 +20,7 @@ import { readDdl } from './schema/ddl';
 import { readTableSizes } from './schema/sizes';
 import { readBox } from './tables/box';
 import { readDelimited } from './tables/delimited';
+import { readJsonRows } from './tables/json-rows';
 import type { ReaderFor, Table } from './tables/table';
 import { readVertical } from './tables/vertical';
 import { importedResult, importProblem, type OutputBlock, type PastePosition } from './terminal/block';
@@ -158,8 +159,9 @@ function readBlock(position: PastePosition, usedDatabase: string): OutputBlock |
     if (isHardware(columns)) return readHardware;
     return isClusterInfo(columns) ? readClusterInfo : undefined;
   };
+  const json = readJson(position);
+  if (json) return json.content ? json : (readJsonRows(position, json.end, readerFor) ?? json);
   return (
-    readJson(position) ??
     readDisplay(position) ??
     readKubectlTable(position) ??
     readBox(position, readerFor) ??

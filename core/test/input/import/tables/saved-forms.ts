@@ -58,9 +58,25 @@ function inLocale(rows: Rows, group: string, mark: string): Rows {
   });
 }
 
+/** Returns one object for each row. `toValue` gives the JSON value of a cell that is not NULL. */
+function objects([header = [], ...body]: Rows, toValue = (cell: string): unknown => cell) {
+  return body.map((row) =>
+    Object.fromEntries(row.map((cell, at) => [header[at], cell === 'NULL' ? null : toValue(cell)])),
+  );
+}
+
 /** The forms that show where they end, so that the loss of any line is noticed. */
 export const closedForms: Readonly<Record<string, Form>> = {
   mysql: box,
+  'DataGrip, JSON': (rows) =>
+    text([
+      JSON.stringify(
+        objects(rows, (cell) => (/^\[|^\d+(?:\.\d+)?$/.test(cell) ? JSON.parse(cell) : cell)),
+        null,
+        2,
+      ),
+    ]),
+  'Navicat, JSON': (rows) => text([JSON.stringify({ RECORDS: objects(rows) }, null, 2)]),
   'mycli, mysql_unicode': (rows) =>
     drawn(withNull(rows, '<null>'), bars('│'), { top: '┌┬┐─', head: '├┼┤─', end: '└┴┘─' }),
   'mycli, mysql_heavy': (rows) => drawn(rows, bars('┃'), { top: '┏┳┓━', head: '┣╋┫━', end: '┗┻┛━' }),
