@@ -52,6 +52,7 @@ export { updateStrategy } from './k8s/update-strategy';
 export { volumeTooSmall } from './k8s/volume-too-small';
 export { zoneNotSpread } from './k8s/zone-not-spread';
 export { duplicateLevel } from './labels/duplicate-level';
+export { hiddenPlaces } from './labels/hidden-places';
 export { hostReused } from './labels/host-reused';
 export { isolationDomains } from './labels/isolation-domains';
 export { isolationLevelList } from './labels/isolation-level-list';

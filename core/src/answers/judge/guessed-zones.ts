@@ -1,8 +1,10 @@
-/** Judges quorums by counts alone, while several TiKV Pods are down and no file shows whether they share a zone. */
+/** Keeps the guessed zones of Pods from deciding a mark. While several TiKV Pods are down, quorums are judged by counts alone. */
 
+import { withFields } from '../../base/collections/lazy-fields';
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import { spareMembers } from '../../base/facts/majority';
+import { type Message, message, tr } from '../../base/messages/message';
 import { isZoneLevel } from '../../input/cluster/level-names';
 import { podsWithAssumedZone, scheduledZoneCount } from '../../input/formats/operator/domains';
 import { absentNodes } from '../../model/description/absent-nodes';
@@ -11,8 +13,42 @@ import type { FailureDomain } from '../../model/description/failures/levels';
 import { coversZones } from '../../model/description/failures/lost-nodes';
 import type { Node } from '../../model/description/nodes';
 import type { Service } from '../../model/results/service';
+import type { AfterLoss } from '../conditions/breaches';
 import { rangeForAnyPlacement, sharesOf } from './copies/shares';
 import type { SurvivalModel } from './model';
+
+const evenSpread = tr('the Pods are spread evenly over the zones');
+
+/** Returns the condition on which the loss of these domains is survived, if a less even placement is allowed. */
+export function evenSpreadProviso(
+  { demand }: Description,
+  domains: readonly Pick<FailureDomain, 'path'>[],
+): Message | undefined {
+  return demand.subject.cluster.unevenRoles && domains.some(coversZones) ? message(evenSpread) : undefined;
+}
+
+/**
+ * Adds that condition to the state after a loss. A failure in the most even placement is certain for some zone. If the
+ * user names the zone, PD and TiDB may have their Pods in another one.
+ */
+export function inUnevenZones(
+  { cluster }: SurvivalModel,
+  failed: readonly FailureDomain[],
+  after: AfterLoss,
+  isNamed: boolean,
+): AfterLoss {
+  const onlyIf = evenSpreadProviso(cluster, failed);
+  if (onlyIf === undefined) return after;
+  const { quorums } = after;
+  const isGuess =
+    isNamed &&
+    quorums.offline === 0 &&
+    cluster.demand.subject.cluster.unevenRoles?.some((role) => role !== 'tikv');
+  return withFields(after, {
+    quorums: { ...quorums, onlyIf: quorums.onlyIf ?? onlyIf },
+    ...(isGuess && { isGuess }),
+  });
+}
 
 /** Returns true if PD places by zone, and only a guess says whether these Pods share one. */
 export function areZonesGuessed({ demand }: Description, down: readonly Node[]): boolean {

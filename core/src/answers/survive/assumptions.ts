@@ -104,7 +104,7 @@ function noteLabels(model: SurvivalModel, note: Note): void {
   const unknownPodLabels = locationLabels.filter((level) =>
     pods.some((node) => domainOf(node, level) === undefined),
   );
-  if (model.labelsUnknown)
+  if (model.labelsUnknown && unknownPodLabels.length > 0)
     note(messages.podsUnknown, { levels: unknownPodLabels.join(', '), level: unknownPodLabels[0] ?? '' });
   if (pods.some(({ kubernetesNode }) => kubernetesNode === undefined)) note(messages.pods);
   for (const level of cluster.standings.storeLabels === 'unknown' ? [] : locationLabels) {

@@ -33,7 +33,10 @@ const messages = {
  * missing and the cluster has no PD members, it asks for those.
  */
 export function locationSteps({ cluster, levels }: SurvivalModel): Unrendered<NextStep>[] {
-  if (cluster.isKubernetes) return cluster.unknownLabels.length === 0 ? [] : [podStep(cluster)];
+  if (cluster.isKubernetes)
+    return cluster.unknownLabels.length > 0 || cluster.demand.subject.cluster.unevenRoles?.includes('tikv')
+      ? [podStep(cluster)]
+      : [];
   const steps = levels.flatMap(({ level, domains }) => {
     const unlocatedNodes = memberRoles.flatMap((role) => {
       // `possibleMembers` lists the nodes of unknown location that may be in a domain.

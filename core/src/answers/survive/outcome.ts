@@ -15,6 +15,7 @@ import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
 import type { FailureLevel } from '../../model/description/failures/levels';
 import { nodesByRole } from '../../model/description/failures/nodes-by-role';
+import { domainOf } from '../../model/description/nodes';
 import { arePodsApart } from '../../model/description/pods-apart';
 import { levelName, levelWord } from '../../model/results/names';
 import type { AnswerOutcome } from '../../model/results/outcome';
@@ -79,7 +80,10 @@ export function* surviveOutcome(
   const [coarsest] = levels;
   if (coarsest === undefined) return unknownOutcome();
   const level = safety === undefined ? lossName(cluster, coarsest.level) : levelWord(safety.level);
-  const [unknownLabel] = wanted === undefined ? cluster.unknownLabels : [];
+  // The losses of a level are judged if listed Nodes locate every store, even if PD's labels are unknown.
+  const isUnjudged = (label: string) =>
+    nodesByRole(cluster.nodes).stores.some((store) => domainOf(store, label) === undefined);
+  const unknownLabel = wanted === undefined ? cluster.unknownLabels.find(isUnjudged) : undefined;
   const hasLevelAboveMachines = levels.some(
     ({ level: failureLevel }) => !failureLevel.isMachine && failureLevel.level !== 'store',
   );

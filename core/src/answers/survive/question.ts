@@ -2,7 +2,7 @@
 
 import { message, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
-import { isMachineLevel } from '../../input/cluster/level-names';
+import { isMachineLevel, isZoneLevel } from '../../input/cluster/level-names';
 import type { Description } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import { resolveFailure } from '../../model/description/failures/failure-domain';
@@ -52,9 +52,15 @@ export function safetyQuestion(
     failedDomains.push(...resolved.result);
   }
   const choices = levelChoices(cluster);
-  const chosen = choices.find(({ level }) =>
-    [level, levelWord(level)].some((name) => name.toLowerCase() === wantedLevel.toLowerCase()),
-  );
+  // PD may know the zones of listed Nodes under another name, such as `az`.
+  const isSynonym = ({ level }: { level: string }) =>
+    isZoneLevel(level) &&
+    wantedLevel.toLowerCase() === 'zone' &&
+    cluster.nodes.some(({ standardZone }) => standardZone);
+  const chosen =
+    choices.find(({ level }) =>
+      [level, levelWord(level)].some((name) => name.toLowerCase() === wantedLevel.toLowerCase()),
+    ) ?? choices.find(isSynonym);
   if (chosen !== undefined) return { ok: true, result: { ...chosen, down: failedDomains } };
   const availableLevels = [...new Set(choices.map(({ level }) => level))].join(', ');
   return { ok: false, problem: message(noLevel, { level: wantedLevel, known: availableLevels }) };

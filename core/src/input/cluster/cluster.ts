@@ -254,6 +254,8 @@ export interface Cluster {
   readonly suspectLabels?: readonly Label[];
   /** True if the Pods' zones are placeholders, because the manifest spreads them over zones that no file names. */
   readonly hasUnnamedZones?: true;
+  /** The roles whose Pods are assumed to be in the most even placement, although a worse one is allowed. */
+  readonly unevenRoles?: readonly Role[];
   /** Undefined unless the cluster runs on Kubernetes. */
   readonly kubernetes?: KubernetesIdentity;
   readonly parts?: readonly ClusterPart[];

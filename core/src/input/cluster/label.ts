@@ -14,6 +14,11 @@ export interface Label extends WrittenLabel {
   readonly notString: boolean;
   /** Where the label is written. */
   readonly where: LabelHome;
+  /**
+   * The name of this place in Kubernetes' own labels, if they give it. The label then decides what fails together,
+   * whatever PD is told.
+   */
+  readonly standardName?: string | undefined;
 }
 
 /**

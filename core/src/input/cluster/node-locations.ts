@@ -1,85 +1,59 @@
-/** Derives locations from the labels of the Kubernetes Nodes that kubectl lists. */
+/**
+ * Reads the labels of a Kubernetes Node. They say two things that can differ: what TiDB Operator tells PD, and where the
+ * Node really is.
+ */
 
-import { cached } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { hostnameKey, type KubernetesNode } from '../../engines/scheduler/model';
-import type { Instance, KubernetesIdentity, Label } from './cluster';
-import { isMachineLevel, levelNamed, rankOf } from './level-names';
+import type { Cluster } from './cluster';
 
-/** The Node labels that TiDB Operator tries for a short level, if the Node lacks that name (pkg/manager/member/node.go). */
-const standardKeys = new Map([
+/** Reads a label of one Node. */
+export type LabelOf = (key: string) => string | undefined;
+
+/** Kubernetes' own labels for each short level. The second one is deprecated. */
+export const standardKeys: ReadonlyMap<string, readonly string[]> = new Map([
   ['region', ['topology.kubernetes.io/region', 'failure-domain.beta.kubernetes.io/region']],
   ['zone', ['topology.kubernetes.io/zone', 'failure-domain.beta.kubernetes.io/zone']],
   ['host', [hostnameKey]],
 ]);
 
-/** Returns the value that TiDB Operator gives a store for a level. `labelOf` reads a label of the store's Node. */
-export function sentValue(level: string, labelOf: (key: string) => string | undefined): string | undefined {
-  return labelOf(level) || standardKeys.get(level)?.map(labelOf).find(Boolean);
+/** Returns the reader of a Node's labels. Every Node has a host name, even if the list does not show it. */
+export function labelsOfNode({ name, labels }: Pick<KubernetesNode, 'name' | 'labels'>): LabelOf {
+  return (key) => labels.get(key) ?? (key === hostnameKey ? name : undefined);
 }
 
-const valuesByLevel = remembered((_: readonly KubernetesNode[]) => new Map<string, boolean>());
-
-/** Returns true if the Nodes are listed, and none of them gives a store a label for this level. */
-export function isOnNoNode(kubernetes: KubernetesIdentity | undefined, level: string): boolean {
-  const nodes = kubernetes?.nodes;
-  return (
-    nodes !== undefined &&
-    cached(
-      valuesByLevel(nodes),
-      level,
-      () => !nodes.some(({ labels }) => sentValue(level, (key) => labels.get(key))),
-    )
-  );
+/**
+ * Returns the value that TiDB Operator gives a store for a level. A label with the level's very name wins, even an empty
+ * one. Only version 1 knows the deprecated labels. Sources: v1.6.6, pkg/manager/member/node.go, and v2.0.1,
+ * pkg/utils/k8s/node.go.
+ */
+export function sentValue(level: string, labelOf: LabelOf, kind?: Cluster['kind']): string | undefined {
+  let value = labelOf(level);
+  for (const key of standardKeys.get(level) ?? []) {
+    value ??= labelOf(key);
+    if (kind === 'operator-v2') break;
+  }
+  return value || undefined;
 }
 
-/** Returns the region of each zone that has Nodes. */
+/** Returns the Node's `region`, `zone` or `host` according to Kubernetes' own labels. */
+export function standardValue(name: string, labelOf: LabelOf): string | undefined {
+  for (const key of standardKeys.get(name) ?? []) if (labelOf(key)) return labelOf(key);
+  return undefined;
+}
+
+/** Returns the `region` or `zone` that fails with the Node. A label of that name counts only if Kubernetes has none. */
+export function realValue(name: string, labelOf: LabelOf): string | undefined {
+  return standardValue(name, labelOf) ?? (labelOf(name) || undefined);
+}
+
+/** Returns the real region of each real zone that has Nodes. */
 export const regionsOfZones = remembered((nodes: readonly KubernetesNode[]): ReadonlyMap<string, string> => {
   const regions = new Map<string, string>();
-  for (const { labels } of nodes) {
-    const labelOf = (key: string) => labels.get(key);
-    const zone = sentValue('zone', labelOf);
-    const region = zone && !regions.has(zone) && sentValue('region', labelOf);
+  for (const labelOf of nodes.map(labelsOfNode)) {
+    const zone = realValue('zone', labelOf);
+    const region = zone && !regions.has(zone) && realValue('region', labelOf);
     if (region) regions.set(zone, region);
   }
   return regions;
 });
-
-export interface ObservedLocation {
-  /** The labels that TiDB Operator sends to PD. */
-  readonly sent: readonly Label[];
-  /** What fails together with the Pod. It includes the zone and the Node even if PD knows neither. */
-  readonly domains: readonly Label[];
-  /** True if all labels of the Node are known, so that the store gets no others. */
-  readonly isComplete: boolean;
-}
-
-/** Returns where kubectl shows a Pod, on PD's `levels`. It is undefined if the Pod's Node is unknown. */
-export function observedLocation(
-  kubernetes: KubernetesIdentity | undefined,
-  { id, head }: Instance,
-  levels: readonly string[],
-): ObservedLocation | undefined {
-  const node = kubernetes?.nodeOfPod?.get(id);
-  if (kubernetes === undefined || node === undefined) return undefined;
-  const labels = kubernetes.listedPods?.get(id)?.nodeLabels;
-  const valueOn = (level: string) =>
-    sentValue(level, (key) =>
-      labels && Object.hasOwn(labels, key) ? labels[key] : key === hostnameKey ? node : undefined,
-    );
-  const labelsOf = (key: string, value: string | undefined): Label[] =>
-    value ? [{ key, value, keyAt: head, valueAt: head, notString: false, where: 'kubectl' }] : [];
-  const sent = levels.flatMap((level) => labelsOf(level, valueOn(level)));
-  // A region that has all Nodes is no failure domain.
-  const hasRegions = kubernetes.nodes && new Set(regionsOfZones(kubernetes.nodes).values()).size > 1;
-  const unsent = [...(hasRegions ? ['region'] : []), 'zone', 'host']
-    .filter((name) => !sent.some(({ key }) => rankOf(key) === rankOf(name)))
-    .flatMap((name) =>
-      labelsOf(levelNamed(levels, name) ?? name, isMachineLevel(name) ? node : valueOn(name)),
-    );
-  return {
-    sent,
-    domains: [...sent, ...unsent],
-    isComplete: kubernetes.nodes !== undefined && labels !== undefined,
-  };
-}

@@ -15,14 +15,20 @@ export function subnetOf({ host }: Instance): string | undefined {
   return /^(\d+\.\d+\.\d+)\.\d+$/.exec(host?.value ?? '')?.[1];
 }
 
-/** Returns the value of a location label: the instance's own, or else that of a store on its machine, or else the plan's. */
+/**
+ * Returns the value of a location label: that of Kubernetes' own labels, or else the instance's, or else that of a store
+ * on its machine, or else the plan's.
+ */
 export function statedValue(
   instance: Instance,
   located: InstanceLocation | undefined,
   level: string,
 ): string | undefined {
   const isLevel = ({ key }: { key: string }) => key.toLowerCase() === level.toLowerCase();
-  return located?.value(level) ?? instance.plannedDomains?.find(isLevel)?.value;
+  const planned = instance.plannedDomains?.filter(isLevel) ?? [];
+  return (
+    planned.find(({ standardName }) => standardName)?.value ?? located?.value(level) ?? planned[0]?.value
+  );
 }
 
 /** Returns the number of TiKV stores whose machines have their real addresses. */

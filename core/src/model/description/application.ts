@@ -112,9 +112,9 @@ function hasConstraints(classes: readonly DataClass[]): boolean {
 }
 
 function storesOfRule({ labelConstraints }: Rule, stores: readonly Node[]): Node[] {
-  return stores.filter(({ domains }) =>
+  return stores.filter(({ labels, domains }) =>
     matchesConstraints(
-      { ...blankStore, labels: [...domains].map(([key, value]) => ({ key, value })) },
+      { ...blankStore, labels: [...labels, ...[...domains].map(([key, value]) => ({ key, value }))] },
       labelConstraints,
     ),
   );

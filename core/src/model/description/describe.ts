@@ -16,12 +16,9 @@ import { asRunning, dumpedCommandsOf, isAssumedLeaving } from '../../input/clust
 import type { Cluster } from '../../input/cluster/cluster';
 import { distanceLabelsOf } from '../../input/cluster/distance-labels';
 import type { RunningRegions } from '../../input/cluster/running';
-import {
-  podsWithAssumedZone,
-  withUnnamedZones,
-  withZonesUnknownToPd,
-} from '../../input/formats/operator/domains';
+import { podsWithAssumedZone, withUnnamedZones } from '../../input/formats/operator/domains';
 import { withMonitorPods } from '../../input/formats/operator/monitors';
+import { withPodZones } from '../../input/formats/operator/places/pod-places';
 import { withDumpedMembers } from '../../input/formats/pd/dumped-members';
 import type { Plan } from '../../input/formats/plan/plan';
 import { handlesSurplusAsModelled } from '../facts/pd-versions';
@@ -173,7 +170,7 @@ function describeAnew(written: Cluster, plan: Plan | undefined): Description {
   const likely = withUnnamedZones(
     likelyCluster(withDumpedMembers(asRunning(withoutPendingPods(written))), standings),
   );
-  const cluster = standings.locationLabels === 'unknown' ? likely : withZonesUnknownToPd(likely);
+  const cluster = standings.locationLabels === 'unknown' ? likely : withPodZones(likely);
   const statedConfig = pdConfigOf(cluster);
   const version = cluster.version.value;
   const schedulers = schedulersOf(cluster);

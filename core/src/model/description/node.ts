@@ -34,6 +34,8 @@ export interface Node {
   readonly labels: readonly StoreLabel[];
   /** The known failure domains of the node: label values by their key in lower case. */
   readonly domains: ReadonlyMap<string, string>;
+  /** The name of a Pod's zone in Kubernetes' own labels. It means one place, under whatever other labels it stands. */
+  readonly standardZone?: string;
   /** The keys of `domains` that the plan's `hosts` or the Kubernetes Nodes give. */
   readonly plannedKeys?: readonly string[];
   /**

@@ -7,10 +7,10 @@ import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { shownStateOf } from '../../input/cluster/as-running';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
-import { isMachineLevel } from '../../input/cluster/level-names';
-import { observedLocation } from '../../input/cluster/node-locations';
+import { isMachineLevel, isZoneLevel } from '../../input/cluster/level-names';
 import { isDownState } from '../../input/cluster/shown';
 import { locationsBySubnet } from '../../input/cluster/subnets';
+import { observedLocation } from '../../input/formats/operator/places/node-places';
 import { memberOf } from '../../input/formats/pd/match';
 import { computeCacheBytes } from '../sizing/compute-cache';
 import type { Node } from './node';
@@ -19,7 +19,7 @@ import { withEnclosingPlaces } from './planned-places';
 export type { Node };
 
 export function nodesOf(cluster: Cluster): readonly Node[] {
-  const { kubernetes, running, replication } = cluster;
+  const { kubernetes, running } = cluster;
   const machines = new Map(cluster.instances.map((instance) => [instance, machineOf(instance, cluster)]));
   const stores = cluster.instances.filter(({ role }) => role === 'tikv' || role === 'tiflash');
   const storesByMachine = groupBy(stores, (instance) => machines.get(instance) ?? '');
@@ -32,12 +32,14 @@ export function nodesOf(cluster: Cluster): readonly Node[] {
     const machine = machines.get(instance) ?? '';
     const kubernetesNode = kubernetes?.nodeOfPod?.get(id);
     // A dump may have other levels than the manifest.
-    const observed = running && observedLocation(kubernetes, instance, replication.locationLabels.value);
-    const instanceDomains = ownDomains(
-      observed
-        ? { ...instance, plannedDomains: [...observed.domains, ...(instance.plannedDomains ?? [])] }
-        : instance,
-    );
+    const observed = running && observedLocation(cluster, instance);
+    const located = observed
+      ? { ...instance, plannedDomains: [...observed.domains, ...(instance.plannedDomains ?? [])] }
+      : instance;
+    const instanceDomains = ownDomains(located);
+    const standardZone = located.plannedDomains?.find(
+      ({ key, standardName }) => standardName && isZoneLevel(key),
+    )?.standardName;
     const machineDomains = domainsByMachine.get(machine) ?? instanceDomains;
     const domains =
       machineDomains === instanceDomains ? instanceDomains : new Map([...machineDomains, ...instanceDomains]);
@@ -61,6 +63,7 @@ export function nodesOf(cluster: Cluster): readonly Node[] {
       ...(host === undefined ? {} : { address: host.value }),
       labels: labels.map(({ key, value }) => ({ key, value })),
       domains,
+      ...(standardZone && { standardZone }),
       ...(planned.length > 0 && { plannedKeys: planned.map(({ key }) => key.toLowerCase()) }),
       ...(guessedDomains.length > 0 && { likelyDomains: new Map([...guessedDomains, ...domains]) }),
     };
@@ -92,13 +95,13 @@ export function domainOf({ domains }: Node, key: string): string | undefined {
 }
 
 /**
- * Returns the domains that an instance's labels or the plan give it. As in PD, keys are case-insensitive, and the
+ * Returns the domains that an instance's Node, its labels or the plan give it. As in PD, keys are case-insensitive, and the
  * first of two equal keys wins, which is why the list is reversed.
  */
 const ownDomains = remembered(
   ({ labels, plannedDomains = [] }: Instance): ReadonlyMap<string, string> =>
     new Map(
-      [...labels, ...plannedDomains]
+      [...plannedDomains.filter(({ standardName }) => standardName), ...labels, ...plannedDomains]
         .reverse()
         .filter(({ value }) => value !== '')
         .map(({ key, value }) => [key.toLowerCase(), value]),

@@ -1,7 +1,14 @@
 /** Decides what the plan's `hosts` add to the failure domains. Machines fail together whether or not PD knows of it. */
 
 import { groupBy } from '../../base/collections/maps';
-import { isMachineLevel, isWithinZone, levelNamed, rankOf } from '../../input/cluster/level-names';
+import {
+  isMachineLevel,
+  isWithinZone,
+  isZoneLevel,
+  levelNamed,
+  rankOf,
+} from '../../input/cluster/level-names';
+import { isZoneKey } from '../../input/formats/operator/scheduling';
 import type { Node } from './node';
 
 /** Returns the label keys that the plan states for any of the nodes, in lower case. */
@@ -16,9 +23,31 @@ function nodesByValue(nodes: readonly Node[], key: string): Map<string | undefin
   );
 }
 
+const haveStandardZones = (stores: readonly Node[]) => stores.some(({ standardZone }) => standardZone);
+
+/** Returns true if some domain of `inner` has stores with different values for `outer`. */
+function spans(stores: readonly Node[], inner: string, outer: string): boolean {
+  return [...nodesByValue(stores, inner).values()].some((inside) => nodesByValue(inside, outer).size > 1);
+}
+
+function divideAlike(stores: readonly Node[], one: string, other: string): boolean {
+  return (
+    stores.every(({ domains }) => domains.has(other)) &&
+    !spans(stores, one, other) &&
+    !spans(stores, other, one)
+  );
+}
+
+/** Returns true if `level` has Kubernetes' own zones, and a label above it differs within one. The zone still fails as a whole. */
+export function splitsZone(stores: readonly Node[], outer: string, level: string): boolean {
+  return (
+    isZoneLevel(level) && haveStandardZones(stores) && spans(stores, level.toLowerCase(), outer.toLowerCase())
+  );
+}
+
 /**
  * Returns the levels that only the plan knows. A well-known key is a level if it puts several machines in one place. A
- * key above the machines is also one if it locates every store.
+ * key above the machines is also one if it locates every store. The zones of listed Nodes always are.
  */
 export function plannedLevels(nodes: readonly Node[], knownLevels: readonly string[]): string[] {
   const levels = knownLevels.map((level) => level.toLowerCase());
@@ -26,12 +55,21 @@ export function plannedLevels(nodes: readonly Node[], knownLevels: readonly stri
   const arePods = stores.some(({ address }) => address === undefined);
   for (const key of plannedKeysOf(nodes)) {
     // For a Pod, `zone` and `topology.kubernetes.io/zone` are the same label.
-    const isKnown = arePods ? levelNamed(levels, key) !== undefined : levels.includes(key);
+    const known = arePods ? levelNamed(levels, key) : levels.find((level) => level === key);
+    // A level such as `dc` hides Kubernetes' own zones only if it divides the stores in the same way.
+    const isKnown =
+      known !== undefined &&
+      !(isZoneKey(key) && known !== key && haveStandardZones(stores) && !divideAlike(stores, key, known));
     if (isKnown || rankOf(key) === undefined) continue;
     const joinsMachines = [...nodesByValue(nodes, key).values()].some((inside) =>
       inside.some(({ machine }) => machine !== inside[0].machine),
     );
-    if (joinsMachines || (!isMachineLevel(key) && stores.every(({ domains }) => domains.has(key))))
+    const isListedZone = isZoneKey(key) && haveStandardZones(stores);
+    if (
+      joinsMachines ||
+      isListedZone ||
+      (!isMachineLevel(key) && stores.every(({ domains }) => domains.has(key)))
+    )
       levels.push(key);
   }
   return levels.slice(knownLevels.length);
@@ -50,9 +88,7 @@ export function hostSpans(stores: readonly Node[], level: string, outer: string)
       !plannedKeys.includes(outerKey) &&
       labels.every(({ key }) => key.toLowerCase() !== hostKey),
   );
-  return [...nodesByValue(planned, hostKey).values()].some(
-    (inside) => nodesByValue(inside, outerKey).size > 1,
-  );
+  return spans(planned, hostKey, outerKey);
 }
 
 /**

@@ -16,6 +16,7 @@ import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { estimatedUsedBytes, type RunningStore, type RunningStoreState } from '../../input/cluster/running';
 import { diskIndexesOf } from '../../input/cluster/shared-disks';
+import { differsOnEachNode } from '../../input/formats/operator/places/store-labels';
 import { assumptionTexts } from '../sizing/assumptions';
 import { staleBytesOf } from '../sizing/measured/stale-bytes';
 import type { Data } from './data';
@@ -214,13 +215,13 @@ function latestHeartbeatMs(stores: readonly RunningStore[], isLocalTime: true | 
 export function withHost(
   labels: readonly StoreLabel[],
   node: Pick<Node, 'address' | 'machine'>,
-  { replication }: Cluster,
+  cluster: Cluster,
 ): readonly StoreLabel[] {
-  const finest = replication.locationLabels.value.at(-1);
+  const finest = cluster.replication.locationLabels.value.at(-1);
   const hasFinestLabel = labels.some(({ key }) => key.toLowerCase() === finest?.toLowerCase());
   if (node.address !== undefined || finest === undefined || hasFinestLabel || !isMachineLevel(finest))
     return labels;
-  return [...labels, { key: finest, value: node.machine }];
+  return differsOnEachNode(cluster, finest) ? [...labels, { key: finest, value: node.machine }] : labels;
 }
 
 /** Returns PD's id for each store. A store that PD does not have yet takes the next free id. */

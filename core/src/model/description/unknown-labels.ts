@@ -11,8 +11,8 @@ import { defaultRules } from '../../engines/placement/rules/default-rules';
 import { type RuleSet, ruleSet } from '../../engines/placement/rules/rule-set';
 import type { Cluster } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
-import { isOnNoNode } from '../../input/cluster/node-locations';
 import { idsWithDumpedLabels } from '../../input/formats/operator/domains';
+import { isOnNoNode } from '../../input/formats/operator/places/store-labels';
 import { domainOf, type Node } from './nodes';
 
 const messages = {
@@ -32,11 +32,14 @@ export function unknownLabels(cluster: Cluster, nodes: readonly Node[]): readonl
     ({ id, role, address }) => role === 'tikv' && address === undefined && !dumpedIds.has(id),
   );
   const levels = cluster.replication.locationLabels.value;
+  // Listed Nodes can show in which zone a Pod fails, and still leave open what PD is told.
+  const isOpen = ({ kubernetesNode, labels }: Node, level: string) =>
+    cluster.kubernetes?.nodes && kubernetesNode === undefined && !labels.some(({ key }) => key === level);
   return levels.filter(
     (level) =>
       !isFinestHostLabel(level, levels) &&
-      !isOnNoNode(cluster.kubernetes, level) &&
-      pods.some((pod) => domainOf(pod, level) === undefined),
+      !isOnNoNode(cluster, level) &&
+      pods.some((pod) => domainOf(pod, level) === undefined || isOpen(pod, level)),
   );
 }
 

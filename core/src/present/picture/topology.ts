@@ -11,9 +11,10 @@ import {
   type InstanceLocation,
   instanceLocations,
 } from '../../input/cluster/location';
-import { isOnNoNode } from '../../input/cluster/node-locations';
 import { locationsBySubnet, statedValue } from '../../input/cluster/subnets';
 import { withUnnamedZones } from '../../input/formats/operator/domains';
+import { withPodZones } from '../../input/formats/operator/places/pod-places';
+import { isOnNoNode } from '../../input/formats/operator/places/store-labels';
 import type { Description } from '../../model/description/describe';
 import { levelKeys } from '../../model/description/failures/levels';
 import { nodesByRole } from '../../model/description/failures/nodes-by-role';
@@ -52,11 +53,11 @@ export function topologyOf(
   described?: Description,
 ): TopologyNode {
   // The answers assume three zones for a manifest that names none, so the picture has them too.
-  const cluster = withUnnamedZones(written);
+  const cluster = written.kubernetes?.nodes ? withPodZones(written) : withUnnamedZones(written);
   const root = newDraft('cluster', '', cluster.name);
   const listed = cluster.replication.locationLabels.value.filter(
     (level) =>
-      !isOnNoNode(cluster.kubernetes, level) ||
+      !isOnNoNode(cluster, level) ||
       cluster.instances.some((pod) => statedValue(pod, instanceLocations(cluster).get(pod), level)),
   );
   const withUnlisted = described && keysWithUnlistedSites(cluster, described);

@@ -19,7 +19,15 @@ export const unevenZones: Rule = {
     if (isWeighted || count < zones.values.length || count % zones.values.length === 0) return;
     // Report nothing if there are fewer copies than zones, because PD can then give the smaller zones less data.
     if (cluster.replication.maxReplicas.value < zones.values.length) return;
-    const labelledZones = tikv.map(({ labels }) => labels.find(({ key }) => isZoneKey(key))?.value);
+    // A store's label may differ from the real zone of its Node.
+    const labelledZones = tikv.map(({ labels, plannedDomains = [] }) => {
+      const label = labels.find(({ key }) => isZoneKey(key));
+      const isRenamed =
+        label?.where === 'scheduling' && !zones.values.some(({ name }) => name === label.value);
+      return isRenamed
+        ? undefined
+        : (plannedDomains.find(({ key }) => key === label?.key)?.standardName ?? label?.value);
+    });
     // Stores without a zone label are assigned to the zones in turn, as happens when their Pods are scheduled.
     const zoneOfEachStore = assignZonesRoundRobin(labelledZones, zones).map(
       (zone, index) => zone?.name ?? labelledZones[index],

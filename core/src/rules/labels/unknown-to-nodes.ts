@@ -1,7 +1,7 @@
 import { editDistance } from '../../base/collections/nearest-words';
 import { tr } from '../../base/messages/message';
 import { replaceWord } from '../../edits/label-edits';
-import { isOnNoNode } from '../../input/cluster/node-locations';
+import { isOnNoNode } from '../../input/formats/operator/places/store-labels';
 import { standardLabels } from '../k8s/node-labels';
 import { choiceFix } from '../messages';
 import type { Rule } from '../rule';
@@ -19,7 +19,7 @@ export const unknownToNodes: Rule = {
     if (!onKubernetes(cluster)) return;
     for (const { name, at } of context.locations.levels) {
       const areListed = cluster.kubernetes?.nodes !== undefined;
-      if (areListed ? !isOnNoNode(cluster.kubernetes, name) : knownNodeLabels.includes(name)) continue;
+      if (areListed ? !isOnNoNode(cluster, name) : knownNodeLabels.includes(name)) continue;
       const meant = knownNodeLabels.find(
         (label) => label !== name && editDistance(name.toLowerCase(), label) <= 1,
       );
@@ -36,7 +36,7 @@ export const unknownToNodes: Rule = {
             at,
             template: areListed
               ? tr(
-                  'None of the listed Nodes has the label {level}, so PD isolates nothing by it. Label the Nodes, or use a label that they have.',
+                  'None of the listed Nodes that may run TiKV has the label {level}, so PD isolates nothing by it. Label the Nodes, or use a label that they have.',
                 )
               : tr(
                   'Nodes have no label {level} unless you set it: a store on a Node without it gets none, and PD isolates nothing by it. Label every Node that may run TiKV.',

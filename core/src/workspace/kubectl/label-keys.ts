@@ -30,7 +30,8 @@ export function unshownKeys(nodes: readonly KubectlNode[], cluster: Cluster): st
   if (partial.length === 0) return [];
   const isShown = (key: string) => partial.every((keys) => keys.includes(key));
   const levels = cluster.replication.locationLabels.value.filter(
-    (level) => !sentValue(level, (key) => (key === hostnameKey || isShown(key) ? key : undefined)),
+    (level) =>
+      !sentValue(level, (key) => (key === hostnameKey || isShown(key) ? key : undefined), cluster.kind),
   );
   const keys = [zoneKey, ...constraintKeys(cluster)].filter((key) => !isShown(key));
   return [...new Set([...keys, ...levels.filter((level) => level !== 'zone')])];

@@ -4,17 +4,34 @@
  *
  * The output of kubectl, or else the plan's `hosts`, gives the labels, which are then in the Pod's `plannedDomains`.
  * Otherwise, evenly spread Pods are assumed to be placed round-robin over the zones, each on its own Node. An assumed
- * label has `where: 'scheduling'`.
+ * label has `where: 'scheduling'`. If the Nodes are listed, a store gets only what its allowed Nodes give it.
  *
  * In this file, a *site* (`PlannedZone`) is a zone from the plan's `sites`, and a *region* is a cloud region.
  */
 
 import { sum } from '../../../base/collections/sum';
-import type { Cluster, Instance, KubernetesIdentity, Label } from '../../cluster/cluster';
+import type { KubernetesNode } from '../../../engines/scheduler/model';
+import {
+  type Cluster,
+  type Instance,
+  isStore,
+  type KubernetesIdentity,
+  type Label,
+} from '../../cluster/cluster';
 import { isMachineLevel, isZoneLevel, levelNamed } from '../../cluster/level-names';
-import { isOnNoNode, observedLocation, regionsOfZones } from '../../cluster/node-locations';
+import { regionsOfZones } from '../../cluster/node-locations';
 import type { PodSet, TopologyKey, Zone, Zones } from '../../cluster/pod-set';
 import type { PlannedZone } from '../plan/plan';
+import { observedLocation } from './places/node-places';
+import {
+  allowedNodesOf,
+  differsOnEachNode,
+  isOnNoNode,
+  isPlainLevel,
+  mostPodsByZone,
+  nodesBySentValue,
+  nodesByZone,
+} from './places/store-labels';
 import { unnamedZones } from './pod-outcomes';
 import { dealByWeight, isZoneKey, isZoneSpread } from './scheduling';
 import { zonesOf } from './zones';
@@ -32,8 +49,9 @@ export function withSites(cluster: Cluster, sites: readonly PlannedZone[]): Clus
   const { kubernetes } = cluster;
   if (kubernetes === undefined) return cluster;
   const levels = cluster.replication.locationLabels.value;
-  const pods = cluster.instances.map((pod) => withKnownLocation(pod, kubernetes, levels));
+  const pods = cluster.instances.map((pod) => withKnownLocation(pod, cluster));
   const statedLabelsByPod = new Map(pods.map(({ pod, stated }) => [pod.id, stated]));
+  const knownLabelsByPod = new Map(pods.map(({ pod, known }) => [pod.id, known]));
   const knownSites = [...sites, ...sitesOfPods(statedLabelsByPod, sites.length > 0)];
   const located = { ...kubernetes, sites: [...new Set(knownSites.map(({ zone }) => zone))] };
   const podSets = kubernetes.podSets.map((set) => {
@@ -44,25 +62,35 @@ export function withSites(cluster: Cluster, sites: readonly PlannedZone[]): Clus
     ...knownSites.flatMap(({ zone, region }) => (region === undefined ? [] : [[zone, region] as const])),
     ...(kubernetes.nodes && levels.some(isRegionKey) ? regionsOfZones(kubernetes.nodes) : []),
   ]);
-  const sentLevels = levels.filter((level) => !isOnNoNode(kubernetes, level));
+  const sentLevels = levels.filter((level) => !isOnNoNode(cluster, level));
   const assumedLabelsByPod = assumedLabels(
-    { ...located, podSets },
+    cluster,
+    podSets,
     sentLevels,
     regionByZone,
     statedLabelsByPod,
+    knownLabelsByPod,
   );
-  const instances = pods.map(({ pod, stated, isComplete }) =>
-    withLabels(pod, stated, (isComplete ? undefined : assumedLabelsByPod.get(pod.id)) ?? []),
+  const instances = pods.map(({ pod, known, isComplete }) =>
+    withLabels(pod, known, (isComplete ? undefined : assumedLabelsByPod.get(pod.id)) ?? []),
   );
   return { ...cluster, instances, kubernetes: { ...located, podSets } };
 }
 
-/** Returns a Pod with its observed domains in the place of the plan's, and the labels that its store is known to get. */
-function withKnownLocation(pod: Instance, kubernetes: KubernetesIdentity, levels: readonly string[]) {
-  const observed = observedLocation(kubernetes, pod, levels);
-  const sentOf = (domains: readonly Label[] | undefined) =>
-    statedLabels(domains, levels).filter(({ key }) => !isOnNoNode(kubernetes, key));
-  if (observed === undefined) return { pod, stated: sentOf(pod.plannedDomains), isComplete: false };
+/**
+ * Returns a Pod with its observed domains in the place of the plan's. `stated` is its location on PD's levels, and
+ * `known` are the labels that its store is known to get.
+ */
+function withKnownLocation(pod: Instance, cluster: Cluster) {
+  const observed = observedLocation(cluster, pod);
+  const onLevels = (domains: readonly Label[] | undefined) =>
+    statedLabels(domains, cluster.replication.locationLabels.value).filter(
+      ({ key }) => !isOnNoNode(cluster, key),
+    );
+  if (observed === undefined) {
+    const stated = onLevels(pod.plannedDomains);
+    return { pod, stated, known: asSent(stated, pod, cluster), isComplete: false };
+  }
   const { sent, domains, isComplete } = observed;
   const keys = domains.map(({ key }) => key);
   const planned = (pod.plannedDomains ?? []).filter(
@@ -71,9 +99,32 @@ function withKnownLocation(pod: Instance, kubernetes: KubernetesIdentity, levels
   const labels = pod.labels.filter(({ where }) => where !== 'plan' && where !== 'kubectl');
   return {
     pod: { ...pod, labels, plannedDomains: [...domains, ...planned] },
-    stated: isComplete ? sent : [...sentOf(planned), ...sent],
+    stated: [...(isComplete ? [] : onLevels(planned)), ...onLevels(domains)].map((label) => ({
+      ...label,
+      value: label.standardName ?? label.value,
+    })),
+    known: isComplete ? sent : [...onLevels(planned), ...sent],
     isComplete,
   };
+}
+
+/** Replaces the zone and the region that the plan gives a store with the labels of the listed Nodes in that zone. */
+function asSent(stated: readonly Label[], pod: Instance, { kubernetes, kind }: Cluster): readonly Label[] {
+  const zone = zoneLabel(stated)?.value;
+  const set = zone && isStore(pod) && kubernetes?.podSets.find(({ instances }) => instances.includes(pod.id));
+  const nodes = set && kubernetes?.nodes && nodesByZone(allowedNodesOf(kubernetes.nodes, set)).get(zone);
+  if (!nodes) return stated;
+  return stated.flatMap((label) => {
+    if (!isZoneKey(label.key) && !isRegionKey(label.key)) return label;
+    const value = commonValue(nodes, label.key, kind);
+    return value === undefined ? [] : { ...label, value };
+  });
+}
+
+/** Returns the value that all these Nodes give a store for a level, or undefined if they disagree. */
+function commonValue(nodes: readonly KubernetesNode[], level: string, kind: Cluster['kind']) {
+  const values = nodesBySentValue(nodes, level, kind);
+  return values.size === 1 ? [...values.keys()][0] : undefined;
 }
 
 /**
@@ -142,59 +193,16 @@ export function withUnnamedZones(cluster: Cluster): Cluster {
 }
 
 /**
- * Locates the Pods in the zones that the manifests name, if PD has no label for a zone. A zone fails whether or not PD
- * knows of it. So the zone becomes a domain of the Pod, as if the plan stated it, and no label of its store.
- */
-export function withZonesUnknownToPd(cluster: Cluster): Cluster {
-  const { kubernetes, instances, replication } = cluster;
-  const sets = kubernetes?.podSets.filter((set) => set.instances.length > 0) ?? [];
-  const storeSets = sets.filter(({ role }) => role === 'tikv');
-  const applies =
-    namedZonesOf(storeSets).length > 1 &&
-    storeSets.every(({ scheduling }) => scheduling.zones?.even) &&
-    // Without PD, the files do not show its levels. A level above the machines may stand for the zones.
-    sets.some(({ role }) => role === 'pd') &&
-    replication.locationLabels.value.every(
-      (level) => isMachineLevel(level) || isOnNoNode(kubernetes, level),
-    ) &&
-    !instances.some(({ labels }) => labels.some(({ key }) => isZoneLevel(key)));
-  if (!applies) return cluster;
-  const stated = new Map(
-    instances.flatMap(({ id, plannedDomains }) => {
-      const label = plannedDomains?.find(({ key }) => isZoneLevel(key));
-      return label === undefined ? [] : [[id, label] as const];
-    }),
-  );
-  const key =
-    [...stated.values()][0]?.key ??
-    replication.locationLabels.value.find(isZoneLevel) ??
-    storeSets[0]?.scheduling.zones?.key ??
-    'zone';
-  const assumed = new Map(
-    sets.flatMap((set) => {
-      const { zones } = set.scheduling;
-      const statedZones = set.instances.map((id) => stated.get(id)?.value);
-      return (zones?.even ? assignZonesByNode(set, statedZones, zones, kubernetes?.nodeOfPod) : []).flatMap(
-        (zone, index) =>
-          zone ? [[set.instances[index], assumedLabel(key, zone.name, zone.at, set)] as const] : [],
-      );
-    }),
-  );
-  const located = (pod: Instance): Instance => {
-    const label = assumed.get(pod.id);
-    return label ? { ...pod, plannedDomains: [...(pod.plannedDomains ?? []), label] } : pod;
-  };
-  return assumed.size === 0 ? cluster : { ...cluster, instances: instances.map(located) };
-}
-
-/**
  * Returns the Pods whose zone is only assumed: they may run in several zones, and neither the plan nor a dump says
  * which.
  */
 export function podsWithAssumedZone(cluster: Cluster): Instance[] {
   const { kubernetes, instances } = cluster;
   const multiZoneSets =
-    kubernetes?.podSets.filter(({ scheduling }) => (scheduling.zones?.values.length ?? 0) > 1) ?? [];
+    kubernetes?.podSets.filter((set) => {
+      const count = set.scheduling.zones?.values.length;
+      return (count ?? (kubernetes.nodes && mostPodsByZone(kubernetes, set).size) ?? 0) > 1;
+    }) ?? [];
   const dumpedIds = idsWithDumpedLabels(cluster);
   const ids = new Set(multiZoneSets.flatMap((set) => set.instances));
   const isAssumed = ({ key, where }: Label) => where === 'scheduling' && isZoneLevel(key);
@@ -210,7 +218,7 @@ export function idsWithDumpedLabels({ running }: Cluster): ReadonlySet<string> {
 }
 
 /**
- * Picks a Kubernetes Node's label for each level, and renames its key to the level. For example, the level `zone` also
+ * Picks the label of a Pod's location for each level, and renames its key to the level. For example, the level `zone` also
  * matches `topology.kubernetes.io/zone`. The region and the host work likewise.
  */
 export function statedLabels(nodeLabels: readonly Label[] | undefined, levels: readonly string[]): Label[] {
@@ -277,13 +285,17 @@ export function unnamedZoneSpread({
  * Pod is unknown.
  */
 function assumedLabels(
-  { podSets, nodeOfPod }: KubernetesIdentity,
+  cluster: Cluster,
+  podSets: readonly PodSet[],
   levels: readonly string[],
   regionByZone: ReadonlyMap<string, string>,
   statedLabelsByPod: LabelsByPod,
+  knownLabelsByPod: LabelsByPod,
 ): LabelsByPod {
+  const { nodes, nodeOfPod } = cluster.kubernetes ?? {};
   const labelsByPod = new Map<string, readonly Label[]>();
-  if (!levels.some(isZoneKey)) return labelsByPod;
+  const hasZones = levels.some(isZoneKey);
+  if (!hasZones && !nodes) return labelsByPod;
   for (const set of podSets) {
     const statedZoneLabels = set.instances.map((id) => zoneLabel(statedLabelsByPod.get(id)));
     const { zones } = set.scheduling;
@@ -295,23 +307,37 @@ function assumedLabels(
           nodeOfPod,
         )
       : [];
+    // PD places no replica on the Pods of other roles, so their labels name the real places.
+    const isFromNodes = (level: string) =>
+      set.role === 'tikv' || set.role === 'tiflash'
+        ? !(zones?.even && nodes && isPlainLevel(nodes, level))
+        : ![isRegionKey, isZoneKey, isMachineLevel].some((is) => is(level));
+    const allowed = nodes && levels.some(isFromNodes) ? allowedNodesOf(nodes, set) : [];
     for (const [index, id] of set.instances.entries()) {
-      const [zone, zonePlace] = [
-        statedZoneLabels[index]?.value ?? assignedZones[index]?.name,
-        statedZoneLabels[index]?.valueAt ?? assignedZones[index]?.at,
-      ];
+      const zone = statedZoneLabels[index]?.value ?? assignedZones[index]?.name;
+      const zonePlace = statedZoneLabels[index]?.valueAt ?? assignedZones[index]?.at;
+      const candidates = zone === undefined ? allowed : (nodesByZone(allowed).get(zone) ?? []);
+      // The value is undefined if it is unknown, and empty if the Pod can do without the label.
       const assumedValue = (level: string) => {
-        if (isRegionKey(level)) return regionByZone.get(zone ?? '');
-        return isZoneKey(level) ? zone : isHostKey(level) ? id : undefined;
+        if (candidates.length === 0 || !isFromNodes(level)) {
+          if (isRegionKey(level)) return regionByZone.get(zone ?? '');
+          if (isHostKey(level) && !hasZones) return '';
+          return zone && (isZoneKey(level) ? zone : isHostKey(level) ? id : undefined);
+        }
+        if (isMachineLevel(level) && differsOnEachNode(cluster, level)) return hasZones ? id : '';
+        const value = commonValue(candidates, level, cluster.kind);
+        return value ?? (isMachineLevel(level) && level === levels.at(-1) ? '' : undefined);
       };
-      const podLabels = levels.flatMap((level) => {
-        const value =
-          statedLabelsByPod.get(id)?.find(({ key }) => key === level)?.value ?? assumedValue(level);
-        return value === undefined || zonePlace === undefined
-          ? []
-          : assumedLabel(level, value, zonePlace, set);
-      });
-      if (podLabels.length === levels.length) labelsByPod.set(id, podLabels);
+      const values = levels.map(
+        (level) => knownLabelsByPod.get(id)?.find(({ key }) => key === level)?.value ?? assumedValue(level),
+      );
+      if (!values.includes(undefined))
+        labelsByPod.set(
+          id,
+          levels.flatMap((level, at) =>
+            values[at] ? assumedLabel(level, values[at], zonePlace ?? set.head, set) : [],
+          ),
+        );
       else if (set.role === 'tikv') return new Map();
     }
   }
@@ -334,7 +360,7 @@ function assumedLabel(key: string, value: string, at: Label['valueAt'], { head }
 }
 
 /** Assigns zones like `assignZonesRoundRobin`, but gives the Pods of one Node the same zone. */
-function assignZonesByNode(
+export function assignZonesByNode(
   { instances }: PodSet,
   statedZones: readonly (string | undefined)[],
   zones: Zones,

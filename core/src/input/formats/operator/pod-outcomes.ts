@@ -18,6 +18,7 @@ import type { Outcome, Workload, ZoneCount } from '../../../engines/scheduler/ou
 import { groupNodes, outcomesOf } from '../../../engines/scheduler/outcomes';
 import { allows, selects } from '../../../engines/scheduler/selectors';
 import type { KubernetesIdentity } from '../../cluster/cluster';
+import { realValue } from '../../cluster/node-locations';
 import type { Constraints, PodSet, WrittenRequirement } from '../../cluster/pod-set';
 import { dealByWeight, isZoneKey, isZoneSpread, tidbScheduler, topologiesOf } from './scheduling';
 
@@ -32,7 +33,7 @@ const startOrder: readonly Role[] = ['pd', 'tikv', 'tidb'];
 /** Returns the zone of a Node, or the empty string. */
 export const zoneOfNode = remembered(
   ({ labels }: KubernetesNode): string =>
-    labels.get(zoneKey) ?? [...labels].find(([key]) => isZoneKey(key))?.[1] ?? '',
+    realValue('zone', (key) => labels.get(key)) ?? [...labels].find(([key]) => isZoneKey(key))?.[1] ?? '',
 );
 
 /** Returns the requirements that list the zones of a set. It returns none if the Pods may also use other zones. */

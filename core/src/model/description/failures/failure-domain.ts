@@ -177,6 +177,7 @@ function isIn(node: Node, { kind, value }: Step): boolean {
     valueFor(node, kind),
     isMember ? node.id : undefined,
     isMachineLevel(kind) ? node.kubernetesNode : undefined,
+    isZoneKey(kind) ? node.standardZone : undefined,
   ];
   return names.some((name) => name?.toLowerCase() === value.toLowerCase());
 }

@@ -5,7 +5,7 @@ import { remembered, rememberedPair } from '../../../base/collections/remembered
 import { isMachineLevel, rankOf } from '../../../input/cluster/level-names';
 import { domainNameOfProcess } from '../../../input/cluster/location';
 import { domainOf, type Node } from '../nodes';
-import { hostSpans, plannedKeysOf, plannedLevels } from '../planned-places';
+import { hostSpans, plannedKeysOf, plannedLevels, splitsZone } from '../planned-places';
 import { type FailedDomain, likelyDomainBySubnet } from './failed-domain';
 import type { NodesByRole } from './nodes-by-role';
 
@@ -99,7 +99,8 @@ export function levelKeys(locationLabels: readonly string[], byRole: NodesByRole
   const levels = locationLabels.map((level, index) => [
     ...locationLabels
       .slice(0, index)
-      .filter((key) => rank(key) < rank(level) || !isNestedIn(key, level, byRole)),
+      .filter((key) => rank(key) < rank(level) || !isNestedIn(key, level, byRole))
+      .filter((key) => !splitsZone(byRole.stores, key, level)),
     level,
   ]);
   // Keys of the same rank, such as `dc` and `zone`, are ordered by how the stores nest.
@@ -113,7 +114,10 @@ export function levelKeys(locationLabels: readonly string[], byRole: NodesByRole
   for (const level of unlisted) {
     // Rack names, for example, may repeat in each zone, so a domain's path includes all coarser labels.
     const coarser = [...locationLabels, ...complete].filter(
-      (key) => isCoarser(key, level) && !hostSpans(byRole.stores, level, key),
+      (key) =>
+        isCoarser(key, level) &&
+        !hostSpans(byRole.stores, level, key) &&
+        !splitsZone(byRole.stores, key, level),
     );
     const firstFinerIndex = levels.findIndex((known) => isCoarser(level, known.at(-1) ?? ''));
     levels.splice(firstFinerIndex < 0 ? levels.length : firstFinerIndex, 0, [...coarser.sort(byRank), level]);

@@ -20,8 +20,8 @@ export function outageOf({ demand, nodes }: Description, domains: Domains, suspe
   const { cluster } = demand.subject;
   if (cluster.kubernetes === undefined) return undefined;
   const zoneByPod = new Map(
-    nodes.flatMap(({ id, domains: known }) =>
-      [...known].filter(([key]) => isZoneLevel(key)).map(([, zone]) => [id, zone] as const),
+    nodes.flatMap(({ id, domains: known, standardZone }) =>
+      [...known].filter(([key]) => isZoneLevel(key)).map(([, zone]) => [id, standardZone ?? zone] as const),
     ),
   );
   const idsIn = (isWide: boolean) =>
