@@ -82,10 +82,19 @@ export function boundsOf(
         ([zone, own]) => nodeCount(own) >= most + sum(earlier.map((one) => one.zones.get(zone)?.most ?? 0)),
       )
     : nodeCount(eligible) >= sum(workloads.slice(0, earlier.length + 1).map((one) => one.count));
+  const mostOnNode = Math.max(0, ...eligible.map((group) => Math.min(most, roomOn(group))));
+  const perNode = (pods: number, some: readonly NodeGroup[]) =>
+    Math.ceil(pods / (nodeCount(some) || Infinity));
+  // Pods that run already may be on Nodes that take no new one.
+  const crowded = Math.max(
+    perNode(count, eligible),
+    ...(runsOn.length > 0 ? [] : [...byZone]).map(([zone, own]) => perNode(zones.get(zone)?.least ?? 0, own)),
+  );
   return {
     pending: { least: 0, most: 0 },
     zones,
-    mostOnNode: Math.max(0, ...eligible.map((group) => Math.min(most, roomOn(group)))),
+    mostOnNode,
+    leastOnFullestNode: Math.min(mostOnNode, crowded),
     isComplete: takesAnyEmptyNode && hasEmptyNodes,
   };
 }

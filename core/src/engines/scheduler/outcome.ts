@@ -29,6 +29,8 @@ export interface Outcome {
   readonly zones: ReadonlyMap<string, ZoneCount>;
   /** No Node runs more of these Pods. */
   readonly mostOnNode: number;
+  /** In every placement, some Node runs at least so many of these Pods. Above 1, they must share a Node. */
+  readonly leastOnFullestNode: number;
   /** False if the search reached its limit. More Pods may then stay Pending, and the other figures hold only if none does. */
   readonly isComplete: boolean;
 }

@@ -51,7 +51,7 @@ export function searchOutcomes(problem: Problem, bounds: readonly Outcome[]): Ou
         const refusals = placement.map(nodeFilter(pod, placement));
         if (!refusals.includes(undefined)) {
           stuck.push(placement);
-          refusal ??= furthest(refusals);
+          refusal ??= furthestRefusal(refusals);
         }
         for (const [at, slot] of placement.entries()) {
           if (refusals[at] || (slot.pods.length > 0 && ample.has(slot.node))) continue;
@@ -65,7 +65,13 @@ export function searchOutcomes(problem: Problem, bounds: readonly Outcome[]): Ou
     const [found, bound] = [{ ...outcomeOf(problem, workload, placements), refusal }, bounds[index]];
     if (bound === undefined) return [];
     if (!isComplete)
-      return { ...bound, pending: { least: 0, most: found.pending.most }, refusal, isComplete };
+      return {
+        ...bound,
+        pending: { least: 0, most: found.pending.most },
+        leastOnFullestNode: Math.min(bound.leastOnFullestNode, found.leastOnFullestNode),
+        refusal,
+        isComplete,
+      };
     const mostInZone = Math.max(0, ...[...found.zones.values()].map(({ most }) => most));
     const sharesAmpleNodes = count > 0 && placements.some((placement) => mayShare(pod, placement, ample));
     return sharesAmpleNodes
@@ -95,7 +101,8 @@ function mayShare(pod: Pod, placement: Placement, ample: ReadonlySet<KubernetesN
   );
 }
 
-function furthest(refusals: readonly (Refusal | undefined)[]): Refusal | undefined {
+/** Returns the refusal of the Node that passes the most filters. */
+export function furthestRefusal(refusals: readonly (Refusal | undefined)[]): Refusal | undefined {
   const rank = ({ filter, term }: Refusal) =>
     2 * filterNames.indexOf(filter) + Number(term !== undefined && !isByHost(term));
   return refusals.flatMap((one) => one ?? []).sort((a, b) => rank(b) - rank(a))[0];
@@ -109,16 +116,19 @@ function outcomeOf(
   const used = [...eligibleNodes(pod, groups), ...groups.filter(({ pods }) => pods.includes(pod))];
   const zones = [...new Set(used.map(({ node }) => zoneOf(node)))];
   const distinct = new Map<string, number[]>();
-  let mostOnNode = 0;
+  let [mostOnNode, leastOnFullestNode] = [0, count + runsOn.length];
   for (const placement of placements) {
     const counts = zones.map(() => 0);
+    let fullest = 0;
     for (const slot of placement) {
       const own = slot.pods.filter((one) => one === pod).length;
       if (own === 0) continue;
       const at = zones.indexOf(zoneOf(slot.node));
       counts[at] = (counts[at] ?? 0) + own * slot.count;
-      mostOnNode = Math.max(mostOnNode, own);
+      fullest = Math.max(fullest, own);
     }
+    mostOnNode = Math.max(mostOnNode, fullest);
+    leastOnFullestNode = Math.min(leastOnFullestNode, fullest);
     cached(distinct, counts.join(), () => counts);
   }
   const squares = (counts: readonly number[]) => sum(counts.map((one) => one ** 2));
@@ -133,6 +143,7 @@ function outcomeOf(
       ]),
     ),
     mostOnNode,
+    leastOnFullestNode,
     isComplete: true,
   };
 }

@@ -109,6 +109,7 @@ export function kubernetesFile(
     '#   kubectl create namespace tidb',
     `#   kubectl apply -f ${shellWord(name)}`,
     ...header('tidb'),
+    ...discoveryLines(pools),
     ...componentHead('pd', count('pd'), hasOneCopy ? [] : commentLines('members', 4)),
     ...commentLines('failover', 4),
     '    maxFailoverCount: 0',
@@ -274,13 +275,28 @@ function zoneLines(zones: readonly string[], comments: readonly string[]): reado
  * in TiDB Operator's examples have.
  */
 function selectorLines(pools: readonly NodePool[], component: Component): readonly string[] {
-  const { labels = {} } = pools.find(({ components }) => components.includes(component)) ?? {};
   // A TidbMonitor has these keys directly in its `spec`.
   const indent = component === 'monitoring' ? '  ' : '    ';
-  return Object.entries(labels).flatMap(([key, value]) => [
+  return poolLabels(pools, component).flatMap(([key, value]) => [
     `${indent}nodeSelector: { ${key}: ${value} }`,
-    `${indent}tolerations: [{ key: ${key}, value: ${value}, effect: NoSchedule }]`,
+    `${indent}${tolerationLine(key, value)}`,
   ]);
+}
+
+/** Lets the discovery Pod run in PD's pool. If all pools are tainted, it would find no Node, and PD would wait for it. */
+function discoveryLines(pools: readonly NodePool[]): readonly string[] {
+  return poolLabels(pools, 'pd').flatMap(([key, value]) => [
+    '  discovery:',
+    `    ${tolerationLine(key, value)}`,
+  ]);
+}
+
+function poolLabels(pools: readonly NodePool[], component: Component): [string, string][] {
+  return Object.entries(pools.find(({ components }) => components.includes(component))?.labels ?? {});
+}
+
+function tolerationLine(key: string, value: string): string {
+  return `tolerations: [{ key: ${key}, value: ${value}, effect: NoSchedule }]`;
 }
 
 /** Returns the resources of a Pod, with requests equal to limits. */

@@ -22,6 +22,8 @@ export interface PodSet {
   readonly constraints: Constraints;
   readonly scheduling: Scheduling;
   readonly container: Container;
+  /** The Pod of a TidbCluster's discovery service, which a new PD waits for. Only the first set of the TidbCluster has it. */
+  readonly discovery?: Pick<PodSet, 'constraints' | 'container'>;
   /** The server's configuration. It is here as well as in the instances, because a set of unknown size has no instances. */
   readonly config: MapNode | undefined;
   /** True if another file has the ConfigMap of a set without `config`. Its settings are not read. */
@@ -62,6 +64,12 @@ export interface Term extends PodTerm, TopologyKey {
   readonly map: MapNode;
   /** True if the manifest does not show which Pods the term selects. The selector then leaves out those conditions. */
   readonly isUndecided?: true;
+  /** A key of `matchLabelKeys` whose value differs on every Pod, so that the term selects no other Pod. */
+  readonly uniqueKey?: string;
+  /** The term's `namespaces`, if the manifest has no namespace. It selects the cluster's Pods only if they are in one of these. */
+  readonly onlyIn?: readonly string[];
+  /** True if the term stands for the ports of Pods with `hostNetwork`. It is then not written in `map`. */
+  readonly isOfPorts?: true;
 }
 
 export interface Spread extends Term, SpreadTerm {}

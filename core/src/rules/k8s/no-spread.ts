@@ -8,7 +8,7 @@ import { componentKey } from '../../input/formats/operator/pod-labels';
 import { isZoneKey } from '../../input/formats/operator/scheduling';
 import { choiceFix, listed, related } from '../messages';
 import type { Fix, Rule, Violation } from '../rule';
-import { selectorFix } from './idle-constraint';
+import { hiddenCauseOf, selectorFix } from './idle-constraint';
 import { podSetsOf } from './pod-sets';
 
 /**
@@ -42,6 +42,7 @@ export const noSpread: Rule = {
         const isForOthers = podSetsOf(cluster).some(({ constraints }) => term && selects(term, constraints));
         yield {
           ...unmatchedSelectorViolation(set, unmatchedAntiAffinity),
+          ...(term && hiddenCauseOf(set, term, set.name)),
           fixes: term && !isForOthers ? selectorFix(cluster, [set], term) : [],
         };
         continue;

@@ -144,6 +144,10 @@ describe('the outcome of scheduling Pods', () => {
               counts((node) => zoneOf(node) === name).every((pods) => least <= pods && pods <= most),
               name,
             );
+          const fullest = placements.map((groups) =>
+            Math.max(...groups.map(({ pods }) => pods.filter((one) => one === own.pod).length)),
+          );
+          assert.equal(outcome.leastOnFullestNode, Math.min(...fullest));
           for (const one of nodes)
             assert.ok(Math.max(...counts((node) => node === one)) <= outcome.mostOnNode, one.name);
         }

@@ -4,7 +4,7 @@ import { strict as assert } from 'node:assert';
 import type { Outcome } from '#core/engines/scheduler/outcome';
 import { describeWritten } from '#core/generate/new/cluster-files';
 import { onPools } from '#core/generate/new/node-pools';
-import { podOutcomeOf } from '#core/input/formats/operator/pod-outcomes';
+import { discoveryRefusalOf, podOutcomeOf } from '#core/input/formats/operator/pod-outcomes';
 import type { NodePool } from '#core/model/results/design-result';
 import type { InputFile } from '#core/workspace/files';
 
@@ -12,7 +12,13 @@ import type { InputFile } from '#core/workspace/files';
 export function assertStarts(files: readonly InputFile[], pools: readonly NodePool[]): void {
   const { kubernetes } = onPools(pools, describeWritten(files).source.cluster);
   assert.ok(kubernetes && kubernetes.podSets.length >= 3);
+  // The pools of TiDB Operator's examples have a taint like their label.
+  const nodes = kubernetes.nodes?.map((node) => {
+    const value = node.labels.get('dedicated');
+    return { ...node, taints: value ? [{ key: 'dedicated', value, effect: 'NoSchedule' }] : [] };
+  });
   for (const set of kubernetes.podSets) {
+    assert.equal(discoveryRefusalOf({ ...kubernetes, nodes }, set), undefined);
     const { pending, mostOnNode, isComplete }: Partial<Outcome> = podOutcomeOf(kubernetes, set) ?? {};
     assert.deepEqual([set.name, pending?.most, mostOnNode, isComplete], [set.name, 0, 1, true]);
   }

@@ -6,12 +6,12 @@ import { booleanOf } from '../../../base/text/tree/scalar';
 import { asMap, find, mapAt, scalarAt, textAt } from '../../../base/text/tree/walk';
 import type { Cluster, MonitorPods } from '../../cluster/cluster';
 import type { PodSet } from '../../cluster/pod-set';
-import { readConstraints } from './constraints';
 import { kindOf, objectsOf } from './kind';
-import { componentKey, instanceKey } from './pod-labels';
+import { readConstraints } from './pod/constraints';
+import { createdPod } from './pod/created-pod';
 import { podNames } from './pod-names';
 import { podCount, podsOf } from './pods';
-import { componentContainer, podResources, quantityAt } from './resources';
+import { podResources, quantityAt } from './resources';
 import { itemsOf } from './validate/component';
 
 const monitorKinds = ['TidbMonitor', 'TidbNGMonitoring', 'TidbDashboard'];
@@ -85,7 +85,13 @@ function prometheusOf(root: MapNode): MonitorPods[] {
     key: prometheusPair.key,
     place: prometheusPair,
   } as const;
-  const container = componentContainer(prometheusSpec, 'prometheus');
+  // A TidbMonitor has the resources in `prometheus`, and the other keys of its Pods directly in `spec`.
+  const { container, cpuCores, memoryBytes } = createdPod({
+    operator: 'v1',
+    component: 'prometheus',
+    pods: prometheusSpec,
+  });
+  const others = createdPod({ operator: 'v1', component: 'monitor', pods: spec, instance: name });
   const instances = podsOf(podNames(name, 'monitor', replicas === undefined ? 1 : podCount(replicas)), {
     role: 'monitoring',
     section: section.name,
@@ -98,10 +104,11 @@ function prometheusOf(root: MapNode): MonitorPods[] {
   });
   const template = { pods: spec, spec, container };
   const namespace = textAt(mapAt(root, 'metadata'), 'namespace') ?? '';
-  const labels = new Map([
-    [instanceKey, name],
-    [componentKey, 'monitor'],
-  ]);
+  const pod = {
+    ...others,
+    cpuCores: cpuCores + others.cpuCores,
+    memoryBytes: memoryBytes + others.memoryBytes,
+  };
   const set: PodSet = {
     ...template,
     role: section.role,
@@ -109,7 +116,7 @@ function prometheusOf(root: MapNode): MonitorPods[] {
     instances: instances.map(({ id }) => id),
     countAt: replicas ?? section.key,
     head: section.key,
-    constraints: readConstraints(template, { namespace, labels }),
+    constraints: readConstraints(template, { namespace, pod }),
     scheduling: { spread: [], apart: false, mustBeApart: false },
     config: undefined,
     learnerConfig: undefined,

@@ -6,20 +6,22 @@ import { sum } from '../../../base/collections/sum';
 import type { Role } from '../../../base/facts/roles';
 import type { Place } from '../../../base/text/tree/node';
 import type { Problem } from '../../../engines/scheduler/bounds';
-import { isByHost } from '../../../engines/scheduler/filters';
+import { isByHost, refusalOfEmpty } from '../../../engines/scheduler/filters';
 import {
   hostnameKey,
   type KubernetesNode,
   type NodeGroup,
   type Pod,
   type PodTerm,
+  type Refusal,
 } from '../../../engines/scheduler/model';
-import type { Outcome, Workload, ZoneCount } from '../../../engines/scheduler/outcome';
+import type { Outcome, Range, Workload, ZoneCount } from '../../../engines/scheduler/outcome';
 import { groupNodes, outcomesOf } from '../../../engines/scheduler/outcomes';
+import { furthestRefusal } from '../../../engines/scheduler/search';
 import { allows, selects } from '../../../engines/scheduler/selectors';
 import type { KubernetesIdentity } from '../../cluster/cluster';
 import { realValue } from '../../cluster/node-locations';
-import type { Constraints, PodSet, WrittenRequirement } from '../../cluster/pod-set';
+import type { Constraints, PodSet, Term, WrittenRequirement } from '../../cluster/pod-set';
 import { dealByWeight, isZoneKey, isZoneSpread, tidbScheduler, topologiesOf } from './scheduling';
 
 export const zoneKey = 'topology.kubernetes.io/zone';
@@ -52,7 +54,8 @@ export function unknownConstraintOf({ constraints }: PodSet, sets: readonly PodS
   const { scheduler, affinity, antiAffinity, spread } = constraints;
   if (scheduler && scheduler.text !== tidbScheduler) return scheduler;
   const term = [...affinity, ...antiAffinity, ...spread].find(({ isUndecided }) => isUndecided);
-  return (term ?? affinity.find((one) => !sets.some((set) => selects(one, set.constraints))))?.at;
+  const isToOthers = (one: Term) => one.onlyIn || !sets.some((set) => selects(one, set.constraints));
+  return (term ?? affinity.find(isToOthers))?.at;
 }
 
 /** Returns what holds for a set's Pods in every placement. It is undefined for an empty set or an unknown constraint. */
@@ -76,12 +79,50 @@ const outcomeCache = rememberedOver(
 function outcomesBySet(kubernetes: KubernetesIdentity): ReadonlyMap<Constraints, Outcome> {
   const problem = schedulingProblemOf(kubernetes);
   const outcomes = outcomesOf(problem);
+  // An anti-affinity that depends on an unknown namespace may leave Pods Pending, but proves nothing.
+  const isSure = (term: PodTerm) => !('onlyIn' in term);
+  const lax = problem.workloads.every(({ pod }) => pod.antiAffinity.every(isSure))
+    ? undefined
+    : withoutTerms(problem, isSure);
+  const laxOutcomes = lax && outcomesOf(lax);
+  const outcomeAt = (workload: Workload, index: number) => {
+    const [outcome, laxWorkload] = [outcomes.get(workload), lax?.workloads[index]];
+    const other = laxWorkload && laxOutcomes?.get(laxWorkload);
+    return outcome && other ? either(outcome, other) : (outcome ?? []);
+  };
   return new Map(
-    [...groupBy(problem.workloads, ({ set }) => set.constraints)].map(([constraints, own]) => [
-      constraints,
-      own.flatMap((workload) => outcomes.get(workload) ?? []).reduce(together),
-    ]),
+    [...groupBy([...problem.workloads.entries()], ([, { set }]) => set.constraints)].map(
+      ([constraints, own]) => [
+        constraints,
+        own.flatMap(([index, workload]) => outcomeAt(workload, index)).reduce(together),
+      ],
+    ),
   );
+}
+
+/** Returns the problem with only those anti-affinities that `keeps` accepts. */
+function withoutTerms(problem: Problem, keeps: (term: PodTerm) => boolean): Problem {
+  const laxOf = remembered((pod: Pod): Pod => ({ ...pod, antiAffinity: pod.antiAffinity.filter(keeps) }));
+  return {
+    ...problem,
+    workloads: problem.workloads.map((one) => ({ ...one, pod: laxOf(one.pod) })),
+    groups: problem.groups.map((group) => ({ ...group, pods: group.pods.map((pod) => laxOf(pod)) })),
+  };
+}
+
+/**
+ * Returns why no listed Node takes the discovery Pod of a set, or undefined if one does. That Pod is created first, so it
+ * finds the Nodes empty. The little room that it takes is not counted, like that of other workloads.
+ */
+export function discoveryRefusalOf(
+  { nodes }: KubernetesIdentity,
+  { discovery }: PodSet,
+): Refusal | undefined {
+  if (!nodes || !discovery) return undefined;
+  const pod = discovery.constraints;
+  return nodes.some((node) => !refusalOfEmpty(pod, node))
+    ? undefined
+    : furthestRefusal(nodes.map((node) => refusalOfEmpty(pod, node) || undefined));
 }
 
 type SetWorkload = Workload & { readonly set: PodSet };
@@ -184,6 +225,25 @@ function together(one: Outcome, other: Outcome): Outcome {
     refusal: one.refusal ?? other.refusal,
     zones: new Map([...one.zones.keys(), ...other.zones.keys()].map((zone) => [zone, countIn(zone)])),
     mostOnNode: Math.max(one.mostOnNode, other.mostOnNode),
+    leastOnFullestNode: Math.max(one.leastOnFullestNode, other.leastOnFullestNode),
+    isComplete: one.isComplete && other.isComplete,
+  };
+}
+
+/** Returns what holds whichever of two outcomes applies. */
+function either(one: Outcome, other: Outcome): Outcome {
+  const span = (a: Range, b: Range = a) => ({
+    least: Math.min(a.least, b.least),
+    most: Math.max(a.most, b.most),
+  });
+  return {
+    pending: span(one.pending, other.pending),
+    refusal: one.refusal ?? other.refusal,
+    zones: new Map(
+      [...one.zones].map(([zone, count]) => [zone, { ...count, ...span(count, other.zones.get(zone)) }]),
+    ),
+    mostOnNode: Math.max(one.mostOnNode, other.mostOnNode),
+    leastOnFullestNode: Math.min(one.leastOnFullestNode, other.leastOnFullestNode),
     isComplete: one.isComplete && other.isComplete,
   };
 }

@@ -5,7 +5,7 @@ import type { MapNode, Pair, ScalarNode, YamlNode } from '../../../base/text/tre
 import { asMap, find, scalarAt } from '../../../base/text/tree/walk';
 import type { Instance, Role } from '../../cluster/cluster';
 import type { Label } from '../../cluster/label';
-import type { PodSet } from '../../cluster/pod-set';
+import type { Container, PodSet } from '../../cluster/pod-set';
 import { byDefault } from '../../cluster/source';
 import { configComponents } from '../../schemas/config/catalogue';
 import { tiflashModeIn } from '../tiflash-mode';
@@ -14,7 +14,7 @@ import { configTree } from './config/config';
 import { keptConfig } from './config/dropped';
 import { decodeReplicas } from './decode';
 import { podNames } from './pod-names';
-import { componentContainer, componentDisk, podResources, podThrottles } from './resources';
+import { componentDisk, podResources, podThrottles } from './resources';
 
 /**
  * The properties shared by a set of Pods: one component of a TidbCluster, one group of TiDB Operator v2, or one
@@ -58,6 +58,7 @@ export interface PodSource {
   readonly role: Role;
   readonly port: number;
   readonly component: MapNode | undefined;
+  readonly container: Container;
   /** The cluster's spec. It is the fallback for settings that the component lacks. */
   readonly spec?: MapNode;
   /** The component's key and value in the TidbCluster's `spec`. */
@@ -83,7 +84,7 @@ export function readPods(source: PodSource): Instance[] {
         ? readLabels(configs.learnerConfig, 'server.labels', 'learner-config')
         : readLabels(configs.config, role === 'tikv' ? 'server.labels' : 'labels', 'config'),
     resources: podResources(
-      componentContainer(component, suffix),
+      source.container,
       componentDisk(component, role, source.spec),
       podThrottles(component, role, suffix, configs.config),
     ),

@@ -20,38 +20,6 @@ import { itemsOf, textOf } from './validate/component';
 import { isLocalClass } from './volume-kind';
 
 /**
- * Returns the requests and limits of a TidbCluster's component. They can be overridden in `additionalContainers`, by an
- * item with the same name as the server's container (v1.6, pkg/manager/member/utils.go, MergePatchContainers).
- */
-export function componentContainer(component: MapNode | undefined, containerName: string): Container {
-  const [requests, limits] = [mapAt(component, 'requests'), mapAt(component, 'limits')];
-  return containerOf(requests, limits, findItemByName(component, 'additionalContainers', containerName));
-}
-
-/**
- * Returns the requests and limits of a group. TiDB Operator v2 uses the `resources` field for both. The server's
- * container in `overlay.pod` overrides them (pkg/utils/k8s/pod.go, GetResourceRequirements; pkg/overlay).
- */
-export function groupContainer(podSpec: MapNode, containerName: string): Container {
-  const resources = mapAt(podSpec, 'resources');
-  return containerOf(
-    resources,
-    resources,
-    findItemByName(mapAt(podSpec, 'overlay', 'pod', 'spec'), 'containers', containerName),
-  );
-}
-
-function containerOf(requests: MapNode | undefined, limits: MapNode | undefined, patch?: MapNode): Container {
-  const amounts = (baseAmounts: MapNode | undefined, key: keyof Container) => {
-    const patchAmounts = mapAt(patch, 'resources', key);
-    const amount = (resource: string) =>
-      asScalar((find(patchAmounts, resource) ?? find(baseAmounts, resource))?.value);
-    return { cpu: amount('cpu'), memory: amount('memory') };
-  };
-  return { requests: amounts(requests, 'requests'), limits: amounts(limits, 'limits') };
-}
-
-/**
  * Returns a Pod's resources. Only a limit bounds a Pod. A request affects only scheduling, and without a limit the
  * process may use its whole Node. Kubernetes treats a limit of 0 as no limit.
  */

@@ -2,7 +2,7 @@
 
 import { sum } from '../../../base/collections/sum';
 import type { MapNode } from '../../../base/text/tree/node';
-import { find, mapAt, textAt } from '../../../base/text/tree/walk';
+import { find, mapAt } from '../../../base/text/tree/walk';
 import { selects } from '../../../engines/scheduler/selectors';
 import type {
   Constraints,
@@ -12,21 +12,25 @@ import type {
   TopologyKey,
   WrittenRequirement,
 } from '../../cluster/pod-set';
-import { equalities } from './allowed-nodes';
-import { type PodIdentity, readConstraints } from './constraints';
 import { integerAt } from './decode';
-import { itemsOf } from './validate/component';
+import { equalities, policyTopologies } from './pod/allowed-nodes';
+import { type PodIdentity, readConstraints } from './pod/constraints';
 
 /** TiDB Operator's own scheduler. It adds its filter for high availability to those of kube-scheduler. */
 export const tidbScheduler = 'tidb-scheduler';
 
 /** Returns a set of Pods with its constraints. The zones are added later, because they depend on all sets. */
 export function withScheduling(
-  set: Omit<PodSet, 'constraints' | 'scheduling'>,
+  set: Omit<PodSet, 'container' | 'constraints' | 'scheduling'>,
   identity: PodIdentity,
 ): PodSet {
   const constraints = readConstraints(set, identity);
-  return { ...set, constraints, scheduling: schedulingOf(constraints, topologiesOf(set.spec)) };
+  return {
+    ...set,
+    container: identity.pod.container,
+    constraints,
+    scheduling: schedulingOf(constraints, topologiesOf(set.spec)),
+  };
 }
 
 function schedulingOf(pod: Constraints, topologies: readonly Topology[]): Scheduling {
@@ -59,8 +63,7 @@ export interface Topology {
 
 /** Returns the topologies of a group's `EvenlySpread` policy. */
 export function topologiesOf(spec: MapNode): Topology[] {
-  const policy = itemsOf(spec, 'schedulePolicies').find(({ map }) => textAt(map, 'type') === 'EvenlySpread');
-  return itemsOf(mapAt(policy?.map, 'evenlySpread'), 'topologies').map(({ map }) => ({
+  return policyTopologies(spec).map((map) => ({
     labels: equalities(mapAt(map, 'topology')),
     weight: Math.max(1, integerAt(map, 'weight') ?? 1),
   }));

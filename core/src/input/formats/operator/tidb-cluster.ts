@@ -1,6 +1,7 @@
 /** Converts a TidbCluster manifest to a `Cluster`. */
 
 import type { MapNode, Pair, ParsedFile, Place } from '../../../base/text/tree/node';
+import { booleanOf } from '../../../base/text/tree/scalar';
 import { asMap, asSequence, find, mapAt, scalarAt, textAt } from '../../../base/text/tree/walk';
 import type { Cluster, Instance, KubernetesIdentity, Section } from '../../cluster/cluster';
 import type { PodSet } from '../../cluster/pod-set';
@@ -11,9 +12,10 @@ import { readReplication } from '../replication';
 import { versionIn, versionOf } from '../version';
 import { digestOf, mountedConfig } from './config/mounted';
 import { jsonType } from './decode';
-import { instanceKey, podLabels } from './pod-labels';
+import { readConstraints } from './pod/constraints';
+import { createdPod } from './pod/created-pod';
+import { instanceKey } from './pod-labels';
 import { configsOf, readPods } from './pods';
-import { componentContainer } from './resources';
 import { withScheduling } from './scheduling';
 
 /** Marks PD's replication settings as unknown (`unseen`), so that their defaults are not taken as facts. */
@@ -47,7 +49,20 @@ export function readTidbCluster(parsed: ParsedFile, root: MapNode, place: Place)
     const mounted = hasConfig ? undefined : mountedConfig(parsed, metadata, key);
     // If `metadata` has a digest but the ConfigMap is missing, PD has settings that this file does not show.
     if (role === 'pd') lacksPdConfigMap = !hasConfig && !mounted && digestOf(metadata, key) !== undefined;
-    const pods = readPods({ cluster: name, suffix, role, port, component, spec, pair, annotations, mounted });
+    const pod = createdPod({ operator: 'v1', component: suffix, pods: component, spec, instance });
+    const { container } = pod;
+    const pods = readPods({
+      cluster: name,
+      suffix,
+      role,
+      port,
+      component,
+      container,
+      spec,
+      pair,
+      annotations,
+      mounted,
+    });
     instances.push(...pods);
     if (component === undefined) continue;
     // A `PodSet` holds what the Pods of one component share. Findings about the component point at `head`.
@@ -59,13 +74,20 @@ export function readTidbCluster(parsed: ParsedFile, root: MapNode, place: Place)
           ...{
             pods: component,
             spec,
-            container: componentContainer(component, suffix),
             ...configsOf(component, role, mounted),
           },
         },
-        { namespace, tidbCluster: name, labels: podLabels(instance, suffix, component, spec) },
+        { namespace, tidbCluster: name, pod },
       ),
     );
+  }
+  // Only a TidbCluster with PD, or one that spans Kubernetes clusters, gets a discovery service (tidb_discovery_manager.go).
+  const [first] = podSets;
+  if (first && (first.role === 'pd' || booleanOf(textAt(spec, 'acrossK8s'), 'kubernetes'))) {
+    const pods = mapAt(spec, 'discovery');
+    const pod = createdPod({ operator: 'v1', component: 'discovery', pods, spec, instance });
+    const constraints = readConstraints({ pods, spec: first.spec }, { namespace, tidbCluster: name, pod });
+    podSets[0] = { ...first, discovery: { constraints, container: pod.container } };
   }
   instances.push(...pdServices(name, find(spec, 'pdms')));
   const kubernetes = { ...identityOf(metadata, spec), podSets };
@@ -120,7 +142,8 @@ function pdServices(clusterName: string, pair: Pair | undefined): Instance[] {
   return (asSequence(pair.value)?.items ?? []).map(asMap).flatMap((component) => {
     const name = textAt(component, 'name') ?? '';
     const role = pdServiceRoles[name] ?? 'other';
-    return readPods({ cluster: clusterName, suffix: name, role, port: 2379, component, pair });
+    const { container } = createdPod({ operator: 'v1', component: name, pods: component });
+    return readPods({ cluster: clusterName, suffix: name, role, port: 2379, component, container, pair });
   });
 }
 

@@ -3,14 +3,17 @@
 import { remembered } from '../../../base/collections/remembered';
 import { type Role, roleName } from '../../../base/facts/roles';
 import { type Message, message, tr } from '../../../base/messages/message';
+import type { Refusal } from '../../../engines/scheduler/model';
 import type { Outcome } from '../../../engines/scheduler/outcome';
+import { untoleratedTaint } from '../../../engines/scheduler/selectors';
 import type { Cluster } from '../../../input/cluster/cluster';
 import type { PodSet } from '../../../input/cluster/pod-set';
-import { podOutcomeOf, zoneListsOf } from '../../../input/formats/operator/pod-outcomes';
+import { discoveryRefusalOf, podOutcomeOf, zoneListsOf } from '../../../input/formats/operator/pod-outcomes';
 
 const messages = {
   certain: tr('{pending} of {count} {role} would stay Pending'),
   possible: tr('Up to {pending} of {count} {role} may stay Pending'),
+  discovery: tr('The discovery Pod would stay Pending, so {role} cannot start'),
   unknown: tr('Cannot tell whether every {role} Pod finds a Node'),
 };
 
@@ -35,6 +38,44 @@ export const pendingPodsOf = remembered(({ kubernetes }: Cluster): PendingPods[]
   }),
 );
 
+export interface PendingDiscovery {
+  /** The set that waits for the discovery service. */
+  readonly set: PodSet;
+  readonly refusal: Refusal;
+  /**
+   * Why the cluster may start all the same. With `started`, the files show that it runs, and a PD with data does not ask
+   * the service again. With `other-nodes`, the Pod may use any Node, and the list has only the cluster's own tainted pools.
+   * TiDB Operator itself runs somewhere, so such a list probably leaves out other Nodes.
+   */
+  readonly excuse: 'started' | 'other-nodes' | undefined;
+  readonly text: Message;
+}
+
+/** Returns the discovery Pods that fit on none of the listed Nodes. Source: TiDB Operator v1.6.6, pd_start_script.go. */
+export const pendingDiscoveryOf = remembered(({ kubernetes, running, shown }: Cluster): PendingDiscovery[] =>
+  (kubernetes?.podSets ?? []).flatMap((set) => {
+    const refusal = kubernetes && set.instances.length > 0 && discoveryRefusalOf(kubernetes, set);
+    if (!refusal) return [];
+    // A PD that waits is listed as Running too. The other Pods are created only once PD serves.
+    const hasStarted =
+      running !== undefined ||
+      kubernetes.podSets.some(
+        ({ role, spec, instances }) =>
+          spec === set.spec &&
+          (role === 'tikv' || role === 'tidb') &&
+          instances.some((id) => kubernetes.nodeOfPod?.has(id) || shown?.states.get(id)?.state === 'Up'),
+      );
+    const mayUseOthers =
+      refusal.filter === 'taint' &&
+      set.discovery?.constraints.allowedNodes.some(({ length }) => length === 0) &&
+      kubernetes.nodes?.every((node) =>
+        kubernetes.podSets.some(({ constraints }) => !untoleratedTaint(constraints, node)),
+      );
+    const excuse = mayUseOthers ? 'other-nodes' : hasStarted ? 'started' : undefined;
+    return { set, refusal, excuse, text: message(messages.discovery, { role: roleName(set.role) }) };
+  }),
+);
+
 /** Returns the worst that the scheduler does to the cluster's start, or undefined if every Pod finds a Node. */
 export function startTroubleOf(
   cluster: Cluster,
@@ -42,7 +83,9 @@ export function startTroubleOf(
   const { kubernetes } = cluster;
   if (kubernetes === undefined) return undefined;
   const all = pendingPodsOf(cluster);
-  const fatal = all.find(({ set }) => cannotServe(cluster, set.role));
+  const fatal =
+    all.find(({ set }) => cannotServe(cluster, set.role)) ??
+    pendingDiscoveryOf(cluster).find(({ excuse }) => !excuse);
   if (fatal) return { status: 'failed', text: fatal.text };
   const possible = all.find(({ isCertain }) => !isCertain);
   if (possible) return { status: 'unknown', text: possible.text };

@@ -13,8 +13,7 @@ import { groupKinds } from '../../../schemas/operator/groups';
 import { readReplication } from '../../replication';
 import { versionIn, versionOf } from '../../version';
 import { configTree } from '../config/config';
-import { groupPodLabels } from '../pod-labels';
-import { groupContainer } from '../resources';
+import { createdPod } from '../pod/created-pod';
 import { withScheduling } from '../scheduling';
 import type { GroupObject } from './objects';
 import { groupConfigs, readGroupPods, sectionOf } from './pods';
@@ -41,7 +40,14 @@ function readCluster(parsed: ParsedFile, objects: readonly GroupObject[], first:
     // `podSpec` is the spec of the group's Pod template.
     const podSpec = mapAt(spec, 'template', 'spec');
     if (kind === undefined || spec === undefined || podSpec === undefined) continue;
-    const groupInstances = readGroupPods(object, kind, podSpec);
+    const pod = createdPod({
+      operator: 'v2',
+      component: kind.suffix,
+      pods: podSpec,
+      instance: object.cluster,
+      group: object.name,
+    });
+    const groupInstances = readGroupPods(object, kind, podSpec, pod.container);
     // Findings about the group point at its name.
     const head = scalarAt(mapAt(object.root, 'metadata'), 'name') ?? object.root;
     const { role } = kind;
@@ -52,14 +58,13 @@ function readCluster(parsed: ParsedFile, objects: readonly GroupObject[], first:
         {
           ...{ role, name: sectionOf(object), instances: groupInstances.map(({ id }) => id), head },
           countAt: scalarAt(spec, 'replicas') ?? head,
-          container: groupContainer(podSpec, kind.suffix),
           ...{
             pods: podSpec,
             spec,
             ...groupConfigs(podSpec, role),
           },
         },
-        { namespace: object.namespace, labels: groupPodLabels(object, role, mapAt(spec, 'template')) },
+        { namespace: object.namespace, pod },
       ),
     );
   }

@@ -3,12 +3,13 @@
 import type { MapNode } from '../../../../base/text/tree/node';
 import { find, mapAt, scalarAt } from '../../../../base/text/tree/walk';
 import type { Instance, Label } from '../../../cluster/cluster';
+import type { Container } from '../../../cluster/pod-set';
 import type { GroupKind } from '../../../schemas/operator/groups';
 import { readLabels } from '../../tiup/labels';
 import { configTree } from '../config/config';
 import { podNames } from '../pod-names';
 import { podCount, podsOf } from '../pods';
-import { groupContainer, groupDisk, podResources, podThrottles } from '../resources';
+import { groupDisk, podResources, podThrottles } from '../resources';
 import type { GroupObject } from './objects';
 
 /** Returns the Pods of a group. `podSpec` is the group's `spec.template.spec`. */
@@ -16,6 +17,7 @@ export function readGroupPods(
   group: GroupObject,
   { role, suffix, port }: GroupKind,
   podSpec: MapNode,
+  container: Container,
 ): Instance[] {
   const replicas = scalarAt(mapAt(group.root, 'spec'), 'replicas');
   const configs = groupConfigs(podSpec, role);
@@ -26,7 +28,7 @@ export function readGroupPods(
     port,
     labels: labelsOf(podSpec, role === 'tikv' ? configs.config : configs.learnerConfig, role),
     resources: podResources(
-      groupContainer(podSpec, suffix),
+      container,
       groupDisk(podSpec, role),
       podThrottles(podSpec, role, suffix, configs.config),
     ),

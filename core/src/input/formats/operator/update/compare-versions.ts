@@ -14,8 +14,9 @@ import { components } from '../../../schemas/operator/tidb-cluster';
 import { findPath } from '../../keys';
 import { configTree } from '../config/config';
 import { podSpec } from '../group';
+import { createdPod } from '../pod/created-pod';
 import { manifestRisk } from '../problem';
-import { componentContainer, dataVolume, groupContainer, quantityOf } from '../resources';
+import { dataVolume, quantityOf } from '../resources';
 import { componentOf, textOf } from '../validate/component';
 import { isLocalClass } from '../volume-kind';
 
@@ -76,7 +77,7 @@ function partsOf(root: MapNode): Part[] {
         version: asScalar((find(map, 'version') ?? find(spec, 'version'))?.value),
         pods: map,
         storageClass: textOf(map, 'storageClassName') ?? textOf(spec, 'storageClassName'),
-        container: componentContainer(map, key),
+        container: createdPod({ operator: 'v1', component: key, pods: map }).container,
       },
     ];
   });
@@ -92,7 +93,7 @@ function groupPart(root: MapNode, pods: MapNode): Part {
     version: scalarAt(pods, 'version'),
     pods,
     storageClass: textOf(dataVolume(pods), 'storageClassName'),
-    container: groupContainer(pods, component),
+    container: createdPod({ operator: 'v2', component, pods }).container,
   };
 }
 

@@ -1,23 +1,44 @@
 /** Reads which labels a set of Pods requires of its Nodes, and compares such requirements. */
 
-import type { MapNode, YamlNode } from '../../../base/text/tree/node';
-import { asScalar, asSequence, entries, find, mapAt, scalarAt, textAt } from '../../../base/text/tree/walk';
-import type { AllowedNodes, Requirement } from '../../../engines/scheduler/model';
-import type { PodSet, WrittenRequirement } from '../../cluster/pod-set';
-import { itemsOf } from './validate/component';
+import type { MapNode, YamlNode } from '../../../../base/text/tree/node';
+import {
+  asScalar,
+  asSequence,
+  entries,
+  find,
+  mapAt,
+  scalarAt,
+  textAt,
+} from '../../../../base/text/tree/walk';
+import type { AllowedNodes, Requirement } from '../../../../engines/scheduler/model';
+import type { WrittenRequirement } from '../../../cluster/pod-set';
+import { itemsOf } from '../validate/component';
 
 export const requiredKey = 'requiredDuringSchedulingIgnoredDuringExecution';
 
+/** The map that describes some Pods, and the `spec` around it. A TidbCluster may leave out the map of its discovery Pod. */
+export interface PodMaps {
+  readonly pods: MapNode | undefined;
+  readonly spec: MapNode;
+}
+
+/** Returns the items of `topologies` in a group's `EvenlySpread` policy. */
+export function policyTopologies(spec: MapNode): MapNode[] {
+  const policy = itemsOf(spec, 'schedulePolicies').find(({ map }) => textAt(map, 'type') === 'EvenlySpread');
+  return itemsOf(mapAt(policy?.map, 'evenlySpread'), 'topologies').map(({ map }) => map);
+}
+
 /** Returns what the node selector and the required node affinity allow. A group's `schedulePolicies` are left out. */
-export function allowedNodesOf({
-  pods,
-  spec,
-}: Pick<PodSet, 'pods' | 'spec'>): readonly (readonly WrittenRequirement[])[] {
+export function allowedNodesOf({ pods, spec }: PodMaps): readonly (readonly WrittenRequirement[])[] {
   const own = mapAt(pods, 'overlay', 'pod', 'spec') ?? pods;
   // In a TidbCluster, a component's selector overrides the cluster's key by key, and its affinity does so as a whole.
   const selector = new Map(
     [spec, own].flatMap((map) => equalities(mapAt(map, 'nodeSelector'))).map((one) => [one.key, one]),
   );
+  // A group's topology overrides the same key of its overlay (v2.0.1, pkg/overlay/overlay.go, OverlayPod).
+  const topologies = policyTopologies(spec).map((map) => mapAt(map, 'topology'));
+  for (const { key } of entries(topologies[0]))
+    if (topologies.every((topology) => find(topology, key.text))) selector.delete(key.text);
   const selected = [
     ...selector.values(),
     ...requirement('metadata.name', 'In', scalarAt(own, 'nodeName')),

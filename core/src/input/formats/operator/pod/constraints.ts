@@ -1,19 +1,18 @@
 /** Reads the hard constraints of the Pods that TiDB Operator creates, in the form that the scheduler's engine takes. */
 
-import { sum } from '../../../base/collections/sum';
-import type { MapNode, ScalarNode } from '../../../base/text/tree/node';
-import { asScalar, entries, find, itemsAt, mapAt, scalarAt, textAt } from '../../../base/text/tree/walk';
-import { parseKubernetesQuantity } from '../../../base/units/bytes';
-import type { Labels, Requirement } from '../../../engines/scheduler/model';
-import type { Constraints, PodSet, Spread, Term } from '../../cluster/pod-set';
-import { allowedNodesOf, requiredKey, requirementsOf } from './allowed-nodes';
-import { integerAt } from './decode';
-import { componentKey, instanceKey, isPerPodLabel } from './pod-labels';
-import { itemsOf } from './validate/component';
+import type { MapNode } from '../../../../base/text/tree/node';
+import { asScalar, entries, find, itemsAt, mapAt, scalarAt, textAt } from '../../../../base/text/tree/walk';
+import { hostnameKey, type Requirement } from '../../../../engines/scheduler/model';
+import type { Constraints, Spread, Term } from '../../../cluster/pod-set';
+import { integerAt } from '../decode';
+import { componentKey, instanceKey, isPerPodLabel } from '../pod-labels';
+import { itemsOf } from '../validate/component';
+import { allowedNodesOf, type PodMaps, requiredKey, requirementsOf } from './allowed-nodes';
+import type { CreatedPod } from './created-pod';
 
 export interface PodIdentity {
   readonly namespace: string;
-  readonly labels: Labels;
+  readonly pod: CreatedPod;
   /** The name of the TidbCluster. It is undefined in TiDB Operator v2, where a spread has its own selector. */
   readonly tidbCluster?: string;
 }
@@ -27,11 +26,9 @@ const equalTo = (key: string, value: string): Requirement => ({ key, operator: '
  * Returns the constraints of a set of Pods. A component's spread, tolerations and affinity replace the cluster's.
  * Source: pingcap/tidb-operator v1.6.6, pkg/apis/pingcap/v1alpha1/component_spec.go.
  */
-export function readConstraints(
-  set: Pick<PodSet, 'pods' | 'spec' | 'container'>,
-  identity: PodIdentity,
-): Constraints {
+export function readConstraints(set: PodMaps, identity: PodIdentity): Constraints {
   const { pods, spec } = set;
+  const { labels, cpuCores, memoryBytes, hostPorts } = identity.pod;
   const own = mapAt(pods, 'overlay', 'pod', 'spec') ?? pods;
   const listAt = (key: string) => mapsAt(itemsAt(own, key).length > 0 ? own : spec, key);
   const affinity = mapAt(own, 'affinity') ?? mapAt(spec, 'affinity');
@@ -41,19 +38,29 @@ export function readConstraints(
   const isStrict = (map: MapNode) =>
     identity.tidbCluster !== undefined || textAt(map, 'whenUnsatisfiable') !== 'ScheduleAnyway';
   const selectors = [find(own, 'nodeSelector'), find(affinity, 'nodeAffinity'), find(spec, 'nodeSelector')];
+  // Pods with the same ports on the host cannot share a Node. A label and an anti-affinity to it have the same effect.
+  const portsKey = `host ports of ${hostPorts?.name}`;
+  const byPorts: Term | undefined = hostPorts && {
+    topologyKey: hostnameKey,
+    selector: [equalTo(portsKey, '')],
+    namespaces: undefined,
+    at: hostPorts.at,
+    map: own ?? spec,
+    isOfPorts: true,
+  };
   return {
     namespace: identity.namespace,
-    labels: identity.labels,
+    labels: byPorts ? new Map(labels).set(portsKey, '') : labels,
     allowedNodes: allowedNodesOf(set),
     allowedNodesAt: selectors.find((pair) => pair !== undefined)?.key,
     tolerations: listAt('tolerations').map((map) => {
       const text = (key: string) => textAt(map, key) ?? '';
       return { key: text('key'), value: text('value'), effect: text('effect'), operator: text('operator') };
     }),
-    cpuCores: requestOf(set, own, identity, 'cpu'),
-    memoryBytes: requestOf(set, own, identity, 'memory'),
+    cpuCores,
+    memoryBytes,
     affinity: termsOf(mapsAt(attracting, requiredKey)),
-    antiAffinity: termsOf(mapsAt(repelling, requiredKey)),
+    antiAffinity: [...termsOf(mapsAt(repelling, requiredKey)), ...(byPorts ? [byPorts] : [])],
     preferredAntiAffinity: termsOf(
       mapsAt(repelling, 'preferredDuringSchedulingIgnoredDuringExecution').flatMap(
         (map) => mapAt(map, 'podAffinityTerm') ?? [],
@@ -66,28 +73,7 @@ export function readConstraints(
   };
 }
 
-/** Returns what the server and its sidecars request. A limit without a request is the request too. */
-function requestOf(
-  { container }: Pick<PodSet, 'container'>,
-  own: MapNode,
-  { labels }: PodIdentity,
-  resource: 'cpu' | 'memory',
-): number {
-  const amountOf = (scalar: ScalarNode | undefined) =>
-    Math.max(0, parseKubernetesQuantity(scalar?.text ?? '') ?? 0);
-  const sidecars = [...mapsAt(own, 'additionalContainers'), ...mapsAt(own, 'containers')]
-    .filter((map) => textAt(map, 'name') !== labels.get(componentKey))
-    .map((map) => mapAt(map, 'resources'));
-  const requestIn = (map: MapNode | undefined) =>
-    amountOf(scalarAt(mapAt(map, 'requests'), resource) ?? scalarAt(mapAt(map, 'limits'), resource));
-  const running =
-    amountOf(container.requests[resource] ?? container.limits[resource]) +
-    sum([...sidecars, mapAt(own, 'slowLogTailer')].map(requestIn));
-  // Init containers run one at a time, before the others.
-  return Math.max(running, ...mapsAt(own, 'initContainers').map((map) => requestIn(mapAt(map, 'resources'))));
-}
-
-function readTerm(map: MapNode, { namespace, labels }: PodIdentity): Term | undefined {
+function readTerm(map: MapNode, { namespace, pod: { labels, uniqueKeys } }: PodIdentity): Term | undefined {
   const key = scalarAt(map, 'topologyKey');
   if (key === undefined) return undefined;
   const [selector, namespaceSelector] = [mapAt(map, 'labelSelector'), mapAt(map, 'namespaceSelector')];
@@ -103,20 +89,28 @@ function readTerm(map: MapNode, { namespace, labels }: PodIdentity): Term | unde
   ];
   const isUndecided =
     entries(namespaceSelector).length > 0 || requirements?.some((one) => isPerPodLabel(one.key));
-  // A manifest without a namespace may be applied to any of the listed ones.
+  const uniqueKey = textsAt(map, 'matchLabelKeys').find((name) => uniqueKeys.includes(name));
+  // A manifest without a namespace may be applied to one of the listed ones, or to another.
+  const needsNamespace = namespace === '' && namespaceSelector === undefined && namespaces.length > 0;
   const isAnyNamespace = namespaceSelector !== undefined || namespace === '';
   return {
     topologyKey: key.text,
     at: key,
     map,
-    selector: requirements?.filter((one) => !isPerPodLabel(one.key)),
+    // No other Pod has the same value of a unique label.
+    selector: uniqueKey ? undefined : requirements?.filter((one) => !isPerPodLabel(one.key)),
     namespaces: isAnyNamespace ? undefined : namespaces.length > 0 ? namespaces : [namespace],
     ...(isUndecided && { isUndecided }),
+    ...(uniqueKey && { uniqueKey }),
+    ...(needsNamespace && { onlyIn: namespaces }),
   };
 }
 
 function readSpread(map: MapNode, identity: PodIdentity): Spread | undefined {
-  const { tidbCluster, labels } = identity;
+  const {
+    tidbCluster,
+    pod: { labels },
+  } = identity;
   const term = readTerm(map, identity);
   const selecting = (key: string, usual = '') => {
     const stated = scalarAt(mapAt(map, 'matchLabels'), key);
