@@ -25,6 +25,7 @@ const messages = {
   withSource: tr('{clause} (`{source}`)'),
   noTidb: tr('a TiDB server stays up, although the files list none'),
   ownNodes: tr('each Pod has a Node of its own'),
+  guessedNodes: tr('each Pod runs on the Node that is guessed for it'),
   bySubnet: tr('the zones follow the subnets'),
   leaving: tr('the stores with `offline: true` are leaving'),
   roundRobinZones: tr('the Pods are spread over the zones round-robin'),
@@ -102,15 +103,13 @@ export function tidbAssumptions(cluster: Description): Assumption[] {
  */
 function ownNodeAssumptions(cluster: Description, role: Role): Assumption[] {
   // A Pod whose Node is unknown has the placeholder machine `pod ID`.
-  return cluster.nodes.some((node) => node.role === role && node.machine === `pod ${node.id}`) &&
-    !mustPodsBeApart(cluster, role)
-    ? [
-        {
-          sources: [podsSource],
-          clause: message(messages.withSource, { clause: message(messages.ownNodes), source: podsSource }),
-        },
-      ]
-    : [];
+  const mayShare = () =>
+    cluster.nodes.some((node) => node.role === role && node.machine === `pod ${node.id}`) &&
+    !mustPodsBeApart(cluster, role);
+  const template = cluster.crowdings?.length ? messages.guessedNodes : mayShare() && messages.ownNodes;
+  if (!template) return [];
+  const clause = message(messages.withSource, { clause: message(template), source: podsSource });
+  return [{ sources: [podsSource], clause }];
 }
 
 /**

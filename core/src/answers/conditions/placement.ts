@@ -1,16 +1,15 @@
 /** Decides whether the quorums after a failure depend on labels or settings that are unknown. */
 
 import { type Message, message, tr } from '../../base/messages/message';
-import { isMachineLevel, isZoneLevel } from '../../input/cluster/level-names';
+import { isZoneLevel } from '../../input/cluster/level-names';
 import type { Description } from '../../model/description/describe';
-import { mayShareNodeFatally } from '../../model/description/pods-apart';
+import { nodeProviso } from '../../model/description/pods-apart';
 import { levelWord } from '../../model/results/names';
 
 const messages = {
   storeLabels: tr('the stores’ labels keep the replicas apart'),
   policies: tr('the placement policies keep the replicas apart'),
   locationLabels: tr('location-labels lists {level}'),
-  ownNodes: tr('each Pod has a Node of its own'),
   suspect: tr('the suspect label {level}={value} is right'),
 };
 
@@ -30,10 +29,8 @@ export function placementProviso(
   const suspect = suspectProviso(cluster, [level]);
   if (suspect !== undefined) return suspect;
   if (restsOnUnnamedZones(cluster, storeCount, level)) return message(threeZones);
-  // Without a list of Nodes, the level `machine` stands for single Pods, and the answer calls them so.
-  const isOfNodes =
-    level === 'machine' ? cluster.source.cluster.kubernetes?.nodes !== undefined : isMachineLevel(level);
-  if (cluster.isKubernetes && isOfNodes && mayShareNodeFatally(cluster)) return message(messages.ownNodes);
+  const ofNodes = nodeProviso(cluster, level);
+  if (ofNodes !== undefined) return ofNodes;
   if (storeCount < 2) return undefined;
   if (standings.storeLabels === 'unknown') return message(messages.storeLabels);
   if (standings.policies === 'unknown') return message(messages.policies);

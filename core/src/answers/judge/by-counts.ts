@@ -6,7 +6,7 @@
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { spareMembers } from '../../base/facts/majority';
-import { maxCopiesPerChild } from '../../model/capacity/spread';
+import { maxCopiesPerChild } from '../../engines/placement/copies-per-child';
 
 /** A failure domain with its stores. */
 interface Domain {

@@ -79,6 +79,8 @@ export interface NodeGroup {
   readonly node: KubernetesNode;
   readonly count: number;
   readonly pods: readonly Pod[];
+  /** The listed Nodes from which the group was formed. */
+  readonly equals?: readonly KubernetesNode[];
 }
 
 /** The filters in the order in which a Node meets them. `no-label` is a spread over a label that the Node lacks. */

@@ -86,6 +86,7 @@ export function groupNodes(
     node: equal[0],
     count: equal.length,
     pods: podsOn(equal[0]),
+    equals: equal,
   }));
 }
 

@@ -6,6 +6,7 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
+import { maxCopiesPerChild } from '../../engines/placement/copies-per-child';
 import type { CopyRule } from './copy-rules';
 import { type Group, type Process, uniqueLabelValue } from './fleet';
 import { divideToEqualFill, type Taker } from './level-out';
@@ -296,23 +297,6 @@ function withoutSaturated(
     held -= child.count * maxHeld;
   }
   return weight === taker.weight || weight <= 0 ? taker : { ...taker, weight, held };
-}
-
-/**
- * Returns the most copies of a Region that one child gets if `copies` are spread evenly. PD's isolation score is
- * highest when the children differ by at most one. Source: tikv/pd pkg/schedule/placement/fit.go, isolationScore.
- */
-export function maxCopiesPerChild(
-  children: readonly Pick<Branch, 'count' | 'slots'>[],
-  copies: number,
-): number {
-  let copiesPerChild = 0;
-  for (let placed = 0; placed < copies; copiesPerChild++) {
-    const before = placed;
-    for (const { count, slots } of children) if (slots > copiesPerChild) placed += count;
-    if (placed === before) break;
-  }
-  return copiesPerChild;
 }
 
 /**

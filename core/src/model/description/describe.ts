@@ -40,6 +40,7 @@ import { messages } from './messages';
 import { deadMembers, guessedMachines, type Node, nodesOf } from './nodes';
 import { schedulingAssumptions } from './pods/assumptions';
 import { withoutPendingPods } from './pods/pending';
+import { type Crowding, sharedNodesOf } from './pods/shared-nodes';
 import { type RegionSource, regionSource } from './regions';
 import { rulesOf } from './rules';
 import { type DiskReserve, diskReserveOf } from './settings/disk-reserve';
@@ -82,6 +83,8 @@ export interface Description {
   readonly levels: readonly string[];
   /** The location labels whose values are only on the Kubernetes Nodes, and in no file. */
   readonly unknownLabels: readonly string[];
+  /** Set if Pods must share the listed Nodes, and were put on them by a guess. It lists what is certain all the same. */
+  readonly crowdings: readonly Crowding[] | undefined;
   /** True if the zones of the Pods are three placeholders. */
   readonly hasUnnamedZones: boolean;
   /**
@@ -170,7 +173,9 @@ function describeAnew(written: Cluster, plan: Plan | undefined): Description {
   const likely = withUnnamedZones(
     likelyCluster(withDumpedMembers(asRunning(withoutPendingPods(written))), standings),
   );
-  const cluster = standings.locationLabels === 'unknown' ? likely : withPodZones(likely);
+  const zoned = standings.locationLabels === 'unknown' ? likely : withPodZones(likely);
+  const sharedNodes = sharedNodesOf(zoned);
+  const cluster = sharedNodes?.cluster ?? zoned;
   const statedConfig = pdConfigOf(cluster);
   const version = cluster.version.value;
   const schedulers = schedulersOf(cluster);
@@ -264,7 +269,7 @@ function describeAnew(written: Cluster, plan: Plan | undefined): Description {
     ...(machinesZonedBySubnet > 0 ? [message(messages.bySubnet, { count: machinesZonedBySubnet })] : []),
     ...versionRangeMessages(version),
     ...(podsWithAssumedZone(cluster).length > 0 ? [message(messages.podsInTurn)] : []),
-    ...schedulingAssumptions(written),
+    ...schedulingAssumptions(written, sharedNodes !== undefined),
     ...unlistedAssumption(tables),
     ...spreadAssumption(minUnlabelledReplicas, nodes, config.replication.locationLabels),
   ];
@@ -287,6 +292,7 @@ function describeAnew(written: Cluster, plan: Plan | undefined): Description {
     levels: config.replication.locationLabels,
     unknownLabels: unknownLabelKeys,
     hasUnnamedZones: cluster.hasUnnamedZones === true,
+    crowdings: sharedNodes?.crowdings,
     openIsolation,
     view,
     stores,

@@ -2,18 +2,25 @@
 
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
+import { spareMembers } from '../../base/facts/majority';
 import type { Role } from '../../base/facts/roles';
+import { type Message, message, tr } from '../../base/messages/message';
 import type { Instance, KubernetesIdentity } from '../../input/cluster/cluster';
-import { isMachineLevel, isZoneLevel } from '../../input/cluster/level-names';
+import { isMachineLevel, isZoneLevel, rankOf } from '../../input/cluster/level-names';
+import { differsOnEachNode } from '../../input/formats/operator/places/store-labels';
 import { podOutcomeOf, unnamedZones } from '../../input/formats/operator/pod-outcomes';
 import type { Description } from './describe';
+import { leastOnFullestNode, servingRoles } from './pods/shared-nodes';
 
-/** The components whose loss can break the service. */
-const roles: readonly Role[] = ['tikv', 'pd', 'tidb', 'tiflash', 'tiproxy'];
+const provisos = {
+  ownNodes: tr('each Pod has a Node of its own'),
+  evenly: tr('the Pods are spread evenly over the Nodes'),
+  elsewhere: tr('the Pods that share a Node run elsewhere'),
+};
 
 /** Returns true if no allowed placement puts two Pods of one component on a Node. Assumed Nodes are always enough. */
 export function arePodsApart(cluster: Description): boolean {
-  return roles.every((role) => mostOnNode(cluster, role) <= 1);
+  return servingRoles.every((role) => mostOnNode(cluster, role) <= 1);
 }
 
 /** Returns true if each Pod of the role has its own Node, without any assumption about the number of Nodes. */
@@ -26,9 +33,26 @@ export function mustPodsBeApart(cluster: Description, role: Role): boolean {
   );
 }
 
+/**
+ * Returns what must hold of the Pods' Nodes for the loss of a domain of this level to be survived, as a clause that follows
+ * "if". It is undefined if that does not matter.
+ */
+export function nodeProviso(cluster: Description, level: string): Message | undefined {
+  const { kubernetes } = cluster.source.cluster;
+  if (kubernetes === undefined) return undefined;
+  // Some Node certainly has too many Pods, but only a guess says which.
+  if (cluster.crowdings?.length && rankOf(level) !== undefined) return message(provisos.elsewhere);
+  // Without a list of Nodes, the level `machine` stands for single Pods, and the answer calls them so.
+  const isOfNodes = level === 'machine' ? kubernetes.nodes !== undefined : isMachineLevel(level);
+  if (!isOfNodes || !mayShareNodeFatally(cluster)) return undefined;
+  const mustShare = servingRoles.some((role) => leastOnFullestNode(kubernetes, role) > 1);
+  return message(mustShare ? provisos.evenly : provisos.ownNodes);
+}
+
 /** Returns true if Pods whose Node is unknown may share one so that its loss stops the service. */
-export const mayShareNodeFatally = remembered((cluster: Description): boolean => {
-  const { kubernetes, instances } = cluster.demand.subject.cluster;
+const mayShareNodeFatally = remembered((cluster: Description): boolean => {
+  const { instances, replication } = cluster.demand.subject.cluster;
+  const { kubernetes } = cluster.source.cluster;
   const isLocated = ({ id, labels, plannedDomains = [] }: Instance) =>
     kubernetes?.nodeOfPod?.has(id) ||
     [...labels, ...plannedDomains].some(({ key, where }) => isMachineLevel(key) && where !== 'scheduling');
@@ -43,14 +67,18 @@ export const mayShareNodeFatally = remembered((cluster: Description): boolean =>
       store.labels.flatMap(({ key, value }) => (isZoneLevel(key) ? value : [])),
     ),
   );
+  const seesNodes = cluster.levels.some(
+    (level) => isMachineLevel(level) && differsOnEachNode(cluster.source.cluster, level),
+  );
+  const replicas = replication.maxReplicas.value;
+  const isSpreadOverNodes = (most: number, count: number) =>
+    seesNodes && Math.ceil(replicas / Math.ceil(count / most)) <= spareMembers(replicas);
   return (
     kubernetes !== undefined &&
     (isFatal('pd', (most, count) => 2 * most < count) ||
       isFatal('tidb', (most, count) => most < count) ||
-      isFatal(
-        'tikv',
-        (most, count) => zones.size >= 3 || (cluster.levels.some(isMachineLevel) && 2 * most < count),
-      ))
+      isFatal('tiproxy', (most, count) => most < count || cluster.source.plan?.proxy === undefined) ||
+      isFatal('tikv', (most, count) => zones.size >= 3 || isSpreadOverNodes(most, count)))
   );
 });
 

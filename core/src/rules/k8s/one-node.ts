@@ -4,8 +4,22 @@ import { tr } from '../../base/messages/message';
 import { hostnameKey } from '../../engines/scheduler/model';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
+import { describeCluster } from '../../model/description/describe';
+import { leastOnFullestNode, servingRoles } from '../../model/description/pods/shared-nodes';
 import { listed } from '../messages';
 import type { Rule, Violation } from '../rule';
+
+const crowded = {
+  pd: tr(
+    'The listed Nodes are too few: wherever the Pods run, one Node has at least {count} of the {all} PD. If it fails, PD has no majority and the whole cluster stops. Add Nodes that these Pods may use.',
+  ),
+  tikv: tr(
+    'The listed Nodes are too few: wherever the Pods run, one Node has at least {count} of the {all} TiKV. If it fails, Regions lose their quorum. PD keeps replicas apart only with three or more Nodes, and with `host` in location-labels.',
+  ),
+  tidb: tr(
+    'The listed Nodes are too few: wherever the Pods run, one Node has all {all} TiDB. If it fails, no TiDB is left. Add Nodes that these Pods may use.',
+  ),
+};
 
 export const oneNode: Rule = {
   code: 'k8s/one-node',
@@ -15,6 +29,10 @@ export const oneNode: Rule = {
     if (cluster.kubernetes === undefined) return;
     yield* checkPdMembers(context.ofRole('pd'));
     yield* checkStores(cluster, context.tikv);
+    // Few clusters have Pods that must share a Node, and only those need a description.
+    if (!servingRoles.some((role) => leastOnFullestNode(cluster.kubernetes, role) > 1)) return;
+    for (const { role, set, pods, onOneNode } of describeCluster(cluster, context.plan).crowdings ?? [])
+      yield { at: set.countAt, template: crowded[role], args: { count: onOneNode, all: pods } };
   },
 };
 

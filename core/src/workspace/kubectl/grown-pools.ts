@@ -3,16 +3,19 @@
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
+import { type Role, roleName } from '../../base/facts/roles';
 import { type Message, message, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
 import { hostnameKey, type KubernetesNode } from '../../engines/scheduler/model';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { pendingPodsOf, undecidedStartOf } from '../../model/description/pods/pending';
+import { leastOnFullestNode, servingRoles } from '../../model/description/pods/shared-nodes';
 
 const messages = {
   lack: tr('Add more or larger Kubernetes Nodes first, unless an autoscaler does.'),
   onToday: tr('{pods} on today’s Nodes.'),
+  shared: tr('{role} Pods would not each have a Node'),
   undecided: tr('{reason}, so this may need more Kubernetes Nodes.'),
   noSizes: tr('The list of Kubernetes Nodes shows no sizes, so check that they have room for these Pods.'),
 };
@@ -43,17 +46,30 @@ function onTodaysNodes(later: Cluster, { kubernetes: today }: Cluster): Cluster 
   return { ...later, kubernetes: { ...kubernetes, nodes, nodeOfPod } };
 }
 
+/** Names the Pods that would stay Pending, or crowd a Node. An order counts a machine for each new Pod. */
+function podsWithoutRoom(cluster: Cluster, today: Cluster): Message[] {
+  const countOf = ({ instances }: Cluster, role: Role) => instances.filter((pod) => pod.role === role).length;
+  const crowded = servingRoles.filter(
+    (role) =>
+      countOf(cluster, role) > countOf(today, role) && leastOnFullestNode(cluster.kubernetes, role) > 1,
+  );
+  const pending = pendingPodsOf(cluster).map(({ text }) => text);
+  return pending.length > 0
+    ? pending
+    : crowded.map((role) => message(messages.shared, { role: roleName(role) }));
+}
+
 /** Returns true if `later` has more or larger Pods than today's cluster, and the listed Nodes may not take them all. */
 export function outgrowsNodes(later: Cluster, today: Cluster): boolean {
   const cluster = onTodaysNodes(later, today);
-  return cluster !== undefined && pendingPodsOf(cluster).length > 0;
+  return cluster !== undefined && podsWithoutRoom(cluster, today).length > 0;
 }
 
 /** Returns sentences on the Pods of `later` that today's listed Nodes may not take, or none if they take all. */
 export function lackOfNodes(later: Cluster, today: Cluster): Message[] {
   const cluster = onTodaysNodes(later, today);
   if (cluster === undefined) return [];
-  const pending = pendingPodsOf(cluster).map(({ text }) => message(messages.onToday, { pods: text }));
+  const pending = podsWithoutRoom(cluster, today).map((text) => message(messages.onToday, { pods: text }));
   if (pending.length > 0) return [paragraph([...pending, message(messages.lack)])];
   const reason = undecidedStartOf(cluster);
   if (reason) return [message(messages.undecided, { reason })];

@@ -4,6 +4,7 @@ import { type Message, message, tr } from '../../../base/messages/message';
 import type { Cluster } from '../../../input/cluster/cluster';
 import type { PodSet } from '../../../input/cluster/pod-set';
 import { unknownConstraintOf } from '../../../input/formats/operator/pod-outcomes';
+import { pendingDiscoveryOf } from './pending';
 
 const messages = {
   assumed: tr(
@@ -11,6 +12,12 @@ const messages = {
   ),
   listed: tr(
     'Other workloads on the Nodes are not counted, and neither are Nodes that an autoscaler may add.',
+  ),
+  shared: tr(
+    'Some Pods must share a Node. They are assumed to be spread as evenly as their constraints allow, and the Node of each is a guess.',
+  ),
+  discovery: tr(
+    'The discovery Pod is assumed to run on a Node that is not listed, because all listed ones are tainted.',
   ),
   table: tr(
     'A table of Nodes shows no taints or sizes, so those are not checked. `kubectl get nodes -o json` shows them.',
@@ -31,13 +38,21 @@ export function unknownConstraints(sets: readonly PodSet[], podSets: readonly Po
   });
 }
 
-export function schedulingAssumptions({ kubernetes }: Cluster): Message[] {
+export function schedulingAssumptions(cluster: Cluster, areNodesGuessed: boolean): Message[] {
+  const { kubernetes } = cluster;
   if (kubernetes === undefined) return [];
   const { podSets, nodes, nodeOfPod } = kubernetes;
   const unplaced = podSets.filter(({ instances }) => instances.some((id) => !nodeOfPod?.has(id)));
   const unknown = unknownConstraints(unplaced, podSets);
   const ofNodes = nodes
-    ? [messages.listed, ...(nodes.some(({ taints }) => !taints) ? [messages.table] : [])]
+    ? [
+        ...(areNodesGuessed ? [messages.shared] : []),
+        messages.listed,
+        ...(pendingDiscoveryOf(cluster).some(({ excuse }) => excuse === 'other-nodes')
+          ? [messages.discovery]
+          : []),
+        ...(nodes.some(({ taints }) => !taints) ? [messages.table] : []),
+      ]
     : [messages.assumed];
   return unplaced.length === 0 ? [] : [...unknown, ...ofNodes.map((template) => message(template))];
 }
