@@ -3,7 +3,7 @@
 import { groupBy } from '../../base/collections/maps';
 import { type Language, tr, translate } from '../../base/messages/message';
 import { commentLine, flowText, stringText } from '../../base/text/edit/render';
-import { podNames, podsAnnotation } from '../../input/formats/operator/pod-names';
+import { podNames, podsAnnotation } from '../../input/formats/operator/pod/pod-names';
 import type { ImportedNode, PodOwner } from '../../input/import/inventory';
 import { componentHead, objectHead } from '../new/sections';
 import { isTombstoneNode, type MergedImport, replicationOf } from './merge';

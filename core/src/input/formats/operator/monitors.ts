@@ -9,7 +9,7 @@ import type { PodSet } from '../../cluster/pod-set';
 import { kindOf, objectsOf } from './kind';
 import { readConstraints } from './pod/constraints';
 import { createdPod } from './pod/created-pod';
-import { podNames } from './pod-names';
+import { podNames } from './pod/pod-names';
 import { podCount, podsOf } from './pods';
 import { podResources, quantityAt } from './resources';
 import { itemsOf } from './validate/component';

@@ -13,7 +13,7 @@ import { readLabels } from '../tiup/labels';
 import { configTree } from './config/config';
 import { keptConfig } from './config/dropped';
 import { decodeReplicas } from './decode';
-import { podNames } from './pod-names';
+import { podNames } from './pod/pod-names';
 import { componentDisk, podResources, podThrottles } from './resources';
 
 /**

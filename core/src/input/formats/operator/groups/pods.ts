@@ -7,7 +7,7 @@ import type { Container } from '../../../cluster/pod-set';
 import type { GroupKind } from '../../../schemas/operator/groups';
 import { readLabels } from '../../tiup/labels';
 import { configTree } from '../config/config';
-import { podNames } from '../pod-names';
+import { podNames } from '../pod/pod-names';
 import { podCount, podsOf } from '../pods';
 import { groupDisk, podResources, podThrottles } from '../resources';
 import type { GroupObject } from './objects';

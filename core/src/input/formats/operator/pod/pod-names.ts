@@ -1,7 +1,7 @@
 /** Computes the names of the Pods of a TidbCluster's component. */
 
-import type { MapNode } from '../../../base/text/tree/node';
-import { textAt } from '../../../base/text/tree/walk';
+import type { MapNode } from '../../../../base/text/tree/node';
+import { textAt } from '../../../../base/text/tree/walk';
 
 /**
  * Returns the annotation key under which `import` lists Pods with irregular names. A regular name is
