@@ -6,6 +6,7 @@ import { sum } from '../../../base/collections/sum';
 import type { Role } from '../../../base/facts/roles';
 import type { Place } from '../../../base/text/tree/node';
 import type { Problem } from '../../../engines/scheduler/bounds';
+import { evenPlacement } from '../../../engines/scheduler/even-placement';
 import { isByHost, refusalOfEmpty } from '../../../engines/scheduler/filters';
 import {
   hostnameKey,
@@ -60,6 +61,22 @@ export function unknownConstraintOf({ constraints }: PodSet, sets: readonly PodS
 
 /** Returns what holds for a set's Pods in every placement. It is undefined for an empty set or an unknown constraint. */
 export function podOutcomeOf(kubernetes: KubernetesIdentity, { constraints }: PodSet): Outcome | undefined {
+  return solved(kubernetes).outcomes.get(constraints);
+}
+
+/** Returns the Nodes of each set's new Pods in an even placement, by the set's constraints. */
+export function evenNodesOf(kubernetes: KubernetesIdentity): ReadonlyMap<Constraints, KubernetesNode[]> {
+  const placement = evenPlacement(solved(kubernetes).problem, ({ set }) => set.role);
+  const bySet = groupBy([...placement], ([{ set }]) => set.constraints);
+  return new Map([...bySet].map(([constraints, own]) => [constraints, own.flatMap(([, nodes]) => nodes)]));
+}
+
+interface Solved {
+  readonly problem: ReturnType<typeof schedulingProblemOf>;
+  readonly outcomes: ReadonlyMap<Constraints, Outcome>;
+}
+
+function solved(kubernetes: KubernetesIdentity): Solved {
   const { podSets, nodes, nodeOfPod, sites } = kubernetes;
   // Plans and dumps copy a cluster many times, but each copy keeps these objects.
   const inputs = [
@@ -67,17 +84,15 @@ export function podOutcomeOf(kubernetes: KubernetesIdentity, { constraints }: Po
     ...[nodes, nodeOfPod].flatMap<object>((one) => (one ? [one] : [])),
   ];
   const counts = podSets.map(({ instances }) => instances.length);
-  return cached(outcomeCache(inputs), `${counts} ${nodes ? '' : sites}`, () => outcomesBySet(kubernetes)).get(
-    constraints,
-  );
+  return cached(outcomeCache(inputs), `${counts} ${nodes ? '' : sites}`, () => {
+    const problem = schedulingProblemOf(kubernetes);
+    return { problem, outcomes: outcomesBySet(problem) };
+  });
 }
 
-const outcomeCache = rememberedOver(
-  (_: readonly object[]) => new Map<string, ReadonlyMap<Constraints, Outcome>>(),
-);
+const outcomeCache = rememberedOver((_: readonly object[]) => new Map<string, Solved>());
 
-function outcomesBySet(kubernetes: KubernetesIdentity): ReadonlyMap<Constraints, Outcome> {
-  const problem = schedulingProblemOf(kubernetes);
+function outcomesBySet(problem: Solved['problem']): Solved['outcomes'] {
   const outcomes = outcomesOf(problem);
   // An anti-affinity that depends on an unknown namespace may leave Pods Pending, but proves nothing.
   const isSure = (term: PodTerm) => !('onlyIn' in term);

@@ -9,7 +9,6 @@ import { sum } from '../../../base/collections/sum';
 import { spareMembers } from '../../../base/facts/majority';
 import type { Role } from '../../../base/facts/roles';
 import { maxCopiesPerChild } from '../../../engines/placement/copies-per-child';
-import { evenPlacement } from '../../../engines/scheduler/even-placement';
 import { refusalOfEmpty } from '../../../engines/scheduler/filters';
 import type { KubernetesNode } from '../../../engines/scheduler/model';
 import {
@@ -23,7 +22,7 @@ import { isMachineLevel, isWithinZone, rankOf } from '../../../input/cluster/lev
 import type { PodSet } from '../../../input/cluster/pod-set';
 import { observedLocation } from '../../../input/formats/operator/places/node-places';
 import { isOnNoNode } from '../../../input/formats/operator/places/store-labels';
-import { podOutcomeOf, schedulingProblemOf, zoneOfNode } from '../../../input/formats/operator/pod-outcomes';
+import { evenNodesOf, podOutcomeOf, zoneOfNode } from '../../../input/formats/operator/pod-outcomes';
 
 /** The components whose loss can break the service. */
 export const servingRoles: readonly Role[] = ['tikv', 'pd', 'tidb', 'tiflash', 'tiproxy'];
@@ -98,7 +97,7 @@ function bestNodesOf(
   { instances }: Cluster,
   kubernetes: KubernetesIdentity,
 ): ReadonlyMap<string, KubernetesNode> {
-  const placement = evenPlacement(schedulingProblemOf(kubernetes), ({ set }) => set.role);
+  const placement = evenNodesOf(kubernetes);
   const isLocated = ({ id, labels, plannedDomains = [] }: Instance) =>
     kubernetes.nodeOfPod?.has(id) ||
     plannedDomains.some(({ where }) => where !== 'scheduling') ||
@@ -106,7 +105,7 @@ function bestNodesOf(
   return new Map(
     [...groupBy(instances, ({ role }) => role)].flatMap(([role, pods]) => {
       const pairs = setsOf(kubernetes, role).flatMap((set) => {
-        const free = [...placement].flatMap(([workload, nodes]) => (workload.set === set ? nodes : []));
+        const free = placement.get(set.constraints) ?? [];
         return pods
           .filter(({ id }) => set.instances.includes(id))
           .flatMap((pod) => {
