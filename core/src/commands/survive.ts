@@ -1,3 +1,4 @@
+import { unreadForSafety } from '../answers/conditions/unread';
 import { type SafetyRequest, safetyQuestion } from '../answers/survive/question';
 import { withDoubt } from '../answers/survive/safety';
 import { type SurviveOptions, surviving } from '../answers/survive/survive';
@@ -21,6 +22,7 @@ import { type AnswerOptions, answerFrom } from './answer';
 
 const messages = {
   unread: tr('{path} cannot be fully read'),
+  unreadValue: tr('{key} in the plan file cannot be read'),
   patches: tr('its Kustomize patches are not applied'),
 };
 
@@ -78,5 +80,7 @@ function doubtAbout(
   if (answer !== 'safe') return undefined;
   const broken = recordOf(cluster, workspace).find(({ use }) => use === 'not-understood');
   if (broken !== undefined) return message(messages.unread, { path: broken.path });
+  const unreadValue = unreadForSafety(plan);
+  if (unreadValue !== undefined) return message(messages.unreadValue, { key: unreadValue.key });
   return unappliedPatches(cluster, workspace).length > 0 ? message(messages.patches) : undefined;
 }

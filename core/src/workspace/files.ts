@@ -27,6 +27,8 @@ export interface InputFile {
   readonly inFolder?: true;
   /** Set if the user named neither the file's folder nor a file in it. It then joins only its own neighbours. */
   readonly inSubfolder?: true;
+  /** Set for found rules or policies that may belong to another cluster of their folder, which is not among the files. */
+  readonly isAmbiguous?: true;
   /** Set if the file is a dump, from the folder that `--state` names or from a folder named `state`. */
   readonly state?: true;
   /**
@@ -63,6 +65,7 @@ export interface ReadFile {
   readonly inFolder?: true | undefined;
   readonly inSubfolder?: true | undefined;
   readonly state?: true | undefined;
+  readonly isAmbiguous?: true | undefined;
   /** True for a found file whose rules or policies may apply to a cluster in another folder. */
   readonly reachesTree?: boolean;
 }

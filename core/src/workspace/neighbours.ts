@@ -189,6 +189,11 @@ export function relatedByContent<F extends ReadFile>(mainFile: ReadFile, others:
   );
 }
 
+/** Returns true for rules or policies without a base, which may belong to any cluster of their folder. */
+export function isUnassignedPlacement(file: ReadFile): boolean {
+  return isPlacement(file) && baseDirective(file.parsed) === undefined;
+}
+
 /**
  * Returns the scale-out files that add a planned machine: one that is in the plans of `clusterFiles`, but not yet in
  * their topologies.

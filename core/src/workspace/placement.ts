@@ -15,7 +15,7 @@ import type { ReadFile } from './files';
 import { baseDirective, baseNotFound } from './files';
 import { commonFolder, folderOf, resolvePath, sameFolder } from './paths';
 import { areVersions } from './proposal/whole-or-part';
-import { changesDump, namedRivalOf } from './rival-rules';
+import { changesDump, isNamed, namedRivalOf } from './rival-rules';
 import { scopesOf } from './tree/scopes';
 
 const noBase = tr(
@@ -88,7 +88,8 @@ export function clustersFor(
   file: ReadFile,
   { clusters, files }: { readonly clusters: readonly Cluster[]; readonly files: readonly ReadFile[] },
 ): Cluster[] {
-  const { parsed, read, inFolder, reachesTree } = file;
+  const { parsed, read, inFolder, reachesTree, isAmbiguous } = file;
+  if (isAmbiguous) return [];
   const { path } = parsed;
   const base = baseDirective(parsed)?.value;
   const wholeClusters = clusters.filter(({ fragment }) => !fragment);
@@ -107,7 +108,13 @@ export function clustersFor(
     inFolder ? inScope : deployed,
   ];
   const nearest = nearestFirst.find((found) => found.length > 0);
-  return ofOneCluster(nearest ?? (reachesTree ? possibleOwners(file, { clusters, files }) : []));
+  if (nearest === undefined)
+    return ofOneCluster(reachesTree ? possibleOwners(file, { clusters, files }) : []);
+  const owners = ofOneCluster(nearest);
+  if (owners.length > 0 || !isNamed(file)) return owners;
+  // Among several clusters, a named file belongs to the one that the user named with it.
+  const namedPaths = files.filter(isNamed).map((one) => one.parsed.path);
+  return ofOneCluster(nearest.filter((cluster) => namedPaths.includes(cluster.path)));
 }
 
 /**

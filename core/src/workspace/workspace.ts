@@ -163,6 +163,7 @@ export function openWorkspace(
       inFolder: file.inFolder,
       inSubfolder: file.inSubfolder,
       state: file.state,
+      isAmbiguous: file.isAmbiguous,
       reachesTree: file.inFolder === true && !options.keepsFoldersApart,
       pasted: file.pasted,
       encoding: file.encoding,

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { check, compare, type InputFile, simulate, size, survive, why } from '#core/index';
+import { withNeighbours } from '#core/workspace/tree/neighbourhood';
 import { nodeForms, password, podForms, zoneKey } from '../examples/kubectl-forms';
 
 const manifest = ({ tikv = 3, tidb = 3 } = {}) => ({
@@ -332,6 +333,21 @@ describe('placement rules and policies', () => {
       'a policy in a sibling folder',
       [topology('deploy/topology.yaml'), policy('app/sql/p.sql')].map(inTree),
       'failed unsafe',
+    ],
+    [
+      'a policy in a folder with two clusters',
+      withNeighbours('a.yaml', [topology('a.yaml'), topology('b.yaml', 1), policy('p.sql')]),
+      'unknown unknown',
+    ],
+    [
+      'the same, if the policy is named too',
+      [topology('a.yaml'), beside(topology('b.yaml', 1)), policy('p.sql')],
+      'failed unsafe',
+    ],
+    [
+      'a load that cannot be read',
+      [topology(), { path: 'topology.plan.yaml', text: 'workload: { qps: many }\n' }],
+      'unknown unknown',
     ],
     [
       'a topology that breaks off',

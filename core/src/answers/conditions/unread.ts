@@ -76,6 +76,11 @@ export function unreadForCounts(plan: Plan | undefined): UnreadValue | undefined
   return plan?.unread.find((value) => rowOf(value)?.[1].includes('nodes'));
 }
 
+/** Returns the first unread value that decides whether a loss is survived today. */
+export function unreadForSafety(plan: Plan | undefined): UnreadValue | undefined {
+  return plan?.unread.find((value) => rowOf(value)?.[1].includes('require') && !rowOf(value)?.[2]);
+}
+
 /**
  * Returns the verdict with `unknown` for each condition that depends on an unread value. The headline names the line
  * of that value, unless another condition fails.

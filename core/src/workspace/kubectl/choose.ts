@@ -4,7 +4,7 @@ import type { Cluster } from '../../input/cluster/cluster';
 import type { ImportedNode, Inventory } from '../../input/import/inventory';
 import type { KubectlNode } from '../../input/import/kubectl/listing';
 import type { ReadFile } from '../files';
-import { folderOf } from '../paths';
+import { folderOf, sameFolder } from '../paths';
 import { clustersBeside } from '../state';
 import { dumpsReach } from '../tree/scopes';
 import { hasPods, type KubectlOutput } from './output';
@@ -17,15 +17,19 @@ export interface List<Item> {
   readonly items: readonly Item[];
 }
 
-/** Returns the files of kubectl's output that concern a cluster. They reach the same clusters as dumps do. */
+/**
+ * Returns the files of kubectl's output that concern a cluster. They reach the same clusters as dumps do, but a
+ * list that was found outside a folder of dumps concerns only the clusters beside it.
+ */
 export function kubectlFilesOf<F extends KubectlFile>(
   cluster: Cluster,
   clusters: readonly Cluster[],
   files: readonly F[],
 ): F[] {
   if (cluster.kubernetes === undefined) return [];
-  return files.filter(({ kubectl, parsed }) => {
+  return files.filter(({ kubectl, parsed, companion, state }) => {
     if (kubectl === undefined) return false;
+    if (companion && !state) return sameFolder(parsed.path, cluster.path);
     const owners = clustersBeside(folderOf(parsed.path), clusters);
     return owners.length > 0
       ? owners.some(({ path }) => path === cluster.path)

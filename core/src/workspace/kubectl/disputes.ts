@@ -55,7 +55,7 @@ export function nodeDisputes(lists: readonly List<KubectlNode>[], keys: readonly
     shownKeys?.includes(key) === false ? undefined : (labels.get(key) ?? '');
   const stateOf = ({ closed, lacksState }: KubectlNode) => (lacksState ? undefined : (closed ?? 'open'));
   // The user may name a list of one pool beside a list of all Nodes. In a folder, one of the two is more likely old.
-  const mustBeWhole = lists.every(({ file }) => file.state);
+  const mustBeWhole = lists.every(({ file }) => file.state || file.companion);
   return disputesIn(lists, (one, other) => {
     const twins = new Map(other.map((node) => [node.name, node]));
     const names = new Set(one.map(({ name }) => name));

@@ -9,6 +9,7 @@ import type { InputFile, ReadFile } from '../files';
 import { isKubectlName } from '../kubectl/output';
 import {
   baseInOtherFolder,
+  isUnassignedPlacement,
   isWorthReading,
   namesToSearch,
   neighboursOf,
@@ -44,6 +45,8 @@ export interface Candidate<F> {
   readonly file: F;
   /** A file is `named` in a text, has a name `implied` by convention, or is only `listed` in the same folder. */
   readonly link: 'named' | 'implied' | 'listed';
+  /** True for listed rules or policies if the folder has several clusters. They are read only to be accounted for. */
+  readonly isAmbiguous?: true;
 }
 
 /** Returns the topologies that a scenario names, or a base in another folder. Their neighbours are needed too. */
@@ -100,7 +103,11 @@ export function neighbourhoodOf<F extends Located>(main: F, view: FileView<F>): 
     );
     return anchor === undefined ? [] : relatedByContent(anchor, siblings).map(({ parsed }) => parsed.path);
   });
-  return candidates.filter(({ file, link }) => link !== 'listed' || related.includes(file.path));
+  return candidates.flatMap((candidate): Candidate<F>[] => {
+    if (candidate.link !== 'listed' || related.includes(candidate.file.path)) return [candidate];
+    const file = view.analysed(main)?.read.clusters.length ? view.analysed(candidate.file) : undefined;
+    return file && isUnassignedPlacement(file) ? [{ ...candidate, isAmbiguous: true }] : [];
+  });
 }
 
 /** Returns the references of a file that is parsed already. */
@@ -124,5 +131,12 @@ export function withNeighbours(path: string, folder: readonly InputFile[]): Inpu
     referencesOf: (file) => referencesIn(analyses.get(file)),
     analysed: (file) => analyses.get(file),
   });
-  return [main, ...neighbours.map(({ file }) => ({ ...file, companion: true as const }))];
+  return [
+    main,
+    ...neighbours.map(({ file, isAmbiguous }) => ({
+      ...file,
+      companion: true as const,
+      ...(isAmbiguous && { isAmbiguous }),
+    })),
+  ];
 }

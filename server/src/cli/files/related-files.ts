@@ -69,15 +69,16 @@ export class RelatedFileLoader implements FileView<Location> {
     if (!(await this.loadCandidates(main))) return [];
     const isScenario = referencesOf(source.file).scenario !== undefined;
     const related: LocatedFile[] = [];
-    for (const { file: location, link } of neighbourhoodOf<Location>(main, this)) {
+    for (const { file: location, link, isAmbiguous } of neighbourhoodOf<Location>(main, this)) {
       const { path, absolute } = location;
       const file = this.loaded.get(absolute);
       if (file === undefined || this.included.has(absolute)) continue;
       this.included.add(absolute);
       const getsFindings = !isScenario && link !== 'listed' && (isPlanName(path) || isScenarioName(path));
-      const flags: Pick<InputFile, 'state' | 'companion'> = {
+      const flags: Pick<InputFile, 'state' | 'companion' | 'isAmbiguous'> = {
         ...(link === 'implied' && isDumpName(path) && { state: true }),
         ...(!getsFindings && { companion: true }),
+        ...(isAmbiguous && { isAmbiguous }),
       };
       related.push({ file: { ...file, ...flags }, absolute });
     }

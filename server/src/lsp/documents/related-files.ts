@@ -14,7 +14,7 @@ import type { Neighbour } from './neighbours';
 export type ReadFile = (uri: string, maxBytes: number) => Promise<FileRead | undefined>;
 
 /** A file that is analysed together with a document. It may be open or closed. */
-export interface RelatedFile extends Pick<InputFile, 'encoding' | 'unreadable'> {
+export interface RelatedFile extends Pick<InputFile, 'encoding' | 'unreadable' | 'isAmbiguous'> {
   readonly uri: string;
   readonly path: string;
   /** A value that changes whenever the text changes. */
