@@ -1,5 +1,5 @@
 import { type Format, tr } from '../../base/messages/message';
-import type { InputFileResult } from '../../model/results/input-files';
+import type { InputFileResult } from '../../model/results/results';
 import type { Section } from '../summary';
 
 const title = tr('Files');

@@ -2,7 +2,7 @@
 
 import type { Finding } from '../../base/findings/finding';
 import { type Message, message, tr } from '../../base/messages/message';
-import type { FileUse } from '../../model/results/input-files';
+import type { FileUse } from '../../model/results/results';
 import { nameOf } from '../paths';
 
 /** What became of one file, or of a part of it. */

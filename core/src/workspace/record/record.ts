@@ -11,7 +11,7 @@ import type { Unrendered } from '../../base/messages/rendered';
 import { asDeployed } from '../../input/cluster/as-running';
 import type { Cluster } from '../../input/cluster/cluster';
 import { baseOf, filesOf, filesWithNodesOf } from '../../input/cluster/described-in';
-import type { InputFileResult } from '../../model/results/input-files';
+import type { InputFileResult } from '../../model/results/results';
 import { filesAbout, supportingFiles } from '../files-about';
 import { kubectlFilesOf } from '../kubectl/choose';
 import { isPlanName } from '../neighbours';

@@ -14,7 +14,12 @@ describe('what the readers of dumps report', () => {
     it(`${code}: only the wrong example has the finding`, () => {
       const findings = (text: string) => {
         const { byFile } = analyse(exampleFiles(example, text), { language: 'en' });
-        return (byFile.get(example.path) ?? []).map((found) => [found.code, found.severity]);
+        // A finding on a list of kubectl stands in the manifest, because the list is never quoted.
+        const elsewhere = [...byFile].flatMap(([path, all]) => (path.endsWith('.yaml') ? all : []));
+        const isList = example.path.endsWith('.txt');
+        return (
+          isList ? elsewhere.filter((found) => found.code === code) : (byFile.get(example.path) ?? [])
+        ).map((found) => [found.code, found.severity]);
       };
       assert.deepEqual(findings(example.bad), [[code, severity]]);
       assert.deepEqual(findings(example.good), []);
