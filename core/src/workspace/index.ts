@@ -1,10 +1,10 @@
 /** Turns a set of files into clusters. It joins each topology with its plan, dumps, policies and scale-out files. */
 
+export { isKubectlName } from '../input/import/kubectl/file-names';
 export { isClusterFile } from './cluster-file';
 export type { Governed, InputFile } from './files';
 export { filesAbout } from './files-about';
 export { withScenarioInstances } from './joining';
-export { isKubectlName } from './kubectl/output';
 export { type NameUse, namesAround, nameWithin, sameName } from './names';
 export {
   isDumpName,

@@ -4,6 +4,7 @@ import { remembered } from '../../base/collections/remembered';
 import type { Message } from '../../base/messages/message';
 import type { Inventory } from '../../input/import/inventory';
 import { hasKubectlOutput, isKubectlOutput } from '../../input/import/kubectl/detect';
+import { isKubectlName } from '../../input/import/kubectl/file-names';
 import { readPasted } from '../../input/import/read';
 import type { InputFile } from '../files';
 import { nameOf } from '../paths';
@@ -15,16 +16,6 @@ export interface KubectlOutput {
   readonly broken?: { readonly problem: Message; readonly line?: number };
   /** True if the file has another input too, such as a manifest. */
   readonly isMixed?: true;
-}
-
-/** The usual names of such output in a folder of dumps. They are tried even if the folder cannot be listed. */
-export const kubectlFileNames = ['nodes', 'pods'].flatMap((kind) =>
-  ['json', 'yaml', 'txt'].map((format) => `${kind}.${format}`),
-);
-
-/** Returns true for a name such as `pods.yml`, `all-nodes.json` or `kubectl.txt`. */
-export function isKubectlName(name: string): boolean {
-  return /^(?!\.)(?:[^/]*[^a-z/])?(?:pods|nodes|kubectl)(?:[^a-z/][^/]*)?\.(?:json|ya?ml|txt)$/i.test(name);
 }
 
 /** Returns the content of a file, or undefined if it has nothing from kubectl. */

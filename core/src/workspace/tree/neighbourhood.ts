@@ -5,8 +5,8 @@
 
 import type { Directive } from '../../base/text/tree/node';
 import type { Scenario } from '../../input/formats/scenario/scenario';
+import { isKubectlName } from '../../input/import/kubectl/file-names';
 import type { InputFile, ReadFile } from '../files';
-import { isKubectlName } from '../kubectl/output';
 import {
   baseInOtherFolder,
   isUnassignedPlacement,

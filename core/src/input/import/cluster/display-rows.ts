@@ -5,11 +5,11 @@ import { message } from '../../../base/messages/message';
 import { parseReadableSize } from '../../../base/units/bytes';
 import { notInPd, stateOfWord } from '../../cluster/shown';
 import type { ImportedNode, ImportResult, Inventory } from '../inventory';
+import { componentOf, isAddress, labelsOf, storeNode, versionOf } from '../node';
 import type { Table } from '../tables/table';
 import { importedResult, importProblem, type Row } from '../terminal/block';
 import { messages } from '../terminal/messages';
 import { namePorts } from './display-ports';
-import { componentOf, isAddress, labelsOf, storeNode, versionOf } from './node';
 
 /**
  * Reads the output of `display`. `head` has the `key: value` lines above the table, and `command` is the command line

@@ -2,10 +2,10 @@
 
 import { message } from '../../../base/messages/message';
 import type { ImportedNode, ImportResult } from '../inventory';
+import { componentOf, isAddress, versionOf } from '../node';
 import { cellOf, numberOf, type Table } from '../tables/table';
 import { importedResult, importProblem, type Row } from '../terminal/block';
 import { messages } from '../terminal/messages';
-import { componentOf, isAddress, versionOf } from './node';
 
 /** Returns whether the columns are those of CLUSTER_INFO. Other tables, such as CLUSTER_LOG, also have TYPE and INSTANCE. */
 export function isClusterInfo(columns: readonly string[]): boolean {

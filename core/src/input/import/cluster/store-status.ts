@@ -5,12 +5,12 @@ import { isObject, parseJsonValue } from '../../../base/text/json/value';
 import { parseReadableSize } from '../../../base/units/bytes';
 import { hasTiflashPort } from '../../formats/pd/stores';
 import type { ImportedNode, ImportResult, Labels } from '../inventory';
+import { isAddress, storeNode, versionOf } from '../node';
 import { parseCount } from '../schema/size-cells';
 import { cellOf, type DecimalMark, isNull, numberOf, type Table } from '../tables/table';
 import { mysqlTimes } from '../tables/times';
 import { importedResult, importProblem, type Row } from '../terminal/block';
 import { messages } from '../terminal/messages';
-import { isAddress, storeNode, versionOf } from './node';
 
 /** The numeric columns, such as `leader_count`, that have the same name in a dump. */
 const numericColumns = ['leader', 'region'].flatMap((prefix) =>

@@ -1,7 +1,6 @@
 /** Defines what kubectl lists, in one shape for all its forms. A field that a form lacks is absent. */
 
 import type { KubernetesNode } from '../../../engines/scheduler/model';
-import type { Labels } from '../inventory';
 
 export interface KubectlPod {
   readonly name: string;
@@ -11,7 +10,7 @@ export interface KubectlPod {
   readonly state?: string;
   /** The name of its Node. A Pending Pod may have none. */
   readonly node?: string;
-  readonly labels?: Labels;
+  readonly labels?: Readonly<Record<string, string>>;
 }
 
 export interface KubectlNode extends KubernetesNode {

@@ -2,8 +2,8 @@
 
 import { groupBy } from '../../../base/collections/maps';
 import { message } from '../../../base/messages/message';
-import { componentOf } from '../cluster/node';
 import type { ImportedNode, ImportResult } from '../inventory';
+import { componentOf } from '../node';
 import { importedResult, importProblem } from '../terminal/block';
 import { messages } from '../terminal/messages';
 import type { KubectlPod } from './listing';

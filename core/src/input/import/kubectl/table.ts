@@ -1,7 +1,7 @@
 /** Reads the tables of `kubectl get pods` and `kubectl get nodes`. It finds each column by its title. */
 
 import { message } from '../../../base/messages/message';
-import { labelsOf } from '../cluster/node';
+import { labelsOf } from '../node';
 import { endOfNotes, isEllipsis } from '../tables/stray';
 import {
   brokenBlock,

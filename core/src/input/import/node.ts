@@ -1,7 +1,7 @@
 /** Normalizes a node's role, version and labels, as read from the output of other tools. */
 
-import type { Role } from '../../cluster/cluster';
-import type { ImportedNode, Labels } from '../inventory';
+import type { Role } from '../cluster/cluster';
+import type { ImportedNode, Labels } from './inventory';
 
 /** The roles that have the same name in those tools and in Regionwise. */
 const sameNameRoles: readonly Role[] = [
