@@ -137,7 +137,8 @@ async function main(): Promise<void> {
       }
     }
     await tally.step('scenarios: the bytes of the command line', async () => {
-      const files = filesIn('samples/scenarios');
+      // The command line names only the scenario, and finds the other files beside it.
+      const files = filesIn('samples/scenarios').map((file) => ({ ...file, inFolder: true }));
       const paths = partOf(files.map(({ path }) => path).filter(isScenarioName), 4);
       const answers = await ask(
         page,
