@@ -1,8 +1,7 @@
 /** `npm run calibrate` fits the model to the published benchmarks, and writes the coefficients and the plot. */
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
 import { calibrationOf } from './calibration';
 import { holdOut, kinds } from './held-out';
+import { runCalibration, shortJson, write } from './output';
 import { plot } from './plot';
 import { fittedRuns } from './points';
 
@@ -14,9 +13,7 @@ function calibrate(): void {
   const heldOut = holdOut(runs, runs);
   const lacking = Object.entries(kinds).flatMap(([kind, is]) => (heldOut.some(is) ? [] : [kind]));
   if (lacking.length > 0) throw new Error(`there are no points of these kinds: ${lacking.join(', ')}`);
-  const short = (_: string, value: unknown) =>
-    typeof value === 'number' ? Number(value.toPrecision(3)) : value;
-  const data = JSON.stringify(calibrationOf(runs), short, 2);
+  const data = shortJson(calibrationOf(runs), 3);
   const units = '// tools/calibrate/model.ts and calibration.ts give the meanings and units.';
   write(
     'core/src/engines/formula/generated/calibration.ts',
@@ -25,15 +22,4 @@ function calibrate(): void {
   write('docs/images/sizing-published.svg', plot(heldOut));
 }
 
-function write(path: string, text: string): void {
-  mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, text);
-  process.stdout.write(`wrote ${path}\n`);
-}
-
-try {
-  calibrate();
-} catch (error) {
-  process.stderr.write(`calibrate: ${error instanceof Error ? error.message : error}\n`);
-  process.exitCode = 1;
-}
+runCalibration(calibrate);

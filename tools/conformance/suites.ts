@@ -1,3 +1,4 @@
+import { applications } from './applications';
 import { cache } from './cache';
 import { cluster } from './cluster';
 import { corpus } from './corpus';
@@ -48,4 +49,5 @@ export const suites: ReadonlyMap<string, Suite> = new Map([
   ['disks', disks],
   ['rows', rows],
   ['tiflash', tiflash],
+  ['applications', applications],
 ]);

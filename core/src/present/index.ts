@@ -64,7 +64,7 @@ export {
   tightestBudgetOf,
 } from './summaries/size-budgets';
 export { holdingSection } from './summaries/size-headroom';
-export { comparisonSection, horizonMonthsOf, sizeLines } from './summaries/size-lines';
+export { comparisonSection, horizonMonthsOf, queryCostLine, sizeLines } from './summaries/size-lines';
 export { roomSection } from './summaries/size-room';
 export { roleTable } from './summaries/size-table';
 export { surviveSummary } from './summaries/survive';

@@ -4,7 +4,8 @@ import { reportData, textOf, topologyText } from './fixture';
 
 describe('the chips and the buttons of a report', () => {
   const topology = `global: { ssh_prot: 22 }\n${topologyText(3, 1)}`;
-  const plan = 'workload: { data: 500 GB, qps: 5k }\nhardware: { default: { cpu: 16, memory: 128 GiB } }\n';
+  const plan =
+    'workload: { data: 500 GB, qps: 5k, costPerQuery: simple }\nhardware: { default: { cpu: 16, memory: 128 GiB } }\n';
 
   it('ask for the fact that the verdict lacks, and fold all but three assumptions', () => {
     const page = reportPage(reportData(topologyText(3, 1), { plan }));

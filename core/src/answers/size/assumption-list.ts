@@ -14,6 +14,7 @@ import { isUseEstimated } from '../../model/description/stores';
 import { levelWord } from '../../model/results/names';
 import { assumptionTexts } from '../../model/sizing/assumptions';
 import { instancesOf } from '../../model/sizing/components';
+import { isCpuEstimated, queryClassOf } from '../../model/sizing/measured/query-class';
 import { hasTiFlashTables, hasWorkload, isDisaggregated, type Subject } from '../../model/sizing/subject';
 import { knowsTiflashCpu } from '../../model/sizing/tiflash/queries';
 import { unpricedMachineCount } from './prices/machines';
@@ -140,12 +141,15 @@ function cpuAndLatencyNotes(subject: Subject, sheet: Sheet): Message[] {
   const { tidbCpu, tikvCpu } = plan.observed;
   const wantedP99 = plan.objectives.p99?.value;
   const notes: Message[] = [];
-  const isTidbCpuModelled = tidbCpu === undefined && !subject.isTikvAlone;
+  const isTidbCpuModelled = isCpuEstimated(subject, 'tidb');
   if (workload.knowsQueries && (isTidbCpuModelled || tikvCpu === undefined)) {
-    const { costPerQuery, autocommit } = plan.workload;
+    const { autocommit } = plan.workload;
     notes.push(message(assumptionTexts.cpuFromBenchmarks));
-    if (!costPerQuery && isTidbCpuModelled)
-      notes.push(message(assumptionTexts.costPerQuery, { most: queryFactors.unknown.tidb.high }));
+    const queryClass = isTidbCpuModelled && queryClassOf(subject, 'tidb');
+    if (queryClass === 'unknown')
+      notes.push(message(assumptionTexts.costPerQuery, { factor: queryFactors.unknown.tidb.mid }));
+    if (queryClass === 'counted')
+      notes.push(message(assumptionTexts.countedQueries, { most: queryFactors.counted.tidb.high }));
     if (!autocommit && sheet.value('write_share')?.high) notes.push(message(assumptionTexts.autocommit));
   }
   if (tidbCpu !== undefined) notes.push(...measuredCpuNotes(sheet, 'TiDB'));

@@ -17,6 +17,7 @@ import { demandOf } from '../../model/sizing/demand';
 import type { Subject } from '../../model/sizing/subject';
 import { commandsToMeasure, sampleAdvice } from '../actions/sample-commands';
 import { countersOf } from './count-nodes';
+import { isNewCluster } from './prices/purchases';
 
 /** Something that the user can measure. */
 interface Measurable {
@@ -118,6 +119,9 @@ const measurables: readonly Measurable[] = [
   },
 ];
 
+/** A cluster that does not exist yet has no CPU use to read. */
+const trialAdvice = tr('Measure its use in a trial with real traffic.');
+
 const messages = {
   more: tr('{estimated}, so {component} may need up to {high} nodes. {advice}'),
   moreOfIt: tr('{estimated}, so it may need up to {high} nodes. {advice}'),
@@ -149,7 +153,8 @@ export function measureNext(
       },
     );
     const how = commandsToMeasure(subject.plan, measurable.key);
-    const advice = how.commands ? sampleAdvice : measurable.advice;
+    const ownAdvice = measurable.only && isNewCluster(cluster) ? trialAdvice : measurable.advice;
+    const advice = how.commands ? sampleAdvice : ownAdvice;
     return narrowedCounts({ ...measurable, advice }, needs, counts).map((one) => ({ ...one, ...how }));
   };
   const measuredKeys = new Set(Object.keys(subject.plan?.observed ?? {}).map((key) => `observed.${key}`));

@@ -72,6 +72,7 @@ import { diskOrderMessages, smallFirstDiskNotes, unknownDiskNotes } from './verd
 import { sizeLossChecks } from './verdict/losses';
 import type { Step } from './verdict/order-headline';
 import { ownDisksQuestion } from './verdict/own-disks';
+import { doubtedQueryCostOf } from './verdict/query-cost';
 import { throttleNotes } from './verdict/throttle-notes';
 import { fasterGrowthText, workloadText } from './workload-text';
 
@@ -181,6 +182,7 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
   const unread = unreadForCounts(subject.plan);
   const repairPrice = unread ? undefined : sizedRepairPrice(described, horizon);
   const ifFaster = unread ? undefined : fasterGrowthText(described, additions[0]?.month ?? 0, today);
+  const queryCost = unread || problem ? undefined : doubtedQueryCostOf(described, orders, horizon);
   const result: Unrendered<EagerFields> = {
     schema: 'regionwise/size/1',
     outcome: withUnread(withUnlikelyEstimate(outcome, described, needs, horizon), subject.plan),
@@ -203,6 +205,7 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
     costPerMonth: bill.length === 0 ? null : totalOf(bill),
     ...priceFacts(described),
     additions,
+    ...(queryCost && { queryCost }),
     bottleneck: bottleneckOf(uses, needs, described.demand.sheet, today),
     uses,
     latency:

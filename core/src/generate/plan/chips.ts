@@ -33,7 +33,7 @@ const messages = {
   request: tr('{name} requests {requested} cores, with no limit'),
   anyMachine: tr('{name} machine not checked'),
   headroom: tr('headroom {share}'),
-  cost: tr('simple queries'),
+  cost: tr('queries of a usual application'),
   autocommit: tr('no autocommit'),
   cpu: tr('{name} CPU not measured'),
   noWrites: tr('no writes'),

@@ -20,13 +20,13 @@ import { acceptTyped, acceptWithEntries, optionalQuestion, type PlanQuestion } f
 
 const messages = {
   reads: tr('Which share of the queries are reads?'),
-  cost: tr('How much CPU does a query take?'),
-  simple: tr('Simple'),
-  simpleDetail: tr('like sysbench'),
-  typical: tr('Typical'),
-  typicalDetail: tr('prepared statements that hit the plan cache'),
-  heavy: tr('Heavy'),
-  heavyDetail: tr('each statement is planned anew'),
+  cost: tr('Does the application reuse prepared statements?'),
+  heavy: tr('No, it does not'),
+  heavyDetail: tr('such as Django, Rails, WordPress, or JDBC with its default settings'),
+  typical: tr('Yes, it does'),
+  typicalDetail: tr('such as JDBC with useServerPrepStmts and cachePrepStmts'),
+  simple: tr('It is a benchmark'),
+  simpleDetail: tr('such as sysbench'),
   autocommit: tr('Which share of the writes are a transaction of their own (autocommit)?'),
   cpu: tr('How much of its CPU does {name} use at the peak?'),
   cpuAt: tr('How much of its CPU does {name} use at {qps} QPS?'),
@@ -204,7 +204,7 @@ function queryQuestions({ demand: { subject, sheet }, nodes }: Description): Est
     {
       id: 'workload.costPerQuery',
       title: messages.cost,
-      choices: (['simple', 'typical', 'heavy'] as const).map((kind) =>
+      choices: (['heavy', 'typical', 'simple'] as const).map((kind) =>
         choice(kind, messages[kind], messages[`${kind}Detail`]),
       ),
       isOpen: knowsQueries && (costPerQuery ?? tidbCpu) === undefined,

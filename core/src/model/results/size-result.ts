@@ -18,6 +18,7 @@ import type { Remedy } from './remedy';
 import type { Component, DecidingLimit, Resource } from './resource';
 import type { Warned } from './results';
 import type { FillLimits } from './size/fill-limits';
+import type { QueryCost } from './size/query-cost';
 
 export interface SizeResult extends Warned {
   readonly schema: 'regionwise/size/1';
@@ -53,6 +54,8 @@ export interface SizeResult extends Warned {
   readonly additions: readonly Addition[];
   /** The measurements that would narrow the ranges of the counts, best first. */
   readonly measureNext: readonly Measurement[];
+  /** The CPU time that is assumed for one query. Absent if no figure rests on an estimate of it. */
+  readonly queryCost?: QueryCost;
   /** The resource that reaches its limit first. Null if no resource has a known utilisation. */
   readonly bottleneck: Bottleneck | null;
   /** The utilisation of each resource that could be the bottleneck. The first to reach its limit comes first. */

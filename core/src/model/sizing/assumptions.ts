@@ -55,6 +55,9 @@ export const assumptionTexts = {
     'The CPU time of a query is estimated from benchmarks. observed.qps, tidbCpu and tikvCpu replace the estimate.',
   ),
   costPerQuery: tr(
+    'A query is assumed to need as much CPU as in measured applications: on TiDB, {factor} times as much as a sysbench query. workload.costPerQuery says whether your application reuses prepared statements.',
+  ),
+  countedQueries: tr(
     'A query is assumed to need as much CPU as a sysbench query. Without prepared statements, TiDB may need up to {most} times that. workload.costPerQuery narrows this range.',
   ),
   autocommit: tr(

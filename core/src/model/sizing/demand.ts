@@ -186,7 +186,8 @@ function cpuWorks(source: WorkSource): Work[] {
   });
   const tidbOptions = cpuOptions('tidb', plan?.observed.tidbCpu);
   const writeCost = mid('write_share') * mid('tikv_write_cost');
-  const readCost = (mid('point_share') + mid('range_share') + mid('read_share')) * mid('tikv_read_cost');
+  const readShare = mid('point_share') + mid('range_share') + mid('read_share');
+  const readCost = readShare * mid('tikv_read_cost') * mid('tikv_query_factor');
   return [
     ...work(source, 'tidb', 'cpu', sheet.value('tidb_servers_for_load'), {
       ...tidbOptions,

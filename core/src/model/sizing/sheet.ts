@@ -6,7 +6,7 @@
 import { groupBy } from '../../base/collections/maps';
 import { compressedShare, compressionExpression } from '../../base/facts/compression';
 import { shapeSource } from '../../base/facts/hardware';
-import { type CostPerQuery, queryFactors } from '../../base/facts/query-costs';
+import { type CostPerQuery, queryFactors, queryRoles } from '../../base/facts/query-costs';
 import type { Message } from '../../base/messages/message';
 import { allInputs, formulasByProfile, type Profile } from '../../engines/formula/catalogue';
 import { tunedSpaceExpression } from '../../engines/formula/catalogue/storage';
@@ -20,6 +20,7 @@ import { changefeedOverrides } from './companions';
 import { planOverrides } from './given';
 import { inputsOf, statedBy } from './inputs';
 import { measuredCores, measuredFormulas } from './measured/formulas';
+import { queryClassOf } from './measured/query-class';
 import { hotReadOverrides } from './memory/hot-reads';
 import type { Subject } from './subject';
 import { analyticOverrides } from './tiflash/queries';
@@ -89,21 +90,23 @@ const queryMemory: Readonly<Record<CostPerQuery, Readonly<Record<string, Overrid
   },
 };
 
-/** Returns the overrides that follow from `workload.costPerQuery` and `workload.autocommit`. */
-function statedQueries({ plan }: Subject): Override[] {
-  const { costPerQuery, autocommit } = plan?.workload ?? {};
-  const factors = costPerQuery && queryFactors[costPerQuery.value];
+/** Returns the overrides that follow from the class of the queries and from `workload.autocommit`. */
+function statedQueries(subject: Subject): Override[] {
+  const { costPerQuery, autocommit } = subject.plan?.workload ?? {};
   const memoryOverrides = Object.entries(costPerQuery ? queryMemory[costPerQuery.value] : {}).map(
     ([name, expression]) => ({ name, expression, source: sources.plan }),
   );
-  const costOverrides = Object.entries({
-    tidb_query_factor: factors?.tidb,
-    tikv_query_factor: factors?.tikv,
-    autocommit_share: autocommit?.value,
-  }).flatMap(([name, range]) =>
-    range ? { name, expression: constantExpression(range), source: sources.plan } : [],
-  );
-  return [...costOverrides, ...memoryOverrides];
+  const costOverrides = queryRoles.flatMap((role) => {
+    const queryClass = queryClassOf(subject, role);
+    const source = costPerQuery ? sources.plan : sources.assumption;
+    const expression = constantExpression(queryFactors[queryClass][role]);
+    // The formula itself has the factor of an unknown application.
+    return queryClass === 'unknown' ? [] : { name: `${role}_query_factor`, expression, source };
+  });
+  const autocommitOverrides = autocommit
+    ? [{ name: 'autocommit_share', expression: constantExpression(autocommit.value), source: sources.plan }]
+    : [];
+  return [...costOverrides, ...autocommitOverrides, ...memoryOverrides];
 }
 
 /**

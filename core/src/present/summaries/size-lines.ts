@@ -9,7 +9,7 @@ import { punctuation } from '../../base/messages/punctuation';
 import { byteUnitOf, printBytes, printNumber, printShare } from '../../base/units/print';
 import type { Derivation } from '../../engines/formula/derivation';
 import type { Budget } from '../../model/results/budget';
-import type { Figure, QuickSizeResult } from '../../model/results/size-result';
+import type { Figure, QuickSizeResult, SizeResult } from '../../model/results/size-result';
 import { mainFiguresOf } from '../../model/results/size-result';
 import { dataAmount } from '../../model/sizing/data-unit';
 import type { Section, SummaryFigure } from '../summary';
@@ -45,6 +45,7 @@ const messages = {
   ),
   bucket: tr('{bytes} in {bucket} today'),
   bucketLater: tr('{bytes} in month {month}'),
+  query: tr('Query CPU'),
   hot: tr('Hot data'),
   blockCaches: tr('TiKV’s block caches hold {share}'),
   computeCaches: tr('the caches of the Compute Nodes hold {share}'),
@@ -64,6 +65,17 @@ export function sizeLines(
     s3: s3Line(result, language),
     hot: hotDataLine(result, language),
   };
+}
+
+/** Returns the line on the CPU time that is assumed for a query, or none if no figure rests on it. */
+export function queryCostLine({ queryCost, needs }: SizeResult, language: Language): SummaryFigure[] {
+  if (queryCost === undefined) return [];
+  const { text, ifCached, doubt } = queryCost;
+  // The doubt about an order already names the time, and what cached prepared statements would change.
+  const mayLack = () =>
+    needs.some(({ component, present, count }) => component === 'tidb' && count.high > present);
+  const note = doubt === undefined && ifCached !== undefined && mayLack() ? ifCached : undefined;
+  return [{ label: formatIn(language)(messages.query), text, note, isEssential: doubt === undefined }];
 }
 
 /** Returns the last month that the result covers. */

@@ -48,7 +48,7 @@ import { remedyChoices, savingSteps } from './remedies';
 import { basisSection, shortageSections } from './size-basis';
 import { budgetSection, componentName } from './size-budgets';
 import { headroomNotes, holdingSection } from './size-headroom';
-import { comparisonSection, horizonMonthsOf, sizeLines } from './size-lines';
+import { comparisonSection, horizonMonthsOf, queryCostLine, sizeLines } from './size-lines';
 import { foldedRoomSection, roomSection } from './size-room';
 import { needsTable } from './size-table';
 
@@ -88,13 +88,16 @@ const messages = {
   meaning: tr('Meaning'),
 };
 
+/** A further figure becomes a note. */
+const maxFigures = 4;
+
 const workloadKeys = ['workload.data', 'workload.qps'];
 
 /** Returns what the cluster has and needs, with the cost if the plan has prices. */
 export function sizeSummary(result: SizeResult, options: SummaryOptions): Summary {
   const { language } = options;
   const format = formatIn(language);
-  const { cluster, profile, outcome, latency, saving } = result;
+  const { cluster, profile, outcome, latency, saving, queryCost } = result;
   if (result.unread !== undefined)
     return summaryOf(withFields(result, { assumptions: [] }), options, { subject: [cluster] });
   const months = horizonMonthsOf(result);
@@ -123,7 +126,11 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
       ? []
       : sentence,
   );
-  const doubts = [...estimates.map(({ sentence }) => sentence), ...(result.measuredNotes ?? [])];
+  const doubts = [...(result.measuredNotes ?? []), ...estimates.map(({ sentence }) => sentence)];
+  const figures = [
+    ...Object.values(sizeLines(result, language)).filter((line) => line !== undefined),
+    ...queryCostLine(result, language),
+  ];
   const notes: Value[] = [
     ...repairPriceNotes(result),
     ...(result.manyRegions ? [{ text: result.manyRegions, status: 'warning' as const }] : []),
@@ -136,8 +143,15 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
     ...billNotes(result, format).map((text) => ({ text })),
     ...(latency === null ? [] : [{ text: latency }]),
     ...(asksForBackups(result) ? durationRemark(result.durations, language) : []).map((text) => ({ text })),
+    ...figures
+      .slice(maxFigures)
+      .map(({ label, text }) => ({ text: label + punctuation(language).colon + text })),
     ...rates.map(({ title, text }) => ({ text: title + punctuation(language).colon + text })),
   ];
+  const explanation = [
+    result.noRemedy ?? saving?.sentence ?? scheduleSentence(result, language),
+    queryCost?.doubt,
+  ].filter((sentence) => sentence !== undefined);
   const summary = summaryOf(result, options, {
     subject: [
       cluster,
@@ -147,10 +161,10 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
         : []),
       ...(profile === 'physical' ? [] : [format(messages.profile, { profile })]),
     ],
-    explanation: result.noRemedy ?? saving?.sentence ?? scheduleSentence(result, language),
+    explanation: explanation.join(punctuation(language).sentence) || undefined,
     choices: remedyChoices(result, language),
     table: needsTable(result, language),
-    figures: Object.values(sizeLines(result, language)).filter((line) => line !== undefined),
+    figures: figures.slice(0, maxFigures),
     ...(memory.comparison && { comparison: memory.comparison }),
     reasons: [...reasons, ...(result.holdings ? roomSection(result, language) : [])],
     notes,

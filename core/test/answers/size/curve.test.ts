@@ -27,7 +27,7 @@ describe('the curve of the limit that decides', () => {
     ['data: 1 TB, growth: 10 GB/day', 'Fullest TiKV disk after one machine is lost', 2],
     ['data: 1 TB, growth: 1 GB/day', 'Fullest TiKV disk after one machine is lost', 15],
     [
-      'data: 10 GB, qps: 20000, qpsGrowth: 200 %/year',
+      'data: 10 GB, qps: 20000, qpsGrowth: 200 %/year, costPerQuery: simple',
       'Use of CPU on the busiest TiDB after one machine is lost',
       8,
     ],

@@ -44,7 +44,7 @@ describe('the remedy for a small Pod', () => {
     // Each store has 30 GiB, and 30 GiB ÷ 79 % = 38 GiB.
     ['tikv', '', 'sizeOnDisk: 90 GiB', 'disk', '50 GiB'],
     // The queries take about 2 cores. Two remaining TiDB at 80 % need 1.25 each.
-    ['tidb', 'cpu: 500m', 'qps: 2000', 'cpu', 2],
+    ['tidb', 'cpu: 500m', 'qps: 2000, costPerQuery: simple', 'cpu', 2],
   ] as const;
   for (const [role, limits, workload, resource, value] of rows)
     it(`sets the ${resource} of ${role} to ${value}`, () => {

@@ -26,7 +26,6 @@ function cost(role: 'tidb' | 'tikv', workload: string, more = ''): Interval {
 describe('the CPU time of a query', () => {
   // The bank of performance-tuning-practices. The updates filled 96 cores of TiKV at 58,856 a second.
   const published = [
-    ['the bank, with cached tables', 'tidb', 'reads: 90 %', 'costPerQuery: simple', 351],
     ['the bank, with cached prepared statements', 'tidb', 'reads: 90 %', 'costPerQuery: typical', 560],
     ['the bank, with cached prepared statements', 'tikv', 'reads: 90 %', 'costPerQuery: typical', 304],
     ['the bank, without prepared statements', 'tidb', 'reads: 90 %', 'costPerQuery: heavy', 1083],
@@ -41,6 +40,11 @@ describe('the CPU time of a query', () => {
       assert.ok(narrow.high / narrow.low < wide.high / wide.low);
     });
   }
+
+  it('holds the bank with cached tables, which took 351 µs on TiDB, only as a benchmark', () => {
+    assert.ok(cost('tidb', 'reads: 90 %, costPerQuery: simple').low <= 351);
+    assert.ok(cost('tidb', 'reads: 90 %').low > 351);
+  });
 
   it('follows a measurement, whatever the keys say', () => {
     const observed = 'observed: { tidbCpu: 30 %, tikvCpu: 20 % }';

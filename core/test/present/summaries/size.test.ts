@@ -74,7 +74,7 @@ describe('the first screen of size', () => {
       `${topology}server_configs: { pd: { replication.max-replicas: 5 } }\n`,
       /Storage 2 TB on disk in 4 replicas today/,
     ],
-    [load, topology, /TiKV memory [\d.]+ GiB: block cache 28\.8, the rest [\d.]+$/],
+    [load, topology, /TiKV memory [\d.]+ GiB: block cache 28\.8, the rest [\d.]+$/m],
     [load, shared, /Machine memory [\d.]+ GiB for PD \+ TiDB \+ TiKV: block cache 28\.8,/],
   ] as const)
     it(`has the line ${line}`, () => {
@@ -127,7 +127,7 @@ describe('the first screen of size', () => {
   for (const [machine, more, headline] of [
     ['tidb: { memory: 8 GiB }', '', /^TiDB has less than the 8 cores and 16 GB/],
     ['pd: { cpu: 2 }', '', /^PD has less than the 4 cores and 8 GB/],
-    ['pd: { cpu: 4, memory: 8 GiB }', '', /^The nodes are enough/],
+    ['pd: { cpu: 4, memory: 8 GiB }', '', /^The nodes are (?:probably )?enough/],
     [
       'tiflash: { cpu: 32 }',
       'tiflash_servers: [{ host: w }, { host: x }]\n',

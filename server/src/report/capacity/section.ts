@@ -3,10 +3,10 @@
  * the caveats.
  */
 
-import { remembered, tr, translate } from '#core/base';
+import { punctuation, remembered, tr, translate } from '#core/base';
 import { filesHeadline } from '#core/commands';
 import type { ClusterReport, SizeResult } from '#core/model';
-import { doubtsOf, sizeSummary } from '#core/present';
+import { doubtsOf, queryCostLine, sizeSummary } from '#core/present';
 import { chipRows, missingValuesRow } from '../acts/chips';
 import type { View } from '../links';
 import { html, type Markup } from '../markup';
@@ -50,8 +50,15 @@ function drawTab(
   const chips = chipRows(view).shown;
   // A date to buy by may rest on an estimate, so the way to measure it stands beside the verdict.
   const doubt = size.additions.length > 0 ? doubtsOf(size)[0]?.sentence : undefined;
-  const leading = notes.filter(({ text, isEssential }) => isEssential || text === doubt);
-  const noteItems = notes
+  const { queryCost } = size;
+  const leading = [
+    ...(queryCost?.doubt ? [{ text: queryCost.doubt }] : []),
+    ...notes.filter(({ text, isEssential }) => isEssential || text === doubt),
+  ];
+  const costNotes = queryCostLine(size, language)
+    .map(({ label, text }) => ({ text: label + punctuation(language).colon + text }))
+    .filter((line) => !notes.some(({ text }) => text === line.text));
+  const noteItems = [...costNotes, ...notes]
     .filter((note) => !leading.includes(note))
     .map((note) => html`<li>${valueMarkup(note, view)}</li>`);
   const caveats = html`<p class="note of-files">${translate(messages.aboutFilesOnly, language)}</p><ul class="items">${noteItems}</ul>${status === 'unknown' ? undefined : chips}${status === 'ok' ? steps : undefined}${table && tableBlock(table, view)}${collapsedSections(

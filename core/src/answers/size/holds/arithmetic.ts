@@ -37,7 +37,9 @@ const terms = {
 
 const sentences = {
   compression: tr('That factor depends on how your rows compress, and may be {low} to {high}.'),
-  queries: tr('That is an estimate. Heavy queries reach the low end of the range.'),
+  queries: tr(
+    'That is an estimate. Queries like sysbench’s reach the high end of the range, and heavy ones the low end.',
+  ),
   limited: tr('The limit is {name}’s {resource}, at about {total} QPS.'),
   huge: tr('A store is larger than the advised 4 TB.'),
 };

@@ -29,7 +29,7 @@ const messages = {
   fits: tr('Fits {range} of MySQL data'),
   ifEachHas: tr('{figure} if each disk has {size}'),
   mysql: tr('{range} in MySQL'),
-  range: tr('{low} to {high} QPS'),
+  range: tr('about {mid} QPS ({low} to {high})'),
   serves: tr('Serves {range}'),
   cores: tr('{cores} cores'),
   ifEach: tr('{figure}, if each has {cores} cores'),
@@ -76,14 +76,22 @@ export function printMostData(cluster: Description): string {
   return room ? printMostBytes(room.usedBytes, dataUnitOf(cluster.demand).family) : '';
 }
 
-/** Prints a limit on the QPS as a range, such as `8k to 35k QPS`, because the cost of a query is very uncertain. */
-export function printMostQps({ most }: HeadroomLimit): Message {
-  const print = (qps: number) => printThousands(Number(qps.toPrecision(2)));
-  const [low, high] = [print(most.low), print(most.high)];
-  return low === high
-    ? message(sharedWords.about, { value: `${low} QPS` })
-    : message(messages.range, { low, high });
+/**
+ * Prints a limit on the QPS, such as `about 11k QPS (5k to 35k)`. The middle comes first, because the high end is only
+ * reached by a benchmark.
+ */
+export function printMostQps(limit: HeadroomLimit): Message {
+  const { most } = limit;
+  const [low, mid, high] = [printQps(most.low), printQps(most.mid), printQps(most.high)];
+  return low === high ? printMiddleQps(limit) : message(messages.range, { low, mid, high });
 }
+
+/** Prints only the middle of a limit on the QPS, for a headline that has no room for the range. */
+export function printMiddleQps({ most }: HeadroomLimit): Message {
+  return message(sharedWords.about, { value: `${printQps(most.mid)} QPS` });
+}
+
+const printQps = (qps: number) => printThousands(Number(qps.toPrecision(2)));
 
 function assumedOf(cluster: Description, resource: 'cpu' | 'disk', role: string): AssumedValue[] {
   return assumedHeadroomOf(cluster).assumed.filter(

@@ -16,7 +16,7 @@ import { componentNames } from '../../../model/sizing/components';
 import type { SingleBudget } from '../../../model/sizing/own-budget';
 import { reserveShortageOf } from '../../conditions/reserve-shortage';
 import { hasHugeStore } from '../holds/arithmetic';
-import { printMostData, printMostQps } from '../holds/holdings';
+import { printMiddleQps, printMostData, printMostQps } from '../holds/holdings';
 import { assumedHeadroomOf } from '../holds/holds';
 import { exhaustedText } from '../holds/wording';
 import type { Order } from '../order';
@@ -84,7 +84,9 @@ export function holdsHeadlines(cluster: Description): Message[] {
   };
   if (data === null) return [withAssumption(message(holds.qps, args), assumes('cpu'))];
   const headlines = [
-    ...(qps === null ? [] : [withAssumption(message(holds.both, args), assumes('cpu'))]),
+    ...(qps === null ? [] : [args.range, printMiddleQps(qps)]).map((range) =>
+      withAssumption(message(holds.both, { ...args, range }), assumes('cpu')),
+    ),
     withAssumption(message(holds.data, args), false),
   ];
   const warnings = hasHugeStore(cluster) ? headlines.map((figures) => message(holds.huge, { figures })) : [];

@@ -123,7 +123,9 @@ export const physicalCpuFormulas: readonly Formula[] = [
   {
     name: 'tikv_hot_cores',
     unit: 'cores',
-    expression: 'qps * write_share * hot_share * tikv_write_cost * tikv_cpu_error / 2 / cpu_limit * 1 cores',
+    // The extra work of an application's statement is in its reads, which go to other Regions.
+    expression: `qps * write_share * hot_share * (keys_per_write * tikv_key_cost + commits_per_write * tikv_commit_cost) * \
+tikv_cpu_error / 2 / cpu_limit * 1 cores`,
     title: tr('Cores for the Region that takes all inserts'),
     explanation: tr(
       'Rows with rising keys all go to the last Region. The store of its leader does about half of the work.',

@@ -68,11 +68,29 @@ export const latencyFormulas: readonly Formula[] = [
     source: latencyBreakdownSource,
   },
   {
+    name: 'extra_read_time',
+    unit: 'ms',
+    expression:
+      'max(0, tidb_query_factor - 1) * tidb_read_cost + max(0, tikv_query_factor - 1) * tikv_read_cost',
+    title: tr('Time that an application’s read takes longer than sysbench’s'),
+    explanation: tr('A query waits for its own extra CPU time on TiDB and on TiKV.'),
+    source: derivedSource,
+  },
+  {
+    name: 'extra_write_time',
+    unit: 'ms',
+    expression:
+      'max(0, tidb_query_factor - 1) * tidb_key_cost + max(0, tikv_query_factor - 1) * tikv_key_cost',
+    title: tr('Time that an application’s write takes longer than sysbench’s'),
+    explanation: tr('A query waits for its own extra CPU time on TiDB and on TiKV.'),
+    source: derivedSource,
+  },
+  {
     name: 'read_latency',
     unit: 'ms',
     // If more than 1 % of the queries may be scans, a scan sets the 99th percentile. Otherwise a point get does.
     expression: `host_trip + leader_trip + (range_share + read_share > 0.01 ? leader_trip : 0 ms) + \
-(range_share + read_share > 0.01 ? range_time * scan_factor : point_time) * (1 + ${coefficients.readQueueing} * queue_length) * tail_factor`,
+((range_share + read_share > 0.01 ? range_time * scan_factor : point_time) + extra_read_time) * (1 + ${coefficients.readQueueing} * queue_length) * tail_factor`,
     title: tr('Latency of 99 % of the reads'),
     explanation: tr(
       'A scan needs a timestamp first. A follower read still contacts the leader, so it saves traffic but no round trip.',
@@ -83,7 +101,7 @@ export const latencyFormulas: readonly Formula[] = [
     name: 'write_latency',
     unit: 'ms',
     expression: `host_trip + 3 * leader_trip + commit_phases * (leader_trip + majority_trip) + \
-(commit_time + key_time * keys_per_write / commits_per_write) * (1 + ${coefficients.writeQueueing} * queue_length) * tail_factor`,
+(commit_time + key_time * keys_per_write / commits_per_write + extra_write_time) * (1 + ${coefficients.writeQueueing} * queue_length) * tail_factor`,
     title: tr('Latency of 99 % of the writes'),
     explanation: tr(
       'A write with its commit: two timestamps, a read, and in each phase the leader and its majority.',

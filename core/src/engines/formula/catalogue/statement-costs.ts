@@ -12,6 +12,8 @@ import { fittedCoefficient, fittedError, fittedSource } from './fitted';
 /** The constants that were fitted to published benchmarks. */
 const { coefficients } = calibration;
 
+const applicationsSource = tr('measured applications, and TiDB documentation: performance-tuning-practices');
+
 export const statementCostFormulas: readonly Formula[] = [
   {
     name: 'release_factor',
@@ -134,9 +136,9 @@ function costFormulasOf(role: 'tidb' | 'tikv', displayName: string): Formula[] {
       expression: constantExpression(queryFactors.unknown[role]),
       title: tr('{name}’s CPU cost of a query, relative to sysbench', { name: displayName }),
       explanation: tr(
-        'Applications need more CPU than benchmarks, especially without prepared statements. workload.costPerQuery in the plan file narrows the range.',
+        'Applications join tables and read through indexes, and most do not reuse prepared statements. workload.costPerQuery in the plan file narrows the range.',
       ),
-      source: role === 'tidb' ? 'TiDB documentation: performance-tuning-practices' : assumedSource,
+      source: applicationsSource,
     },
     {
       name: `${role}_read_cost`,

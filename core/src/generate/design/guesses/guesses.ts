@@ -6,12 +6,13 @@
 import { commandsToMeasure } from '../../../answers/actions/sample-commands';
 import { countersOf } from '../../../answers/size/count-nodes';
 import { cents } from '../../../answers/size/prices/bill';
+import { isNewCluster } from '../../../answers/size/prices/purchases';
 import { sum } from '../../../base/collections/sum';
-import { type Language, type Message, message, render, tr } from '../../../base/messages/message';
+import { formatIn, type Language, type Message, message, render, tr } from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';
 import { rendered, type Words } from '../../../base/messages/rendered';
 import type { Steps } from '../../../base/steps';
-import { printNumber } from '../../../base/units/print';
+import { type Printed, printNumber } from '../../../base/units/print';
 import { placedFleetOf } from '../../../model/capacity/assumed-domains';
 import { judgedUsages } from '../../../model/capacity/judge';
 import type { Description } from '../../../model/description/describe';
@@ -27,11 +28,17 @@ const messages = {
   traffic: tr('traffic costs {usd} USD a month more'),
   both: tr('it takes at least {nodes}, and traffic costs {usd} USD a month more'),
   none: tr('the design has less to spare'),
+  saving: tr('{sentence} Measure it, and pay up to {share} less.'),
+  trial: tr('{sentence} Measure it in a trial with real traffic.'),
+  trialSaving: tr('{sentence} Measure it in a trial, and pay up to {share} less.'),
+  measure: tr('{sentence} Measure the CPU use before you buy.'),
 };
 
 /** A guess with its effect. `names` are the formulas or inputs that a measurement would make certain. */
 export interface WeighedGuess extends Pick<OpenGuess, 'names'> {
   readonly guess: Guess;
+  /** Returns the sentence of the guess with what a measurement saves, which is a printed share of the bill. */
+  readonly sentenceWithSaving: (share: Printed) => string;
   /**
    * The monthly value of the spare capacity that the guess uses up at its high end. If utilisation rises from 60 % to
    * 70 % of the limit, this is 10 % of those machines' cost.
@@ -55,7 +62,7 @@ export function* guessesOf(
 ): Steps<WeighedGuess[]> {
   const baseline = needsOf(designed, designed.cluster.demand, horizon);
   const ranked: WeighedGuess[] = [];
-  for (const { key, demand, names, template, args } of openGuesses(designed.cluster.demand)) {
+  for (const { key, demand, names, template, args, needsTraffic } of openGuesses(designed.cluster)) {
     const atHighEnd = needsOf(designed, demand, horizon);
     const [extraTrafficCost, usedSpareCost] = [
       atHighEnd.traffic - baseline.traffic,
@@ -64,6 +71,8 @@ export function* guessesOf(
     const costPerMonth = cents(Math.max(0, atHighEnd.machineCost - baseline.machineCost) + extraTrafficCost);
     const effect = effectOf(atHighEnd.lacking, extraTrafficCost);
     const sentence = render(message(template, { ...args, key, effect }), language);
+    const format = formatIn(language);
+    const needsTrial = needsTraffic && isNewCluster(designed.cluster);
     const loads = atHighEnd.components.flatMap(({ component, use }, index) => {
       const factor = Number((use / (baseline.components[index]?.use || use || 1)).toPrecision(3));
       return factor > 1 ? { component, factor } : [];
@@ -74,9 +83,13 @@ export function* guessesOf(
           key,
           loads,
           costPerMonth,
-          sentence,
+          sentence: needsTraffic
+            ? format(needsTrial ? messages.trial : messages.measure, { sentence })
+            : sentence,
           ...rendered<{ commands?: Words[] }>(commandsToMeasure(demand.subject.plan, key), language),
         },
+        sentenceWithSaving: (share) =>
+          format(needsTrial ? messages.trialSaving : messages.saving, { sentence, share }),
         usedSpareCost,
         names,
       });

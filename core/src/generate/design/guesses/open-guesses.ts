@@ -3,11 +3,18 @@
  * if it turns out badly.
  */
 
-import { type Message, type Template, tr } from '../../../base/messages/message';
+import {
+  cachedDemandOf,
+  printQueryMs,
+  queryCostOf,
+  queryTimeOn,
+} from '../../../answers/size/verdict/query-cost';
+import { queryRoles } from '../../../base/facts/query-costs';
+import { type Message, message, type Template, tr } from '../../../base/messages/message';
 import { printBytes, printNumber, printShare } from '../../../base/units/print';
 import { exactly } from '../../../base/units/quantity';
 import { defaultSampling } from '../../../engines/formula/sampling';
-import type { Workload } from '../../../input/formats/plan/plan';
+import type { Description } from '../../../model/description/describe';
 import { type Demand, demandOf } from '../../../model/sizing/demand';
 import type { Growth } from '../../../model/sizing/growing';
 
@@ -21,6 +28,8 @@ export interface OpenGuess {
   /** A sentence on the guess. The caller fills in `{key}` and `{effect}`, and `args` has the other arguments. */
   readonly template: Template;
   readonly args: Message['args'];
+  /** True if only the application's real traffic can settle the guess. */
+  readonly needsTraffic?: true;
 }
 
 /** An input that is known only as a range from low to high. */
@@ -29,8 +38,6 @@ interface UncertainInput {
   /** The formulas or inputs that are raised to their high ends. The sentence shows the figures of the first. */
   readonly names: readonly [string, ...string[]];
   readonly print: (value: number) => string | Message;
-  /** Returns false if the guess makes no sense for this workload. By default, the guess applies. */
-  readonly applies?: (workload: Workload) => boolean;
   readonly template: Template;
 }
 
@@ -48,20 +55,6 @@ const uncertainInputs: readonly UncertainInput[] = [
     names: ['qps'],
     print: printNumber,
     template: tr('The peak is {mid} QPS ({key}). With {high}, {effect}.'),
-  },
-  {
-    key: 'workload.costPerQuery',
-    names: ['tidb_query_factor', 'tikv_query_factor'],
-    print: printNumber,
-    applies: ({ costPerQuery }) => costPerQuery === undefined,
-    template: tr('Queries use as much CPU as in sysbench ({key}). At {high} times that, {effect}.'),
-  },
-  {
-    key: 'observed.tidbCpu',
-    names: ['tidb_query_factor'],
-    print: printNumber,
-    applies: ({ costPerQuery }) => costPerQuery !== undefined,
-    template: tr('Queries use {mid} times as much CPU as in sysbench ({key}). At {high} times, {effect}.'),
   },
   {
     key: 'formulas.compression_ratio',
@@ -106,6 +99,11 @@ const noGrowthSentences = {
   qpsGrowth: tr('The QPS does not grow ({key}). With {rate} a year, {effect}.'),
 };
 
+const queryCostSentences = {
+  guess: tr('A query takes {mid} ({key}). At {high} ms, {effect}.'),
+  orCached: tr('{time}, or {ms} ms if it is prepared once'),
+};
+
 /** The yearly growth that is tried if the plan states none. */
 const exampleGrowth = 0.3;
 
@@ -113,12 +111,12 @@ const exampleGrowth = 0.3;
  * Returns one guess for each uncertain input, with that input at its high end and all others at their middle. Also
  * returns a guess for each growth rate that the plan omits.
  */
-export function openGuesses({ subject, sheet }: Demand): OpenGuess[] {
+export function openGuesses(cluster: Description): OpenGuess[] {
+  const { subject, sheet } = cluster.demand;
   const { plan, profile, workload } = subject;
   if (plan === undefined) return [];
 
-  const rangeGuesses = uncertainInputs.flatMap(({ key, names, print, applies, template }) => {
-    if (applies?.(plan.workload) === false) return [];
+  const rangeGuesses = uncertainInputs.flatMap(({ key, names, print, template }) => {
     const demand = demandOf(subject, profile, { ...defaultSampling, raised: new Set(names) });
     const [mid = 0, high = 0] = [sheet, demand.sheet].map((oneSheet) => oneSheet.value(names[0])?.mid);
     return high > mid ? { key, demand, names, template, args: { mid: print(mid), high: print(high) } } : [];
@@ -135,5 +133,26 @@ export function openGuesses({ subject, sheet }: Demand): OpenGuess[] {
       args: { rate: printShare(exampleGrowth) },
     };
   });
-  return [...rangeGuesses, ...growthGuesses];
+  return [...rangeGuesses, ...queryCostGuess(cluster), ...growthGuesses];
+}
+
+/** Returns the guess at the CPU time of a query, or none if that time is certain or no figure rests on it. */
+function queryCostGuess(cluster: Description): OpenGuess[] {
+  const { subject, sheet } = cluster.demand;
+  const cost = queryCostOf(cluster);
+  const role = queryRoles.find((one) => cost?.ms[one]);
+  if (cost === undefined || role === undefined) return [];
+  const names = queryRoles.map((one) => `${one}_query_factor`);
+  const demand = demandOf(subject, subject.profile, { ...defaultSampling, raised: new Set(names) });
+  const [mid = 0, high = 0] = [sheet, demand.sheet].map((one) => one.value(`${role}_cost`)?.mid);
+  if (high <= mid) return [];
+  const time = queryTimeOn(cluster.demand, role);
+  const cached = cachedDemandOf(cluster);
+  const args = {
+    mid: cached ? message(queryCostSentences.orCached, { time, ms: printQueryMs(cached, role) }) : time,
+    high: printQueryMs(demand, role),
+  };
+  // Once the class of the queries is stated, only a measurement narrows the range.
+  const key = subject.plan?.workload.costPerQuery ? `observed.${role}Cpu` : 'workload.costPerQuery';
+  return [{ key, demand, names, template: queryCostSentences.guess, args, needsTraffic: true }];
 }

@@ -6,7 +6,6 @@
 
 import { allowedMisses } from '../../../answers/size/futures';
 import { cents } from '../../../answers/size/prices/bill';
-import { formatIn, tr } from '../../../base/messages/message';
 import type { Steps } from '../../../base/steps';
 import { printShare } from '../../../base/units/print';
 import { defaultSampling } from '../../../engines/formula/sampling';
@@ -20,8 +19,6 @@ import { wantedGrade } from '../recommend/grades';
 import { withOdds } from '../recommend/recommend';
 import type { Wish } from '../wish';
 import type { WeighedGuess } from './guesses';
-
-const savingSentence = tr('{sentence} Measure it, and pay up to {share} less.');
 
 /** The smallest saving that is worth a measurement, as a fraction of the bill. */
 const minSavingShare = 0.05;
@@ -52,11 +49,11 @@ export function* withSavings(
   const measurable = weighed
     .filter(({ names, usedSpareCost }) => names.length > 0 && usedSpareCost > minSaving / 2)
     .sort((a, b) => b.usedSpareCost - a.usedSpareCost);
-  for (const { guess, names } of measurable.slice(0, maxTries)) {
+  for (const { guess, names, sentenceWithSaving } of measurable.slice(0, maxTries)) {
     const saved = yield* savingOf(wish, cheapest, recommended, names);
     if (saved <= minSaving) continue;
     const share = printShare(Math.round((100 * saved) / costPerMonth) / 100);
-    const sentence = formatIn(wish.options.language)(savingSentence, { sentence: guess.sentence, share });
+    const sentence = sentenceWithSaving(share);
     guesses[guesses.indexOf(guess)] = { ...guess, savesPerMonth: cents(saved), sentence };
   }
   return guesses.sort((a, b) => (b.savesPerMonth ?? 0) - (a.savesPerMonth ?? 0));

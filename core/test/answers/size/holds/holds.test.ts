@@ -95,7 +95,7 @@ describe('the headline of size', () => {
   const load = (data: string, qps = 5000, rest = '') => `workload: { data: ${data}, qps: ${qps}${rest} }\n`;
   for (const [text, plan, status, headline] of [
     [plain, '', 'unknown', /^Holds 3.5 TB on disk and serves .* QPS on the recommended machines$/],
-    [plain, hardware('3 TB'), 'unknown', /^Holds 7.1 TB on disk and serves .* QPS$/],
+    [plain, hardware('3 TB'), 'unknown', /^Holds 7.1 TB on disk and serves about \S+ QPS \(\S+ to \S+\)$/],
     [plain, hardware('8 TB'), 'unknown', /^Holds 18.9 TB on disk.*above the advised 4 TB$/],
     [plain, hardware('1 GB'), 'unknown', /lower storage.reserve-space$/],
     [plain, load('2 TB'), 'unknown', /^Each TiKV needs 1.1\d TB of disk; 64 GB of memory is recommended$/],
@@ -125,9 +125,9 @@ describe('the headline of size', () => {
       'unknown',
       /enough if each TiKV has 16 cores/,
     ],
-    // One TiDB of 16 cores is left after a failure, and serves 27,600 of the cheapest queries.
-    [plain, load('1 TB', 10_000) + hardware('2 TB'), 'ok', /probably enough/],
-    [plain, load('1 TB', 27_000) + hardware('2 TB'), 'ok', /enough only if .* TiDB’s CPU/],
+    // One TiDB of 16 cores is left after a failure. At 80 % use and 1.42 ms for a query, it serves 9,000 QPS.
+    [plain, load('1 TB', 5000) + hardware('2 TB'), 'ok', /probably enough/],
+    [plain, load('1 TB', 8900) + hardware('2 TB'), 'ok', /enough only if .* TiDB’s CPU/],
     [stores, load('1 TB') + hardware('2 TB'), 'unknown', /enough .*; the file lists only stores$/],
     [stores, load('3 TB', 5000, ', growth: 50 %/year') + hardware('2 TB'), 'warning', /^Add \d TiKV/],
   ] as const)

@@ -131,7 +131,7 @@ const dataAndQueryKeys: readonly KeySpec[] = [
     path: 'workload.costPerQuery',
     type: { kind: 'word', words: costsPerQuery },
     description: tr(
-      'How much CPU a query takes. `simple` is like sysbench. `typical` is an application whose prepared statements hit the plan cache. `heavy` is one whose statements are planned or prepared anew each time. If this key is not set, the range of the estimate covers all three.',
+      'How much CPU a query takes. `typical` is an application that reuses prepared statements, such as JDBC with cachePrepStmts. `heavy` is one that sends SQL as text or prepares it each time, such as Django, Rails or WordPress. `simple` is a benchmark like sysbench. If this key is not set, an application is assumed, and the range covers all three.',
     ),
     example: 'typical',
   },

@@ -1,0 +1,24 @@
+/** Decides which kind of queries a cluster is sized for. `queryFactors` has the cost of each kind. */
+
+import type { CostPerQuery, QueryClass, QueryRole } from '../../../base/facts/query-costs';
+import type { Subject } from '../subject';
+
+/** Returns true if the role serves queries, and the plan has no measurement of its CPU. */
+export function isCpuEstimated({ plan, isTikvAlone }: Subject, role: QueryRole): boolean {
+  return plan?.observed[`${role}Cpu`] === undefined && !(role === 'tidb' && isTikvAlone);
+}
+
+/** Returns the class of the queries, as one role sees them. */
+export function queryClassOf(subject: Subject, role: QueryRole): QueryClass {
+  const { costPerQuery, statements } = subject.plan?.workload ?? {};
+  const isCounted = statements !== undefined || subject.isTikvAlone || !isCpuEstimated(subject, role);
+  return costPerQuery?.value ?? (isCounted ? 'counted' : 'unknown');
+}
+
+/** Returns the subject as if its plan stated this `costPerQuery`. A subject without a plan stays as it is. */
+export function withCostPerQuery(subject: Subject, value: CostPerQuery): Subject {
+  const { plan } = subject;
+  if (plan === undefined) return subject;
+  const workload = { ...plan.workload, costPerQuery: { origin: 'default', value } } as const;
+  return { ...subject, plan: { ...plan, workload } };
+}
