@@ -52,6 +52,8 @@ export interface InputFile {
 export interface Pasted {
   /** A sentence on a part of the output that was not read. */
   readonly gap?: Message | undefined;
+  /** True if the output has the load of a MySQL, which the answer does not use. */
+  readonly hasUnusedLoad?: boolean;
   /** True for a file that exists only in memory. */
   readonly isDerived?: true;
 }

@@ -1,6 +1,7 @@
 /** This module draws the page that lists what an import has found and what is still missing. */
 
-import { type Language, tr, translate } from '#core/base';
+import { statusAdvice, statusFile } from '#core/answers';
+import { formatIn, type Language, tr, translate } from '#core/base';
 import type { ImportResult } from '#core/model';
 import { commandBlock } from './command';
 import { html, type Markup, prose } from './markup';
@@ -16,6 +17,7 @@ const messages = {
   nothingNew: tr('No file was changed.'),
   missing: tr('Still missing'),
   howToPaste: tr('Run a command, copy its output, and click Paste. The output is added to this cluster.'),
+  pasteFile: tr('Then copy the text of {file}, and paste it here.'),
   copy: tr('Copy command'),
   paste: tr('Paste'),
   size: tr('Size this cluster…'),
@@ -47,12 +49,13 @@ export function importPage(result: ImportResult, isAddition: boolean, language: 
   const needsPastedOutput = (command: string) => !command.startsWith('regionwise ');
   const missingItems = missing.map(
     ({ what, command }) =>
-      html`<li><b>${what}</b>${needsPastedOutput(command) ? commandWithPasteButton(command) : editorButton(command.startsWith('regionwise design') ? 'designs' : 'size')}</li>`,
+      html`<li><b>${what}</b>${command.includes(statusFile) ? html`<p>${translate(statusAdvice, language)} ${formatIn(language)(messages.pasteFile, { file: statusFile })}</p>` : undefined}${needsPastedOutput(command) ? commandWithPasteButton(command) : editorButton(command.startsWith('regionwise design') ? 'designs' : 'size')}</li>`,
   );
   const hasCommands = missing.some(({ command }) => needsPastedOutput(command));
   const body = html`<main><h1 class="unseen">${translate(importTitle, language)}</h1>${verdictHeading(outcome)}
 <p><small>${translate(filesMessage, language).replace('{files}', () => files.join(', '))}</small></p>
 ${list(warnings.map((text) => html`<li>${statusSign('warning')} ${prose(text)}</li>`))}
+${result.notes?.map((text) => html`<p>${prose(text)}</p>`)}
 ${missingItems.length === 0 ? undefined : html`<h3>${translate(messages.missing, language)}</h3>`}${hasCommands ? html`<p>${translate(messages.howToPaste, language)}</p>` : undefined}${list(missingItems)}</main>`;
   return wholePage(translate(importTitle, language), language, pageStyle + style, body);
 }

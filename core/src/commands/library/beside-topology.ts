@@ -50,7 +50,8 @@ export function askBesideTopology<T>(
       (output) => output.file === file && output.parts.some((part) => part.isFiltered),
     );
     const parts = outputs.find((output) => output.file === file)?.parts;
-    const marked = parts ? { ...file, pasted: pastedOf(parts) } : file;
+    const hasUnusedLoad = parts?.some(({ statuses }) => statuses) ?? false;
+    const marked = parts ? { ...file, pasted: { ...pastedOf(parts), hasUnusedLoad } } : file;
     return nodes?.length ? { ...marked, nodes, ...(isFiltered && { isFiltered }) } : marked;
   });
   // `check` gets no pasted dumps. Git hooks run it on every file of a repository, where unrelated JSON could be

@@ -86,9 +86,13 @@ export function wholeFiles({ files }: Imported): InputFile[] {
 }
 
 /** Returns the warnings of an import, and for each missing fact a line on how to get it. */
-export function importWarnings({ warnings, missing }: ImportResult, language: Language): string[] {
+export function importWarnings(
+  { warnings, notes = [], missing }: ImportResult,
+  language: Language,
+): string[] {
   return [
     ...warnings,
+    ...notes,
     ...missing.map(({ what, how }) => render(message(messages.missing, { what, how }), language)),
   ];
 }

@@ -26,6 +26,7 @@ import { type EarlierFacts, type EarlierImport, readEarlier } from './earlier';
 import { dumpPath, fromDump } from './from-dumps';
 import { type Imported, type ImportOptions, importFiles } from './import';
 import { withoutOutdatedNotes, withRenewedDirectives } from './renewed-comments';
+import { updatePlan } from './update';
 
 const messages = {
   notImported: tr(
@@ -101,18 +102,26 @@ export function addToImport(
     : undefined;
   const newDumps = newInventories.flatMap(({ dumps = [] }) => dumps.map(({ kind }) => dumpPath(kind)));
   const warnings = olderDumpWarnings(earlier, newInventories, newDumps);
+  const { load } = after.result.result;
+  // The mean since a server's start must not replace what was measured at a peak.
+  const replacesLoad = load !== undefined && !(load.sinceStart && earlier.plan?.workload.qps);
   const written: (InputFile & { readonly name: string })[] = [];
   // Combine each generated file with the user's version. A dump (`state/`) is replaced if the output has a new dump of
   // its kind, an SQL file gains the new statements, and a YAML file is merged.
   for (const { path: name } of after.result.files) {
     const path = pathInFolder(name, folder);
-    const [edited, text] = [textOf(path), textIn(after.result, name)];
+    const [edited, generated] = [textOf(path), textIn(after.result, name)];
+    // The user's mix of statements has its own share of reads, and a second one would be an error.
+    const hasMix = name === 'topology.plan.yaml' && earlier.plan?.workload.statements !== undefined;
+    const text = hasMix ? generated.replace(/^ {2}reads: .*\n/m, '') : generated;
     if (name.startsWith('state/') && !newDumps.includes(name)) continue;
     if (edited === undefined || name.startsWith('state/')) written.push({ name, path, text });
     else if (name.endsWith('.sql')) written.push({ name, path, text: withNewStatements(edited, text) });
     else {
       const current = unsampled?.ok ? withoutEstimates(edited, textIn(unsampled.result, name), text) : edited;
-      const merged = mergeDocuments(path, current, textIn(before, name), text, warnings);
+      const renewed =
+        replacesLoad && name === 'topology.plan.yaml' ? withNewLoad(path, current, text) : current;
+      const merged = mergeDocuments(path, renewed, textIn(before, name), text, warnings);
       if (typeof merged !== 'string') return { ok: false, problem: merged };
       written.push({
         name,
@@ -130,7 +139,10 @@ export function addToImport(
   });
   const [completeBefore, completeAfter = after.result] = [
     reimport(earlier, earlier.otherFacts),
-    reimport(mergedImport, mergedImport.otherFacts),
+    reimport(mergedImport, {
+      ...mergedImport.otherFacts,
+      statuses: newInventories.flatMap(({ statuses = [] }) => statuses),
+    }),
   ];
   const changedFiles = written
     .map(({ name, path, text }) => ({
@@ -150,13 +162,22 @@ export function addToImport(
       files: changedFiles,
       result: {
         ...result,
-        outcome: { ...completeAfter.result.outcome, status: allWarnings.length > 0 ? 'warning' : 'ok' },
+        outcome: {
+          ...completeAfter.result.outcome,
+          status: allWarnings.length > 0 || load?.sinceStart ? 'warning' : 'ok',
+        },
         files: changedFiles.map(({ path }) => path),
         missing: [...missingPolicies, ...completeAfter.result.missing],
         warnings: allWarnings,
       },
     },
   };
+}
+
+/** Replaces the values of an earlier measurement. The merge that follows reports errors, and the values that stay. */
+function withNewLoad(path: string, edited: string, imported: string): string {
+  const update = updatePlan(path, edited, imported);
+  return 'template' in update ? edited : update.text;
 }
 
 /**

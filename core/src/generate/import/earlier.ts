@@ -28,6 +28,7 @@ export interface EarlierImport {
 /** The facts that were read back from an `EarlierImport`. */
 export interface EarlierFacts {
   readonly cluster: Cluster | undefined;
+  readonly plan: Plan | undefined;
   /** Only the identities and states of the nodes. Everything else in the topology may have been written by the user. */
   readonly nodes: Inventory;
   readonly dumps: readonly ImportedDump[];
@@ -58,6 +59,7 @@ export function readEarlier({ topology, files }: EarlierImport): EarlierFacts {
   });
   return {
     cluster,
+    plan,
     nodes: cluster ? nodesOf(cluster, plan) : {},
     dumps,
     otherFacts: otherFactsOf(cluster, plan),

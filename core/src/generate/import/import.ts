@@ -8,10 +8,12 @@ import { type Language, type Message, message, render, tr, translate } from '../
 import { listOf, paragraph } from '../../base/messages/punctuation';
 import { rendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
+import { printNumber } from '../../base/units/print';
 import { holdsClusters } from '../../input/cluster/described-in';
 import { isDownState, stateOfWord } from '../../input/cluster/shown';
 import { adviceForUnreadableFile } from '../../input/import/instead';
 import type { ImportedDump, ImportedTable, Inventory } from '../../input/import/inventory';
+import { type MeasuredLoad, measureServerLoad } from '../../input/import/mysql/load';
 import { readOtherSql, readPasted } from '../../input/import/read';
 import { type SplitFile, splitRows } from '../../input/import/rows/excerpts';
 import { withSamples } from '../../input/import/rows/samples';
@@ -37,7 +39,7 @@ import { hotKeyWarnings } from './workload';
 
 const messages = {
   unknown: tr(
-    '{path} is in no known format. `import` reads tiup cluster display, pd-ctl, kubectl get of Pods and Nodes, the tables of information_schema, and CREATE TABLE.',
+    '{path} is in no known format. `import` reads tiup cluster display, pd-ctl, kubectl get of Pods and Nodes, the tables of information_schema, SHOW GLOBAL STATUS, and CREATE TABLE.',
   ),
   located: tr('{where}: {problem}'),
   nothing: tr(
@@ -52,6 +54,8 @@ const messages = {
   count: tr('{count} {name}'),
   table: tr('1 table'),
   tables: tr('{count} tables'),
+  load: tr('a load of {qps} QPS'),
+  meanLoad: tr('only the mean load'),
   found: tr('Imported {what}'),
   nodes: tr('Imported {count} nodes'),
   measured: tr('Imported {count} measured values'),
@@ -156,9 +160,13 @@ export function importFiles(
   );
   if (!sampled.ok) return sampled;
   const schema = sampled.result;
+  const measuredLoad = measureServerLoad(parts.flatMap(({ statuses = [] }) => statuses));
+  if (measuredLoad?.ok === false) return measuredLoad;
+  const load = measuredLoad?.result;
+  if (load !== undefined) parts.push({ measured: load.measured, warnings: load.warnings });
   const merged = merge(parts, schema);
   const sourceNames = sources.map(({ path }) => path.split('/').at(-1) || path).filter(Boolean);
-  if (merged.nodes.length + merged.tables.length + merged.measured.length === 0) {
+  if (merged.nodes.length + merged.tables.length + merged.measured.length === 0 && load === undefined) {
     const nothing = message(messages.nothing, { sources: sourceNames.join(', ') });
     const [reason] = parts.flatMap(({ warnings = [] }) => warnings);
     return { ok: false, problem: reason === undefined ? nothing : paragraph([reason, nothing]) };
@@ -182,7 +190,7 @@ export function importFiles(
     ...policiesFiles(schema, language),
     ...merged.dumps.map(({ kind, text }) => ({ path: dumpPath(kind), text })),
   ];
-  const result = resultOf(merged, [...pods.warnings, ...warningsOf(parts, merged)], language);
+  const result = resultOf(merged, load, [...pods.warnings, ...warningsOf(parts, merged)], language);
   return {
     ok: true,
     result: {
@@ -214,10 +222,12 @@ function warningsOf(parts: readonly Inventory[], { nodes, tables, schema }: Merg
 
 function resultOf(
   merged: MergedImport,
+  mysql: MeasuredLoad | undefined,
   warnings: readonly Message[],
   language: Language,
 ): Omit<ImportResult, 'files'> {
   const { nodes, tables, version, measured } = merged;
+  const load = mysql?.load;
   const counts = [
     ...['tikv', 'tiflash', 'tidb', 'pd'].flatMap((role) => {
       const { length: count } = nodes.filter((node) => node.component === role && !isTombstoneNode(node));
@@ -226,7 +236,11 @@ function resultOf(
     ...(tables.length === 0
       ? []
       : [message(tables.length === 1 ? messages.table : messages.tables, { count: tables.length })]),
+    ...(load
+      ? [message(load.sinceStart ? messages.meanLoad : messages.load, { qps: printNumber(load.qps) })]
+      : []),
   ];
+  const hasDoubt = warnings.length > 0 || load?.sinceStart;
   const countList = listOf(counts);
   const headline =
     counts.length > 0
@@ -238,7 +252,7 @@ function resultOf(
     schema: 'regionwise/import/1',
     outcome: rendered(
       verdictOf(
-        [{ what: 'sources', trouble: warnings.length > 0 ? trouble('warning', headline) : undefined }],
+        [{ what: 'sources', trouble: hasDoubt ? trouble('warning', headline) : undefined }],
         [headline],
       ),
       language,
@@ -253,10 +267,11 @@ function resultOf(
     })),
     tables: tables.map(({ countedBy: _, typicalRow: __, keyType: ___, ...table }) => table),
     measured: measured.map(({ key, value, source }) => ({ key, value, source: render(source, language) })),
-    missing: missingIn(merged).map(({ what, how, command }) => ({
+    ...(mysql && { load: mysql.load, notes: mysql.notes.map((note) => render(note, language)) }),
+    missing: missingIn(merged, load !== undefined).map(({ what, how, command }) => ({
       what: translate(what, language),
       how: translate(how, language),
-      command,
+      command: render(command, language),
     })),
     warnings: warnings.map((warning) => render(warning, language)),
   };

@@ -1,8 +1,9 @@
 /** Lists the facts that the imported files lack, and how to obtain them. */
 
 import { pdCtlOf } from '../../answers/actions/pd-ctl';
+import { statusCommand } from '../../answers/actions/status-command';
 import type { Role } from '../../base/facts/roles';
-import { type Template, tr } from '../../base/messages/message';
+import { type Template, tr, type Wording } from '../../base/messages/message';
 import { factSources } from '../../model/description/facts';
 import { hasSetting, isTombstoneNode, type MergedImport } from './merge';
 import { missingPolicies } from './policies-file';
@@ -13,7 +14,7 @@ export interface Missing {
   /** The advice on how to obtain it. */
   readonly how: Template;
   /** The command whose output has the missing fact. */
-  readonly command: string;
+  readonly command: Wording;
 }
 
 const adviceToImport = (command: string): Omit<Missing, 'what'> => ({
@@ -62,6 +63,11 @@ const factsToReport = {
     what: tr('The keys and indexes of the tables'),
     ...adviceToImport('mysqldump --no-data'),
   },
+  load: {
+    what: tr('The peak load'),
+    how: tr('Import two outputs of `SHOW GLOBAL STATUS`, taken some minutes apart in the busiest hour.'),
+    command: statusCommand,
+  },
   queries: {
     what: tr('The QPS and the growth'),
     how: tr('Set workload.qps and workload.growth in the plan file.'),
@@ -74,8 +80,8 @@ const factsToReport = {
   },
 } satisfies Record<string, Missing>;
 
-/** Returns the missing facts, most important first. */
-export function missingIn(merged: MergedImport): Missing[] {
+/** Returns the missing facts, most important first. `hasStatus` is true if the status of a MySQL was read. */
+export function missingIn(merged: MergedImport, hasStatus: boolean): Missing[] {
   const { nodes: allNodes, tables, dumps, measured, version, namespace, hasTiflashRules, schema } = merged;
   const nodes = allNodes.filter((node) => !isTombstoneNode(node));
   const hasNodes = nodes.length > 0;
@@ -88,6 +94,8 @@ export function missingIn(merged: MergedImport): Missing[] {
       : nodes.filter(({ component }) => component === 'pd' || component === 'tikv');
   const hasZone = ({ labels = {} }: (typeof nodes)[number]) =>
     Object.keys(labels).some((key) => /zone$/.test(key));
+  const isMigration =
+    hasStatus || (!hasNodes && tables.length > 0 && tables.every(({ countedBy }) => countedBy !== 'tidb'));
   const isMissingByFact: Record<keyof typeof factsToReport, boolean> = {
     nodes: !hasNodes,
     servers: hasNodes && !(hasRole('pd') && hasRole('tidb')),
@@ -100,9 +108,12 @@ export function missingIn(merged: MergedImport): Missing[] {
     hardware:
       nodes.some(({ component, cores }) => component === 'tikv' && cores === undefined) &&
       !isMeasured(/^hardware\.tikv\.cpu$/),
-    sizes: tables.length > 0 && tables.every(({ rows, dataBytes }) => (rows ?? dataBytes) === undefined),
+    sizes:
+      (tables.length > 0 || (hasStatus && !hasNodes)) &&
+      tables.every(({ rows, dataBytes }) => (rows ?? dataBytes) === undefined),
     keys: tables.length > 0 && tables.every(({ indexes }) => indexes === undefined),
-    queries: !isMeasured(/qps$/),
+    load: isMigration && !isMeasured(/qps$/),
+    queries: !isMigration && !isMeasured(/qps$/),
     settings: hasRole('tikv'),
   };
   const missingKeys = new Set(
@@ -119,9 +130,10 @@ export function missingIn(merged: MergedImport): Missing[] {
  * name, its version and a running PD are known.
  */
 function withPdAddress(
-  command: string,
+  command: Wording,
   { nodes, name, namespace, version, hasTls = false }: MergedImport,
-): string {
+): Wording {
+  if (typeof command !== 'string') return command;
   const pd = nodes.find(
     ({ component, state = 'Up' }) => component === 'pd' && /^(?:Up|Healthy)/i.test(state),
   );

@@ -26,7 +26,7 @@ const messages = {
 
 /** Matches the comment that marks a value as measured, in English or Chinese. */
 const measurementComment =
-  /^([ \t]+)(# (?:From |来源：)?(?:PD|Prometheus)[,，][^\r\n]*\d{4}-\d\d-\d\d[^\r\n]*)/;
+  /^([ \t]+)(# (?:From |来源：)?(?:(?:PD|Prometheus)[,，][^\r\n]*\d{4}-\d\d-\d\d|SHOW GLOBAL STATUS[,，])[^\r\n]*)/;
 
 /** The keys that are measured together, and are meaningful only as a set. */
 const cpuKeys = ['observed.qps', 'observed.tidbCpu', 'observed.tikvCpu'];

@@ -1,22 +1,28 @@
 /** Recognizes files about a TiDB cluster that Regionwise cannot read, and tells the user what to provide instead. */
 
 import { type Message, message, tr } from '../../base/messages/message';
+import { readPasted } from './read';
 import { isPrompt, linesOf } from './terminal/lines';
 
 const messages = {
   helmValues: tr(
     '{path} has the values of the Helm chart tidb-cluster, which leave out the chart’s defaults. Give the rendered chart: `helm get manifest RELEASE | regionwise check -`, or `helm template` in its place.',
   ),
+  status: tr(
+    '{path} has the load of a MySQL. `regionwise import` writes it into a plan file, which `design` reads.',
+  ),
   unknownPaste: tr(
     '{path} has no output that Regionwise knows. Paste all that `pd-ctl store` or `tiup cluster display` prints.',
   ),
 };
 
-/** Returns the advice for Helm values or for an unknown paste. */
+/** Returns the advice for Helm values, for the status of a MySQL or for an unknown paste. */
 export function adviceForUnreadableFile(path: string, text: string): Message | undefined {
   const hasKey = (key: string) => new RegExp(`^${key}:[ \\t]*(?:#.*)?\\r?$`, 'm').test(text);
   if (hasKey('pd') && hasKey('tikv') && /^ +(?:replicas|image|storageClassName):/m.test(text))
     return message(messages.helmValues, { path });
+  const pasted = /\bQuestions\b/i.test(text) ? readPasted(text) : undefined;
+  if (pasted?.ok && pasted.result.some(({ statuses }) => statuses)) return message(messages.status, { path });
   return isUnknownPaste(path, text) ? message(messages.unknownPaste, { path }) : undefined;
 }
 

@@ -10,6 +10,7 @@ import type { Role } from '../cluster/cluster';
 import type { RunningStoreState } from '../cluster/running';
 import type { DumpKind } from '../formats/pd/kind';
 import type { KubectlNode, Listing } from './kubectl/listing';
+import type { ServerStatus } from './mysql/counters';
 import type { Script } from './schema/script';
 
 /** What one source says about one cluster. */
@@ -39,6 +40,8 @@ export interface Inventory {
   readonly isFiltered?: true;
   /** The columns that a table of stores lacks, and that a comparison of the stores needs. */
   readonly lackingColumns?: readonly string[];
+  /** Outputs of MySQL's `SHOW GLOBAL STATUS`. A load follows only from those of all sources together. */
+  readonly statuses?: readonly ServerStatus[];
   readonly measured?: readonly Measurement[];
   /** A sentence on a part of the text that was not read, and that may show a node that is down. */
   readonly gap?: Message;

@@ -16,12 +16,13 @@ import { withPodsAndNodes } from './kubectl/gather';
 import { listingOf } from './kubectl/objects';
 import { readKubectlTable } from './kubectl/table';
 import { readKubectlYaml, readWholeYaml } from './kubectl/yaml';
+import { readStatus } from './mysql/status';
 import { readDdl } from './schema/ddl';
 import { readTableSizes } from './schema/sizes';
 import { readBox } from './tables/box';
 import { readDelimited } from './tables/delimited';
 import { readJsonRows } from './tables/json-rows';
-import type { ReaderFor, Table } from './tables/table';
+import { type ReaderFor, type Table, valueColumnOf } from './tables/table';
 import { readVertical } from './tables/vertical';
 import { importedResult, importProblem, type OutputBlock, type PastePosition } from './terminal/block';
 import { continuedPrompt, isPrompt, type Line, linesOf, sqlPrompt } from './terminal/lines';
@@ -154,6 +155,7 @@ function readBlock(position: PastePosition, usedDatabase: string): OutputBlock |
     if (statementColumns.some((column) => columns.includes(column)))
       return (table) => readStatements(table, position.command, usedDatabase);
     if (columns.includes('create view')) return () => importedResult();
+    if (valueColumnOf(columns) !== undefined) return (table) => readStatus(table, position.command);
     if (isTableSizes(columns)) return readSizes;
     if (isStoreStatus(columns)) return readStoreStatus;
     if (isHardware(columns)) return readHardware;

@@ -5,6 +5,7 @@
 
 import type { Role } from '../../base/facts/roles';
 import type { ImportedTable } from '../../input/import/inventory';
+import type { ServerLoad } from '../../input/import/mysql/load';
 import type { Warned } from './results';
 
 export interface ImportResult extends Warned {
@@ -27,6 +28,10 @@ export interface ImportResult extends Warned {
   readonly tables: readonly Omit<ImportedTable, 'countedBy' | 'typicalRow'>[];
   /** The measured values, with their keys in the plan. */
   readonly measured: readonly { readonly key: string; readonly value: string; readonly source: string }[];
+  /** The load of a MySQL or MariaDB, from `SHOW GLOBAL STATUS`. */
+  readonly load?: ServerLoad;
+  /** What `load` leaves out. */
+  readonly notes?: readonly string[];
   /**
    * The facts that the input lacks. `what` names a fact, and `how` says how to supply it. `command` is a line for a
    * shell or a SQL client that shows the fact.

@@ -4,12 +4,14 @@
  */
 
 import { shellWord } from '../../answers/actions/shell';
+import { statusAdvice, statusFile } from '../../answers/actions/status-command';
 import { groupBy } from '../../base/collections/maps';
 import { roleName } from '../../base/facts/roles';
-import { formatIn, type Language, tr } from '../../base/messages/message';
-import { printBytes, printNumber } from '../../base/units/print';
+import { formatIn, type Language, render, tr } from '../../base/messages/message';
+import { printBytes, printDuration, printNumber, printShare } from '../../base/units/print';
+import { sizeKeys } from '../../input/formats/plan/other-sizes';
 import type { ImportResult } from '../../model/results/import-result';
-import type { Summary } from '../summary';
+import type { Summary, SummaryFigure } from '../summary';
 import { leftColumn, rightColumn } from './parts';
 
 const messages = {
@@ -32,7 +34,14 @@ const messages = {
   allMeasured: tr('the measured values'),
   missing: tr('Missing: {what}. {how}'),
   survive: tr('Ask what the cluster survives.'),
-  design: tr('Find a cluster for these tables. Give your QPS with --qps.'),
+  design: tr('Find a cluster for this workload. Without a measured load, give your QPS with --qps.'),
+  designForLoad: tr('Find a cluster for this workload.'),
+  period: tr('Measured over'),
+  reads: tr('Share of reads'),
+  prepared: tr('Prepared statements'),
+  preparedShare: tr('reused by {share} of the queries'),
+  rowsRead: tr('Rows read'),
+  rowsPerQuery: tr('{rows} for each query'),
   write: tr('Nothing was written. Add --output DIR for the files.'),
 };
 
@@ -99,8 +108,11 @@ export function importSummary(result: ImportResult, language: Language, isWritte
   // The first file is the topology, unless only tables were imported. Then it is a plan.
   const hasTopology = !mainFile.endsWith('.plan.yaml');
   // If no table size is known, the `design` command needs the total size as a flag.
+  const missingFrom = (source: RegExp) => missing.find(({ command }) => source.test(command));
   const hasSize =
-    measured.length > 0 || databaseTables.some(({ rows, dataBytes }) => (rows ?? dataBytes) !== undefined);
+    !missingFrom(/information_schema\.tables/) || measured.some(({ key }) => sizeKeys.includes(key));
+  const missingLoad = missingFrom(/SHOW GLOBAL STATUS/);
+  const hasQps = !missingLoad && !missingFrom(/--prometheus/);
   const sizeFlag = hasTopology || hasSize ? '' : ` --${hasSamples ? 'data' : 'innodb-size'} SIZE`;
   // The dump of the Regions is read only with `--state`, so the next command gets that flag if there is such a dump.
   const stateFolder = files
@@ -108,25 +120,38 @@ export function importSummary(result: ImportResult, language: Language, isWritte
     ?.replace(/.region\.json$/, '');
   const stateFlag = hasTopology && stateFolder !== undefined ? ` --state ${shellWord(stateFolder)}` : '';
   const next = {
-    title: format(hasTopology ? messages.survive : messages.design),
+    title: format(hasTopology ? messages.survive : hasQps ? messages.designForLoad : messages.design),
     commands: [
       `regionwise ${hasTopology ? 'survive' : 'design'} ${shellWord(mainFile)}${sizeFlag}${stateFlag}`,
     ],
   };
+  const folder = mainFile.replace(/[\\/]?[^\\/]*$/, '') || '.';
+  const measureLoad = missingLoad && {
+    title: format(statusAdvice),
+    commands: [
+      missingLoad.command,
+      ...(isWritten && files.length > 0
+        ? [`regionwise import ${statusFile} --output ${shellWord(folder)} --update`]
+        : []),
+    ],
+  };
   return {
     outcome,
-    subject: [...(version === undefined ? [] : [version]), ...(isWritten ? [mainFile] : [])],
-    figures: [],
+    subject: [...(version === undefined ? [] : [version]), ...(isWritten ? files.slice(0, 1) : [])],
+    figures: result.load ? loadFigures(result.load, language) : [],
     ...(nodes.length > 0
       ? { table: componentTable }
       : databaseTables.length > 0 && { table: overviewOf(databaseTables.slice(0, maxTablesShown)) }),
     notes: [
-      ...missing.map(({ what, how }) => ({
-        text: format(messages.missing, { what: what.replace(/^The /, 'the '), how }),
-      })),
+      ...(result.notes ?? []).map((text) => ({ text, isEssential: true })),
+      ...missing
+        .filter((one) => one !== missingLoad)
+        .map(({ what, how }) => ({
+          text: format(messages.missing, { what: what.replace(/^The /, 'the '), how }),
+        })),
       ...(isWritten ? [] : [{ text: format(messages.write) }]),
     ],
-    next: isWritten ? [next] : [],
+    next: [...(measureLoad ? [measureLoad] : []), ...(isWritten && files.length > 0 ? [next] : [])],
     sections: [
       { id: 'nodes', title: format(messages.nodes), contents: format(messages.allNodes), table: nodeTable },
       {
@@ -143,4 +168,24 @@ export function importSummary(result: ImportResult, language: Language, isWritte
       },
     ].filter(({ table, items }) => (table?.rows ?? items ?? []).length > 0),
   };
+}
+
+function loadFigures(
+  { seconds, reads, prepared, rowsRead }: NonNullable<ImportResult['load']>,
+  language: Language,
+): SummaryFigure[] {
+  const format = formatIn(language);
+  const rows = [
+    [messages.period, render(printDuration(seconds * 1000), language)],
+    [messages.reads, reads !== undefined && render(printShare(reads), language)],
+    [
+      messages.prepared,
+      prepared !== undefined && format(messages.preparedShare, { share: printShare(prepared) }),
+    ],
+    [
+      messages.rowsRead,
+      rowsRead !== undefined && format(messages.rowsPerQuery, { rows: printNumber(rowsRead) }),
+    ],
+  ] as const;
+  return rows.flatMap(([label, text]) => (text ? { label: format(label), text } : []));
 }

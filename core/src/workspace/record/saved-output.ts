@@ -22,6 +22,9 @@ export const messages = {
   ),
   unusable: tr('{path} cannot be used. {reason}'),
   incomplete: tr('{path} leaves a part of the cluster’s state unknown. {reason}'),
+  unusedLoad: tr(
+    'The load in {path} is not used. Give the outputs of SHOW GLOBAL STATUS to `regionwise import`, and copy the workload that it writes into the plan file.',
+  ),
   outranked: tr('{path} is not used, because {other} counts instead.'),
 };
 
@@ -77,6 +80,8 @@ export function unreadOutput(file: AnalysedFile, files: readonly AnalysedFile[])
       }),
     ];
   if (pasted?.gap) return [notUnderstood(path, message(messages.incomplete, { path, reason: pasted.gap }))];
+  if (pasted?.hasUnusedLoad)
+    return [{ path, use: 'left-out', reason: message(messages.unusedLoad, { path }) }];
   if (dump === undefined) return [];
   const hasDumpOf = (kind: string) =>
     files.some((other) => other.dump?.contents?.kind === kind && sameFolder(other.path, path));

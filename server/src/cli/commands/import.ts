@@ -32,8 +32,8 @@ export const importCluster: Command = {
       about: tr('the nodes of a cluster'),
     },
     {
-      line: 'regionwise import schema.sql sizes.tsv rows.sql --output shop',
-      about: tr('the tables of a MySQL, for design'),
+      line: 'regionwise import schema.sql sizes.tsv status.txt --output shop',
+      about: tr('the tables and the load of a MySQL, for design'),
     },
     {
       line: 'regionwise import --pd http://pd:2379 --prometheus http://monitor:9090 --output prod',

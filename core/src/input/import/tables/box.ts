@@ -5,7 +5,7 @@ import { brokenBlock, type OutputBlock, type PastePosition, rowOf } from '../ter
 import { isPrompt, type Line, nextNonBlank } from '../terminal/lines';
 import { messages } from '../terminal/messages';
 import { addStray, endOfNotes, isEllipsis, withStrayLines } from './stray';
-import { isBorder, isFreeText, type ReaderFor, rowsInSet, type Table } from './table';
+import { isBorder, isFreeText, type ReaderFor, rowsInSet, type Table, valueColumnOf } from './table';
 
 /** The maximum number of parts that a row is split into. It keeps one huge line from filling the memory. */
 const maxRowParts = 100_000;
@@ -33,6 +33,7 @@ export function readBox(
   if (!isBorder(textAt(headerBorderIndex).replaceAll('|', '+')))
     return brokenBlock(lines, headerBorderIndex, message(messages.truncatedTable));
 
+  const mayHaveLineBreaks = columns.some(isFreeText) || valueColumnOf(columns) !== undefined;
   const rows: Table['rows'][number][] = [];
   let index = nextNonBlank(lines, headerBorderIndex + 1);
   // Stray lines are other text between the rows, such as a warning from the client.
@@ -53,7 +54,7 @@ export function readBox(
       addStray(strayLineNumbers, lines.slice(index, next));
       index = next;
     }
-    const end = columns.some(isFreeText) ? endOfRow(lines, index, columns) : index + 1;
+    const end = mayHaveLineBreaks ? endOfRow(lines, index, columns) : index + 1;
     const row = lines.slice(index, end).map((line) => line.text);
     const cells = cellsOf(row.join('\n').trimEnd(), columns, textAt(headerBorderIndex));
     if (cells === undefined) return brokenBlock(lines, end - 1, message(messages.badRow));

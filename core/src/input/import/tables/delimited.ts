@@ -1,7 +1,7 @@
 /**
  * Parses tab-separated rows, as `mysql -B` prints them, CSV with commas or semicolons, and tables that have bars but no
  * frame, as in Markdown, DBeaver and psql. The text is pasted, so other lines may stand between and after the rows. In
- * this file, "comment" means the cell TABLE_COMMENT, which may span lines.
+ * this file, "comment" means the cell TABLE_COMMENT or the text of a variable, which may span lines.
  */
 
 import { message } from '../../../base/messages/message';
@@ -17,7 +17,15 @@ import { messages } from '../terminal/messages';
 import { type DelimitedRecord, type Layout, recordAt, splitCells } from './records';
 import { RowShape } from './row-shape';
 import { addStray, isOtherOutput, withStrayLines } from './stray';
-import { isFreeText, isRule, type ReaderFor, rowsInSet, type Table } from './table';
+import {
+  isFreeText,
+  isRule,
+  isTextVariable,
+  type ReaderFor,
+  rowsInSet,
+  type Table,
+  valueColumnOf,
+} from './table';
 
 /** Matches a header up to its first delimiter. The first column may number the rows, and be named `#` or not at all. */
 const headerStart = /^"?(?:# ?\w{0,41}|(?!\d)[\p{L}\w .]{0,41})"? {0,200}([\t;,|])/u;
@@ -74,9 +82,10 @@ export function readDelimited(
     // This line is not a row. It may continue the comment of the row above, because `mysql -B --raw` does not escape
     // line breaks.
     const isInComment =
-      layout.delimiter === '\t' &&
-      columns.at(-1) === 'table_comment' &&
-      !!rows.at(-1)?.cells.get('table_comment');
+      isTextVariable(rows.at(-1)?.cells) ||
+      (layout.delimiter === '\t' &&
+        columns.at(-1) === 'table_comment' &&
+        !!rows.at(-1)?.cells.get('table_comment'));
     const nextRowIndex = findNextRow(context, index);
     const linesBeforeNextRow = lines.slice(index, nextRowIndex ?? index);
     // The table ends here if no row follows, or if other output comes before the next row.
@@ -136,6 +145,9 @@ function startsOtherTable({ lines, layout, shape }: TableContext, index: number)
 
 function rowAt({ lines, layout, shape }: TableContext, index: number): DelimitedRecord | undefined {
   const text = lines[index]?.text ?? '';
+  // Editors also trim the tab before the empty value of a variable, which leaves only its name.
+  if (/^\w+_\w+$/.test(text) && valueColumnOf(layout.columns) !== undefined && index < lines.length - 1)
+    return { cells: [text, ''], end: index + 1 };
   if (!text.includes(layout.delimiter)) return undefined;
   const record = recordAt(lines, index, layout);
   if (record === undefined) return undefined;

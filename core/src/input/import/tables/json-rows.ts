@@ -1,4 +1,4 @@
-/** Reads a table of stores that an SQL tool has exported as JSON, with one object for each row. */
+/** Reads a table of stores or variables that an SQL tool has exported as JSON, with one object for each row. */
 
 import { message } from '../../../base/messages/message';
 import { isObject, type Json, parseJsonValue } from '../../../base/text/json/value';
@@ -6,11 +6,11 @@ import { brokenBlock, type OutputBlock, type PastePosition, rowOf } from '../ter
 import { messages } from '../terminal/messages';
 import type { ReaderFor } from './table';
 
-/** Any JSON may have keys such as `address` and `label`, so only this column shows a table of stores. */
-const storeColumn = /"store_state_name" ?:/i;
+/** Any JSON may have keys such as `address` and `label`, so only these columns show such a table. */
+const tellingColumn = /"(?:store_state|variable)_name" ?:/i;
 
 /**
- * Reads the JSON from the given line up to the index `end`, or returns undefined if it has no stores. DataGrip writes a
+ * Reads the JSON from the given line up to the index `end`, or returns undefined if it is no such table. DataGrip writes a
  * list, and DBeaver and Navicat put that under one key.
  */
 export function readJsonRows(
@@ -22,7 +22,7 @@ export function readJsonRows(
     .slice(lineIndex, end)
     .map((line) => line.text)
     .join('\n');
-  if (!storeColumn.test(text)) return undefined;
+  if (!tellingColumn.test(text)) return undefined;
   const value = parseJsonValue(text);
   const list = isObject(value) ? Object.values(value)[0] : value;
   if (value === undefined) return brokenBlock(lines, end - 1, message(messages.truncatedJson));

@@ -21,6 +21,19 @@ export function isFreeText(column: string | undefined): boolean {
   return column === 'create table' || column === 'create view' || column === 'table_comment';
 }
 
+/** Returns the column with the values of a list of variables, such as `SHOW STATUS` prints, or undefined for another table. */
+export function valueColumnOf(columns: readonly string[]): string | undefined {
+  return columns.includes('variable_name')
+    ? columns.find((column) => column === 'value' || column === 'variable_value')
+    : undefined;
+}
+
+/** Returns whether a row is a variable whose value is text. Such a value may have line breaks, as a public key does. */
+export function isTextVariable(cells: Row | undefined): boolean {
+  const column = valueColumnOf([...(cells?.keys() ?? [])]);
+  return column !== undefined && /^(?![\d.]*$)/.test(cells?.get(column) ?? '');
+}
+
 /** Returns the number in a client's line `3 rows in set (0.01 sec)` or `(3 rows)`, or undefined for any other line. */
 export function rowsInSet(text: string | undefined): number | undefined {
   const count = /^\(?(\d+) rows?(?: in set|\)\s*$)/.exec(text ?? '')?.[1];

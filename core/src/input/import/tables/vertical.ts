@@ -8,7 +8,7 @@ import { brokenBlock, type OutputBlock, type PastePosition, warnIfUnterminated }
 import { isBlank, isPrompt, type Line, nextNonBlank, sqlPrompt } from '../terminal/lines';
 import { messages } from '../terminal/messages';
 import { addStray, endOfNotes, withStrayLines } from './stray';
-import { isBorder, isFreeText, type ReaderFor, rowsInSet } from './table';
+import { isBorder, isFreeText, isTextVariable, type ReaderFor, rowsInSet } from './table';
 
 const fieldLine = /^ *(\w+|Create \w+):(?: (.*))?$/;
 const mycliFieldLine = /^(\w+|Create \w+) +\|(?: (.*))?$/;
@@ -90,7 +90,8 @@ function readRow(
     if (name !== undefined && !cells.has(name.toLowerCase()) && !text.startsWith('mysql: ')) {
       column = name.toLowerCase();
       cells.set(column, value.trim());
-    } else if (isFreeText(column) && !endsCell(text)) cells.set(column, `${cells.get(column)}\n${text}`);
+    } else if ((isFreeText(column) || isTextVariable(cells)) && !endsCell(text))
+      cells.set(column, `${cells.get(column)}\n${text}`);
     else {
       // The line is no part of a field. Skip it as a stray line if more fields follow, and otherwise end the row.
       const indexAfterNotes = endOfNotes(lines, end, isField);

@@ -8,7 +8,7 @@ const prefix = new RegExp(`^(?:[ \\t]{0,8}(?:> ?|${timeStamp})){1,8}`);
 const fence = /^\s*(?:(?:`{3,}|~{3,}) ?[\w-]*|\{(?:code|noformat)(?::[^}]*)?\})\s*$|^```(?!.*` )|```$/g;
 /** Matches the first line of a table of an SQL client, of TiUP or of kubectl. */
 const tableStart =
-  /^(?:\+-[-+]|\*{3,}\[? \d+\. row|Cluster (?:type|name):|ID +Role |NAME(?:SPACE)? +[A-Z]{4}|(?:\| ?|"|# ?[\t,;]?)?(?:STORE_ID|store_id|TYPE|TABLE_(?:CATALOG|SCHEMA|NAME))"?(?:[\t,;]\S| *\|))/;
+  /^(?:\+-[-+]|\*{3,}\[? \d+\. row|Cluster (?:type|name):|ID +Role |NAME(?:SPACE)? +[A-Z]{4}|(?:\| ?|"|# ?[\t,;]?)?(?:STORE_ID|store_id|Variable_name|VARIABLE_NAME|TYPE|TABLE_(?:CATALOG|SCHEMA|NAME))"?(?:[\t,;]\S| *\|))/;
 const jsonStart = /^(?:» *)?(?:\{\s*(?:["“]|$)|\[\s*(?:[{"]|$))/;
 /** Matches a line whose indented successors belong to it: in JSON, in SQL, or as a block scalar of YAML. */
 const opener = /(?:[{[(]|["\]}\d],|[:-] [|>][-+\d]*)\s*$/;

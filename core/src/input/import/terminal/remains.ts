@@ -24,9 +24,9 @@ const networkFault =
 /** Matches a line from within pd-ctl's stores, members or settings. */
 const innerJson =
   /^[^"#]{0,60}"(?:state_name|leader_weight|last_heartbeat_ts|client_urls|max-store-down-time|strictly-match-label)": /;
-/** Matches a row of TIKV_STORE_STATUS, of `tiup cluster display` or of a list of Pods. */
+/** Matches a row of TIKV_STORE_STATUS, of `tiup cluster display`, of a list of Pods or of MySQL's status. */
 const innerRow =
-  /^[\s|]*(?:\d+[\s|,;]+[^\s|,;]+:\d+[\s|,;].*\b(?:Up|Down|Offline|Disconnected)\b|LEADER_WEIGHT(?::| +\|) \d|\S+:\d+ +(?:pd|tikv|tidb) |\S+-(?:pd|tikv|tidb)-\d+ +\d\/\d )/;
+  /^[\s|]*(?:\d+[\s|,;]+[^\s|,;]+:\d+[\s|,;].*\b(?:Up|Down|Offline|Disconnected)\b|LEADER_WEIGHT(?::| +\|) \d|\S+:\d+ +(?:pd|tikv|tidb) |\S+-(?:pd|tikv|tidb)-\d+ +\d\/\d |Questions(?:\t| +\| )\d)/;
 /** Matches a column of TIKV_STORE_STATUS that no other table has, outside of a query. */
 const storeColumn = /^(?!.*select\s).*\bstore_state_name\b/i;
 const storeAddress = /[\w\]]:\d{4,5}\b/;

@@ -1,0 +1,68 @@
+/** Reads one output of `SHOW GLOBAL STATUS` from MySQL or MariaDB. Only the counters that sizing needs are kept. */
+
+import { message, tr } from '../../../base/messages/message';
+import type { ImportResult } from '../inventory';
+import { cellOf, numberOf, type Table, valueColumnOf } from '../tables/table';
+import { importedResult, importProblem } from '../terminal/block';
+import { type Counter, type Counters, counterNames } from './counters';
+
+const messages = {
+  lacks: tr(
+    'This output of SHOW GLOBAL STATUS lacks {counter}, so it is cut off or filtered. Give the whole output.',
+  ),
+  notWhole: tr(
+    '{counter} is not a whole number with all its digits. Give the output as the client printed it.',
+  ),
+  joined: tr('{counter} occurs twice in one table. Give each output whole, with its header.'),
+  session: tr(
+    'This output counts only one connection, as SHOW STATUS does without GLOBAL. Run SHOW GLOBAL STATUS.',
+  ),
+};
+
+const sessionQuery = /^(?!.*global[\s_]+status).*(?:show\s+(?:session\s+|local\s+)?status|session_status)\b/i;
+
+/**
+ * Reads a table of variables that `command` printed. Returns undefined if it counts no statements, as with
+ * `SHOW VARIABLES` and the status of a TiDB.
+ */
+export function readStatus({ columns, rows }: Table, command: string): ImportResult {
+  const column = valueColumnOf(columns) ?? '';
+  // information_schema spells the names in capitals.
+  const named = rows.map((row) => ({
+    name: cellOf(row.cells, 'variable_name')?.toLowerCase() ?? '',
+    ...row,
+  }));
+  if (!named.some(({ name }) => name === 'questions' || name.startsWith('com_'))) return undefined;
+  const counters: Partial<Record<Counter, number>> = {};
+  for (const counter of counterNames) {
+    const lowerCase = counter.toLowerCase();
+    const [row, repeated] = named.filter(({ name }) => name === lowerCase);
+    if (repeated) return importProblem(message(messages.joined, { counter }), repeated.line);
+    const text = row && cellOf(row.cells, column);
+    if (row === undefined || text === undefined) continue;
+    // A counter has no fraction, so a mark separates thousands. A spreadsheet's 1.2E+11 has lost the digits that differ.
+    const value = numberOf(row.cells, column, text.includes('.') ? ',' : '.');
+    if (value !== undefined && Number.isInteger(value) && /^\d[\d\s,.']*$/.test(text))
+      counters[counter] = value;
+    else if (!counter.startsWith('Bytes_'))
+      return importProblem(message(messages.notWhole, { counter }), row.line);
+  }
+  const { Questions, Uptime } = counters;
+  if (Questions === undefined || Uptime === undefined) {
+    const counter = Questions === undefined ? 'Questions' : 'Uptime';
+    return importProblem(message(messages.lacks, { counter }), rows.at(-1)?.line);
+  }
+  if (sessionQuery.test(command) || isOfOneSession(Questions, counters))
+    return importProblem(message(messages.session), rows[0]?.line);
+  const poolLoad = named.find(({ name }) => name === 'innodb_buffer_pool_load_status')?.cells.get(column);
+  const startMark = /completed at (.+)/.exec(poolLoad ?? '')?.[1]?.replace(/\D/g, '');
+  return importedResult({ statuses: [{ counters: { ...counters, Questions, Uptime }, startMark }] });
+}
+
+/**
+ * Returns whether `Questions` is that of a client at which someone types. Even without GLOBAL, `Queries` and
+ * `Connections` count the whole server, so they are then far larger.
+ */
+function isOfOneSession(questions: number, { Queries, Connections = 0 }: Counters): boolean {
+  return questions < 10_000 && (Queries ?? Connections) > 20 * questions;
+}
