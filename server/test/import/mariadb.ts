@@ -228,6 +228,72 @@ describe('import from a real MariaDB', () => {
     });
   });
 
+  describe('the load', () => {
+    let desk: Desk;
+    before(() => {
+      desk = new Desk();
+    });
+    after(() => desk.clear());
+    const shell = (...lines: readonly string[]) =>
+      desk.shell([`mysql() { command mysql ${connection().join(' ')} "$@"; }`, ...lines].join('\n'), {
+        shell: 'bash',
+      });
+    /** Returns the command that `import` prints for a schema, with a wait of 11 s. */
+    const printedCommand = () => {
+      desk.write({
+        'schema.sql': dump('--no-data', 'shop'),
+        'sizes.tsv': client('mariadb', '--batch', '--execute', 'SELECT * FROM information_schema.tables'),
+      });
+      const { out } = shell('regionwise import schema.sql sizes.tsv');
+      return /^ +(if mysql .*)$/m.exec(out)?.[1]?.replace('SLEEP(300)', 'SLEEP(11)') ?? assert.fail(out);
+    };
+
+    it('is measured by the printed command, and leads to a design', () => {
+      // Each round has 17 executions of one prepared statement, and a transaction that changes a row.
+      const round = `${'EXECUTE one;'.repeat(17)} BEGIN; UPDATE orders SET customer = NULL WHERE id = 1; COMMIT;\n`;
+      desk.write({
+        'load.sql': `PREPARE one FROM 'SELECT note FROM orders WHERE id = 7';\n${round.repeat(200)}`,
+      });
+      const { code, out, err } = shell(
+        'set -e',
+        `{ ${printedCommand()}; } & saving=$!`,
+        // The load starts once the first output is taken.
+        `until mysql -Be 'SHOW PROCESSLIST' | grep -q 'DO SLEEP'; do kill -0 $saving; sleep 0.2; done`,
+        'mysql shop < load.sql > /dev/null',
+        'wait $saving',
+        'regionwise import schema.sql sizes.tsv status.txt --output shop --format json',
+        'regionwise design shop/topology.plan.yaml >&2',
+      );
+      assert.equal(code, 0, err);
+      const { load, measured } = JSON.parse(out) as ImportResult;
+      const { seconds = 0, qps = 0, reads = 0, prepared = 0, rowsRead = 0 } = load ?? {};
+      const isNear = (value: number, wanted: number) => Math.abs(value / wanted - 1) < 0.02;
+      assert.ok(
+        seconds >= 11 &&
+          isNear(qps * seconds, 4000) &&
+          isNear(reads, 0.85) &&
+          isNear(prepared, 0.85) &&
+          isNear(rowsRead, 0.9),
+        JSON.stringify(load),
+      );
+      assert.equal(measured.find(({ key }) => key === 'workload.costPerQuery')?.value, 'typical');
+      assert.match(err, /^✓ \d+ TiKV/m);
+    });
+
+    it('keeps the old file if the client fails after the first output', () => {
+      const failing = printedCommand().replace('SLEEP(11)', 'no_such_function()');
+      const { out } = shell('echo earlier > status.txt', failing, 'cat status.*');
+      assert.equal(out, 'status.txt is old or missing\nearlier\n');
+    });
+
+    for (const [format, flags] of Object.entries(formats))
+      it(`reads the status as ${format}, and refuses that of one connection`, () => {
+        const status = (sql: string) => client('mariadb', ...flags, '--execute', sql);
+        assert.equal(imported(status('SHOW GLOBAL STATUS')).result.load?.sinceStart, true);
+        assert.throws(() => imported(status('SHOW STATUS')), /only one connection/);
+      });
+  });
+
   describe('the sizes of tables whose comments have several lines', () => {
     const own = "FROM information_schema.TABLES WHERE table_schema = 'notes'";
     before(() => {
