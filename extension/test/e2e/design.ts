@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { grown, peak, printed, valuesOf } from '../../../core/test/input/import/statuses';
 import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
 import type { Workbench } from './workbench';
@@ -87,4 +88,55 @@ export async function design(workbench: Workbench, editor: Editor, tally: Tally)
       assert.deepEqual(workbench.policyViolations, []);
     },
   );
+
+  await tally.step('in an empty folder, the pasted status of a MySQL leads to a written design', async () => {
+    const { page } = workbench;
+    const migration = join(editor.workspace, '../migration');
+    const before = valuesOf('mysql-8.4.2');
+    const paste = async (text: string) => {
+      await page.evaluate((textInPage) => navigator.clipboard.writeText(textInPage), text);
+      await field('Measure it on MySQL…').press('Control+A');
+      await field('Measure it on MySQL…').press('Control+V');
+    };
+    mkdirSync(migration);
+    await workbench.closeAll();
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+    await page.goto(editor.url.replace(editor.workspace, migration));
+    await page.locator('.explorer-folders-view').waitFor();
+    await workbench.runCommand('Regionwise: New Topology…');
+    await field('Peak QPS').fill('1k');
+    await workbench.clickUntil(
+      workbench.webview().getByText('Measure it on MySQL…'),
+      field('Measure it on MySQL…'),
+    );
+    await workbench.clickUntil(
+      workbench.webview().locator('.paste').getByRole('button', { name: 'Copy' }),
+      workbench.webview().locator('.paste').getByRole('button', { name: 'Copied' }),
+    );
+    assert.match(await page.evaluate(() => navigator.clipboard.readText()), /DO SLEEP\(300\).*; fi$/);
+    await workbench.screenshot('design-10-command');
+    await paste(printed(before).repeat(2));
+    await workbench.webview().getByText('are only 0 s apart').waitFor();
+    await workbench.screenshot('design-11-refused');
+    await paste(printed(before) + printed(grown(before, peak)));
+    await workbench.webview().getByText('The reads of MySQL’s replicas are missing').waitFor();
+    await field('Data').first().fill('2T');
+    await result('2 TB in MySQL').waitFor();
+    // The command is one long line, and must not widen the form.
+    assert.ok(Number((await field('Peak QPS').boundingBox())?.width) < 200);
+    assert.equal(await field('Peak QPS').inputValue(), '5000');
+    assert.equal(
+      await workbench.webview().getByRole('combobox', { name: 'reuse prepared' }).inputValue(),
+      'heavy',
+    );
+    await workbench.screenshot('design-12-pasted');
+    await workbench.clickUntil(button('Recommended'), workbench.tab('topology.yaml'));
+    await workbench.lenses('Survives any one zone');
+    await workbench.screenshot('design-13-written');
+    assert.match(
+      readFileSync(join(migration, 'topology.plan.yaml'), 'utf8'),
+      /innodbSize: 2 TB.*qps: 5000.*reads: 90 %.*connections: 51.*costPerQuery: heavy/s,
+    );
+    assert.deepEqual(workbench.policyViolations, []);
+  });
 }

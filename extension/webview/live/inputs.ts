@@ -16,7 +16,10 @@ import { keepControlsInPlace, markBusy, replacePart, showStatus } from './parts'
 /** The debounce delay of a text field in a slow form. */
 const debounceMs = 500;
 
-type Field = HTMLInputElement | HTMLSelectElement;
+type Field = HTMLInputElement | HTMLSelectElement | HTMLTextAreaElement;
+
+/** The fields that a pasted status of MySQL answers. */
+const measuredFields = ['workload.qps', 'workload.costPerQuery'];
 
 /** Sends a request when a form becomes visible, after each change or Enter, and when the files have changed. */
 export class LiveInputs {
@@ -56,6 +59,8 @@ export class LiveInputs {
       // An amount without its measure would count as one before compression, so the preselected measure is sent too.
       const measure = form.querySelector<HTMLSelectElement>('select[name=dataKind]');
       if (measure && target.name === 'workload.data') this.typed.dataKind = measure.value;
+      // A paste replaces what was typed before it.
+      if (target.type === 'textarea') for (const name of measuredFields) delete this.typed[name];
       this.request(form, target.type === 'text' && form.dataset.inputs !== '' ? debounceMs : 0);
     });
     on('keydown', '[data-inputs]', (form, { key, isComposing, target }) => {
@@ -202,7 +207,9 @@ function updateField(fresh: Field, isChanged: boolean): void {
 
 function isField(target: unknown): target is Field {
   return (
-    (target instanceof HTMLInputElement || target instanceof HTMLSelectElement) &&
+    (target instanceof HTMLInputElement ||
+      target instanceof HTMLSelectElement ||
+      target instanceof HTMLTextAreaElement) &&
     target.name !== '' &&
     target.closest('.edit-form') === null
   );

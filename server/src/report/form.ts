@@ -3,15 +3,17 @@
  * requests a new page and replaces the elements that have a `data-part` attribute.
  */
 
+import type { Language } from '#core/base';
 import type { AnswerField } from '#core/generate';
 import { layoutPicture, layoutPictureStyle } from './acts/layout-pictures';
+import { commandBlock } from './command';
 import { html, type Markup, prose } from './markup';
 
 /** The styles of the controls in every form. `data-inputs` marks a form, and `.buttons` is a group of radio buttons. */
 export const controlStyle = `
-[data-inputs] :is(input[type=text], select) { height: 28px; padding: 0 7px; font: inherit; border-radius: 4px;
+[data-inputs] :is(input[type=text], select, textarea) { height: 28px; padding: 0 7px; font: inherit; border-radius: 4px;
   border: 1px solid var(--vscode-checkbox-border, var(--faint)); background: var(--vscode-input-background, var(--bg)); color: var(--vscode-input-foreground, var(--fg)); }
-[data-inputs] [aria-invalid=true]:is(input[type=text], select) { border-color: var(--red); outline-color: var(--red); }
+[data-inputs] [aria-invalid=true]:is(input[type=text], select, textarea) { border-color: var(--red); outline-color: var(--red); }
 [data-inputs] input[type=text][readonly] { border-style: dashed; background: none; color: var(--faint); }
 [data-inputs] ::placeholder { color: var(--faint); font-style: italic; opacity: .6; }
 .buttons { display: inline-flex; flex-wrap: wrap; overflow: hidden; border: 1px solid var(--vscode-checkbox-border, var(--faint)); border-radius: 4px; }
@@ -27,6 +29,11 @@ export const formStyle = `${controlStyle}${layoutPictureStyle}
 .inputs h2 { grid-column: 1 / -1; margin: 0; font-size: 13px; }
 .inputs label { display: block; font-size: 12.5px; }
 .inputs :is(input[type=text], select) { width: 100%; margin-top: 2px; }
+.inputs .paste { min-width: 0; margin: 0; padding: 0; border: 0; }
+.inputs .paste summary { padding: 0; color: var(--link); font-size: 12.5px; font-weight: 400; }
+.inputs .paste .command { margin: 4px 0; }
+.inputs .paste code { overflow: hidden; white-space: nowrap; text-overflow: ellipsis; }
+.inputs .paste textarea { width: 100%; height: 56px; font-size: 11px; resize: vertical; }
 .inputs [data-part] { margin-top: 3px; }
 .inputs small { display: block; font-size: 12px; line-height: 1.35; }
 .inputs .value { font-size: 12px; line-height: 1.35; }
@@ -51,6 +58,7 @@ export interface LiveParts {
   /** The title of the form. */
   readonly title: string;
   readonly fields: readonly AnswerField[];
+  readonly language: Language;
   /** The status text that is shown between a change and its answer. */
   readonly busyText: string;
   readonly status?: Markup | undefined;
@@ -59,15 +67,17 @@ export interface LiveParts {
 }
 
 /** Returns the form beside its result. */
-export function liveParts({ title, fields, busyText, status, result }: LiveParts): Markup {
+export function liveParts({ title, fields, language, busyText, status, result }: LiveParts): Markup {
   const isStale = result === undefined;
-  return html`<div class="live" data-inputs="${busyText}"><section class="inputs" aria-labelledby="inputs"><h2 id="inputs">${title}</h2>${fields.map(labelledField)}</section>
+  return html`<div class="live" data-inputs="${busyText}"><section class="inputs" aria-labelledby="inputs"><h2 id="inputs">${title}</h2>${fields.map((field) => labelledField(field, language))}</section>
 <div><p id="status" role="status" data-part="status">${status}</p><div id="result" data-part="result"${isStale ? html` inert` : undefined}>${result}</div></div></div>`;
 }
 
-function labelledField(field: AnswerField): Markup {
+function labelledField(field: AnswerField, language: Language): Markup {
   const [id, noteId] = [fieldId(field), `${fieldId(field)}-note`];
   const note = html`<div id="${noteId}" data-part="note">${fieldNotes([field])}</div>`;
+  if (field.kind === 'paste')
+    return html`<details class="paste"><summary>${field.title}</summary>${note}${field.commands?.map((command) => commandBlock(command, language))}${fieldControl(field, noteId, field.title)}</details>`;
   if (field.kind === 'pictures')
     return html`<div><label>${field.title}</label>${fieldControl(field, noteId, field.title)}${note}</div>`;
   return field.kind === 'switch'
@@ -105,6 +115,8 @@ export function fieldControl(field: AnswerField, noteId: string, name?: string):
   const inputAttributes = html`${commonAttributes} name="${field.id}" aria-invalid="${String(problem !== undefined)}"`;
   if (kind === 'switch')
     return html`<input type="checkbox" role="switch" ${inputAttributes}${value && html` checked`}>`;
+  if (kind === 'paste')
+    return html`<textarea ${inputAttributes} placeholder="${example}" rows="3" wrap="off" spellcheck="false"></textarea>`;
   if (kind === 'text')
     return html`<input type="text" ${inputAttributes} value="${value}"${example && html` placeholder="${example}"`}${isReadOnly ? html` readonly` : undefined} autocomplete="off" spellcheck="false">`;
   const options = choices.map(({ value: choice, label }, index) =>

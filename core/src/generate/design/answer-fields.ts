@@ -5,7 +5,7 @@
  */
 
 import { syntaxFindings } from '../../base/findings/syntax';
-import { type Language, tr } from '../../base/messages/message';
+import { type Language, tr, trAs } from '../../base/messages/message';
 import { refused } from '../../base/result';
 import { copyInFlow } from '../../base/text/edit/copy-yaml';
 import { parseFile } from '../../base/text/parse';
@@ -18,14 +18,15 @@ import type { Plan } from '../../input/formats/plan/plan';
 import { firstPlanError, readPlan } from '../../input/formats/plan/read';
 import { tableBytes } from '../../model/sizing/tables/bytes';
 import type { InputFile } from '../../workspace/files';
+import { loadField, loadFieldId } from '../import/load-field';
 import { readPlatform } from '../new/answers';
 import { namedLayouts } from '../new/named-layouts';
 import { choice } from '../new/question';
 import { type Platform, platforms } from '../new/wishes';
-import { type AnswerField, type FieldDefinition, toField } from '../plan/field';
+import { type AnswerField, type FieldDefinition, toField, writtenAt } from '../plan/field';
 import { acceptWithEntries, acceptWithKey, type KeyQuestion } from '../plan/question';
 import { amountTable, copiedTables, replicasFor, tiflashReplicas, tiflashWords } from '../plan/tiflash-data';
-import { dataQuestion, platformQuestion } from '../plan/workload';
+import { dataQuestion, platformQuestion, qpsQuestion } from '../plan/workload';
 import { surviveField, workloadFields } from '../plan/workload-fields';
 import { changesOf, type PlanChanges, planLines } from './plan-lines';
 
@@ -53,6 +54,11 @@ const messages = {
   machines: tr('Your own machines'),
   machinesHint: tr('Cores, memory, disk and perhaps a price. Put ; between kinds.'),
   badMachine: tr('Write each kind as in 32, 128 GiB, 3.84 TB, 900 USD/month.'),
+  prepared: tr('Does the application reuse prepared statements?'),
+  preparedHint: tr('Yes: Java with useServerPrepStmts and cachePrepStmts. No: Django, Rails or WordPress.'),
+  notSure: tr('Not sure'),
+  yes: trAs('answer', 'Yes'),
+  no: trAs('answer', 'No'),
   pricesHint: tr('AWS machines at list prices'),
 };
 
@@ -71,8 +77,18 @@ export function answerPlan(
     return undefined;
   // As with `--data`, an amount without any measure is one before compression.
   const isRaw = given[dataQuestion.id] !== undefined && plan.workload.data === undefined;
-  const answers: typeof given = isRaw ? { dataKind: 'data', ...given } : given;
-  const rows = rowsOf(plan, platform, answers);
+  const load = loadField(plan, given[loadFieldId] ?? '', language);
+  // After a paste, the data is presumably in MySQL too.
+  const isInMysql = Object.keys(load.values).length > 0 && plan.workload.data === undefined;
+  const answers: typeof given = {
+    ...(isInMysql && { dataKind: 'innodbSize' }),
+    ...(isRaw && { dataKind: 'data' }),
+    ...load.values,
+    ...given,
+  };
+  const rows = rowsOf(plan, platform, answers).flatMap((row) =>
+    row.id === qpsQuestion.id ? [row, load.field] : row,
+  );
   let changes: PlanChanges = {};
   const fields = rows.map((row): AnswerField => {
     const answer = answers[row.id]?.trim() ?? row.suggested;
@@ -86,7 +102,9 @@ export function answerPlan(
     changes = { ...changes, ...fieldChanges };
     // The form is too narrow for a row of buttons. A joined field shares its problem with the field before it.
     const kind = row.kind === 'buttons' && { kind: 'choice' as const };
-    return toField({ ...row, ...kind, suggested: answer }, row.isJoined ? undefined : problem, language);
+    // A pasted text is not sent back to the page.
+    const suggested = row.kind === 'paste' ? '' : answer;
+    return toField({ ...row, ...kind, suggested }, row.isJoined ? undefined : problem, language);
   });
   const chosenPlatform = readPlatform(answers.platform ?? platform);
   return chosenPlatform.ok && fields.every(({ problem }) => problem === undefined)
@@ -132,12 +150,32 @@ function rowsOf(
     },
     ...workloadRows.map((row) => (row.id === dataQuestion.id ? requiringData(row, plan) : row)),
     layoutRow(plan, answers.platform ?? platform),
+    preparedRow(plan),
     plan.workload.tables.length > 0
       ? tiflashTablesRow(plan)
       : tiflashAmountRow(total.ok ? total.value.mid * dataPerByteOf(kind) : Infinity),
     // This row comes after the switch for prices, so its catalogue replaces that of AWS.
     ...(plan.catalogue.length > 0 ? [] : [machinesRow]),
   ];
+}
+
+/** Returns the field for the cost of a query. It also offers any other cost that the plan states. */
+function preparedRow(plan: Plan): FieldDefinition {
+  const id = 'workload.costPerQuery';
+  const suggested = writtenAt(plan, id);
+  const choices = [
+    choice('', messages.notSure),
+    choice('typical', messages.yes),
+    choice('heavy', messages.no),
+  ];
+  return {
+    id,
+    title: messages.prepared,
+    hint: messages.preparedHint,
+    choices: choices.some(({ value }) => value === suggested) ? choices : [...choices, choice(suggested)],
+    suggested,
+    entries: (answer) => acceptWithKey(id, answer),
+  };
 }
 
 const [layoutId, twoCities] = ['objectives.survive', 'two-cities'] as const;

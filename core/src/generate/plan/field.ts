@@ -20,15 +20,18 @@ import { acceptWithEntries, type KeyQuestion } from './question';
 
 /** How a field is shown. `Text` is a template before translation, and a string after it. */
 interface Appearance<Text> {
-  /** The kind of input. A switch has the value `on` or is empty. `pictures` are buttons that each show a layout. */
-  readonly kind: 'text' | 'choice' | 'buttons' | 'pictures' | 'switch';
+  /**
+   * The kind of input. A switch has the value `on` or is empty. `pictures` are buttons that each show a layout. `paste`
+   * takes the output of `commands`.
+   */
+  readonly kind: 'text' | 'choice' | 'buttons' | 'pictures' | 'switch' | 'paste';
   /** The placeholder of an empty text field. */
   readonly example?: string | undefined;
   /** The words shown after the field, such as `a year`. */
   readonly after?: Text;
   /** An SQL query with which the user can look up the value. */
   readonly sql?: string | undefined;
-  /** The shell commands that measure the value from a sample of rows. */
+  /** The shell commands that measure the value. */
   readonly commands?: readonly (Text extends string ? string : Wording)[] | undefined;
   /** True if the field is shown in the same row as the previous field. */
   readonly isJoined?: boolean;

@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { answerPlan } from '#core/generate/design/answer-fields';
+import { before, printed, twoOutputs } from '../../input/import/statuses';
 
 const plain = 'workload: { data: 2 TB, qps: 40k, growth: 20 %/year }\nobjectives: { survive: rack }\n';
 const tables =
@@ -8,6 +9,50 @@ const mysql = 'workload: { innodbSize: 600 GB }\ncatalogue: aws\n';
 
 const answer = (text: string, answers: Record<string, string> = {}) =>
   answerPlan({ path: 'shop.plan.yaml', text }, answers, { language: 'en' });
+
+describe('the answers on the load of a MySQL', () => {
+  const measured = {
+    'workload.reads': '90 %',
+    'workload.connections': '300',
+    'workload.costPerQuery': 'heavy',
+  };
+  const cost = 'workload.costPerQuery';
+  for (const [name, answers, changes] of [
+    ['reused statements', { [cost]: 'typical' }, { [cost]: 'typical' }],
+    ['no answer on statements', { [cost]: '' }, {}],
+    ['two outputs', { status: twoOutputs }, { ...measured, 'workload.qps': '5000' }],
+    [
+      'two outputs and a typed QPS',
+      { status: twoOutputs, 'workload.qps': '9k' },
+      { ...measured, 'workload.qps': '9k' },
+    ],
+    [
+      'one output',
+      { status: printed(before) },
+      { ...measured, 'workload.reads': '92.6 %', 'workload.connections': '900' },
+    ],
+  ] as const)
+    it(`write the keys for ${name}`, () =>
+      assert.deepEqual(answer(plain, answers)?.options?.changes, changes));
+
+  it('preselect a size in MySQL, and leave a plan with tables as it is', () => {
+    const { fields = [], options } = answer(tables, { status: twoOutputs }) ?? {};
+    assert.equal(fields.find(({ id }) => id === 'dataKind')?.suggested, 'innodbSize');
+    assert.deepEqual(Object.values(options?.changes ?? {}).filter(Boolean), ['5000', '90 %', '300', 'heavy']);
+  });
+
+  for (const [status, problem] of [
+    ['hello', /not the output of SHOW GLOBAL STATUS/],
+    ['CREATE TABLE t (id int);', /not the output of SHOW GLOBAL STATUS/],
+    [printed(before).repeat(2), /only 0 s apart/],
+  ] as const)
+    it(`refuse a paste with ${problem}, and do not repeat it`, () => {
+      const { fields = [], options } = answer(plain, { status }) ?? {};
+      const field = fields.find(({ id }) => id === 'status');
+      assert.match(field?.problem ?? '', problem);
+      assert.deepEqual([options, field?.suggested], [undefined, '']);
+    });
+});
 
 describe('the answers beside the designs', () => {
   it('show the plan’s values, and change nothing until an answer is given', () => {
@@ -20,9 +65,11 @@ describe('the answers beside the designs', () => {
         'workload.data=2 TB',
         'dataKind=data',
         'workload.qps=40k',
+        'status=',
         'workload.growth=20 %',
         'workload.qpsGrowth=',
         'objectives.survive=rack',
+        'workload.costPerQuery=',
         'tiflash=',
         'machines=',
       ],

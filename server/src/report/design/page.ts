@@ -115,15 +115,21 @@ export function liveDesignPage(
   const invalidField = fields.find(({ problem }) => problem !== undefined);
   const isSearchFinished = designed !== undefined && designed.files.length === designed.result.designs.length;
   const status = invalidField
-    ? format(invalidField.suggested === '' ? messages.emptyField : messages.invalidField, {
-        label: invalidField.title,
-      })
+    ? format(
+        invalidField.suggested === '' && invalidField.kind !== 'paste'
+          ? messages.emptyField
+          : messages.invalidField,
+        {
+          label: invalidField.title,
+        },
+      )
     : isSearchFinished
       ? designed.result.outcome.headline
       : format(designed ? messages.searchingMore : messages.searching);
   const parts = liveParts({
     title: format(messages.answers),
     fields,
+    language,
     busyText: format(messages.searching),
     // After the search, the status repeats the visible headline, so it is kept only for screen readers.
     status: html`<span class="${isSearchFinished ? 'unseen' : ''}">${prose(problem ?? status)}</span>`,
