@@ -50,7 +50,7 @@ export interface Value {
   readonly bar?: number;
   /** True for the cells of the row that counts. They are printed in bold. */
   readonly isStrong?: boolean;
-  /** True for a note that the first screen shows in full, or a figure that it leaves out last. */
+  /** True for a note that the first screen shows in full. */
   readonly isEssential?: boolean;
   /** True if the text only qualifies the answer. The report may fold such a text away. */
   readonly isCaveat?: boolean;
@@ -60,6 +60,8 @@ export interface Value {
 
 export interface SummaryFigure extends Value {
   readonly label: string;
+  /** A few words that join the subject line if the first screen has no room for the figure. */
+  readonly brief?: string | undefined;
 }
 
 export type Cell = string | Value;

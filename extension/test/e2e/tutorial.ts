@@ -9,7 +9,7 @@ import type { Workbench } from './workbench';
 
 const answers = {
   Data: '6 TB',
-  'Peak QPS': '20k',
+  'Peak QPS': '15k',
   'Data growth': '30 %',
   TiKV: '16c 64G',
   'TiKV: with a disk of': '2 TB',
@@ -43,7 +43,7 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.openFile('tutorial/shop.yaml');
     if (hasSideBar) await toggleSideBar();
     await workbench.lenses(quoted('✕ Zone loss destroys data'));
-    await workbench.lenses(quoted('Serves 17k to 71k QPS, if each has 16 cores'));
+    await workbench.lenses(quoted('Serves about 18k QPS (9k to 57k), if each has 16 cores'));
     await workbench.lenses(quoted('Fits 4.9 to 16 TB of MySQL data if each disk has 1.5 TB'));
     await workbench.clickUntil(lens('Report'), verdict(/✕/));
     await workbench.screenshot('tutorial-overview');

@@ -157,7 +157,10 @@ export function purchaseRequest(size: SizeResult, language: Language, chosen?: R
     ...(remedy || size.isNew || lacksCapacity(outcome) || size.additions.length > 0
       ? []
       : section(messages.machines, purchaseTable(presentNodes(size, language), currency, language))),
-    ...section(messages.doubts, prose(unknownText, size.ifFaster, ...doubts, outcome.assumes)),
+    ...section(
+      messages.doubts,
+      prose(unknownText, size.queryCost?.doubt, size.ifFaster, ...doubts, outcome.assumes),
+    ),
     prose(...priceSentences(size, remedy, language), size.priceSource),
   ];
   return `${paragraphs.filter(Boolean).join('\n\n')}\n`;

@@ -150,7 +150,13 @@ function answer(bytes: Uint8Array): Answer {
       line: range.start.line,
     })),
     // Only that the file has errors may differ.
-    survives: { ...survived.result, warnings: undefined, errors: undefined, outcome: undefined },
+    survives: {
+      ...survived.result,
+      warnings: undefined,
+      errors: undefined,
+      outcome: undefined,
+      inputFiles: undefined,
+    },
   };
 }
 

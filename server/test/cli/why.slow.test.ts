@@ -111,6 +111,7 @@ describe('why on the command line', () => {
       'symptoms',
       'compared',
       'notUp',
+      'inputFiles',
     ]);
     assert.equal(overall.schema, 'regionwise/why/1');
     assert.deepEqual(overall.overall?.regions, { source: 'dump', count: 1, well: 0, helped: 0, stuck: 1 });

@@ -15,6 +15,7 @@ import { decidingLossOf, lacksRepairRoom, needSentence, type Order } from '../..
 import { ordersOf } from '../../answers/size/verdict/accepted-orders';
 import { basisOf } from '../../answers/size/verdict/basis';
 import { dueReplacement, serviceStatus } from '../../answers/size/verdict/out-of-service';
+import { doubtedQueryCostOf } from '../../answers/size/verdict/query-cost';
 import { message, render, tr } from '../../base/messages/message';
 import { rendered } from '../../base/messages/rendered';
 import { printShare } from '../../base/units/print';
@@ -154,7 +155,10 @@ function orderFigure(context: LensContext, order: Order): LensFigure | undefined
       status: shortageMark(short),
       titles: [format(order.costsQuorum ? titles.rulesFirst : titles.needs, args)],
       note,
-      explain,
+      explain: () => {
+        const doubt = doubtedQueryCostOf(described, [order], defaultHorizon)?.doubt;
+        return [...explain(), ...(doubt ? [render(doubt, language)] : [])];
+      },
       reasons,
     };
   }

@@ -5,7 +5,7 @@
  */
 
 import { syntaxFindings } from '../../base/findings/syntax';
-import { type Language, tr, trAs } from '../../base/messages/message';
+import { type Language, tr } from '../../base/messages/message';
 import { refused } from '../../base/result';
 import { copyInFlow } from '../../base/text/edit/copy-yaml';
 import { parseFile } from '../../base/text/parse';
@@ -24,6 +24,7 @@ import { namedLayouts } from '../new/named-layouts';
 import { choice } from '../new/question';
 import { type Platform, platforms } from '../new/wishes';
 import { type AnswerField, type FieldDefinition, toField, writtenAt } from '../plan/field';
+import { preparedQuestion } from '../plan/prepared';
 import { acceptWithEntries, acceptWithKey, type KeyQuestion } from '../plan/question';
 import { amountTable, copiedTables, replicasFor, tiflashReplicas, tiflashWords } from '../plan/tiflash-data';
 import { dataQuestion, platformQuestion, qpsQuestion } from '../plan/workload';
@@ -54,11 +55,11 @@ const messages = {
   machines: tr('Your own machines'),
   machinesHint: tr('Cores, memory, disk and perhaps a price. Put ; between kinds.'),
   badMachine: tr('Write each kind as in 32, 128 GiB, 3.84 TB, 900 USD/month.'),
-  prepared: tr('Does the application reuse prepared statements?'),
-  preparedHint: tr('Yes: Java with useServerPrepStmts and cachePrepStmts. No: Django, Rails or WordPress.'),
+  preparedHint: tr('Yes: {yes}. No: {no}.', {
+    yes: preparedQuestion.typical.example,
+    no: preparedQuestion.heavy.example,
+  }),
   notSure: tr('Not sure'),
-  yes: trAs('answer', 'Yes'),
-  no: trAs('answer', 'No'),
   pricesHint: tr('AWS machines at list prices'),
 };
 
@@ -161,16 +162,16 @@ function rowsOf(
 
 /** Returns the field for the cost of a query. It also offers any other cost that the plan states. */
 function preparedRow(plan: Plan): FieldDefinition {
-  const id = 'workload.costPerQuery';
+  const { id, title, typical, heavy } = preparedQuestion;
   const suggested = writtenAt(plan, id);
   const choices = [
     choice('', messages.notSure),
-    choice('typical', messages.yes),
-    choice('heavy', messages.no),
+    choice('typical', typical.label),
+    choice('heavy', heavy.label),
   ];
   return {
     id,
-    title: messages.prepared,
+    title,
     hint: messages.preparedHint,
     choices: choices.some(({ value }) => value === suggested) ? choices : [...choices, choice(suggested)],
     suggested,

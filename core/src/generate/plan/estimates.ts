@@ -16,17 +16,11 @@ import type { Description } from '../../model/description/describe';
 import { usualRoundTripMs } from '../../model/facts/round-trips';
 import { widestLevel } from '../../model/sizing/round-trips';
 import { type Choice, choice } from '../new/question';
+import { preparedQuestion } from './prepared';
 import { acceptTyped, acceptWithEntries, optionalQuestion, type PlanQuestion } from './question';
 
 const messages = {
   reads: tr('Which share of the queries are reads?'),
-  cost: tr('Does the application reuse prepared statements?'),
-  heavy: tr('No, it does not'),
-  heavyDetail: tr('such as Django, Rails, WordPress, or JDBC with its default settings'),
-  typical: tr('Yes, it does'),
-  typicalDetail: tr('such as JDBC with useServerPrepStmts and cachePrepStmts'),
-  simple: tr('It is a benchmark'),
-  simpleDetail: tr('such as sysbench'),
   autocommit: tr('Which share of the writes are a transaction of their own (autocommit)?'),
   cpu: tr('How much of its CPU does {name} use at the peak?'),
   cpuAt: tr('How much of its CPU does {name} use at {qps} QPS?'),
@@ -202,10 +196,10 @@ function queryQuestions({ demand: { subject, sheet }, nodes }: Description): Est
       isOpen: knowsQueries && (reads ?? statements) === undefined,
     },
     {
-      id: 'workload.costPerQuery',
-      title: messages.cost,
+      id: preparedQuestion.id,
+      title: preparedQuestion.title,
       choices: (['heavy', 'typical', 'simple'] as const).map((kind) =>
-        choice(kind, messages[kind], messages[`${kind}Detail`]),
+        choice(kind, preparedQuestion[kind].label, preparedQuestion[kind].example),
       ),
       isOpen: knowsQueries && (costPerQuery ?? tidbCpu) === undefined,
     },

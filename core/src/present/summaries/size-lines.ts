@@ -70,12 +70,14 @@ export function sizeLines(
 /** Returns the line on the CPU time that is assumed for a query, or none if no figure rests on it. */
 export function queryCostLine({ queryCost, needs }: SizeResult, language: Language): SummaryFigure[] {
   if (queryCost === undefined) return [];
-  const { text, ifCached, doubt } = queryCost;
+  const { text, brief, ifCached, doubt } = queryCost;
   // The doubt about an order already names the time, and what cached prepared statements would change.
   const mayLack = () =>
     needs.some(({ component, present, count }) => component === 'tidb' && count.high > present);
   const note = doubt === undefined && ifCached !== undefined && mayLack() ? ifCached : undefined;
-  return [{ label: formatIn(language)(messages.query), text, note, isEssential: doubt === undefined }];
+  return [
+    { label: formatIn(language)(messages.query), text, note, brief: doubt === undefined ? brief : undefined },
+  ];
 }
 
 /** Returns the last month that the result covers. */

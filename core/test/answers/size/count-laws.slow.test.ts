@@ -41,9 +41,12 @@ type Drawn = typeof clusters extends fc.Arbitrary<infer Value> ? Value : never;
 function opened({ level, dataGb, qps, growth, ...shape }: Drawn, sharesDisks = true): Proposal {
   const plan = `workload: { data: ${Math.round(dataGb) + 1} GB, qps: ${Math.round(qps)}, growth: ${growth} }
 objectives: { survive: ${level} }`;
-  const files = filesOf(shape, plan).map((file) =>
-    sharesDisks ? file : { ...file, text: file.text.replace(/, (disk: \d TB)/, ' }, tikv: { $1') },
-  );
+  // An empty file of policies would be refused.
+  const files = filesOf(shape, plan)
+    .filter(({ text }) => text !== '')
+    .map((file) =>
+      sharesDisks ? file : { ...file, text: file.text.replace(/, (disk: \d TB)/, ' }, tikv: { $1') },
+    );
   const proposal = openWithFlags(files, { language });
   return proposal.ok ? proposal.result : assert.fail();
 }

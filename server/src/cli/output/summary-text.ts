@@ -105,16 +105,12 @@ function headWithReason(summary: Summary, print: PrintOptions): Block[] {
   const [first] = summary.reasons ?? [];
   if (first === undefined) return head;
   const reason = reasonLines(first, print);
-  const headWith = (figures: Summary['figures']) => headBlocks({ ...summary, figures }, print, false);
+  const subject = [...summary.subject, ...summary.figures.flatMap(({ brief }) => brief ?? [])];
+  const shortHead = headBlocks({ ...summary, subject, figures: [] }, print, false);
   // A few notes, the first next step and the footer must still fit.
   const fits = (blocks: readonly Block[], noteCount: number) =>
     heightOf([...blocks, reason]) + noteCount + 2 + (summary.next.length > 0 ? 2 : 0) <= screen.lines;
   if (fits(head, minNoteLines)) return [...head, reason];
-  // An essential figure stays only if it displaces no note.
-  const shorterHead = headWith(summary.figures.filter(({ isEssential }) => isEssential));
-  const wantedNoteLines = noteLines(summary, print, screen.lines, maxNoteLines).length;
-  if (fits(shorterHead, Math.max(1, wantedNoteLines))) return [...shorterHead, reason];
-  const shortHead = headWith([]);
   return fits(shortHead, Math.max(1, essentialLineCount(summary))) ? [...shortHead, reason] : head;
 }
 

@@ -135,7 +135,14 @@ describe('a tree of files', () => {
     ['keeps named environments apart', twoEnvironments, 'check dev prod', 1, /more-than-stores/],
     ['offers each environment', twoEnvironments, 'survive .', 2, /shop \(dev\/.*shop \(prod\//],
     ['joins named folders', farPolicy, 'check db sql', 1, /label disk/],
-    ['names the policies that it leaves out', farPolicy, 'survive .', 0, /sql\/policy.sql is not beside/],
+    ['gives the policies to the only cluster', farPolicy, 'survive .', 0, /No store matches the rule/],
+    [
+      'names the policies that it leaves out',
+      { ...farPolicy, 'other/topology.yaml': healthy },
+      'survive . --cluster db/topology.yaml',
+      0,
+      /sql\/policy.sql/,
+    ],
     [
       'says nothing of other YAML',
       { ...unrelated, 'a.yaml': manifest },

@@ -118,7 +118,7 @@ describe('language server: sizing', () => {
       'server_configs: Simulate…',
       'server_configs: Size this cluster…',
       'server_configs: Report',
-      'tidb_servers: Serves 8.3k to 35k QPS, if each has 16 cores',
+      'tidb_servers: Serves about 9k QPS (4.5k to 29k), if each has 16 cores',
       'tidb_servers: Memory: 48 GB recommended',
       'tikv_servers: Fits 1.8 to 5.9 TB of MySQL data if each disk has 1.5 TB',
       'tikv_servers: Keep disks below 39 % for automatic repair',

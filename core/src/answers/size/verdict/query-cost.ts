@@ -36,6 +36,7 @@ const classTexts: Readonly<Record<QueryClass, Template>> = {
 
 const messages = {
   time: tr('{ms} ms on {name}'),
+  brief: tr('a query takes about {time}'),
   count: tr('{count} {name}'),
   ifCached: tr('{time} with cached prepared statements'),
   order: tr('This rests on a guess: a query takes {times}.'),
@@ -68,6 +69,7 @@ export function queryCostOf(described: Description): Unrendered<QueryCost> | und
     class: name,
     ms: Object.fromEntries(ms),
     text: message(classTexts[name], { times }),
+    brief: message(messages.brief, { time: queryTimeOn(demand, first) }),
     ...(cheaper && { ifCached: message(messages.ifCached, { time: queryTimeOn(cheaper, 'tidb') }) }),
   };
 }

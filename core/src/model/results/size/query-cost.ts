@@ -11,6 +11,8 @@ export interface QueryCost {
   readonly ms: Readonly<Partial<Record<QueryRole, Interval>>>;
   /** The middle figures in words, with the kind of application that they assume. */
   readonly text: Words;
+  /** The first of those figures, in a few words. */
+  readonly brief: Words;
   /** TiDB's time with cached prepared statements. Absent if those are assumed, or if TiDB's CPU is measured. */
   readonly ifCached?: Words;
   /**
