@@ -7,7 +7,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
-import { sampleCommands } from '#core/answers/actions/sample-commands';
+import { sampleCommands } from '#core/answers/actions/measuring/sample-commands';
 import { checkFunctions, type OutputCheck } from '#core/answers/actions/save-output';
 import { locationStep } from '#core/answers/diagnosis/advice/collect';
 import { type Language, render } from '#core/base/messages/message';

@@ -4,7 +4,7 @@
  */
 
 export { abbreviatedList } from '../base/messages/name-lists';
-export { statusAdvice, statusFile } from './actions/status-command';
+export { statusAdvice, statusFile } from './actions/measuring/status-command';
 export { type Phrase, phrasesOf } from './change/difference/phrases';
 export { isAboutAbsentNodes } from './judge/outage-first';
 export { judgingObjectives, type NamedObjectiveJudgement } from './objectives/objectives';

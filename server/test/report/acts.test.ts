@@ -18,7 +18,7 @@ describe('the chips and the buttons of a report', () => {
     assert.match(capacity, /data-act="[^"]*hardware\.tikv\.disk&quot;/);
     assert.deepEqual(
       rows.map((row) => row.split('✎').length - 1),
-      [3, 7],
+      [3, 6],
     );
   });
 

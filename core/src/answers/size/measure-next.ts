@@ -15,7 +15,7 @@ import type { Component, Measurement, Need } from '../../model/results/size-resu
 import { componentNames } from '../../model/sizing/components';
 import { demandOf } from '../../model/sizing/demand';
 import type { Subject } from '../../model/sizing/subject';
-import { commandsToMeasure, sampleAdvice } from '../actions/sample-commands';
+import { commandsToMeasure, sampleAdvice } from '../actions/measuring/sample-commands';
 import { countersOf } from './count-nodes';
 import { isNewCluster } from './prices/purchases';
 

@@ -1,6 +1,6 @@
 /** Defines the form's field into which the user pastes two outputs of `SHOW GLOBAL STATUS`. */
 
-import { statusAdvice, statusCommand, statusFile } from '../../answers/actions/status-command';
+import { statusAdvice, statusCommand, statusFile } from '../../answers/actions/measuring/status-command';
 import { filled, type Language, message, tr, verbatim } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
 import { refused } from '../../base/result';

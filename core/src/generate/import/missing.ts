@@ -1,7 +1,7 @@
 /** Lists the facts that the imported files lack, and how to obtain them. */
 
+import { statusCommand } from '../../answers/actions/measuring/status-command';
 import { pdCtlOf } from '../../answers/actions/pd-ctl';
-import { statusCommand } from '../../answers/actions/status-command';
 import type { Role } from '../../base/facts/roles';
 import { type Template, tr, type Wording } from '../../base/messages/message';
 import { factSources } from '../../model/description/facts';

@@ -3,7 +3,7 @@
  * to survive. A field's `suggested` is the plan's present value, and `entries` turns an answer into keys of the plan.
  */
 
-import { sampleCommands } from '../../answers/actions/sample-commands';
+import { sampleCommands } from '../../answers/actions/measuring/sample-commands';
 import { filled, message, tr, trAs } from '../../base/messages/message';
 import { numberPattern } from '../../base/units/exact';
 import { parseQuantity } from '../../base/units/parse-quantity';

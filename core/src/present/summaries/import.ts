@@ -3,8 +3,8 @@
  * either the nodes of a cluster, or the tables of a database.
  */
 
+import { statusAdvice, statusFile } from '../../answers/actions/measuring/status-command';
 import { shellWord } from '../../answers/actions/shell';
-import { statusAdvice, statusFile } from '../../answers/actions/status-command';
 import { groupBy } from '../../base/collections/maps';
 import { roleName } from '../../base/facts/roles';
 import { formatIn, type Language, render, tr } from '../../base/messages/message';

@@ -1,6 +1,6 @@
 /** Provides the parts that all summaries have in common. */
 
-import { sampleAdvice } from '../../answers/actions/sample-commands';
+import { sampleAdvice } from '../../answers/actions/measuring/sample-commands';
 import { shellWord } from '../../answers/actions/shell';
 import { type Format, formatIn, type Language, tr } from '../../base/messages/message';
 import type { NextStep } from '../../model/results/next-step';

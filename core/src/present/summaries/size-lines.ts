@@ -67,6 +67,21 @@ export function sizeLines(
   };
 }
 
+const maxFigures = 4;
+
+/** Returns the lines below the table. Those that do not fit there are in `overflow`, to be shown as notes. */
+export function firstScreenLines(result: SizeResult, language: Language) {
+  const lines = [
+    ...Object.values(sizeLines(result, language)).filter((line) => line !== undefined),
+    ...queryCostLine(result, language),
+  ];
+  const { colon } = punctuation(language);
+  return {
+    figures: lines.slice(0, maxFigures),
+    overflow: lines.slice(maxFigures).map(({ label, text }) => ({ text: label + colon + text })),
+  };
+}
+
 /** Returns the line on the CPU time that is assumed for a query, or none if no figure rests on it. */
 export function queryCostLine({ queryCost, needs }: SizeResult, language: Language): SummaryFigure[] {
   if (queryCost === undefined) return [];

@@ -48,7 +48,7 @@ import { remedyChoices, savingSteps } from './remedies';
 import { basisSection, shortageSections } from './size-basis';
 import { budgetSection, componentName } from './size-budgets';
 import { headroomNotes, holdingSection } from './size-headroom';
-import { comparisonSection, horizonMonthsOf, queryCostLine, sizeLines } from './size-lines';
+import { comparisonSection, firstScreenLines, horizonMonthsOf } from './size-lines';
 import { foldedRoomSection, roomSection } from './size-room';
 import { needsTable } from './size-table';
 
@@ -88,9 +88,6 @@ const messages = {
   meaning: tr('Meaning'),
 };
 
-/** A further figure becomes a note. */
-const maxFigures = 4;
-
 const workloadKeys = ['workload.data', 'workload.qps'];
 
 /** Returns what the cluster has and needs, with the cost if the plan has prices. */
@@ -127,10 +124,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
       : sentence,
   );
   const doubts = [...(result.measuredNotes ?? []), ...estimates.map(({ sentence }) => sentence)];
-  const figures = [
-    ...Object.values(sizeLines(result, language)).filter((line) => line !== undefined),
-    ...queryCostLine(result, language),
-  ];
+  const { figures, overflow } = firstScreenLines(result, language);
   const notes: Value[] = [
     ...repairPriceNotes(result),
     ...(result.manyRegions ? [{ text: result.manyRegions, status: 'warning' as const }] : []),
@@ -143,9 +137,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
     ...billNotes(result, format).map((text) => ({ text })),
     ...(latency === null ? [] : [{ text: latency }]),
     ...(asksForBackups(result) ? durationRemark(result.durations, language) : []).map((text) => ({ text })),
-    ...figures
-      .slice(maxFigures)
-      .map(({ label, text }) => ({ text: label + punctuation(language).colon + text })),
+    ...overflow,
     ...rates.map(({ title, text }) => ({ text: title + punctuation(language).colon + text })),
   ];
   const explanation = [
@@ -164,7 +156,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
     explanation: explanation.join(punctuation(language).sentence) || undefined,
     choices: remedyChoices(result, language),
     table: needsTable(result, language),
-    figures: figures.slice(0, maxFigures),
+    figures,
     ...(memory.comparison && { comparison: memory.comparison }),
     reasons: [...reasons, ...(result.holdings ? roomSection(result, language) : [])],
     notes,

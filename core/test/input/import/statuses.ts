@@ -1,13 +1,12 @@
 /** Outputs of `SHOW GLOBAL STATUS`. Those in `testdata` were recorded from real servers. */
 
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { box, type Rows } from './pasted-texts';
 
 export type Values = Readonly<Record<string, number | string>>;
 
 export function recorded(server: string): string {
-  return readFileSync(join(import.meta.dirname, 'testdata', `${server}.txt`), 'utf8');
+  return readFileSync(`core/test/input/import/testdata/${server}.txt`, 'utf8');
 }
 
 /** Returns the variables of a recorded output. */

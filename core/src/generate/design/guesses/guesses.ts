@@ -3,7 +3,7 @@
  * Its effect is what the cluster needs if the guess turns out at its high end.
  */
 
-import { commandsToMeasure } from '../../../answers/actions/sample-commands';
+import { commandsToMeasure } from '../../../answers/actions/measuring/sample-commands';
 import { countersOf } from '../../../answers/size/count-nodes';
 import { cents } from '../../../answers/size/prices/bill';
 import { isNewCluster } from '../../../answers/size/prices/purchases';

@@ -127,7 +127,14 @@ describe('the headline of size', () => {
     ],
     // One TiDB of 16 cores is left after a failure. At 80 % use and 1.42 ms for a query, it serves 9,000 QPS.
     [plain, load('1 TB', 5000) + hardware('2 TB'), 'ok', /probably enough/],
-    [plain, load('1 TB', 8900) + hardware('2 TB'), 'ok', /enough only if .* TiDB’s CPU/],
+    // It serves 26,000 of a stated mix, which can only cost more than in sysbench.
+    [
+      plain,
+      load('1 TB', 25_500, ', statements: { pointGet: 50 %, rangeScan: 20 %, write: 30 % }') +
+        hardware('2 TB'),
+      'ok',
+      /enough only if .* TiDB’s CPU/,
+    ],
     [stores, load('1 TB') + hardware('2 TB'), 'unknown', /enough .*; the file lists only stores$/],
     [stores, load('3 TB', 5000, ', growth: 50 %/year') + hardware('2 TB'), 'warning', /^Add \d TiKV/],
   ] as const)

@@ -1,13 +1,13 @@
 /** Writes the shell commands that sample the rows of a MySQL or a TiDB, and import them. */
 
-import { groupBy } from '../../base/collections/maps';
-import { tr, type Wording } from '../../base/messages/message';
-import type { Plan } from '../../input/formats/plan/plan';
-import { maxSample } from '../../input/import/rows/measure';
-import { splitTableName } from '../../input/import/schema/schema';
-import { tableBytes } from '../../model/sizing/tables/bytes';
-import { saveInOneCommand } from './save-output';
-import { shellWord, wordOrVariable } from './shell';
+import { groupBy } from '../../../base/collections/maps';
+import { tr, type Wording } from '../../../base/messages/message';
+import type { Plan } from '../../../input/formats/plan/plan';
+import { maxSample } from '../../../input/import/rows/measure';
+import { splitTableName } from '../../../input/import/schema/schema';
+import { tableBytes } from '../../../model/sizing/tables/bytes';
+import { saveInOneCommand } from '../save-output';
+import { shellWord, wordOrVariable } from '../shell';
 
 export const sampleAdvice = tr('Measure the compression from a sample of rows in MySQL.');
 

@@ -1,7 +1,7 @@
 /** Writes the shell command that saves the load of a MySQL or MariaDB. */
 
-import { tr } from '../../base/messages/message';
-import { saveInOneCommand } from './save-output';
+import { tr } from '../../../base/messages/message';
+import { saveInOneCommand } from '../save-output';
 
 export const statusFile = 'status.txt';
 
