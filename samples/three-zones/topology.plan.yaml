@@ -2,7 +2,7 @@ version: v8.5.0
 workload:
   data: 2.4 TB
   growth: 30 %/year
-  qps: 15000
+  qps: 8000
 objectives:
   survive: zone
   rto: 1 min

@@ -79,7 +79,7 @@ describe('latency in size', () => {
     ['qps: 4000', 'zone: 3 ms', '2 ms', /^✕ p99/m],
     ['qps: 4000', 'zone: 30 ms', '100 ms', /^✕ p99/m],
     ['qps: 4000, reads: 100 %', 'zone: 30 ms', '100 ms', /^✓ p99/m],
-    ['qps: 62000', 'zone: 1 ms', '1 s', /the CPUs may be full/],
+    ['qps: 20000', 'zone: 1 ms', '1 s', /the CPUs may be full/],
     ['qps: 400000', 'zone: 1 ms', '1 s', /cannot carry the load/],
     ['qps: 4000', 'bandwidth: 1 Mbit/s', '1 s', /cannot carry the load/],
     ['data: 1 TB', 'zone: 1 ms', '1 s', /not known without workload.qps/],
@@ -94,7 +94,8 @@ describe('latency in size', () => {
   }
 
   it('grows with the load, and has no value once the CPUs are full', () => {
-    const at = (qps: number) => sized(`workload: { qps: ${qps} }`).figure('latency.p99');
+    const at = (qps: number) =>
+      sized(`workload: { qps: ${qps}, costPerQuery: simple }`).figure('latency.p99');
     assert.ok(at(1000) < at(30_000));
     assert.equal(at(400_000), Number.NaN);
   });

@@ -19,7 +19,7 @@ export async function bare(workbench: Workbench, editor: Editor, tally: Tally): 
     writeFileSync(join(folder, 'mine.yaml'), topology);
     await workbench.closeAll();
     await workbench.openFile('bare/mine.yaml');
-    await workbench.lenses(/Serves.*QPS,\sif\seach\shas\s16\scores.*48\sGB/);
+    await workbench.lenses(/Serves\sabout.*QPS.*,\sif\seach\shas\s16\scores.*48\sGB/);
     await workbench.lenses(/Fits\s1.8\sto\s6\sTB.*if\seach\sdisk\shas\s1.5\sTB.*below\s79\s%.*64\sGB/);
   });
 

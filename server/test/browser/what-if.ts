@@ -43,16 +43,16 @@ export async function whatIf(page: Page, tally: Tally): Promise<void> {
   );
   await tally.step('the values outlast a broken file and an edit, and Reset takes them back', async () => {
     await page.getByRole('tab', { name: 'topology.plan.yaml' }).click();
-    await editor.fill(plan.replace('20000', '[700'));
+    await editor.fill(plan.replace('8000', '[700'));
     await report.locator('.notice', { hasText: 'topology.plan.yaml' }).waitFor();
-    await editor.fill(plan.replace('20000', '700'));
+    await editor.fill(plan.replace('8000', '700'));
     await answered(/QPS700.*9 → 12/s);
     await button('Reset').click();
     await answered(/9 TiKV last until.*Storage: 2\.4 TB/s);
   });
   await tally.step('a foreseen step shows at once, and an edit discards what was foreseen', async () => {
     assert.match(await data.evaluate(stepWhenForeseen), /QPS700.*Storage: 2\.[5-9] TB/s);
-    await editor.fill(plan.replace('20000', '900'));
+    await editor.fill(plan.replace('8000', '900'));
     await answered(/QPS900/);
     const textAtOnce = await button('Reset').evaluate((reset: HTMLElement) => {
       reset.click();

@@ -39,7 +39,7 @@ const clusters = fc.record({
 type Drawn = typeof clusters extends fc.Arbitrary<infer Value> ? Value : never;
 
 function opened({ level, dataGb, qps, growth, ...shape }: Drawn, sharesDisks = true): Proposal {
-  const plan = `workload: { data: ${Math.round(dataGb) + 1} GB, qps: ${Math.round(qps)}, growth: ${growth} }
+  const plan = `workload: { data: ${Math.round(dataGb) + 1} GB, qps: ${Math.round(qps)}, growth: ${growth}, costPerQuery: simple }
 objectives: { survive: ${level} }`;
   // An empty file of policies would be refused.
   const files = filesOf(shape, plan)

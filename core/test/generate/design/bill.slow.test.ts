@@ -154,7 +154,7 @@ describe('buying in steps', () => {
 });
 
 describe('close reads', () => {
-  const close = 'data: 500 GB, qps: 20k, replicaRead: closest-replicas';
+  const close = 'data: 500 GB, qps: 20k, costPerQuery: simple, replicaRead: closest-replicas';
 
   for (const [platform, label] of partOf(
     [
@@ -184,7 +184,7 @@ describe('close reads', () => {
 
   fullRunIt('are offered at the price of their design, and only if they save money', () => {
     const offered = (qps: string) => {
-      const wish = wishOf(plan(`data: 500 GB, qps: ${qps}`));
+      const wish = wishOf(plan(`data: 500 GB, qps: ${qps}, costPerQuery: simple`));
       const search = (own: Wish) => designNewCluster(own, [3]);
       const { found } = toEnd(search({ ...wish, isTrial: true }));
       assert.ok(found);
@@ -199,7 +199,7 @@ describe('close reads', () => {
 
   it('are the first suggestion if the budget is missed', () => {
     const budget = `survive: zone, budget: ${Math.ceil(cheapest(plan(close)).costPerMonth)} USD/month`;
-    const { instead } = designed(plan('data: 500 GB, qps: 20k', '', budget)).result;
+    const { instead } = designed(plan('data: 500 GB, qps: 20k, costPerQuery: simple', '', budget)).result;
     assert.match(instead[0] ?? '', /^With `replicaRead: closest-replicas`, a design costs/);
   });
 });

@@ -95,7 +95,7 @@ tikv_servers: [${hosts(3).map(store)}]
       { path: 'a.yaml', text: topology },
       {
         path: 'a.plan.yaml',
-        text: `workload: { data: 100 GB, qps: 40k${zone} }\nobjectives: { survive: zone }\nhosts: { ${places} }\n`,
+        text: `workload: { data: 100 GB, qps: 40k, costPerQuery: simple${zone} }\nobjectives: { survive: zone }\nhosts: { ${places} }\n`,
       },
     ]).needs.some(({ component, short }) => component === 'tidb' && short !== null);
 

@@ -68,6 +68,11 @@ describe('the recommended design', () => {
     );
   });
 
+  const fromSysbench = `formulas:
+  tidb_query_factor: { low: 1, mid: 1, high: 3.5 }
+  tikv_query_factor: { low: 1, mid: 1, high: 1.8 }
+`;
+
   // The heavy futures have more writes than the middle one, and those stay in the zone of a store that fails.
   for (const [workload, level, stores, servers] of partOf(
     [
@@ -78,7 +83,9 @@ describe('the recommended design', () => {
     { turn: 1 },
   ))
     it(`buys no more than the futures ask for: ${workload}`, () => {
-      const { best } = searched(`workload: { ${workload} }\nobjectives: { survive: ${level} }\n`);
+      const { best } = searched(
+        `workload: { ${workload} }\nobjectives: { survive: ${level} }\n${fromSysbench}`,
+      );
       const { tikv, tidb } = best.candidate?.nodes ?? {};
       assert.deepEqual([tikv?.count, tidb?.count], [stores, servers]);
       assert.ok(holdingShareOf(best.cluster, 12) >= 0.8);
@@ -157,7 +164,7 @@ describe('the recommended design', () => {
   });
 
   it('gives the cost of an objective as a percentage if the machines differ', () => {
-    const text = 'workload: { data: 8 TB, qps: 40k }\nobjectives: { survive: zone }\n';
+    const text = `workload: { data: 8 TB, qps: 40k }\nobjectives: { survive: zone }\n${fromSysbench}`;
     const costs = toEnd(costingObjectives({ path: 'shop.plan.yaml', text }, { language: 'en' }));
     assert.match((costs.ok && costs.result[0]?.text) || '', /^Surviving a zone: other machines, \+\d+ %$/);
   });

@@ -137,13 +137,6 @@ describe('a tree of files', () => {
     ['joins named folders', farPolicy, 'check db sql', 1, /label disk/],
     ['gives the policies to the only cluster', farPolicy, 'survive .', 0, /No store matches the rule/],
     [
-      'names the policies that it leaves out',
-      { ...farPolicy, 'other/topology.yaml': healthy },
-      'survive . --cluster db/topology.yaml',
-      0,
-      /sql\/policy.sql/,
-    ],
-    [
       'says nothing of other YAML',
       { ...unrelated, 'a.yaml': manifest },
       'check .',

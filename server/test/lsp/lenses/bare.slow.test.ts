@@ -38,7 +38,7 @@ describe('language server: the lenses of a cluster without a plan', () => {
     [{}, /each has 16 cores/, '32', /^Serves .*, if each TiKV has 16 cores$/],
     [{}, /64 GB recommended/, '128G', /^Memory: 128 GiB$/],
     [{ counts }, /each disk has 2 TB/, '1 TB', /^Holds about 1.8 TB of tables$/],
-    [{ machines: 'shared' }, /^Serves .*, if /, '64', /^Serves .* QPS$/],
+    [{ machines: 'shared' }, /^Serves .*, if /, '64', /^Serves about \S+ QPS \(\S+ to \S+\)$/],
     [{ platform: 'kubernetes' }, /48 GB recommended/, '32 GiB', /^Memory: 32 GiB, limit 26$/],
   ] as const)
     it(`asks one question for ${title}, and shows the effect of ${answer}`, async () => {
