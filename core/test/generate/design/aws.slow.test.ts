@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { advisedShapes } from '#core/base/facts/hardware';
+import { queryFactors } from '#core/base/facts/query-costs';
 import { awsCatalogue, awsTestMachines } from '#core/generate/design/aws-catalogue';
 import { costOf } from '#core/generate/design/catalogue';
 import { shownDesigns } from '#core/model/results/design-result';
@@ -51,8 +52,8 @@ describe('catalogue: aws', () => {
         }
       });
 
-  const whole = (workload: string, survive: string, platform: 'tiup' | 'kubernetes' = 'tiup') =>
-    designed(`workload: { ${workload} }\nobjectives: { survive: ${survive} }\ncatalogue: aws\n`, {
+  const whole = (workload: string, survive: string, platform: 'tiup' | 'kubernetes' = 'tiup', more = '') =>
+    designed(`workload: { ${workload} }\nobjectives: { survive: ${survive} }\ncatalogue: aws\n${more}`, {
       onlyCheapest: false,
       platform,
     }).result;
@@ -63,9 +64,9 @@ describe('catalogue: aws', () => {
     assert.match(best?.nodes[0]?.machine ?? '', /\+gp3-/);
     const guess = result.guesses.slice(0, 3).find(({ key }) => key === 'workload.costPerQuery');
     assert.ok(guess);
-    const [measured] = shownDesigns(
-      whole('data: 4 TB, qps: 30k, costPerQuery: simple', 'zone', 'kubernetes'),
-    );
+    const { tidb, tikv } = queryFactors.unknown;
+    const confirmed = `formulas: { tidb_query_factor: ${tidb.mid}, tikv_query_factor: ${tikv.mid} }`;
+    const [measured] = shownDesigns(whole('data: 4 TB, qps: 30k', 'zone', 'kubernetes', confirmed));
     const saved = (best?.costPerMonth ?? 0) - (measured?.costPerMonth ?? 0);
     assert.ok(Math.abs(saved - (guess.savesPerMonth ?? 0)) < 1, `${saved} ${guess.savesPerMonth}`);
     assert.match(result.notes.join(), /Traffic is uncertain .*formulas\.query_bytes/);

@@ -83,7 +83,13 @@ const plan = fc
     machines: fc.tuple(machine, machine),
   })
   .map(
-    ({ data, qps, survive, zones, machines }) => `workload: { data: ${data} TB, qps: ${qps}k }
+    ({
+      data,
+      qps,
+      survive,
+      zones,
+      machines,
+    }) => `workload: { data: ${data} TB, qps: ${qps}k, costPerQuery: simple }
 objectives: { survive: ${survive} }
 sites: [${zones.split(' ').map((zone) => `{ zone: ${zone} }`)}]
 catalogue:
@@ -106,7 +112,7 @@ const shapes = fc
   .map(
     (
       one,
-    ) => `workload: { qps: ${one.qps}k, tables: [{ rows: ${one.rows}e9, row: 300 B, tiflash: ${one.tiflash} }] }
+    ) => `workload: { qps: ${one.qps}k, costPerQuery: simple, tables: [{ rows: ${one.rows}e9, row: 300 B, tiflash: ${one.tiflash} }] }
 objectives: { survive: ${one.survive} }
 sharing: [${one.sharing}]
 ${one.s3}

@@ -94,7 +94,12 @@ const rows: readonly (readonly [string, readonly InputFile[], RemedyKind, RegExp
   // The other store of the zone gets a whole copy, and five stores share the leaders.
   ['a measured CPU', filesOf(six, `${busy} }`), 'nodes', /60 cores × 70 %.*writes × 33.3 % .* reads × 20 %/],
   ['an uneven CPU', filesOf(three, `${busy}, cpuSkew: { tikv: 1.5 } }`), 'nodes', /uneven load/],
-  ['more cores', filesOf(three, 'workload: { qps: 45000 }'), 'machines', /Why 3 TiDB of 16 cores/],
+  [
+    'more cores',
+    filesOf(three, 'workload: { qps: 45000, costPerQuery: simple }'),
+    'machines',
+    /Why 3 TiDB of 16 cores/,
+  ],
   [
     'shared machines',
     filesOf({ ...three, isShared: true }, 'workload: { qps: 30000 }'),
