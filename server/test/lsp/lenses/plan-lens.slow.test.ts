@@ -44,7 +44,7 @@ describe('language server: the lenses of a plan', () => {
 
   it('say what the cluster needs, and whether the objectives hold', async () => {
     const uri = open(sample('three-zones/topology.plan.yaml'), sample('three-zones/topology.yaml'));
-    const needs = 'workload: ✓ The nodes are probably enough for 12 months';
+    const needs = 'workload: ✓ The nodes are enough for 12 months';
     const survives = '  survive: ✓ Survives the loss of any one zone';
     assert.deepEqual(await lenses(uri), [needs, survives, '  rto: ✓ Recovers within 37 s']);
     client.edit(uri, 'rto: 1 min', 'rto: 5 s');
