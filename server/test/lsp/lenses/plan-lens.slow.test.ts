@@ -63,7 +63,7 @@ describe('language server: the lenses of a plan', () => {
     const plan =
       'workload: { data: 90 TB, qps: 900000 }\nobjectives: { survive: zone, headroom: 20 %, rpo: 0, p99: 5 ms }\nhardware: { default: { disk: 1 TB } }\n';
     const [workload = '', ...objectives] = await lenses(open(plan, healthy));
-    assert.match(workload, /^workload: ✕ Add \d{3} TiKV and \d{2} TiDB now$/);
+    assert.match(workload, /^workload: ✕ Add \d{3} TiKV and \d{3} TiDB now$/);
     assert.deepEqual(objectives, [
       'objectives: ✕ survive',
       'objectives: ✓ rpo',
@@ -169,7 +169,7 @@ describe('language server: the lenses of a plan', () => {
     };
     const rows: readonly (readonly [what: string, said: RegExp])[] = [
       ['data:', /^Here: 1\.5 TB in all replicas, 733 GB \(.*\) on the disks, 122 GB \(.*\) on each TiKV/],
-      ['qps:', /^Here: needs 2 \(2–3\) TiDB, 16\.3 % \(.*\) of what the TiDB servers carry/],
+      ['qps:', /^Here: needs 3 \(2–3\) TiDB, 50\.1 % \(.*\) of what the TiDB servers carry/],
       ['survive', /^✓ Survives the loss of any one host$/],
       ['p99', /^✕ p99 of about .*, wanted 5 ms$/],
       ['10.1.1.1', /^Runs pd 10\.1\.1\.1:2379\.$/],

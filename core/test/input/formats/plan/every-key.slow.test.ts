@@ -113,7 +113,7 @@ function answers(keys: Readonly<Record<string, string>>, fail: string | undefine
 
 const usual = {
   'workload.data': '2 TB',
-  'workload.qps': '30000',
+  'workload.qps': '9500',
   'prices.node': '1 USD/h',
   'prices.traffic': '0.01 USD/GB',
 };
