@@ -18,7 +18,7 @@ import type { Cluster } from '../input/cluster/cluster';
 import { clusterId } from '../input/cluster/cluster-id';
 import { filesOf } from '../input/cluster/described-in';
 import { describeCluster } from '../model/description/describe';
-import { seenNodes } from '../model/description/seen-nodes';
+import { seenNodes } from '../model/disks/seen-nodes';
 import type { CheckedFile } from '../model/results/check-result';
 import type { NextStep } from '../model/results/next-step';
 import type { ClusterReport, MadeBy, ReportData } from '../model/results/report';

@@ -4,7 +4,7 @@ import { type Message, message, tr } from '../../base/messages/message';
 import { abbreviatedList } from '../../base/messages/name-lists';
 import type { Unrendered } from '../../base/messages/rendered';
 import { isTiKV } from '../../input/cluster/cluster';
-import { knowsFill } from '../../model/description/fill';
+import { knowsFill } from '../../model/disks/account/known-fill';
 import type { AnswerOutcome } from '../../model/results/outcome';
 import { type ChangeStep, interrupts } from '../../model/results/proposal/change-result';
 import { type Check, trouble, verdictOf } from '../../model/results/verdict';

@@ -7,7 +7,7 @@ import type { Unrendered } from '../../base/messages/rendered';
 import { sanitizeLine } from '../../base/messages/sanitize';
 import { printBytes, printShare } from '../../base/units/print';
 import type { Interval } from '../../base/units/quantity';
-import { knowsFill } from '../../model/description/fill';
+import { knowsFill } from '../../model/disks/account/known-fill';
 import type { ChangeStep, StepEffect } from '../../model/results/proposal/change-result';
 import { stopsService } from '../../model/results/service';
 import { shareAt } from '../../simulator/simulation/shares';

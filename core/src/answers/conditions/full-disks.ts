@@ -1,7 +1,7 @@
 /** Finds disks that the files describe as too full, in the cases that the account of the used bytes does not cover. */
 
 import type { Description } from '../../model/description/describe';
-import { statedShortageOf } from '../../model/description/stated-fill';
+import { statedShortageOf } from '../../model/disks/account/stated-fill';
 import { type Trouble, trouble } from '../../model/results/verdict';
 import { reserveShortageOf } from './reserve-shortage';
 

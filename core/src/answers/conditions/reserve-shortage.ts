@@ -6,7 +6,7 @@ import { printHardwareBytes, printShare } from '../../base/units/print';
 import { volumeKindsByPod } from '../../input/formats/operator/volume-kind';
 import { stopsWritesFirst } from '../../model/capacity/losses/repair-way';
 import type { Description } from '../../model/description/describe';
-import { diskReserveOf } from '../../model/description/settings/disk-reserve';
+import { diskReserveOf } from '../../model/disks/account/limits';
 import { placeholderBytesOn, raisedReserveShare, reserveSettingOf } from '../../model/sizing/reserve';
 
 const messages = {

@@ -14,7 +14,7 @@ import type { ScheduleConfig } from '../../engines/placement/model/config';
 import type { Rule } from '../../engines/placement/model/rule';
 import type { Store } from '../../engines/placement/model/store';
 import { isSlow } from '../../engines/placement/store/state';
-import { statedShortageOf } from '../../model/description/stated-fill';
+import { statedShortageOf } from '../../model/disks/account/stated-fill';
 import type { Obstacle } from '../../model/results/why-result';
 import type { Explainer } from './explainer';
 import { constraintsText, ruleName } from './messages/constraints';

@@ -16,7 +16,7 @@ import { isForTiflash } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
 import type { FailureDomain, FailureLevel, Members } from '../../model/description/failures/levels';
 import type { NodesByRole } from '../../model/description/failures/nodes-by-role';
-import { fullStores } from '../../model/description/store-disks';
+import { fullStores } from '../../model/disks/account/store-disks';
 import type { EmptyStores } from '../../simulator/pd/layout/sampled';
 import type { PlacementNode, PlacementTree, StoreLocations } from './copies/placement-tree';
 

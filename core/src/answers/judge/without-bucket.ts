@@ -5,7 +5,7 @@ import { printDuration } from '../../base/units/print';
 import type { Interval } from '../../base/units/quantity';
 import type { GivenValue } from '../../engines/formula/sheet';
 import type { Description } from '../../model/description/describe';
-import { storeDisks } from '../../model/description/store-disks';
+import { storeDisks } from '../../model/disks/account/store-disks';
 import { sources } from '../../model/sizing/assumptions';
 import { instancesOf } from '../../model/sizing/components';
 import { coresOf } from '../../model/sizing/core-pools';

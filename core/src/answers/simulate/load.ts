@@ -11,9 +11,9 @@ import {
   servingLoad,
   usagesWithAllNodes,
 } from '../../model/capacity/serving-load';
-import { fillOf } from '../../model/description/fill';
 import type { Node } from '../../model/description/nodes';
 import type { DescribedStore } from '../../model/description/stores';
+import { fillOf } from '../../model/disks/account/known-fill';
 import { busyShare } from '../../model/results/overload';
 import { resourceNames } from '../../model/results/resource';
 import type { LoadResult } from '../../model/results/results';

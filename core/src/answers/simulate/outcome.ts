@@ -10,7 +10,7 @@ import type { Unrendered } from '../../base/messages/rendered';
 import { monthMs, printDuration, printShare } from '../../base/units/print';
 import type { Description } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
-import { knowsFill } from '../../model/description/fill';
+import { knowsFill } from '../../model/disks/account/known-fill';
 import { partName } from '../../model/results/names';
 import type { AnswerOutcome, ConditionName } from '../../model/results/outcome';
 import type { SimulateResult, SimulateVerdict } from '../../model/results/results';

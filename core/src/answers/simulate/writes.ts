@@ -4,7 +4,7 @@ import { sum } from '../../base/collections/sum';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printBytes, printDuration, printShare } from '../../base/units/print';
-import { knowsFill } from '../../model/description/fill';
+import { knowsFill } from '../../model/disks/account/known-fill';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import type { SimulatedStore } from '../../model/results/simulation/store-result';
 import type { WritesResult, WrittenResult } from '../../model/results/simulation/writes-result';

@@ -1,5 +1,5 @@
-import { fillsUnknownDisks } from '../../model/capacity/stated-disks';
 import type { Description } from '../../model/description/describe';
+import { fillsUnknownDisks } from '../../model/disks/account/stated-disks';
 import { recommendedShare } from '../../model/results/design-result';
 import { knowsLoad } from '../../model/sizing/demand';
 import { hasWorkload } from '../../model/sizing/subject';

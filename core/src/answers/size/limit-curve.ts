@@ -19,7 +19,7 @@ import { toDecidingLimit } from '../../model/capacity/limit/wording';
 import { repairingInPlace } from '../../model/capacity/losses/repair-way';
 import { isBeyond } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
-import { fullestInService, storeDisks } from '../../model/description/store-disks';
+import { fullestInService, storeDisks } from '../../model/disks/account/store-disks';
 import type { LimitCurve } from '../../model/results/size-result';
 import { lazyInterval } from '../../model/sizing/intervals';
 import type { Outlook } from '../../model/sizing/work';

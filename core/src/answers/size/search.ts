@@ -20,7 +20,7 @@ import {
   type Shortfall,
   tooFewOf,
 } from '../../model/capacity/judge';
-import { fillsUnknownDisks, withoutGuessedDisks } from '../../model/capacity/stated-disks';
+import { fillsUnknownDisks, withoutGuessedDisks } from '../../model/disks/account/stated-disks';
 import type { Component } from '../../model/results/size-result';
 import { type Demand, knowsLoad } from '../../model/sizing/demand';
 import type { Outlook } from '../../model/sizing/work';

@@ -16,7 +16,7 @@ import {
 import { fleetWithOtherBytes } from '../../model/capacity/other-bytes';
 import type { Description } from '../../model/description/describe';
 import { type FailureDomain, memberRoles } from '../../model/description/failures/levels';
-import { fullestMeasured, fullStores } from '../../model/description/store-disks';
+import { fullestMeasured, fullStores } from '../../model/disks/account/store-disks';
 import { countedSharesOf, nodesLost } from '../judge/damage';
 import type { SurvivalModel } from '../judge/model';
 import { haveOneState } from '../judge/one-state';

@@ -15,7 +15,7 @@ import { type Description, describeCluster } from '../../model/description/descr
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import { resolveFailure } from '../../model/description/failures/failure-domain';
 import { coversZones } from '../../model/description/failures/lost-nodes';
-import { usedPartsOf } from '../../model/description/store-disks';
+import { usedPartsOf } from '../../model/disks/account/store-disks';
 import type { SymptomResult } from '../../model/results/symptom';
 import type { WhyResult } from '../../model/results/why-result';
 import { withoutRepeatedSetup } from '../diagnosis/advice/next-steps';

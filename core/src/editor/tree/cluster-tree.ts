@@ -11,7 +11,7 @@ import type { Cluster } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { resolveFailure } from '../../model/description/failures/failure-domain';
-import { seenNodes } from '../../model/description/seen-nodes';
+import { seenNodes } from '../../model/disks/seen-nodes';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import { instancesIn, type TopologyInstance, type TopologyNode } from '../../model/results/picture/topology';
 import type { SeenNode } from '../../model/results/report';

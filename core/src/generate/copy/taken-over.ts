@@ -7,7 +7,7 @@ import { sizeKeys } from '../../input/formats/plan/other-sizes';
 import { measuredRoles, measuresRole, type Plan } from '../../input/formats/plan/plan';
 import { absentNodes } from '../../model/description/absent-nodes';
 import { type Description, describeCluster } from '../../model/description/describe';
-import { measuredFillStep, storeDisks } from '../../model/description/store-disks';
+import { measuredFillStep, storeDisks } from '../../model/disks/account/store-disks';
 import type { OpenedCluster, Proposal } from '../../workspace/proposal/proposal';
 import type { ControlEdits } from '../what-if/control-definition';
 import { isCloseTo } from '../what-if/read-back';

@@ -8,7 +8,7 @@ import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import type { Description } from '../description/describe';
 import type { Node } from '../description/nodes';
-import { measuredFillStep, type StoreDisk, storeDisks } from '../description/store-disks';
+import { measuredFillStep, type StoreDisk, storeDisks } from '../disks/account/store-disks';
 import type { Fleet, Group } from './fleet';
 import { fleetOf } from './fleet';
 

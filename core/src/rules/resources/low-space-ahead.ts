@@ -1,7 +1,7 @@
 import { unhashed } from '../../base/findings/fingerprint';
 import { tr } from '../../base/messages/message';
 import { monthMs, printDuration, printShare } from '../../base/units/print';
-import { isAnyDiskFullerThan, monthFilled } from '../../model/capacity/disk-fill';
+import { isAnyDiskFullerThan, monthFilled } from '../../model/disks/fill-date';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';

@@ -6,7 +6,7 @@ import { overflowedZoneOf } from '../../model/capacity/losses/overflowed-zone';
 import { describeCluster } from '../../model/description/describe';
 import { zonesOf } from '../../model/description/failures/zones';
 import type { Node } from '../../model/description/nodes';
-import { diskReserveOf } from '../../model/description/settings/disk-reserve';
+import { diskReserveOf } from '../../model/disks/account/limits';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 

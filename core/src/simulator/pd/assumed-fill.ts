@@ -5,8 +5,8 @@
 
 import { assumedDiskBytes, type Data } from '../../model/description/data';
 import type { Description } from '../../model/description/describe';
-import { statedFillOf } from '../../model/description/stated-fill';
 import type { DescribedStore } from '../../model/description/stores';
+import { statedFillOf } from '../../model/disks/account/stated-fill';
 import type { StoreFigures } from './store-figures';
 
 /**

@@ -11,7 +11,7 @@ import { isLowSpace } from '../../engines/placement/store/state';
 import { absentNodes } from '../../model/description/absent-nodes';
 import { assumedDiskBytes, copyBytesOn } from '../../model/description/data';
 import type { Description } from '../../model/description/describe';
-import { storeDisks } from '../../model/description/store-disks';
+import { storeDisks } from '../../model/disks/account/store-disks';
 import { assumedCapacityOf } from './assumed-fill';
 import { Effort } from './effort';
 import { addToHoldings, emptyHoldings, initialSize, type RegionScale, type StoreHoldings } from './holdings';

@@ -6,7 +6,7 @@
 import { majority } from '../../base/facts/majority';
 import { isLearner } from '../../engines/placement/model/region';
 import type { Node } from '../../model/description/nodes';
-import { fullStores } from '../../model/description/store-disks';
+import { fullStores } from '../../model/disks/account/store-disks';
 import type { Faults } from './faults';
 import type { Pd } from './pd';
 import type { Replication } from './replication';

@@ -2,7 +2,7 @@
 
 import { randomStream } from '../../base/random';
 import type { Node } from '../../model/description/nodes';
-import { fullStores } from '../../model/description/store-disks';
+import { fullStores } from '../../model/disks/account/store-disks';
 import type { ClientResult, TimeRange } from '../../model/results/results';
 import { stopsService } from '../../model/results/service';
 import { pdLosses } from './pd-leader';

@@ -9,7 +9,7 @@ import type { Sheet } from '../../engines/formula/sheet';
 import { regionCeiling } from '../../model/capacity/limit/hot-region';
 import { physicalSheetOf } from '../../model/description/data';
 import type { Description } from '../../model/description/describe';
-import { storedSizeOf } from '../../model/description/store-disks';
+import { storedSizeOf } from '../../model/disks/account/store-disks';
 import { storageInputs } from '../../model/sizing/storage-inputs';
 import { typicalStoreSettings } from '../../model/sizing/typical-settings';
 import { StoreFiles } from './store-files';

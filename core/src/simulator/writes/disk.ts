@@ -5,9 +5,9 @@
 
 import { ordinarySsd } from '../../base/facts/hardware';
 import type { Description } from '../../model/description/describe';
-import { knowsFill } from '../../model/description/fill';
 import type { Node } from '../../model/description/nodes';
-import { storeDisks, storedSizeOf } from '../../model/description/store-disks';
+import { knowsFill } from '../../model/disks/account/known-fill';
+import { storeDisks, storedSizeOf } from '../../model/disks/account/store-disks';
 import { diskSpeed } from '../../model/sizing/store-speeds';
 import type { World } from '../pd/world';
 import { Compaction, type DiskTraffic } from './compaction';

@@ -8,10 +8,10 @@ import type { Shown, ShownState } from '../../input/cluster/shown';
 import { withState } from '../../input/formats/pd/apply';
 import { absentNodes } from '../../model/description/absent-nodes';
 import { type Description, describeCluster } from '../../model/description/describe';
-import { measuredOtherBytes } from '../../model/description/store-disks';
 import { holdsRegions } from '../../model/description/stores';
 import { type Difference, differenceOf } from '../../model/difference/difference';
 import { changesPlacement } from '../../model/difference/placement';
+import { measuredOtherBytes } from '../../model/disks/account/store-disks';
 import type { PlannedCluster } from '../plans';
 import { withDriftedNodes } from './drifted-nodes';
 

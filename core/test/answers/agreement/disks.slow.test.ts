@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { sum } from '#core/base/collections/sum';
 import { render } from '#core/base/messages/message';
 import { type Outcome, simulate, why } from '#core/index';
-import { storeDisks } from '#core/model/description/store-disks';
+import { storeDisks } from '#core/model/disks/account/store-disks';
 import { dataAmount } from '#core/model/sizing/data-unit';
 import type { InputFile } from '#core/workspace/files';
 import { fullRunIt, runs } from '../../../../tools/mocha/runs';

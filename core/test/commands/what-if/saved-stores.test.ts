@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { describeCluster } from '#core/model/description/describe';
-import { storeDisks } from '#core/model/description/store-disks';
+import { storeDisks } from '#core/model/disks/account/store-disks';
 import { zoned } from '../../cluster-of';
 import { size } from '../../lazy-size/library';
 import { opened } from './tried';

@@ -7,7 +7,7 @@ import { sum } from '../../../base/collections/sum';
 import { type Message, message, tr } from '../../../base/messages/message';
 import { printBytes, printShare } from '../../../base/units/print';
 import { isTiKV } from '../../../input/cluster/cluster';
-import { knowsFill } from '../../../model/description/fill';
+import { knowsFill } from '../../../model/disks/account/known-fill';
 import type { Ending } from '../../simulate/ending';
 import { isReplacement } from '../phases/drain';
 import type { Runbook } from '../runbook';

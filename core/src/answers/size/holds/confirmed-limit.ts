@@ -12,8 +12,8 @@ import { disksIn, hasUnequalDisks } from '../../../model/capacity/limit/tikv-dis
 import { withColocatedBytes } from '../../../model/description/colocated';
 import { dataOf } from '../../../model/description/data';
 import type { Description } from '../../../model/description/describe';
-import { storeDisks } from '../../../model/description/store-disks';
 import { filledStoreFigures, plannedFill, storesOnSameDisk } from '../../../model/description/stores';
+import { storeDisks } from '../../../model/disks/account/store-disks';
 import type { Demand } from '../../../model/sizing/demand';
 import { lazyInterval } from '../../../model/sizing/intervals';
 import { repairAfter } from '../../judge/after-loss';

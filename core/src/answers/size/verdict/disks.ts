@@ -9,7 +9,7 @@ import { naturalByteFamily, printBytes, roundUpToPrintedBytes } from '../../../b
 import type { Cluster } from '../../../input/cluster/cluster';
 import { spaceBudgetsOf } from '../../../model/budgets/disk/space';
 import type { Description } from '../../../model/description/describe';
-import { statedShortageOf } from '../../../model/description/stated-fill';
+import { statedShortageOf } from '../../../model/disks/account/stated-fill';
 import { budgetMark, storeComponents } from '../../../model/results/budget';
 import type { Component } from '../../../model/results/size-result';
 import { type Check, type Trouble, trouble } from '../../../model/results/verdict';

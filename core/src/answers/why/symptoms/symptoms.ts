@@ -5,7 +5,7 @@ import type { Unrendered } from '../../../base/messages/rendered';
 import { labelValue } from '../../../engines/placement/store/label';
 import { isLowSpace } from '../../../engines/placement/store/state';
 import { isMachineLevel } from '../../../input/cluster/level-names';
-import { storeDisks, usedPartsOf } from '../../../model/description/store-disks';
+import { storeDisks, usedPartsOf } from '../../../model/disks/account/store-disks';
 import type { NextStep } from '../../../model/results/next-step';
 import { headlineOf } from '../../../model/results/outcome';
 import type { ComparedStore, DiskAccount, SymptomResult } from '../../../model/results/symptom';

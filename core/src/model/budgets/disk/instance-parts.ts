@@ -11,7 +11,7 @@ import { placedFleetOf } from '../../capacity/assumed-domains';
 import type { Room } from '../../capacity/node-parts';
 import { roomsOf } from '../../capacity/node-parts';
 import type { Description } from '../../description/describe';
-import { storeDisks, storedSizeOf } from '../../description/store-disks';
+import { storeDisks, storedSizeOf } from '../../disks/account/store-disks';
 import type { Component } from '../../results/resource';
 import { componentOf } from '../../sizing/components';
 import type { Demand } from '../../sizing/demand';

@@ -7,7 +7,7 @@ import { assumedDiskBytes, dataAtFill, oneCopyAtFill, physicalSheetOf } from '..
 import type { Description } from '../../description/describe';
 import { levelKeys } from '../../description/failures/levels';
 import { nodesByRole } from '../../description/failures/nodes-by-role';
-import { statedFillOf } from '../../description/stated-fill';
+import { statedFillOf } from '../../disks/account/stated-fill';
 import { coarsenedFleet } from '../coarsen';
 import { singleFailures } from '../failures';
 import { diskPoolOf, fleetFor } from '../fleet';

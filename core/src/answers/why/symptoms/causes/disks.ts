@@ -6,7 +6,7 @@ import { message, tr } from '../../../../base/messages/message';
 import { mib } from '../../../../base/units/factors';
 import { printBytes, printShare } from '../../../../base/units/print';
 import { lowSpaceFloorBytes } from '../../../../engines/placement/score/region-v2';
-import { storeDisks } from '../../../../model/description/store-disks';
+import { storeDisks } from '../../../../model/disks/account/store-disks';
 import { placeholderBytesOn } from '../../../../model/sizing/reserve';
 import { byObstacle, type Cause, causeOf, leastGap, neverSeen } from '../cause';
 import type { EvidenceOf } from '../evidence';

@@ -1,16 +1,16 @@
 /** Computes when TiKV's disks become fuller than a given fraction. A disk of unknown size never counts as full. */
 
 import { fewest } from '../../base/collections/fewest';
+import { placedFleetOf } from '../capacity/assumed-domains';
+import { situationAllUp } from '../capacity/judge';
+import { loadsOf, usagesBeyond } from '../capacity/usage';
 import type { Description } from '../description/describe';
 import type { Demand } from '../sizing/demand';
 import { diskWorkOf } from '../sizing/demand';
 import type { End } from '../sizing/growing';
 import { placeholderShareOfReserve, raisedReserveShare } from '../sizing/reserve';
 import type { Outlook } from '../sizing/work';
-import { placedFleetOf } from './assumed-domains';
-import { situationAllUp } from './judge';
-import { withoutGuessedDisks } from './stated-disks';
-import { loadsOf, usagesBeyond } from './usage';
+import { withoutGuessedDisks } from './account/stated-disks';
 
 /** The limit of the search: a century. */
 const maxMonths = 1200;

@@ -6,8 +6,8 @@
 import { shownStateOf } from '../../input/cluster/as-running';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { RunningStoreState } from '../../input/cluster/running';
+import type { Description } from '../description/describe';
 import type { SeenNode } from '../results/report';
-import type { Description } from './describe';
 
 /** Translates PD's store states to those of the diagram. */
 const storeStates: Readonly<Record<RunningStoreState, SeenNode['state']>> = {

@@ -1,12 +1,12 @@
 /** Prevents a guessed disk size from affecting any count or date. */
 
-import { remembered } from '../../base/collections/remembered';
-import type { Component } from '../results/size-result';
-import { instancesOf } from '../sizing/components';
-import type { Demand } from '../sizing/demand';
-import { diskWorkOf } from '../sizing/demand';
-import { diskBytesReader } from '../sizing/disk-parts';
-import type { Subject } from '../sizing/subject';
+import { remembered } from '../../../base/collections/remembered';
+import type { Component } from '../../results/size-result';
+import { instancesOf } from '../../sizing/components';
+import type { Demand } from '../../sizing/demand';
+import { diskWorkOf } from '../../sizing/demand';
+import { diskBytesReader } from '../../sizing/disk-parts';
+import type { Subject } from '../../sizing/subject';
 
 /**
  * Returns the components in which some store has an unknown disk size. Nodes that are still to be bought do not count,

@@ -1,11 +1,11 @@
 /** Judges `observed.storeUsed` where it is a share of disks whose size no file gives. It then says how full they are. */
 
-import { type Message, message, tr } from '../../base/messages/message';
-import { printShare } from '../../base/units/print';
-import { totalDiskBytes } from '../sizing/measured/measured';
-import { measurableNodes } from '../sizing/measured/measured-on';
-import type { Subject } from '../sizing/subject';
-import { diskReserveOf } from './settings/disk-reserve';
+import { type Message, message, tr } from '../../../base/messages/message';
+import { printShare } from '../../../base/units/print';
+import { totalDiskBytes } from '../../sizing/measured/measured';
+import { measurableNodes } from '../../sizing/measured/measured-on';
+import type { Subject } from '../../sizing/subject';
+import { diskReserveOf } from './limits';
 
 const messages = {
   full: {

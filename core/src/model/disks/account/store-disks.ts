@@ -3,19 +3,19 @@
  * Every answer about space starts from this account.
  */
 
-import { groupBy } from '../../base/collections/maps';
-import { remembered } from '../../base/collections/remembered';
-import { sum } from '../../base/collections/sum';
-import type { Role } from '../../base/facts/roles';
-import type { BudgetPart } from '../results/budget';
-import type { Component } from '../results/resource';
-import { partlyScaled } from '../sizing/growing';
-import { placeholderBytesOn } from '../sizing/reserve';
-import { outOfService } from './absent-nodes';
-import { physicalSheetOf } from './data';
-import type { Description } from './describe';
-import type { Node } from './nodes';
-import { storesOnSameDisk } from './stores';
+import { groupBy } from '../../../base/collections/maps';
+import { remembered } from '../../../base/collections/remembered';
+import { sum } from '../../../base/collections/sum';
+import type { Role } from '../../../base/facts/roles';
+import { outOfService } from '../../description/absent-nodes';
+import { physicalSheetOf } from '../../description/data';
+import type { Description } from '../../description/describe';
+import type { Node } from '../../description/nodes';
+import { storesOnSameDisk } from '../../description/stores';
+import type { BudgetPart } from '../../results/budget';
+import type { Component } from '../../results/resource';
+import { partlyScaled } from '../../sizing/growing';
+import { placeholderBytesOn } from '../../sizing/reserve';
 
 /**
  * One store's part of its disk. If several stores share a disk, each gets an equal part of its size and of

@@ -1,6 +1,6 @@
-import { sum } from '../../base/collections/sum';
-import type { Description } from './describe';
-import type { DescribedStore } from './stores';
+import { sum } from '../../../base/collections/sum';
+import type { Description } from '../../description/describe';
+import type { DescribedStore } from '../../description/stores';
 
 /**
  * Returns a function for the fraction of their disks that these stores fill, given the used bytes of each store. The
