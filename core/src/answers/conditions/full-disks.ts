@@ -1,20 +1,32 @@
-/** Finds disks that the files describe as too full, in the cases that the account of the used bytes does not cover. */
+/** Gives the mark for disks that stop the writes even without a loss. A disk that is only low on space is a load. */
 
+import { type Message, message, tr } from '../../base/messages/message';
+import { printShare } from '../../base/units/print';
 import type { Description } from '../../model/description/describe';
-import { statedShortageOf } from '../../model/disks/account/stated-fill';
+import { isOverfull, writeStopOf } from '../../model/disks/fills';
 import { type Trouble, trouble } from '../../model/results/verdict';
 import { reserveShortageOf } from './reserve-shortage';
 
-/**
- * Returns a trouble that exists without any loss, if the stated fill or TiKV's own reserve leaves no room. The mark is
- * a warning if TiKV still accepts writes. Saved stores show the real free space, so they outrank both.
- */
+const messages = {
+  overfull: { ...tr('The data does not fit on the disks'), short: tr('The data does not fit') },
+  refusing: {
+    ...tr('TiKV refuses writes, because its disks are {share} full'),
+    short: tr('The disks are {share} full'),
+  },
+};
+
+/** Returns the trouble if the data does not fit, if TiKV refuses all writes, or if its reserve alone fills its disks. */
 export function fullDisksTrouble(cluster: Description): Trouble | undefined {
-  if (cluster.dumps.includes('store')) return undefined;
-  const { subject } = cluster.demand;
-  const stated = statedShortageOf(subject);
-  if (stated) return trouble(stated.refusesWrites ? 'failed' : 'warning', stated.text);
-  const reserve = reserveShortageOf(cluster);
+  // A dump shows the real free space.
+  const reserve = cluster.dumps.includes('store') ? undefined : reserveShortageOf(cluster);
+  const certain = isOverfull(cluster) ? message(messages.overfull) : writeRefusalOf(cluster);
+  if (certain) return { ...trouble('failed', certain), weight: Number.POSITIVE_INFINITY };
   if (reserve === undefined || reserve.mayBeLarger) return undefined;
-  return trouble(subject.workload.knowsData ? 'failed' : 'unknown', reserve.headline);
+  return trouble(cluster.demand.subject.workload.knowsData ? 'failed' : 'unknown', reserve.headline);
+}
+
+/** Says that TiKV refuses all writes, if it does. The text serves as a headline and as a clause. */
+export function writeRefusalOf(cluster: Description): Message | undefined {
+  const stop = writeStopOf(cluster);
+  return stop && message(messages.refusing, { share: printShare(Math.min(1, stop.fill)) });
 }

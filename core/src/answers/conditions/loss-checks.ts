@@ -6,7 +6,6 @@
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { keepsRepairRoom } from '../../input/formats/plan/plan';
 import { overflowedZoneOf } from '../../model/capacity/losses/overflowed-zone';
-import { overfullDisks } from '../../model/capacity/serving-load';
 import type { Description } from '../../model/description/describe';
 import { factSources } from '../../model/description/facts';
 import type { Cause } from '../../model/results/breach-result';
@@ -47,7 +46,6 @@ const messages = {
   replaced: tr(
     'you replace failed machines, as the plan file says, so no room is kept to rebuild their replicas',
   ),
-  overfull: { ...tr('The data does not fit on the disks'), short: tr('The data does not fit') },
 };
 
 /** The short forms of the warnings, for a lens. */
@@ -57,7 +55,6 @@ const shortWarnings: Partial<Record<Cause, Template>> = {
   busy: tr('Survives with little reserve'),
   'repair-off': tr('Survives, but repair is off'),
   'no-room': tr('Survives, no room to repair'),
-  'unknown-room': tr('Survives, repair may not fit'),
   'fills-disk': tr('Survives, repair fills a disk'),
 };
 
@@ -117,17 +114,11 @@ export function lossChecks(cluster: Description, losses: readonly WordedLoss[]):
     const overflowed = what === 'repair' && worst?.breach.cause !== 'repair-off' && overflowedZoneOf(cluster);
     if (overflowed) return { what, rests, trouble: trouble('warning', overflowed.headline) };
     const fullDisks = what === 'load' && fullDisksTrouble(cluster);
-    if (fullDisks && (worst === undefined || isWorse(fullDisks.status, worst.breach.status)))
+    // If the disks stop the writes even without a loss, the headline says that instead of blaming the loss.
+    if (fullDisks && !isWorse(worst?.breach.status ?? 'ok', fullDisks.status))
       return { what, rests, trouble: fullDisks };
     if (worst === undefined) return { what, rests };
     const { breach, loss, weight } = worst;
-    // If the data does not fit even without a loss, the headline says that instead of blaming the loss.
-    if (breach.cause === 'overload' && overfullDisks(cluster).length > 0)
-      return {
-        what,
-        rests,
-        trouble: { ...trouble('failed', message(messages.overfull)), weight: Number.POSITIVE_INFINITY },
-      };
     if (breach.status === 'unknown' && what !== 'repair' && likelyOutcome !== undefined) {
       const headlines = likelyHeadlines(likelyOutcome, losses[0]?.level);
       return {
@@ -158,7 +149,7 @@ export function lossChecks(cluster: Description, losses: readonly WordedLoss[]):
 }
 
 /**
- * Returns the headlines of a breach. For a warning, and for a doubt about TiFlash or the room, they still say "Survives …",
+ * Returns the headlines of a breach. For a warning, and for a doubt about TiFlash, they still say "Survives …",
  * followed by "but …" or "if …".
  */
 function headlinesOf(breach: Breach, { survives, breaks }: WordedLoss): readonly Message[] {
@@ -167,7 +158,7 @@ function headlinesOf(breach: Breach, { survives, breaks }: WordedLoss): readonly
     ...survives.map((headline) => message(withHeadline, { headline, why })),
     message(withoutHeadline, { why }),
   ];
-  if (status === 'warning' || cause === 'unknown-room')
+  if (status === 'warning')
     return qualifiedHeadlines(messages.but, {
       ...messages.butAlone,
       short: shortWarnings[cause] ?? messages.butAlone,

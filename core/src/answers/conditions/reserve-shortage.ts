@@ -4,9 +4,8 @@ import { remembered } from '../../base/collections/remembered';
 import { type Message, message, tr } from '../../base/messages/message';
 import { printHardwareBytes, printShare } from '../../base/units/print';
 import { volumeKindsByPod } from '../../input/formats/operator/volume-kind';
-import { stopsWritesFirst } from '../../model/capacity/losses/repair-way';
 import type { Description } from '../../model/description/describe';
-import { diskReserveOf } from '../../model/disks/account/limits';
+import { diskLimitsOf, refusesWritesWith, stopsWritesFirst } from '../../model/disks/account/limits';
 import { placeholderBytesOn, raisedReserveShare, reserveSettingOf } from '../../model/sizing/reserve';
 
 const messages = {
@@ -37,30 +36,28 @@ interface ReserveShortage {
 }
 
 /** Returns a headline and the cure if TiKV refuses writes on its empty disks, and otherwise undefined. */
-export const reserveShortageOf = remembered(
-  ({ demand: { subject } }: Description): ReserveShortage | undefined => {
-    const { cluster, shapes } = subject;
-    const capacityBytes = shapes.tikv.diskBytes ?? 0;
-    const availableBytes = capacityBytes - placeholderBytesOn(cluster, capacityBytes);
-    const full = diskReserveOf(cluster)({ capacityBytes, availableBytes });
-    if (full === undefined) return undefined;
-    const args = { size: printHardwareBytes(capacityBytes), reserve: printHardwareBytes(full.reserveBytes) };
-    const kinds = volumeKindsByPod(cluster);
-    if (cluster.instances.some(({ id, role }) => role === 'tikv' && kinds.get(id) === 'local'))
-      return {
-        headline: message(messages.local, args),
-        cure: message(messages.localCure, args),
-        mayBeLarger: true,
-      };
-    return { headline: message(messages.headline, args), cure: message(messages.cure, args) };
-  },
-);
+export const reserveShortageOf = remembered((described: Description): ReserveShortage | undefined => {
+  const { cluster, shapes } = described.demand.subject;
+  const capacityBytes = shapes.tikv.diskBytes ?? 0;
+  const availableBytes = capacityBytes - placeholderBytesOn(cluster, capacityBytes);
+  if (!refusesWritesWith(described, { capacityBytes, availableBytes })) return undefined;
+  const { reserveBytes } = diskLimitsOf(described, capacityBytes);
+  const args = { size: printHardwareBytes(capacityBytes), reserve: printHardwareBytes(reserveBytes) };
+  const kinds = volumeKindsByPod(cluster);
+  if (cluster.instances.some(({ id, role }) => role === 'tikv' && kinds.get(id) === 'local'))
+    return {
+      headline: message(messages.local, args),
+      cure: message(messages.localCure, args),
+      mayBeLarger: true,
+    };
+  return { headline: message(messages.headline, args), cure: message(messages.cure, args) };
+});
 
 /** Returns a note if TiKV's reserve stops the writes before PD's limit is reached. */
 export function reserveNotes(described: Description): Message[] {
   const { cluster, shapes } = described.demand.subject;
   const reserve = raisedReserveShare(cluster, shapes.tikv.diskBytes);
-  if (reserve === undefined || !stopsWritesFirst(cluster)) return [];
+  if (reserve === undefined || !stopsWritesFirst(described.demand.subject)) return [];
   const args = { bytes: printHardwareBytes(reserveSettingOf(cluster)), share: printShare(1 - reserve) };
   return [reserveShortageOf(described)?.cure ?? message(messages.reserve, args)];
 }

@@ -3,7 +3,7 @@
 import { type Arguments, type Message, message, type Template, tr } from '../../base/messages/message';
 import { joined } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
-import { printBytes } from '../../base/units/print';
+import { printBytes, printShare } from '../../base/units/print';
 import { maxIsolatedCopies } from '../../engines/placement/filter/isolation';
 import { storageThresholdFilter } from '../../engines/placement/filter/simple';
 import { allRefusals } from '../../engines/placement/filter/store-filter';
@@ -14,8 +14,10 @@ import type { ScheduleConfig } from '../../engines/placement/model/config';
 import type { Rule } from '../../engines/placement/model/rule';
 import type { Store } from '../../engines/placement/model/store';
 import { isSlow } from '../../engines/placement/store/state';
-import { statedShortageOf } from '../../model/disks/account/stated-fill';
+import { diskLimitsOf } from '../../model/disks/account/limits';
+import { refusingStores, tooFullDisk } from '../../model/disks/fills';
 import type { Obstacle } from '../../model/results/why-result';
+import { statedFillOf } from '../../model/sizing/measured/stated-fill';
 import type { Explainer } from './explainer';
 import { constraintsText, ruleName } from './messages/constraints';
 import { plainReasons } from './messages/reasons';
@@ -43,7 +45,8 @@ const messages = {
   fullForAll: tr(
     '{store} refuses all writes, DROP included: {available} of the disk is free, less than half of the reserve of {reserve} (storage.reserve-space).',
   ),
-  stated: tr('{text}.'),
+  statedFull: tr('TiKV refuses writes on disks that are {share} full (observed.storeUsed).'),
+  statedLow: tr('PD places no replicas on disks that are {share} full (observed.storeUsed).'),
   noLeaderWeight: tr('{store} has a leader weight of 0: PD moves its leaders away, and sends none.'),
   noRegionWeight: tr('{store} has a Region weight of 0: PD moves its Regions away, and balances none to it.'),
   slow: tr('{store} is slow (score {score}): its leaders may be taken away.'),
@@ -88,12 +91,15 @@ export function schedulingObstacles(
   ];
 }
 
-/** Returns an obstacle if the plan says that TiKV's disks are too full, and no file gives their size. */
+/** Returns an obstacle if TiKV's disks are too full by a stated share. Without their size, PD's filters cannot see that. */
 function statedFillObstacles({ cluster }: Explainer): readonly Unrendered<Obstacle>[] {
-  const stated = statedShortageOf(cluster.demand.subject);
-  if (stated === undefined) return [];
+  const disk = statedFillOf(cluster.demand.subject) && tooFullDisk(cluster, 'tikv');
+  if (disk === undefined) return [];
+  const args = { share: printShare(Math.min(1, disk.fill)) };
   return [
-    obstacleOf(stated.refusesWrites ? 'disk-full' : 'low-space', messages.stated, { text: stated.text }),
+    disk.state === 'refusing'
+      ? obstacleOf('disk-full', messages.statedFull, args)
+      : obstacleOf('low-space', messages.statedLow, args),
   ];
 }
 
@@ -214,18 +220,18 @@ function storeObstacles(
  * Below half of the reserve, it refuses even a DROP.
  */
 function fullObstacle(explainer: Explainer, store: Store): readonly Unrendered<Obstacle>[] {
-  const { diskReserve, storeById } = explainer.cluster;
-  const reserveBreach = storeById.get(store.id)?.node.role === 'tikv' ? diskReserve(store) : undefined;
-  if (reserveBreach === undefined) return [];
+  const { cluster } = explainer;
+  const node = cluster.storeById.get(store.id)?.node;
+  if (store.capacityBytes === 0 || !refusingStores(cluster).some(({ id }) => id === node?.id)) return [];
+  const { reserveBytes, refusingAll } = diskLimitsOf(cluster, store.capacityBytes);
+  const refusesAll = 1 - store.availableBytes / store.capacityBytes >= refusingAll;
   const name = explainer.store(store.id);
-  const sentence = message(reserveBreach.refusesAllWrites ? messages.fullForAll : messages.full, {
+  const sentence = message(refusesAll ? messages.fullForAll : messages.full, {
     store: name.address,
     available: printBytes(store.availableBytes),
-    reserve: printBytes(reserveBreach.reserveBytes),
+    reserve: printBytes(reserveBytes),
   });
-  return [
-    { code: reserveBreach.refusesAllWrites ? 'disk-full-for-all' : 'disk-full', store: name, sentence },
-  ];
+  return [{ code: refusesAll ? 'disk-full-for-all' : 'disk-full', store: name, sentence }];
 }
 
 /** Returns the obstacles that keep PD from merging small or empty Regions. */

@@ -16,7 +16,7 @@ import { isForTiflash } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
 import type { FailureDomain, FailureLevel, Members } from '../../model/description/failures/levels';
 import type { NodesByRole } from '../../model/description/failures/nodes-by-role';
-import { fullStores } from '../../model/disks/account/store-disks';
+import { refusingStores } from '../../model/disks/fills';
 import type { EmptyStores } from '../../simulator/pd/layout/sampled';
 import type { PlacementNode, PlacementTree, StoreLocations } from './copies/placement-tree';
 
@@ -184,7 +184,7 @@ export function memberSignatures(
     cluster.stores.map(({ node, store }) => [node.id, matchingRules(store, rules)]),
   );
   // A full store gets a different signature, because losing it also removes the problem of the full disk.
-  const fullStoreIds = new Set(fullStores(cluster).map(({ id }) => id));
+  const fullStoreIds = new Set(refusingStores(cluster).map(({ id }) => id));
   const signaturesOf = (kind: keyof Members) => {
     const [failed, perhapsFailed] = [
       new Set(alreadyFailed[kind]),

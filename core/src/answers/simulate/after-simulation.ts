@@ -15,7 +15,7 @@ import { isBeyond } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
 import { withStores } from '../../model/description/with-stores';
 import { knowsFill } from '../../model/disks/account/known-fill';
-import { imbalance } from '../../model/disks/fill-date';
+import { imbalance } from '../../model/disks/account/limits';
 import { busiestFirst, type Overload } from '../../model/results/overload';
 import type { SimulateResult } from '../../model/results/results';
 import type { Service } from '../../model/results/service';

@@ -5,15 +5,11 @@ import { remembered } from '../../base/collections/remembered';
 import { type Message, message, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import { isHardLimit } from '../../model/capacity/hard-limits';
-import {
-  overfullDisks,
-  overloadsByScope,
-  servingLoad,
-  usagesWithAllNodes,
-} from '../../model/capacity/serving-load';
+import { overloadsByScope, servingLoad, usagesWithAllNodes } from '../../model/capacity/serving-load';
 import type { Node } from '../../model/description/nodes';
 import type { DescribedStore } from '../../model/description/stores';
 import { fillOf } from '../../model/disks/account/known-fill';
+import { diskOverloads } from '../../model/disks/fills';
 import { busyShare } from '../../model/results/overload';
 import { resourceNames } from '../../model/results/resource';
 import type { LoadResult } from '../../model/results/results';
@@ -32,13 +28,9 @@ const messages = {
  * machine or a node. `before` is the used fraction at the start, and `peak` at the worst moment.
  */
 export function peakLoadOf(ending: Ending, periods: readonly Period[] = ending.stage.periods): LoadResult[] {
-  const overfull = overfullDisks(ending.script.start).map(({ scope, resource, use }) => ({
-    scope,
-    resource,
-    before: use,
-    peak: use,
-    atMs: 0,
-  }));
+  const overfull = diskOverloads(ending.script.start).flatMap(({ scope, resource, at }) =>
+    at > 1 ? { scope, resource, before: at, peak: at, atMs: 0 } : [],
+  );
   return withoutDuplicates([...workPeaks(ending, periods), ...overfull, ...diskSpacePeaks(ending)]);
 }
 

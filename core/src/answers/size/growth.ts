@@ -6,7 +6,8 @@ import { printNumber, printShare } from '../../base/units/print';
 import type { Interval } from '../../base/units/quantity';
 import type { Sheet } from '../../engines/formula/sheet';
 import type { Description } from '../../model/description/describe';
-import { lowSpaceShare, monthFilled } from '../../model/disks/fill-date';
+import { diskLimitsOf, lowSpaceShare } from '../../model/disks/account/limits';
+import { monthFilled } from '../../model/disks/fill-date';
 import type { ForecastPoint, GrowthLimit } from '../../model/results/size-result';
 import type { End } from '../../model/sizing/growing';
 import { dataAfter, monthsUntil } from '../../model/sizing/growing';
@@ -100,7 +101,7 @@ interface Limit {
 
 function limitsOf(cluster: Description): Limit[] {
   const { subject, sheet } = cluster.demand;
-  const ratio = subject.cluster.replication.lowSpaceRatio.value;
+  const ratio = diskLimitsOf(subject).lowSpace;
   const lowSpace = lowSpaceShare(cluster.demand);
   const usableShare = sheet.value('usable_share')?.mid ?? lowSpace;
   const headroom = sheet.value('headroom')?.mid ?? 0;

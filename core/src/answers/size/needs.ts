@@ -25,6 +25,7 @@ import { coresOf } from '../../model/sizing/core-pools';
 import { type Demand, knowsLoad } from '../../model/sizing/demand';
 import { diskBytesReader } from '../../model/sizing/disk-parts';
 import { median, memoryOf } from '../../model/sizing/hardware';
+import { statedFillOf } from '../../model/sizing/measured/stated-fill';
 import { listsOnlyStores } from '../../model/sizing/subject';
 import { type Counter, countedInputs, countersOf, defaultHorizon } from './count-nodes';
 import { extraNodes, newNodesOf } from './new-nodes';
@@ -160,7 +161,7 @@ export function isMeasured({ subject }: Demand, component: Component, because: O
     );
   if (because !== 'disk-space' && because !== 'failures') return false;
   return role === 'tikv'
-    ? measured.usedBytes !== undefined || plan?.workload.dataFrom === 'sizeOnDisk'
+    ? (measured.usedBytes ?? statedFillOf(subject)) !== undefined || plan?.workload.dataFrom === 'sizeOnDisk'
     : role === 'tiflash' && measured.tiflashBytes !== undefined;
 }
 

@@ -16,7 +16,7 @@ import {
 import { fleetWithOtherBytes } from '../../model/capacity/other-bytes';
 import type { Description } from '../../model/description/describe';
 import { type FailureDomain, memberRoles } from '../../model/description/failures/levels';
-import { fullestMeasured, fullStores } from '../../model/disks/account/store-disks';
+import { diskFills } from '../../model/disks/fills';
 import { countedSharesOf, nodesLost } from '../judge/damage';
 import type { SurvivalModel } from '../judge/model';
 import { haveOneState } from '../judge/one-state';
@@ -158,12 +158,11 @@ const sideOf = rememberedPair((model: SurvivalModel, domain: FailureDomain): Sid
     processes.length === nodes.length &&
     domain.possibleMembers.stores.length === 0 &&
     !domain.stores.some((store) => model.leaving.has(store)) &&
-    !nodes.some(
-      (node) => absent.lost.has(node) || absent.perhaps.has(node) || fullStores(cluster).includes(node),
-    ) &&
-    // The loss of a disk that is too full also ends its warning.
-    (fullestMeasured(cluster, 'tikv', (node) => nodes.includes(node))?.use ?? 0) <=
-      cluster.view.config.schedule.lowSpaceRatio;
+    !nodes.some((node) => absent.lost.has(node) || absent.perhaps.has(node)) &&
+    // The loss of a disk that a dump shows to be too full also ends its warning.
+    !diskFills(cluster).some(
+      ({ node, state, standing }) => standing === 'measured' && state !== 'fine' && nodes.includes(node),
+    );
   const bytes = tikvBytesOf(lost);
   if (machine === undefined || !isOrdinary)
     return { bytes, kindWith: () => domain.path, place: domain.path, machine: nodes[0]?.machine };

@@ -7,11 +7,11 @@ import { printShare } from '../../base/units/print';
 import { keepsRepairRoom } from '../../input/formats/plan/plan';
 import { dependsOnUnknownRules } from '../../model/description/facts';
 import { knowsFill } from '../../model/disks/account/known-fill';
-import { statedFillOf } from '../../model/disks/account/stated-fill';
 import { partName } from '../../model/results/names';
 import type { AnswerOutcome } from '../../model/results/outcome';
 import { type Check, type Trouble, trouble, verdictOf } from '../../model/results/verdict';
 import type { WhyResult } from '../../model/results/why-result';
+import { statedFillOf } from '../../model/sizing/measured/stated-fill';
 import {
   locationAssumption,
   pdAssumptions,

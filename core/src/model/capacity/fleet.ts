@@ -15,6 +15,7 @@ import type { Node } from '../description/nodes';
 import { storesOnSameDisk } from '../description/stores';
 import type { Component } from '../results/size-result';
 import { roleOf, workloadComponentOf } from '../sizing/components';
+import { statedFillOf } from '../sizing/measured/stated-fill';
 import { type CopyRule, copyRulesOf, rulesFor } from './copy-rules';
 import { type NodeWithHardware, type Pool, poolsOf } from './pools';
 import { type Tolerance, toleranceOf } from './tolerance';
@@ -107,6 +108,10 @@ export function fleetFor(cluster: Description, tolerance: Tolerance): Fleet {
   );
   const kindIds = new Map<string, string>();
   const { shapes: typicalHardware, plan } = cluster.demand.subject;
+  const typicalDiskOf = (component: Component) =>
+    (component === 'tikv' && statedFillOf(cluster.demand.subject)?.diskBytes) ||
+    typicalHardware[roleOf(component)].diskBytes ||
+    1;
   const groups = [...machinesByKey]
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([, equalMachines]): Group => {
@@ -117,7 +122,7 @@ export function fleetFor(cluster: Description, tolerance: Tolerance): Fleet {
           component: member.component,
           labels: labelsOf(labelKeys, member, false),
           rules: rulesFor(rules, member.component, member.labels),
-          diskWeight: member.diskBytes ?? (typicalHardware[roleOf(member.component)].diskBytes || 1),
+          diskWeight: member.diskBytes ?? typicalDiskOf(member.component),
         }),
       );
       const pools = poolsOf(firstMachine, plan?.observed ?? {});

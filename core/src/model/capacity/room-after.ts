@@ -10,11 +10,13 @@ import { countTolerance } from '../../engines/placement/settle/follow-counts';
 import { absentNodes, outOfService } from '../description/absent-nodes';
 import type { Description } from '../description/describe';
 import type { Node } from '../description/nodes';
+import { diskLimitsOf, imbalance, writableShare } from '../disks/account/limits';
+import { copyBytesOf, judgedDiskWorkOf } from '../disks/account/stated-disks';
 import { storeDisks } from '../disks/account/store-disks';
-import { imbalance, writableShare } from '../disks/fill-date';
 import { busyShare } from '../results/overload';
 import { componentOf } from '../sizing/components';
 import type { Demand } from '../sizing/demand';
+import { statedFillOf } from '../sizing/measured/stated-fill';
 import type { Outlook } from '../sizing/work';
 import { diskOf, foreignBytesOf, groupsWith } from './fleet';
 import { endsInAnyOrder } from './losses/any-order';
@@ -63,7 +65,7 @@ const today: Outlook = { month: 0, end: 'mid' };
 
 /**
  * Returns the room for the copies of the `lost` nodes and of the nodes that are already out of service. Returns
- * undefined if the amount of data or the size of a disk is unknown.
+ * undefined if the amount of data or the size of a disk is unknown, unless the plan file states their fill.
  */
 export function roomAfter(
   { cluster, needsSample }: { readonly cluster: Description; readonly needsSample: boolean },
@@ -93,8 +95,10 @@ function roomWith(
 ): RepairRoom | undefined {
   const stores = cluster.stores.filter(({ node }) => componentOf(node) === component);
   const copyBytes = copyBytesOf(cluster, component) + addedBytes;
-  if (!(copyBytes > 0) || stores.some(({ store }) => store.capacityBytes === 0)) return undefined;
-  const { lowSpaceRatio } = cluster.view.config.schedule;
+  const hasSizes = stores.every(({ store }) => store.capacityBytes > 0);
+  const hasStatedFill = component === 'tikv' && statedFillOf(cluster.demand.subject) !== undefined;
+  if (!(copyBytes > 0) || !(hasSizes || hasStatedFill)) return undefined;
+  const lowSpaceRatio = diskLimitsOf(cluster).lowSpace;
   // A group is a set of equal machines, so the formulas compute only one machine of each group. A `StoreOfGroup` is a
   // store on that machine. Its `process` has an `index`, which selects the same store on each of `group.machines`.
   const { groups, rules } = fleetWithOtherBytes(cluster);
@@ -219,25 +223,18 @@ const dumpedSharesOf = remembered(({ dumps, stores, data }: Description) => {
   );
 });
 
-/** Returns the bytes of one copy of all data today, or 0 where they are unknown. */
-function copyBytesOf({ data }: Description, component: StoreComponent): number {
-  if (data.isAssumed) return 0;
-  return data.regions * (component === 'tikv' ? data.copyBytes : (data.tiflashCopyBytes ?? 0));
-}
-
 /**
  * Returns the bytes by which one copy of all data has grown in `outlook`. Only the stored data grows, and not the Raft
  * logs, which `bytesToday` also includes.
  */
 function addedBytesOf(
-  { works, subject }: Demand,
+  demand: Demand,
   component: StoreComponent,
   outlook: Outlook,
   bytesToday: number,
 ): number {
-  const work = works.find(
-    (candidate) => candidate.component === component && candidate.resource === 'disk-space',
-  );
+  const { subject } = demand;
+  const work = judgedDiskWorkOf(demand, component);
   if (work === undefined || outlook === today) return 0;
   const storedBytesToday = work.amount(today, subject.stores);
   return (

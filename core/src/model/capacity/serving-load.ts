@@ -12,12 +12,11 @@ import type { Role } from '../../base/facts/roles';
 import { copyBytesOn, tiflashCopiesOf } from '../description/data';
 import type { Description } from '../description/describe';
 import type { Node } from '../description/nodes';
-import { withoutGuessedDisks } from '../disks/account/stated-disks';
-import { writableShare } from '../disks/fill-date';
+import { diskLimitsOf } from '../disks/account/limits';
+import { judgedDiskWorkOf } from '../disks/account/stated-disks';
 import type { Overload } from '../results/overload';
 import { busiestFirst } from '../results/overload';
 import { roleOf } from '../sizing/components';
-import { diskWorkOf } from '../sizing/demand';
 import type { Outlook, Work } from '../sizing/work';
 import { placedFleetOf } from './assumed-domains';
 import { fleetOf, groupsWith, nodeCount } from './fleet';
@@ -38,7 +37,7 @@ const now: Outlook = { month: 0, end: 'mid' };
  * the one that `size` uses, so that both give the same figures.
  */
 const loadsToday = remembered((cluster: Description): Record<'onDisks' | 'onHardLimits', Load[]> => {
-  const { demand, data, classes, view } = cluster;
+  const { demand, data, classes } = cluster;
   const diskWorks = (['tikv', 'tiflash'] as const)
     .filter(
       (component) =>
@@ -52,11 +51,11 @@ const loadsToday = remembered((cluster: Description): Record<'onDisks' | 'onHard
         amount: () => data.regions * copyBytesOn(data, component),
         shareByCopies: 1,
         copies: 1,
-        limit: view.config.schedule.lowSpaceRatio,
+        limit: diskLimitsOf(cluster).lowSpace,
         typicalCapacity: undefined,
       }),
     );
-  const plannedDisks = data.isReplaced ? undefined : diskWorkOf(withoutGuessedDisks(demand), 'tikv');
+  const plannedDisks = data.isReplaced ? undefined : judgedDiskWorkOf(demand, 'tikv');
   const hardWorks = demand.works.filter(
     ({ resource, isDeadline }) => hardLimits.includes(resource) && !isDeadline,
   );
@@ -110,17 +109,16 @@ export interface LoadAfter {
   readonly possiblyOverloadedRoles: readonly Role[];
 }
 
-/** Returns the load without the `lost` nodes. The `possiblyLost` nodes have no known location, and may be lost too. */
+/** Returns the load on the hard limits without the `lost` nodes. The `possiblyLost` nodes have no known location, and may be lost too. */
 export function loadAfter(
   cluster: Description,
   lost: ReadonlySet<Node>,
   possiblyLost: ReadonlySet<Node>,
 ): LoadAfter {
-  const overfull = overfullDisks(cluster);
   const worstCaseUsages =
     possiblyLost.size === 0 ? [] : hardUsagesWithout(cluster, new Set([...lost, ...possiblyLost]));
   return {
-    busy: busiestFirst([...overfull, ...hardUsagesWithout(cluster, lost)].flatMap(overloadsByScope)),
+    busy: busiestFirst(hardUsagesWithout(cluster, lost).flatMap(overloadsByScope)),
     possiblyOverloadedRoles: [
       ...new Set(worstCaseUsages.flatMap(({ use, component }) => (use > 1 ? roleOf(component) : []))),
     ].filter((role) => [...possiblyLost].some((node) => node.role === role)),
@@ -144,21 +142,6 @@ export function hardUsagesWithout(cluster: Description, lost: ReadonlySet<Node>)
 
 /** A host, its machine and its store are often the same loss, and both the table and the verdict ask about it. */
 const usageCache = remembered((_: Description) => new Map<string, readonly Usage[]>());
-
-/**
- * Returns the disks that cannot hold the planned data even with all nodes up. Empty with a dump, because measured
- * data evidently fits.
- */
-export function overfullDisks(cluster: Description): Usage[] {
-  return cluster.dumps.includes('store')
-    ? []
-    : usagesWithAllNodes(cluster).flatMap((usage) => {
-        const use = usage.use / (usage.component === 'tikv' ? writableShare(cluster.demand) : 1);
-        return usage.resource === 'disk-space' && use > 1
-          ? { ...usage, use, mean: (usage.mean * use) / usage.use }
-          : [];
-      });
-}
 
 /**
  * Returns the mean use of the whole role. If the nodes differ, also returns the use of the busiest node, machine or

@@ -21,7 +21,6 @@ import { withMonitorPods } from '../../input/formats/operator/monitors';
 import { withPodZones } from '../../input/formats/operator/places/pod-places';
 import { withDumpedMembers } from '../../input/formats/pd/dumped-members';
 import type { Plan } from '../../input/formats/plan/plan';
-import { type DiskReserve, diskReserveOf } from '../disks/account/limits';
 import { handlesSurplusAsModelled } from '../facts/pd-versions';
 import { type Demand, demandOf } from '../sizing/demand';
 import { isWholeDump, measuredOf } from '../sizing/measured/measured';
@@ -103,8 +102,6 @@ export interface Description {
   readonly colocated: ReadonlyMap<string, ColocatedBytes>;
   readonly schedulers: Schedulers;
   readonly storeLimits: StoreLimits;
-  /** TiKV's reserve of disk space. */
-  readonly diskReserve: DiskReserve;
   /** The placement rules. Undefined if they are switched off. */
   readonly rules: RuleSet | undefined;
   /** The data classes. The first is the main class, which has the cluster's default rules. */
@@ -301,7 +298,6 @@ function describeAnew(written: Cluster, plan: Plan | undefined): Description {
     colocated,
     schedulers,
     storeLimits: storeLimitsOf(cluster),
-    diskReserve: diskReserveOf(cluster),
     rules,
     classes,
     areSharesAssumed,

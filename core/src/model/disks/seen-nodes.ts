@@ -8,6 +8,7 @@ import type { Cluster } from '../../input/cluster/cluster';
 import type { RunningStoreState } from '../../input/cluster/running';
 import type { Description } from '../description/describe';
 import type { SeenNode } from '../results/report';
+import { diskLimitsOf, diskStateAt } from './account/limits';
 
 /** Translates PD's store states to those of the diagram. */
 const storeStates: Readonly<Record<RunningStoreState, SeenNode['state']>> = {
@@ -19,17 +20,17 @@ const storeStates: Readonly<Record<RunningStoreState, SeenNode['state']>> = {
 };
 
 /** Returns the nodes that are not up, and the stores whose fill was measured. */
-export function seenNodes(cluster: Cluster, { nodes }: Description): SeenNode[] {
-  const { running, replication, instances } = cluster;
+export function seenNodes(cluster: Cluster, described: Description): SeenNode[] {
+  const { running, instances } = cluster;
   const stateById = new Map(instances.map((instance) => [instance.id, shownStateOf(cluster, instance)]));
   const dumpedStoreById = new Map([...(running?.storeOf ?? [])].map(([{ id }, store]) => [id, store]));
-  return nodes.flatMap(({ id, isDown }): SeenNode[] => {
+  return described.nodes.flatMap(({ id, role, isDown }): SeenNode[] => {
     const store = dumpedStoreById.get(id);
     const state = isDown ? 'down' : storeStates[stateById.get(id) ?? 'Up'];
     const [capacity, available] = [store?.capacityBytes?.value, store?.availableBytes?.value];
     const fill = capacity && available !== undefined ? 1 - available / capacity : undefined;
     if (state === undefined && fill === undefined) return [];
-    const isLow = fill !== undefined && fill > replication.lowSpaceRatio.value;
+    const isLow = fill !== undefined && diskStateAt(diskLimitsOf(described, capacity, role), fill) !== 'fine';
     return [
       {
         id,

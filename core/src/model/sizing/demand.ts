@@ -20,6 +20,7 @@ import type { Growth } from './growing';
 import { type End, type GrowthFactors, growthFactorsOf } from './growing';
 import { lazyInterval } from './intervals';
 import { copiesInStoredSize } from './measured/formulas';
+import { statedFillWorks } from './measured/stated-fill';
 import { memoryLoadsByComponent } from './memory/loads';
 import { type FilledSheet, fillSheet } from './sheet';
 import { storageInputs } from './storage-inputs';
@@ -95,6 +96,7 @@ function worksOf(source: WorkSource, cpuSheet: Values): Work[] {
   const { subject } = source;
   return [
     ...(subject.workload.knowsData ? dataWorks(source) : []),
+    ...statedFillWorks(source),
     ...(subject.workload.knowsData ? restoreWorks(source) : []),
     ...memoryWorks(source),
     ...(subject.plan === undefined
@@ -380,7 +382,9 @@ export function knowsLoad({ works }: Demand, component: Component): boolean {
 
 /** Returns the work for a component's disk space, or undefined if the amount of its data is unknown. */
 export function diskWorkOf({ works }: Demand, component: Component): Work | undefined {
-  return works.find((one) => one.component === component && one.resource === 'disk-space');
+  return works.find(
+    (one) => one.component === component && one.resource === 'disk-space' && !one.isStatedFill,
+  );
 }
 
 /**

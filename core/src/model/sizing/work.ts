@@ -55,6 +55,8 @@ export interface Work {
   readonly isDeadline?: boolean | undefined;
   /** True if the typical capacity is only a guess about the hardware, and the computed use depends on that guess. */
   readonly isCapacityAssumed?: boolean | undefined;
+  /** True if the amount is a stated share of disks of `typicalCapacity`. It then says nothing about bytes. */
+  readonly isStatedFill?: boolean | undefined;
 }
 
 /** The options for a new work. `grows` says what the amount grows with, and `factor` multiplies the amount. */
@@ -103,6 +105,7 @@ export function work(
       growth: options.growth,
       isDeadline: options.isDeadline,
       isCapacityAssumed: options.isCapacityAssumed,
+      isStatedFill: options.isStatedFill,
     },
   ];
 }

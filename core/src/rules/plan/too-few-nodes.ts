@@ -21,13 +21,14 @@ import { judgeCapacity, needsNodes } from '../../model/capacity/judge';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { statementsInForce } from '../../model/description/tiflash/replicas';
 import { withoutGuessedDisks } from '../../model/disks/account/stated-disks';
+import { tooFullDisk } from '../../model/disks/fills';
 import { partName } from '../../model/results/names';
 import type { Component } from '../../model/results/resource';
 import { roleOf } from '../../model/sizing/components';
 import { hasTiFlashTables } from '../../model/sizing/subject';
 import type { RuleContext } from '../context';
 import { noRoomAfterLoss } from '../resources/no-room-after-loss';
-import { clusterSizingOf, dataFitsToday } from '../resources/sized';
+import { clusterSizingOf } from '../resources/sized';
 import type { Rule, Violation } from '../rule';
 import { countPlace } from '../settings';
 import { replicasExceedNodes } from '../tiflash/replicas-exceed-nodes';
@@ -114,7 +115,9 @@ export const tooFewNodes: Rule = {
 function isTikvSpaceReported(cluster: Cluster, context: RuleContext): boolean {
   const sizing = clusterSizingOf(cluster, context);
   return (
-    sizing === undefined || !dataFitsToday(sizing) || [...noRoomAfterLoss.check(cluster, context)].length > 0
+    sizing === undefined ||
+    tooFullDisk(sizing.description, 'tikv') !== undefined ||
+    [...noRoomAfterLoss.check(cluster, context)].length > 0
   );
 }
 

@@ -1,6 +1,7 @@
 import { unhashed } from '../../base/findings/fingerprint';
 import { tr } from '../../base/messages/message';
 import { monthMs, printDuration, printShare } from '../../base/units/print';
+import { diskLimitsOf } from '../../model/disks/account/limits';
 import { isAnyDiskFullerThan, monthFilled } from '../../model/disks/fill-date';
 import { related } from '../messages';
 import type { Rule } from '../rule';
@@ -34,7 +35,7 @@ export const lowSpaceAhead: Rule = {
       template: tr('The disks reach {share} in about {time}. PD then puts no more replicas on them.'),
       args: {
         time: unhashed(printDuration(month * monthMs)),
-        share: printShare(cluster.replication.lowSpaceRatio.value),
+        share: printShare(diskLimitsOf(description).lowSpace),
       },
       related: [related(growthAt, tr('The planned growth.'))],
     };

@@ -1,10 +1,21 @@
 import { usableBytes } from '../../answers/size/usable';
 import { tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
+import { isOverfull, tooFullDisk } from '../../model/disks/fills';
 import { dataAmount, dataUnitOf, printInDataUnit } from '../../model/sizing/data-unit';
+import { statedFillOf } from '../../model/sizing/measured/stated-fill';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
-import { clusterSizingOf, dataFitsToday, relatedPlannedData } from './sized';
+import { clusterSizingOf, relatedPlannedData } from './sized';
+
+const messages = {
+  stated: tr(
+    'TiKV’s disks are {fill} full: beyond {share} PD puts no more replicas there. Add stores or disks.',
+  ),
+  refusing: tr(
+    'TiKV’s disks are {fill} full, so it refuses writes: it keeps the rest in reserve (storage.reserve-space). Add stores or larger disks.',
+  ),
+};
 
 export const lowSpace: Rule = {
   code: 'resources/low-space',
@@ -12,17 +23,25 @@ export const lowSpace: Rule = {
   title: tr('The planned data fills the disks beyond PD’s low-space-ratio'),
   check: function* (cluster, context) {
     const sizing = clusterSizingOf(cluster, context);
+    const disk = sizing && tooFullDisk(sizing.description, 'tikv');
     // If a dump gives the used space, the rule `state/low-space` reports each full store instead.
-    const isUsageFromDump = sizing?.subject.measured.usedBytes?.isCounted === true;
-    if (sizing === undefined || isUsageFromDump || dataFitsToday(sizing)) return;
+    if (sizing === undefined || disk === undefined || disk.standing === 'measured') return;
     const { description, sheet, subject, maxDiskFill } = sizing;
+    const share = printShare(disk.limits.lowSpace);
+    const place = { at: sectionKey(cluster, 'tikv'), related: [relatedPlannedData(sizing)] };
+    const isRefusing = disk.state === 'refusing' && !isOverfull(description);
+    if (isRefusing || statedFillOf(subject)) {
+      const template = isRefusing ? messages.refusing : messages.stated;
+      yield { ...place, template, args: { fill: printShare(disk.fill), share } };
+      return;
+    }
     const unit = dataUnitOf({ subject, sheet });
     const print = (bytes: number) => printInDataUnit(bytes, unit);
     const data = sheet.value('data');
     const maxData = usableBytes(description, sheet, maxDiskFill);
     if (data === undefined || maxData === undefined) return;
     yield {
-      at: sectionKey(cluster, 'tikv'),
+      ...place,
       // A size on disk is compressed already, so its limit has no range.
       template:
         unit.kind === 'sizeOnDisk'
@@ -37,9 +56,8 @@ export const lowSpace: Rule = {
         fits: print(maxData.mid),
         low: print(maxData.low),
         high: print(maxData.high),
-        share: printShare(cluster.replication.lowSpaceRatio.value),
+        share,
       },
-      related: [relatedPlannedData(sizing)],
     };
   },
 };

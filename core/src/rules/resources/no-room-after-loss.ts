@@ -8,11 +8,13 @@ import { modelsToJudge, wantedLosses } from '../../answers/judge/losses';
 import { message, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import { zoneLevelOf } from '../../model/description/failures/zones';
+import { diskLimitsOf } from '../../model/disks/account/limits';
+import { tooFullDisk } from '../../model/disks/fills';
 import { levelName, partName } from '../../model/results/names';
 import { componentNames } from '../../model/sizing/components';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
-import { clusterSizingOf, dataFitsToday, relatedPlannedData } from './sized';
+import { clusterSizingOf, relatedPlannedData } from './sized';
 
 const messages = {
   'no-room': tr(
@@ -33,7 +35,7 @@ export const noRoomAfterLoss: Rule = {
   check: function* (cluster, context) {
     const sizing = clusterSizingOf(cluster, context);
     // If the data does not fit even without a loss, another rule reports that.
-    if (sizing === undefined || !dataFitsToday(sizing)) return;
+    if (sizing === undefined || tooFullDisk(sizing.description, 'tikv')) return;
     const { description } = sizing;
     const [model] = modelsToJudge(description, 'formulas') ?? [];
     // Collect the losses of stores after which PD's repair lacks disk space. The smallest failure domains come first.
@@ -43,7 +45,7 @@ export const noRoomAfterLoss: Rule = {
       .flatMap(({ losses }) => losses)
       .filter(({ domains: [{ stores, tiflash }] }) => stores.length + tiflash.length > 0)
       .flatMap(({ domains: [domain], after: { repair } }) =>
-        repair === undefined || repair.cause === 'repair-off' || repair.cause === 'unknown-room'
+        repair === undefined || repair.cause === 'repair-off'
           ? []
           : { domain, cause: repair.cause, component: repair.component },
       );
@@ -71,7 +73,7 @@ export const noRoomAfterLoss: Rule = {
             ? message(messages.add)
             : message(messages.addToEach, { level: levelName(level) }),
         name: componentNames[component],
-        ratio: printShare(description.view.config.schedule.lowSpaceRatio),
+        ratio: printShare(diskLimitsOf(description).lowSpace),
       },
       related: [relatedPlannedData(sizing)],
     };

@@ -10,15 +10,16 @@ import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { usagesAllUp } from '../../model/capacity/judge';
 import type { Usage } from '../../model/capacity/usage';
 import { type Description, describeCluster } from '../../model/description/describe';
-import { isAnyDiskFullerThan, lowSpaceShare } from '../../model/disks/fill-date';
+import { lowSpaceShare } from '../../model/disks/account/limits';
 import type { Resource } from '../../model/results/resource';
 import type { Component } from '../../model/results/size-result';
 import { familiesOf } from '../../model/sizing/families';
+import { statedFillOf } from '../../model/sizing/measured/stated-fill';
 import type { Subject } from '../../model/sizing/subject';
 import type { RuleContext } from '../context';
 import { related } from '../messages';
 
-/** The sizing of a cluster whose amount of data is known. */
+/** The sizing of a cluster whose amount of data, or the fill of whose disks, is known. */
 export interface ClusterSizing {
   readonly plan: Plan | undefined;
   readonly subject: Subject;
@@ -32,14 +33,14 @@ export interface ClusterSizing {
 
 const sizingCache = new WeakMap<Cluster, ClusterSizing>();
 
-/** Returns the cached sizing, or undefined if neither a plan nor a dump gives the amount of data. */
+/** Returns the cached sizing, or undefined if neither a plan nor a dump gives the amount of data or the fill of the disks. */
 export function clusterSizingOf(cluster: Cluster, { plan }: RuleContext): ClusterSizing | undefined {
   const cached = sizingCache.get(cluster);
   if (cached !== undefined && cached.plan === plan) return cached;
   if (plan === undefined && cluster.running === undefined) return undefined;
   const description = describeCluster(cluster, plan);
   const { subject, sheet } = description.demand;
-  if (!subject.workload.knowsData) return undefined;
+  if (!subject.workload.knowsData && statedFillOf(subject) === undefined) return undefined;
 
   // The family of units is decimal (GB) or binary (GiB).
   const unitFamily = familiesOf(cluster, plan).data;
@@ -55,11 +56,6 @@ export function clusterSizingOf(cluster: Cluster, { plan }: RuleContext): Cluste
   return sizing;
 }
 
-/** Returns true if all data fits today with all nodes up, or if no disk size is known. */
-export function dataFitsToday({ description, maxDiskFill }: ClusterSizing): boolean {
-  return !isAnyDiskFullerThan(description, maxDiskFill, { month: 0, end: 'mid' });
-}
-
 /**
  * Returns the place in the plan that gives the amount of data, for a finding's related places. Returns undefined if
  * the amount comes from a dump.
@@ -67,7 +63,12 @@ export function dataFitsToday({ description, maxDiskFill }: ClusterSizing): bool
 export function relatedPlannedData({ plan, subject }: ClusterSizing): Related | undefined {
   if (plan === undefined || subject.measured.regions?.isCounted === true) return undefined;
   const { workload, observed, place } = plan;
-  const at = workload.data?.at ?? observed.storeUsed?.at ?? workload.tables[0]?.place ?? place;
+  const at =
+    (statedFillOf(subject) && observed.storeUsed?.at) ??
+    workload.data?.at ??
+    observed.storeUsed?.at ??
+    workload.tables[0]?.place ??
+    place;
   return related(at, tr('The planned data.'));
 }
 

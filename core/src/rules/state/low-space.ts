@@ -5,8 +5,7 @@ import { printShare } from '../../base/units/print';
 import { overflowedZoneOf } from '../../model/capacity/losses/overflowed-zone';
 import { describeCluster } from '../../model/description/describe';
 import { zonesOf } from '../../model/description/failures/zones';
-import type { Node } from '../../model/description/nodes';
-import { diskReserveOf } from '../../model/disks/account/limits';
+import { diskFills } from '../../model/disks/fills';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 
@@ -28,41 +27,32 @@ export const stateLowSpace: Rule = {
   severity: 'warning',
   title: tr('A store is fuller than PD’s low-space-ratio'),
   check: function* (cluster, { plan }) {
-    const { instances, running, replication } = cluster;
+    const { instances, running } = cluster;
     if (running === undefined) return;
-    const writeRefusalOf = diskReserveOf(cluster);
+    const described = describeCluster(cluster, plan);
+    const tooFull = diskFills(described).filter(({ state }) => state !== 'fine');
+    const diskById = new Map(tooFull.map((disk) => [disk.node.id, disk]));
     for (const instance of instances) {
-      const store = running.storeOf.get(instance);
-      const [capacity, available] = [store?.capacityBytes?.value, store?.availableBytes];
-      if (store === undefined || capacity === undefined || available?.at === undefined) continue;
-      const usedShare = 1 - available.value / capacity;
-      if (store.state === 'Tombstone' || usedShare <= replication.lowSpaceRatio.value) continue;
-      // TiKV refuses writes once the free space is less than its reserve.
-      const refusal =
-        instance.role === 'tikv'
-          ? writeRefusalOf({ capacityBytes: capacity, availableBytes: available.value })
-          : undefined;
-      const refusalTemplate = refusal?.refusesAllWrites ? messages.refusingAll : messages.refusing;
-      const described = describeCluster(cluster, plan);
-      const isThis = ({ id }: Node) => id === instance.id;
-      const [zone] = zonesOf(described, described.nodes.filter(isThis));
-      const overflowed = overflowedZoneOf(described);
+      const [disk, store] = [diskById.get(instance.id), running.storeOf.get(instance)];
+      const availableAt = store?.availableBytes?.at;
+      if (disk?.standing !== 'measured' || availableAt === undefined || store?.state === 'Tombstone')
+        continue;
+      const { node, fill, state, limits } = disk;
+      const isRefusing = state === 'refusing';
+      const refusal = fill >= limits.refusingAll ? messages.refusingAll : messages.refusing;
+      const [zone] = isRefusing ? [] : zonesOf(described, [node]);
+      const overflowed = isRefusing ? undefined : overflowedZoneOf(described);
       yield {
         at: instance.head,
-        template:
-          refusal === undefined
-            ? zone === undefined
-              ? messages.full
-              : messages.fullInZone
-            : refusalTemplate,
+        template: isRefusing ? refusal : zone === undefined ? messages.full : messages.fullInZone,
         args: {
           id: instance.id,
-          ...(zone !== undefined && refusal === undefined && { zone }),
-          used: printShare(usedShare),
-          ratio: printShare(replication.lowSpaceRatio.value),
+          ...(zone !== undefined && { zone }),
+          used: printShare(fill),
+          ratio: printShare(limits.lowSpace),
         },
-        ...(refusal === undefined && overflowed?.nodes.some(isThis) && overflowed.advice),
-        related: [related(available.at, tr('The free space.'))],
+        ...(overflowed?.nodes.includes(node) && overflowed.advice),
+        related: [related(availableAt, tr('The free space.'))],
       };
     }
   },

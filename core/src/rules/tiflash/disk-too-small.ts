@@ -1,5 +1,6 @@
 import { tr } from '../../base/messages/message';
-import { clusterSizingOf, relatedPlannedData, usageToday } from '../resources/sized';
+import { tooFullDisk } from '../../model/disks/fills';
+import { clusterSizingOf, relatedPlannedData } from '../resources/sized';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
 
@@ -12,12 +13,10 @@ export const diskTooSmall: Rule = {
     const sizing = nodes.length === 0 ? undefined : clusterSizingOf(cluster, context);
     const neededBytes = sizing?.sheet.value('tiflash_storage')?.mid;
     if (sizing === undefined || neededBytes === undefined) return;
-    const usage = usageToday(sizing, 'tiflash', 'disk-space');
-    const lowSpaceRatio = cluster.replication.lowSpaceRatio.value;
-    if (usage === undefined || usage.isAssumed || usage.use <= lowSpaceRatio) return;
-    // The replicas take the fraction `usage.use` of the fullest disk. Compute how many bytes of replicas would fill
-    // that disk exactly to `low-space-ratio`.
-    const usableBytes = (neededBytes * lowSpaceRatio) / usage.use;
+    const disk = tooFullDisk(sizing.description, 'tiflash');
+    if (disk === undefined) return;
+    // Compute how many bytes of replicas would fill the fullest disk exactly to `low-space-ratio`.
+    const usableBytes = (neededBytes * disk.limits.lowSpace) / disk.fill;
     yield {
       at: sectionKey(cluster, 'tiflash'),
       template: tr(

@@ -6,7 +6,7 @@
 import { assumedDiskBytes, type Data } from '../../model/description/data';
 import type { Description } from '../../model/description/describe';
 import type { DescribedStore } from '../../model/description/stores';
-import { statedFillOf } from '../../model/disks/account/stated-fill';
+import { statedFillOf } from '../../model/sizing/measured/stated-fill';
 import type { StoreFigures } from './store-figures';
 
 /**

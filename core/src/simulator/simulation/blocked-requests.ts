@@ -6,7 +6,8 @@
 import { majority } from '../../base/facts/majority';
 import { isLearner } from '../../engines/placement/model/region';
 import type { Node } from '../../model/description/nodes';
-import { fullStores } from '../../model/disks/account/store-disks';
+import { refusesWritesWith } from '../../model/disks/account/limits';
+import { refusingStores } from '../../model/disks/fills';
 import type { Faults } from './faults';
 import type { Pd } from './pd';
 import type { Replication } from './replication';
@@ -46,12 +47,13 @@ export function blockedRequestsOf(
 ): BlockedRequests {
   const { writeShare } = cluster.requests;
   const blockedNodes = new Set([...faults.nodesWith(blocksWrites), ...filledByWrites]);
-  // Find the stores that are full in a dump and still have no free space beyond TiKV's reserve. They have already given
-  // their leaders away, so they matter only as voters that cannot write.
-  const fullInDump = new Set(fullStores(cluster));
+  // Find the stores that refuse writes from the start and have not gained space since. They have already given their
+  // leaders away, so they matter only as voters that cannot write.
+  const fullAtStart = new Set(refusingStores(cluster));
   const stillFull = cluster.stores.flatMap(({ node, store: { capacityBytes } }, storeIndex) =>
-    fullInDump.has(node) &&
-    cluster.diskReserve({ capacityBytes, availableBytes: world.freeBytes(storeIndex) })
+    fullAtStart.has(node) &&
+    (capacityBytes === 0 ||
+      refusesWritesWith(cluster, { capacityBytes, availableBytes: world.freeBytes(storeIndex) }))
       ? node
       : [],
   );

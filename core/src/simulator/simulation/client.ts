@@ -2,7 +2,7 @@
 
 import { randomStream } from '../../base/random';
 import type { Node } from '../../model/description/nodes';
-import { fullStores } from '../../model/disks/account/store-disks';
+import { refusingStores } from '../../model/disks/fills';
 import type { ClientResult, TimeRange } from '../../model/results/results';
 import { stopsService } from '../../model/results/service';
 import { pdLosses } from './pd-leader';
@@ -56,7 +56,7 @@ export function clientOf(stage: Stage, sinceMs = 0): ClientResult {
   // any disk may be full, all refused requests count as failing.
   const mayDiskBeFull =
     stage.writing !== undefined ||
-    fullStores(stage.pd.cluster).length > 0 ||
+    refusingStores(stage.pd.cluster).length > 0 ||
     faults.all.some(({ failure }) => failure.how.kind === 'fullDisk');
   // `unsynced` is the share of writes that wait for the other site of DR auto-sync.
   const waiting = [

@@ -8,6 +8,7 @@ import type { Loss } from '../../engines/elections/questions';
 import { defaultTso, startTso, updateTso } from '../../engines/placement/member/tso';
 import { repairDelayMs } from '../../model/description/failures/repair-delay';
 import type { Node } from '../../model/description/nodes';
+import { refusesWritesWith } from '../../model/disks/account/limits';
 import { reportDown } from '../pd/outage';
 import type { Process } from './event-queue';
 import type { Fault } from './faults';
@@ -126,7 +127,7 @@ function* fullDisk(stage: Stage, fault: Fault, node: Node, storeIndex: number): 
       capacityBytes: world.capacityOf(storeIndex),
       availableBytes: world.now.stores[storeIndex]?.availableBytes ?? 0,
     };
-    return disk.availableBytes > 0 && pd.cluster.diskReserve(disk) === undefined;
+    return disk.availableBytes > 0 && !refusesWritesWith(pd.cluster, disk);
   };
   yield { until: () => isOver() || hasSpace() };
   pd.keepLeadersOff(storeIndex, false, 'filled');

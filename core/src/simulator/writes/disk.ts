@@ -7,6 +7,7 @@ import { ordinarySsd } from '../../base/facts/hardware';
 import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
 import { knowsFill } from '../../model/disks/account/known-fill';
+import { diskLimitsOf } from '../../model/disks/account/limits';
 import { storeDisks, storedSizeOf } from '../../model/disks/account/store-disks';
 import { diskSpeed } from '../../model/sizing/store-speeds';
 import type { World } from '../pd/world';
@@ -74,9 +75,8 @@ export class Disk {
     this.storesOnMachine = cluster.stores.filter((other) => other.node.machine === node?.machine).length || 1;
     this.compaction = new Compaction(costs.backlog);
     this.bandwidth = this.isTikv ? diskSpeed(diskBytesPerSecond, iops) : Number.POSITIVE_INFINITY;
-    // `diskReserve` reports the reserve only for a disk that has reached it, so pass a disk with no free space.
-    const reserve = cluster.diskReserve({ capacityBytes: world.capacityOf(storeIndex), availableBytes: 0 });
-    this.reserveBytes = this.isTikv && knowsFill({ cluster }) ? (reserve?.reserveBytes ?? 0) : undefined;
+    const { reserveBytes } = diskLimitsOf(cluster, world.capacityOf(storeIndex));
+    this.reserveBytes = this.isTikv && knowsFill({ cluster }) ? reserveBytes : undefined;
     this.fixedBytes = this.fixedBytesOf(cluster, node?.id ?? '');
   }
 

@@ -4,11 +4,14 @@ import { type Message, message, tr, verbatim, type Wording } from '../../../base
 import { printBytes, printNumber, printShare } from '../../../base/units/print';
 import { dataAmount, dataUnitOf, printGrowthInDataUnit } from '../../../model/sizing/data-unit';
 import { familiesOf } from '../../../model/sizing/families';
+import { statedFillOf } from '../../../model/sizing/measured/stated-fill';
 import { isMeasured } from '../needs';
 import type { FleetUse } from './fleet-use';
 
 const terms = {
   cores: tr('{cores} cores'),
+  disks: tr('{count} × one disk'),
+  filled: tr('{count} equal disks × {share} full'),
   today: tr('{amount} today'),
   added: tr('({today} + {amount} of growth)'),
   onlyGrowth: tr('{amount} of growth'),
@@ -35,9 +38,14 @@ const negligible = 0.005;
 const isSame = (one: number, other: number) => Math.abs(one - other) <= negligible * other;
 
 /** Prints an amount of a row's resource, with its unit. */
-export function printAmountOf({ cluster, worst: { resource } }: FleetUse, amount: number): Wording {
+export function printAmountOf(
+  { cluster, worst: { component, resource } }: FleetUse,
+  amount: number,
+): Wording {
   const { subject } = cluster.demand;
   const { disk, memory } = familiesOf(subject.cluster, subject.plan);
+  const stated = resource === 'disk-space' && component === 'tikv' && statedFillOf(subject);
+  if (stated) return message(terms.disks, { count: printNumber(amount / stated.diskBytes) });
   if (resource === 'cpu') return message(terms.cores, { cores: printNumber(amount) });
   if (resource === 'disk-space' || resource === 'memory')
     return printBytes(amount, resource === 'memory' ? memory : disk);
@@ -51,7 +59,11 @@ export function demandSum(row: FleetUse, month: number): Message {
   const { isDeadline } = row.worst;
   const left = isDeadline
     ? fromDeadline(row)
-    : (fromData(row, month) ?? fromQueries(row, month) ?? fromMeasuredCpu(row) ?? fromToday(row));
+    : (fromStatedFill(row) ??
+      fromData(row, month) ??
+      fromQueries(row, month) ??
+      fromMeasuredCpu(row) ??
+      fromToday(row));
   return left
     ? message(terms.equals, { left, total })
     : message(isDeadline ? terms.inTime : terms.inAll, { total });
@@ -70,6 +82,14 @@ function withGrowth({ cluster, worst }: FleetUse, today: Message, factor: number
   return growsByBytes && factor > 1
     ? message(workload.startsEmpty ? terms.onlyGrowth : terms.added, { today, amount: added })
     : grown(today, factor);
+}
+
+function fromStatedFill({ cluster, worst, total, totalToday }: FleetUse): Message | undefined {
+  const { subject } = cluster.demand;
+  const stated = worst.resource === 'disk-space' && worst.component === 'tikv' && statedFillOf(subject);
+  if (!stated) return undefined;
+  const left = message(terms.filled, { count: subject.stores, share: printShare(stated.share.mid) });
+  return grown(left, total / totalToday);
 }
 
 function fromData(row: FleetUse, month: number): Message | undefined {

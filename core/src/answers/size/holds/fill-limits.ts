@@ -17,8 +17,9 @@ import { diskOf, foreignBytesOf } from '../../../model/capacity/fleet';
 import { fleetInService } from '../../../model/capacity/in-service';
 import { replicasOn } from '../../../model/capacity/limit/tikv-disks';
 import { overflowOf } from '../../../model/capacity/losses/overflow';
-import { repairableData, stopsWritesFirst } from '../../../model/capacity/losses/repair-way';
+import { repairableData } from '../../../model/capacity/losses/repair-way';
 import type { Description } from '../../../model/description/describe';
+import { diskLimitsOf, stopsWritesFirst } from '../../../model/disks/account/limits';
 import { levelName } from '../../../model/results/names';
 import type { FillLimits } from '../../../model/results/size/fill-limits';
 import { dataUnitOf } from '../../../model/sizing/data-unit';
@@ -132,11 +133,9 @@ function repairEffect(cluster: Description, room: Room, inPlace: Room, anywhere:
 }
 
 function effectWithoutRoom({ demand: { subject } }: Description): Message {
-  if (stopsWritesFirst(subject.cluster)) return message(effects.noWrites);
+  if (stopsWritesFirst(subject)) return message(effects.noWrites);
   const headroom = subject.plan?.objectives.headroom?.value.mid ?? 0;
-  return message(
-    headroom + subject.cluster.replication.lowSpaceRatio.value > 1 ? effects.noHeadroom : effects.noRoom,
-  );
+  return message(headroom + diskLimitsOf(subject).lowSpace > 1 ? effects.noHeadroom : effects.noRoom);
 }
 
 /** Returns the level that PD leaves when it repairs the loss that sets the limit `inPlace`, with `usedBytes` on all disks. */

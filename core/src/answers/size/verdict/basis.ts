@@ -6,6 +6,7 @@ import type { Unrendered } from '../../../base/messages/rendered';
 import type { Description } from '../../../model/description/describe';
 import type { Basis } from '../../../model/results/size-result';
 import { componentNames, countedName } from '../../../model/sizing/components';
+import { statedFillOf } from '../../../model/sizing/measured/stated-fill';
 import { fleetUses, isTooHigh, losesOnlyNode, sameLoadIn } from '../arithmetic/fleet-use';
 import { demandSum, printAmountOf, useSum } from '../arithmetic/sums';
 import {
@@ -45,18 +46,19 @@ export function basisOf(
   const todays = present > 0 && present < fewer.count ? sameLoadIn(usesWith(search.today), own) : undefined;
   const rows = [...(todays ? [todays] : []), fewer, own];
   const name = componentNames[component];
-  const size = resource === 'cpu' ? each.cores : resource === 'disk-space' && each.diskBytes;
+  const stated = resource === 'disk-space' && component === 'tikv' && statedFillOf(cluster.demand.subject);
+  const size = resource === 'cpu' ? each.cores : resource === 'disk-space' && !stated && each.diskBytes;
   // A screen has room for one worked example.
   const example = rows.filter((row) => useSum(row)?.isPlain === false).slice(0, 1);
   const notes = [
     ...useSentences(example, countedNodes),
     ...(todays ? jumpSentences(todays, fewer) : []),
-    ...(order.short ? repairOnlySentences(fewer) : []),
+    ...(order.short && !stated ? repairOnlySentences(fewer) : []),
   ];
   return {
     resource,
     month,
-    total: own.total,
+    total: stated ? own.total / stated.diskBytes : own.total,
     use: own.use,
     limit: own.worst.limit,
     fewer: { count: fewer.count, use: fewer.use },

@@ -9,7 +9,6 @@ import { naturalByteFamily, printBytes, roundUpToPrintedBytes } from '../../../b
 import type { Cluster } from '../../../input/cluster/cluster';
 import { spaceBudgetsOf } from '../../../model/budgets/disk/space';
 import type { Description } from '../../../model/description/describe';
-import { statedShortageOf } from '../../../model/disks/account/stated-fill';
 import { budgetMark, storeComponents } from '../../../model/results/budget';
 import type { Component } from '../../../model/results/size-result';
 import { type Check, type Trouble, trouble } from '../../../model/results/verdict';
@@ -87,10 +86,7 @@ export function diskCheck(
   orderedComponents: readonly Component[],
 ): Check {
   const [diskSizeMessage] = diskOrderMessages(cluster, horizon);
-  const stated = statedShortageOf(cluster.demand.subject);
-  const smallDisk = stated
-    ? trouble('failed', stated.text)
-    : (smallDiskTrouble(cluster, horizon, orderedComponents) ?? reserveTrouble(cluster));
+  const smallDisk = smallDiskTrouble(cluster, horizon, orderedComponents) ?? reserveTrouble(cluster);
   return {
     what: 'disks',
     trouble:
@@ -123,7 +119,6 @@ export function unknownDiskNotes(cluster: Description, horizon: number): Message
 /** Returns the keys of the plan that would state the unknown disks. */
 function missingKeys(cluster: Description, horizon: number): string[] {
   const roles = diskOrdersOf(cluster, horizon).map(({ component }) => roleOf(component));
-  if (statedShortageOf(cluster.demand.subject) !== undefined) roles.push('tikv');
   return [...new Set(roles.map((role) => `hardware.${role}.disk`))];
 }
 

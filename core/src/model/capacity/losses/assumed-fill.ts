@@ -7,7 +7,7 @@ import { assumedDiskBytes, dataAtFill, oneCopyAtFill, physicalSheetOf } from '..
 import type { Description } from '../../description/describe';
 import { levelKeys } from '../../description/failures/levels';
 import { nodesByRole } from '../../description/failures/nodes-by-role';
-import { statedFillOf } from '../../disks/account/stated-fill';
+import { statedFillOf } from '../../sizing/measured/stated-fill';
 import { coarsenedFleet } from '../coarsen';
 import { singleFailures } from '../failures';
 import { diskPoolOf, fleetFor } from '../fleet';
@@ -28,9 +28,10 @@ export const assumedFillOf = remembered((cluster: Description): number => {
   if (cluster.data.assumedFill !== undefined) return cluster.data.assumedFill;
   // A share of disks of unknown size gives no amount, but it does give the fill.
   const fill =
-    statedFillOf(cluster.demand.subject) ?? Math.min(typicalFill.mid, shareOfLimit * inPlaceLimit(cluster));
+    statedFillOf(cluster.demand.subject)?.share.mid ??
+    Math.min(typicalFill.mid, shareOfLimit * inPlaceLimit(cluster));
   // The fill is rounded as it is printed, so that a user can state the very same value.
-  return Math.max(minFill, Number(fill.toFixed(3)));
+  return Math.max(minFill, Math.min(1, Number(fill.toFixed(3))));
 });
 
 /**
@@ -46,7 +47,7 @@ export const withAssumedData = remembered((cluster: Description): Description =>
 });
 
 /** Returns the highest mean fill at which no disk passes its limit in the repair of a machine, a rack or a zone. */
-export const inPlaceLimit = remembered((cluster: Description): number => {
+const inPlaceLimit = remembered((cluster: Description): number => {
   const { demand, colocated } = cluster;
   const fleet = coarsenedFleet(fleetFor(cluster, { unit: 'machine', keys: zoneKeysOf(cluster) }));
   const usableShare = physicalSheetOf(demand).value('usable_share')?.mid ?? 1;

@@ -9,7 +9,7 @@ import { isLowSpace } from '../../../engines/placement/store/state';
 import type { Description } from '../../description/describe';
 import { zoneLevelOf } from '../../description/failures/zones';
 import { domainOf, type Node } from '../../description/nodes';
-import { imbalance } from '../../disks/fill-date';
+import { imbalance } from '../../disks/account/limits';
 import { levelName } from '../../results/names';
 import { copyRulesOf, onlyRuleOf } from '../copy-rules';
 

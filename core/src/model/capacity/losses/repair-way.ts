@@ -8,16 +8,13 @@ import { atLeast } from '../../../base/facts/versions';
 import type { Cluster } from '../../../input/cluster/cluster';
 import { type RepairWay, wantedRepairWay } from '../../../input/formats/plan/plan';
 import { type Description, describeCluster } from '../../description/describe';
-import { instancesOf } from '../../sizing/components';
-import { diskBytesReader } from '../../sizing/disk-parts';
-import { reserveBytesOn } from '../../sizing/reserve';
+import { stopsWritesFirst } from '../../disks/account/limits';
 import type { Subject } from '../../sizing/subject';
 import type { CopyRule } from '../copy-rules';
-import { isBeyond } from '../usage';
 
 /** Returns the way that is judged for `wanted`. It is `in-place` instead of `anywhere` if no repair may fill a disk. */
-export function repairWayOf({ cluster, plan }: Subject, wanted = wantedRepairWay(plan)): RepairWay {
-  return wanted === 'anywhere' && (stopsWritesFirst(cluster) || refusesOtherZones(cluster))
+export function repairWayOf(subject: Subject, wanted = wantedRepairWay(subject.plan)): RepairWay {
+  return wanted === 'anywhere' && (stopsWritesFirst(subject) || refusesOtherZones(subject.cluster))
     ? 'in-place'
     : wanted;
 }
@@ -38,14 +35,6 @@ export const repairableData = remembered((rules: readonly CopyRule[]): 'all' | '
   if (keepQuorum.every(Boolean)) return 'all';
   return keepQuorum.some(Boolean) || classes.flat().some(({ role }) => role === 'learner') ? 'some' : 'none';
 });
-
-/** Returns true if some TiKV refuses writes before PD stops filling its disk. By default, that is so up to 25 GiB. */
-export const stopsWritesFirst = remembered((cluster: Cluster): boolean =>
-  [...new Set(instancesOf(cluster, 'tikv').map(diskBytesReader(cluster)))].some(
-    (bytes) =>
-      bytes && !isBeyond(1 - reserveBytesOn(cluster, bytes) / bytes, cluster.replication.lowSpaceRatio.value),
-  ),
-);
 
 /**
  * Returns true for the versions of PD that wait for room in the best zone. Later ones drop the full stores before they

@@ -1,38 +1,101 @@
-/** Models TiKV's reserve of disk space. TiKV refuses writes once the free space falls to that reserve. */
+/** Gives the fills at which a disk is too full: for PD to place replicas on it, and for TiKV to accept writes. */
 
+import { remembered } from '../../../base/collections/remembered';
 import { atLeast } from '../../../base/facts/versions';
 import type { Cluster } from '../../../input/cluster/cluster';
-import { reserveBytesOn, reserveSettingOf } from '../../sizing/reserve';
+import type { Description } from '../../description/describe';
+import { instancesOf } from '../../sizing/components';
+import type { Demand } from '../../sizing/demand';
+import { diskBytesReader } from '../../sizing/disk-parts';
+import {
+  minReserveShare,
+  placeholderShareOfReserve,
+  raisedReserveShare,
+  reserveBytesOn,
+  reserveSettingOf,
+} from '../../sizing/reserve';
+import type { Subject } from '../../sizing/subject';
 
-/**
- * The first version that refuses writes on a nearly full disk. Older versions write until the disk is full, and then
- * stop.
- */
+/** Older versions write until the disk is full, and then stop. */
 const firstRefusingVersion = 'v5.2.0';
 
-/** A disk whose free space has fallen to the reserve. */
-export interface FullDisk {
+/** Each limit is a used fraction of the disk. A limit that does not apply is infinite. */
+export interface DiskLimits {
+  /** Above this fill, PD places no more replicas on the store (`low-space-ratio`). */
+  readonly lowSpace: number;
+  /** From this fill on, TiKV refuses writes, except for `DROP`, `TRUNCATE` and `DELETE`. */
+  readonly refusing: number;
+  /** From this fill on, it refuses those too. */
+  readonly refusingAll: number;
+  /** The free bytes at which TiKV begins to refuse. 0 if it never does, or if the disk's size is unknown. */
   readonly reserveBytes: number;
-  /** True if TiKV refuses all writes. Otherwise `DROP`, `TRUNCATE` and `DELETE` still succeed. */
-  readonly refusesAllWrites: boolean;
 }
 
-/** A function that tests whether a disk is full. It returns undefined as long as TiKV accepts every write. */
-export type DiskReserve = (disk: {
-  readonly capacityBytes: number;
-  readonly availableBytes: number;
-}) => FullDisk | undefined;
+export type DiskState = 'fine' | 'low-space' | 'refusing';
 
 /**
- * Returns the function that tests whether a cluster's disk is full. Source: tikv/tikv components/raftstore,
- * check_normal_proposal_with_disk_full_opt.
+ * Returns the limits of a disk of `sizeBytes`. If the size is 0, which means unknown, TiKV's reserve is its least share.
+ * Only TiKV refuses writes. Source: tikv/tikv components/raftstore, check_normal_proposal_with_disk_full_opt.
  */
-export function diskReserveOf(cluster: Cluster): DiskReserve {
-  if (reserveSettingOf(cluster) === 0 || !atLeast(cluster.version.value, firstRefusingVersion))
-    return () => undefined;
-  return ({ capacityBytes, availableBytes }) => {
-    const reserveBytes = reserveBytesOn(cluster, capacityBytes);
-    if (capacityBytes === 0 || availableBytes > reserveBytes) return undefined;
-    return { reserveBytes, refusesAllWrites: availableBytes <= reserveBytes / 2 };
-  };
+export function diskLimitsOf(source: Description | Subject, sizeBytes = 0, role = 'tikv'): DiskLimits {
+  // A scenario can change PD's settings, and only the description's view has those changes.
+  const [cluster, lowSpace] =
+    'view' in source
+      ? [source.demand.subject.cluster, source.view.config.schedule.lowSpaceRatio]
+      : [source.cluster, source.cluster.replication.lowSpaceRatio.value];
+  if (role !== 'tikv' || !keepsReserve(cluster))
+    return { lowSpace, refusing: Infinity, refusingAll: Infinity, reserveBytes: 0 };
+  const reserveBytes = sizeBytes > 0 ? reserveBytesOn(cluster, sizeBytes) : 0;
+  const reserve = sizeBytes > 0 ? reserveBytes / sizeBytes : minReserveShare;
+  return { lowSpace, refusing: 1 - reserve, refusingAll: 1 - reserve / 2, reserveBytes };
 }
+
+const keepsReserve = remembered(
+  (cluster: Cluster) => reserveSettingOf(cluster) > 0 && atLeast(cluster.version.value, firstRefusingVersion),
+);
+
+/** A fill that is exactly at a limit must not land on either side by rounding. */
+const noise = 1e-12;
+
+/** Returns the state of a disk that is filled to the fraction `fill`. */
+export function diskStateAt({ lowSpace, refusing }: DiskLimits, fill: number): DiskState {
+  return fill >= refusing - noise ? 'refusing' : fill > lowSpace + noise ? 'low-space' : 'fine';
+}
+
+/** Returns true if a TiKV with this space refuses writes. A disk of unknown size, which is 0, never does. */
+export function refusesWritesWith(
+  cluster: Description,
+  { capacityBytes, availableBytes }: { readonly capacityBytes: number; readonly availableBytes: number },
+): boolean {
+  const limits = diskLimitsOf(cluster, capacityBytes);
+  return capacityBytes > 0 && diskStateAt(limits, 1 - availableBytes / capacityBytes) === 'refusing';
+}
+
+/** Returns true if some TiKV refuses writes before PD stops filling its disk. By default, that is so up to 25 GiB. */
+export function stopsWritesFirst(subject: Subject): boolean {
+  return tikvDiskSizes(subject.cluster).some((bytes) => {
+    const limits = diskLimitsOf(subject, bytes);
+    return diskStateAt(limits, limits.lowSpace) === 'refusing';
+  });
+}
+
+const tikvDiskSizes = remembered((cluster: Cluster) =>
+  [...new Set(instancesOf(cluster, 'tikv').map(diskBytesReader(cluster)))].flatMap((bytes) => bytes || []),
+);
+
+/** Returns the fraction of a disk that data can take before the disk is low on space. TiKV's placeholder file takes the rest. */
+export function lowSpaceShare({ subject, sheet }: Demand): number {
+  return diskLimitsOf(subject).lowSpace - (sheet.value('placeholder_share')?.mid ?? 0);
+}
+
+/** Returns the share of a TiKV's disk at which `storage.reserve-space` stops the writes. With the usual reserve, it is 1. */
+export function writableShare({ subject, sheet }: Demand): number {
+  const reserve = raisedReserveShare(subject.cluster, subject.shapes.tikv.diskBytes);
+  // The placeholder file takes free space too.
+  return reserve === undefined
+    ? 1
+    : 1 - reserve - (sheet.value('placeholder_share')?.mid ?? placeholderShareOfReserve * reserve);
+}
+
+/** PD tolerates some imbalance, so a store can be fuller than its balanced share by this fraction of its disk. */
+export const imbalance = 0.02;

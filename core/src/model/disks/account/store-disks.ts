@@ -6,15 +6,13 @@
 import { groupBy } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
 import { sum } from '../../../base/collections/sum';
-import type { Role } from '../../../base/facts/roles';
-import { outOfService } from '../../description/absent-nodes';
 import { physicalSheetOf } from '../../description/data';
 import type { Description } from '../../description/describe';
 import type { Node } from '../../description/nodes';
 import { storesOnSameDisk } from '../../description/stores';
 import type { BudgetPart } from '../../results/budget';
-import type { Component } from '../../results/resource';
 import { partlyScaled } from '../../sizing/growing';
+import { statedFillOf } from '../../sizing/measured/stated-fill';
 import { placeholderBytesOn } from '../../sizing/reserve';
 
 /**
@@ -51,8 +49,6 @@ export interface StoreDisk {
   readonly compressesWorse: boolean;
   /** True if a dump has measured these figures. */
   readonly isMeasured: boolean;
-  /** True if a dump shows less free space than TiKV keeps in reserve. Such a store accepts no Raft entries. */
-  readonly refusesWrites: boolean;
 }
 
 /** What the used space of the TiKV stores consists of. */
@@ -88,13 +84,14 @@ const notableSurplus = 0.05;
 
 /** Returns the account of each store, by the id of its node. */
 export const storeDisks = remembered((cluster: Description): ReadonlyMap<string, StoreDisk> => {
-  const { stores, colocated, data, diskReserve } = cluster;
+  const { stores, colocated, data } = cluster;
   const hasDump = cluster.dumps.includes('store');
   const { cluster: files } = cluster.demand.subject;
   const stored = storedSizeOf(cluster);
   const tikv = hasDump ? stores.filter(({ node }) => node.role === 'tikv') : [];
   const bytesPerMib =
     sum(tikv.map(({ store }) => store.usedBytes)) / sum(tikv.map(({ store }) => store.regionSizeMib));
+  const hasOnlyFill = data.isAssumed || statedFillOf(cluster.demand.subject) !== undefined;
   const disks = new Map<string, StoreDisk>();
   for (const described of stores) {
     const { node, store, hasPdId } = described;
@@ -104,8 +101,8 @@ export const storeDisks = remembered((cluster: Description): ReadonlyMap<string,
     const isMeasured = hasDump && hasPdId && store.capacityBytes > 0;
     const restBytes = (store.capacityBytes - store.availableBytes - storesBytes) / storesOnDisk.length;
     // Use the estimate for the colocated processes only if the disk is not measured and the amount of data is known.
-    // If that amount is unknown, the fill of the whole disk is assumed, and already includes those processes.
-    const colocatedEstimate = isMeasured || data.isAssumed ? undefined : colocated.get(node.id);
+    // Otherwise the fill of the whole disk is assumed or stated, and already includes those processes.
+    const colocatedEstimate = isMeasured || hasOnlyFill ? undefined : colocated.get(node.id);
     const isTikv = node.role === 'tikv';
     const includesPlaceholder = isMeasured || stored.includesPlaceholder;
     const expectedBytes = isTikv ? placeholderBytesOn(files, store.capacityBytes) : 0;
@@ -130,8 +127,6 @@ export const storeDisks = remembered((cluster: Description): ReadonlyMap<string,
         isMeasured || (colocatedEstimate !== undefined && files.otherBytes?.has(node.id) === true),
       compressesWorse: isMeasured && isTikv && surplusBytes > notableSurplus * store.capacityBytes,
       isMeasured,
-      // `diskReserve` returns undefined as long as TiKV accepts every write.
-      refusesWrites: isMeasured && isTikv && diskReserve(store) !== undefined,
     });
   }
   return disks;
@@ -176,38 +171,4 @@ export function measuredOtherBytes(cluster: Description): ReadonlyMap<string, nu
       return disks.map(([id]) => [id, mean]);
     }),
   );
-}
-
-/** Returns the stores that are too full to accept writes. They still vote, and they serve reads. */
-export function fullStores(cluster: Description): Node[] {
-  if (!cluster.dumps.includes('store')) return [];
-  const disks = storeDisks(cluster);
-  return cluster.stores.flatMap(({ node }) => (disks.get(node.id)?.refusesWrites ? node : []));
-}
-
-/**
- * Returns the store of `role` with the fullest disk in the dump. Only nodes that pass `isIncluded` count. In the
- * result, `scope` is the node's id and `use` is the filled fraction, from 0 to 1.
- */
-export function fullestMeasured(
-  cluster: Description,
-  role: Role,
-  isIncluded: (node: Node) => boolean,
-): { readonly scope: string; readonly use: number } | undefined {
-  if (!cluster.dumps.includes('store')) return undefined;
-  const disks = storeDisks(cluster);
-  return cluster.stores
-    .filter(({ node }) => node.role === role && disks.get(node.id)?.isMeasured && isIncluded(node))
-    .map(({ node, store }) => ({ scope: node.id, use: 1 - store.availableBytes / store.capacityBytes }))
-    .sort((a, b) => b.use - a.use)[0];
-}
-
-/** Works like `fullestMeasured`, for the stores of a component that are in service. */
-export function fullestInService(
-  cluster: Description,
-  component: Component,
-): ReturnType<typeof fullestMeasured> {
-  if (component !== 'tikv' && component !== 'tiflash') return undefined;
-  const absent = outOfService(cluster);
-  return fullestMeasured(cluster, component, (node) => !absent.includes(node));
 }

@@ -1,0 +1,168 @@
+/**
+ * Decides how full each store's disk is today, how that is known, and whether it is too full. Commands, rules and lenses
+ * only word this. The room for a repair is another question, which `capacity/room-after.ts` answers.
+ */
+
+import { groupBy } from '../../base/collections/maps';
+import { remembered } from '../../base/collections/remembered';
+import { majority } from '../../base/facts/majority';
+import { dataMeasures } from '../../input/formats/plan/other-sizes';
+import { diskOf, diskPoolOf, foreignBytesOf } from '../capacity/fleet';
+import { fleetWithOtherBytes } from '../capacity/other-bytes';
+import { crowdedCopies, proportionalCopies } from '../capacity/placed-copies';
+import type { StoreWithCopies } from '../capacity/spread';
+import { isBeyond } from '../capacity/usage';
+import { outOfService } from '../description/absent-nodes';
+import type { Description } from '../description/describe';
+import type { Node } from '../description/nodes';
+import type { Overload } from '../results/overload';
+import type { Component } from '../results/resource';
+import { statedFillOf } from '../sizing/measured/stated-fill';
+import { type DiskLimits, type DiskState, diskLimitsOf, diskStateAt, writableShare } from './account/limits';
+import { copyBytesOf } from './account/stated-disks';
+import { storeDisks } from './account/store-disks';
+
+/**
+ * How a fill is known. It is `measured` by a dump of the stores, `stated` as used space in the plan file, or `estimated`
+ * from an amount of data and a guess of the compression. If no file gives the data, a fill is only assumed. That proves
+ * nothing, so such a store has no entry here.
+ */
+export type FillStanding = 'measured' | 'stated' | 'estimated';
+
+export interface DiskFill {
+  readonly node: Node;
+  /** The used fraction of the disk. Unless it is measured, it can exceed 1. */
+  readonly fill: number;
+  readonly standing: FillStanding;
+  /** It is `refusing` only if that is certain, so never by an estimate. */
+  readonly state: DiskState;
+  readonly limits: DiskLimits;
+  /** The planned data divided by what the disk can take at all. Above 1, the data does not fit. 0 if it is measured. */
+  readonly need: number;
+}
+
+/** Returns the fill of each store for which the files give one, the fullest first. A dump outranks the plan file. */
+export const diskFills = remembered((cluster: Description): readonly DiskFill[] => {
+  const measured = measuredFills(cluster);
+  return (measured.length > 0 ? measured : plannedFills(cluster)).sort((a, b) => b.fill - a.fill);
+});
+
+function measuredFills(cluster: Description): DiskFill[] {
+  if (!cluster.dumps.includes('store')) return [];
+  const disks = storeDisks(cluster);
+  return cluster.stores.flatMap(({ node, store: { capacityBytes, availableBytes } }) => {
+    if (!disks.get(node.id)?.isMeasured) return [];
+    const [fill, limits] = [
+      1 - availableBytes / capacityBytes,
+      diskLimitsOf(cluster, capacityBytes, node.role),
+    ];
+    return { node, fill, standing: 'measured', state: diskStateAt(limits, fill), limits, need: 0 };
+  });
+}
+
+/** Divides the planned data among the stores as PD does when the disks fill up. */
+function plannedFills(cluster: Description): DiskFill[] {
+  const copyBytes = { tikv: copyBytesOf(cluster, 'tikv'), tiflash: copyBytesOf(cluster, 'tiflash') };
+  if (copyBytes.tikv + copyBytes.tiflash === 0) return [];
+  const { groups, rules } = fleetWithOtherBytes(cluster);
+  const lowShare = statedLowShare(cluster);
+  const hasStatedFill = statedFillOf(cluster.demand.subject) !== undefined;
+  const writable = writableShare(cluster.demand);
+  return proportionalCopies(groups, rules).flatMap((placed, index) => {
+    const { group, process: store } = placed;
+    const role = store.component;
+    if (role !== 'tikv' && role !== 'tiflash') return [];
+    const isTikv = role === 'tikv';
+    const hasSize = diskPoolOf(group, store)?.capacity !== undefined;
+    if (copyBytes[role] === 0 || !(hasSize || (isTikv && hasStatedFill))) return [];
+    const fillWith = ({ held }: StoreWithCopies, share = 1) =>
+      (share * held * copyBytes[role] + foreignBytesOf(group, store)) / diskOf(group, store);
+    const disk = storeDisks(cluster).get(group.machines[0]?.[store.index]?.id ?? '');
+    const sizeBytes = (disk?.sizeBytes ?? 0) * (disk?.sharedBy.length ?? 1);
+    const limits = diskLimitsOf(cluster, sizeBytes, role);
+    const isStated = isTikv && lowShare !== undefined;
+    // Used space includes TiKV's placeholder file, but an estimate of the data does not.
+    const fill =
+      fillWith(placed) + (isStated || !disk?.sizeBytes ? 0 : disk.placeholderBytes / disk.sizeBytes);
+    const likely = diskStateAt(limits, fill);
+    // A stated mean proves a refusal only if PD cannot have put the replicas elsewhere, also at the low end of a range.
+    const isProved = () =>
+      isStated &&
+      diskStateAt(limits, fillWith(crowdedCopies(groups, rules)[index] ?? placed, lowShare)) === 'refusing';
+    const figures = {
+      fill,
+      standing: isStated ? 'stated' : 'estimated',
+      state: likely === 'refusing' && !isProved() ? 'low-space' : likely,
+      limits,
+      need: fillWith(placed) / (isTikv ? writable : 1),
+    } as const;
+    return group.machines.flatMap((nodes) => {
+      const node = nodes[store.index];
+      return node ? { node, ...figures } : [];
+    });
+  });
+}
+
+/** Returns the low end of TiKV's stated used space, as a fraction of its middle. Undefined if the space is estimated. */
+function statedLowShare({ demand: { subject }, data }: Description): number | undefined {
+  const { plan, measured } = subject;
+  if (data.isReplaced) return 1;
+  if (statedFillOf(subject) ?? measured.usedBytes) {
+    const { low = 1, mid = 1 } = plan?.observed.storeUsed?.value ?? {};
+    return low / mid;
+  }
+  const { data: amount, dataFrom } = plan?.workload ?? {};
+  if (amount === undefined || dataFrom !== 'sizeOnDisk') return undefined;
+  const { low, mid } = dataMeasures.sizeOnDisk.dataPerByte;
+  return amount.value.low / low / (amount.value.mid / mid);
+}
+
+/** Returns the stores that are too full to accept writes. They still vote, and they serve reads. */
+export const refusingStores = remembered((cluster: Description): readonly Node[] =>
+  diskFills(cluster).flatMap(({ node, state }) => (state === 'refusing' ? node : [])),
+);
+
+/** Returns the least full of the refusing stores, if so many refuse that no Region has a quorum for its writes. */
+export function writeStopOf(cluster: Description): DiskFill | undefined {
+  const { shapes, copies } = cluster.demand.subject;
+  const refusing = diskFills(cluster).filter(({ state }) => state === 'refusing');
+  return shapes.tikv.count - refusing.length < majority(Math.floor(copies)) ? refusing.at(-1) : undefined;
+}
+
+/** Returns the fullest of a role's disks, if it is low on space or worse. */
+export function tooFullDisk(cluster: Description, role: 'tikv' | 'tiflash'): DiskFill | undefined {
+  return diskFills(cluster).find(({ node, state }) => node.role === role && state !== 'fine');
+}
+
+/** Returns true if the planned data cannot fit on the disks of `role`, or of any role, even with all nodes up. */
+export function isOverfull(cluster: Description, role?: 'tikv' | 'tiflash'): boolean {
+  return diskFills(cluster).some(({ node, need }) => isBeyond(need, 1) && node.role === (role ?? node.role));
+}
+
+/**
+ * Returns the fullest disk of each role that is too full, in the form of a load. The `lost` stores are left out, unless
+ * the data does not fit. A role whose disks are equally full is named as a whole.
+ */
+export function diskOverloads(cluster: Description, lost: ReadonlySet<Node> = new Set()): Overload[] {
+  const counted = diskFills(cluster).filter(({ node, need }) => isBeyond(need, 1) || !lost.has(node));
+  return [...groupBy(counted, ({ node }) => node.role)].flatMap(([role, fills]) => {
+    const [{ node, fill, need, state, standing }] = fills;
+    if (state === 'fine' && !isBeyond(need, 1)) return [];
+    const isEven = standing !== 'measured' && fills.every((other) => !isBeyond(fill, other.fill));
+    const at = isBeyond(need, 1) ? need : Math.min(1, fill);
+    return { scope: isEven ? role : node.id, resource: 'disk-space', at };
+  });
+}
+
+/** Returns the id and the fill of a component's fullest store in service, if a dump has measured it. */
+export function fullestInService(
+  cluster: Description,
+  component: Component,
+): { readonly scope: string; readonly use: number } | undefined {
+  if (!cluster.dumps.includes('store')) return undefined;
+  const absent = outOfService(cluster);
+  const fullest = diskFills(cluster).find(
+    ({ node, standing }) => standing === 'measured' && node.role === component && !absent.includes(node),
+  );
+  return fullest && { scope: fullest.node.id, use: fullest.fill };
+}
