@@ -28,6 +28,7 @@ import {
   type Plan,
   type Planned,
   speedAlone,
+  statedSurvival,
 } from '../input/formats/plan/plan';
 import type { Scenario } from '../input/formats/scenario/scenario';
 import { proposedPlan } from './proposal/proposed-plan';
@@ -127,15 +128,20 @@ export function withPlanApplied(cluster: Cluster, plan: Plan): Cluster {
 }
 
 /**
- * Expands the level in the plan's `objectives.survive` to the cluster's full label name. For example, `zone` may become
- * `topology.kubernetes.io/zone`.
+ * Expands the levels of the plan's objectives to the cluster's full label names. For example, `zone` may become
+ * `topology.kubernetes.io/zone`. It also raises `survive` to `rebuild`, because only the cluster orders its levels.
  */
 export function withFullLevel(plan: Plan, { replication }: Cluster): Plan {
-  const { survive } = plan.objectives;
-  if (survive === undefined) return plan;
-  const value = fullLevelName(survive.value, replication.locationLabels.value);
-  if (value === survive.value) return plan;
-  return { ...plan, objectives: { ...plan.objectives, survive: { ...survive, value } } };
+  const labels = replication.locationLabels.value;
+  let { objectives } = plan;
+  for (const key of ['survive', 'rebuild'] as const) {
+    const level = objectives[key];
+    const value = level && fullLevelName(level.value, labels);
+    if (level && value !== level.value) objectives = { ...objectives, [key]: { ...level, value } };
+  }
+  const survive = statedSurvival({ ...plan, objectives }, labels);
+  if (survive && survive !== objectives.survive) objectives = { ...objectives, survive };
+  return objectives === plan.objectives ? plan : { ...plan, objectives };
 }
 
 /** Reports the plan's `sites` (the zones of the Kubernetes Nodes) if no Pod gets a label from them. */

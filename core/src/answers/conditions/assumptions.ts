@@ -19,6 +19,7 @@ import { mustPodsBeApart } from '../../model/description/pods-apart';
 import type { Service } from '../../model/results/service';
 import type { Assumption } from '../../model/results/verdict';
 import { scopeName } from '../../model/sizing/components';
+import { statedFillOf } from '../../model/sizing/measured/stated-fill';
 import { threeZones } from './placement';
 
 const messages = {
@@ -166,8 +167,11 @@ export function loadAssumption(cluster: Description, services: readonly Service[
   return [{ sources: [source, ...roles.map((role) => `observed.${role}Cpu`)], clause }];
 }
 
+const equalDisks = tr('all TiKV disks have the same size');
+
 /** Returns the assumption that rebuilt copies fit, if the amount of data or the size of the disks is unknown. */
-export function roomAssumptions({ data, stores }: Description): Assumption[] {
+export function roomAssumptions({ data, stores, demand }: Description): Assumption[] {
+  if (statedFillOf(demand.subject)) return [{ sources: ['hardware.tikv.disk'], clause: message(equalDisks) }];
   const lacksDisk = stores.some(({ node, store }) => node.role === 'tikv' && store.capacityBytes === 0);
   const sources = [
     ...(data.isAssumed ? ['workload.data'] : []),

@@ -3,12 +3,20 @@
 import { type Message, message, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import type { Description } from '../../model/description/describe';
-import { isOverfull, writeStopOf } from '../../model/disks/fills';
+import { diskFills, isOverfull, writeStopOf } from '../../model/disks/fills';
 import { type Trouble, trouble } from '../../model/results/verdict';
 import { reserveShortageOf } from './reserve-shortage';
 
 const messages = {
   overfull: { ...tr('The data does not fit on the disks'), short: tr('The data does not fit') },
+  some: {
+    ...tr('{store} refuses writes, because its disk is {share} full'),
+    short: tr('A disk is {share} full'),
+  },
+  several: {
+    ...tr('{count} stores refuse writes, because their disks are {share} full or more'),
+    short: tr('{count} disks are full'),
+  },
   refusing: {
     ...tr('TiKV refuses writes, because its disks are {share} full'),
     short: tr('The disks are {share} full'),
@@ -29,4 +37,14 @@ export function fullDisksTrouble(cluster: Description): Trouble | undefined {
 export function writeRefusalOf(cluster: Description): Message | undefined {
   const stop = writeStopOf(cluster);
   return stop && message(messages.refusing, { share: printShare(Math.min(1, stop.fill)) });
+}
+
+/** Returns a failure if any store refuses writes. The others may still form the quorums. */
+export function refusalTrouble(cluster: Description): Trouble | undefined {
+  const refusing = diskFills(cluster).filter(({ state }) => state === 'refusing');
+  const last = refusing.at(-1);
+  if (last === undefined) return undefined;
+  const args = { store: last.node.id, count: refusing.length, share: printShare(Math.min(1, last.fill)) };
+  const some = message(refusing.length === 1 ? messages.some : messages.several, args);
+  return trouble('failed', writeRefusalOf(cluster) ?? some);
 }

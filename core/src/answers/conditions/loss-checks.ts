@@ -192,9 +192,11 @@ function assumptionsOf(
         cluster,
         losses.map(({ after }) => after.service),
       );
-    case 'repair':
-      return keepsRepairRoom(cluster.demand.subject.plan)
-        ? roomAssumptions(cluster)
-        : [{ sources: ['objectives.repair'], clause: message(messages.replaced) }];
+    case 'repair': {
+      const { plan } = cluster.demand.subject;
+      if (keepsRepairRoom(plan)) return roomAssumptions(cluster);
+      const key = plan?.objectives.rebuild?.unit === 'nothing' ? 'objectives.rebuild' : 'objectives.repair';
+      return [{ sources: [key], clause: message(messages.replaced) }];
+    }
   }
 }

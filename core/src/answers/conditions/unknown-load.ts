@@ -6,6 +6,7 @@ import { listOf, paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { rolesWithUnknownCpu } from '../../model/capacity/load-assumptions';
 import type { Description } from '../../model/description/describe';
+import { judgedDiskWorkOf } from '../../model/disks/account/stated-disks';
 import type { AnswerOutcome } from '../../model/results/outcome';
 import { trouble, withCheck } from '../../model/results/verdict';
 import { componentNames, instancesOf } from '../../model/sizing/components';
@@ -46,7 +47,7 @@ export function withUnknownLoad(
     });
   const servers = serversWithoutLoad(cluster);
   if (servers.length > 0) {
-    const template = demand.subject.workload.knowsData ? messages.queries : messages.queries.short;
+    const template = judgedDiskWorkOf(demand, 'tikv') ? messages.queries : messages.queries.short;
     return withCheck(outcome, {
       what: 'query-load',
       trouble: trouble('unknown', message(template, { names: namesOf(servers) })),

@@ -1,9 +1,11 @@
 /** Decides which failure levels an objective or `--require` asks about. */
 
+import { cached } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { isMachineLevel, isWithinZone, rankOf } from '../../input/cluster/level-names';
 import { type SurviveLevel, surviveLevel, unstatedSurvival } from '../../input/cluster/survive-objective';
-import { wantedRepairWay } from '../../input/formats/plan/plan';
+import { type RepairWay, rebuiltLevelOf, wantedRepairWay } from '../../input/formats/plan/plan';
+import { repairWayOf } from '../../model/capacity/losses/repair-way';
 import type { FailureDomain, FailureLevel } from '../../model/description/failures/levels';
 import { levelWord } from '../../model/results/names';
 import type { SurvivalModel } from './model';
@@ -46,22 +48,32 @@ function dividesCluster({ level, domains, isPlanned = false }: FailureLevel): bo
 }
 
 /**
- * Returns true if a lack of room to repair this loss changes a mark. With `objectives.repair: anywhere`, that of a zone or
- * rack does so only if the objective or `--require` asks for its level, because no nodes are counted for it otherwise.
+ * Returns true if a lack of room to repair this loss changes a mark. That of a zone or rack does so only if
+ * `objectives.rebuild` or `--require` asks for its level, because no nodes are counted for it otherwise. A plan that states
+ * `repair: in-place` and no such level lets no repair fill a disk.
  */
-export function isRoomAskedFor(model: SurvivalModel, failed: readonly FailureDomain[]): boolean {
-  return !failed.some(({ path }) => unaskedPaths(model).has(path));
+export function isRoomAskedFor(
+  model: SurvivalModel,
+  failed: readonly FailureDomain[],
+  wanted = wantedRepairWay(model.cluster.demand.subject.plan),
+): boolean {
+  const unasked = cached(unaskedByWay(model), wanted, () => unaskedPaths(model, wanted));
+  return !failed.some(({ path }) => unasked.has(path));
 }
 
-const unaskedPaths = remembered(({ cluster, levels, requiredLevel }: SurvivalModel): ReadonlySet<string> => {
-  const { plan } = cluster.demand.subject;
-  if (wantedRepairWay(plan) !== 'anywhere') return new Set();
+const unaskedByWay = remembered((_: SurvivalModel) => new Map<RepairWay, ReadonlySet<string>>());
+
+function unaskedPaths({ cluster, levels, requiredLevel }: SurvivalModel, wanted: RepairWay): Set<string> {
+  const { subject } = cluster.demand;
+  const rebuilt = rebuiltLevelOf(subject.plan, repairWayOf(subject, wanted));
+  const isStated = rebuilt === subject.plan?.objectives.rebuild;
+  if (wanted !== 'anywhere' && !isStated) return new Set();
   const asked = [
-    unstatedSurvival.machines,
-    plan?.objectives.survive,
+    isStated ? undefined : unstatedSurvival.machines,
+    rebuilt,
     requiredLevel === undefined ? undefined : surviveLevel(requiredLevel),
-  ].flatMap((wanted) => (wanted && wanted.unit !== 'nothing' ? levelsFrom(levels, wanted) : []));
+  ].flatMap((level) => (level && level.unit !== 'nothing' ? levelsFrom(levels, level) : []));
   return new Set(
     levels.flatMap((level) => (asked.includes(level) ? [] : level.domains.map(({ path }) => path))),
   );
-});
+}

@@ -15,6 +15,7 @@ import { levelWord } from '../../model/results/names';
 import { assumptionTexts } from '../../model/sizing/assumptions';
 import { instancesOf } from '../../model/sizing/components';
 import { isCpuEstimated, queryClassOf } from '../../model/sizing/measured/query-class';
+import { statedFillOf } from '../../model/sizing/measured/stated-fill';
 import { hasTiFlashTables, hasWorkload, isDisaggregated, type Subject } from '../../model/sizing/subject';
 import { knowsTiflashCpu } from '../../model/sizing/tiflash/queries';
 import { unpricedMachineCount } from './prices/machines';
@@ -54,7 +55,7 @@ export function assumptionsOf(described: Description, sheet: Sheet): Message[] {
   const down = [...absentNodes(described).silent].map(({ id }) => id);
   addIf(down.length > 0, nodesDownNote, { names: down.join(', ') });
   addIf(!hasWorkload(subject), assumptionTexts.noPlan);
-  addIf(plan !== undefined && !workload.knowsData, assumptionTexts.noData);
+  addIf(plan !== undefined && !workload.knowsData && !statedFillOf(subject), assumptionTexts.noData);
   addIf(hasWorkload(subject) && !workload.knowsQueries, assumptionTexts.noQps);
   addIf(subject.isTikvAlone, assumptionTexts.tikvAlone);
   addIf(shapes.tikv.count === 0, assumptionTexts.noStores, { count: stores });

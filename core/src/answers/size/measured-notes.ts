@@ -3,20 +3,25 @@
 import { sum } from '../../base/collections/sum';
 import { roleName } from '../../base/facts/roles';
 import { type Message, message, tr } from '../../base/messages/message';
-import { printBytes } from '../../base/units/print';
+import { printBytes, printMostShare, printShare } from '../../base/units/print';
 import { undeployedStores } from '../../input/cluster/as-running';
 import { type MeasuredRole, measuredRoles, measuresRole } from '../../input/formats/plan/plan';
 import type { Description } from '../../model/description/describe';
 import { isUseEstimated } from '../../model/description/stores';
 import { storeDisks, storedSizeOf } from '../../model/disks/account/store-disks';
-import { fullestInService } from '../../model/disks/fills';
+import { diskFills, fullestInService } from '../../model/disks/fills';
 import { roleOf } from '../../model/sizing/components';
 import { coresOf } from '../../model/sizing/core-pools';
 import { countedRoles, measurableNodes } from '../../model/sizing/measured/measured-on';
 import { wasNearlyIdle } from '../../model/sizing/measured/nearly-idle';
+import { statedFillOf } from '../../model/sizing/measured/stated-fill';
+import { assumedHeadroomOf } from './holds/holds';
+import { roomOf } from './holds/room';
 import type { Order } from './order';
 
 const messages = {
+  statedFill: tr('TiKV’s disks are {fill} full. With equal disks, the limit is {limit}.'),
+  noDate: tr('A growth in bytes gives no date without hardware.tikv.disk.'),
   placeholder: tr(
     'TiKV’s placeholder files (storage.reserve-space) take {files} of the {used} in use. They do not grow with the data.',
   ),
@@ -40,6 +45,18 @@ const messages = {
     'The files have {count} stores that the pd-ctl output lacks, and they are not counted. If they are still to be deployed, write the number of running stores in observed.nodes.',
   ),
 };
+
+/** Compares a stated share of disks of unknown size with their limit, and says what that share leaves open. */
+export function statedFillNotes(cluster: Description): Message[] {
+  const { subject } = cluster.demand;
+  const room = statedFillOf(subject) && roomOf(assumedHeadroomOf(cluster).equipped);
+  const fullest = room && diskFills(cluster).find(({ node }) => node.role === 'tikv');
+  if (!room || !fullest) return [];
+  return [
+    message(messages.statedFill, { fill: printShare(fullest.fill), limit: printMostShare(room.fill) }),
+    ...(subject.plan?.workload.growth?.value.dimension === 'byteRate' ? [message(messages.noDate)] : []),
+  ];
+}
 
 /** Returns a note if the placeholder files are at least a quarter of the measured space, as in a new cluster. */
 export function placeholderNotes(cluster: Description): Message[] {

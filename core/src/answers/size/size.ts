@@ -55,7 +55,7 @@ import { roomOf } from './holds/room';
 import { lastingShareOf, safeCountsOf } from './lasting';
 import { limitCurve } from './limit-curve';
 import { measureNext } from './measure-next';
-import { compressionNotes, measuredNodesNotes, placeholderNotes } from './measured-notes';
+import { compressionNotes, measuredNodesNotes, placeholderNotes, statedFillNotes } from './measured-notes';
 import { littleMemoryNotes } from './memory/little-memory';
 import { memoryBasisOf, memorySizesOf } from './memory/sizes';
 import { needOf, proposedOrdersOf } from './needs';
@@ -66,7 +66,7 @@ import { diskSpeedMonths, monthsAhead, sizeChecks, sizeOutcome, withUnlikelyEsti
 import { billOf, priceFacts, totalOf } from './prices/bill';
 import { costOf, machineInputs, machineTypeOf } from './prices/machines';
 import { isNewCluster } from './prices/purchases';
-import { lostQuorumOf, ordersOf, sizedRepairPrice } from './verdict/accepted-orders';
+import { lostQuorumOf, ordersOf, sizedRepairPrice, sizedUnaskedRepair } from './verdict/accepted-orders';
 import { basisOf } from './verdict/basis';
 import { diskOrderMessages, smallFirstDiskNotes, unknownDiskNotes } from './verdict/disks';
 import { sizeLossChecks } from './verdict/losses';
@@ -171,6 +171,7 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
   const memoryBasis = memoryBasisOf(described, orders);
   const measuredNotes = [
     ...throttleNotes(described).filter((note) => note !== problem),
+    ...statedFillNotes(described),
     ...scaledSizeNotes(described.demand),
     ...placeholderNotes(described),
     ...compressionNotes(described),
@@ -181,6 +182,7 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
   const bill = billOf(described, horizon);
   const unread = unreadForCounts(subject.plan);
   const repairPrice = unread ? undefined : sizedRepairPrice(described, horizon);
+  const unaskedRepair = unread ? undefined : sizedUnaskedRepair(described, horizon);
   const ifFaster = unread ? undefined : fasterGrowthText(described, additions[0]?.month ?? 0, today);
   const queryCost = unread || problem ? undefined : doubtedQueryCostOf(described, orders, horizon);
   const result: Unrendered<EagerFields> = {
@@ -221,6 +223,7 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
     dataUnit: dataUnitOf(described.demand),
     workload: workloadText(described.demand),
     ...(repairPrice && { repairPrice }),
+    ...(unaskedRepair && { unaskedRepair }),
     ...(ifFaster && { ifFaster }),
     // Remedies and the saving are tried on the files, so the command adds them.
     saving: null,

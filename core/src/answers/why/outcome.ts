@@ -19,6 +19,7 @@ import {
   roomAssumptions,
 } from '../conditions/assumptions';
 import type { Breach } from '../conditions/breaches';
+import { refusalTrouble } from '../conditions/full-disks';
 import { lossChecks } from '../conditions/loss-checks';
 import { afterNamedLoss } from '../judge/losses';
 import type { Hypothesis } from './hypothesis';
@@ -119,6 +120,7 @@ export function whyOutcome(
     what: 'scheduling',
     trouble:
       troubleIf(noQuorumShare > 0 && !verdict.ok, 'failed', messages.noQuorum) ??
+      (afterLoss ? undefined : refusalTrouble(cluster)) ??
       troubleIf(overall?.blockedBy[0]?.reason === 'not-reported', 'warning', messages.unreported) ??
       troubleIf(cluster.openIsolation.length > 0, 'unknown', messages.unknown) ??
       troubleIf(

@@ -45,8 +45,8 @@ const planOf = remembered(
 
 /** A level counts by its name alone, because the labels above it belong to the cluster. */
 function goalOf(opened: OpenedCluster): object {
-  const { survive, ...others } = planOf(opened).objectives;
-  return { ...others, survive: survive?.value };
+  const { survive, rebuild, ...others } = planOf(opened).objectives;
+  return { ...others, survive: survive?.value, rebuild: rebuild?.value };
 }
 
 export function hasOtherGoal(one: OpenedCluster, other: OpenedCluster): boolean {

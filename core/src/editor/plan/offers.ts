@@ -71,7 +71,8 @@ function offersAt(cursor: Cursor, cluster: Cluster | undefined, language: Langua
   if (section === 'version' && side === 'value') return ltsReleases.map((label) => valueOffer(label));
   if (section === 'hardware') return hardwareOffers(cursor, cluster, language);
   if (cluster === undefined) return [];
-  if (section === 'objectives' && name === 'survive') return levelOffers(cluster, language);
+  if (section === 'objectives' && (name === 'survive' || name === 'rebuild'))
+    return levelOffers(cluster, language);
   if (section !== 'hosts') return [];
   if (path.length === 1 && side === 'key') {
     return hostOffers(cluster).filter(({ label }) => !siblingKeys.includes(label));
@@ -168,7 +169,7 @@ function hardwareOffers(
   return text === undefined ? [] : [valueOffer(text, translate(messages.advised, language))];
 }
 
-/** Offers the failure levels for `objectives.survive`, from coarse to fine. */
+/** Offers the failure levels for `objectives.survive` and `objectives.rebuild`, from coarse to fine. */
 function levelOffers(cluster: Cluster, language: Language): Offer[] {
   const levels = cluster.replication.locationLabels.value.filter((level) => !isMachineLevel(level));
   const labelLevels = levels.map((level): Offer => {

@@ -24,11 +24,12 @@ import { namedLayouts } from '../new/named-layouts';
 import { choice } from '../new/question';
 import { type Platform, platforms } from '../new/wishes';
 import { type AnswerField, type FieldDefinition, toField, writtenAt } from '../plan/field';
+import { surviveField } from '../plan/goal-fields';
 import { preparedQuestion } from '../plan/prepared';
 import { acceptWithEntries, acceptWithKey, type KeyQuestion } from '../plan/question';
 import { amountTable, copiedTables, replicasFor, tiflashReplicas, tiflashWords } from '../plan/tiflash-data';
 import { dataQuestion, platformQuestion, qpsQuestion } from '../plan/workload';
-import { surviveField, workloadFields } from '../plan/workload-fields';
+import { workloadFields } from '../plan/workload-fields';
 import { changesOf, type PlanChanges, planLines } from './plan-lines';
 
 export interface AnsweredPlan {

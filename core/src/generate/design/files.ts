@@ -26,7 +26,7 @@ import { leaderFiles } from './leaders';
 import { planLines } from './plan-lines';
 import { priceComments } from './price-notes';
 import { nodesPerMachineOf, tidbMemoryBesidePd } from './sharing';
-import { hasPrices, isOnAws, survivedLevelOf, type Wish } from './wish';
+import { hasPrices, isOnAws, rebuildChanges, survivedLevelOf, type Wish } from './wish';
 
 export const fileNames = { topology: 'topology.yaml', plan: 'topology.plan.yaml' } as const;
 
@@ -59,6 +59,7 @@ export function candidateFiles(
     ...priceComments(wish),
     ...planLines(wish.plan.root, {
       'objectives.survive': survivedLevelOf(wish),
+      ...rebuildChanges(wish),
       'objectives.budget': undefined,
       ...(!layout.hasZones && { 'workload.zone': undefined }),
       ...(!layout.hasZones && usesCloseReads(wish) && { 'workload.replicaRead': undefined }),

@@ -48,7 +48,7 @@ import { designCostsOf } from './bill/bill';
 import { costOf, mayRun } from './catalogue';
 import { fileNames, hardwareText, priceText } from './files';
 import { planLines } from './plan-lines';
-import { hasPrices, readWish, survivedLevelOf, type Wish, withPlanChanges } from './wish';
+import { hasPrices, readWish, rebuildChanges, survivedLevelOf, type Wish, withPlanChanges } from './wish';
 
 const messages = {
   what: tr('More nodes for {path}'),
@@ -131,9 +131,13 @@ export function wishFor(wish: Wish, { plan }: Proposal): Wish {
     return value === undefined || find(wish.plan.root, key) ? [] : [[key, copyInFlow(value)] as const];
   });
   const survive = wish.plan.objectives.survive ?? plan?.objectives.survive;
+  // A wish that states its own loss to survive does not take over a wider one through today's `rebuild`.
+  const rebuild =
+    wish.plan.objectives.rebuild ?? (wish.plan.objectives.survive ? undefined : plan?.objectives.rebuild);
   return withPlanChanges(wish, {
     ...Object.fromEntries(inheritedEntries),
     'objectives.survive': (survive ?? unstatedSurvival.machines).value,
+    ...(rebuild && { 'objectives.rebuild': rebuild.value }),
   });
 }
 
@@ -153,6 +157,7 @@ export function* designGrownCluster(
   // Returns today's cluster with the new plan. The plan gets `prices`, and loses the keys that only `design` reads.
   const withPrices = (prices: Readonly<Record<string, string | undefined>>) => {
     const lines = planLines(wish.plan.root, {
+      ...rebuildChanges(wish),
       ...newCompanionHardware(wish, today.cluster),
       ...prices,
       catalogue: undefined,

@@ -15,8 +15,14 @@ import type { Place } from '../../base/text/tree/node';
 import { absolute } from '../../base/text/tree/place';
 import { type SurviveLevel, unstatedSurvival } from '../../input/cluster/survive-objective';
 import { type PlanEntry, withPlanEntries } from '../../input/formats/plan/entries';
-import type { CatalogueMachine, Plan } from '../../input/formats/plan/plan';
-import { currencyOf, pricesOf } from '../../input/formats/plan/plan';
+import {
+  type CatalogueMachine,
+  currencyOf,
+  type Plan,
+  pricesOf,
+  statedSurvival,
+  wantedRepairWay,
+} from '../../input/formats/plan/plan';
 import { readPlan } from '../../input/formats/plan/read';
 import { planCodes } from '../../input/formats/plan/reader';
 import { readParsed } from '../../input/formats/read';
@@ -195,7 +201,15 @@ export function hasPrices({ machines }: Pick<Wish, 'machines'>): boolean {
 
 /** Returns the failure that a design must survive. */
 export function survivalOf({ plan }: Pick<Wish, 'plan'>): SurviveLevel {
-  return plan.objectives.survive ?? unstatedSurvival.machines;
+  return statedSurvival(plan) ?? unstatedSurvival.machines;
+}
+
+/** Returns the plan's key that makes a design keep room to rebuild what it must survive, unless the wish says otherwise. */
+export function rebuildChanges(wish: Wish): PlanChanges {
+  const { rebuild } = wish.plan.objectives;
+  const needsKey =
+    !rebuild && survivalOf(wish).unit === 'domain' && wantedRepairWay(wish.plan) === 'anywhere';
+  return needsKey ? { 'objectives.rebuild': survivedLevelOf(wish) } : {};
 }
 
 /** Returns the level that a design must survive, in lower case and without the Kubernetes prefix. */

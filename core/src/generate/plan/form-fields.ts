@@ -9,12 +9,14 @@ import { roleName } from '../../base/facts/roles';
 import { filled, message, type Template, tr } from '../../base/messages/message';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { typedEntry } from '../../input/formats/plan/typed';
+import { repairWayOf } from '../../model/capacity/losses/repair-way';
 import { describeCluster } from '../../model/description/describe';
 import { allQuestions } from './ask';
 import { type FieldDefinition, removals, textField, writtenAt } from './field';
+import { rebuildField, surviveField } from './goal-fields';
 import { hardwareFields } from './hardware';
 import { type Answers, acceptTyped, acceptWithEntries, type PlannedCluster, unknownAnswer } from './question';
-import { surviveField, workloadFields } from './workload-fields';
+import { workloadFields } from './workload-fields';
 
 const messages = {
   analytics: tr('How many analytic queries run in the busiest hour?'),
@@ -44,14 +46,17 @@ function hintFor(key: string): { hint?: Template } {
   return hint === undefined ? {} : { hint };
 }
 
-/** Returns the fields for the workload, the failure to survive and the machines. */
+/** Returns the fields for the workload, the two goals and the machines. */
 export function mainFields(planned: PlannedCluster, answers: Answers): FieldDefinition[] {
   const { plan, cluster } = planned;
   const { locationLabels } = cluster.replication;
   const labels = locationLabels.value.filter((label) => !isMachineLevel(label));
+  const { subject } = describeCluster(cluster, plan).demand;
+  const levels = labels.map((label) => label.replace(/.*\//, ''));
   return [
-    ...workloadFields(plan, answers, describeCluster(cluster, plan).demand.subject.replicas),
-    surviveField(plan, ['host', 'zone', ...labels.map((label) => label.replace(/.*\//, ''))]),
+    ...workloadFields(plan, answers, subject.replicas),
+    surviveField(plan, ['host', 'zone', ...levels], answers),
+    rebuildField(plan, ['host', ...levels], repairWayOf(subject)),
     ...hardwareFields(planned),
   ];
 }

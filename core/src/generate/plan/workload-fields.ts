@@ -1,10 +1,10 @@
 /**
- * Defines the fields that the sizing form and the design form share: the data, the QPS, their growth, and the failure
- * to survive. A field's `suggested` is the plan's present value, and `entries` turns an answer into keys of the plan.
+ * Defines the fields that the sizing form and the design form share: the data, the QPS and their growth.
+ * A field's `suggested` is the plan's present value, and `entries` turns an answer into keys of the plan.
  */
 
 import { sampleCommands } from '../../answers/actions/measuring/sample-commands';
-import { filled, message, tr, trAs } from '../../base/messages/message';
+import { filled, message, tr } from '../../base/messages/message';
 import { numberPattern } from '../../base/units/exact';
 import { parseQuantity } from '../../base/units/parse-quantity';
 import {
@@ -29,11 +29,6 @@ const messages = {
   growth: tr('Data growth'),
   qpsGrowth: tr('QPS growth'),
   year: tr('a year'),
-  survive: tr('Must survive'),
-  none: trAs('to survive', 'nothing'),
-  host: tr('a machine'),
-  zone: tr('a zone'),
-  region: tr('a region'),
 };
 
 /** What each figure is, and where to find it. The panel names are from TiDB's `grafana-*-dashboard` pages. */
@@ -183,22 +178,4 @@ export function scaledAmount(
   const scale = (number: string) =>
     `${Number((Number(number.replaceAll('_', '')) * factor).toPrecision(digits))}`;
   return factor === 1 ? text : figure.spelling.replace(numberPattern, scale);
-}
-
-/** Returns the field for the failure to survive. It offers `levels`, and the level that the plan states. */
-export function surviveField(plan: Plan | undefined, levels: readonly string[]): FieldDefinition {
-  const id = 'objectives.survive';
-  const suggested = writtenAt(plan, id);
-  const translatedLevels = ['none', 'host', 'zone', 'region'] as const;
-  return {
-    id,
-    title: messages.survive,
-    kind: 'buttons',
-    choices: [...new Set([...levels, suggested])].flatMap((level) => {
-      const messageKey = translatedLevels.find((one) => one === level);
-      return level === '' ? [] : choice(level, messageKey && messages[messageKey]);
-    }),
-    suggested,
-    entries: (answer) => acceptTyped(id, answer),
-  };
 }

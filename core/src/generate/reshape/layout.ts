@@ -5,7 +5,8 @@ import { message, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import { setReplication } from '../../edits/set-replication';
 import type { SiteLevels } from '../../input/cluster/distance-labels';
-import { wantedRepairWay } from '../../input/formats/plan/plan';
+import { keepsRepairRoom, rebuiltLevelOf } from '../../input/formats/plan/plan';
+import { repairWayOf } from '../../model/capacity/losses/repair-way';
 import { type Proposal, proposalBetween } from '../../workspace/proposal/proposal';
 import {
   copiesIn,
@@ -162,11 +163,13 @@ export const withOrderedNodes: Step = (start) => {
 
 /** Says why two cities take so many disks: one rule lets all voters of the main city move into its remaining zone. */
 function explainingRoom(proposal: Proposal): Proposal {
-  const { survivalDomains, replicas, plan } = described(proposal).demand.subject;
+  const { subject } = described(proposal).demand;
+  const { survivalDomains, replicas, plan } = subject;
   const repairsZone =
     survivalDomains.mustSurviveDomain &&
     survivalDomains.domains.level === proposal.siteLevel &&
-    wantedRepairWay(plan) !== 'replace';
+    keepsRepairRoom(plan) &&
+    rebuiltLevelOf(plan, repairWayOf(subject)).unit === 'domain';
   const { far, leader } = leaderPlacesOf(proposal);
   return repairsZone && far && !leader
     ? withCaveat(proposal, message(messages.roomInMainCity, { count: replicas - 1 }))

@@ -3,10 +3,11 @@
 import { unreadHeadlines } from '../../answers/conditions/unread';
 import { message, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
-import { intendedLevel } from '../../input/formats/schema/intended-word';
+import { intendedLevel, unknownRebuiltLevel } from '../../input/formats/schema/intended-word';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { removals } from '../plan/field';
 import { flagEntries, type PlanFlags, planOfEntries } from '../plan/flags';
+import { outgrownRebuild } from '../plan/goal-fields';
 import { acceptedEdits, type ControlEdits } from './control-definition';
 import { withControlEdits } from './rewrite';
 import { withoutDumps } from './without-dumps';
@@ -36,6 +37,8 @@ export function withFlags(
   const flag = flags.survive === undefined ? '--set objectives.survive' : '--survive';
   if (near !== undefined)
     return refused(messages.level, { flag, level: objectives.survive?.value ?? '', near });
+  const unknownLevel = unknownRebuiltLevel(objectives.rebuild, original.cluster);
+  if (unknownLevel !== undefined) return { ok: false, problem: unknownLevel };
   const proposal = (workload.data && !keepsDumps && withoutDumps(original)) || original;
   const sideEffects: ControlEdits[] = [];
   for (const [figure, controlOf] of [
@@ -57,6 +60,7 @@ export function withFlags(
     entries: [
       ...sideEffects.flatMap((effect) => effect.entries ?? []).filter(({ path }) => path[0] === 'observed'),
       ...entries.result,
+      ...(objectives.rebuild ? [] : outgrownRebuild(original.plan, objectives.survive)),
       ...(workload.dataFrom === 'sizeOnDisk' ? removals('observed.storeUsed') : []),
     ],
   });

@@ -1,6 +1,6 @@
-/** Defines the parsed form of a plan's `objectives.survive`. */
+/** Defines the parsed form of a plan's `objectives.survive` and `objectives.rebuild`. */
 
-import { isMachineLevel } from './level-names';
+import { isMachineLevel, rankOf } from './level-names';
 import type { Sourced } from './source';
 
 /** The unit whose loss the cluster must survive: none, a process, a machine, or a failure domain such as a zone. */
@@ -20,6 +20,25 @@ export function surviveLevel(name: string): SurviveLevel {
   if (word === 'none') return { value: word, unit: 'nothing' };
   if (word === 'store') return { value: word, unit: 'process' };
   return { value: name, unit: isMachineLevel(name) ? 'machine' : 'domain' };
+}
+
+const units: readonly FailureUnit[] = ['nothing', 'process', 'machine', 'domain'];
+
+/**
+ * Returns true unless the loss of one `level` is known to be no larger than that of one `other`. `labels` are the cluster's
+ * location labels, from coarse to fine.
+ */
+export function mayBeWider(
+  level: SurviveLevel,
+  other: SurviveLevel,
+  labels: readonly string[] = [],
+): boolean {
+  if (level.unit !== 'domain' || other.unit !== 'domain')
+    return units.indexOf(level.unit) > units.indexOf(other.unit);
+  const [name, otherName] = [level.value.toLowerCase(), other.value.toLowerCase()];
+  const keys = labels.map((label) => label.toLowerCase());
+  if (keys.includes(name) && keys.includes(otherName)) return keys.indexOf(name) < keys.indexOf(otherName);
+  return name !== otherName && (rankOf(name) ?? -1) < (rankOf(otherName) ?? 0);
 }
 
 /** The failure to survive if the plan states none. This default depends on what is judged. */

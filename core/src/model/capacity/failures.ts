@@ -6,8 +6,9 @@
 import { cached, groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { domainNameOfProcess } from '../../input/cluster/location';
+import type { RepairWay } from '../../input/formats/plan/plan';
 import { isAssumedDomain } from './assumed-domains';
-import { type Fleet, type Group, type Process, pathOf, processesOf, subgroupOf } from './fleet';
+import { type Fleet, type Group, nodeCount, type Process, pathOf, processesOf, subgroupOf } from './fleet';
 import {
   boundingLosses,
   isWorthBounding,
@@ -22,6 +23,21 @@ export interface SingleFailure {
   readonly domain: string;
   /** The machines and processes that remain. */
   readonly survivors: readonly Group[];
+  /** The label keys that identify the domain, coarse to fine. Undefined for a machine or a process. */
+  readonly keys?: readonly string[];
+}
+
+/** Returns true if the disks must have room to rebuild what a failure takes. The fleet must survive it in any case. */
+export function isRebuilt(
+  { groups, tolerance }: Fleet,
+  { keys, survivors }: SingleFailure,
+  way: RepairWay,
+): boolean {
+  const { rebuilt } = tolerance;
+  if (way === 'replace') return false;
+  if (rebuilt === undefined || (way === 'in-place' && !rebuilt.isStated)) return true;
+  if (keys !== undefined) return keys.includes(rebuilt.keys.at(-1) ?? '');
+  return rebuilt.unit !== 'process' || nodeCount(groups, 'tikv') - nodeCount(survivors, 'tikv') <= 1;
 }
 
 /**
@@ -51,7 +67,7 @@ export function singleFailures(fleet: Fleet): SingleFailure[] {
     const location = [...lost[0].location].filter(
       ([key, value]) => keys.includes(key) && !isAssumedDomain(value),
     );
-    return { domain: pathOf(location), survivors: groups.filter((group) => !lost.includes(group)) };
+    return { domain: pathOf(location), keys, survivors: groups.filter((group) => !lost.includes(group)) };
   });
   const unitLosses = firstOfEachKind(groups, kindOf).flatMap((group) => lossesOn(group, unit));
   const unitFailures = withoutBounded(fleet, unitLosses).map((loss) => failureOf(groups, loss));
@@ -73,7 +89,7 @@ function finerFailures(
       return labels.flatMap(([, value], depth) =>
         depth < keys.length || isAssumedDomain(value)
           ? []
-          : { domain: pathOf(labels.slice(0, depth + 1)), group, count },
+          : { domain: pathOf(labels.slice(0, depth + 1)), depth, group, count },
       );
     }),
   );
@@ -87,6 +103,7 @@ function finerFailures(
       .join();
   return firstOfEachKind(domains, contentsOf).map((lost) => ({
     domain: lost[0].domain,
+    keys: [...(lost[0].group.merged?.[0] ?? lost[0].group).location.keys()].slice(0, lost[0].depth + 1),
     survivors: groups.flatMap((group) => {
       const lostCount = sum(lost.map((part) => (part.group === group ? part.count : 0)));
       return lostCount === 0 ? group : subgroupOf(group, 0, group.count - lostCount);

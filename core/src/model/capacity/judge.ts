@@ -18,7 +18,7 @@ import { hasWorkload } from '../sizing/subject';
 import type { Outlook } from '../sizing/work';
 import { coarsenedFleet } from './coarsen';
 import type { CopyRule } from './copy-rules';
-import { singleFailures } from './failures';
+import { isRebuilt, singleFailures } from './failures';
 import { type Fleet, type Group, nodeCount, storesMatching } from './fleet';
 import { leastNodes } from './least-nodes';
 import { displacesVoters } from './losses/displaced-voters';
@@ -69,7 +69,8 @@ export const situationAllUp = remembered((fleet: Fleet) =>
  * lazily, because a search for a node count seldom needs them all.
  */
 const afterFailures = remembered((fleet: Fleet) =>
-  singleFailures(coarsenedFleet(fleet)).map(({ domain, survivors }) => {
+  singleFailures(coarsenedFleet(fleet)).map((failure) => {
+    const { survivors } = failure;
     const situations = new Map<boolean, Situation>();
     // The ways differ only in whether two copies may share a machine.
     const sharesMachines = survivors.some(({ processes }) => processes.length > 1);
@@ -77,7 +78,7 @@ const afterFailures = remembered((fleet: Fleet) =>
       cached(situations, sharesMachines && way === 'anywhere', () =>
         situationOf(fleet.rules, survivors, way),
       );
-    return { domain, survivors, situation };
+    return { ...failure, situation };
   }),
 );
 
@@ -186,17 +187,15 @@ function usageReader(
     const placed = placedSituation(fleet, serving, situation, demand, diskLoads);
     return usagesIn(placed, diskLoads).map((usage) => ({ failure, isFirstTarget: true, ...usage }));
   };
-  const after = ({
-    domain: failure,
-    survivors,
-    situation,
-  }: ReturnType<typeof afterFailures>[number]): Shortfall[] => {
+  const after = (lost: ReturnType<typeof afterFailures>[number]): Shortfall[] => {
+    const { domain: failure, survivors, situation } = lost;
     // In `situation`, the repair uses all free space. PD does that only after it has filled its first targets.
     const usages = usagesIn(situation(way), failureLoads).map((usage) => ({ failure, ...usage }));
-    if (way === 'in-place') return [...usages, ...firstTargets(survivors, situation(way), failure)];
-    const onDisks = way === 'anywhere' ? usagesIn(situation(way), diskLoads) : [];
+    const needsRoom = isRebuilt(fleet, lost, way);
+    if (needsRoom && way === 'in-place')
+      return [...usages, ...firstTargets(survivors, situation(way), failure)];
     return [
-      ...onDisks.map((usage) => ({ failure, ...usage })),
+      ...(needsRoom ? usagesIn(situation(way), diskLoads) : []).map((usage) => ({ failure, ...usage })),
       ...usages.filter(({ resource }) => resource !== 'disk-space'),
     ];
   };
@@ -267,10 +266,11 @@ export function repairSituations(fleet: Fleet, demand: Demand, outlook: Outlook)
     one.map(({ group, shares }) => ({ group, shares: shares.map(withMovedLogs) }));
   const placed = (serving: readonly Group[], situation: Situation) =>
     withLogs(placedSituation(fleet, serving, situation, demand, diskLoads));
-  const repaired = (way === 'replace' ? [] : judgedFailures(fleet, demand)).flatMap(
-    ({ survivors, situation }) =>
+  const repaired = judgedFailures(fleet, demand)
+    .filter((failure) => isRebuilt(fleet, failure, way))
+    .flatMap(({ survivors, situation }) =>
       way === 'anywhere' ? [withLogs(situation(way))] : [situation(way), placed(survivors, situation(way))],
-  );
+    );
   if (repairableData(fleet.rules) === 'none')
     return repaired.map((one) =>
       one.map(({ group, shares }) => ({

@@ -1,7 +1,8 @@
 /** Derives the failures that a cluster must have capacity for. */
 
 import { isMachineLevel } from '../../input/cluster/level-names';
-import { unstatedSurvival } from '../../input/cluster/survive-objective';
+import { type SurviveLevel, unstatedSurvival } from '../../input/cluster/survive-objective';
+import { rebuiltLevelOf } from '../../input/formats/plan/plan';
 import { needsNoSpare } from '../../input/formats/plan/trial-cluster';
 import type { Description } from '../description/describe';
 import { levelKeys } from '../description/failures/levels';
@@ -27,20 +28,31 @@ export interface Tolerance {
   readonly missingLevel?: string;
   /** The location of the application. A failure there is judged separately, because the queries arrive there. */
   readonly application?: ReadonlyMap<string, string>;
+  /** The failures for whose repair the disks keep room, if those are not all. With `in-place`, only a stated level counts. */
+  readonly rebuilt?: Pick<Tolerance, 'unit' | 'keys'> & { readonly isStated: boolean };
 }
 
-/** Returns the tolerance that `objectives.survive` asks for. By default, one machine may fail. */
+/** Returns the tolerance that `objectives.survive` and `objectives.rebuild` ask for. By default, one machine may fail. */
 export function toleranceOf(cluster: Description): Tolerance {
-  const application = cluster.demand.subject.application?.location;
-  return { ...wantedTolerance(cluster), ...(application && { application }) };
+  const { plan, application } = cluster.demand.subject;
+  const survived = plan?.objectives.survive ?? unstatedSurvival.machines;
+  const rebuilt = rebuiltLevelOf(plan, 'anywhere');
+  return {
+    ...toleranceFor(cluster, survived),
+    ...(application && { application: application.location }),
+    ...(rebuilt.value !== survived.value && {
+      rebuilt: { ...toleranceFor(cluster, rebuilt), isStated: rebuilt === plan?.objectives.rebuild },
+    }),
+  };
 }
 
-function wantedTolerance({ demand, nodes, levels, unknownLabels }: Description): Tolerance {
-  const { value: levelToSurvive, unit } =
-    demand.subject.plan?.objectives.survive ?? unstatedSurvival.machines;
+function toleranceFor(
+  { demand, nodes, levels, unknownLabels }: Description,
+  { value: level, unit }: SurviveLevel,
+): Tolerance {
   if (needsNoSpare(demand.subject)) return { unit: 'nothing', keys: [] };
   if (unit === 'process') return { unit, keys: [] };
-  const wantedLevel = levelToSurvive.toLowerCase();
+  const wantedLevel = level.toLowerCase();
   const isWanted = (key = '') => [key, levelWord(key)].some((name) => name.toLowerCase() === wantedLevel);
   // Accept a level in `unknownLabels` without counting its domains. Such a label's values are set on the Kubernetes
   // Nodes, and are not in the files.

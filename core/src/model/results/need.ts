@@ -75,6 +75,8 @@ export interface Need {
      * Set only if the domain has more than one store.
      */
     readonly lost?: string;
+    /** True if TiKV's disks are so full that it refuses all writes today. */
+    readonly refusesWrites?: true;
   } | null;
   /**
    * The size that each node needs if more nodes do not help, as for PD's single leader. Null if the nodes are large

@@ -175,6 +175,8 @@ export interface SurviveResult extends Warned {
   readonly classes?: readonly DataClassResult[];
   /** The price of a repair that needs other zones. Absent if the replicas stay as far apart as before. */
   readonly repairPrice?: Words;
+  /** Says that a zone which stays down fills the other disks, if the plan keeps no room to rebuild one. */
+  readonly unaskedRepair?: Words;
   /** Present if the plan states rates of failures. */
   readonly yearly?: Yearly;
   /** The steps that supply the missing facts, if the answer is unknown. */

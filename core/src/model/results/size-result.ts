@@ -118,6 +118,8 @@ export interface SizeResult extends Warned {
   readonly measuredNotes?: readonly Words[];
   /** The price of a repair that needs other zones. Absent if the replicas stay as far apart as before. */
   readonly repairPrice?: Words;
+  /** Says that a zone which stays down fills the other disks, if the plan keeps no room to rebuild one. */
+  readonly unaskedRepair?: Words;
   readonly assumptions: readonly Words[];
 }
 

@@ -137,6 +137,11 @@ export function sampleSteps(
 }
 
 /** Returns the note on the price of a repair across zones, if the answer has one. */
-export function repairPriceNotes({ repairPrice }: { readonly repairPrice?: string }): Value[] {
-  return repairPrice === undefined ? [] : [{ text: repairPrice, isEssential: true }];
+export function repairPriceNotes(result: {
+  readonly repairPrice?: string;
+  readonly unaskedRepair?: string;
+}): Value[] {
+  return [result.repairPrice, result.unaskedRepair].flatMap((text) =>
+    text ? { text, isEssential: true } : [],
+  );
 }

@@ -8,6 +8,7 @@ import { sum } from '../../base/collections/sum';
 import { formatIn, type Language, message, render, tr, trAs } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printHardwareBytes, printNumber, printShare } from '../../base/units/print';
+import type { Budget } from '../../model/results/budget';
 import { shortageMark } from '../../model/results/outcome';
 import { countAfter } from '../../model/results/proposal/saving';
 import type { Component } from '../../model/results/resource';
@@ -32,6 +33,7 @@ const messages = {
   outOfService: tr('+{count} out'),
   ofCores: tr('{share} of {cores} cores'),
   about: tr('about {share}'),
+  full: tr('{share} full'),
   shared: tr('shared with {name}'),
 };
 
@@ -84,7 +86,7 @@ export function roleTable(result: QuickSizeResult, language: Language): Table & 
       ...(need === undefined ? ['', ''] : countCells(need, neededCount(result, need), language)),
       cpuCell(result, component, language),
       budgetCell('memory', component),
-      budgetCell('disk', component),
+      statedFillCell(result, component, language) ?? budgetCell('disk', component),
     ];
   };
   const columns = [
@@ -145,6 +147,20 @@ export function needsTable(result: SizeResult, language: Language): Table {
           ]),
     ],
   };
+}
+
+/** Returns TiKV's cell of the column *Disk* if only the fill of its disks is known. */
+function statedFillCell(
+  { uses, budgetsToday }: QuickSizeResult,
+  component: Component,
+  language: Language,
+): Cell | undefined {
+  const isOwn = ({ resource, components }: Budget) => resource === 'disk' && components.includes('tikv');
+  const disk = uses.find((use) => use.component === 'tikv' && use.resource === 'disk-space');
+  if (component !== 'tikv' || !disk || budgetsToday.some((one) => isOwn(one) && one.totalBytes !== null))
+    return undefined;
+  const text = formatIn(language)(messages.full, { share: printShare(disk.use) });
+  return { text, status: disk.month === 0 ? 'failed' : undefined };
 }
 
 /** Returns the cell of the column *CPU*. It names the cores if they are assumed. */

@@ -8,7 +8,7 @@ import type { Cluster } from '../../input/cluster/cluster';
 import { distanceLabelsOf } from '../../input/cluster/distance-labels';
 import { isMachineLevel, levelNamed } from '../../input/cluster/level-names';
 import { measuredRoles, measuresRole, type Plan } from '../../input/formats/plan/plan';
-import { intendedLevel } from '../../input/formats/schema/intended-word';
+import { intendedLevel, unknownRebuiltLevel } from '../../input/formats/schema/intended-word';
 import { describeCluster } from '../../model/description/describe';
 import { keepsBackups } from '../../model/sizing/backups/inputs';
 import { requestedCompanions } from '../../model/sizing/companions';
@@ -30,8 +30,14 @@ export const idleKey: Rule = {
   check: function* (cluster, context) {
     // A key may seem idle only because another one could not be read, and must then not be offered for removal.
     if (context.plan === undefined || context.plan.unread.length > 0) return;
-    const { survive } = context.plan.objectives;
-    const near = intendedLevel(survive, cluster);
+    const { survive, rebuild } = context.plan.objectives;
+    const unknownLevel = unknownRebuiltLevel(rebuild, cluster);
+    if (unknownLevel !== undefined && rebuild?.at !== undefined) {
+      const { at } = rebuild;
+      const meant = intendedLevel(rebuild, cluster);
+      yield { at, severity: 'error', ...unknownLevel, fixes: meant === undefined ? [] : [fixTo(at, meant)] };
+    }
+    const near = survive === rebuild ? undefined : intendedLevel(survive, cluster);
     if (near !== undefined && survive?.at !== undefined) {
       const { at, value: level } = survive;
       yield { at, severity: 'warning', template: otherWord, args: { level, near }, fixes: [fixTo(at, near)] };
@@ -160,8 +166,11 @@ function keysWithoutTarget({ plan, hasRole, hasS3, hasLevel, distanceLabels }: F
   addIf(!hasS3 && !keepsBackups(plan), 'prices', 's3', reasons.s3);
   addIf(!hasS3, 'schedule', 'computeNodes', reasons.compute);
   addIf(!hasLevel('zone') && !hasLevel('region'), 'prices', 'traffic', reasons.traffic);
-  const { survive } = objectives;
-  const survivesNamedLevel = survive?.unit === 'machine' || survive?.unit === 'domain';
+  const { survive, rebuild, repair } = objectives;
+  if (repair?.value === 'replace' && rebuild?.unit !== 'nothing' && rebuild !== survive)
+    idle.push({ path: ['objectives', 'rebuild'], reason: reasons.outranked, other: 'objectives.repair' });
+  const survivesNamedLevel =
+    survive !== rebuild && (survive?.unit === 'machine' || survive?.unit === 'domain');
   addIf(survivesNamedLevel && !hasLevel(survive.value), 'objectives', 'survive', reasons.survive);
   for (const level of failures.levels.keys()) {
     addIf(level !== 'disk' && !hasLevel(level), 'failures', level, reasons.level);

@@ -5,7 +5,6 @@ import type { Cluster } from '../../input/cluster/cluster';
 import { sizeKeys } from '../../input/formats/plan/other-sizes';
 import type { Plan, Table } from '../../input/formats/plan/plan';
 import { keepsBackups } from '../../model/sizing/backups/inputs';
-import { totalDiskBytes } from '../../model/sizing/measured/measured';
 import { isClustered } from '../../model/sizing/tables/bytes';
 import { type IdleKey, reasons } from './idle-reasons';
 
@@ -41,8 +40,6 @@ export function idlePairs(cluster: Cluster, plan: Plan): IdleKey[] {
     ],
   ];
   const otherSizes = sizeKeys.filter((key) => key !== dataKey);
-  const givesOnlyFill =
-    plan.observed.storeUsed?.value.dimension === 'share' && totalDiskBytes(cluster) === undefined;
   const keysOf = (rows: readonly Row[], reason: IdleKey['reason']) =>
     rows.flatMap(([isIdle, keys, other]) =>
       isIdle ? keys.map((key) => ({ path: key.split('.'), reason, other })) : [],
@@ -50,7 +47,6 @@ export function idlePairs(cluster: Cluster, plan: Plan): IdleKey[] {
   return [
     ...keysOf(missingKeyRows(cluster, plan, unpricedRole), reasons.without),
     ...keysOf([[workload.data !== undefined, otherSizes, dataKey]], reasons.secondSize),
-    ...keysOf([[givesOnlyFill, ['observed.storeUsed'], 'hardware.tikv.disk']], reasons.noAmount),
     ...keysOf(overriddenRows, reasons.outranked),
     ...workload.tables.flatMap(overriddenTableKeys),
     ...workload.tables.flatMap(idleKeyType),

@@ -15,7 +15,6 @@ export interface IdleKey {
 /** The message for each reason why a key is idle. */
 export const reasons = {
   without: tr('{key} changes no answer without {other}.'),
-  noAmount: tr('{key} gives no amount of data without {other}.'),
   outranked: tr('{key} changes no answer: it is overridden by {other}.'),
   secondSize: tr(
     '{key} is ignored, because {other} gives the amount of data too. Keep the one that you measured.',

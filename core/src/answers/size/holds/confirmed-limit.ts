@@ -17,6 +17,7 @@ import { storeDisks } from '../../../model/disks/account/store-disks';
 import type { Demand } from '../../../model/sizing/demand';
 import { lazyInterval } from '../../../model/sizing/intervals';
 import { repairAfter } from '../../judge/after-loss';
+import { isRoomAskedFor } from '../../judge/asked-levels';
 import { findingWantedExamples, modelsToJudge } from '../../judge/losses';
 import type { FoundLimit } from './limit-search';
 import { usagesOf } from './limit-search';
@@ -82,6 +83,7 @@ function endsEachRepair(cluster: Description): boolean {
   return (
     models === undefined ||
     toEnd(findingWantedExamples(cluster)).every((domain) => {
+      if (!isRoomAskedFor(models[0], [domain], 'anywhere')) return true;
       const obstacle = repairAfter(models, [domain], undefined, 'anywhere');
       return obstacle?.component !== 'tikv' || obstacle.cause !== 'no-room';
     })

@@ -3,7 +3,7 @@
 import type { Steps } from '../../../base/steps';
 import { placedFleetOf } from '../../../model/capacity/assumed-domains';
 import { lacksNodesForLoad } from '../../../model/capacity/judge';
-import { repairingInPlace } from '../../../model/capacity/losses/repair-way';
+import { rebuildingAll, repairingInPlace } from '../../../model/capacity/losses/repair-way';
 import type { Description } from '../../../model/description/describe';
 import { demandOf } from '../../../model/sizing/demand';
 import { withData } from '../../../model/sizing/scaled';
@@ -25,7 +25,8 @@ export function* isAsSafe(today: Description, smaller: Description, horizon: num
   const cut = (['tikv', 'tidb'] as const).filter(
     (role) => shapes[role].count < today.demand.subject.shapes[role].count,
   );
-  if (lacksNodesForLoad(placedFleetOf(smaller), moreData, { month: horizon, end: 'mid' }, cut)) return false;
+  if (lacksNodesForLoad(placedFleetOf(rebuildingAll(smaller)), moreData, { month: horizon, end: 'mid' }, cut))
+    return false;
   return yield* cut.includes('tikv')
     ? keepsConditions(repairingInPlace(today), repairingInPlace(smaller), horizon)
     : keepsConditions(today, smaller, horizon);

@@ -7,6 +7,7 @@ import { hasGrowth } from '../../../model/capacity/limit/deciding';
 import type { Description } from '../../../model/description/describe';
 import { type Check, type Trouble, trouble } from '../../../model/results/verdict';
 import { repairAfter } from '../../judge/after-loss';
+import { isRoomAskedFor } from '../../judge/asked-levels';
 import { findingWantedExamples, type LossLevel, modelsToJudge, wantedLosses } from '../../judge/losses';
 import { levelChecks, lossName } from '../../survive/outcome';
 
@@ -64,7 +65,9 @@ export function lacksRoomForRepair(cluster: Description, month: number): boolean
 export function* findingLackOfRoom(cluster: Description, month: number): Steps<boolean> {
   const models = modelsToJudge(cluster, 'sample');
   if (models === undefined) return false;
-  const examples = yield* findingWantedExamples(cluster);
+  const examples = (yield* findingWantedExamples(cluster)).filter((domain) =>
+    isRoomAskedFor(models[0], [domain]),
+  );
   // The later month comes first, because it is the more likely to lack room.
   const later = month > 0 && hasGrowth(cluster.demand) ? [{ month, end: 'mid' } as const] : [];
   for (const outlook of [...later, undefined])
@@ -87,6 +90,7 @@ function laterRepairTrouble(
   const obstacleIn = (month: number) => {
     for (const { level, losses } of levels.toReversed())
       for (const { domains } of losses) {
+        if (!isRoomAskedFor(models[0], [domains[0]])) continue;
         const obstacle = repairAfter(models, [domains[0]], { month, end: 'mid' });
         if (obstacle !== undefined) return { ...obstacle, level: lossName(cluster, level) };
       }

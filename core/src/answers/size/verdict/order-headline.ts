@@ -17,6 +17,7 @@ const messages = {
   because: tr('{order}: {reason}'),
   bare: { ...tr('{order}'), short: tr('{order}') },
   limited: tr('limited by {reasons}'),
+  refusing: tr('TiKV’s disks are so full that it refuses writes'),
   repair: tr('no disk space to repair a lost {lost}'),
   or: tr('{nodes} or {instead}'),
   named: tr('{more} {name}'),
@@ -81,6 +82,11 @@ export function orderHeadlines(
       when: monthName(first),
     });
   const withoutReason = message(messages.bare, { order: addNodesText(messages.named) });
+  if (orders.some(({ short }) => short?.refusesWrites))
+    return [
+      message(messages.because, { order: withoutReason, reason: message(messages.refusing) }),
+      withoutReason,
+    ];
   const [firstReason, otherReason] = withoutRepeats(orders.map((order) => message(reasonOf(order))));
   if (firstReason === undefined || otherReason !== undefined) return [withoutReason];
   const orderTexts = [

@@ -10,7 +10,12 @@ import type { Quantity } from '../../../base/units/quantity';
 import type { Profile } from '../../../engines/formula/catalogue';
 import type { WrittenLabel } from '../../cluster/label';
 import type { Sourced } from '../../cluster/source';
-import type { SurviveObjective } from '../../cluster/survive-objective';
+import {
+  mayBeWider,
+  type SurviveLevel,
+  type SurviveObjective,
+  unstatedSurvival,
+} from '../../cluster/survive-objective';
 
 import type { OtherSizeKey } from './other-sizes';
 
@@ -194,7 +199,9 @@ export interface Observed extends ObservedMemory {
 export interface Objectives {
   /** The level, such as `zone`, on which the cluster must survive any one failure. */
   readonly survive?: SurviveObjective;
-  /** How much room the disks keep for the repair of a loss. */
+  /** The largest loss for whose repair the disks keep room. */
+  readonly rebuild?: SurviveObjective;
+  /** How much room the disks keep for that repair. */
   readonly repair?: Sourced<RepairWay>;
   /** The longest downtime after a failure (recovery time objective). */
   readonly rto?: Planned<'duration'>;
@@ -213,9 +220,29 @@ export interface Objectives {
 export const repairWays = ['in-place', 'anywhere', 'replace'] as const;
 export type RepairWay = (typeof repairWays)[number];
 
-/** Returns `objectives.repair`, or its default. */
+/** Returns `objectives.repair`, or its default. `rebuild: none` keeps no room, as `replace` does. */
 export function wantedRepairWay(plan: Plan | undefined): RepairWay {
-  return plan?.objectives.repair?.value ?? 'anywhere';
+  const { repair, rebuild } = plan?.objectives ?? {};
+  return rebuild?.unit === 'nothing' ? 'replace' : (repair?.value ?? 'anywhere');
+}
+
+/**
+ * Returns the largest loss for whose repair the disks keep room. Unless the plan states it, that is a machine, or the loss
+ * to survive if that is smaller. With `in-place`, no repair may fill a disk, so it is the loss to survive.
+ */
+export function rebuiltLevelOf(plan: Plan | undefined, way: RepairWay): SurviveLevel {
+  const { survive = unstatedSurvival.machines, rebuild } = plan?.objectives ?? {};
+  if (rebuild !== undefined && rebuild.unit !== 'nothing') return rebuild;
+  return way === 'in-place' || survive.unit !== 'domain' ? survive : unstatedSurvival.machines;
+}
+
+/** Returns the stated loss to survive. A loss that must be rebuilt must be survived too. `labels` order custom levels. */
+export function statedSurvival(
+  { objectives }: Plan,
+  labels?: readonly string[],
+): SurviveObjective | undefined {
+  const { survive, rebuild } = objectives;
+  return rebuild && mayBeWider(rebuild, survive ?? unstatedSurvival.machines, labels) ? rebuild : survive;
 }
 
 /** Returns true if the remaining disks must have room for the copies of what is lost. */

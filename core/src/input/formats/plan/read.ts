@@ -221,9 +221,10 @@ function readObserved(reader: TypedMapReader): Plan['observed'] {
 }
 
 function readObjectives(reader: TypedMapReader): Plan['objectives'] {
-  const survive = reader.text('survive');
+  const [survive, rebuild] = [reader.text('survive'), reader.text('rebuild')];
   return present<Plan['objectives']>({
     survive: survive && { ...survive, ...surviveLevel(survive.value) },
+    rebuild: rebuild && { ...rebuild, ...surviveLevel(rebuild.value) },
     repair: reader.word('repair', repairWays),
     rto: reader.quantity('rto', 'duration'),
     rpo: reader.quantity('rpo', 'duration'),

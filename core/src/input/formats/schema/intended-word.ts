@@ -1,8 +1,10 @@
 /** Finds the key, flag or value that a user meant by another usual word, such as `memory` for `ram`. */
 
 import { nearest } from '../../../base/findings/nearest';
+import { type Message, message, tr } from '../../../base/messages/message';
+import { listOf } from '../../../base/messages/punctuation';
 import type { Cluster } from '../../cluster/cluster';
-import { fullLevelName, rankOf } from '../../cluster/level-names';
+import { fullLevelName, isMachineLevel, levelNamed, rankOf } from '../../cluster/level-names';
 import type { SurviveLevel } from '../../cluster/survive-objective';
 
 /**
@@ -63,4 +65,24 @@ export function intendedLevel(
   const rank = rankOf(name);
   const candidates = [...levels, 'host', ...(rank === undefined ? ['none'] : [])];
   return intendedWord(name, candidates);
+}
+
+const noSuchLevel = tr('objectives.rebuild: this cluster has no level “{level}”. Its levels are {levels}.');
+
+/** Returns a message with the cluster's levels, if `objectives.rebuild` names none of them. */
+export function unknownRebuiltLevel(
+  rebuild: SurviveLevel | undefined,
+  { replication, instances, kubernetes, fragment }: Cluster,
+): Message | undefined {
+  if (rebuild?.unit !== 'domain' || fragment) return undefined;
+  // A Pod's zone is a label of its Node, which the files need not show.
+  if (kubernetes !== undefined && rankOf(rebuild.value) !== undefined) return undefined;
+  const stores = instances.filter(({ role }) => role === 'tikv');
+  const keys = stores.flatMap(({ labels, plannedDomains = [] }) =>
+    [...labels, ...plannedDomains].map(({ key }) => key),
+  );
+  const labels = [...new Set([...replication.locationLabels.value, ...keys])];
+  if (levelNamed(labels, rebuild.value) !== undefined) return undefined;
+  const levels = [...labels.filter((label) => !isMachineLevel(label)), 'host', 'store', 'none'];
+  return message(noSuchLevel, { level: rebuild.value, levels: listOf(levels) });
 }

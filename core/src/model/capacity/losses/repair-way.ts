@@ -51,3 +51,11 @@ export const repairingInPlace = remembered((described: Description): Description
   const repair = { value: 'in-place', origin: 'plan' } as const;
   return describeCluster(cluster, { ...plan, objectives: { ...plan.objectives, repair } });
 });
+
+/** Returns the cluster with room to rebuild each loss that it must survive, unless its plan states `objectives.rebuild`. */
+export function rebuildingAll(described: Description): Description {
+  const { cluster, plan } = described.source;
+  const { survive, rebuild } = plan?.objectives ?? {};
+  if (plan === undefined || rebuild !== undefined || survive?.unit !== 'domain') return described;
+  return describeCluster({ ...cluster }, { ...plan, objectives: { ...plan.objectives, rebuild: survive } });
+}

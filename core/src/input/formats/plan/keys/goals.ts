@@ -201,6 +201,15 @@ export const objectiveKeySpecs: readonly KeySpec[] = [
     example: 'zone',
   },
   {
+    path: 'objectives.rebuild',
+    type: { kind: 'text', pattern: levelPattern },
+    description: tr(
+      'The largest loss whose replicas the other disks must have room to rebuild: `host`, a location label such as `zone`, or `none`. The cluster must also survive it. With `repair: in-place`, the default is `objectives.survive`.',
+    ),
+    fallback: 'host',
+    example: 'zone',
+  },
+  {
     path: 'objectives.repair',
     type: { kind: 'word', words: repairWays },
     description: tr(

@@ -1,0 +1,79 @@
+/**
+ * Says what a zone that stays down does to the disks, if the plan must survive its loss but keeps no room to rebuild it.
+ * PD tries that repair whatever the plan says, and fills the other disks to its limit.
+ */
+
+import { type Message, message, tr } from '../../base/messages/message';
+import { paragraph } from '../../base/messages/punctuation';
+import { toEnd } from '../../base/steps';
+import { printDuration, printShare } from '../../base/units/print';
+import { keepsRepairRoom } from '../../input/formats/plan/plan';
+import { placedFleetOf } from '../../model/capacity/assumed-domains';
+import { lacksNodesForLoad } from '../../model/capacity/judge';
+import { roomAfter } from '../../model/capacity/room-after';
+import type { Description } from '../../model/description/describe';
+import { diskLimitsOf } from '../../model/disks/account/limits';
+import { withoutGuessedDisks } from '../../model/disks/account/stated-disks';
+import { tooFullDisk } from '../../model/disks/fills';
+import { levelWord } from '../../model/results/names';
+import type { Outlook } from '../../model/sizing/work';
+import { levelOfPath } from '../conditions/placement';
+import { isRoomAskedFor } from './asked-levels';
+import { nodesLost } from './damage';
+import { findingWantedExamples, modelsToJudge } from './losses';
+import { repairStop } from './repair-problem';
+
+const messages = {
+  fills: tr(
+    'If a {level} stays down for {time}, PD rebuilds it and fills the other disks to {limit}, so raise max-store-down-time during such an outage. objectives.rebuild: {level} keeps room for it.',
+  ),
+  isolation: tr('Or prevent that repair with isolation-level: {level}. These nodes are enough with it.'),
+};
+
+const today: Outlook = { month: 0, end: 'mid' };
+
+/**
+ * Returns the note for the data of `outlook`, or undefined if each such repair fits. `until` is the outlook for which the
+ * nodes must be enough with `isolation-level`.
+ */
+export function unaskedRepairOf(cluster: Description, outlook = today, until = outlook): Message | undefined {
+  const { plan } = cluster.demand.subject;
+  if (plan?.objectives.survive?.unit !== 'domain' || !keepsRepairRoom(plan)) return undefined;
+  const [model] = modelsToJudge(cluster, 'sample') ?? [];
+  // Disks that are at their limit already take no replicas.
+  if (model === undefined || repairStop(cluster) || tooFullDisk(cluster, 'tikv')) return undefined;
+  const filling = toEnd(findingWantedExamples(cluster)).find((domain) => {
+    if (domain.stores.length === 0 || isRoomAskedFor(model, [domain])) return false;
+    const state = roomAfter(model, nodesLost(model, [domain]).lost, 'tikv', outlook)?.state;
+    return state === 'fills' || state === 'short';
+  });
+  if (filling === undefined) return undefined;
+  const key = levelOfPath(filling.path);
+  const args = {
+    level: levelWord(key),
+    time: printDuration(cluster.view.config.schedule.maxStoreDownMs),
+    limit: printShare(diskLimitsOf(cluster).lowSpace),
+  };
+  const note = message(messages.fills, args);
+  return isEnoughIsolated(cluster, key.toLowerCase(), until)
+    ? paragraph([note, message(messages.isolation, args)])
+    : note;
+}
+
+/** Returns true if `isolation-level` stops the repair of a domain of `level`, and the stores can repair every other loss. */
+function isEnoughIsolated(cluster: Description, level: string, outlook: Outlook): boolean {
+  const { groups, rules, tolerance } = placedFleetOf(cluster);
+  // With placement policies, the setting does not govern all data.
+  if (cluster.demand.subject.cluster.placement !== undefined) return false;
+  const domains = new Set(
+    groups.flatMap(({ location, processes }) =>
+      processes.some(({ component }) => component === 'tikv') ? (location.get(level) ?? '') : [],
+    ),
+  );
+  if (domains.has('') || domains.size !== cluster.demand.subject.replicas) return false;
+  const isolated = rules.map((rule) =>
+    rule.component === 'tikv' ? { ...rule, isolationLevel: level } : rule,
+  );
+  const fleet = { groups, rules: isolated, tolerance };
+  return !lacksNodesForLoad(fleet, withoutGuessedDisks(cluster.demand), outlook, ['tikv']);
+}
