@@ -10,6 +10,7 @@ import type { Overflow } from '../../model/capacity/losses/overflow';
 import { type RepairRoom, roomAfter } from '../../model/capacity/room-after';
 import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
+import { diskLimitsOf } from '../../model/disks/account/limits';
 import type { Outlook } from '../../model/sizing/work';
 import { Refill, type RefillResult } from '../../simulator/pd/refill';
 import { sameMachineMessage } from '../../simulator/pd/same-machine';
@@ -88,7 +89,7 @@ function withRoomFor(cluster: Description, growth: number): Description {
   if (growth === 1) return cluster;
   return cached(grownClusters(cluster), growth, () => {
     const { view } = cluster;
-    const schedule = { ...view.config.schedule, lowSpaceRatio: view.config.schedule.lowSpaceRatio / growth };
+    const schedule = { ...view.config.schedule, lowSpaceRatio: diskLimitsOf(cluster).lowSpace / growth };
     return { ...cluster, view: { ...view, config: { ...view.config, schedule } } };
   });
 }

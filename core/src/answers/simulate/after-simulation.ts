@@ -15,7 +15,7 @@ import { isBeyond } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
 import { withStores } from '../../model/description/with-stores';
 import { knowsFill } from '../../model/disks/account/known-fill';
-import { imbalance } from '../../model/disks/account/limits';
+import { diskLimitsOf, imbalance } from '../../model/disks/account/limits';
 import { busiestFirst, type Overload } from '../../model/results/overload';
 import type { SimulateResult } from '../../model/results/results';
 import type { Service } from '../../model/results/service';
@@ -160,7 +160,7 @@ function measuredStateOf(ending: Ending, { unavailable, outage, load, repair }: 
       : undefined;
   // With `anywhere`, a repair may fill a disk to PD's limit. Only writes take it further.
   const mayFillDisk = failures.some(silences) && repairWayOf(script.start.demand.subject) === 'anywhere';
-  const allowedFill = mayFillDisk ? script.start.view.config.schedule.lowSpaceRatio + imbalance : 0;
+  const allowedFill = mayFillDisk ? diskLimitsOf(script.start).lowSpace + imbalance : 0;
   const peaks = load.filter((one) => !isDiskSpace(one) || (measuresDisks && one.peak > allowedFill));
   return {
     quorums: { ...allServed, offline, maxOffline: offline },

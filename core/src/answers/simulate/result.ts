@@ -10,6 +10,7 @@ import { printDuration } from '../../base/units/print';
 import { assumedDiskBytes } from '../../model/description/data';
 import type { Node } from '../../model/description/nodes';
 import { knowsFill } from '../../model/disks/account/known-fill';
+import { diskLimitsOf } from '../../model/disks/account/limits';
 import type { Absence } from '../../model/results/absences';
 import { bucketPath } from '../../model/results/bucket';
 import type { NextStep } from '../../model/results/next-step';
@@ -156,7 +157,7 @@ export function simulationResultOf(
       underReplicated,
       usedShare: stores.map(({ capacityBytes }, storeIndex) => (usedBytes[storeIndex] ?? 0) / capacityBytes),
     })),
-    ...(!knowsFill(ending) ? {} : { lowSpaceRatio: cluster.view.config.schedule.lowSpaceRatio }),
+    ...(!knowsFill(ending) ? {} : { lowSpaceRatio: diskLimitsOf(cluster).lowSpace }),
     ...writesResult,
     assumptions: [...simulationAssumptionsOf(ending), ...(s3?.assumptions ?? [])],
   };

@@ -4,8 +4,8 @@
  */
 
 import type { Region } from '../../engines/placement/model/region';
-import { isLowSpace } from '../../engines/placement/store/state';
 import type { Description } from '../../model/description/describe';
+import { takesNoReplicas } from '../../model/disks/account/limits';
 import { highestSafeFill, smallerAmounts } from '../../simulator/pd/assumed-fill';
 import type { Layout } from '../../simulator/pd/layout/regions';
 import { Refill } from '../../simulator/pd/refill';
@@ -44,11 +44,8 @@ export function aftermathOf(
   return first;
 }
 
-function lacksRoom({ census, cluster: { view } }: Aftermath): boolean {
-  return (
-    census.counts.stuck > 0 &&
-    view.stores.some((store) => isLowSpace(store, view.config.schedule.lowSpaceRatio))
-  );
+function lacksRoom({ census, cluster }: Aftermath): boolean {
+  return census.counts.stuck > 0 && cluster.view.stores.some((store) => takesNoReplicas(cluster, store));
 }
 
 function repaired(

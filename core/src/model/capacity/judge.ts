@@ -11,6 +11,7 @@ import { remembered, rememberedPair } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import { companionRoles } from '../../base/facts/hardware';
 import type { RepairWay } from '../../input/formats/plan/plan';
+import { diskLimitsOf } from '../disks/account/limits';
 import type { Component } from '../results/size-result';
 import { carriesLoad } from '../sizing/companions';
 import { type Demand, diskWorkOf, knowsLoad } from '../sizing/demand';
@@ -313,7 +314,7 @@ function placedSituation(
 ): Situation {
   const tikvLoad = diskLoads.find(({ work }) => work.component === 'tikv');
   const copyBytes = tikvLoad ? tikvLoad.amount / tikvLoad.work.copies : 0;
-  const lowSpaceRatio = subject.cluster.replication.lowSpaceRatio.value;
+  const lowSpaceRatio = diskLimitsOf(subject).lowSpace;
   const place = needsSample ? sampledCopies : placedCopies;
   return withRoomFor(place(serving, rules, { copyBytes, lowSpaceRatio }), situation);
 }

@@ -8,6 +8,7 @@ import { type Message, message, tr } from '../../../base/messages/message';
 import { printBytes, printShare } from '../../../base/units/print';
 import { isTiKV } from '../../../input/cluster/cluster';
 import { knowsFill } from '../../../model/disks/account/known-fill';
+import { diskLimitsOf } from '../../../model/disks/account/limits';
 import type { Ending } from '../../simulate/ending';
 import { isReplacement } from '../phases/drain';
 import type { Runbook } from '../runbook';
@@ -33,7 +34,7 @@ export function lackOfRoom(runbook: Runbook, ending: Ending): Message | undefine
   const leaving = runbook.difference.removed.filter(isTiKV);
   if (!isReplacement(runbook, leaving) || !knowsFill(ending)) return undefined;
   const { world, before } = ending.stage;
-  const { lowSpaceRatio } = ending.cluster.view.config.schedule;
+  const lowSpaceRatio = diskLimitsOf(ending.cluster).lowSpace;
   const limit = printShare(lowSpaceRatio);
   const stores = ending.cluster.stores.flatMap(({ node, disk }, index) =>
     node.role === 'tikv' ? { id: node.id, disk, index, usedBytes: world.figuresOf(index).usedBytes } : [],

@@ -1,10 +1,9 @@
 /** Converts the reasons why PD cannot repair Regions into obstacles that the user can act on. */
 
 import type { Unrendered } from '../../../base/messages/rendered';
-import { defaultConfig } from '../../../engines/placement/model/config';
 import type { Rule } from '../../../engines/placement/model/rule';
-import { isLowSpace } from '../../../engines/placement/store/state';
 import type { Description } from '../../../model/description/describe';
+import { defaultLowSpace, diskLimitsOf, takesNoReplicas } from '../../../model/disks/account/limits';
 import type { Obstacle } from '../../../model/results/why-result';
 import { ruleName } from '../messages/constraints';
 import type { BlockedNeed } from '../region-need';
@@ -89,13 +88,12 @@ export function lowSpaceObstacles(
 }
 
 /** Returns true if a disk counts as full only because `low-space-ratio` is below PD's default. */
-function hasRoomAtDefaultRatio({ stores, view }: Description, address: string): boolean {
-  const defaultRatio = defaultConfig.schedule.lowSpaceRatio;
-  const store = stores.find(({ node }) => node.id === address)?.store;
+function hasRoomAtDefaultRatio(cluster: Description, address: string): boolean {
+  const store = cluster.stores.find(({ node }) => node.id === address)?.store;
   return (
     store !== undefined &&
-    view.config.schedule.lowSpaceRatio < defaultRatio &&
-    !isLowSpace(store, defaultRatio)
+    diskLimitsOf(cluster).lowSpace < defaultLowSpace &&
+    !takesNoReplicas(cluster, store, defaultLowSpace)
   );
 }
 

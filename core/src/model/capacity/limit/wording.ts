@@ -3,6 +3,7 @@
 import { type Message, message, tr } from '../../../base/messages/message';
 import type { Unrendered } from '../../../base/messages/rendered';
 import { printShare } from '../../../base/units/print';
+import { diskLimitsOf } from '../../disks/account/limits';
 import { levelName } from '../../results/names';
 import { type DecidingLimit, resourceNames } from '../../results/resource';
 import { componentNames, scopeName } from '../../sizing/components';
@@ -58,7 +59,7 @@ export function toDecidingLimit(
       : message(afterFailureTemplate, { title: resourceTitle, level: scopeName(levelName(level ?? '')) });
   // PD stops a repair when a disk reaches `low-space-ratio`, so the disk never gets fuller than that. The sentence
   // therefore says that the repair "needs" the higher figure.
-  const lowSpaceRatio = subject.cluster.replication.lowSpaceRatio.value;
+  const lowSpaceRatio = diskLimitsOf(subject).lowSpace;
   const isRepairStopped = resource === 'disk-space' && failure !== undefined && use > lowSpaceRatio;
   const todayTemplate = isRepairStopped ? sentences.stopped : sentences.now;
   const isFilled =

@@ -5,11 +5,10 @@ import { remembered } from '../../../base/collections/remembered';
 import { sum } from '../../../base/collections/sum';
 import { type Message, message, tr } from '../../../base/messages/message';
 import { printShare } from '../../../base/units/print';
-import { isLowSpace } from '../../../engines/placement/store/state';
 import type { Description } from '../../description/describe';
 import { zoneLevelOf } from '../../description/failures/zones';
 import { domainOf, type Node } from '../../description/nodes';
-import { imbalance } from '../../disks/account/limits';
+import { diskLimitsOf, imbalance, takesNoReplicas } from '../../disks/account/limits';
 import { levelName } from '../../results/names';
 import { copyRulesOf, onlyRuleOf } from '../copy-rules';
 
@@ -46,12 +45,14 @@ export const overflowedZoneOf = remembered((cluster: Description): OverflowedZon
   const heldBy = (some: typeof stores) =>
     sum(some.map(({ store }) => store.regionCount)) / cluster.data.regions;
   const share = sum(zones.map(([, some]) => Math.max(0, heldBy(some) - 1)));
-  const fullFrom = cluster.view.config.schedule.lowSpaceRatio - imbalance;
+  const fullFrom = diskLimitsOf(cluster).lowSpace - imbalance;
   const [zone, members = []] =
     zones.find(([, some]) => {
       const up = some.filter(({ state }) => state === 'Up');
       return (
-        heldBy(some) < 1 - leastShare && up.length > 0 && up.every(({ store }) => isLowSpace(store, fullFrom))
+        heldBy(some) < 1 - leastShare &&
+        up.length > 0 &&
+        up.every(({ store }) => takesNoReplicas(cluster, store, fullFrom))
       );
     }) ?? [];
   if (zone === undefined || share < leastShare) return undefined;

@@ -2,6 +2,8 @@
 
 import { remembered } from '../../../base/collections/remembered';
 import { atLeast } from '../../../base/facts/versions';
+import { defaultConfig } from '../../../engines/placement/model/config';
+import { isLowSpace } from '../../../engines/placement/store/state';
 import type { Cluster } from '../../../input/cluster/cluster';
 import type { Description } from '../../description/describe';
 import { instancesOf } from '../../sizing/components';
@@ -70,6 +72,18 @@ export function refusesWritesWith(
   const limits = diskLimitsOf(cluster, capacityBytes);
   return capacityBytes > 0 && diskStateAt(limits, 1 - availableBytes / capacityBytes) === 'refusing';
 }
+
+/** Returns true if PD's own filter keeps replicas off this store, which may be one of a simulation. `lowSpace` replaces PD's limit. */
+export function takesNoReplicas(
+  cluster: Description,
+  store: Parameters<typeof isLowSpace>[0],
+  lowSpace = diskLimitsOf(cluster).lowSpace,
+): boolean {
+  return isLowSpace(store, lowSpace);
+}
+
+/** The limit on space that PD has by default. */
+export const defaultLowSpace = defaultConfig.schedule.lowSpaceRatio;
 
 /** Returns true if some TiKV refuses writes before PD stops filling its disk. By default, that is so up to 25 GiB. */
 export function stopsWritesFirst(subject: Subject): boolean {

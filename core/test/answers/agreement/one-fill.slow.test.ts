@@ -1,0 +1,64 @@
+/** The law of full disks: however the fill of a cluster is stated, each command gives it the same mark. */
+
+import { strict as assert } from 'node:assert';
+import { check, type Outcome, simulate, survive, why } from '#core/index';
+import { statusMarks } from '#core/model/results/outcome';
+import type { InputFile } from '#core/workspace/files';
+import { fullRunIt } from '../../../../tools/mocha/runs';
+import { size } from '../../lazy-size/library';
+import { filledTo, ways } from './stated-ways';
+
+function resultOf<T>(answer: Outcome<T>): T {
+  assert.ok(answer.ok);
+  return answer.result;
+}
+
+function marksOf(files: InputFile[]) {
+  const fail = '10.0.1.11';
+  const [survived, sized] = [resultOf(survive(files, { require: 'host' })), resultOf(size(files))];
+  const findings = resultOf(check(files)).files.flatMap((file) => file.findings);
+  return {
+    losses: [survived, resultOf(simulate(files, { fail, untilMs: 60_000 })), resultOf(why(files, { fail }))]
+      .map(({ outcome }) => statusMarks[outcome.status])
+      .join(''),
+    gate: survived.safety?.answer,
+    size: statusMarks[sized.outcome.status],
+    stores: Math.max(
+      ...sized.needs.flatMap((need) => (need.component === 'tikv' ? [need.present, need.count.mid] : [])),
+    ),
+    isLow: findings.some(({ code }) => code.endsWith('/low-space')),
+  };
+}
+
+// PD stops at 80 %, and TiKV at 95 %. Data may take 79 % of the disks that remain after the loss of one store, so n stores
+// hold 79 % × (n − 1) of one disk. Three stores rebuild nothing, and hold 79 % × 3.
+const table = [
+  // stores, fill, survive + simulate + why, --require, size, stores after the order, a finding on low space
+  [6, 30, '✓✓✓', 'safe', '✓', 6, false],
+  [6, 55, '✓✓✓', 'safe', '✓', 6, false],
+  [6, 72, '▲▲▲', 'safe', '✕', 9, false],
+  [6, 85, '▲▲▲', 'safe', '✕', 9, true],
+  [6, 97, '✕✕✕', 'unsafe', '✕', 9, true],
+  [3, 72, '✓✓✓', 'safe', '✓', 3, false],
+  [3, 85, '▲▲▲', 'safe', '✕', 6, true],
+  [3, 97, '✕✕✕', 'unsafe', '✕', 6, true],
+  [9, 55, '✓✓✓', 'safe', '✓', 9, false],
+  [9, 75, '▲▲▲', 'safe', '✕', 12, false],
+  [9, 99, '✕✕✕', 'unsafe', '✕', 15, true],
+] as const;
+
+describe('a fill that is stated in five ways', () => {
+  for (const [present, percent, losses, gate, sizeMark, stores, isLow] of table)
+    for (const way of ways)
+      (present === 6 ? it : fullRunIt)(
+        `gives ${losses} for ${present} stores at ${percent} %, as ${way}`,
+        () =>
+          assert.deepEqual(marksOf(filledTo(percent, way, present / 3)), {
+            losses,
+            gate,
+            size: sizeMark,
+            stores,
+            isLow,
+          }),
+      );
+});

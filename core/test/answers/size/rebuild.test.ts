@@ -1,0 +1,95 @@
+import { strict as assert } from 'node:assert';
+import { check, survive } from '#core/index';
+import { statusMarks } from '#core/model/results/outcome';
+import { size } from '../../lazy-size/library';
+import { filledTo } from '../agreement/stated-ways';
+
+const filesOf = (objectives: string, percent = 55, perZone = 2) =>
+  filledTo(percent, 'sizeOnDisk', perZone, `objectives: { ${objectives} }`);
+
+function sized(...args: Parameters<typeof filesOf>) {
+  const answer = size(filesOf(...args));
+  assert.ok(answer.ok);
+  return answer.result;
+}
+
+describe('surviving and rebuilding, on six stores of 2 TB that are 55 % full', () => {
+  // Each remaining disk holds 79 % × 2 TB = 1.58 TB. In place, one disk takes all that its zone held.
+  for (const [objectives, disks, mark] of [
+    ['survive: zone', 5, '✓'],
+    ['survive: zone, rebuild: host', 5, '✓'],
+    ['survive: zone, rebuild: zone', 4, '✕'],
+    ['rebuild: zone', 4, '✕'],
+    ['survive: none, rebuild: host', 5, '✓'],
+    ['survive: none', 6, '✓'],
+    ['survive: zone, rebuild: none', 6, '✓'],
+    ['survive: zone, rebuild: zone, repair: replace', 6, '✓'],
+    ['survive: zone, repair: in-place', 3, '✕'],
+  ] as const)
+    it(`hold as much as ${disks} disks with ${objectives}`, () => {
+      const { holds, outcome } = sized(objectives);
+      assert.ok(Math.abs((holds.usedBytes ?? 0) / (disks * 1.58e12) - 1) < 0.01, `${holds.usedBytes}`);
+      assert.equal(statusMarks[outcome.status], mark);
+    });
+
+  for (const [objectives, require, mark] of [
+    ['survive: zone', undefined, '✓'],
+    ['survive: zone', 'zone', '▲'],
+    ['survive: zone, rebuild: zone', undefined, '▲'],
+  ] as const)
+    it(`get ${mark} from survive with ${objectives}${require ? ' and --require' : ''}`, () => {
+      const answer = survive(filesOf(objectives), { require });
+      assert.equal(answer.ok && statusMarks[answer.result.outcome.status], mark);
+    });
+
+  it('must survive the loss that they must rebuild', () => {
+    const { conditions } = sized('survive: host, rebuild: zone').outcome;
+    assert.ok(conditions.some(({ what }) => what === 'repair'));
+    const answer = survive(filesOf('survive: none, rebuild: zone', 30));
+    assert.match(answer.ok ? answer.result.outcome.headline : '', /any one zone/);
+  });
+});
+
+describe('a zone that stays down', () => {
+  // The other two zones reach 80 % from 53 %. With isolation-level, n stores in a zone may fill to 79 % × (n − 1) / n.
+  for (const [objectives, percent, perZone, isNamed, namesIsolation] of [
+    ['survive: zone', 45, 2, false, false],
+    ['survive: zone', 55, 2, true, false],
+    ['survive: zone', 57, 4, true, true],
+    ['survive: zone', 62, 4, true, false],
+    // Three stores cannot rebuild a zone.
+    ['survive: zone', 70, 1, false, false],
+    ['survive: zone, rebuild: zone', 55, 2, false, false],
+    ['survive: host', 55, 2, false, false],
+  ] as const)
+    it(`is ${isNamed ? '' : 'not '}named for ${3 * perZone} stores at ${percent} % with ${objectives}`, () => {
+      const { unaskedRepair = '' } = sized(objectives, percent, perZone);
+      const survived = survive(filesOf(objectives, percent, perZone));
+      assert.equal(survived.ok && (survived.result.unaskedRepair ?? ''), unaskedRepair);
+      assert.equal(/max-store-down-time.*objectives\.rebuild: zone/.test(unaskedRepair), isNamed);
+      assert.equal(unaskedRepair.includes('isolation-level'), namesIsolation);
+    });
+});
+
+describe('a plan file that cannot be true', () => {
+  for (const [files, line, says] of [
+    [filesOf('rebuild: rack'), 'rebuild', /zone, host, store and none/],
+    [filesOf('survive: zone, rebuild: zoen'), 'rebuild', /zone, host, store and none/],
+    [filledTo(101, 'share'), 'storeUsed', /100 %/],
+    [filledTo(101, 'share without a size'), 'storeUsed', /100 %/],
+    [filledTo(101, 'bytes'), 'storeUsed', /2\.02 TB of a disk of 2 TB/],
+  ] as const)
+    it(`has an error on the line of ${line} that says ${says}`, () => {
+      const checked = check(files);
+      assert.ok(checked.ok);
+      const plan = checked.result.files.find(({ path }) => path.endsWith('.plan.yaml'));
+      const errors = plan?.findings.filter(({ severity }) => severity === 'error') ?? [];
+      const error = errors.find(({ message }) => says.test(message));
+      assert.ok(
+        files[1]?.text.split('\n')[error?.range.start.line ?? -1]?.includes(line),
+        JSON.stringify(errors),
+      );
+      const answer = size(files);
+      assert.notEqual(answer.ok && answer.result.outcome.status, 'ok');
+    });
+});
