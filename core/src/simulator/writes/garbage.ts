@@ -145,7 +145,11 @@ export class Garbage {
       first.bytes += ((second.bytes - first.bytes) * (windowStartMs - first.tMs)) / (second.tMs - first.tMs);
       first.tMs = windowStartMs;
     }
-    return Math.max(0, totalBytes - first.bytes - costs.figure('mvcc_garbage'));
+    // A measured size sets that formula to 0, because it includes the old versions of today's writes.
+    const initialBytes =
+      costs.figure('mvcc_garbage') ||
+      costs.figure('write_rate') * (costs.figure('gc_life_time') + costs.figure('gc_lag'));
+    return Math.max(0, totalBytes - first.bytes - initialBytes);
   }
 
   /** Adds `bytes` to a range, in proportion to the sizes of its pieces. A negative number removes them. */
