@@ -27,6 +27,9 @@ const messages = {
     'Deleted rows are assumed to go within one round of TiKV’s compaction check, if they are 20 % of the table. TiKV promises no time: it can take weeks.',
   ),
   collection: tr('No long transaction, backup or changefeed is assumed to hold garbage collection back.'),
+  log: tr(
+    'Each written byte is assumed to take {log} bytes of Raft log on disk. A Region that has reached raft-log-gc-size-limit or raft-log-gc-count-limit counts as staying there.',
+  ),
   catchUp: tr(
     'Each row is assumed to be one entry of the Raft log. A store that catches up counts for quorums at once.',
   ),
@@ -59,10 +62,12 @@ export function writeAssumptions({ stage, script }: Ending): Message[] {
     speed: disks.some(({ mayBeTooSlow }) => mayBeTooSlow),
     delete: hasChange('delete'),
     collection: hasChange('delete') || hasChange('drop'),
+    log: disks.some(({ peakKeptLogBytes }) => peakKeptLogBytes > 0),
     catchUp: hasWrites && absences.caughtUp.size > 0,
   };
   const args = {
     disk: printNumber(costs.diskPerByte),
+    log: printNumber(absences.rule.diskPerByte),
     work: printNumber(costs.figure('disk_work')),
     rows: printNumber(hotRegionRows?.mid ?? 0),
     low: printNumber(hotRegionRows?.low ?? 0),

@@ -11,6 +11,7 @@ import type { WritesResult, WrittenResult } from '../../model/results/simulation
 import type { Cause } from '../../simulator/writes/flows';
 import type { Ending } from './ending';
 import { growthHeadline, growthLimit, type WritesHeadline } from './growth';
+import { keptLogNotes, keptLogOf } from './kept-log';
 
 const limitNames: Readonly<Record<Cause, Template>> = {
   'hot-region': tr('one hot Region'),
@@ -47,6 +48,10 @@ const messages = {
 
 const headlines = {
   full: { ...tr('A disk is full and refuses writes after {time}'), short: tr('A disk is full after {time}') },
+  fullOfLog: {
+    ...tr('The Raft log fills a disk after {time}, and writes are refused'),
+    short: tr('Raft log fills a disk after {time}'),
+  },
   limited: {
     ...tr('Only {share} of the writes are accepted, limited by {limit}'),
     short: tr('Only {share} of the writes are accepted'),
@@ -56,6 +61,10 @@ const headlines = {
     short: tr('Cannot tell whether the writes fit'),
   },
   low: { ...tr('A disk is low on space after {time}'), short: tr('Low on space after {time}') },
+  lowByLog: {
+    ...tr('The Raft log leaves a disk low on space after {time}'),
+    short: tr('Low on space after {time}'),
+  },
   lowNow: tr('A disk is low on space from the start'),
   backlog: {
     ...tr('The writes outrun the disks: compaction falls behind'),
@@ -91,19 +100,29 @@ export function writesResultOf(ending: Ending): Unrendered<WrittenResult> | unde
     .map(({ storeIndex }) => stage.ledger.fullAtMs[storeIndex])
     .map((ms) => (ms === Number.POSITIVE_INFINITY ? 0 : ms));
   const growth = growthLimit(ending);
-  const notes = writeNotes(ending);
+  const fullMs = earliest(tikvDisks.map(({ refusesAtMs }) => refusesAtMs));
+  const lowSpaceMs = earliest(lowMs);
+  // The first disk to refuse writes, or else the first to be low on space, shows the cause.
+  const fillsDisk = tikvDisks.some(({ blamesLog, refusesAtMs }, index) =>
+    fullMs === null
+      ? blamesLog.lowSpace && earliest([lowMs[index]]) === lowSpaceMs
+      : blamesLog.full && earliest([refusesAtMs]) === fullMs,
+  );
+  const keptLog = keptLogOf(ending, fillsDisk);
+  const notes = [...keptLogNotes(ending, keptLog), ...writeNotes(ending)];
   return {
     series: stage.writing.series(),
     writes: {
       offeredBytes: Math.round(record.offered),
       acceptedBytes: Math.round(record.accepted),
       ...(record.limit === 'tidb-cpu' ? { limit: 'cpu', component: 'tidb' } : { limit: record.limit }),
-      lowSpaceMs: earliest(lowMs),
-      fullMs: earliest(tikvDisks.map(({ refusesAtMs }) => refusesAtMs)),
+      lowSpaceMs,
+      fullMs,
       hot:
         hot?.range.part.table === undefined
           ? null
           : { table: hot.range.part.table, store: cluster.stores[hot.storeIndex]?.node.id ?? '' },
+      ...(keptLog && { keptLog }),
       ...(notes.length > 0 && { notes }),
       ...(growth && { growth }),
     },
@@ -204,10 +223,13 @@ export function writesHeadline(
   const { stage } = ending;
   if (writes === undefined || stage.writing === undefined) return undefined;
   const { disks, garbage, record } = stage.writing.writes;
-  const { fullMs, lowSpaceMs, limit, hot, offeredBytes, acceptedBytes } = writes;
+  const { fullMs, lowSpaceMs, limit, hot, offeredBytes, acceptedBytes, keptLog } = writes;
+  const [full, low] = keptLog?.fillsDisk
+    ? [headlines.fullOfLog, headlines.lowByLog]
+    : [headlines.full, headlines.low];
   const answer = (status: OutcomeStatus, ...wordings: Message[]) => ({ status, headlines: wordings });
   const withTime = (template: Template, ms: number) => message(template, { time: printDuration(ms) });
-  if (fullMs !== null) return answer('failed', withTime(headlines.full, fullMs));
+  if (fullMs !== null) return answer('failed', withTime(full, fullMs));
   if (limit !== null && losesWrites(writes))
     return answer(
       'failed',
@@ -220,10 +242,7 @@ export function writesHeadline(
   const growth = writes.growth && growthHeadline(writes.growth, series, ending);
   if (growth?.status === 'warning') return growth;
   if (lowSpaceMs !== null && offeredBytes > 0)
-    return answer(
-      'warning',
-      lowSpaceMs === 0 ? message(headlines.lowNow) : withTime(headlines.low, lowSpaceMs),
-    );
+    return answer('warning', lowSpaceMs === 0 ? message(headlines.lowNow) : withTime(low, lowSpaceMs));
   // Compaction counts as falling behind if its backlog exceeds 1 GiB at the end.
   if ((series.at(-1)?.backlogBytes ?? 0) > 1024 ** 3) return answer('warning', message(headlines.backlog));
   if (hot !== null && limit === null)

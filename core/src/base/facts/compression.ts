@@ -9,6 +9,12 @@ import type { Interval } from '../units/quantity';
 export const compressedShare: Interval = { low: 0.2, mid: 0.4, high: 0.63 };
 
 /**
+ * The fraction of Zstandard's saving that LZ4 and Snappy give up. Their output is assumed to be 1.4 times as large.
+ * Source: pingcap/tiflash#3671.
+ */
+export const fastCodecLoss = 0.25;
+
+/**
  * Returns the formula for data that Zstandard shrinks to `share` of its size. A weaker codec saves less space:
  * `codec_loss` is the fraction of Zstandard's saving that it gives up.
  */

@@ -119,13 +119,15 @@ function hottestValue(
 /** Returns the figure of the fullest disk: when it is full or low on space, or else how its fill changes. */
 function diskValue(
   result: SimulateResult,
-  { lowSpaceMs, fullMs, growth }: WritesResult,
+  { lowSpaceMs, fullMs, growth, keptLog }: WritesResult,
   language: Language,
 ): Value {
   const format = formatIn(language);
   if (!hasKnownDisks(result)) return { text: format(messages.unknown), note: format(messages.noDisks) };
   const timeArgument = (ms: number) => ({ time: printDuration(ms) });
-  const fillChange = printFirstAndLast(result, ({ fullest }) => render(printShare(fullest), language));
+  // A kept Raft log is freed again, so the first and the last fill would hide it.
+  const peak = keptLog && peakOf(result);
+  const fillChange = printFirstAndLast(result, ({ fullest }) => render(printShare(fullest), language), peak);
   const lowSpaceText =
     lowSpaceMs === null
       ? undefined
@@ -160,7 +162,18 @@ function catchUpValue({ stores }: SimulateResult, language: Language): Value | u
   return { text: format(messages.doneAfter, { time }), note: format(messages.caughtUp, counts) };
 }
 
-/** Formats the series' first and last point as `a → b`, or as one value if both print the same. */
-function printFirstAndLast({ series = [] }: SimulateResult, print: (point: SeriesPoint) => string): string {
-  return [...new Set([...series.slice(0, 1), ...series.slice(-1)].map(print))].join(' → ');
+/** Returns the point with the fullest disk, if that disk is at least one percentage point fuller than at the end. */
+function peakOf({ series = [] }: SimulateResult): SeriesPoint | undefined {
+  const [peak] = series.toSorted((a, b) => b.fullest - a.fullest);
+  return peak && peak.fullest >= (series.at(-1)?.fullest ?? 0) + 0.01 ? peak : undefined;
+}
+
+/** Formats the series' first and last point as `a → b`, with `peak` between them. A value is not repeated in a row. */
+function printFirstAndLast(
+  { series = [] }: SimulateResult,
+  print: (point: SeriesPoint) => string,
+  peak?: SeriesPoint,
+): string {
+  const texts = [...series.slice(0, 1), ...(peak ? [peak] : []), ...series.slice(-1)].map(print);
+  return texts.filter((text, index) => text !== texts[index - 1]).join(' → ');
 }

@@ -1,12 +1,13 @@
 /**
- * Tracks the writes that stores miss while they are down, and how they catch up: from the Raft log if it still has
- * those writes, and otherwise from snapshots. Source: tikv/tikv fsm/peer.rs, on_raft_gc_log_tick.
+ * Tracks the writes that stores miss while they are down, the Raft log that the other stores keep for them, and how they
+ * catch up: from that log if it still has those writes, and otherwise from snapshots.
  */
 
 import { cached } from '../../base/collections/maps';
-import type { RaftstoreSettings } from '../../engines/raft/tikv/settings';
+import { keptLogBytes, type LogRule, regionLogLimit } from '../../model/disks/kept-log';
 import type { CatchUp } from '../../model/results/simulation/writes-result';
 import type { World } from '../pd/world';
+import { randomKeys } from './parts';
 import type { Piece, Pieces } from './pieces';
 
 /** The writes to one piece that a store has missed, in bytes of one copy before compression. */
@@ -15,6 +16,8 @@ interface Missed {
   bytes: number;
   /** The bytes appended to each Region's Raft log. A Region that splits off inherits this count. */
   logBytes: number;
+  /** The bytes appended to the logs of all the piece's Regions. A Region that splits off starts with an empty log. */
+  appendedBytes: number;
   /**
    * Set if this piece split off while the store was down: what the store missed of the parent piece. If the parent's
    * log is truncated, the store misses the split too, and needs snapshots of both pieces.
@@ -37,11 +40,13 @@ export class Absences {
   returnCount = 0;
   /** For the index of each store that is down, what it has missed of each piece. */
   private readonly missed = new Map<number, Map<Piece, Missed>>();
+  /** The same for each store that is back and has not caught up yet. */
+  private readonly catchingUp = new Map<number, Map<Piece, Missed>>();
 
   constructor(
     private readonly world: World,
     private readonly pieces: Pieces,
-    private readonly settings: RaftstoreSettings,
+    readonly rule: LogRule,
   ) {
     // When a piece splits, the child takes over some of the parent's missed bytes.
     pieces.listeners.push((parent, child, bytes) => {
@@ -55,8 +60,14 @@ export class Absences {
           bytes * (child.tails === 0 ? 1 : parentMissed.bytes / (parent.bytes + bytes || 1)),
         );
         parentMissed.bytes -= moved;
+        // A tail keeps its log. Any other piece stands for many Regions, and the child takes some of them with their logs.
+        const isTail = parent.tails > 0 && parent.tails !== randomKeys;
+        const movedLog = isTail ? 0 : (parentMissed.appendedBytes * bytes) / (parent.bytes + bytes || 1);
+        parentMissed.appendedBytes -= movedLog;
+        const childMissed = missedByPiece.get(child);
         missedByPiece.set(child, {
-          bytes: (missedByPiece.get(child)?.bytes ?? 0) + moved,
+          bytes: (childMissed?.bytes ?? 0) + moved,
+          appendedBytes: (childMissed?.appendedBytes ?? 0) + movedLog,
           logBytes: parentMissed.logBytes,
           parent: parentMissed,
         });
@@ -70,9 +81,11 @@ export class Absences {
     for (const { storeId } of this.world.regions[piece.id - 1]?.peers ?? []) {
       const missedByPiece = this.missed.get(this.world.storeIndex(storeId));
       if (missedByPiece === undefined) continue;
-      const missed = cached(missedByPiece, piece, () => ({ bytes: 0, logBytes: 0 }));
+      const missed = cached(missedByPiece, piece, () => ({ bytes: 0, logBytes: 0, appendedBytes: 0 }));
+      const writtenBytes = (piece.inserts + piece.updates) * seconds;
       missed.bytes += piece.inserts * seconds;
-      missed.logBytes += ((piece.inserts + piece.updates) * seconds) / Math.max(1, piece.regions);
+      missed.logBytes += writtenBytes / Math.max(1, piece.regions);
+      missed.appendedBytes += writtenBytes;
     }
   }
 
@@ -84,6 +97,40 @@ export class Absences {
         0,
       ),
     );
+  }
+
+  /**
+   * Returns, by store index, the disk space of the Raft log that is kept for other stores, after `seconds` more of the
+   * current writes. A log is kept until its store has caught up, or until PD has replaced that store's copy.
+   */
+  keptLogs(seconds = 0): Float64Array {
+    const { world, missed, catchingUp } = this;
+    for (const storeIndex of catchingUp.keys())
+      if ((this.caughtUp.get(storeIndex)?.endsMs ?? 0) <= world.nowMs) catchingUp.delete(storeIndex);
+    // A Region has one log, however many of its stores lag behind.
+    const appended = new Map<Piece, number>();
+    for (const lagging of [missed, catchingUp])
+      for (const [storeIndex, missedByPiece] of lagging)
+        for (const [piece, { appendedBytes }] of this.missedPiecesOn(storeIndex, missedByPiece)) {
+          const rate = lagging === missed ? piece.inserts + piece.updates : 0;
+          appended.set(piece, Math.max(appended.get(piece) ?? 0, appendedBytes + rate * seconds));
+        }
+    const kept = new Float64Array(world.alive.length);
+    for (const [{ id, regions, range }, bytes] of appended) {
+      const logBytes = keptLogBytes(this.rule, { bytes, regions, entryBytes: range.part.entryBytes });
+      for (const { storeId } of world.regions[id - 1]?.peers ?? []) {
+        const storeIndex = world.storeIndex(storeId);
+        if (!missed.has(storeIndex) && !catchingUp.has(storeIndex))
+          kept[storeIndex] = (kept[storeIndex] ?? 0) + logBytes;
+      }
+    }
+    return kept;
+  }
+
+  /** The time at which the next store has caught up. Infinite if none is catching up. */
+  get nextMs(): number {
+    const endsMs = [...this.caughtUp.values()].map((catchUp) => catchUp.endsMs);
+    return Math.min(...endsMs.filter((ms) => ms > this.world.nowMs));
   }
 
   /** Returns the time at which a store has caught up. Infinite while the store is down. */
@@ -109,6 +156,7 @@ export class Absences {
       if (isUp === 0) this.missed.set(storeIndex, new Map());
       else {
         this.catchUp(storeIndex, ratesOf(storeIndex));
+        this.catchingUp.set(storeIndex, this.missed.get(storeIndex) ?? new Map());
         this.missed.delete(storeIndex);
         returned.push(storeIndex);
         this.returnCount++;
@@ -117,19 +165,14 @@ export class Absences {
     return returned;
   }
 
-  /**
-   * Computes a store's catch-up. While a follower is down, TiKV truncates the log only when it exceeds a limit on
-   * bytes or on entries. Each row counts as one entry.
-   */
+  /** Computes a store's catch-up. */
   private catchUp(storeIndex: number, rates: CatchUpRates): void {
-    const { logGcBytesLimit, logGcCountLimit } = this.settings;
     let { byLog, bySnapshot } = this.caughtUp.get(storeIndex) ?? { byLog: 0, bySnapshot: 0 };
     let seconds = 0;
     for (const [piece, { logBytes, parent }] of this.missedPiecesOn(storeIndex)) {
       // The store needs snapshots if the piece's log, or its parent's, has reached either limit and was truncated.
       if (
-        Math.max(logBytes, parent?.logBytes ?? 0) >=
-        Math.min(logGcBytesLimit, logGcCountLimit * piece.range.part.entryBytes)
+        Math.max(logBytes, parent?.logBytes ?? 0) >= regionLogLimit(this.rule, piece.range.part.entryBytes)
       ) {
         bySnapshot += piece.regions;
         seconds += this.pieces.onDisk(piece.bytes) / rates.snapshots;
@@ -143,9 +186,9 @@ export class Absences {
   }
 
   /** Returns the missed pieces that still have a copy on the store. PD may have rebuilt others elsewhere. */
-  private missedPiecesOn(storeIndex: number): [Piece, Missed][] {
+  private missedPiecesOn(storeIndex: number, missedByPiece = this.missed.get(storeIndex)): [Piece, Missed][] {
     const { world } = this;
-    return [...(this.missed.get(storeIndex) ?? [])].filter(([{ id }]) =>
+    return [...(missedByPiece ?? [])].filter(([{ id }]) =>
       world.regions[id - 1]?.peers.some(({ storeId }) => world.storeIndex(storeId) === storeIndex),
     );
   }

@@ -9,6 +9,7 @@ import type { Node } from '../../model/description/nodes';
 import { knowsFill } from '../../model/disks/account/known-fill';
 import { diskLimitsOf } from '../../model/disks/account/limits';
 import { storeDisks, storedSizeOf } from '../../model/disks/account/store-disks';
+import { isMostlyLog } from '../../model/disks/kept-log';
 import { diskSpeed } from '../../model/sizing/store-speeds';
 import type { World } from '../pd/world';
 import { Compaction, type DiskTraffic } from './compaction';
@@ -27,6 +28,10 @@ export class Disk {
   isFull = false;
   /** The time at which the store first refused writes. */
   refusesAtMs: number | undefined;
+  /** The most bytes of Raft log that the store has kept for absent stores. */
+  peakKeptLogBytes = 0;
+  /** Whether that log was the main cause when the disk first became low on space, and when it first became full. */
+  readonly blamesLog: { lowSpace?: boolean; full?: boolean } = {};
   /** Bytes that snapshots have read and written since the last step. */
   snapshotBytes = 0;
   /** The snapshot bytes per second during the previous step. */
@@ -56,6 +61,9 @@ export class Disk {
   private readonly atStart: { readonly bytes: number; readonly logBytes: number };
   /** The bytes that the store would have used at the last measurement, if it had refused nothing. */
   private bytesIfNoneRefused = Number.POSITIVE_INFINITY;
+  private keptLogBytes = 0;
+  /** The used bytes at the first measurement. */
+  private firstUsedBytes: number | undefined;
 
   constructor(
     private readonly world: World,
@@ -125,8 +133,8 @@ export class Disk {
 
   /**
    * Returns a lower bound on the seconds until `roomBytes` are used up. If the room is less than `minBytes`, it
-   * counts as `minBytes`. The store writes `rate` bytes per second, and its copies grow by `growth` bytes per second
-   * on disk.
+   * counts as `minBytes`. The store writes `rate` bytes per second, and its copies and the log that it keeps
+   * for absent stores grow by `growth` bytes per second on disk.
    */
   secondsToFill(roomBytes: number, minBytes: number, rate: number, growth: number): number {
     const futureOverhead =
@@ -137,12 +145,17 @@ export class Disk {
     return roomBytes > futureOverhead ? Math.max(soonest, (roomBytes - futureOverhead) / growth) : soonest;
   }
 
-  /** Updates what is on the disk besides the copies. `missedBytes` is the data that the store missed while it was down. */
-  measure(missedBytes: number): void {
+  /**
+   * Updates what is on the disk besides the copies. `missedBytes` is the data that the store missed while it was down,
+   * and `keptLogBytes` is the Raft log that it keeps for absent stores.
+   */
+  measure(missedBytes: number, keptLogBytes: number): void {
     const { world, storeIndex, costs } = this;
+    this.keptLogBytes = this.isTikv ? keptLogBytes : 0;
+    this.peakKeptLogBytes = Math.max(this.peakKeptLogBytes, this.keptLogBytes);
     // TiFlash's copies have the size of the description, because none of it is kept apart.
     const variableBytes = this.isTikv
-      ? this.overheadBytes(this.writtenBytes)
+      ? this.overheadBytes(this.writtenBytes) + keptLogBytes
       : (costs.describedScale - 1) * world.copiesBytesOn(storeIndex);
     const overhead = world.peersOn(storeIndex) > 0 ? variableBytes + this.fixedBytes : 0;
     world.extraBytes[storeIndex] = overhead - missedBytes;
@@ -159,6 +172,15 @@ export class Disk {
     this.isFull =
       world.peersOn(storeIndex) > 0 &&
       room <= (this.isFull ? freeShareToResume * world.capacityOf(storeIndex) : 0);
+  }
+
+  /** Updates `blamesLog`. Call it once PD has the figures of the last measurement. */
+  noteCause(): void {
+    const { world, storeIndex, blamesLog } = this;
+    this.firstUsedBytes ??= this.bytesIfNoneRefused;
+    const isLog = isMostlyLog(this.keptLogBytes, this.bytesIfNoneRefused - this.firstUsedBytes);
+    if (world.isFull(storeIndex)) blamesLog.lowSpace ??= isLog;
+    if (this.isFull) blamesLog.full ??= isLog;
   }
 
   /** Updates `traffic`. `slowness` is the factor by which the disk is slowed, and `reads` is in bytes per second. */

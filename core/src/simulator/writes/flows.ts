@@ -11,7 +11,7 @@ import type { Costs } from './costs';
 import type { Gates } from './gates';
 import type { Piece, Range } from './pieces';
 import { type Obstacles, type Spread, spreadOf } from './spread';
-import type { Reads, Stream } from './streams';
+import { type Reads, type Stream, writesNewKeys } from './streams';
 
 /** The limit that refused writes. The result reports the CPU of both TiDB and TiKV as `cpu`. */
 export type Cause = WriteLimit | 'tidb-cpu';
@@ -188,11 +188,6 @@ export function flowsOf(world: World, streams: readonly Stream[], costs: Costs, 
       world.regions[(busiestRegion?.piece.id ?? 0) - 1]?.leader?.storeId ?? 0,
     ),
   };
-}
-
-/** Returns true if a stream writes where new keys arrive, instead of evenly over the data. */
-function writesNewKeys({ kind }: Stream): boolean {
-  return kind === 'insert' || kind === 'rolling';
 }
 
 /**

@@ -64,6 +64,19 @@ const targetPieces = { perStore: 16, min: 512, max: 4096 };
 /** A piece is busy if it gets more than this fraction of an average store's inserts. Busy pieces are cut smaller. */
 const busyShare = 1 / 8;
 
+/** Returns the range of a part before any piece is put into it. */
+export function emptyRange(part: Part, { splitSizeMib, maxSizeMib, splitKeys }: RegionLimits): Range {
+  return {
+    part,
+    pieces: [],
+    bytes: 0,
+    deadBytes: 0,
+    isDropped: false,
+    splitBytes: Math.max(1, Math.min(Math.max(1, splitSizeMib) * 1024 ** 2, splitKeys * part.entryBytes)),
+    maxSizeFactor: Math.max(1.1, maxSizeMib / Math.max(1, splitSizeMib)),
+  };
+}
+
 export class Pieces {
   readonly ranges: readonly Range[];
   readonly listeners: SplitListener[] = [];
@@ -80,18 +93,10 @@ export class Pieces {
   constructor(
     private readonly world: World,
     parts: readonly Part[],
-    { splitSizeMib, maxSizeMib, splitKeys }: RegionLimits,
+    limits: RegionLimits,
     private readonly sizes: { readonly diskPerByte: number; readonly copyBytes: number },
   ) {
-    this.ranges = parts.map((part) => ({
-      part,
-      pieces: [],
-      bytes: 0,
-      deadBytes: 0,
-      isDropped: false,
-      splitBytes: Math.max(1, Math.min(Math.max(1, splitSizeMib) * 1024 ** 2, splitKeys * part.entryBytes)),
-      maxSizeFactor: Math.max(1.1, maxSizeMib / Math.max(1, splitSizeMib)),
-    }));
+    this.ranges = parts.map((part) => emptyRange(part, limits));
   }
 
   get bytes(): number {

@@ -30,7 +30,7 @@ export class StoreFiles {
 
   /**
    * Returns the size of the Raft log on disk. `appendedBytes` were written to the log, and the Regions still need
-   * `keptBytes` of them. Raft Engine deletes no file until the log reaches `purgeBytes`. Source: tikv/raft-engine
+   * `keptBytes` of them, with all stores up. Raft Engine deletes no file until the log reaches `purgeBytes`. Source: tikv/raft-engine
    * src/purge.rs, needs_rewrite_log_files, and src/file_pipe_log/pipe.rs, total_size.
    */
   logBytes(keptBytes: number, appendedBytes: number): number {

@@ -50,6 +50,11 @@ export const noReads: Reads = { cores: 0, diskBytesPerSecond: 0, sentBytesPerSec
 
 const monthMs = (365 * 86_400_000) / 12;
 
+/** Returns true if a stream writes where new keys arrive, instead of evenly over the data. */
+export function writesNewKeys({ kind }: Stream): boolean {
+  return kind === 'insert' || kind === 'rolling';
+}
+
 export function loadStreams({ table, bytesPerSecond }: Load, pieces: Pieces, costs: Costs): Stream[] {
   if (table === undefined) return evenStreams(bytesPerSecond, 'even', pieces, costs);
   const ranges = pieces.rangesOf(table).filter(({ isDropped }) => !isDropped);
@@ -63,7 +68,7 @@ export function loadStreams({ table, bytesPerSecond }: Load, pieces: Pieces, cos
 export function planStreams(
   { demand }: Description,
   [fromMs, toMs]: readonly [number, number],
-  pieces: Pieces,
+  pieces: Pick<Pieces, 'ranges'>,
   costs: Costs,
 ): { readonly streams: Stream[]; readonly reads: Reads } {
   const { growing, works, subject } = demand;
@@ -164,7 +169,12 @@ function insertStream(offered: number, ranges: readonly Range[], costs: Costs): 
 }
 
 /** Returns one stream for each range that is not dropped, with a rate in proportion to its size. */
-function evenStreams(offered: number, kind: Stream['kind'], pieces: Pieces, costs: Costs): Stream[] {
+function evenStreams(
+  offered: number,
+  kind: Stream['kind'],
+  pieces: Pick<Pieces, 'ranges'>,
+  costs: Costs,
+): Stream[] {
   const live = pieces.ranges.filter(({ isDropped }) => !isDropped);
   const totalBytes = sum(live.map(({ bytes }) => bytes));
   return live.map((range) => ({

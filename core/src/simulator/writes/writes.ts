@@ -4,6 +4,7 @@ import { sum } from '../../base/collections/sum';
 import { randomStream } from '../../base/random';
 import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
+import { logRuleOf } from '../../model/disks/kept-log';
 import type { Layout } from '../pd/layout/regions';
 import type { Move, Pace } from '../pd/pace';
 import type { World } from '../pd/world';
@@ -103,7 +104,7 @@ export class Writes {
     world.resetBaseline();
     this.merges = new Merges(world, this.pieces);
     this.garbage = new Garbage(this.pieces, this.merges, costs);
-    this.absences = new Absences(world, this.pieces, cluster.raftstore);
+    this.absences = new Absences(world, this.pieces, logRuleOf(start));
     this.disks = cluster.stores.map((_, storeIndex) => new Disk(world, storeIndex, cluster, costs));
     this.record = new WriteRecord(world, this.disks);
     this.measure();
@@ -185,10 +186,15 @@ export class Writes {
     const { world } = this;
     const hasChanged = this.pieces.publish();
     this.hasFilledDisk = false;
+    const keptLogs = this.absences.keptLogs();
     // A Write Node misses no bytes on its disk, because its copies are in S3.
     for (const disk of this.disks)
-      disk.measure(world.diskBytesAt(disk.storeIndex) && this.absences.missedBytes(disk.storeIndex));
+      disk.measure(
+        world.diskBytesAt(disk.storeIndex) && this.absences.missedBytes(disk.storeIndex),
+        keptLogs[disk.storeIndex] ?? 0,
+      );
     world.renewStores();
+    for (const disk of this.disks) disk.noteCause();
     return hasChanged;
   }
 
@@ -258,12 +264,14 @@ export class Writes {
       disk.checkSpeed(flows.copies[disk.storeIndex] ?? 0, flows.cores[disk.storeIndex] ?? 0);
       if (disk.isFull && flows.offered > 0) disk.refusesAtMs ??= nowMs;
     }
+    // The length of the step depends on the logs that are about to grow, so those pieces must be listed already.
+    for (const piece of flows.pieces) this.absences.recordWrites(piece, 0);
     this.flows = flows;
     this.lastMs = nowMs;
     const remainingSeconds = ((untilMs ?? nowMs) - nowMs) / 1000;
     const hasWrites = streams.length > 0;
-    // The step lasts until the rates change, from 100 ms up to `maxStepMs`. It ends earlier if a load ends, or if
-    // garbage collection or merges are due.
+    // The step lasts until the rates change, from 100 ms up to `maxStepMs`. It ends earlier if a load ends, if a store
+    // has caught up, or if garbage collection or merges are due.
     this.nextMs = Math.min(
       nowMs +
         Math.ceil(
@@ -276,6 +284,7 @@ export class Writes {
           ),
         ),
       ...loads.map(({ toMs }) => toMs),
+      this.absences.nextMs,
       this.garbage.nextMs(nowMs, this.lifeMs(cluster)),
       Math.max(nowMs + 1000, this.merges.nextMs),
     );
@@ -296,6 +305,7 @@ export class Writes {
         piece.tails === 1 ? Math.max(tailBytes, splitBytes) : Math.max(piece.bytes, splitBytes) / 2;
       seconds = Math.min(seconds, stepBytes / piece.inserts);
     }
+    const [keptLogs, keptLogsSoon] = [this.absences.keptLogs(), this.absences.keptLogs(1)];
     for (const disk of this.disks) {
       const { storeIndex } = disk;
       const rate = flows.copies[storeIndex] ?? 0;
@@ -308,6 +318,7 @@ export class Writes {
         disk.roomBytes < Number.POSITIVE_INFINITY
           ? world.freeBytes(storeIndex) - (1 - view.config.schedule.lowSpaceRatio) * capacity
           : -1;
+      const logRate = (keptLogsSoon[storeIndex] ?? 0) - (keptLogs[storeIndex] ?? 0);
       const room = Math.min(disk.roomBytes, toLowSpace < 0 ? disk.roomBytes : toLowSpace);
       seconds = Math.min(
         seconds,
@@ -315,7 +326,7 @@ export class Writes {
           room,
           stepLimits.diskShare * capacity,
           rate,
-          pieces.onDisk((rate * inserts) / allWrites),
+          pieces.onDisk((rate * inserts) / allWrites) + logRate,
         ),
       );
     }

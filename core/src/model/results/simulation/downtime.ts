@@ -9,10 +9,12 @@ export function usualDowntimeMs({
   client: { recoveredMs, longestMs },
   scenario,
   outage,
-}: Pick<Unrendered<SimulateResult>, 'client' | 'scenario' | 'outage'>): number | undefined {
-  // Only a scenario can have several interruptions. It has just one if its longest interruption equals the whole time
+  writes,
+}: Pick<Unrendered<SimulateResult>, 'client' | 'scenario' | 'outage' | 'writes'>): number | undefined {
+  // Only a scenario or a disk that fills can add interruptions. There is just one if the longest equals the whole time
   // to recovery. `outage` is set if an interruption lasts a minute or more.
+  const mayHaveSeveral = scenario !== undefined || typeof writes?.fullMs === 'number';
   const isSingleShortInterruption =
-    (scenario === undefined || recoveredMs?.high === longestMs) && outage === undefined;
+    (!mayHaveSeveral || recoveredMs?.high === longestMs) && outage === undefined;
   return isSingleShortInterruption ? recoveredMs?.mid : undefined;
 }

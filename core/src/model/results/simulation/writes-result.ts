@@ -53,6 +53,11 @@ export interface WritesResult {
    * than an average store. `store` is where its leader was last.
    */
   readonly hot: { readonly table: string; readonly store: string } | null;
+  /**
+   * The most Raft log that one store kept for absent stores, in bytes on its disk. `fillsDisk` is true if such a log was
+   * the main cause of `fullMs`, or else of `lowSpaceMs`. Absent if no store missed any writes.
+   */
+  readonly keptLog?: { readonly store: string; readonly bytes: number; readonly fillsDisk: boolean };
   /** Sentences that explain these figures. Absent if there are none. */
   readonly notes?: readonly Words[];
   /**
