@@ -18,6 +18,7 @@ import type { Remedy } from './remedy';
 import type { Component, DecidingLimit, Resource } from './resource';
 import type { Warned } from './results';
 import type { FillLimits } from './size/fill-limits';
+import type { OutageRoom } from './size/outage-room';
 import type { QueryCost } from './size/query-cost';
 
 export interface SizeResult extends Warned {
@@ -120,6 +121,8 @@ export interface SizeResult extends Warned {
   readonly repairPrice?: Words;
   /** Says that a zone which stays down fills the other disks, if the plan keeps no room to rebuild one. */
   readonly unaskedRepair?: Words;
+  /** Absent unless the writes are known, and the Raft log can fill a disk before PD has rebuilt the absent replicas. */
+  readonly outageRoom?: OutageRoom;
   readonly assumptions: readonly Words[];
 }
 
