@@ -30,6 +30,7 @@ const messages = {
   bySubnet: tr('the zones follow the subnets'),
   leaving: tr('the stores with `offline: true` are leaving'),
   roundRobinZones: tr('the Pods are spread over the zones round-robin'),
+  room: tr('the TiKV disks have room for the data'),
   load: tr('the remaining {scopes} can carry the load'),
 };
 
@@ -177,5 +178,11 @@ export function roomAssumptions({ data, stores, demand }: Description): Assumpti
     ...(data.isAssumed ? ['workload.data'] : []),
     ...(lacksDisk ? ['hardware.tikv.disk'] : []),
   ];
-  return sources.length === 0 ? [] : [{ sources }];
+  if (data.isAssumed || !lacksDisk) return sources.length === 0 ? [] : [{ sources }];
+  // An assumed amount of data is chosen to fit, but a known amount may not.
+  const clause = message(messages.withSource, {
+    clause: message(messages.room),
+    source: 'hardware.tikv.disk',
+  });
+  return [{ sources, clause }];
 }

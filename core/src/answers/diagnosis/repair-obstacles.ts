@@ -18,7 +18,7 @@ export interface MissingCopyObstacle {
   /** The number of affected Regions, scaled to the whole cluster. */
   readonly regions: number;
   readonly sentence: Wording;
-  /** The details of the reason, from the first Region that has it. */
+  /** The details of the reason, from the first Region that has it. Full disks are those of all examined Regions. */
   readonly blockedNeed: BlockedNeed;
   /** True if the missing copies belong to TiFlash. */
   readonly isOfTiflash: boolean;
@@ -63,7 +63,12 @@ export function missingCopyObstacles(
     const key = `${reason} ${isOfTiflash}`;
     const known = obstacleByKey.get(key);
     if (known === undefined) obstacleByKey.set(key, { reason, blockedNeed: want, isOfTiflash, count: 1 });
-    else known.count++;
+    else
+      obstacleByKey.set(key, {
+        ...known,
+        blockedNeed: withFullStoresOf(known.blockedNeed, want),
+        count: known.count + 1,
+      });
   }
   const explainer = new Explainer({ ...cluster, view });
   const blockedCount = [...obstacleByKey.values()].reduce((sum, { count }) => sum + count, 0);
@@ -79,6 +84,13 @@ export function missingCopyObstacles(
       sentence: reasonMessage(blockedNeed, explainer),
       blockedNeed,
     }));
+}
+
+/** Adds the full stores that block another Region. One Region names only those that have no replica of it yet. */
+function withFullStoresOf(need: BlockedNeed, other: BlockedNeed): BlockedNeed {
+  if (need.reason !== 'low-space') return need;
+  const byId = new Map([...need.stores, ...other.stores].map((target) => [target.storeId, target]));
+  return { ...need, stores: [...byId.values()].sort((a, b) => a.storeId - b.storeId) };
 }
 
 /**

@@ -42,6 +42,11 @@ const textsByReason: Readonly<Partial<Record<ObstacleReason, StepTexts>>> = {
   },
 };
 
+const allFull = tr('Free or enlarge the disks of all {count} running TiKV, or add stores.');
+
+/** A list of more stores than this is cut, and would seem to single out the first ones. */
+const maxListedStores = 3;
+
 /** The words for the kind of node to add. */
 const nodeKinds = {
   store: tr('a store'),
@@ -69,10 +74,16 @@ function stepsForObstacle(
   // `tiflash-replicas.ts`, because lowering the replica count may also solve it.
   if (texts === undefined || (reason === 'too-few-stores' && tiflash !== undefined)) return [];
   const failed = restartableStores(trouble);
-  const title = (failed.length > 0 && texts.ifFailed) || texts.title;
+  const liveTikv = trouble.liveNodes.filter(({ role }) => role === 'tikv');
+  const areAllFull =
+    reason === 'low-space' &&
+    liveTikv.length > maxListedStores &&
+    liveTikv.every(({ id }) => stores.includes(id));
+  const title = areAllFull ? allFull : (failed.length > 0 && texts.ifFailed) || texts.title;
   const args = {
     failed: listNames(failed),
     stores: listNames(stores),
+    count: liveTikv.length,
     level: level ?? 'location',
     rule: rule ?? 'placement-rules',
     another: message(tiflash === undefined ? nodeKinds.store : nodeKinds.tiflash),
