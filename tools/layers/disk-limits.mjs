@@ -13,7 +13,7 @@ const allowed = [
   'model/disks/',
   'engines/',
   'input/',
-  'simulator/pd/',
+  'simulator/',
   'model/description/settings/',
   'model/sizing/inputs.ts',
   'model/sizing/reserve.ts',

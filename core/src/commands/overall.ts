@@ -69,9 +69,17 @@ export function overallVerdict(
       ? [{ ...errorsHeadline, decidedBy: 'files', topic: 'findings' } as const]
       : []),
   ];
+  // If both only lack the size of the disks, the verdict on capacity says more: which size is needed.
+  const namesNeededDisk = (verdict: OverallVerdict, worst: OverallVerdict) =>
+    verdict.status === 'unknown' &&
+    worst.status === 'unknown' &&
+    verdict.decidedBy === 'disks' &&
+    worst.decidedBy === 'repair';
   const { status, headline, short, decidedBy, topic } = otherVerdicts.reduce(
     (worst, verdict) =>
-      isWorse(verdict.status, worst.status) ? namedAsBase(verdict, cluster, workspace, language) : worst,
+      isWorse(verdict.status, worst.status) || namesNeededDisk(verdict, worst)
+        ? namedAsBase(verdict, cluster, workspace, language)
+        : worst,
     { ...survival, topic: survival.decidedBy === 'files' ? 'findings' : 'failures' },
   );
   return { status, headline, ...(short !== undefined && { short }), ...(decidedBy && { decidedBy }), topic };

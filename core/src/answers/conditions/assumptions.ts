@@ -30,6 +30,7 @@ const messages = {
   bySubnet: tr('the zones follow the subnets'),
   leaving: tr('the stores with `offline: true` are leaving'),
   roundRobinZones: tr('the Pods are spread over the zones round-robin'),
+  equalDisks: tr('all TiKV disks have the same size'),
   room: tr('the TiKV disks have room for the data'),
   load: tr('the remaining {scopes} can carry the load'),
 };
@@ -168,20 +169,18 @@ export function loadAssumption(cluster: Description, services: readonly Service[
   return [{ sources: [source, ...roles.map((role) => `observed.${role}Cpu`)], clause }];
 }
 
-const equalDisks = tr('all TiKV disks have the same size');
-
 /** Returns the assumption that rebuilt copies fit, if the amount of data or the size of the disks is unknown. */
 export function roomAssumptions({ data, stores, demand }: Description): Assumption[] {
-  if (statedFillOf(demand.subject)) return [{ sources: ['hardware.tikv.disk'], clause: message(equalDisks) }];
+  const hasFill = statedFillOf(demand.subject) !== undefined;
   const lacksDisk = stores.some(({ node, store }) => node.role === 'tikv' && store.capacityBytes === 0);
   const sources = [
-    ...(data.isAssumed ? ['workload.data'] : []),
+    ...(data.isAssumed && !hasFill ? ['workload.data'] : []),
     ...(lacksDisk ? ['hardware.tikv.disk'] : []),
   ];
-  if (data.isAssumed || !lacksDisk) return sources.length === 0 ? [] : [{ sources }];
+  if ((data.isAssumed && !hasFill) || !lacksDisk) return sources.length === 0 ? [] : [{ sources }];
   // An assumed amount of data is chosen to fit, but a known amount may not.
   const clause = message(messages.withSource, {
-    clause: message(messages.room),
+    clause: message(hasFill ? messages.equalDisks : messages.room),
     source: 'hardware.tikv.disk',
   });
   return [{ sources, clause }];

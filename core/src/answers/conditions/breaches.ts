@@ -59,7 +59,7 @@ export interface Quorums {
 }
 
 export interface RepairObstacle {
-  readonly cause: 'repair-off' | 'no-room' | 'fills-disk';
+  readonly cause: 'repair-off' | 'no-room' | 'fills-disk' | 'unknown-room';
   readonly component: 'tikv' | 'tiflash';
   /** The setting that turns the repair off. */
   readonly setting?: string;
@@ -94,6 +94,7 @@ const messages = {
   cores: tr('the cores are unknown'),
   'repair-off': tr('{setting} stops all repair'),
   'no-room': tr('the disks have no room for the repair'),
+  'unknown-room': tr('the repair may not fit: state hardware.tikv.disk'),
   'no-tiflash-room': tr('the TiFlash disks have no room for the repair'),
   'fills-disk': tr('the repair fills a disk until it takes no more replicas'),
 };
@@ -234,7 +235,7 @@ function loadBreach(
 function repairBreach({ cause, component, setting = '' }: RepairObstacle): BreachDetails {
   const why = component === 'tiflash' && cause === 'no-room' ? messages['no-tiflash-room'] : messages[cause];
   return details(
-    'warning',
+    cause === 'unknown-room' ? 'unknown' : 'warning',
     cause,
     message(why, { setting }),
     ['fills-disk', 'no-room', 'repair-off'].indexOf(cause),

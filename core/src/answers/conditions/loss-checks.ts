@@ -55,6 +55,7 @@ const shortWarnings: Partial<Record<Cause, Template>> = {
   busy: tr('Survives with little reserve'),
   'repair-off': tr('Survives, but repair is off'),
   'no-room': tr('Survives, no room to repair'),
+  'unknown-room': tr('Survives, repair may not fit'),
   'fills-disk': tr('Survives, repair fills a disk'),
 };
 
@@ -149,7 +150,7 @@ export function lossChecks(cluster: Description, losses: readonly WordedLoss[]):
 }
 
 /**
- * Returns the headlines of a breach. For a warning, and for a doubt about TiFlash, they still say "Survives …",
+ * Returns the headlines of a breach. For a warning, and for a doubt about TiFlash or the room, they still say "Survives …",
  * followed by "but …" or "if …".
  */
 function headlinesOf(breach: Breach, { survives, breaks }: WordedLoss): readonly Message[] {
@@ -158,7 +159,7 @@ function headlinesOf(breach: Breach, { survives, breaks }: WordedLoss): readonly
     ...survives.map((headline) => message(withHeadline, { headline, why })),
     message(withoutHeadline, { why }),
   ];
-  if (status === 'warning')
+  if (status === 'warning' || cause === 'unknown-room')
     return qualifiedHeadlines(messages.but, {
       ...messages.butAlone,
       short: shortWarnings[cause] ?? messages.butAlone,

@@ -20,7 +20,7 @@ import { nodesByRole } from '../../model/description/failures/nodes-by-role';
 import type { Node } from '../../model/description/nodes';
 import type { Outlook } from '../../model/sizing/work';
 import type { AfterLoss } from '../conditions/breaches';
-import { afterLoss, type Models, mayLoseQuorum, repairAfter } from './after-loss';
+import { afterLoss, type Models, mayLoseQuorum, repairToday } from './after-loss';
 import { levelsFrom } from './asked-levels';
 import { refusedRulePart, whyNotComputable } from './computable';
 import { sharesStores } from './copies/rule-parts';
@@ -188,7 +188,7 @@ export function repairAfterNamedLoss(
   const models = modelsToJudge(cluster, 'sample');
   return (
     models &&
-    repairAfter(
+    repairToday(
       models,
       domains.map((domain) => toFailureDomain(models[0].byRole, domain)),
     )

@@ -51,7 +51,8 @@ function* judgingRepair(
   for (const { domains, after } of yield* judgingLosses(models, level.domains)) {
     const [domain] = domains;
     if (domain.stores.length === 0) continue;
-    if (after.quorums.maxOffline > 0) return { rebuilding: undefined, crowds };
+    if (after.quorums.maxOffline > 0 || after.repair?.cause === 'unknown-room')
+      return { rebuilding: undefined, crowds };
     const failed = new Set([...main.down, ...domain.stores]);
     const outcomes = models.map((model) => repairByLocations(model, hitOf(model.tree, failed)).outcome);
     const cause = after.repair?.component === 'tikv' ? after.repair.cause : undefined;

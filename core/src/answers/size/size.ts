@@ -71,6 +71,7 @@ import { basisOf } from './verdict/basis';
 import { diskOrderMessages, smallFirstDiskNotes, unknownDiskNotes } from './verdict/disks';
 import { sizeLossChecks } from './verdict/losses';
 import type { Step } from './verdict/order-headline';
+import { outageRoomOf } from './verdict/outage-room';
 import { ownDisksQuestion } from './verdict/own-disks';
 import { doubtedQueryCostOf } from './verdict/query-cost';
 import { throttleNotes } from './verdict/throttle-notes';
@@ -183,6 +184,7 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
   const unread = unreadForCounts(subject.plan);
   const repairPrice = unread ? undefined : sizedRepairPrice(described, horizon);
   const unaskedRepair = unread ? undefined : sizedUnaskedRepair(described, horizon);
+  const outageRoom = unread ? undefined : outageRoomOf(described);
   const ifFaster = unread ? undefined : fasterGrowthText(described, additions[0]?.month ?? 0, today);
   const queryCost = unread || problem ? undefined : doubtedQueryCostOf(described, orders, horizon);
   const result: Unrendered<EagerFields> = {
@@ -224,6 +226,7 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
     workload: workloadText(described.demand),
     ...(repairPrice && { repairPrice }),
     ...(unaskedRepair && { unaskedRepair }),
+    ...(outageRoom && { outageRoom }),
     ...(ifFaster && { ifFaster }),
     // Remedies and the saving are tried on the files, so the command adds them.
     saving: null,

@@ -9,7 +9,7 @@ import type { OutcomeStatus } from './outcome';
  * - `repair-off`: a setting stops the repair.
  * - `no-room`: the rebuilt copies do not fit.
  * - `fills-disk`: the rebuilt copies fill a disk to PD's limit.
- * - `unknown-room`: no answer has it. It remains so that code for older releases compiles.
+ * - `unknown-room`: the sizes of the disks are unknown, and ordinary ones would have no room for the repair.
  */
 export type Cause =
   | 'data-lost'

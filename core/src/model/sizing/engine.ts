@@ -2,6 +2,7 @@
 
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
+import { fastCodecLoss } from '../../base/facts/compression';
 import { atLeast } from '../../base/facts/versions';
 import { booleanOf } from '../../base/text/tree/scalar';
 import type { InstanceSettings } from '../../input/config/instance-settings';
@@ -156,14 +157,10 @@ function titanAmplification({ word, amount }: InstanceSettings): Amplification {
   };
 }
 
-/**
- * Returns the fraction of Zstandard's saving that a codec loses. Zstandard shrinks data to 0.4 of its size. The output
- * of LZ4 and Snappy is assumed to be 1.4 times as large, so they lose about a quarter of the saving. Source:
- * pingcap/tiflash#3671.
- */
+/** Returns the fraction of Zstandard's saving that a codec loses. */
 function codecLossOf(codec: string | undefined): number {
   if (codec === 'no') return 1;
-  return codec === 'snappy' || codec?.startsWith('lz4') === true ? 0.25 : 0;
+  return codec === 'snappy' || codec?.startsWith('lz4') === true ? fastCodecLoss : 0;
 }
 
 /** Returns the middle estimate of the formula `compression_ratio` for a codec. */

@@ -128,7 +128,9 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
   const notes: Value[] = [
     ...repairPriceNotes(result),
     ...(result.manyRegions ? [{ text: result.manyRegions, status: 'warning' as const }] : []),
-    ...[...limits, ...doubts].map((text) => ({ text })),
+    ...[...limits, ...(result.outageRoom ? [result.outageRoom.sentence] : []), ...doubts].map((text) => ({
+      text,
+    })),
     ...headroomNotes(result, language),
     ...(result.notes ?? []).map((text) => ({ text, status: 'warning' as const })),
     ...result.memoryUse.map(({ sentence, details }) => ({

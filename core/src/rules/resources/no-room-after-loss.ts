@@ -45,7 +45,7 @@ export const noRoomAfterLoss: Rule = {
       .flatMap(({ losses }) => losses)
       .filter(({ domains: [{ stores, tiflash }] }) => stores.length + tiflash.length > 0)
       .flatMap(({ domains: [domain], after: { repair } }) =>
-        repair === undefined || repair.cause === 'repair-off'
+        repair === undefined || repair.cause === 'repair-off' || repair.cause === 'unknown-room'
           ? []
           : { domain, cause: repair.cause, component: repair.component },
       );

@@ -9,13 +9,13 @@ import { sum } from '../../../base/collections/sum';
 import { type Message, message, tr } from '../../../base/messages/message';
 import type { Unrendered } from '../../../base/messages/rendered';
 import { printDuration } from '../../../base/units/print';
-import { isLowSpace } from '../../../engines/placement/store/state';
 import type { Description } from '../../../model/description/describe';
 import { repairDelayMs } from '../../../model/description/failures/repair-delay';
-import { knowsFill } from '../../../model/description/fill';
 import type { Node } from '../../../model/description/nodes';
-import { storeDisks, storedSizeOf } from '../../../model/description/store-disks';
 import type { DescribedStore } from '../../../model/description/stores';
+import { knowsFill } from '../../../model/disks/account/known-fill';
+import { refusesWritesWith, takesNoReplicas } from '../../../model/disks/account/limits';
+import { storeDisks, storedSizeOf } from '../../../model/disks/account/store-disks';
 import { isMostlyLog, keptLogBytes, logRuleOf, longestOutageMinutes } from '../../../model/disks/kept-log';
 import { levelName } from '../../../model/results/names';
 import type { OutageRoom } from '../../../model/results/size/outage-room';
@@ -61,10 +61,9 @@ export function outageRoomOf(cluster: Description): Unrendered<OutageRoom> | und
       const fullMs = msUntilFull(cluster, disks, missed, likely);
       if (fullMs === undefined) return [];
       const delayMs = repairDelayMs(cluster);
-      const { lowSpaceRatio } = cluster.view.config.schedule;
       const isTooLate =
         fullMs <= delayMs ||
-        disksAfter(disks, missed, likely(delayMs)).every((disk) => isLowSpace(disk, lowSpaceRatio));
+        disksAfter(disks, missed, likely(delayMs)).every((disk) => takesNoReplicas(cluster, disk));
       return (isTooLate || staysUnrepaired()) && keepsQuorums() ? { level, disks, missed, fullMs } : [];
     })
     .sort((a, b) => a.fullMs - b.fullMs);
@@ -158,13 +157,13 @@ function disksAfter(disks: readonly RemainingDisk[], missed: number, growth: Gro
 
 /** Returns the last whole minute before a store refuses writes. Undefined if none does, or if the log is not the cause. */
 function msUntilFull(
-  { diskReserve }: Description,
+  cluster: Description,
   disks: readonly RemainingDisk[],
   missed: number,
   growthAfter: (ms: number) => Growth,
 ): number | undefined {
   // A TiKV without a reserve writes until nothing is left.
-  const isFull = (disk: RemainingDisk) => disk.availableBytes <= 0 || diskReserve(disk) !== undefined;
+  const isFull = (disk: RemainingDisk) => disk.availableBytes <= 0 || refusesWritesWith(cluster, disk);
   const isFullAfter = (minutes: number) =>
     disksAfter(disks, missed, growthAfter(minutes * 60_000)).some(isFull);
   const minutes = isFullAfter(longestOutageMinutes)
