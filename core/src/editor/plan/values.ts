@@ -32,6 +32,7 @@ const phrasesByKey: Readonly<Record<string, readonly FigurePhrase[]>> = {
   'workload.costPerQuery': [tidbUse, tikvUse],
   'workload.autocommit': [tidbUse, tikvUse],
   'observed.storeUsed': [onDisk, diskUse],
+  'observed.otherFiles': [diskUse],
   'objectives.headroom': [usableSpace, diskUse],
   'hardware.default': [usableSpace, diskUse, tikvUse, tidbUse],
   'hardware.tikv': [usableSpace, diskUse, tikvUse],

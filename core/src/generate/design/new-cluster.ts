@@ -90,6 +90,7 @@ const messages = {
 /** The keys of `observed` that were measured on particular nodes, and so say nothing about a new cluster. */
 const measuredKeys = [
   'storeUsed',
+  'otherFiles',
   'tidbCpu',
   'tikvCpu',
   'cacheHitRate',

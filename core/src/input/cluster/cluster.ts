@@ -286,7 +286,7 @@ export interface Cluster {
    * that suggests none.
    */
   readonly formerSubnets?: ReadonlyMap<string, ReadonlyMap<string, string>>;
-  /** By store id, the bytes that anything but the store uses on its disk, according to a dump that no longer applies. */
+  /** By store id, the bytes that anything but the store uses on its disk, by the plan or a dump that no longer applies. */
   readonly otherBytes?: ReadonlyMap<string, number>;
 }
 

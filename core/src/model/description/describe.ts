@@ -25,6 +25,7 @@ import { handlesSurplusAsModelled } from '../facts/pd-versions';
 import { type Demand, demandOf } from '../sizing/demand';
 import { isWholeDump, measuredOf } from '../sizing/measured/measured';
 import { measuredOnOf } from '../sizing/measured/measured-on';
+import { withStatedOtherFiles } from '../sizing/measured/other-files';
 import { subjectOf } from '../sizing/subject';
 import { tableBytes } from '../sizing/tables/bytes';
 import { logicalData } from '../sizing/workload';
@@ -172,7 +173,7 @@ function describeAnew(written: Cluster, plan: Plan | undefined): Description {
   );
   const zoned = standings.locationLabels === 'unknown' ? likely : withPodZones(likely);
   const sharedNodes = sharedNodesOf(zoned);
-  const cluster = sharedNodes?.cluster ?? zoned;
+  const cluster = withStatedOtherFiles(sharedNodes?.cluster ?? zoned, plan);
   const statedConfig = pdConfigOf(cluster);
   const version = cluster.version.value;
   const schedulers = schedulersOf(cluster);

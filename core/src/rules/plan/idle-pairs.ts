@@ -73,6 +73,7 @@ function missingKeyRows(cluster: Cluster, plan: Plan, unpricedRole: string | und
       'workload.qps',
     ],
     [!hasQueries, ['observed.cacheHitRate'], 'workload.qps'],
+    [!hasData, ['observed.otherFiles'], 'observed.storeUsed'],
     [observed.cacheHitRate === undefined, ['observed.blockCaches'], 'observed.cacheHitRate'],
     [!hasQueries && observed.ingest === undefined, ['prices.traffic', 'backups.log'], 'workload.qps'],
     [!hasData, ['workload.growth', 'backups.snapshots', 'backups.log'], 'workload.data'],

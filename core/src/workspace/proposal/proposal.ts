@@ -228,7 +228,7 @@ export function reopened(
       workspace.files,
     );
   }
-  // No key of the plan can state the other files that a dump showed, so they stay with the proposal.
+  // The plan cannot state the other files of each store that a dump showed, so they stay with the proposal.
   const otherBytes = proposal.lacksDumps && proposal.cluster.otherBytes;
   const edited = withoutNewPodsMissing(otherBytes ? { ...read, otherBytes } : read, proposal.today.cluster);
   const planned = {

@@ -13,6 +13,8 @@ export interface Past {
   readonly hasPd?: boolean;
   /** True for a PD before v8.5.5, which reports `pd_cluster_status` for the whole cluster and not for each store. */
   readonly hasOldPd?: boolean;
+  /** The bytes of other files on the disk of the store in a zone. */
+  readonly otherFiles?: (zone: number) => number;
 }
 
 /**
@@ -25,6 +27,7 @@ export function historyOf({
   gap,
   hasPd = true,
   hasOldPd = false,
+  otherFiles = () => 100e9,
 }: Past): History[] {
   const now = Math.floor(Date.now() / 1000);
   const all: History[] = [];
@@ -76,6 +79,11 @@ export function historyOf({
     add('tikv_server_cpu_cores_quota', { instance }, () => 16, day);
     add('tikv_store_size_bytes', { instance, type: 'used' }, (age) => bytes(age) / 4);
     current('tikv_store_size_bytes', { instance, type: 'capacity' }, 2048 * gib);
+    current(
+      'tikv_store_size_bytes',
+      { instance, type: 'available' },
+      2048 * gib - bytes(0) / 4 - otherFiles(zone),
+    );
     current('tikv_raftstore_region_count', { instance, type: 'leader' }, 7000);
     current('tikv_raftstore_region_count', { instance, type: 'region' }, hasPd ? 21_020 : 14_000);
     machine(`10.0.${zone}.1`, 16);

@@ -155,7 +155,7 @@ type ObservedMemory = { readonly [Role in MemoryRole as `${Role}Memory`]?: Plann
 
 /** The keys of `observed` that are a mean over the nodes of a role, and so depend on the number of those nodes. */
 export const meansByRole = {
-  tikv: ['storeUsed', 'tikvCpu'],
+  tikv: ['storeUsed', 'otherFiles', 'tikvCpu'],
   tidb: ['tidbCpu'],
   tiflash: ['tiflashCpu', 'tiflashDiskBandwidth', 'tiflashNetwork'],
 } as const;
@@ -177,6 +177,8 @@ export interface Observed extends ObservedMemory {
   readonly regions?: Planned<'count'>;
   /** The mean use of one TiKV store, in bytes or as a share of its disk. */
   readonly storeUsed?: Planned<'bytes'> | Planned<'share'>;
+  /** The mean bytes on the disk of one TiKV store that belong to no store. */
+  readonly otherFiles?: Planned<'bytes'>;
   /** The logical bytes per second that the application writes. */
   readonly ingest?: Planned<'byteRate'>;
   /** The queries per second while the CPU use was measured. */

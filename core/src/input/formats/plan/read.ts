@@ -204,6 +204,7 @@ function readObserved(reader: TypedMapReader): Plan['observed'] {
     replicas: reader.quantity('replicas', 'count'),
     regions: reader.quantity('regions', 'count'),
     storeUsed: reader.quantity('storeUsed', 'bytes') ?? reader.quantity('storeUsed', 'share'),
+    otherFiles: reader.quantity('otherFiles', 'bytes'),
     ingest: reader.quantity('ingest', 'byteRate'),
     qps: reader.quantity('qps', 'rate'),
     tidbCpu: reader.quantity('tidbCpu', 'share'),

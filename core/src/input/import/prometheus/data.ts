@@ -3,19 +3,20 @@
  * receives its series. The `survey` builds the selectors and collects the results.
  */
 
+import { sum } from '../../../base/collections/sum';
 import { daySeconds } from '../../../base/units/factors';
 import { printBytes, printDuration } from '../../../base/units/print';
 import { dataPerByteOf, shownPerStatedByte } from '../../formats/plan/other-sizes';
-import type { Machines } from './machines';
+import { byHost, type Machines } from './machines';
 import { messages } from './messages';
-import { lastValue, type QuerySteps, type TimeSample } from './query';
+import { lastValue, type QuerySteps, type TimeSample, valuesBy } from './query';
 import { dateOf, type Survey } from './survey';
 
 /** The number of steps into which a query of the history is divided. */
 const maxSteps = 240;
 const storeSizeMetric = 'tikv_store_size_bytes';
 
-/** Measures `workload.sizeOnDisk`, `workload.growth`, `observed.regions` and `observed.storeUsed`. */
+/** Measures `workload.sizeOnDisk`, `workload.growth`, `observed.regions`, `observed.storeUsed` and `observed.otherFiles`. */
 export function* measureData(survey: Survey, machines?: Machines): QuerySteps<void> {
   const usedBytesQuery = survey.deduplicated(survey.select(storeSizeMetric, { type: 'used' }));
   // Since v8.5.5, PD reports the leaders of each store. Before, it reported their total without the label `store`
@@ -35,10 +36,34 @@ export function* measureData(survey: Survey, machines?: Machines): QuerySteps<vo
     if (value > 0) survey.add(key, print(value), messages.metric, { metric });
     else survey.warn(messages.noMetric, { metric, key });
   }
+  yield* measureOtherFiles(survey);
   const history = yield* historyOf(sizeQuery, survey);
   if (history === undefined)
     survey.warn(messages.noMetric, { metric: storeSizeMetric, key: 'workload.growth' });
   else addGrowth(survey, history);
+}
+
+/** The mean of the other files hides a disk on which they take more by this share of its size. */
+const notableExcess = 0.1;
+
+/**
+ * Records the space that is neither used nor available. TiKV's `used` has only its engines and snapshots, while `available`
+ * is at most what the file system has free. Source: tikv/tikv#19417, and `collect_engine_size` of its PD worker.
+ */
+function* measureOtherFiles(survey: Survey): QuerySteps<void> {
+  const key = 'observed.otherFiles';
+  const sizeOf = (type: string) => `max by (instance) (${survey.select(storeSizeMetric, { type })})`;
+  const query = `clamp_min(${sizeOf('capacity')} - ${sizeOf('available')} - ${sizeOf('used')}, 0)`;
+  const others = valuesBy('instance', yield { query, time: survey.now });
+  if (others.size === 0) return survey.warn(messages.noMetric, { metric: storeSizeMetric, key });
+  // If two stores share a disk, the data of each would count as other files of the other.
+  if (byHost(others).size < others.size) return survey.warn(messages.sharedMachines, { key });
+  const mean = sum([...others.values()]) / others.size;
+  survey.add(key, printBytes(mean), messages.otherFiles, { metric: storeSizeMetric });
+  const [[instance, most] = ['', 0]] = [...others].sort(([, a], [, b]) => b - a);
+  const capacities = valuesBy('instance', yield { query: sizeOf('capacity'), time: survey.now });
+  if (most - mean > notableExcess * (capacities.get(instance) ?? most))
+    survey.warn(messages.unevenFiles, { instance, most: printBytes(most), mean: printBytes(mean) });
 }
 
 /**

@@ -133,7 +133,7 @@ function hostOf(instance: string): string {
   return instance.replace(/:\d+$/, '');
 }
 
-function byHost(values: ReadonlyMap<string, number>): Map<string, number[]> {
+export function byHost(values: ReadonlyMap<string, number>): Map<string, number[]> {
   const hosts = groupBy([...values], ([instance]) => hostOf(instance));
   return new Map([...hosts].map(([host, hostValues]) => [host, hostValues.map(([, value]) => value)]));
 }

@@ -13,6 +13,7 @@ export const messages = {
   busiestAtPeak: tr('{instance} used {use} of its cores at the peak'),
   dailyMaximum: tr('the most that one process has used in the last day'),
   metric: tr('from {metric}'),
+  otherFiles: tr('capacity − available − used of {metric}'),
   smallestMachine: tr('the smallest of the machines ({count})'),
   fitted: tr('a straight line through {metric} since {since}'),
   noData: tr(
@@ -38,6 +39,12 @@ export const messages = {
     'The data grew unevenly since {since}, as after a bulk load or a cleanup. Check workload.growth.',
   ),
   machinesDiffer: tr('The machines differ in {key}: from {least} to {most}. The plan file has the smallest.'),
+  sharedMachines: tr(
+    'Some machines have several stores, and the metrics do not show whether they share a disk. So {key} was not measured.',
+  ),
+  unevenFiles: tr(
+    'Other files take {most} on the disk of {instance}, but the plan file has only their mean, {mean}. `regionwise why --pd URL` shows each disk.',
+  ),
   partial: tr(
     'Prometheus answered with only a part of its data ({reason}). The measured values may be too low. Import again when all its sources are up.',
   ),

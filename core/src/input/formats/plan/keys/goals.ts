@@ -156,6 +156,14 @@ export const observedKeySpecs: readonly KeySpec[] = [
     example: '610 GiB',
   },
   {
+    path: 'observed.otherFiles',
+    type: { ...bytesUpTo('10 PB'), interval: false },
+    description: tr(
+      'The mean space that other files, such as logs and backups, take on the disk of a TiKV store: its capacity minus its available and its used size. They come on top of `storeUsed` and `sizeOnDisk`.',
+    ),
+    example: '120 GiB',
+  },
+  {
     path: 'observed.ingest',
     type: byteRateType,
     description: tr('The rate at which the application writes data, for one replica before compression.'),

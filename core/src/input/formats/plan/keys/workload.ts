@@ -39,7 +39,7 @@ const dataAndQueryKeys: readonly KeySpec[] = [
     path: 'workload.sizeOnDisk',
     type: bytesUpTo(),
     description: tr(
-      'In place of `data`: the total used disk space of all TiKV stores, in a cluster with three replicas. Before compression, the data is assumed to be 0.48–1.5 times that.',
+      'In place of `data`: the total used disk space of all TiKV stores, in a cluster with three replicas. Before compression, the data is assumed to be 0.48–1.5 times that. Grafana’s `used` leaves out other files on the disks, so give those as `observed.otherFiles`.',
     ),
     example: '700 GB',
   },
