@@ -29,6 +29,7 @@ export { type DesignSummaryOptions, designSummary, machineSize, priceSourceText 
 export { purchaseNotes, serviceCosts } from './summaries/design/bill';
 export { poolLines, poolList } from './summaries/design/pools';
 export { designComparisonFigures, designNames, designTitle } from './summaries/design-comparison';
+export { diskContentsText } from './summaries/disk-contents/account';
 export { repairCell, repairNote, serviceCell } from './summaries/failure-cells';
 export { importSummary } from './summaries/import';
 export { hasEstimatedReads, hitRateKey, memorySizesSections } from './summaries/memory-sizes';
@@ -68,7 +69,7 @@ export { comparisonSection, horizonMonthsOf, queryCostLine, sizeLines } from './
 export { roomSection } from './summaries/size-room';
 export { roleTable } from './summaries/size-table';
 export { surviveSummary } from './summaries/survive';
-export { namedAccount, whySummary } from './summaries/why';
+export { namedAccount, showsDiskParts, whySummary } from './summaries/why';
 export { type SymptomHint, symptomHint } from './summaries/why-symptoms';
 export { yearlyFigures } from './summaries/yearly';
 export {

@@ -13,6 +13,8 @@ export interface Summary {
   readonly explanation?: string | undefined;
   /** A few short texts that say what the answer is about: the cluster first, and the path of its file last. */
   readonly subject: readonly string[];
+  /** What to know before acting on the headline. It stands before the choices and the table. */
+  readonly lead?: string;
   /** The differences of a change, as lines that begin with `+`, `-` or `~`. */
   readonly diff?: readonly Value[];
   /** Things to do, of which the user picks one. `facts` are a few words each, such as a price. */

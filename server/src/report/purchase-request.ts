@@ -141,6 +141,8 @@ export function purchaseRequest(size: SizeResult, language: Language, chosen?: R
       ),
     ...(size.notes ?? []),
   ].map((text) => (sentencesOf(text)[0] ?? text).trimEnd());
+  const { seen, withoutOtherFiles } = size.diskContents ?? {};
+  const otherFiles = withoutOtherFiles ? [seen + punctuation(language).stop, withoutOtherFiles.sentence] : [];
   const unknown = remedy && outcome.conditions.find(({ status }) => status === 'unknown');
   const unknownText = unknown?.rests.some((key) => /^(hosts|sites)/.test(key))
     ? format(messages.locations)
@@ -159,7 +161,7 @@ export function purchaseRequest(size: SizeResult, language: Language, chosen?: R
       : section(messages.machines, purchaseTable(presentNodes(size, language), currency, language))),
     ...section(
       messages.doubts,
-      prose(unknownText, size.queryCost?.doubt, size.ifFaster, ...doubts, outcome.assumes),
+      prose(unknownText, ...otherFiles, size.queryCost?.doubt, size.ifFaster, ...doubts, outcome.assumes),
     ),
     prose(...priceSentences(size, remedy, language), size.priceSource),
   ];

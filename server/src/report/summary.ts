@@ -31,7 +31,7 @@ export function summaryBlock(summary: Summary, view: View, picture?: Markup, bef
   // cluster and its file.
   const subtitle = summary.explanation ?? subject.slice(1, -1).join(' · ');
   const chips = chipRows(view);
-  return html`${view.button && html`<div class="actions">${view.button}</div>`}${verdictHeading(outcome)}${subtitle && html`<p class="about">${prose(subtitle)}</p>`}
+  return html`${view.button && html`<div class="actions">${view.button}</div>`}${verdictHeading(outcome)}${subtitle && html`<p class="about">${prose(subtitle)}</p>`}${summary.lead && html`<p>${prose(summary.lead)}</p>`}
 ${tiles(figures)}${[table, comparison].map((one) => one && tableBlock(one, view, 'answer'))}${beforeNotes}${nestedList(notes, view, 'notes')}
 ${picture}${chips.shown}${nextSteps(next, view)}${collapsedSections(sections, view)}`;
 }

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { Desk } from '../cli/command';
 import { historyOf } from './servers/history';
@@ -44,6 +44,12 @@ function repairing(cluster: string, downPeers: number): History[] {
 const scrapedTwice = (cluster: string, label: string) =>
   ['a', 'b'].flatMap((value) => historyOf({ days: 1, labels: { cluster, [label]: value } }));
 
+/** Only the last hour of the metrics on TiKV's disks and cores, which is quick to load. */
+const disksOf = (cluster: string, otherFiles: (zone: number) => number) =>
+  historyOf({ days: 1, labels: { cluster }, otherFiles })
+    .filter(({ metric }) => /^tikv_(store_size|server_cpu|raftstore)/.test(metric))
+    .map((history) => ({ ...history, samples: history.samples.slice(-36) }));
+
 describe('import --prometheus', () => {
   let prometheus: Prometheus;
   let pd: TestServer;
@@ -64,6 +70,13 @@ describe('import --prometheus', () => {
       ...withStopped('down', true),
       ...repairing('repairing', 10_510),
       ...withStopped('absent', false),
+      ...disksOf('logs', () => 1370e9),
+      ...disksOf('one-log', (zone) => (zone === 2 ? 900e9 : 0)),
+      ...disksOf('no-free', () => 0).filter(({ labels }) => labels.type !== 'available'),
+      ...disksOf('one-machine', () => 0).map((history) => {
+        const instance = history.labels.instance?.replace(/^10\.0\.(\d)\.1:20180/, '10.0.1.1:2018$1') ?? '';
+        return { ...history, labels: { ...history.labels, instance } };
+      }),
     ]);
   });
   after(async () => {
@@ -113,6 +126,7 @@ describe('import --prometheus', () => {
       'workload.connections': '900',
       'observed.regions': '21000',
       'observed.storeUsed': '500 GB',
+      'observed.otherFiles': '100 GB',
       'observed.nodes.tidb': '2',
       'observed.nodes.tikv': '3',
       'observed.qps': '12000',
@@ -134,7 +148,7 @@ describe('import --prometheus', () => {
       nodes.filter(({ component }) => component === 'tidb').map(({ address }) => address),
       ['10.0.1.5:4000', '10.0.2.5:4000'],
     );
-    assert.equal(plan().match(/ # Prometheus, \d{4}-\d\d-\d\d: /g)?.length, 22);
+    assert.equal(plan().match(/ # Prometheus, \d{4}-\d\d-\d\d: /g)?.length, 23);
     const check = await run(desk, ['check', 'prod/topology.yaml', '--format', 'json']);
     const { summary } = JSON.parse(check.out);
     // Two TiDB servers at 50 % CPU have no reserve for the loss of one.
@@ -143,6 +157,27 @@ describe('import --prometheus', () => {
     const size = await run(desk, ['size', 'prod/topology.yaml']);
     assert.notEqual(size.code, 2, size.err);
   });
+
+  it('counts the space that is neither used nor available as other files, which size then names', async () => {
+    assert.equal((await measure('logs', '--pd', pd.url)).values['observed.otherFiles'], '1.37 TB');
+    // The saved list of stores would outrank the plan file.
+    rmSync(join(desk.folder, 'prod/state'), { recursive: true });
+    // Of 2 TiB, or 2,199 GB, the data takes 500 GB and the other files 1,370 GB.
+    const { out } = await run(desk, ['size', 'prod/topology.yaml']);
+    assert.match(out, /^✕ The disks are 85 % full, but TiKV’s data takes only 23 %/);
+  });
+
+  for (const [cluster, value, warning] of [
+    ['one-log', '300 GB', /take 900 GB on the disk of 10.0.2.1:20180, but .* only their mean, 300 GB/],
+    ['no-free', undefined, /no data for tikv_store_size_bytes, so observed.otherFiles was not measured/],
+    ['one-machine', undefined, /whether they share a disk. So observed.otherFiles was not measured/],
+  ] as const) {
+    it(`warns of what it cannot say about the other files of “${cluster}”`, async () => {
+      const { values, warnings } = await measure(cluster);
+      assert.equal(values['observed.otherFiles'], value);
+      assert.match(warnings.join('\n'), warning);
+    });
+  }
 
   it('names a gap, fits across it, and measures the data without PD’s metrics', async () => {
     const { values, warnings } = await measure('gaps');
@@ -173,7 +208,7 @@ describe('import --prometheus', () => {
         ),
         ['12000', '900', tidbCpu, tikvCpu],
       );
-      assert.equal(values['observed.storeUsed'], '500 GB');
+      assert.deepEqual([values['observed.storeUsed'], values['observed.otherFiles']], ['500 GB', '100 GB']);
       assert.match(warnings.filter((one) => !one.startsWith('The history')).join('\n'), warning);
     });
   }
@@ -209,6 +244,7 @@ describe('import --prometheus', () => {
     const edited = `# Ours\n${plan().replace(/connections: .*/, 'connections:   5000  # planned')}objectives: { survive: zone }\n`;
     const stale = edited
       .replace(/qps: 12000 # .*/, 'qps: 7 # Prometheus, 2020-01-01: old')
+      .replace(/otherFiles: .*/, 'otherFiles: 2 TB # Prometheus, 2020-01-01: old')
       .replace('v8.5.0', 'v7.5.0');
     desk.write({ 'prod/topology.plan.yaml': stale });
     const { code, out, err } = await importWith('--cluster', 'prod', '--pd', pd.url, '--update');
@@ -220,7 +256,7 @@ describe('import --prometheus', () => {
   });
 
   for (const [flags, cause] of [
-    [[], /several clusters: .*gaps, prod, .* Choose one with --cluster/],
+    [[], /several clusters: .*gaps, logs, .* Choose one with --cluster/],
     [['--cluster', 'test'], /has no cluster test/],
     [['--cluster', 'prod', '--update'], /--update needs the plan file of an earlier import/],
   ] as const) {

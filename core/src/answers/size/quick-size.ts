@@ -18,13 +18,13 @@ import { judgingWantedLosses } from '../judge/losses';
 import { withOutageFirst } from '../judge/outage-first';
 import { firstAdditions } from './additions';
 import { countersOf, defaultHorizon } from './count-nodes';
+import { withShownHeadline } from './disk-contents/headline';
 import { figureContextOf } from './figures/figure';
 import { storageFiguresWith, storageGrowthOf } from './figures/storage';
 import { holdingsOf } from './holds/holdings';
 import { holdsOf } from './holds/holds';
 import { type CurveOptions, limitCurve } from './limit-curve';
 import { monthlyCount } from './needs';
-import { withUnlikelyEstimate } from './outcome';
 import { judgeOrders } from './size';
 import { findingOrders } from './verdict/accepted-orders';
 import type { Step } from './verdict/order-headline';
@@ -47,7 +47,7 @@ export function quickSize(described: Description, options: QuickSizeOptions): Qu
 
 /** Works like `quickSize`, in steps, so that the language server can turn to a newer request. */
 export function* quickSizing(described: Description, options: QuickSizeOptions): Steps<QuickSizeResult> {
-  return yield* sizing(described, options, withUnlikelyEstimate);
+  return yield* sizing(described, options, withShownHeadline);
 }
 
 /** Works like `quickSize` for a trial whose headline is never shown, so a tick needs no sampled futures. */
@@ -58,7 +58,7 @@ export function trialSize(described: Description, options: QuickSizeOptions): Qu
 function* sizing(
   described: Description,
   options: QuickSizeOptions,
-  reword: typeof withUnlikelyEstimate,
+  reword: typeof withShownHeadline,
 ): Steps<QuickSizeResult> {
   const { language, today, horizon = defaultHorizon } = options;
   const { demand } = described;

@@ -29,6 +29,7 @@ import { whyRegion } from '../diagnosis/region';
 import { whyStore } from '../diagnosis/store';
 import { nodesThatCanStayDown } from '../judge/losses';
 import { withOutageFirst } from '../judge/outage-first';
+import { isLackOfTikvSpace, withDiskContents } from './disk-contents';
 import { dumpSteps, leaderlessOn } from './dump-steps';
 import { Hypothesis } from './hypothesis';
 import { nodesNotUp } from './node-states';
@@ -302,7 +303,9 @@ class Question {
     };
     const comparesStores = isAboutStores && this.described.dumps.includes('store');
     const compared = comparesStores ? withSymptoms(result, this.evidence()) : result;
-    return { ok: true, result: this.withOutage(withNodesNotUp(compared, notUp)) };
+    const lacksSpace = isAboutStores && facts.obstacles.some(isLackOfTikvSpace);
+    const answer = lacksSpace ? withDiskContents(compared, this.described) : compared;
+    return { ok: true, result: this.withOutage(withNodesNotUp(answer, notUp)) };
   }
 
   /**

@@ -17,6 +17,7 @@ import type { Saving } from './proposal/saving';
 import type { Remedy } from './remedy';
 import type { Component, DecidingLimit, Resource } from './resource';
 import type { Warned } from './results';
+import type { DiskContents } from './size/disk-contents';
 import type { FillLimits } from './size/fill-limits';
 import type { OutageRoom } from './size/outage-room';
 import type { QueryCost } from './size/query-cost';
@@ -67,6 +68,8 @@ export interface SizeResult extends Warned {
   readonly budgets: readonly Budget[];
   /** What fills the memory and the disks of the present nodes today. */
   readonly budgetsToday: readonly Budget[];
+  /** What fills TiKV's disks. Only present if they are too small within the horizon. */
+  readonly diskContents?: DiskContents | undefined;
   readonly headroom: Headroom;
   readonly holds: Holds;
   /** What each component holds or serves, in words. Only present if the files state no workload. */

@@ -13,6 +13,7 @@ import type { Figures } from '../../engines/placement/trace';
 import type { BudgetPart } from './budget';
 import type { NextStep } from './next-step';
 import type { Warned } from './results';
+import type { DiskContents } from './size/disk-contents';
 import type { ComparedStore, SymptomResult } from './symptom';
 
 export interface WhyResult extends Warned {
@@ -35,6 +36,8 @@ export interface WhyResult extends Warned {
   readonly symptoms?: readonly SymptomResult[];
   /** The stores that the symptoms compare. Absent without a symptom. */
   readonly compared?: readonly ComparedStore[];
+  /** What fills the disks. Only present if a TiKV is low on space today. */
+  readonly diskContents?: DiskContents;
   readonly store?: StoreWhy;
   readonly region?: RegionWhy;
   readonly assumptions: readonly Words[];

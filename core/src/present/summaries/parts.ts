@@ -46,6 +46,11 @@ export function markedValue(status: OutcomeStatus, text: string, note?: string):
   return { text: `${statusMarks[status]} ${text}`, status, note };
 }
 
+/** Returns a bar for a share from 0 to 1. A terminal prints the text, and a page draws the bar instead. */
+export function barCell(bar: number, width = 10): Value {
+  return { text: '█'.repeat(Math.round(width * bar)) || '▏', bar };
+}
+
 export function leftColumn(title: string): Column {
   return { title, align: 'left' };
 }

@@ -11,7 +11,7 @@ import type { CauseResult, ComparedStore, SymptomName, SymptomResult } from '../
 import { isHarmless } from '../../model/results/symptom';
 import type { WhyResult } from '../../model/results/why-result';
 import type { Cell, Table, Value } from '../summary';
-import { leftColumn, markedValue, rightColumn } from './parts';
+import { barCell, leftColumn, markedValue, rightColumn } from './parts';
 
 const messages = {
   store: tr('Store'),
@@ -20,6 +20,7 @@ const messages = {
   fill: tr('Disk usage'),
   more: tr('{count} more'),
   possible: tr('Possible cause: {causes}'),
+  allPossible: tr('Possible causes: {causes}.'),
   because: tr('{symptom}: {cause}'),
   unseen: tr('Other possible causes: {causes}.'),
   ruledOut: tr('Ruled out: {causes}.'),
@@ -41,12 +42,6 @@ const measures: Readonly<Record<SymptomName, Measure>> = {
 
 /** The first screen has a line for so many odd stores, usual stores and unseen causes. */
 const shownCounts = { odd: 3, usual: 2, unseen: 3 };
-const barWidth = 10;
-
-/** A terminal prints the text, and a page draws the bar instead. */
-function barCell(bar: number): Value {
-  return { text: '█'.repeat(Math.round(barWidth * bar)) || '▏', bar };
-}
 
 function shownFigure(store: ComparedStore, measure: Measure): number | null {
   const isLacked = { leaders: store.lacksLeaders, regions: store.lacksRegions, fill: false }[measure];
@@ -90,24 +85,31 @@ export function storesTable({ symptoms = [], compared = [] }: WhyResult, languag
 }
 
 /** Returns the causes of each symptom. Stores that share their causes are joined. The headline has the first symptom. */
-export function causeNotes({ symptoms = [], outcome }: WhyResult, language: Language): Value[] {
+export function causeNotes(
+  symptoms: readonly SymptomResult[],
+  headline: string,
+  language: Language,
+): Value[] {
   const format = formatIn(language);
   const groups = groupBy(symptoms, ({ what, causes }) => `${what} ${causes.map(({ status }) => status)}`);
-  return [...groups.values()].flatMap(([{ text: symptom, causes }, ...others]): Value[] => {
+  return [...groups.values()].flatMap(([{ what, text: symptom, causes }, ...others]): Value[] => {
     const stores = abbreviatedList(
       others.map(({ subject }) => subject),
       3,
     );
     return [
-      ...(outcome.headline.startsWith(symptom) ? [] : [{ text: format(messages.also, { symptom }) }]),
-      ...causeLines(causes, language),
+      ...(headline.startsWith(symptom) ? [] : [{ text: format(messages.also, { symptom }) }]),
+      ...causeLines(causes, language, what === 'disk-use'),
       ...(others.length > 0 ? [{ text: format(messages.likewise, { stores }) }] : []),
     ];
   });
 }
 
-/** Returns the causes that were found. Without any, it returns the likeliest unseen ones, and names the rest. */
-function causeLines(causes: readonly CauseResult[], language: Language): Value[] {
+/**
+ * Returns the causes that were found. Without any, it returns the likeliest unseen ones, and names the rest.
+ * `isBrief` lists all unseen ones in one sentence, which leaves the screen room for the parts of a disk.
+ */
+function causeLines(causes: readonly CauseResult[], language: Language, isBrief = false): Value[] {
   const having = (wanted: CauseResult['status']) => causes.filter(({ status }) => status === wanted);
   const [found, unseen] = [having('found'), having('unseen')];
   if (found.length > 0)
@@ -120,6 +122,7 @@ function causeLines(causes: readonly CauseResult[], language: Language): Value[]
             causes: listed.map(({ name }) => name).join(punctuation(language).semicolon),
           }),
         ];
+  if (isBrief) return sentence(messages.allPossible, unseen).map((text) => markedValue('unknown', text));
   return [
     ...unseen
       .slice(0, shownCounts.unseen)

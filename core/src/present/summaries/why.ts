@@ -11,6 +11,7 @@ import { partName } from '../../model/results/names';
 import type { DiskAccount } from '../../model/results/symptom';
 import type { OverallWhy, RegionWhy, StoreWhy, WhyResult } from '../../model/results/why-result';
 import type { Summary, SummaryFigure, Table, Value } from '../summary';
+import { diskContentsTable, diskContentsText } from './disk-contents/account';
 import { commandForSameCluster, leftColumn, markedValue, type SummaryOptions, summaryOf } from './parts';
 import { regionAmount, whySections } from './why-sections';
 import { causeNotes, storesTable } from './why-symptoms';
@@ -56,8 +57,14 @@ export function whySummary(result: WhyResult, options: SummaryOptions): Summary 
     title: formatIn(language)(messages.collect),
     commands: [commandForSameCluster(result, options, 'collect')],
   };
-  const causes = result.now ? [] : causeNotes(result, language);
-  const isOdd = causes.length > 0;
+  const contents = result.now ? undefined : result.diskContents;
+  const partsTable = contents && showsDiskParts(result) ? diskContentsTable(contents, language) : undefined;
+  // The table shows the other files, so their cause needs no line.
+  const listed = partsTable && contents?.otherFiles === 'large' ? result.symptoms?.slice(1) : result.symptoms;
+  const causes = result.now ? [] : causeNotes(listed ?? [], result.outcome.headline, language);
+  const isOdd = causes.length > 0 || partsTable !== undefined;
+  const said = [result.outcome.headline, ...(listed ?? []).map(({ text }) => text)];
+  const contentsText = contents ? diskContentsText(contents, said, language) : '';
   const isOnlyOdd = isOdd && overall?.regions.well === overall?.regions.count;
   // Beside a list of nodes, generated Regions can show an obstacle, but not that PD is really repairing.
   const isGuess =
@@ -78,6 +85,16 @@ export function whySummary(result: WhyResult, options: SummaryOptions): Summary 
         overall.obstacles.every(({ code }) => code === 'store-down' || code === 'store-disconnected')));
   const sentence = isToldByStates ? [] : [{ text: verdict.sentence }];
   const statesLead = result.outcome.decidedBy === 'states';
+  const notes: Value[] = [
+    ...(statesLead ? states : []),
+    ...(contentsText === '' ? [] : [{ text: contentsText }]),
+    ...(store?.share?.cause && !isOdd ? [{ text: store.share.cause }] : []),
+    ...(verdict.ok || isRepeated ? [] : sentence),
+    ...causes,
+    ...(statesLead ? [] : states),
+    ...(verdict.ok && !isOdd ? sentence : []),
+    ...(store ? diskNotes(store, language) : []),
+  ];
   return summaryOf(result, options, {
     subject: [
       cluster,
@@ -95,21 +112,19 @@ export function whySummary(result: WhyResult, options: SummaryOptions): Summary 
         : store
           ? storeFigures(store, language)
           : [],
-    ...(isOdd && overall && { table: storesTable(result, language) }),
+    ...(isOdd && overall && { table: partsTable ?? storesTable(result, language) }),
     ...(region && { table: peerTable(region, language) }),
-    notes: [
-      ...(statesLead ? states : []),
-      ...(store?.share?.cause && !isOdd ? [{ text: store.share.cause }] : []),
-      ...(verdict.ok || isRepeated ? [] : sentence),
-      ...causes,
-      ...(statesLead ? [] : states),
-      ...(verdict.ok && !isOdd ? sentence : []),
-      ...(store ? diskNotes(store, language) : []),
-    ],
+    // A later step must not push the causes of full disks off the screen.
+    notes: partsTable ? notes.map((note) => ({ ...note, isEssential: true })) : notes,
     next: isUnseen ? [...next, collect] : next,
     isUrgent: true,
     sections: whySections(result, language),
   });
+}
+
+/** Returns true if no store stands out, so that the parts of a disk say more than a comparison of the stores. */
+export function showsDiskParts({ diskContents, overall, symptoms: [worst] = [] }: WhyResult): boolean {
+  return Boolean(diskContents?.seen && overall) && (worst === undefined || worst.what === 'disk-use');
 }
 
 /** Returns three counts of Regions: `well` (they satisfy their rules), `helped` (PD is repairing them) and `stuck`. */

@@ -127,7 +127,7 @@ function reasonLines({ title, text = '', items = [], table }: Section, print: Pr
 
 /** Returns the head of a summary. `subject` says what the answer is about. `showsAll` lifts all limits on length. */
 function headBlocks(
-  { outcome, explanation, subject, diff = [], choices, figures, table, comparison }: Summary,
+  { outcome, explanation, subject, lead, diff = [], choices, figures, table, comparison }: Summary,
   print: PrintOptions,
   showsAll: boolean,
 ): Block[] {
@@ -150,12 +150,17 @@ function headBlocks(
   });
   const explanationLines =
     explanation === undefined ? [] : wrapParagraph(explanation, { indent: 2, lines: showsAll ? maxRows : 3 });
+  const leadLines = lead ? wrapParagraph(lead, { indent: 2, lines: showsAll ? maxRows : 4 }) : [];
   const subjectLines = wrapParagraph(subject.join(' · '), { indent: 2, lines: 1 }).map(
     (line) => `  ${style.faint(line)}`,
   );
   const diffLines = diff.map(({ text, status }) => `  ${style.status(status)(sanitizeLine(text))}`);
   return [
-    [outcomeLine(outcome, style), ...explanationLines.map((line) => `  ${line}`), ...subjectLines],
+    [
+      outcomeLine(outcome, style),
+      ...[...explanationLines, ...leadLines].map((line) => `  ${line}`),
+      ...subjectLines,
+    ],
     diffLines,
     choices === undefined ? [] : choiceLines(choices, print),
     table ? fittedTable(table, print, maxRows) : [],

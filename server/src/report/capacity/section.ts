@@ -3,7 +3,7 @@
  * the caveats.
  */
 
-import { punctuation, remembered, tr, translate } from '#core/base';
+import { punctuation, remembered, tr, translate, withFields } from '#core/base';
 import { filesHeadline } from '#core/commands';
 import type { ClusterReport, SizeResult } from '#core/model';
 import { doubtsOf, queryCostLine, sizeSummary } from '#core/present';
@@ -42,7 +42,11 @@ function drawTab(
   view: View,
 ): Markup {
   const { language, button } = view;
-  const { table, notes, next, sections } = sizeSummary(size, { language, input: commandArguments });
+  const { table, notes, next, sections } = sizeSummary(
+    // The tab draws what fills the disks itself, above the remedies.
+    withFields(size, { diskContents: undefined }),
+    { language, input: commandArguments },
+  );
   const { status } = size.outcome;
   // The next steps are visible only if there is a problem, and the chips only if the verdict is unknown. Otherwise
   // they go into the collapsed section of caveats.

@@ -64,6 +64,7 @@ export const whatIfStyle = `${remedyStyle}
 .tried-curve .chart { margin-bottom: 42px; }
 .capacity:not(:has(.tried)) .of-files, .capacity:has(.tried) :is(.files-steps, .of-today, .memory-sizes) { display: none; }
 .capacity:has(.remedy) .files-steps { display: none; }
+.disk-contents > p { margin: 10px 0; }
 .what-if > details { margin: 0; }
 .capacity > details { margin-top: 0; }
 .tried-folds { margin-top: 12px; }

@@ -17,6 +17,7 @@ import { reasonBlocks, statusSign, verdictHeading } from '../summary';
 import { calculationSection, mainBars } from './budgets';
 import { controlButtons, controlPanel } from './controls';
 import { limitChartBlock } from './curve';
+import { diskContentsBlock } from './disk-contents';
 import { memorySizesBlock } from './memory-sizes';
 import { remediesPart } from './remedies';
 import { rolesTable } from './roles';
@@ -58,14 +59,15 @@ export function capacityFrame(
   const limits = size.holdings ? [] : reasonBlocks(roomSection(size, view.language), view);
   const results = html`${parts.slice(0, at)}${memorySizesBlock(size, view)}${parts.slice(at, -1)}<div class="of-today">${limits}</div>${parts.slice(-1)}`;
   const status = html`${statusPart(verdict, whatIfView)}${notes.map(({ text }) => html`<p class="note of-today">${prose(text)}</p>`)}`;
+  const contents = diskContentsBlock(size, view);
   const isSavedPage = view.hrefOf !== undefined;
-  if (isSavedPage) return html`${status}${remediesPart(size, whatIfView)}${results}`;
+  if (isSavedPage) return html`${status}${contents}${remediesPart(size, whatIfView)}${results}`;
   // With a shortage, the remedies come first and the controls are folded. An editor requests the remedies later.
   const panel = controlsPart([], whatIfView);
   const controls = lacksCapacity(size.outcome)
     ? html`<details id="${whatIfView.id}-others"><summary>${translate(messages.others, view.language)}</summary>${panel}</details>`
     : panel;
-  return html`<div class="what-if" id="${whatIfView.id}" data-inputs data-cluster="${view.cluster}"><header>${controlButtons(whatIfView)}${status}</header>${editsPart([], whatIfView)}${remediesPart(size.saving ? size : undefined, whatIfView)}${controls}${results}</div>`;
+  return html`<div class="what-if" id="${whatIfView.id}" data-inputs data-cluster="${view.cluster}"><header>${controlButtons(whatIfView)}${status}</header>${contents}${editsPart([], whatIfView)}${remediesPart(size.saving ? size : undefined, whatIfView)}${controls}${results}</div>`;
 }
 
 /** Returns the chips of the edits from the tab *Design*, which count here too. */

@@ -4,6 +4,7 @@ import { causeOf, symptomOf } from './cause';
 import { otherFiles, smallCapacity, smallDisk, worseCompression } from './causes/disks';
 import { fullerFactor, isFilling, ruleExcludes, stillFilling, unevenZones } from './causes/regions';
 import { balancerOff, halted, hiddenPause, limitZero, storeWeight } from './causes/scheduling';
+import type { EvidenceOf } from './evidence';
 import { figures } from './fields';
 
 /** After a large scale-out, the new stores are the usual ones, and the old ones seem too full. */
@@ -21,16 +22,18 @@ const othersFilling = causeOf({
   },
 });
 
-/** A disk is fuller than the usual one by ten points and by a quarter. */
+/** Returns the stores whose disk is fuller than the usual one by ten points and by a quarter. */
+export function fullerStores(evidence: EvidenceOf<'capacityBytes' | 'availableBytes'>) {
+  const usual = evidence.median(figures.fill, 'lower');
+  return evidence.up.filter((store) => figures.fill(store) > Math.max(usual + 0.1, fullerFactor * usual));
+}
+
 export const fuller = symptomOf({
   what: 'fuller',
   has: 'more',
   isAboutSpace: true,
   fields: ['capacityBytes', 'availableBytes'],
-  find: (evidence) => {
-    const usual = evidence.median(figures.fill, 'lower');
-    return evidence.up.filter((store) => figures.fill(store) > Math.max(usual + 0.1, fullerFactor * usual));
-  },
+  find: fullerStores,
   describe: (evidence, store, name) =>
     message(tr('{name} is {share} full, and the others about {usual}'), {
       name,

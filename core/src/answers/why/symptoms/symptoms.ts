@@ -6,9 +6,10 @@ import { labelValue } from '../../../engines/placement/store/label';
 import { isLowSpace } from '../../../engines/placement/store/state';
 import { isMachineLevel } from '../../../input/cluster/level-names';
 import { storeDisks, usedPartsOf } from '../../../model/disks/account/store-disks';
+import { diskOfStore } from '../../../model/budgets/disk/shown-disk';
 import type { NextStep } from '../../../model/results/next-step';
 import { headlineOf } from '../../../model/results/outcome';
-import type { ComparedStore, DiskAccount, SymptomResult } from '../../../model/results/symptom';
+import type { ComparedStore, SymptomResult } from '../../../model/results/symptom';
 import { isHarmless } from '../../../model/results/symptom';
 import { trouble, withCheck } from '../../../model/results/verdict';
 import type { WhyResult } from '../../../model/results/why-result';
@@ -17,7 +18,7 @@ import { withoutRepeatedSetup } from '../../diagnosis/advice/next-steps';
 import { usedShare } from '../../diagnosis/store-state';
 import { judgeCause, lackedFields, lacksDump, type Symptom } from './cause';
 import { repairCauses } from './causes/repairs';
-import { highDiskUse } from './disk-use';
+import { fullDisks, highDiskUse } from './disk-use';
 import type { Evidence } from './evidence';
 import { fewLeaders } from './few-leaders';
 import { fewRegions } from './few-regions';
@@ -37,6 +38,7 @@ const allSymptoms: readonly Symptom[] = [
   tooFewPeers,
   fewRegions,
   fuller,
+  fullDisks,
   fewLeaders,
   manyLeaders,
   manySmallRegions,
@@ -132,6 +134,7 @@ export function sightingsOf(evidence: Evidence, storeId?: number): Sighting[] {
           const address = evidence.addressOf(store);
           const causes = symptom.causes.map((cause) => judgeCause(cause, evidence, { store, has }));
           const text = symptom.describe(evidence, store, address);
+          const disk = symptom.isAboutSpace && diskOfStore(evidence.cluster, address)?.account;
           return {
             symptom,
             store,
@@ -140,8 +143,7 @@ export function sightingsOf(evidence: Evidence, storeId?: number): Sighting[] {
               subject: isOfCluster ? 'cluster' : address,
               text,
               causes,
-              ...(symptom.isAboutSpace &&
-                evidence.has(store, 'usedBytes') && { disk: accountOf(evidence, address) }),
+              ...(disk && { disk }),
             },
           };
         });
@@ -152,14 +154,6 @@ export function sightingsOf(evidence: Evidence, storeId?: number): Sighting[] {
 /** Returns the fields that the harmful causes of a symptom lack. */
 function fieldsForHarm({ symptom, store }: Sighting, evidence: Evidence): Field[] {
   return symptom.causes.flatMap((cause) => (cause.isHarmless ? [] : lackedFields(cause, evidence, store)));
-}
-
-function accountOf({ cluster }: Evidence, address: string): DiskAccount {
-  return {
-    address,
-    sizeBytes: storeDisks(cluster).get(address)?.sizeBytes ?? 0,
-    parts: usedPartsOf(cluster, address),
-  };
 }
 
 /** Puts the steps for the headline's symptom before the others. */

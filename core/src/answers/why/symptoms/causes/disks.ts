@@ -7,7 +7,9 @@ import { mib } from '../../../../base/units/factors';
 import { printBytes, printShare } from '../../../../base/units/print';
 import { lowSpaceFloorBytes } from '../../../../engines/placement/score/region-v2';
 import { storeDisks } from '../../../../model/disks/account/store-disks';
+import { diskOfStore } from '../../../../model/budgets/disk/shown-disk';
 import { placeholderBytesOn } from '../../../../model/sizing/reserve';
+import { gcLook, otherFilesStep } from '../../../size/disk-contents/steps';
 import { byObstacle, type Cause, causeOf, leastGap, neverSeen } from '../cause';
 import type { EvidenceOf } from '../evidence';
 import { figures, type StoreWith } from '../fields';
@@ -85,22 +87,15 @@ export const otherFiles = causeOf({
   prove: (evidence, { store }) => {
     if (store.usedBytes === 0 && !(evidence.has(store, 'regionCount') && store.regionCount === 0))
       return 'unseen';
-    const { otherBytes = 0, sizeBytes = 0 } =
-      storeDisks(evidence.cluster).get(evidence.addressOf(store)) ?? {};
+    const address = evidence.addressOf(store);
+    const disk = diskOfStore(evidence.cluster, address);
     return (
-      otherBytes > 0.1 * sizeBytes && {
+      disk?.otherFiles === 'large' && {
         text: message(tr('Files that are not TiKV’s data take {size}, or {share} of the disk.'), {
-          size: printBytes(otherBytes, 'binary'),
-          share: printShare(otherBytes / sizeBytes),
+          size: printBytes(disk.otherShare * disk.account.sizeBytes, 'binary'),
+          share: printShare(disk.otherShare),
         }),
-        cure: () =>
-          evidence.step(
-            message(
-              tr(
-                'Find those files with `du` on that disk, and move or delete them. Logs and backups are common.',
-              ),
-            ),
-          ),
+        cure: () => [otherFilesStep(evidence.cluster, address)],
       }
     );
   },
@@ -182,7 +177,7 @@ export const unseenFiles: readonly Cause[] = [
     name: tr('old versions that GC has not removed'),
     fields: [],
     prove: neverSeen,
-    look: [tr('See whether a service holds GC back.'), 'service-gc-safepoint'],
+    look: gcLook,
   }),
   causeOf({
     id: 'not-compacted',

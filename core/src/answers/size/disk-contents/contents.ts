@@ -1,0 +1,70 @@
+/** Gives the account of what fills TiKV's disks. `why`, `size` and the report show it before any order for machines. */
+
+import { message, tr } from '../../../base/messages/message';
+import type { Unrendered } from '../../../base/messages/rendered';
+import { enlargingSettingsOf } from '../../../model/budgets/disk/enlarging-settings';
+import { shownDiskOf } from '../../../model/budgets/disk/shown-disk';
+import type { Description } from '../../../model/description/describe';
+import type { DiskContents } from '../../../model/results/size/disk-contents';
+import type { Order } from '../order';
+import { gcStep, otherFilesStep } from './steps';
+import { exceedsTikvDisk, withoutOtherFiles } from './without-other-files';
+
+const messages = {
+  gc: tr('`pd-ctl service-gc-safepoint` shows whether GC is stalled.'),
+  both: tr('`du` shows other files on the disks, and `pd-ctl service-gc-safepoint` a stalled GC.'),
+};
+
+/** Returns what fills the fullest disks of TiKV, or that of the store at `address`. `horizon` is in months. */
+export function diskContentsOf(
+  cluster: Description,
+  horizon: number,
+  address?: string,
+): Unrendered<DiskContents> {
+  const shown = shownDiskOf(cluster, address);
+  const { account: disk, isTypical = false, otherFiles = 'unseen', wordings: [seen] = [] } = shown ?? {};
+  const trial = otherFiles === 'large' ? withoutOtherFiles(cluster, horizon) : undefined;
+  const store = disk?.address ?? address ?? cluster.stores.find(({ node }) => node.role === 'tikv')?.node.id;
+  const known = {
+    ...(disk && { disk }),
+    isTypical,
+    otherFiles,
+    ...(seen && { seen }),
+    settings: enlargingSettingsOf(cluster, disk?.sizeBytes ?? 0),
+    ...(trial && { withoutOtherFiles: trial }),
+  };
+  if (store === undefined || !isUseMeasured(cluster)) return { ...known, next: [] };
+  return {
+    ...known,
+    unseen: message(otherFiles === 'unseen' ? messages.both : messages.gc),
+    next: [
+      ...(otherFiles === 'small' ? [] : [otherFilesStep(cluster, store, trial?.isEnoughToday)]),
+      gcStep(cluster),
+    ],
+  };
+}
+
+/** Returns true if the used space comes from a running cluster. An estimate has no GC and no files to look at. */
+function isUseMeasured({ dumps, demand: { subject } }: Description): boolean {
+  const { observed, workload } = subject.plan ?? {};
+  return (
+    dumps.includes('store') ||
+    subject.measured.usedBytes !== undefined ||
+    (observed?.storeUsed ?? observed?.otherFiles) !== undefined ||
+    workload?.dataFrom === 'sizeOnDisk'
+  );
+}
+
+/** Returns the account for `size`, or undefined if TiKV has enough disk space until the horizon. */
+export function diskContentsIfShort(
+  cluster: Description,
+  orders: readonly Order[],
+  horizon: number,
+): Unrendered<DiskContents> | undefined {
+  const isShort = orders.some(isOrderForSpace) || exceedsTikvDisk(cluster, horizon);
+  return isShort ? diskContentsOf(cluster, horizon) : undefined;
+}
+
+export function isOrderForSpace({ component, short, because }: Order): boolean {
+  return component === 'tikv' && short !== null && because === 'disk-space';
+}

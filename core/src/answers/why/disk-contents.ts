@@ -1,0 +1,40 @@
+/** Adds what fills TiKV's disks to an answer of `why` that finds them low on space. */
+
+import { render } from '../../base/messages/message';
+import type { Unrendered } from '../../base/messages/rendered';
+import { shownDiskOf } from '../../model/budgets/disk/shown-disk';
+import { absentNodes } from '../../model/description/absent-nodes';
+import type { Description } from '../../model/description/describe';
+import type { NextStep } from '../../model/results/next-step';
+import { headlineOf } from '../../model/results/outcome';
+import type { WhyResult } from '../../model/results/why-result';
+import { withoutRepeatedSetup } from '../diagnosis/advice/next-steps';
+import type { TroubleObstacle } from '../diagnosis/advice/trouble';
+import { defaultHorizon } from '../size/count-nodes';
+import { diskContentsOf } from '../size/disk-contents/contents';
+
+export function isLackOfTikvSpace({ reason, stores, tiflash }: TroubleObstacle): boolean {
+  return (reason === 'low-space' || reason === 'disk-full') && tiflash === undefined && stores.length > 0;
+}
+
+/** Returns the answer with the account. Large other files come before the steps that add space, and the rest after them. */
+export function withDiskContents(answer: Unrendered<WhyResult>, cluster: Description): Unrendered<WhyResult> {
+  const { outcome, store, symptoms = [] } = answer;
+  const diskContents = diskContentsOf(cluster, defaultHorizon, store?.address);
+  const isLarge = diskContents.otherFiles === 'large';
+  const looks = diskContents.next;
+  const commandOf = ({ commands }: Unrendered<NextStep>) => render(commands.at(-1) ?? '', 'en');
+  const others = answer.next.filter((step) => !looks.map(commandOf).includes(commandOf(step)));
+  // The first step brings back a store that does not answer, which is more urgent than any files.
+  const at = [...absentNodes(cluster).silent].some(({ role }) => role === 'tikv') ? 1 : 0;
+  const early = isLarge ? 1 : 0;
+  // A symptom has a headline of its own.
+  const givesHeadline = isLarge && symptoms.length === 0 && outcome.decidedBy === 'scheduling';
+  const shown = givesHeadline && outcome.status === 'warning' && shownDiskOf(cluster, store?.address);
+  return {
+    ...answer,
+    diskContents,
+    ...(shown && { outcome: { ...outcome, ...headlineOf(outcome.status, ...shown.wordings) } }),
+    next: withoutRepeatedSetup([...others.toSpliced(at, 0, ...looks.slice(0, early)), ...looks.slice(early)]),
+  };
+}

@@ -1,0 +1,56 @@
+/** Finds the settings that make a part of TiKV's disks larger than the defaults would. */
+
+import { type Message, message, tr } from '../../../base/messages/message';
+import type { Unrendered } from '../../../base/messages/rendered';
+import { printBytes, printDuration } from '../../../base/units/print';
+import { physicalSheetOf } from '../../description/data';
+import type { Description } from '../../description/describe';
+import type { EnlargingSetting } from '../../results/size/disk-contents';
+import { engineOf } from '../../sizing/engine';
+import { minReserveShare, placeholderBytesOn, reserveSettingOf } from '../../sizing/reserve';
+import { typicalStoreSettings } from '../../sizing/typical-settings';
+
+const messages = {
+  gc: tr('`tidb_gc_life_time` keeps old versions for {time}.'),
+  purge: tr('`{key}` lets the Raft log grow to {size}.'),
+  reserve: tr('`{key}` takes {file} for the placeholder file, and keeps {size} free.'),
+};
+
+/** A part that a setting has enlarged is named if it can take this share of the disk. */
+const notableShare = 0.02;
+
+/** Returns the settings of most stores that enlarge a part of a disk of `sizeBytes`, which is 0 if unknown. */
+export function enlargingSettingsOf(cluster: Description, sizeBytes: number): Unrendered<EnlargingSetting>[] {
+  const { subject } = cluster.demand;
+  const { stated } = typicalStoreSettings(subject.cluster);
+  const { purgeBytes } = engineOf(subject);
+  const reserveBytes = reserveSettingOf(subject.cluster);
+  const figure = (name: string) => physicalSheetOf(cluster.demand).value(name)?.mid ?? 0;
+  const named = (part: EnlargingSetting['part'], key: string | false | undefined, sentence: Message) =>
+    key ? [{ part, key, sentence: message(sentence.template, { key, ...sentence.args }) }] : [];
+  const ifStated = (key: string) => sizeBytes > 0 && stated(key) !== undefined && key;
+  const isGcLong =
+    subject.plan?.formulas.some(({ name }) => name === 'gc_life_time') &&
+    figure('mvcc_garbage') > notableShare * figure('data');
+  return [
+    ...named(
+      'old-versions',
+      isGcLong && 'tidb_gc_life_time',
+      message(messages.gc, { time: printDuration(1000 * figure('gc_life_time')) }),
+    ),
+    ...named(
+      'raft-log',
+      purgeBytes > Math.max(notableShare * sizeBytes, 10 * 2 ** 30) &&
+        ifStated('raft-engine.purge-threshold'),
+      message(messages.purge, { size: printBytes(purgeBytes, 'binary') }),
+    ),
+    ...named(
+      'placeholder',
+      reserveBytes > (minReserveShare + notableShare) * sizeBytes && ifStated('storage.reserve-space'),
+      message(messages.reserve, {
+        file: printBytes(placeholderBytesOn(subject.cluster, sizeBytes), 'binary'),
+        size: printBytes(reserveBytes, 'binary'),
+      }),
+    ),
+  ];
+}

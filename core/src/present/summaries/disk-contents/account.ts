@@ -1,0 +1,53 @@
+/** Words the account of what fills TiKV's disks, for `why`, `size` and the report. */
+
+import { formatIn, type Language, tr } from '../../../base/messages/message';
+import { punctuation } from '../../../base/messages/punctuation';
+import { naturalByteFamily, printBytes } from '../../../base/units/print';
+import { partTitle } from '../../../model/budgets/part-names';
+import type { DiskContents } from '../../../model/results/size/disk-contents';
+import type { Table } from '../../summary';
+import { barCell, leftColumn, rightColumn } from '../parts';
+
+const messages = {
+  each: tr('On each disk of {size}'),
+  one: tr('On the fullest disk ({size})'),
+  other: tr('Not TiKV’s data: often logs or backups'),
+};
+
+/** Returns the parts of the disk with their bars, or undefined if the input does not show them. */
+export function diskContentsTable(contents: DiskContents, language: Language): Table | undefined {
+  const { disk, isTypical, otherFiles } = contents;
+  const format = formatIn(language);
+  if (disk === undefined || otherFiles === 'unseen') return undefined;
+  const print = (bytes: number) => printBytes(bytes, naturalByteFamily(disk.sizeBytes));
+  const title = format(isTypical ? messages.each : messages.one, {
+    size: print(disk.sizeBytes),
+  });
+  return {
+    columns: [leftColumn(title), rightColumn(''), leftColumn(''), leftColumn('')],
+    rows: disk.parts.map(({ name, bytes }) => [
+      format(partTitle(name)),
+      print(bytes),
+      barCell(Math.min(1, bytes / disk.sizeBytes), 20),
+      name === 'other' && otherFiles === 'large' ? format(messages.other) : '',
+    ]),
+  };
+}
+
+/** Returns the account as one paragraph, without what one of the texts in `said` says already. Empty if there is nothing to say. */
+export function diskContentsText(
+  { seen, withoutOtherFiles, settings, unseen }: DiskContents,
+  said: readonly string[],
+  language: Language,
+): string {
+  const { stop, sentence } = punctuation(language);
+  return [
+    seen !== undefined && !said.includes(seen) && seen + stop,
+    withoutOtherFiles?.sentence,
+    ...settings.map((setting) => setting.sentence),
+    // If removing the other files is enough, nothing else has to be looked for.
+    !withoutOtherFiles?.isEnough && unseen,
+  ]
+    .filter(Boolean)
+    .join(sentence);
+}
