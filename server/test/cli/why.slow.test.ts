@@ -110,6 +110,7 @@ describe('why on the command line', () => {
       'assumptions',
       'symptoms',
       'compared',
+      'diskContents',
       'notUp',
       'inputFiles',
     ]);
