@@ -40,6 +40,8 @@ import { additionsOf } from './additions';
 import { assumptionsOf } from './assumption-list';
 import { bottleneckOf } from './bottleneck';
 import { countedInputs, countersOf, defaultHorizon } from './count-nodes';
+import { diskContentsIfShort } from './disk-contents/contents';
+import { withShownHeadline } from './disk-contents/headline';
 import { capacityFigures, existingNodeFigures } from './figures/capacity';
 import { type FigureContext, figureContextOf } from './figures/figure';
 import { cacheFigures, memoryFigures } from './figures/memory';
@@ -62,7 +64,7 @@ import { needOf, proposedOrdersOf } from './needs';
 import type { Order } from './order';
 import { isEnough, orderSentence } from './order';
 import { outOfReach } from './out-of-reach';
-import { diskSpeedMonths, monthsAhead, sizeChecks, sizeOutcome, withUnlikelyEstimate } from './outcome';
+import { diskSpeedMonths, monthsAhead, sizeChecks, sizeOutcome } from './outcome';
 import { billOf, priceFacts, totalOf } from './prices/bill';
 import { costOf, machineInputs, machineTypeOf } from './prices/machines';
 import { isNewCluster } from './prices/purchases';
@@ -187,9 +189,10 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
   const outageRoom = unread ? undefined : outageRoomOf(described);
   const ifFaster = unread ? undefined : fasterGrowthText(described, additions[0]?.month ?? 0, today);
   const queryCost = unread || problem ? undefined : doubtedQueryCostOf(described, orders, horizon);
+  const diskContents = unread ? undefined : diskContentsIfShort(described, orders, horizon);
   const result: Unrendered<EagerFields> = {
     schema: 'regionwise/size/1',
-    outcome: withUnread(withUnlikelyEstimate(outcome, described, needs, horizon), subject.plan),
+    outcome: withUnread(withShownHeadline(outcome, described, needs, horizon), subject.plan),
     cluster: cluster.name,
     path: cluster.path,
     profile,
@@ -220,6 +223,7 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
           ),
     budgets: mergedBudgets(budgetsOf(described, horizon)),
     budgetsToday: mergedBudgets(budgetsOf(described, 0)),
+    ...(diskContents && { diskContents }),
     memoryUse: memoryUseOf(described),
     ...(memoryBasis && { memoryBasis }),
     dataUnit: dataUnitOf(described.demand),

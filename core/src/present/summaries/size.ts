@@ -32,6 +32,7 @@ import type {
 import { mainFiguresOf } from '../../model/results/size-result';
 import { countedName } from '../../model/sizing/components';
 import type { Section, Summary, Table, Value } from '../summary';
+import { withDiskContents } from './disk-contents/before-order';
 import { durationRemark } from './durations';
 import { memorySizesParts } from './memory-sizes';
 import {
@@ -146,7 +147,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
     result.noRemedy ?? saving?.sentence ?? scheduleSentence(result, language),
     queryCost?.doubt,
   ].filter((sentence) => sentence !== undefined);
-  const summary = summaryOf(result, options, {
+  const parts = {
     subject: [
       cluster,
       // Show the horizon only if there is growth. With a tick, the headline already names the months.
@@ -187,7 +188,8 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
       sentenceSection('measure', messages.measure, result.measureNext),
       figureSection(result, language),
     ],
-  });
+  };
+  const summary = summaryOf(result, options, withDiskContents(parts, result, language));
   // Without a workload, the way to state one is shown even if another step is more urgent.
   const hasLoad = result.needs.some(({ because }) => because !== null && because !== 'failures');
   const missingKeys = outcome.conditions.find(({ what }) => what === 'nodes')?.rests ?? [];

@@ -77,6 +77,11 @@ describe('a plan file that cannot be true', () => {
     [filesOf('survive: zone, rebuild: zoen'), 'rebuild', /zone, host, store and none/],
     [filledTo(101, 'share'), 'storeUsed', /100 %/],
     [filledTo(101, 'share without a size'), 'storeUsed', /100 %/],
+    [
+      filledTo(0, 'sizeOnDisk', 2, 'observed: { storeUsed: 60 %, otherFiles: 1 TB }'),
+      'otherFiles',
+      /2\.2 TB of a disk/,
+    ],
     [filledTo(101, 'bytes'), 'storeUsed', /2\.02 TB of a disk of 2 TB/],
   ] as const)
     it(`has an error on the line of ${line} that says ${says}`, () => {

@@ -6,7 +6,7 @@ import type { Unrendered } from '../../../base/messages/rendered';
 import type { RunningStore } from '../../../input/cluster/running';
 import { spaceBudgetsOf } from '../../../model/budgets/disk/space';
 import { type Description, describeCluster } from '../../../model/description/describe';
-import { storeDisks } from '../../../model/description/store-disks';
+import { storeDisks } from '../../../model/disks/account/store-disks';
 import type { WithoutOtherFiles } from '../../../model/results/size/disk-contents';
 import { ordersOf } from '../verdict/accepted-orders';
 

@@ -4,7 +4,7 @@ import { rememberedPair } from '../../../base/collections/remembered';
 import type { Message, Template, Wording } from '../../../base/messages/message';
 import { message, tr } from '../../../base/messages/message';
 import type { Unrendered } from '../../../base/messages/rendered';
-import { isLowSpace } from '../../../engines/placement/store/state';
+import { takesNoReplicas } from '../../../model/disks/account/limits';
 import type { NextStep } from '../../../model/results/next-step';
 import type { CauseResult, SymptomName } from '../../../model/results/symptom';
 import type { Obstacle } from '../../../model/results/why-result';
@@ -141,10 +141,7 @@ export function judgeCause(cause: Cause, evidence: Evidence, suspect: Suspect): 
   const proof = proofOf(cause, evidence, suspect);
   if (typeof proof === 'object') {
     // What PD does by design still harms once it fills a disk.
-    const harmless =
-      isByDesign &&
-      !proof.isHarmful &&
-      !isLowSpace(suspect.store, evidence.cluster.view.config.schedule.lowSpaceRatio);
+    const harmless = isByDesign && !proof.isHarmful && !takesNoReplicas(evidence.cluster, suspect.store);
     return {
       id,
       name: message(name),

@@ -1,8 +1,8 @@
 import { message, tr } from '../../../base/messages/message';
 import { gib, mib } from '../../../base/units/factors';
 import { printBytes, printShare } from '../../../base/units/print';
-import { isLowSpace } from '../../../engines/placement/store/state';
 import { shownDiskOf } from '../../../model/budgets/disk/shown-disk';
+import { takesNoReplicas } from '../../../model/disks/account/limits';
 import { lowSpaceObstacles } from '../../diagnosis/advice/obstacle';
 import { symptomOf } from './cause';
 import { otherFiles, placeholderFile, unexplainedBytes, unseenFiles } from './causes/disks';
@@ -14,8 +14,7 @@ const spaceFields = ['capacityBytes', 'availableBytes', 'regionCount'] as const;
 
 /** Returns the stores that are low on space, unless all of those are odd and so have a symptom of their own. */
 function lowStores(evidence: EvidenceOf<(typeof spaceFields)[number]>) {
-  const { lowSpaceRatio } = evidence.cluster.view.config.schedule;
-  const low = evidence.up.filter((store) => isLowSpace(store, lowSpaceRatio));
+  const low = evidence.up.filter((store) => takesNoReplicas(evidence.cluster, store));
   if (low.length === 0 || low.length <= fullerStores(evidence).length) return [];
   // If only a lowered `low-space-ratio` makes them count as full, the answer names that setting instead.
   const obstacles = lowSpaceObstacles(

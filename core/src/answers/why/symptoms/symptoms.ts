@@ -3,10 +3,9 @@
 import { type Message, message, render, tr } from '../../../base/messages/message';
 import type { Unrendered } from '../../../base/messages/rendered';
 import { labelValue } from '../../../engines/placement/store/label';
-import { isLowSpace } from '../../../engines/placement/store/state';
 import { isMachineLevel } from '../../../input/cluster/level-names';
-import { storeDisks, usedPartsOf } from '../../../model/disks/account/store-disks';
 import { diskOfStore } from '../../../model/budgets/disk/shown-disk';
+import { takesNoReplicas } from '../../../model/disks/account/limits';
 import type { NextStep } from '../../../model/results/next-step';
 import { headlineOf } from '../../../model/results/outcome';
 import type { ComparedStore, SymptomResult } from '../../../model/results/symptom';
@@ -94,7 +93,7 @@ export function withSymptoms(modelled: Unrendered<WhyResult>, evidence: Evidence
   // Stuck Regions are worse than a store that only differs, and the order of the steps of a repair matters.
   const isStuck = Boolean(answer.overall?.regions.stuck);
   const isRepair = worst.symptom.causes === repairCauses;
-  const isFull = isLowSpace(worst.store, evidence.cluster.view.config.schedule.lowSpaceRatio);
+  const isFull = takesNoReplicas(evidence.cluster, worst.store);
   const keepsSteps =
     answer.next.length > 0 && (isStuck || isRepair || isFull || answer.outcome.status === 'failed');
   return {

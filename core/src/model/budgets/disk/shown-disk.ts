@@ -6,7 +6,7 @@ import { type Message, message, tr } from '../../../base/messages/message';
 import { printShare } from '../../../base/units/print';
 import { outOfService } from '../../description/absent-nodes';
 import type { Description } from '../../description/describe';
-import { storeDisks, usedPartsOf } from '../../description/store-disks';
+import { storeDisks, usedPartsOf } from '../../disks/account/store-disks';
 import type { DiskAccount } from '../../results/symptom';
 
 const short = tr('Other files fill the disks');

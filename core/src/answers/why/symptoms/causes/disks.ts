@@ -6,7 +6,6 @@ import { message, tr } from '../../../../base/messages/message';
 import { mib } from '../../../../base/units/factors';
 import { printBytes, printShare } from '../../../../base/units/print';
 import { lowSpaceFloorBytes } from '../../../../engines/placement/score/region-v2';
-import { storeDisks } from '../../../../model/disks/account/store-disks';
 import { diskOfStore } from '../../../../model/budgets/disk/shown-disk';
 import { placeholderBytesOn } from '../../../../model/sizing/reserve';
 import { gcLook, otherFilesStep } from '../../../size/disk-contents/steps';
