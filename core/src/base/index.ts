@@ -9,7 +9,7 @@ export { remembered } from './collections/remembered';
 export { sum } from './collections/sum';
 export { databaseRoles } from './facts/hardware';
 export type { Role } from './facts/roles';
-export { parseVersion } from './facts/versions';
+export { newestLts, parseVersion } from './facts/versions';
 export { firstSyntaxError, isEmptyYaml, syntaxRefusal } from './findings/broken-text';
 export type { Described } from './findings/described';
 export type { Edit, Finding, Fix, Severity } from './findings/finding';

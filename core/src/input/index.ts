@@ -9,6 +9,7 @@ export { filesOf, isDescribedIn, isIn } from './cluster/described-in';
 export { isMachineLevel, rankOf } from './cluster/level-names';
 export type { Origin, Sourced } from './cluster/source';
 export { standInsOf } from './cluster/stand-ins';
+export { type NamedSetting, settingsNamed, similarSetting } from './config/find-key';
 export { configHelp } from './config/help';
 export { findPath } from './formats/keys';
 export { withUnnamedZones } from './formats/operator/domains';

@@ -1,6 +1,6 @@
 import { type Described, listOf, message, nearest, tr, translate } from '#core/base';
 import { printPage, severityName } from '#core/check';
-import { describePlanKey, listPlanKeys, similarPlanKeys } from '#core/input';
+import { describePlanKey, listPlanKeys, settingsNamed, similarPlanKeys, similarSetting } from '#core/input';
 import { toJson } from '#core/model';
 import { documentedRules, findDocumentedRule } from '#core/rules';
 import { rulePageOf } from '../../rule-pages/page-of';
@@ -10,13 +10,14 @@ import { formatFlag } from '../flags';
 import { cliMessages } from '../messages';
 import { markdownText } from '../output/markdown-text';
 import { keyText, planHelp } from '../output/plan-keys';
+import { settingsAsJson, settingsText } from '../output/settings';
 import { formatTable } from '../text/table';
 
 /** `regionwise explain CODE` prints the page of a finding's code, and `explain KEY` describes a key. Alone, it lists all codes. */
 export const explain: Command = {
   name: 'explain',
   operands: '[CODE|KEY]',
-  about: tr('explain a finding with its sources, or a key of the plan file with an example'),
+  about: tr('explain a finding with its sources, a key of the plan file or a setting of a server'),
   examples: [
     {
       line: 'regionwise explain labels/missing-level',
@@ -25,6 +26,10 @@ export const explain: Command = {
     {
       line: 'regionwise explain workload.hotData',
       about: tr('a key of the plan file'),
+    },
+    {
+      line: 'regionwise explain storage.block-cache.capacity',
+      about: tr('a setting of a server'),
     },
     {
       line: 'regionwise explain',
@@ -60,11 +65,33 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
 }
 
 /** Describes a key of the plan file. The word `plan` lists all keys. */
-function explainKey(key: string, { flags, language, terminal, style }: Call): ExitCode | Refusal {
+function explainKey(key: string, call: Call): ExitCode | Refusal {
+  const { flags, language, terminal, style } = call;
   const help = describePlanKey(key, language);
-  if (help === undefined && key !== 'plan') return refuseUnknownCode(key);
+  if (help === undefined && key !== 'plan') return explainSetting(key, call);
   if (flags.text('format') === 'json') terminal.out(explainJson(help ?? { keys: listPlanKeys(language) }));
   else terminal.out(help ? keyText(help, style, language) : planHelp(style, language));
+  return exitCode.clean;
+}
+
+/** The end of a key such as `enable` fits too many settings to print them all. */
+const maxSettings = 6;
+
+/** Describes a setting for each server that has it. */
+function explainSetting(key: string, { flags, language, terminal, style }: Call): ExitCode | Refusal {
+  const settings = settingsNamed(key);
+  // A word such as `memory` ends several keys of the plan file, which are the likelier meaning.
+  const endsPlanKey = similarPlanKeys(key).some((planKey) => planKey.endsWith(`.${key}`));
+  if (settings.length === 0 || endsPlanKey) return refuseUnknownCode(key);
+  if (settings.length > maxSettings) {
+    const keys = [...new Set(settings.map((one) => one.key))].slice(0, maxSettings);
+    return refuse(message(cliMessages.noRuleNear, { code: key, near: listOf(keys, 'or') }));
+  }
+  terminal.out(
+    flags.text('format') === 'json'
+      ? explainJson({ settings: settingsAsJson(settings, language) })
+      : settingsText(settings, style, language),
+  );
   return exitCode.clean;
 }
 
@@ -99,9 +126,10 @@ function refuseUnknownCode(code: string): Refusal {
   const similarCode =
     codes.find((knownCode) => knownCode.endsWith(`/${code.toLowerCase()}`)) ??
     nearest(code.toLowerCase(), codes);
+  const setting = code.includes('.') ? similarSetting(code) : undefined;
   const similar = [
     ...(similarCode ? [similarCode] : []),
-    ...(code.includes('/') ? [] : similarPlanKeys(code)),
+    ...(code.includes('/') ? [] : setting ? [setting] : similarPlanKeys(code)),
   ];
   if (similar.length === 0) return refuse(message(cliMessages.noRule, { code }));
   return refuse(message(cliMessages.noRuleNear, { code, near: listOf(similar, 'or') }));
