@@ -69,6 +69,9 @@ const multiplier = /^(?:[千百]万|[千万亿]|(?:[kKMwW]|[mb]illion)(?![A-Za-z
 /** Matches a word that only repeats what the key counts, as in `20k QPS`. */
 const countedNoun = /^(?:queries|requests|rows|次|行|个)/i;
 
+/** Matches the number and the period of a growth in rows, such as `40M rows/day`. */
+export const rowRatePattern = /^(.{1,40}?)\s*(?:rows?|records?|行|条)\s*(?:\/|per |an? |每)\s*(\S{1,10})$/i;
+
 /** Matches the word that marks a one-time price, as in `9000 EUR once`. */
 const onceWord = / (?:once|one[- ](?:time|off))$| ?一次性 ?/i;
 

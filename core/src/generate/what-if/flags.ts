@@ -9,6 +9,7 @@ import { removals } from '../plan/field';
 import { flagEntries, type PlanFlags, planOfEntries } from '../plan/flags';
 import { outgrownRebuild } from '../plan/goal-fields';
 import { acceptedEdits, type ControlEdits } from './control-definition';
+import { withGrowthInBytes } from './growth-in-rows';
 import { withControlEdits } from './rewrite';
 import { withoutDumps } from './without-dumps';
 import { dataControl, qpsControl } from './workload';
@@ -27,9 +28,10 @@ const messages = {
  */
 export function withFlags(
   original: Proposal,
-  flags: PlanFlags,
+  typed: PlanFlags,
   { namesFlag = true, keepsDumps = false } = {},
 ): Result<Proposal> {
+  const { flags, notes: growthNotes } = withGrowthInBytes(typed, original.plan);
   const entries = flagEntries(flags, namesFlag);
   if (!entries.ok) return entries;
   const { workload, objectives } = planOfEntries(entries.result).plan;
@@ -40,7 +42,7 @@ export function withFlags(
   const unknownLevel = unknownRebuiltLevel(objectives.rebuild, original.cluster);
   if (unknownLevel !== undefined) return { ok: false, problem: unknownLevel };
   const proposal = (workload.data && !keepsDumps && withoutDumps(original)) || original;
-  const sideEffects: ControlEdits[] = [];
+  const sideEffects: ControlEdits[] = [{ notes: growthNotes }];
   for (const [figure, controlOf] of [
     [workload.data, dataControl],
     [workload.qps, qpsControl],

@@ -14,6 +14,7 @@ import { type DimensionName, dimensions } from '../../../base/units/dimension';
 import { type ParsedQuantity, parseQuantity, type QuantityProblem } from '../../../base/units/parse-quantity';
 import { printValue } from '../../../base/units/print';
 import type { Quantity } from '../../../base/units/quantity';
+import { rowRateInBytes } from '../../../base/units/row-rate';
 import type { QuantityType } from './key-spec';
 import { type Codes, messages, schemaError } from './messages';
 
@@ -103,6 +104,9 @@ function problemFinding(
   type: QuantityType,
   codes: Codes,
 ): Finding {
+  const example = type.or === 'byteRate' ? rowRateInBytes(node.text, 1000) : undefined;
+  if (example !== undefined)
+    return schemaError(codes.quantity, node, messages.rows, { text: node.text, example });
   const code = problem.kind === 'wrong-dimension' ? codes.dimension : codes.quantity;
   const { template, args } = problemMessage(problem, type.dimension);
   return {

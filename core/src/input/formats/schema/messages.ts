@@ -72,6 +72,9 @@ export const messages = {
     plain: tr('“{text}” has the wrong kind of unit; expected a value such as {example}'),
     near: tr('“{text}” has the wrong kind of unit; did you mean {near}?'),
   },
+  rows: tr(
+    'How large is a row with its indexes? Multiply “{text}” by that size. With rows of 1 kB, write “{example}”',
+  ),
   ambiguous: tr('“{text}” is read as {used}, but may mean {other}. Write one of these'),
   splitNumber: tr('Inside braces, YAML ends the value at the comma of “{text}”. Write it without a comma'),
   onlyUsd: tr('“{text}” is not in USD. Only the keys of `prices` take other currencies'),

@@ -1,5 +1,6 @@
 /** Computes the sizes of a table's rows and indexes from what the plan says about the table. */
 
+import { sum } from '../../../base/collections/sum';
 import { exactly, type Interval } from '../../../base/units/quantity';
 import type { Table } from '../../../input/formats/plan/plan';
 import { sumIntervals, times } from '../intervals';
@@ -74,4 +75,19 @@ export function withRowsOfSize(table: Table): Table {
 export function indexOverheadBytes(table: Table): number {
   const entries = table.size === undefined ? (table.rows?.value.mid ?? 0) * indexCount(table) : 0;
   return entries * (indexEntryBytes.mid - indexPayloadBytes);
+}
+
+/** Returns a mean size over all rows of the tables, or undefined if no table gives one. */
+export function meanOverRows(
+  tables: readonly Table[],
+  bytesOf: (table: Table) => Interval | undefined,
+): Interval | undefined {
+  const sized = tables.flatMap((table) => {
+    const bytes = bytesOf(table);
+    return bytes === undefined ? [] : [{ rows: table.rows?.value.mid ?? 1, bytes }];
+  });
+  const totalRows = sum(sized.map(({ rows }) => rows));
+  return totalRows > 0
+    ? sumIntervals(sized.map(({ rows, bytes }) => times(bytes, exactly(rows / totalRows))))
+    : undefined;
 }

@@ -8,7 +8,7 @@ import type { Table } from '../../../input/formats/plan/plan';
 import { assumptionTexts, sources } from '../assumptions';
 import { givenValue, type Inputs } from '../given';
 import { atEachEnd, sumIntervals, times } from '../intervals';
-import { indexedRowBytes, isClustered, tableBytes, typicalRowBytes } from './bytes';
+import { indexedRowBytes, isClustered, meanOverRows, tableBytes, typicalRowBytes } from './bytes';
 import { hotTables } from './hot-table';
 import type { RegionLimits, SizedTable } from './regions';
 
@@ -48,8 +48,8 @@ export function tableInputs(
         ),
       ],
       ['table_regions', givenValue(Math.round(sum(tables.map(minRegions)) + unlistedRegions), sources.plan)],
-      ['row_bytes', meanOverRows(tables, ({ row }) => row?.value)],
-      ['indexed_row_bytes', meanOverRows(tables, indexedRowBytes)],
+      ['row_bytes', meanOrTypical(tables, ({ row }) => row?.value)],
+      ['indexed_row_bytes', meanOrTypical(tables, indexedRowBytes)],
       ['hot_share', givenValue(hottestTable?.share ?? 0, sources.plan)],
       ...tiflashInputs(tables),
     ],
@@ -72,20 +72,15 @@ function minRegions({ table, rows }: SizedTable): number {
 }
 
 /** Returns a mean size over all rows of the tables, or a typical row size if no table gives one. */
-function meanOverRows(
+function meanOrTypical(
   tables: readonly SizedTable[],
   bytesOf: (table: Table) => Interval | undefined,
 ): GivenValue {
-  const sized = tables.flatMap(({ table }) => {
-    const bytes = bytesOf(table);
-    return bytes === undefined ? [] : [{ rows: table.rows?.value.mid ?? 1, bytes }];
-  });
-  const totalRows = sum(sized.map(({ rows }) => rows));
-  if (totalRows <= 0) return givenValue(typicalRowBytes, sources.assumption);
-  return givenValue(
-    sumIntervals(sized.map(({ rows, bytes }) => times(bytes, exactly(rows / totalRows)))),
-    sources.plan,
+  const mean = meanOverRows(
+    tables.map(({ table }) => table),
+    bytesOf,
   );
+  return mean ? givenValue(mean, sources.plan) : givenValue(typicalRowBytes, sources.assumption);
 }
 
 /** Returns the inputs for TiFlash, which stores the rows but no indexes. */

@@ -1,0 +1,3 @@
+workload:
+  tables:
+    - { name: events, rows: 1e9, row: 500 B }
