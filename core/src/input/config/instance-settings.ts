@@ -1,5 +1,6 @@
 /** Looks up a setting of an instance: its own value, or else the shared value, or else the version's default. */
 
+import type { YamlNode } from '../../base/text/tree/node';
 import { asMap, asScalar, asSequence } from '../../base/text/tree/walk';
 import { parseReadableSize } from '../../base/units/bytes';
 import type { Cluster, Instance } from '../cluster/cluster';
@@ -31,21 +32,34 @@ export function instanceSettings(
 ): (instance: Instance | undefined) => InstanceSettings {
   const { version } = configContextOf(cluster, component);
   const sharedSettings = sharedConfig(cluster, component);
-  const defaultAt = (path: string) => configKey(component, path)?.defaultIn(version) ?? undefined;
-  return (instance) => {
-    const yamlNodeAt = (path: string) =>
-      (findPath(asMap(instance?.config), path) ?? findPath(sharedSettings, path))?.value;
-    const stated = (path: string) => asScalar(yamlNodeAt(path))?.text;
-    const word = (path: string) => stated(path) ?? defaultAt(path)?.toString();
-    return {
+  return (instance) =>
+    settingsFrom(
+      component,
       version,
-      stated,
-      word,
-      words: (path) =>
-        asSequence(yamlNodeAt(path))?.items.map((item) => asScalar(item)?.text ?? '') ??
-        [defaultAt(path) ?? []].flat().map(String),
-      amount: (path) => amountIn(stated(path)) ?? amountIn(defaultAt(path)?.toString()),
-    };
+      (path) => (findPath(asMap(instance?.config), path) ?? findPath(sharedSettings, path))?.value,
+    );
+}
+
+/** Returns the settings of an instance for which no file sets anything. */
+export function defaultSettings(component: ConfigComponent, version: string): InstanceSettings {
+  return settingsFrom(component, version, () => undefined);
+}
+
+function settingsFrom(
+  component: ConfigComponent,
+  version: string,
+  yamlNodeAt: (path: string) => YamlNode | undefined,
+): InstanceSettings {
+  const defaultAt = (path: string) => configKey(component, path)?.defaultIn(version) ?? undefined;
+  const stated = (path: string) => asScalar(yamlNodeAt(path))?.text;
+  return {
+    version,
+    stated,
+    word: (path) => stated(path) ?? defaultAt(path)?.toString(),
+    words: (path) =>
+      asSequence(yamlNodeAt(path))?.items.map((item) => asScalar(item)?.text ?? '') ??
+      [defaultAt(path) ?? []].flat().map(String),
+    amount: (path) => amountIn(stated(path)) ?? amountIn(defaultAt(path)?.toString()),
   };
 }
 

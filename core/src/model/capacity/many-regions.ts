@@ -2,11 +2,17 @@
 
 import type { Severity } from '../../base/findings/finding';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
+import { listOf } from '../../base/messages/punctuation';
 import { printNumber } from '../../base/units/print';
 import { type Cluster, type Instance, isTiKV } from '../../input/cluster/cluster';
+import { mergingOf } from '../../input/config/merge-size';
 import type { Description } from '../description/describe';
+import { regionCuresOf } from '../sizing/tables/other-limits';
 import { placedFleetOf } from './assumed-domains';
 import { usagesAllUp } from './judge';
+
+/** The number of peers that one store carries without tuning. */
+export const comfortablePeers = 30_000;
 
 /** The thresholds for the number of peers on one store, the largest first. */
 const thresholds: readonly {
@@ -25,17 +31,18 @@ const thresholds: readonly {
     effect: tr('Raft keeps its threads busy unless nearly all Regions hibernate'),
   },
   {
-    above: 30_000,
+    above: comfortablePeers,
     severity: 'information',
     effect: tr('TiKV needs tuning, such as Hibernate Region'),
   },
 ];
 
 const messages = {
-  planned: tr(
-    'A store will hold up to about {count} Regions: above {above}, {effect}. Make Regions larger or add stores.',
-  ),
-  fromDump: tr('{store} holds {count} Regions: above {above}, {effect}. Make Regions larger or add stores.'),
+  planned: tr('A store will hold up to about {count} Regions: above {above}, {effect}. {advice}'),
+  fromDump: tr('{store} holds {count} Regions: above {above}, {effect}. {advice}'),
+  largerOrMore: tr('Make Regions larger or add stores.'),
+  unmerged: tr('PD cannot merge the small ones because of {settings}. Restore the default.'),
+  small: tr('Most of them are small, so a larger Region size does not help.'),
 };
 
 export interface ManyRegions {
@@ -67,9 +74,22 @@ export function manyRegionsOf(
     count: printNumber(Math.round(peers)),
     above: printNumber(threshold.above),
     effect: message(threshold.effect),
+    advice: manyRegionsAdvice(describe(), messages.largerOrMore),
     ...(fullest && { store: fullest.store.id }),
   });
   return { severity: threshold.severity, text, store: fullest?.store };
+}
+
+/**
+ * Returns what to do about too many Regions. It names the settings that keep PD from merging them, and says `larger`
+ * only if larger Regions would be fewer.
+ */
+export function manyRegionsAdvice(described: Description | undefined, larger: Template): Message {
+  if (!described?.demand.subject.workload.knowsData) return message(larger);
+  const { merging, largerRegions } = regionCuresOf(described.demand);
+  if (!merging) return message(largerRegions ? larger : messages.small);
+  const settings = mergingOf(described.source.cluster).stoppers.map(({ key, value }) => `${key}: ${value}`);
+  return message(messages.unmerged, { settings: listOf(settings) });
 }
 
 /** Returns the peers on the busiest store: its used fraction of the limit `peers_most`, times that limit. */

@@ -5,8 +5,11 @@ import { sum } from '../../base/collections/sum';
 import { fastCodecLoss } from '../../base/facts/compression';
 import { atLeast } from '../../base/facts/versions';
 import { booleanOf } from '../../base/text/tree/scalar';
-import type { InstanceSettings } from '../../input/config/instance-settings';
+import type { Values } from '../../engines/formula/sheet';
+import { defaultSettings, type InstanceSettings } from '../../input/config/instance-settings';
 import { isPartitionedEngine } from '../../input/config/storage-engine';
+import type { Storing } from '../results/proposal/space-ratio';
+import { leastSpaceFactor, type SpaceSettings } from '../results/size/space-settings';
 import type { LsmSettings } from './lsm/levels';
 import { steadyLsm } from './lsm/steady';
 import type { Subject } from './subject';
@@ -41,11 +44,31 @@ const typicalStoreBytes = 1e12;
 
 /** Returns the model for the settings that most stores have. */
 export const engineOf = remembered((subject: Subject): Engine => {
-  const { cluster, workload, copies, stores } = subject;
-  const settings = typicalStoreSettings(cluster);
+  const settings = typicalStoreSettings(subject.cluster);
+  const shares = sharesOf(subject, minBlobBytesOf(settings));
+  // Raft Engine writes each entry once. Without it, Raft's log is in a second RocksDB, which writes each entry three
+  // times: to its own log, in a flush, and in one compaction. Most entries are deleted before a second compaction.
+  const hasRaftEngine = booleanOf(settings.word('raft-engine.enable'), 'tiup') === true;
+  const raftLogWrites = hasRaftEngine ? 1 : 3;
+  return {
+    ...amplificationOf(subject, settings, shares),
+    // The partitioned engine has no write-ahead log in RocksDB.
+    logBytes: raftLogWrites + (isPartitionedEngine(settings.stated('storage.engine')) ? 0 : 1),
+    purgeBytes: settings.amount('raft-engine.purge-threshold') ?? 10 * 2 ** 30,
+    logFileBytes: hasRaftEngine ? settings.amount('raft-engine.target-file-size') || 128 * 2 ** 20 : 0,
+    titanShare: shares.blobs,
+  };
+});
+
+/** Returns the mean amplification of the data, which is divided as `shares` says. */
+function amplificationOf(
+  { workload, copies, stores }: Subject,
+  settings: InstanceSettings,
+  { short, long, blobs }: Shares,
+  growthFactor = 1,
+): Amplification {
   const data = workload.given.get('data')?.value.mid;
-  const storeBytes = data === undefined ? typicalStoreBytes : (data * copies) / stores;
-  const { short, long, blobs } = sharesOf(subject, minBlobBytesOf(settings));
+  const storeBytes = growthFactor * (data === undefined ? typicalStoreBytes : (data * copies) / stores);
   const parts = [
     { share: short, ...columnFamilyAmplification(settings, 'writecf', short * storeBytes) },
     { share: long, ...columnFamilyAmplification(settings, 'defaultcf', long * storeBytes) },
@@ -54,28 +77,90 @@ export const engineOf = remembered((subject: Subject): Engine => {
   // Round to two decimals, because the model is accurate only to a few percent.
   const weightedMean = (field: keyof Amplification) =>
     Number(sum(parts.map((part) => part.share * part[field])).toFixed(2));
-  // Raft Engine writes each entry once. Without it, Raft's log is in a second RocksDB, which writes each entry three
-  // times: to its own log, in a flush, and in one compaction. Most entries are deleted before a second compaction.
-  const hasRaftEngine = booleanOf(settings.word('raft-engine.enable'), 'tiup') === true;
-  const raftLogWrites = hasRaftEngine ? 1 : 3;
   return {
     flushBytes: weightedMean('flushBytes'),
     compactionBytes: weightedMean('compactionBytes'),
     space: weightedMean('space'),
     codecLoss: weightedMean('codecLoss'),
-    // The partitioned engine has no write-ahead log in RocksDB.
-    logBytes: raftLogWrites + (isPartitionedEngine(settings.stated('storage.engine')) ? 0 : 1),
-    purgeBytes: settings.amount('raft-engine.purge-threshold') ?? 10 * 2 ** 30,
-    logFileBytes: hasRaftEngine ? settings.amount('raft-engine.target-file-size') || 128 * 2 ** 20 : 0,
-    titanShare: blobs,
   };
+}
+
+/** The settings on which the space of a stored byte depends. */
+const spaceKeys = [
+  ...['defaultcf', 'writecf'].flatMap((family) =>
+    [
+      'compression-per-level',
+      'bottommost-level-compression',
+      'dynamic-level-bytes',
+      'max-bytes-for-level-multiplier',
+    ].map((key) => `rocksdb.${family}.${key}`),
+  ),
+  ...['min-blob-size', 'blob-file-compression', 'discardable-ratio'].map(
+    (key) => `rocksdb.defaultcf.titan.${key}`,
+  ),
+];
+
+/** Without dynamic levels, the space of a byte rises and falls once while the data grows tenfold. */
+const growthFactors = [1, 1.3, 1.7, 2.2, 2.8, 3.6, 4.6, 6, 7.7];
+
+/** Returns the settings with which a stored byte takes more space than by default, or undefined if there are none. */
+export const spaceSettingsOf = remembered((subject: Subject): SpaceSettings | undefined => {
+  const settings = typicalStoreSettings(subject.cluster);
+  const defaults = defaultSettings('tikv', settings.version);
+  const changed = spaceKeys.filter(
+    (key) =>
+      settings.word(key) !== defaults.word(key) || `${settings.words(key)}` !== `${defaults.words(key)}`,
+  );
+  if (changed.length === 0) return undefined;
+  const bytesWithout = (keys: readonly string[], growthFactor: number, shares?: Shares) => {
+    const sourceOf = (key: string) => (keys.includes(key) ? defaults : settings);
+    const reset: InstanceSettings = {
+      ...settings,
+      word: (key) => sourceOf(key).word(key),
+      words: (key) => sourceOf(key).words(key),
+      amount: (key) => sourceOf(key).amount(key),
+    };
+    const { space, codecLoss } = amplificationOf(
+      subject,
+      reset,
+      shares ?? sharesOf(subject, minBlobBytesOf(reset)),
+      growthFactor,
+    );
+    return space * compressionRatioAt(codecLoss);
+  };
+  // Indexes and short rows are in `writecf` even if the plan lists no table, so its keys are judged on their own.
+  const keys = changed.filter((key) => {
+    const shares = key.includes('.writecf.') ? { short: 1, long: 0, blobs: 0 } : undefined;
+    return growthFactors.some(
+      (grown) => bytesWithout([key], grown, shares) < bytesWithout([], grown, shares),
+    );
+  });
+  const factors = growthFactors.map((grown) =>
+    Number((bytesWithout([], grown) / bytesWithout(keys, grown)).toFixed(2)),
+  );
+  const [factor = 1, peakFactor] = [factors[0], Math.max(...factors)];
+  return peakFactor >= leastSpaceFactor ? { factor, peakFactor, keys } : undefined;
 });
+
+/** Returns the space that a byte takes, with the settings that enlarge it. */
+export function storingOf({
+  subject,
+  sheet,
+}: {
+  readonly subject: Subject;
+  readonly sheet: Values;
+}): Storing {
+  const [diskPerByte, spaceSettings] = [sheet.value('disk_per_byte')?.mid, spaceSettingsOf(subject)];
+  return { ...(diskPerByte && { diskPerByte }), ...(spaceSettings && { spaceSettings }) };
+}
+
+type Shares = Readonly<Record<'short' | 'long' | 'blobs', number>>;
 
 /**
  * Returns the fractions of the data in short values (column family `write`), long values (column family `default`)
  * and blobs (Titan). Data that no table describes counts as long values.
  */
-function sharesOf({ workload }: Subject, minBlobBytes: number): Record<'short' | 'long' | 'blobs', number> {
+function sharesOf({ workload }: Subject, minBlobBytes: number): Shares {
   const parts = workload.tables.flatMap(({ rows, indexes }) => [rows, indexes]);
   const totalBytes = Math.max(1, workload.given.get('data')?.value.mid ?? 0);
   const share = (matches: (bytes: number) => boolean) =>
@@ -165,5 +250,9 @@ function codecLossOf(codec: string | undefined): number {
 
 /** Returns the middle estimate of the formula `compression_ratio` for a codec. */
 function compressionRatioOf(codec: string | undefined): number {
-  return 0.4 + 0.6 * codecLossOf(codec);
+  return compressionRatioAt(codecLossOf(codec));
+}
+
+function compressionRatioAt(codecLoss: number): number {
+  return 0.4 + 0.6 * codecLoss;
 }

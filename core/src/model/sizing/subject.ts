@@ -148,7 +148,8 @@ function blockCachesOf(cluster: Cluster, plan: Plan | undefined): number {
   return sum([...idleNeeds(cluster, plan).values()].map(({ cacheBytes }) => cacheBytes ?? 0));
 }
 
-function regionSizes(cluster: Cluster, regionBytes: number, copies: number): RegionSizes {
+/** Returns the sizes at which Regions split and merge. */
+export function regionSizes(cluster: Cluster, regionBytes: number, copies: number): RegionSizes {
   return {
     regionBytes,
     regionKeys: regionKeys(cluster, regionBytes),

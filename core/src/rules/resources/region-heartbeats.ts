@@ -1,5 +1,6 @@
 import { tr } from '../../base/messages/message';
 import { printNumber } from '../../base/units/print';
+import { manyRegionsAdvice } from '../../model/capacity/many-regions';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
 import { clusterSizingOf, relatedPlannedData } from './sized';
@@ -20,11 +21,12 @@ export const regionHeartbeats: Rule = {
     yield {
       at: sectionKey(cluster, 'pd'),
       template: tr(
-        '{regions} Regions send {rate} heartbeats per second to one PD leader: with more than a million, PD falls behind at times. Make Regions larger.',
+        '{regions} Regions send {rate} heartbeats per second to one PD leader: with more than a million, PD falls behind at times. {advice}',
       ),
       args: {
         regions: printNumber(Math.round(regions)),
         rate: printNumber(Math.round(heartbeats ?? regions / 60)),
+        advice: manyRegionsAdvice(sizing.description, tr('Make Regions larger.')),
       },
       related: [relatedPlannedData(sizing)],
     };

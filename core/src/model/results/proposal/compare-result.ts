@@ -3,13 +3,14 @@
 import type { Interval } from '../../../base/units/quantity';
 import type { Headline, OutcomeStatus } from '../outcome';
 import type { Component } from '../resource';
+import type { SpaceSettings } from '../size/space-settings';
 import type { DataUnit, Holds } from '../size-result';
 
 export interface CompareResult {
   readonly schema: 'regionwise/compare/1';
   /**
    * The mark of the last option, with its largest gain and its largest drawback. A tick becomes a warning if the option
-   * has no safe way, or survives less than today.
+   * has no safe way, survives or repairs less than today, or enlarges a measured size.
    */
   readonly outcome: Headline;
   /** Today's amount of data with its measure, such as `6 TB in MySQL`. Absent if it is unknown. */
@@ -81,11 +82,30 @@ export interface ComparedOption {
     readonly likely?: 'ok' | 'failed';
     /** The mark of each domain, if the level has only a few and some of them may fail while others may not. */
     readonly domains?: readonly { readonly name: string; readonly status: OutcomeStatus }[];
+    /**
+     * For two machines: the worst that some pair does to PD, TiDB or TiProxy, and the worst that some pair does to the
+     * data. `effect` shows only the worse of these. `isDataUp` is set if the data certainly survives every pair.
+     */
+    readonly parts?: { readonly service?: string; readonly data?: string; readonly isDataUp?: true };
     /** True for the loss that the plan must survive, which `downtimeMs` is about. */
     readonly isPlanned?: true;
   }[];
   /** Whether PD can rebuild the replicas of any one lost store, given room. Absent if that loss can cost a quorum. */
   readonly canRepair?: boolean;
+  /** What PD does about any one lost store or machine. Absent where `canRepair` is. */
+  readonly repairs?: readonly {
+    readonly level: 'store' | 'machine';
+    readonly status?: OutcomeStatus;
+    readonly effect: string;
+  }[];
+  /** The price of a store's repair that needs other zones, as `survive` words it. */
+  readonly repairPrice?: string;
+  /** Whether DR auto-sync stays in `sync` after the loss of any one store. Absent without that mode. */
+  readonly staysSynchronous?: boolean;
+  /** The bytes on disk for each byte of one replica before compression, measured or estimated. */
+  readonly diskPerByte?: number;
+  /** The settings of TiKV with which a byte takes more space than by default. Absent if there are none. */
+  readonly spaceSettings?: SpaceSettings;
   /** The longest interruption after the loss that the plan must survive. Null if it does not end, or is unknown. */
   readonly downtimeMs: Interval | null;
   /** The p99 of a write. Null without a known QPS. */

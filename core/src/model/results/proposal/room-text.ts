@@ -10,16 +10,18 @@ import type { ComparedOption } from './compare-result';
 export const notableShare = 0.1;
 
 export interface RoomUnit extends Pick<DataUnit, 'family'> {
-  /** True to print the size in MySQL. The space on disk misleads if the numbers of replicas differ. */
+  /** True to print the size in MySQL. The space on disk misleads if the replicas or the space for a byte differ. */
   readonly inMysql: boolean;
+  /** The factor by which the data is larger on disk than the size in MySQL assumes. */
+  readonly enlarged?: number;
 }
 
 type Room = Pick<Holds, 'usedBytes' | 'innodbSize'>;
 
 /** Returns the figure alone, such as `7.1 TB` or `4 to 12 TB`. */
-export function roomFigure(room: Room, { inMysql, family }: RoomUnit): Wording {
+export function roomFigure(room: Room, { inMysql, family, enlarged = 1 }: RoomUnit): Wording {
   return inMysql && room.innodbSize
-    ? printBytesRange(room.innodbSize, family)
+    ? printBytesRange({ low: room.innodbSize.low / enlarged, high: room.innodbSize.high / enlarged }, family)
     : printMostBytes(room.usedBytes ?? 0, family);
 }
 

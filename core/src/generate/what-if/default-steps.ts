@@ -1,0 +1,77 @@
+/** Lists the steps of a remedy that put settings back to their defaults, where those settings cause a shortage. */
+
+import { type Message, message, tr } from '../../base/messages/message';
+import { listOf } from '../../base/messages/punctuation';
+import { setValue } from '../../base/text/edit/edit';
+import { flowText } from '../../base/text/edit/render';
+import { setTomlValue } from '../../base/text/edit/toml-edit';
+import type { Cluster } from '../../input/cluster/cluster';
+import { componentMaps } from '../../input/config/component-maps';
+import { mergingOf } from '../../input/config/merge-size';
+import { configEntries } from '../../input/formats/keys';
+import { tomlSourceScalarOf } from '../../input/formats/operator/config/config';
+import { configKey } from '../../input/schemas/config/catalogue';
+import { describeCluster } from '../../model/description/describe';
+import { printFactor, settingNames } from '../../model/results/size/space-settings';
+import { spaceSettingsOf } from '../../model/sizing/engine';
+import { regionCuresOf } from '../../model/sizing/tables/other-limits';
+import type { Proposal } from '../../workspace/proposal/proposal';
+import { ownedByTiUP } from './refusals';
+import type { RemedyStep } from './remedy-steps';
+
+const messages = {
+  merge: tr('set {name} to {value}'),
+  merging: tr('A running PD takes this only from `pd-ctl config set`, and needs time to merge the Regions.'),
+  reset: tr('reset {settings}'),
+  settings: tr('The data takes up to {factor} times the space that it would with TiKV’s defaults.'),
+  compaction: tr('Each TiKV has to restart, and compaction then frees the space gradually.'),
+};
+
+/** Returns the step that lets PD merge the Regions of small tables, if that leaves fewer Regions. */
+export function mergeStep({ cluster, plan }: Proposal): RemedyStep | undefined {
+  const keys = mergingOf(cluster).stoppers.map(({ key }) => `schedule.${key}`);
+  if (keys.length === 0 || !regionCuresOf(describeCluster(cluster, plan).demand).merging) return undefined;
+  const reset = resetOf(cluster, 'pd', keys);
+  const clauses = reset?.changes.map(
+    ({ key, value }): Message => message(messages.merge, { name: key.replace('schedule.', ''), value }),
+  );
+  return reset && { ...reset, title: listOf(clauses ?? []), drawback: message(messages.merging) };
+}
+
+/** Returns the step that resets the settings of TiKV with which the data takes more space. */
+export function spaceStep({ cluster, plan }: Proposal): RemedyStep | undefined {
+  const found = spaceSettingsOf(describeCluster(cluster, plan).demand.subject);
+  const reset = found && resetOf(cluster, 'tikv', found.keys);
+  return (
+    reset && {
+      ...reset,
+      title: message(messages.reset, { settings: settingNames(found.keys) }),
+      settings: message(messages.settings, { factor: printFactor(found.peakFactor) }),
+      drawback: message(messages.compaction),
+    }
+  );
+}
+
+/** Returns the edits that write the defaults wherever the files set these keys, or undefined if they cannot. */
+function resetOf(
+  cluster: Cluster,
+  role: 'pd' | 'tikv',
+  keys: readonly string[],
+): Pick<RemedyStep, 'changes' | 'edits'> | undefined {
+  const defaults = new Map(keys.map((key) => [key, configKey(role, key)?.defaultIn(cluster.version.value)]));
+  const edits = componentMaps(cluster, role).flatMap((config) => {
+    const toml = tomlSourceScalarOf(config);
+    return configEntries(config).flatMap(({ key, map, pair }) => {
+      const value = defaults.get(key);
+      if (value === undefined || value === null) return [];
+      return toml ? setTomlValue(toml, key.split('.'), value) : setValue(map, pair, value);
+    });
+  });
+  if (edits.length === 0 || ownedByTiUP(cluster)) return undefined;
+  const changes = [...defaults].map(([key, value = null]) => ({
+    key,
+    value: typeof value === 'number' || typeof value === 'string' ? value : flowText(value),
+    role,
+  }));
+  return { changes, edits: { edits } };
+}
