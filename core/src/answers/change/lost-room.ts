@@ -3,7 +3,9 @@
 import type { Arguments } from '../../base/messages/message';
 import type { Description } from '../../model/description/describe';
 import { notableShare, roomFigure, roomText } from '../../model/results/proposal/room-text';
+import { differsInSpace } from '../../model/results/proposal/space-ratio';
 import { dataUnitOf } from '../../model/sizing/data-unit';
+import { storingOf } from '../../model/sizing/engine';
 import { holdsOf } from '../size/holds/holds';
 import type { Sides } from './sides';
 
@@ -16,11 +18,12 @@ export function lostRoom({ today: { description: today }, end }: Sides): Argumen
   const [before, after] = [roomIn(today), roomIn(end())];
   if (!before.innodbSize || !after.innodbSize) return undefined;
   if (after.innodbSize.mid >= before.innodbSize.mid * (1 - notableShare)) return undefined;
-  const unit = { family: dataUnitOf(today.demand).family, inMysql: before.copies !== after.copies };
+  const inMysql = before.copies !== after.copies || differsInSpace(before, after);
+  const unit = { family: dataUnitOf(today.demand).family, inMysql };
   return { room: roomText(after, unit), before: roomFigure(before, unit) };
 }
 
 function roomIn(cluster: Description) {
   const { usedBytesWithoutRepair: usedBytes, innodbSizeWithoutRepair: innodbSize } = holdsOf(cluster);
-  return { usedBytes, innodbSize, copies: cluster.demand.subject.copies };
+  return { usedBytes, innodbSize, copies: cluster.demand.subject.copies, ...storingOf(cluster.demand) };
 }

@@ -21,6 +21,8 @@ export interface SelfRepair {
   readonly isProbable: boolean;
   /** The widest level above the machines that has a domain for each replica, and whether a store's repair keeps it so. */
   readonly apart?: { readonly level: string; readonly when: 'never' | 'with-room' | 'always' };
+  /** True if the repair of some store is known to leave replicas closer together. A guessed fill does not count. */
+  readonly isCrowded?: boolean;
 }
 
 /** Returns the worst repair of TiKV's replicas, provided that PD is up. Yields every few milliseconds. */
@@ -32,22 +34,26 @@ export function* judgingSelfRepair(cluster: Description): Steps<SelfRepair | und
   // The finest level is that of the machines if each has only one store.
   const [stores, machines] = [levels.at(-1), levels[machineIndex]];
   if (stores === undefined || machines === undefined) return undefined;
-  const { rebuilding: store, crowds } = yield* judgingRepair(models, stores);
+  const { rebuilding: store, crowds, isCrowded = false } = yield* judgingRepair(models, stores);
   const machine = machines === stores ? store : (yield* judgingRepair(models, machines)).rebuilding;
   const level = levels.slice(0, machineIndex).find(({ domains }) => domains.length >= replicas)?.level;
   const isProbable = cluster.openIsolation.length > 0;
-  if (level === undefined || ruleParts.length !== 1) return { store, machine, isProbable };
+  if (level === undefined || ruleParts.length !== 1) return { store, machine, isProbable, isCrowded };
   const when = ruleParts[0]?.rule.isolationLevel === level ? 'always' : crowds ? 'never' : 'with-room';
-  return { store, machine, isProbable, apart: { level: levelName(level), when } };
+  return { store, machine, isProbable, isCrowded, apart: { level: levelName(level), when } };
 }
 
 /** `crowds` is true if some repair of the level leaves the replicas of a Region closer together than they were. */
 function* judgingRepair(
   models: Models,
   level: FailureLevel,
-): Steps<{ readonly rebuilding: Rebuilding; readonly crowds: boolean }> {
+): Steps<{
+  readonly rebuilding: Rebuilding;
+  readonly crowds: boolean;
+  readonly isCrowded?: boolean;
+}> {
   const [main] = models;
-  let [isBlocked, lacksRoom, crowds] = [false, false, false];
+  let [isBlocked, lacksRoom, crowds, isCrowded] = [false, false, false, false];
   for (const { domains, after } of yield* judgingLosses(models, level.domains)) {
     const [domain] = domains;
     if (domain.stores.length === 0) continue;
@@ -58,10 +64,10 @@ function* judgingRepair(
     const cause = after.repair?.component === 'tikv' ? after.repair.cause : undefined;
     isBlocked ||= outcomes.includes('blocked') || cause === 'repair-off';
     lacksRoom ||= cause === 'no-room';
-    crowds ||=
-      outcomes.includes('isolation-lowered') ||
-      roomAfter(main, nodesLost(main, [domain]).lost, 'tikv')?.overflow !== undefined;
+    const isLowered = outcomes.includes('isolation-lowered');
+    crowds ||= isLowered || roomAfter(main, nodesLost(main, [domain]).lost, 'tikv')?.overflow !== undefined;
+    isCrowded ||= isLowered || (crowds && !main.cluster.data.isAssumed);
     yield;
   }
-  return { rebuilding: isBlocked ? 'blocked' : lacksRoom ? 'no-room' : 'rebuilds', crowds };
+  return { rebuilding: isBlocked ? 'blocked' : lacksRoom ? 'no-room' : 'rebuilds', crowds, isCrowded };
 }

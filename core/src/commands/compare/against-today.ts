@@ -1,11 +1,14 @@
 /** Puts an option beside today's cluster: the machines that come and go, what it gains, and what cannot be compared. */
 
 import { formatIn, type Language, tr } from '../../base/messages/message';
-import { listOf } from '../../base/messages/punctuation';
+import { listOf, punctuation } from '../../base/messages/punctuation';
+import { printBytes, printMostBytes } from '../../base/units/print';
 import { distanceLabelsOf } from '../../input/cluster/distance-labels';
 import { widestLevelAmong } from '../../model/description/application';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { ComparedOption } from '../../model/results/proposal/compare-result';
+import { settingsRatio, unsizedRatio } from '../../model/results/proposal/space-ratio';
+import { leastSpaceFactor, printFactor, settingNames } from '../../model/results/size/space-settings';
 import { widestLevel } from '../../model/sizing/round-trips';
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
 import { differencesOf } from './differences';
@@ -20,6 +23,15 @@ const messages = {
   distances: tr(
     'Today’s files do not say how far apart the machines are. Today’s latency rests on assumed distances, so the difference does not count for or against an option.',
   ),
+  moreSpace: tr('In {name}, the same data takes {factor} times the disk space, because of {settings}.'),
+  lessSpace: tr(
+    'Today, the same data takes {factor} times the disk space that it takes in {name}, because of {settings}.',
+  ),
+  growing: tr('That factor reaches {factor} as the data grows.'),
+  measured: tr(
+    'The {used} on disk would become about {scaled}, and the disks have room for {room}. Of the figures for {name}, only the room for data includes that.',
+  ),
+  price: tr('{name}: {headline}'),
   farCommits: tr('While a zone of the main city is down, commits may have to wait for the far city.'),
 };
 
@@ -48,6 +60,7 @@ export function againstToday(
   const keys = differingKeys(today.opened.plan?.workload, option.opened.plan?.workload).filter(
     (key) => key !== 'dataFrom',
   );
+  const { repairPrice } = option.figures;
   return {
     added: machinesOnlyIn(after, before),
     removed: machinesOnlyIn(before, after),
@@ -57,11 +70,46 @@ export function againstToday(
       option.figures,
     ),
     notes: [
+      ...spaceNotes(today, option, language),
+      ...(repairPrice && !today.figures.repairPrice
+        ? [format(messages.price, { name: option.name, headline: repairPrice })]
+        : []),
       ...(keys.length > 0 ? [format(messages.workload, { name: option.name, keys: listOf(keys) })] : []),
       ...(hidesDistances ? [format(messages.distances)] : []),
       ...(hasFarMinority(after) && !hasFarMinority(before) ? [format(messages.farCommits)] : []),
     ],
   };
+}
+
+/** Names the settings with which the same data takes other space, and says if the figures leave that out. */
+function spaceNotes(
+  today: Side,
+  { name, figures }: Side & { readonly name: string },
+  language: Language,
+): string[] {
+  const ratio = settingsRatio(today.figures, figures);
+  const peak = settingsRatio(today.figures, figures, 'peakFactor');
+  if (ratio === 1 && peak === 1) return [];
+  const isLarger = ratio * peak > 1;
+  const [now, most] = isLarger ? [ratio, peak] : [1 / ratio, 1 / peak];
+  const format = formatIn(language);
+  const [larger, smaller] = isLarger ? [figures, today.figures] : [today.figures, figures];
+  const keys = larger.spaceSettings?.keys ?? [];
+  const ownKeys = keys.filter((key) => !smaller.spaceSettings?.keys.includes(key));
+  const atPresent = format(isLarger ? messages.moreSpace : messages.lessSpace, {
+    name,
+    factor: printFactor(now),
+    settings: settingNames(ownKeys.length > 0 ? ownKeys : keys),
+  });
+  const growing =
+    most > leastSpaceFactor * now ? [format(messages.growing, { factor: printFactor(most) })] : [];
+  const cause = [atPresent, ...growing].join(punctuation(language).sentence);
+  const { sheet } = describeCluster(today.opened.cluster, today.opened.plan).demand;
+  const [usedBytes, roomBytes] = [sheet.value('storage_provisioned')?.mid, figures.holds?.usedBytes];
+  if (unsizedRatio(today.figures, figures) === 1 || !usedBytes || !roomBytes) return [cause];
+  const family = figures.byteFamily ?? 'decimal';
+  const [used, scaled] = [printBytes(usedBytes, family), printBytes(ratio * usedBytes, family, 'rough')];
+  return [cause, format(messages.measured, { name, used, scaled, room: printMostBytes(roomBytes, family) })];
 }
 
 /** A machine is known by its address, because labels may change. A Pod counts as a machine. */

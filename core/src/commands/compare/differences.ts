@@ -5,11 +5,13 @@ import { printDuration, printShare } from '../../base/units/print';
 import { maxLimitSearchMonths } from '../../model/capacity/limit/deciding';
 import type { ComparedOption } from '../../model/results/proposal/compare-result';
 import { buysOnlyRepair, notableShare } from '../../model/results/proposal/room-text';
+import { differsInSettings } from '../../model/results/proposal/space-ratio';
 import { componentNames, roleOf } from '../../model/sizing/components';
 import { harmSteps } from './harm';
 import { harmWords } from './harm-words';
 import type { OptionFigures } from './option';
 import { roomDifference } from './room-difference';
+import { synchronyDifference } from './store-loss';
 import type { Weighed } from './weighed';
 
 /** Each text continues a sentence that begins with the option's name. */
@@ -45,7 +47,7 @@ export function differencesOf(today: OptionFigures, option: OptionFigures): Weig
   if ([today, option].some(({ problem, isPending }) => problem !== undefined || isPending)) return [];
   const survival = harmSteps(today.harms, option.harms).map((step): Weighed => {
     const { level, count, harm, isGain } = step;
-    return { what: 'survival', isGain, loss: { level, count, harm }, ...harmWords(step, option.losses) };
+    return { what: 'survival', isGain, loss: { level, count, harm }, ...harmWords(step, option) };
   });
   const figures = [
     ...capacity(today, option),
@@ -56,6 +58,7 @@ export function differencesOf(today: OptionFigures, option: OptionFigures): Weig
   ];
   return [
     ...survival,
+    ...synchronyDifference(today, option),
     ...figures.flatMap((one) => one ?? []).sort((a, b) => (b.ratio ?? 0) - (a.ratio ?? 0)),
   ];
 }
@@ -88,7 +91,8 @@ function capacity(today: OptionFigures, option: OptionFigures): (Weighed | undef
     (lasting?.isGain !== true && buysOnlyRepair(option, today)) ||
     (lasting?.isGain !== false && buysOnlyRepair(today, option));
   if (lasting && !areDatesUnfair) return [lasting];
-  return [hasDates && !areDatesUnfair ? undefined : roomDifference(today, option), throughput(today, option)];
+  const areDatesEnough = hasDates && !areDatesUnfair && !differsInSettings(today, option);
+  return [areDatesEnough ? undefined : roomDifference(today, option), throughput(today, option)];
 }
 
 /** Returns the components that only `one` has. */

@@ -5,7 +5,7 @@ import { type Message, message, type Template, tr, trAs, verbatim } from '../../
 import { levelWord } from '../../model/results/names';
 import { statusMarks } from '../../model/results/outcome';
 import type { ComparedOption } from '../../model/results/proposal/compare-result';
-import type { HarmStep } from './harm';
+import type { HarmStep, Harms } from './harm';
 
 /** The first text follows the name of an option. The second stands alone in a hint. */
 type Texts = readonly [Template, Template];
@@ -51,13 +51,16 @@ const messages = {
   unnamed: tr('no longer survives a lost {level}'),
   probably: trAs('difference', 'probably {difference}'),
   assumed: tr('{hint} (probably)'),
+  shared: tr('replicas may share a {level}'),
+  crowded: tr('replicas end up less isolated'),
+  across: tr('now repairs a lost {level}, across {wider}s'),
   except: { ...tr('{difference} (▲ {warning})'), short: verbatim('{difference}') },
 };
 
-/** Returns the words of a step. `losses` are the option's rows of the table, whose warning a gain names. */
+/** Returns the words of a step. A gain names the warning in the option's row of the table, or the price of its repair. */
 export function harmWords(
   step: HarmStep,
-  losses: ComparedOption['losses'],
+  { losses, harms: { repair } }: Pick<ComparedOption, 'losses'> & { readonly harms: Harms },
 ): { readonly words: Message; readonly hint: Message; readonly isProbable?: boolean } {
   const { level, count, part, harm, isGain, isProbable } = step;
   const args = { level: levelWord(level), role: roleName(part === 'pd' ? part : 'tidb') };
@@ -65,11 +68,14 @@ export function harmWords(
   const [text, brief] = (isGain ? gains : drawbacks)[kind];
   const difference = message(text, args);
   const row = losses.find((loss) => loss.level === level && loss.count === count);
-  const warning =
-    isGain &&
-    part === 'cluster' &&
-    row?.status === 'warning' &&
-    row.effect.replace(statusMarks.warning, '').trim();
+  const isCrowded = isGain && kind === 'repair' && repair?.isCrowded;
+  const wider = repair?.apart && levelWord(repair.apart.level);
+  const warning = isCrowded
+    ? message(wider ? messages.shared : messages.crowded, { level: wider ?? '' })
+    : isGain &&
+      part === 'cluster' &&
+      row?.status === 'warning' &&
+      row.effect.replace(statusMarks.warning, '').trim();
   const words = isProbable
     ? message(messages.probably, { difference })
     : warning
@@ -78,7 +84,10 @@ export function harmWords(
   if (isGain && kind === 'level' && step.isOfData && (isProbable || harm === 'destroys-data'))
     return { words, hint: message(gains.data[1], args) };
   const special = step.lacksLevel ? messages.unnamed : step.isOverload && count === 1 && messages.overload;
-  const hint = message((!isGain && special) || brief, args);
+  const hint =
+    isCrowded && wider
+      ? message(messages.across, { ...args, wider })
+      : message((!isGain && special) || brief, args);
   return isProbable ? { words, hint: message(messages.assumed, { hint }), isProbable } : { words, hint };
 }
 

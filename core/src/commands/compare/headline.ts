@@ -15,9 +15,10 @@ import { listOf } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { type Headline, headlineOf } from '../../model/results/outcome';
 import type { ComparedOption } from '../../model/results/proposal/compare-result';
+import { unsizedRatio } from '../../model/results/proposal/space-ratio';
 import { isWorse } from '../../model/results/verdict';
 import { componentNames } from '../../model/sizing/components';
-import { isFatal, isFatalAlone } from './harm';
+import { isFatalAlone } from './harm';
 
 const messages = {
   lastOption: tr('The last option'),
@@ -58,7 +59,7 @@ export function compareHeadline(today: ComparedOption, last: ComparedOption): Un
     args.drawback && message(messages.one, { name: it, difference: args.drawback }),
   ];
   return headlineOf(
-    statusOf(last),
+    statusOf(today, last),
     message(template, { ...args, name: last.edits ? message(messages.proposal) : last.name, headline }),
     ...(template === messages.own
       ? [message(verbatim('{headline}'), { headline })]
@@ -76,12 +77,17 @@ export function optionVerdict(
 ): Headline {
   const [template, args] = mainDifference(today, option);
   const headline = formatIn(language)(template, { ...args, name, headline: option.outcome.headline });
-  return { status: statusOf(option), headline };
+  return { status: statusOf(today, option), headline };
 }
 
-function statusOf({ outcome: { status }, change, drawbacks }: ComparedOption): Headline['status'] {
-  const isRisky = change?.ok === false || isFatal(drawbacks[0]?.loss?.harm);
-  return status === 'ok' && isRisky ? 'warning' : status;
+function statusOf(today: ComparedOption, option: ComparedOption): Headline['status'] {
+  const { outcome, change, drawbacks } = option;
+  const losesSafety = drawbacks.some(
+    ({ what, loss }) => what === 'survival' && loss?.harm !== 'repairs-itself',
+  );
+  // The option's own verdict has not checked a measured size that its settings enlarge.
+  const isRisky = change?.ok === false || losesSafety || unsizedRatio(today, option) > 1;
+  return outcome.status === 'ok' && isRisky ? 'warning' : outcome.status;
 }
 
 function mainDifference(today: ComparedOption, last: ComparedOption): readonly [Template, Arguments] {

@@ -1,7 +1,7 @@
 /** Collects the figures of one option of `compare`. It asks the other commands, and calculates nothing itself. */
 
 import { isOverloadedToday } from '../../answers/judge/after-loss';
-import { modelsToJudge, survivalWanted } from '../../answers/judge/losses';
+import { modelsToJudge, survivalWanted, wantedRepairPrice } from '../../answers/judge/losses';
 import { judgingSelfRepair } from '../../answers/judge/self-repair';
 import { timingCrash } from '../../answers/simulate/crash-times';
 import { quickSizing } from '../../answers/size/quick-size';
@@ -29,11 +29,13 @@ import { serviceBreach } from '../../model/results/state';
 import { componentNames, componentOf } from '../../model/sizing/components';
 import { scaledSizeNotes } from '../../model/sizing/data-unit';
 import { knowsLoad } from '../../model/sizing/demand';
+import { storingOf } from '../../model/sizing/engine';
 import { worstLosses } from '../../present/summaries/survive';
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
 import { unreadParts } from '../../workspace/unread';
 import { capacityOf, type ProspectOptions, type Prospects, prospectsOf } from '../what-if/prospects';
 import { type Harms, lossHarmsOf } from './harm';
+import { repairFigures, staysSynchronous } from './store-loss';
 
 const unreadable = tr('The files cannot be read');
 
@@ -80,7 +82,14 @@ export function* figuresOf(
     known.figures = { ...known.figures, ...(yield* survivalFigures(described, options.language)) };
   if (depth === 'figures' && known.figures.isPending) {
     const { isPending: _, ...earlier } = known.figures;
-    known.figures = { ...(yield* withRepair(earlier, described)), ...(yield* laterFigures(opened, options)) };
+    const figures = yield* withStores(earlier, described, options.language);
+    const { store, isCrowded } = figures.harms.repair ?? {};
+    const price = store === 'rebuilds' && isCrowded ? wantedRepairPrice(described) : undefined;
+    known.figures = {
+      ...figures,
+      ...(price && { repairPrice: render(price, options.language) }),
+      ...(yield* laterFigures(opened, options)),
+    };
   }
   return known.figures;
 }
@@ -106,13 +115,20 @@ function* survivalFigures(
   };
 }
 
-/** Adds how the cluster repairs itself, which the table of losses does not wait for. */
-function* withRepair(figures: OptionFigures, described: Description): Steps<OptionFigures> {
+/** Adds how the cluster repairs itself and stores its data, which the table of losses does not wait for. */
+function* withStores(
+  figures: OptionFigures,
+  described: Description,
+  language: Language,
+): Steps<OptionFigures> {
   const repair = yield* judgingSelfRepair(described);
+  const isSynchronous = staysSynchronous(described);
   return {
     ...figures,
     harms: { ...figures.harms, repair },
-    ...(repair?.store && { canRepair: repair.store !== 'blocked' }),
+    ...repairFigures(repair, language),
+    ...(isSynchronous !== undefined && { staysSynchronous: isSynchronous }),
+    ...storingOf(described.demand),
   };
 }
 
@@ -127,7 +143,7 @@ export function* quickFiguresOf(opened: OpenedCluster, options: ProspectOptions)
   const capacity = capacityOf(described, options, size);
   const { holds, byteFamily, costPerMonth, currency } = capacity;
   known.quick = {
-    ...(yield* withRepair(survival, described)),
+    ...(yield* withStores(survival, described, options.language)),
     ...{ holds, byteFamily, costPerMonth, currency },
     ...(size && !size.unread && { outcome: size.outcome, untilMonth: capacity.untilMonth === 0 ? 0 : null }),
   };

@@ -10,6 +10,7 @@ import {
   roomText,
   withoutRepair,
 } from '../../model/results/proposal/room-text';
+import { differsInSettings, settingsRatio, unsizedRatio } from '../../model/results/proposal/space-ratio';
 import type { OptionFigures } from './option';
 import type { Weighed } from './weighed';
 
@@ -26,7 +27,9 @@ const messages = {
 /** Returns how the most data that the nodes hold differs, or undefined if it hardly does. */
 export function roomDifference(today: OptionFigures, option: OptionFigures): Weighed | undefined {
   if (!today.holds?.data || !option.holds?.data) return undefined;
-  const unit = { family: today.byteFamily ?? 'decimal', inMysql: today.replicas !== option.replicas };
+  const inMysql = today.replicas !== option.replicas || differsInSettings(today, option);
+  const todaysUnit = { family: today.byteFamily ?? 'decimal', inMysql };
+  const unit = { ...todaysUnit, enlarged: unsizedRatio(today, option) };
   const gainsRepair = buysOnlyRepair(option, today);
   const ignoresRepair = gainsRepair || buysOnlyRepair(today, option);
   const [before, after] = ignoresRepair
@@ -35,14 +38,14 @@ export function roomDifference(today: OptionFigures, option: OptionFigures): Wei
   // A cluster may hold nothing at all.
   const spaceRatio = (after.usedBytes || 1) / (before.usedBytes || 1);
   const dataRatio = ignoresRepair
-    ? (spaceRatio * (today.replicas ?? 1)) / (option.replicas ?? 1)
-    : (option.holds.data.mid || 1) / (today.holds.data.mid || 1);
+    ? (spaceRatio * (today.replicas ?? 1)) / (option.replicas ?? 1) / settingsRatio(today, option)
+    : (option.holds.data.mid || 1) / (today.holds.data.mid || 1) / unit.enlarged;
   const [isGain, share] = [dataRatio > 1, Math.abs(dataRatio - 1)];
   if (share < notableShare) return undefined;
-  // The estimate of the data also moves with the compression and the Raft logs, while the space on disk stays the same.
+  // The estimate of the data also moves with a stated compression and the Raft logs, while the space on disk stays the same.
   if (!unit.inMysql && (isGain ? spaceRatio : 1 / spaceRatio) < 1 + notableShare / 2) return undefined;
   const template = isGain ? messages.more : messages.less;
-  const words = message(template, { room: roomText(after, unit), before: roomFigure(before, unit) });
+  const words = message(template, { room: roomText(after, unit), before: roomFigure(before, todaysUnit) });
   const [was = '', room = ''] = [before, after].map(({ usedBytes }) =>
     printMostBytes(usedBytes ?? 0, unit.family),
   );

@@ -17,6 +17,7 @@ import {
   roomText,
   withoutRepair,
 } from '../../model/results/proposal/room-text';
+import { differsInSpace, unsizedRatio } from '../../model/results/proposal/space-ratio';
 import type { Component } from '../../model/results/resource';
 import { componentNames } from '../../model/sizing/components';
 import { type Cell, type Summary, type Table, toValue, type Value } from '../summary';
@@ -27,6 +28,12 @@ const messages = {
   replicas: tr('Replicas'),
   one: tr('One {level} fails'),
   two: tr('Two {level}s fail'),
+  twoTikv: tr('Two TiKV {level}s fail'),
+  dataUp: tr('data stays online'),
+  repair: tr('Repair of a lost {level}'),
+  replication: tr('DR auto-sync, one store down'),
+  synchronous: tr('stays synchronous'),
+  asynchronous: tr('turns asynchronous'),
   pause: tr('Pause if a {level} fails'),
   machineCount: tr('Machines'),
   exchanged: tr('{count} ({added} new, {removed} removed)'),
@@ -52,6 +59,8 @@ const messages = {
   cheaper: tr('It costs {cost} {currency} less a month.'),
   seeSteps: tr('Read the steps of the change.'),
 };
+
+type Loss = ComparedOption['losses'][number];
 
 /** The components that share the first row. Each other one has a row of its own. */
 const mainComponents: readonly Component[] = ['tikv', 'tidb', 'pd'];
@@ -103,10 +112,46 @@ export function compareTable({ options }: CompareResult, language: Language): Ta
     const isTooLow = option === options[0] && options.some(({ revealsDistances }) => revealsDistances);
     return isTooLow ? format(messages.assumed, { time: time(ms) }) : time(ms);
   };
-  const roomUnit = {
-    family: options[0]?.byteFamily ?? 'decimal',
-    inMysql: new Set(options.flatMap(({ replicas }) => replicas ?? [])).size > 1,
+  const [today] = options;
+  const inMysql =
+    new Set(options.flatMap(({ replicas }) => replicas ?? [])).size > 1 ||
+    options.some((option) => today && differsInSpace(today, option));
+  const lossRows = ({ level, count }: Pick<Loss, 'level' | 'count'>): Cell[][] => {
+    const lossOf = ({ losses: own }: ComparedOption) =>
+      own.find((one) => rowLevel(one.level) === level && one.count === count);
+    const rowOf = (title: Template, cellOf: (loss: Loss) => Value | undefined) =>
+      row(format(title, { level: levelWord(level) }), (option) => {
+        const loss = lossOf(option);
+        const cell = loss && cellOf(loss);
+        // Few clusters survive two failures, so that is no news if all options fare alike.
+        return cell && count === 2 ? { ...cell, isEssential: false } : cell;
+      });
+    const failed = (text: string | undefined): Value | undefined =>
+      text ? { text, status: 'failed' } : undefined;
+    const worst = ({ domains, effect, status }: Loss): Value => {
+      const fatal = domains?.flatMap((domain) => (domain.status === 'failed' ? domain.name : []));
+      return fatal?.length
+        ? markedValue('failed', format(messages.fatal, { names: fatal.join(' / ') }))
+        : { text: effect, status };
+    };
+    // An outage in one cell beside offline data in another would look like a change, although both hold for both.
+    const all = options.flatMap((option) => lossOf(option) ?? []);
+    if (!all.some(({ parts, effect }) => parts?.service === effect) || !all.some(({ parts }) => parts?.data))
+      return rowOf(count === 1 ? messages.one : messages.two, worst);
+    return [
+      ...rowOf(messages.two, (loss) => failed(loss.parts?.service) ?? worst(loss)),
+      ...rowOf(
+        messages.twoTikv,
+        ({ parts }) =>
+          failed(parts?.data) ?? (parts?.isDataUp ? markedValue('ok', format(messages.dataUp)) : undefined),
+      ),
+    ];
   };
+  const repairRow = (level: 'store' | 'machine') =>
+    row(format(messages.repair, { level: levelWord(rowLevel(level)) }), ({ repairs }) => {
+      const repair = repairs?.find((one) => one.level === level);
+      return repair && { text: repair.effect, status: repair.status };
+    });
   const rows = [
     ...row(messages.machineCount, ({ machines, added, removed }) =>
       added + removed > 0
@@ -119,17 +164,16 @@ export function compareTable({ options }: CompareResult, language: Language): Ta
       ),
     ),
     ...row(messages.replicas, ({ replicas }) => replicas?.toString()),
-    ...[...losses.values()]
-      .sort((a, b) => a.count - b.count)
-      .flatMap(({ level, count }) =>
-        row(format(count === 1 ? messages.one : messages.two, { level: levelWord(level) }), (option) => {
-          const loss = option.losses.find((one) => rowLevel(one.level) === level && one.count === count);
-          const fatal = loss?.domains?.flatMap(({ name, status }) => (status === 'failed' ? name : []));
-          if (fatal?.length)
-            return markedValue('failed', format(messages.fatal, { names: fatal.join(' / ') }));
-          return loss && { text: loss.effect, status: loss.status };
-        }),
-      ),
+    ...[...losses.values()].sort((a, b) => a.count - b.count).flatMap(lossRows),
+    ...repairRow('store'),
+    ...(options.some(({ repairs: [store, machine] = [] }) => machine && machine.effect !== store?.effect)
+      ? repairRow('machine')
+      : []),
+    ...row(messages.replication, ({ staysSynchronous: stays }) =>
+      stays === undefined
+        ? undefined
+        : markedValue(stays ? 'ok' : 'warning', format(stays ? messages.synchronous : messages.asynchronous)),
+    ),
     ...row(
       format(messages.pause, { level: levelWord(rowLevel(planned?.level ?? 'machine')) }),
       ({ downtimeMs, losses: own }) =>
@@ -149,9 +193,16 @@ export function compareTable({ options }: CompareResult, language: Language): Ta
     ...row(messages.room, (option) => {
       const { holds } = option;
       if (!holds?.data) return undefined;
-      const room = options.some((other) => buysOnlyRepair(option, other))
-        ? bothRooms(roomText(withoutRepair(holds), roomUnit), holds, roomUnit)
-        : roomText(holds, roomUnit);
+      const unit = {
+        family: today?.byteFamily ?? 'decimal',
+        inMysql,
+        enlarged: unsizedRatio(today ?? option, option),
+      };
+      const withRepair = roomText(holds, unit);
+      const without =
+        options.some((other) => buysOnlyRepair(option, other)) && roomText(withoutRepair(holds), unit);
+      const differs = without && render(without, language) !== render(withRepair, language);
+      const room = differs ? bothRooms(without, holds, unit) : withRepair;
       return assumesDisks(holds) ? format(messages.assumedDisks, { room }) : render(room, language);
     }),
     ...row(messages.until, ({ untilMonth, until }) =>
@@ -179,12 +230,14 @@ export function compareTable({ options }: CompareResult, language: Language): Ta
   return { columns: ['', ...titles].map(leftColumn), rows };
 }
 
-/** Returns true if a screen folds a row away: all options have the same cell, and it shows no failure or doubt. */
+/** Returns true if a screen folds a row away: all options have the same cell, and it shows no essential failure or doubt. */
 export function isEqualRow([, ...cells]: readonly Cell[]): boolean {
   const values = cells.map(toValue);
   return (
     values.length > 1 &&
-    values.every(({ text, status = 'ok' }) => text === values[0]?.text && status === 'ok')
+    values.every(
+      ({ text, status = 'ok', isEssential = status !== 'ok' }) => text === values[0]?.text && !isEssential,
+    )
   );
 }
 

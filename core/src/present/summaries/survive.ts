@@ -155,7 +155,16 @@ export function worstLosses(result: FailureTable, language: Language): ComparedO
       status === 'unknown' &&
       example.likely &&
       ({ likely: example.likely[0]?.status === 'failed' ? 'failed' : 'ok' } as const);
-    return { level: name, count, status, effect: text, ...likely, ...(domains.length > 0 && { domains }) };
+    const parts = count === 2 && { parts: pairParts(level, result, language) };
+    return {
+      level: name,
+      count,
+      status,
+      effect: text,
+      ...likely,
+      ...parts,
+      ...(domains.length > 0 && { domains }),
+    };
   };
   return [
     ...levels.flatMap((level) => loss(level, 1)),
@@ -166,6 +175,28 @@ export function worstLosses(result: FailureTable, language: Language): ComparedO
       ),
     ].flat(),
   ];
+}
+
+/** Returns the worst that two domains do to the service and to the data, each as if the other stayed up. */
+function pairParts({ name, failures }: Level<FailureEffect>, result: FailureTable, language: Language) {
+  const pairs = failures.filter(({ domains }) => domains.length === 2);
+  const worstOf = (some: FailureEffect[]) =>
+    levelSummary({ level: name, count: 0, failures: some }).two?.example;
+  const outage = worstOf(pairs.filter(({ service }) => stopsService(service)));
+  const [offline] = pairs
+    .filter(({ breaches }) => breaches.some(({ what, status }) => what === 'quorums' && status === 'failed'))
+    .sort((a, b) => b.lost - a.lost || b.unavailable - a.unavailable);
+  const dataOnly = offline && {
+    ...offline,
+    service: { pd: 'quorum', tidb: 1, ok: false } as const,
+    breaches: offline.breaches.filter(({ what }) => what === 'quorums'),
+  };
+  const isDataUp = pairs.every(({ breaches }) => breaches.every(({ what }) => what !== 'quorums'));
+  return {
+    ...(isDataUp && { isDataUp }),
+    ...(outage && { service: serviceCell({ ...outage, lost: 0, unavailable: 0 }, language).text }),
+    ...(dataOnly && { data: serviceCell(dataOnly, language, classOf(offline, result)?.names).text }),
+  };
 }
 
 /** Returns the mark of each domain of a level that has at most three, such as cities. Empty if all of them fail. */
