@@ -4,6 +4,7 @@ import { type Arguments, type Message, message, type Template, tr } from '../../
 import { joined } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printBytes, printShare } from '../../base/units/print';
+import { mergeStoppersOf } from '../../engines/placement/checker/merge-stoppers';
 import { maxIsolatedCopies } from '../../engines/placement/filter/isolation';
 import { storageThresholdFilter } from '../../engines/placement/filter/simple';
 import { allRefusals } from '../../engines/placement/filter/store-filter';
@@ -237,14 +238,10 @@ function fullObstacle(explainer: Explainer, store: Store): readonly Unrendered<O
 /** Returns the obstacles that keep PD from merging small or empty Regions. */
 function mergeObstacles(explainer: Explainer): readonly Unrendered<Obstacle>[] {
   const { view } = explainer.cluster;
-  const { mergeScheduleLimit, maxMergeRegionSizeMib, enableCrossTableMerge } = view.config.schedule;
-  const zeroKeys = [
-    ...(mergeScheduleLimit === 0 ? ['merge-schedule-limit'] : []),
-    ...(maxMergeRegionSizeMib === 0 ? ['max-merge-region-size'] : []),
-  ];
-  if (zeroKeys.length > 0)
-    return zeroKeys.map((key) => obstacleOf(`${key}-zero`, messages.mergeOff, { key }));
-  const keepsTablesApart = view.config.keyType === 'table' && !enableCrossTableMerge && areMostlySmall(view);
+  const stoppers = mergeStoppersOf(view.config);
+  const zeros = stoppers.filter(({ value }) => value === 0);
+  if (zeros.length > 0) return zeros.map(({ key }) => obstacleOf(`${key}-zero`, messages.mergeOff, { key }));
+  const keepsTablesApart = stoppers.length > 0 && areMostlySmall(view);
   return keepsTablesApart ? [{ code: 'merge-within-tables', sentence: message(messages.tablesApart) }] : [];
 }
 

@@ -59,6 +59,7 @@ import { limitCurve } from './limit-curve';
 import { measureNext } from './measure-next';
 import { compressionNotes, measuredNodesNotes, placeholderNotes, statedFillNotes } from './measured-notes';
 import { littleMemoryNotes } from './memory/little-memory';
+import { newTablesNote } from './memory/new-tables';
 import { memoryBasisOf, memorySizesOf } from './memory/sizes';
 import { needOf, proposedOrdersOf } from './needs';
 import type { Order } from './order';
@@ -180,7 +181,8 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
     ...compressionNotes(described),
     ...measuredNodesNotes(described, needs),
   ];
-  const manyRegions = manyRegionsOf(cluster, () => described);
+  const many = manyRegionsOf(cluster, () => described);
+  const manyRegions = many?.severity === 'warning' ? many.text : newTablesNote(described);
   const lostQuorum = lostQuorumOf(described, horizon);
   const bill = billOf(described, horizon);
   const unread = unreadForCounts(subject.plan);
@@ -245,7 +247,7 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
     forecast: forecastOf(subject, sheet, growth),
     curve: toEnd(limitCurve(described, counters, needs, { horizon, today })),
     ...(isNewCluster(described) && { isNew: true }),
-    ...(manyRegions?.severity === 'warning' && { manyRegions: manyRegions.text }),
+    ...(manyRegions && { manyRegions }),
     ...(notes.length === 0 ? {} : { notes }),
     ...(measuredNotes.length === 0 ? {} : { measuredNotes }),
     assumptions: withoutRepeats(assumptions),

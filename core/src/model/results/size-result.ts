@@ -114,7 +114,7 @@ export interface SizeResult extends Warned {
   readonly curve: LimitCurve | null;
   /** True if the cluster does not exist yet, so that all its machines must be bought. */
   readonly isNew?: true;
-  /** The warning that `check` gives of too many Regions on a store. Absent if it gives none. */
+  /** The warning of `check` on too many Regions, or else the peak of Regions while many tables are new. */
   readonly manyRegions?: Words;
   /** Things to check before buying nodes. Absent if there are none. */
   readonly notes?: readonly Words[];

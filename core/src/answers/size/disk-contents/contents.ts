@@ -12,7 +12,7 @@ import { exceedsTikvDisk, withoutOtherFiles } from './without-other-files';
 
 const messages = {
   gc: tr('`pd-ctl service-gc-safepoint` shows whether GC is stalled.'),
-  both: tr('`du` shows other files on the disks, and `pd-ctl service-gc-safepoint` a stalled GC.'),
+  both: tr('First check for other files (`du`) and for a stalled GC (`pd-ctl service-gc-safepoint`).'),
 };
 
 /** Returns what fills the fullest disks of TiKV, or that of the store at `address`. `horizon` is in months. */

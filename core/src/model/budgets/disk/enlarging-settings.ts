@@ -6,11 +6,13 @@ import { printBytes, printDuration } from '../../../base/units/print';
 import { physicalSheetOf } from '../../description/data';
 import type { Description } from '../../description/describe';
 import type { EnlargingSetting } from '../../results/size/disk-contents';
-import { engineOf } from '../../sizing/engine';
+import { printFactor, settingNames } from '../../results/size/space-settings';
+import { engineOf, spaceSettingsOf } from '../../sizing/engine';
 import { minReserveShare, placeholderBytesOn, reserveSettingOf } from '../../sizing/reserve';
 import { typicalStoreSettings } from '../../sizing/typical-settings';
 
 const messages = {
+  space: tr('Because of {settings}, the data takes up to {factor} times the space that it would by default.'),
   gc: tr('`tidb_gc_life_time` keeps old versions for {time}.'),
   purge: tr('`{key}` lets the Raft log grow to {size}.'),
   reserve: tr('`{key}` takes {file} for the placeholder file, and keeps {size} free.'),
@@ -32,7 +34,13 @@ export function enlargingSettingsOf(cluster: Description, sizeBytes: number): Un
   const isGcLong =
     subject.plan?.formulas.some(({ name }) => name === 'gc_life_time') &&
     figure('mvcc_garbage') > notableShare * figure('data');
+  const { keys = [], peakFactor = 1 } = spaceSettingsOf(subject) ?? {};
   return [
+    ...named(
+      'data',
+      keys[0],
+      message(messages.space, { settings: settingNames(keys), factor: printFactor(peakFactor) }),
+    ),
     ...named(
       'old-versions',
       isGcLong && 'tidb_gc_life_time',

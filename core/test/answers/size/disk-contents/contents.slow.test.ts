@@ -156,6 +156,11 @@ describe('what fills the disks', () => {
   for (const [settings, plan, named] of [
     ['', '', []],
     ['storage.reserve-space: 10GiB, raft-engine.purge-threshold: 15GiB', '', []],
+    [
+      'rocksdb.defaultcf.bottommost-level-compression: lz4',
+      '',
+      ['data rocksdb.defaultcf.bottommost-level-compression'],
+    ],
     ['storage.reserve-space: 150GiB', '', ['placeholder storage.reserve-space']],
     ['raft-engine.purge-threshold: 100GiB', '', ['raft-log raft-engine.purge-threshold']],
     [
