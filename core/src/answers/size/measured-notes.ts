@@ -21,7 +21,6 @@ import type { Order } from './order';
 
 const messages = {
   statedFill: tr('TiKV’s disks are {fill} full. With equal disks, the limit is {limit}.'),
-  noDate: tr('A growth in bytes gives no date without hardware.tikv.disk.'),
   placeholder: tr(
     'TiKV’s placeholder files (storage.reserve-space) take {files} of the {used} in use. They do not grow with the data.',
   ),
@@ -46,16 +45,13 @@ const messages = {
   ),
 };
 
-/** Compares a stated share of disks of unknown size with their limit, and says what that share leaves open. */
+/** Compares a stated share of disks of unknown size with their limit. */
 export function statedFillNotes(cluster: Description): Message[] {
   const { subject } = cluster.demand;
   const room = statedFillOf(subject) && roomOf(assumedHeadroomOf(cluster).equipped);
   const fullest = room && diskFills(cluster).find(({ node }) => node.role === 'tikv');
   if (!room || !fullest) return [];
-  return [
-    message(messages.statedFill, { fill: printShare(fullest.fill), limit: printMostShare(room.fill) }),
-    ...(subject.plan?.workload.growth?.value.dimension === 'byteRate' ? [message(messages.noDate)] : []),
-  ];
+  return [message(messages.statedFill, { fill: printShare(fullest.fill), limit: printMostShare(room.fill) })];
 }
 
 /** Returns a note if the placeholder files are at least a quarter of the measured space, as in a new cluster. */

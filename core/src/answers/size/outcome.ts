@@ -29,6 +29,7 @@ import {
   withCheck,
 } from '../../model/results/verdict';
 import { roleOf, scopeName } from '../../model/sizing/components';
+import { statedFillOf } from '../../model/sizing/measured/stated-fill';
 import { listsOnlyStores } from '../../model/sizing/subject';
 import { locationAssumption, pdAssumptions, quorumAssumptions } from '../conditions/assumptions';
 import { ifBySubnet } from '../conditions/likely';
@@ -353,6 +354,9 @@ function objectiveCheck(
 /** Returns the usages that rest on an assumption, such as an assumed disk size. */
 export function guessesOf(cluster: Description): (Usage & Judgement)[] {
   return usagesAllUp(placedFleetOf(cluster), cluster.demand, { month: 0, end: 'mid' }).flatMap((usage) => {
+    // A stated fill decides TiKV's disk space, whatever size is guessed for the amount of data.
+    const isOutranked = usage.isAssumed && usage.component === 'tikv' && usage.resource === 'disk-space';
+    if (isOutranked && statedFillOf(cluster.demand.subject)) return [];
     const guess = unknownIfGuessed(cluster, usage);
     return guess === undefined ? [] : [{ ...usage, ...guess }];
   });

@@ -113,7 +113,9 @@ export function logicalData(
   copies: number,
 ): DataEstimate | undefined {
   const data = statedData(plan, measured, regionBytes, copies);
-  return !data?.value.mid && plan?.workload.growth?.value.dimension === 'byteRate'
+  // A share of disks of unknown size gives no amount, but it shows that there is data.
+  const isEmpty = !data?.value.mid && !plan?.observed.storeUsed?.value.mid;
+  return isEmpty && plan?.workload.growth?.value.dimension === 'byteRate'
     ? {
         value: exactly(emptyDatabaseBytes),
         source: sources.assumption,

@@ -24,12 +24,12 @@ const disks = (size: string) => `hardware: { tikv: { disk: ${size} } }`;
 describe('disks of which only the fill or only the size is known', () => {
   for (const [plan, mark, passesRequire] of [
     [filled(52), '✓', true],
-    [filled(54), '?', true],
+    [filled(54), '▲', true],
     [`${filled(54)}\nobjectives: { repair: replace }`, '✓', true],
     // Three stores have joined since, so the disks are 75 % × 6/9 full.
     ['observed: { storeUsed: 75 %, nodes: { tikv: 6 } }', '✓', true],
     // A third replica was added since, so they are 40 % × 3/2 full.
-    ['observed: { storeUsed: 40 %, replicas: 2 }', '?', true],
+    ['observed: { storeUsed: 40 %, replicas: 2 }', '▲', true],
     // PD stops at 80 %, and TiKV at 95 %.
     [filled(81), '▲', true],
     [filled(96), '✕', false],
@@ -48,7 +48,7 @@ describe('disks of which only the fill or only the size is known', () => {
 
   for (const [percent, mark, cell] of [
     [52, '✓', 'automatic'],
-    [54, '?', 'unknown'],
+    [54, '▲', 'no room'],
     [81, '▲', 'no room'],
   ] as const)
     it(`get ${mark} at ${percent} % from why, and in the table of survive`, () => {
@@ -68,12 +68,12 @@ describe('disks of which only the fill or only the size is known', () => {
   });
 
   it('get no tick for the repair of a whole zone in the other two, at 54 %', () => {
-    const answer = survive(filesOf(filled(54), 'host'));
+    const answer = survive(filesOf(filled(54), 'host'), { require: 'zone' });
     assert.ok(answer.ok);
     const [zone] = answer.result.levels.find(({ level }) => level === 'zone')?.failures ?? [];
     assert.deepEqual(
       zone?.breaches.map(({ cause }) => cause),
-      ['unknown-room'],
+      ['no-room'],
     );
   });
 
@@ -83,7 +83,7 @@ describe('disks of which only the fill or only the size is known', () => {
     [70, 'zone=z1', '✓'],
     // The zone's last store gets three times its data.
     [26, 'host=z1h2,host=z1h3', '✓'],
-    [27, 'host=z1h2,host=z1h3', '?'],
+    [27, 'host=z1h2,host=z1h3', '▲'],
   ] as const)
     it(`get ${mark} at ${percent} % without ${fail}`, () =>
       assert.equal(statusMarks[simulated(filled(percent), fail).status], mark));

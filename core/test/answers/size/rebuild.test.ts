@@ -98,3 +98,40 @@ describe('a plan file that cannot be true', () => {
       assert.notEqual(answer.ok && answer.result.outcome.status, 'ok');
     });
 });
+
+describe('a share of six disks of unknown size', () => {
+  const withWorkload = (percent: number, keys: string) =>
+    filledTo(percent, 'share without a size').map((file) => ({
+      ...file,
+      text: file.text.replace('qps: 1000', `qps: 1000, ${keys}`),
+    }));
+  // The limit is 65.8 %. At 40 % a year, 55 % reach it after ln(65.8 / 55) / ln(1.4) years, which is in the seventh month.
+  for (const [percent, keys, mark, month] of [
+    [55, 'growth: 10 %', '✓', undefined],
+    [55, 'growth: 40 %', '▲', 7],
+    [55, 'growth: 10 GB/day', '?', undefined],
+    [72, 'growth: 10 GB/day', '✕', 0],
+    [72, 'data: 3 TB', '✕', 0],
+  ] as const)
+    it(`gets ${mark} at ${percent} % with ${keys}`, () => {
+      const answer = size(withWorkload(percent, keys));
+      assert.ok(answer.ok);
+      const { outcome, needs } = answer.result;
+      assert.equal(statusMarks[outcome.status], mark);
+      assert.equal(needs.find(({ component }) => component === 'tikv')?.short?.month, month);
+    });
+});
+
+describe('an estimate of the data', () => {
+  it('proves no refusal of writes, however full it makes the disks', () => {
+    const files = filledTo(0, 'share').map((file) => ({
+      ...file,
+      text: file.text
+        .replace(/observed.*\n/, 'formulas: { storage_per_store: 1940 GB }\n')
+        .replace('qps: 1000', 'data: 9 TB'),
+    }));
+    const answer = survive(files, { require: 'host' });
+    assert.ok(answer.ok);
+    assert.deepEqual([answer.result.outcome.status, answer.result.safety?.answer], ['warning', 'safe']);
+  });
+});

@@ -13,6 +13,7 @@ import { budgetMark, storeComponents } from '../../../model/results/budget';
 import type { Component } from '../../../model/results/size-result';
 import { type Check, type Trouble, trouble } from '../../../model/results/verdict';
 import { componentNames, instancesOf, roleOf } from '../../../model/sizing/components';
+import { statedFillOf } from '../../../model/sizing/measured/stated-fill';
 import { reserveShortageOf } from '../../conditions/reserve-shortage';
 
 const messages = {
@@ -20,6 +21,10 @@ const messages = {
   huge: tr('Each store needs a disk of at least {size}, more than the advised 4 TB'),
   each: tr('Each {name} needs a disk of at least {size}'),
   one: tr('{scope} needs a disk of at least {size}'),
+  noDate: {
+    ...tr('Cannot tell how long the disks last: a growth in bytes needs their size'),
+    short: tr('Storage: how large is the disk?'),
+  },
   ask: tr('The size of some disks is unknown. Give it in the plan file as {keys}.'),
   smallFirst: tr(
     'TiFlash {id} can use only {usable} of its {all}: its first disk, {path}, has {size}. Put a disk with 10 % of the total first before you add nodes.',
@@ -85,7 +90,9 @@ export function diskCheck(
   horizon: number,
   orderedComponents: readonly Component[],
 ): Check {
-  const [diskSizeMessage] = diskOrderMessages(cluster, horizon);
+  const [diskSizeMessage] = lacksDate(cluster)
+    ? [message(messages.noDate)]
+    : diskOrderMessages(cluster, horizon);
   const smallDisk = smallDiskTrouble(cluster, horizon, orderedComponents) ?? reserveTrouble(cluster);
   return {
     what: 'disks',
@@ -95,6 +102,11 @@ export function diskCheck(
         : trouble('unknown', diskSizeMessage),
     rests: [{ sources: missingKeys(cluster, horizon) }],
   };
+}
+
+/** Returns true if only the fill of TiKV's disks is known, while the growth is in bytes. */
+function lacksDate({ demand: { subject } }: Description): boolean {
+  return subject.plan?.workload.growth?.value.dimension === 'byteRate' && statedFillOf(subject) !== undefined;
 }
 
 /** Reports disks that TiKV's reserve fills. The budgets leave every disk a little room, so they miss that for tiny data. */
@@ -119,6 +131,7 @@ export function unknownDiskNotes(cluster: Description, horizon: number): Message
 /** Returns the keys of the plan that would state the unknown disks. */
 function missingKeys(cluster: Description, horizon: number): string[] {
   const roles = diskOrdersOf(cluster, horizon).map(({ component }) => roleOf(component));
+  if (lacksDate(cluster)) roles.push('tikv');
   return [...new Set(roles.map((role) => `hardware.${role}.disk`))];
 }
 

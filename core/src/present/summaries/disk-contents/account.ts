@@ -23,9 +23,11 @@ export function diskContentsTable(contents: DiskContents, language: Language): T
   const title = format(isTypical ? messages.each : messages.one, {
     size: print(disk.sizeBytes),
   });
+  // pd-ctl rounds its sizes, which can leave a few bytes for a part that does not exist.
+  const parts = disk.parts.filter(({ bytes }) => bytes > disk.sizeBytes / 1000);
   return {
     columns: [leftColumn(title), rightColumn(''), leftColumn(''), leftColumn('')],
-    rows: disk.parts.map(({ name, bytes }) => [
+    rows: parts.map(({ name, bytes }) => [
       format(partTitle(name)),
       print(bytes),
       barCell(Math.min(1, bytes / disk.sizeBytes), 20),
