@@ -90,45 +90,61 @@ function* compareLoss(
     yield { kind: 'false tick: room', isWrong: !repair };
   if (most(after.fullest) < lowSpace - margin.fill && most(after.missing) === 0)
     yield { kind: 'false alarm: room', isWrong: repair !== undefined };
+  yield* compareHeals(regions, after, rows, '');
+}
+
+/** Compares `heals` for each class of data. `objective` ends the names of the kinds. */
+function* compareHeals(
+  regions: Recorded['regions'],
+  after: NonNullable<Loss['after']>,
+  rows: readonly Row[],
+  objective: string,
+): Generator<Comparison> {
+  const isWarned = rows.some(lacksRepair);
   for (const [index, { heals, healing }] of rows.entries()) {
     const together = healing.outcome === 'not-needed' ? [] : after.together[index];
-    const harm = shares(
-      after.short[index]?.map((count, run) =>
-        Math.max(count + (after.tiflashShort?.[run] ?? 0), together?.[run] ?? 0),
-      ),
-      index,
+    const harm = (after.short[index] ?? []).map(
+      (count, run) =>
+        Math.max(count + (after.tiflashShort?.[run] ?? 0), together?.[run] ?? 0) / (regions[index] ?? 1),
     );
     if (least(harm) >= margin.few)
-      yield { kind: repair ? 'heals under a warning' : 'false tick: heals', isWrong: heals };
+      yield { kind: (isWarned ? 'heals under a warning' : 'false tick: heals') + objective, isWrong: heals };
     if (most(harm) === 0)
-      yield { kind: 'false alarm: heals', isWrong: !heals && (healing.lacking ?? 1) >= margin.few };
+      yield {
+        kind: `false alarm: heals${objective}`,
+        isWrong: !heals && (healing.lacking ?? 1) >= margin.few,
+      };
   }
 }
 
-/** Compares every loss. It asks the judge of `survive` directly, because the command would judge all pairs of losses too. */
-function* compareLosses(recorded: Recorded, cluster: Description): Generator<Comparison> {
-  const { main, others } = survivalModels(repairingInPlace(cluster));
-  const models = recorded.policies.map(
-    (name) => others.find(({ dataClass }) => dataClass.names.includes(name)) ?? main,
+function lacksRepair({ breaches }: Row): boolean {
+  return breaches.some(({ what }) => what === 'repair');
+}
+
+/** Returns a row for each class of data. It asks the judge of `survive`, because the command would judge all pairs of losses too. */
+function rowsOf({ policies }: Recorded, cluster: Description, { domain }: Loss): Row[] {
+  const { main, others } = survivalModels(cluster);
+  const failed = resultOf(resolveFailure(cluster, domain)).map((one) => toFailureDomain(main.byRole, one));
+  return policies.map((name) =>
+    judgeOf([others.find(({ dataClass }) => dataClass.names.includes(name)) ?? main])(failed, [failed]),
   );
+}
+
+/** Compares every loss under `in-place`. The default objective differs only where that has a breach of `repair`. */
+function* compareLosses(recorded: Recorded, cluster: Description): Generator<Comparison> {
   for (const loss of recorded.losses) {
-    const failed = resultOf(resolveFailure(main.cluster, loss.domain)).map((domain) =>
-      toFailureDomain(main.byRole, domain),
-    );
-    const rows = models.map((model) => judgeOf([model])(failed, [failed]));
+    const rows = rowsOf(recorded, repairingInPlace(cluster), loss);
     yield* compareLoss(recorded, loss, rows);
-    if (rows.some(({ breaches }) => breaches.some(({ what }) => what === 'repair')))
-      yield* compareAnywhere(cluster, loss, rows);
+    if (rows.some(lacksRepair)) yield* compareAnywhere(recorded, cluster, loss);
   }
 }
 
 /** Compares a loss that lacks room under `in-place` with the default objective, which only asks that the repair ends. */
-function* compareAnywhere(
-  cluster: Description,
-  { domain, offline, after }: Loss,
-  rows: readonly Row[],
-): Generator<Comparison> {
+function* compareAnywhere(recorded: Recorded, cluster: Description, loss: Loss): Generator<Comparison> {
+  const { domain, offline, after } = loss;
   if (after === undefined || most(offline.flat()) > 0) return;
+  const rows = rowsOf(recorded, cluster, loss);
+  yield* compareHeals(recorded.regions, after, rows, ' anywhere');
   const repair = repairAfterNamedLoss(cluster, resultOf(resolveFailure(cluster, domain)));
   const waitsByRule = rows.some(
     ({ healing }) => healing.outcome === 'blocked' && healing.lacking === undefined,

@@ -104,7 +104,16 @@ function simulateRepair(
     node.role === 'tikv' && lost.has(node) ? storeIndex : [],
   );
   return cached(simulationCache(cluster), JSON.stringify([lostStoreIndexes, [...classIndexes]]), () => {
-    const result = refillOf(cluster).after(lostStoreIndexes, classIndexes);
+    const inOrder = refillOf(cluster).after(lostStoreIndexes, classIndexes);
+    // A class may be whole only because it got the last free space before another. The order of the keys is unknown.
+    const mayHaveComeFirst =
+      inOrder.lacking.length === 0 &&
+      classIndexes.size < cluster.classes.length &&
+      simulateRepair(cluster, lost, new Set(cluster.classes.keys())).problem?.lacksRoom === true;
+    const mixed = mayHaveComeFirst
+      ? refillOf(cluster).after(lostStoreIndexes, classIndexes, true)
+      : undefined;
+    const result = mixed?.lacking.length ? mixed : inOrder;
     return { problem: problemOf(cluster, result), sharesMachine: result.sharesMachine };
   });
 }

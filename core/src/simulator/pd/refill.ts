@@ -1,6 +1,6 @@
 /** Finds out whether the copies lost in a failure fit on other stores, by running PD's checkers without a time limit. */
 
-import { cached } from '../../base/collections/maps';
+import { cached, groupBy } from '../../base/collections/maps';
 import { randomStream } from '../../base/random';
 import { toEnd } from '../../base/steps';
 import type { Choose } from '../../engines/placement/choice';
@@ -50,12 +50,14 @@ export class Refill {
 
   /**
    * Simulates the repair after the stores at the indexes `failed` are lost. `classes` has the indexes of the data
-   * classes to report on.
+   * classes to report on. PD repairs one class after the other, or with `isMixed` all at the same pace.
    */
-  after(failed: readonly number[], classes: ReadonlySet<number>): RefillResult {
+  after(failed: readonly number[], classes: ReadonlySet<number>, isMixed = false): RefillResult {
     const { cluster, layout, repairs } = this;
     if (repairs.size > maxCachedRepairs) repairs.clear();
-    const { world, lacksCopies } = cached(repairs, failed.join(), () => this.repaired(failed));
+    const { world, lacksCopies } = cached(repairs, `${isMixed} ${failed}`, () =>
+      this.repaired(failed, isMixed),
+    );
     const isRequested = ({ id }: Region) => classes.has(layout.classes[id - 1] ?? 0);
     const requestedRegions = world.regions.filter(isRequested);
     return {
@@ -67,7 +69,7 @@ export class Refill {
     };
   }
 
-  private repaired(failed: readonly number[]) {
+  private repaired(failed: readonly number[], isMixed: boolean) {
     const { cluster, layout } = this;
     // Stores receive their copies in turns. The sample is assumed to have three copies of each Region.
     const turns = new InTurns(cluster, layout.regions.length * 3);
@@ -84,7 +86,8 @@ export class Refill {
     world.receiveHeartbeats(downMs);
     // The patrol runs PD's checkers on the Regions in its queue.
     const patrol = new Patrol(world, turns, choose);
-    patrol.enqueue(reportDown(world, downMs));
+    const ids = reportDown(world, downMs);
+    patrol.enqueue(isMixed ? mixed(ids, layout) : ids);
     // PD also drains the stores that are being removed, so then all Regions must be checked.
     if (hasLeavingStores) patrol.enqueue(world.regions.map(({ id }) => id));
     patrol.finish();
@@ -140,6 +143,14 @@ export class Refill {
     workUntil(Number.POSITIVE_INFINITY);
     return world.regions;
   }
+}
+
+/** Sorts Regions by their relative position within their class, so that every stretch has its share of each class. */
+function mixed(ids: readonly number[], { classes }: Layout): number[] {
+  return [...groupBy(ids, (id) => classes[id - 1]).values()]
+    .flatMap((ofClass) => ofClass.map((id, index) => ({ id, position: (index + 0.5) / ofClass.length })))
+    .sort((a, b) => a.position - b.position)
+    .map(({ id }) => id);
 }
 
 function isBalancing({ schedulers }: Description): boolean {

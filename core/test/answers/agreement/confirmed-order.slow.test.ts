@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
-import type { InputFile } from '#core/index';
+import { type InputFile, survive } from '#core/index';
 import { measurementsOf } from '../../../../tools/conformance/measurements';
 import { partOf } from '../../../../tools/mocha/runs';
 import { quickSize } from '../../../src/answers/size/quick-size';
@@ -13,7 +13,9 @@ describe('where PD’s repair fills a disk, size orders nodes that end it', () =
   const lines = readFileSync(`${measurementsOf('pd-verdicts')}/clusters.jsonl`, 'utf8')
     .trim()
     .split('\n');
-  const recorded = lines.map((line): { id: string; files: InputFile[] } => JSON.parse(line));
+  const recorded = lines.map((line): { id: string; files: InputFile[]; fullest: number[] } =>
+    JSON.parse(line),
+  );
   const rows = {
     c006: 'a policy shares its stores with other data',
     c159: 'racks and disks are unequal',
@@ -33,6 +35,19 @@ describe('where PD’s repair fills a disk, size orders nodes that end it', () =
         answer.result.noRemedy ?? '',
       );
     });
+
+  // At 60 %, the other zones cannot hold the replicas of z2 or z3, and the tables without a policy share every store with the others.
+  it('no class of data is repaired just because it comes first', () => {
+    const { files = [], fullest: [fill = 1] = [] } = recorded.find(({ id }) => id === 'c165') ?? {};
+    const scaled = (used: string) => `${(Number(used) * 0.6) / fill}`;
+    const answer = survive(
+      files.map(({ path, text }) => ({ path, text: text.replace(/(?<=storeUsed: )[\d.]+/, scaled) })),
+    );
+    assert.ok(answer.ok);
+    const failures = answer.result.levels.flatMap((level) => level.failures);
+    const loss = failures.find(({ domains }) => /^zone=z[23]$/.test(`${domains}`));
+    assert.deepEqual([loss?.heals, loss?.healing.outcome], [false, 'blocked']);
+  });
 
   // In PD's runs, 7 % or more of the replicas stay missing after the loss of 10.0.3.21, although the mean fill has room.
   it('the last free space is on stores that some Regions may not use', () => {
