@@ -18,7 +18,6 @@ import {
 } from '../../model/description/failures/levels';
 import { nodesByRole } from '../../model/description/failures/nodes-by-role';
 import type { Node } from '../../model/description/nodes';
-import type { Outlook } from '../../model/sizing/work';
 import type { AfterLoss } from '../conditions/breaches';
 import { afterLoss, type Models, mayLoseQuorum, repairToday } from './after-loss';
 import { levelsFrom } from './asked-levels';
@@ -27,7 +26,7 @@ import { sharesStores } from './copies/rule-parts';
 import { failureKeyOf, hasFailureKeys } from './damage';
 import { survivalClasses } from './data-classes';
 import { type SurvivalModel, type SurvivalModels, survivalModels } from './model';
-import { repairPriceOf } from './repair-price';
+import { type PriceOptions, repairPriceOf } from './repair-price';
 
 /** A set of equivalent single failures, and the state that each of them leaves. */
 export interface Loss {
@@ -231,8 +230,11 @@ export function* judgingWantedLosses(cluster: Description, depth: Depth): Genera
 }
 
 /** Returns the example of each of the `wantedLosses` without judging it, yielding every few milliseconds. */
-export function* findingWantedExamples(cluster: Description): Generator<void, FailureDomain[]> {
-  const wanted = wantedLevels(cluster, 'sample');
+export function* findingWantedExamples(
+  cluster: Description,
+  level?: SurviveLevel,
+): Generator<void, FailureDomain[]> {
+  const wanted = wantedLevels(cluster, 'sample', level);
   if (wanted === undefined) return [];
   const examples: FailureDomain[] = [];
   for (const { domains } of wanted.levels)
@@ -240,15 +242,26 @@ export function* findingWantedExamples(cluster: Description): Generator<void, Fa
   return examples;
 }
 
-/** Returns the price of a repair across zones that has happened, or that one of the `wantedLosses` needs, the smallest first. */
-export function wantedRepairPrice(cluster: Description, outlook?: Outlook): Message | undefined {
-  const [model] = (!cluster.data.isAssumed && modelsToJudge(cluster, 'sample')) || [];
-  if (model === undefined) return undefined;
-  const losses = toEnd(findingWantedExamples(cluster))
+/**
+ * Returns the price of a repair across zones that has happened, or that one of the `wantedLosses` needs, the smallest first.
+ * `level` replaces the plan's objective.
+ */
+export function wantedRepairPrice(
+  cluster: Description,
+  { level, ...options }: PriceOptions & { readonly level?: SurviveLevel | undefined } = {},
+): Message | undefined {
+  const models = modelsToJudge(cluster, 'sample');
+  if (models === undefined) return undefined;
+  const losses = toEnd(findingWantedExamples(cluster, level))
     .filter(({ stores }) => stores.length > 0)
     .sort((a, b) => a.stores.length - b.stores.length)
     .map((domain) => [domain]);
-  return overflowedZoneOf(cluster)?.advice ?? repairPriceOf(model, losses, outlook);
+  return overflowedZoneOf(cluster)?.advice ?? repairPriceOf(models, losses, options);
+}
+
+/** Works like `wantedRepairPrice` for the loss of one store or machine, whatever the plan's objective is. */
+export function storeRepairPrice(cluster: Description): Message | undefined {
+  return wantedRepairPrice(cluster, { level: unstatedSurvival.machines });
 }
 
 /** Works like `wantedRepairPrice` for the loss of these domains together. */
@@ -256,15 +269,16 @@ export function namedRepairPrice(
   cluster: Description,
   domains: readonly FailedDomain[],
 ): Message | undefined {
-  const [model] = modelsToJudge(cluster, 'sample') ?? [];
-  return (
-    overflowedZoneOf(cluster)?.advice ??
-    (model && repairPriceOf(model, [domains.map((domain) => toFailureDomain(model.byRole, domain))]))
-  );
+  const models = modelsToJudge(cluster, 'sample');
+  const failed = domains.map((domain) => toFailureDomain(nodesByRole(cluster.nodes), domain));
+  return overflowedZoneOf(cluster)?.advice ?? (models && repairPriceOf(models, [failed]));
 }
 
-function wantedLevels(cluster: Description, depth: Depth) {
-  const wanted = cluster.demand.subject.plan?.objectives.survive ?? unstatedSurvival.machines;
+function wantedLevels(
+  cluster: Description,
+  depth: Depth,
+  wanted = cluster.demand.subject.plan?.objectives.survive ?? unstatedSurvival.machines,
+) {
   const models = wanted.unit === 'nothing' ? undefined : modelsToJudge(cluster, depth);
   return models && { models, levels: levelsFrom(models[0].levels, wanted) };
 }

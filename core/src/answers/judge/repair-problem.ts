@@ -143,12 +143,8 @@ function problemOf(
 }
 
 /** Returns the full domain if PD finishes the repair of the `lost` nodes only by leaving it. */
-export function overflowAfter(
-  model: SurvivalModel,
-  lost: ReadonlySet<Node>,
-  outlook?: Outlook,
-): Overflow | undefined {
-  if (repairStop(model.cluster) || ![...lost].some(({ role }) => role === 'tikv')) return undefined;
-  const room = roomAfter(model, lost, 'tikv', outlook);
+export function overflowAfter(model: SurvivalModel, lost: ReadonlySet<Node>): Overflow | undefined {
+  if (lost.size === 0) return undefined;
+  const room = roomAfter(model, lost, 'tikv');
   return room?.overflow && !lacksRoom(model, lost, room) ? room.overflow : undefined;
 }

@@ -31,7 +31,7 @@ describe('the room for a repair on six stores in three zones', () => {
       'warning',
       false,
     ],
-    ['72 %', filled(0.72), undefined, 'warning', false],
+    ['72 %', filled(0.72), undefined, 'warning', true],
   ] as const)
     it(`is ${status} at ${name}`, () => {
       const answer = survive(files, require ? { require } : {});
