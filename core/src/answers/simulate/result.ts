@@ -147,7 +147,7 @@ export function simulationResultOf(
     absences: absencesOf(ending),
     events,
     steps: stepsOf(ending, { events, client, stores, unavailable, ...writesResult }),
-    ...(stage.history && { examples: examplesOf(ending, stage.history) }),
+    ...(stage.history && examplesOf(ending, stage.history)),
     ...(drAutoSync && { drAutoSync }),
     ...(s3 && { tiflash: s3.tiflash }),
     ...(companions.length > 0 && { companions }),

@@ -13,7 +13,7 @@ import type { Overload } from './overload';
 import type { Resource } from './resource';
 import type { Safety } from './safety';
 import type { Service } from './service';
-import type { ExampleRegion, SimulatedStep } from './simulation/course';
+import type { CrowdedRegion, ExampleRegion, SimulatedStep } from './simulation/course';
 import type { SimulatedEvent } from './simulation/event';
 import type { OutageResult } from './simulation/lasting';
 import type { DrAutoSyncResult } from './simulation/replication-result';
@@ -47,7 +47,7 @@ export interface FailureResult {
   readonly heals: boolean;
   /** How PD repairs the missing copies, or why it does not. */
   readonly healing: Healing;
-  /** Resources at 80 % or more, the busiest first. */
+  /** Resources at 80 % or more, the busiest first. A component's disk space is the mean of its remaining disks. */
   readonly overloaded: readonly Overload[];
   /** The conditions that do not hold after this failure, the worst first. */
   readonly breaches: readonly BreachResult[];
@@ -268,6 +268,8 @@ export interface SimulateResult extends Warned, Partial<WrittenResult> {
   readonly steps: readonly SimulatedStep[];
   /** One Region for each fate, the worst first. Present only on request. */
   readonly examples?: readonly ExampleRegion[];
+  /** Present with `examples` if the repair puts two replicas of some Regions in one zone or rack. */
+  readonly crowdedExample?: CrowdedRegion;
   readonly drAutoSync?: DrAutoSyncResult;
   /** Present only with TiFlash on S3. */
   readonly tiflash?: TiflashResult;

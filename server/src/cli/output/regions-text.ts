@@ -8,6 +8,7 @@ import {
   regionTable,
   regionWords,
   replicaMarks,
+  shownExamples,
   storySpeaker,
 } from '#core/present';
 import { openingTime } from '../../report/course/steps';
@@ -27,7 +28,6 @@ type Print = Pick<PrintOptions, 'style' | 'language'>;
 /** Returns the steps, with the table after the worst and the last of them, and then the story of each example. */
 export function regionsText(result: SimulateResult, print: Print, showsAll: boolean): string {
   const { style, language } = print;
-  const { examples = [] } = result;
   const steps = result.steps.slice(1);
   const hasTable = hasRegionTable(result);
   const rowsAt = (tMs: number) => regionTable(result, tMs, language).rows;
@@ -40,7 +40,7 @@ export function regionsText(result: SimulateResult, print: Print, showsAll: bool
     return [...timedLines(tMs, '', name + punctuation(language).colon + sentence, print), ...table];
   });
   const { rows, caption } = regionTable(result, 0, language);
-  const stories = examples.flatMap((example, index) => {
+  const stories = shownExamples(result).flatMap((example, index) => {
     if (example.fate === 'unaffected') return [];
     const title = style.strong(`${rows[index]?.share} ${rows[index]?.fate}`);
     return [

@@ -8,7 +8,14 @@ import {
   type Picture,
   type SimulateResult,
 } from '#core/model';
-import { machinesIn, type RegionTable, regionTable, regionWords, replicaMarks } from '#core/present';
+import {
+  machinesIn,
+  type RegionTable,
+  regionTable,
+  regionWords,
+  replicaMarks,
+  shownExamples,
+} from '#core/present';
 import { FailureButtons } from '../choice';
 import type { View } from '../links';
 import { html, type Markup } from '../markup';
@@ -30,7 +37,7 @@ export function regionsBlock(
 ): Markup | undefined {
   if (figures === undefined) return undefined;
   const format = formatIn(view.language);
-  const { examples = [] } = result;
+  const examples = shownExamples(result);
   const { groups, rows, caption } = regionTable(result, tMs, view.language);
   const stores = groups.flatMap((group) => group.stores);
   const buttons = new FailureButtons(
@@ -47,7 +54,7 @@ export function regionsBlock(
       const { shape, name } = mark ? replicaMarks[mark] : { shape: '', name: undefined };
       return html`<td><i data-mark="${shape}"${name && html` role="img" aria-label="${format(name)}"`}></i></td>`;
     });
-    return html`<tr><th scope="row"><label><input type="radio" class="unseen" name="${view.id}-region" value="${examples[index]?.fate}"${index === 0 ? html` checked` : undefined}/><b class="unit">${share}</b> ${fate}</label></th>${marks}<td data-up class="value ${up.status}">${up.text}</td></tr>`;
+    return html`<tr><th scope="row"><label><input type="radio" class="unseen" name="${view.id}-region" value="${examples[index]?.kind}"${index === 0 ? html` checked` : undefined}/><b class="unit">${share}</b> ${fate}</label></th>${marks}<td data-up class="value ${up.status}">${up.text}</td></tr>`;
   });
   const disks =
     figures.disks.length > 0

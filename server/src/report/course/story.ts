@@ -9,7 +9,7 @@ import { timeLabel } from '../time-axis';
 
 /** Returns a Region's story. The entries after `nowMs` are dimmed. */
 export function storyBlock(
-  { fate, log }: ExampleRegion,
+  { kind, log }: ExampleRegion & { readonly kind: string },
   nowMs: number,
   result: SimulateResult,
   cluster: ClusterReport,
@@ -21,7 +21,7 @@ export function storyBlock(
     (entry) =>
       html`<li data-at="${entry.tMs}"${entry.tMs > nowMs ? html` data-later` : undefined}><span class="unit">${timeLabel(entry.tMs, result, view.language)}</span> <span>${storySpeaker[entry.by]}</span> <span>${linkedText(entry, cluster, view)}</span></li>`,
   );
-  return html`<div class="story ${fate}"><h4>${title}</h4><ol tabindex="0" aria-label="${title}">${entries}</ol></div>`;
+  return html`<div class="story ${kind}"><h4>${title}</h4><ol tabindex="0" aria-label="${title}">${entries}</ol></div>`;
 }
 
 /** Returns the text of an entry, in which the deciding setting links to its line if a file has it. */

@@ -69,7 +69,7 @@ ${mark('down')} { color: var(--red); font-size: 13px; }
 .regions figcaption .unit { margin-right: 3px; }
 figcaption [data-mark] { margin: -2px 3px 0 0; zoom: .85; }
 .story { display: none; font-size: 12.5px; }
-${fates.map((fate) => `.regions:has([value=${fate}]:checked) ~ .${fate}`).join(', ')} { display: block; }
+${[...fates, 'crowded'].map((kind) => `.regions:has([value=${kind}]:checked) ~ .${kind}`).join(', ')} { display: block; }
 .story h4 { margin: 12px 0 4px; }
 .story ol { display: grid; grid-template-columns: auto auto minmax(0, 1fr); gap: 0 10px; max-height: 320px; overflow-y: auto; }
 .story li { display: grid; grid-column: 1 / -1; grid-template-columns: subgrid; padding: 1px 0 1px 8px; border-left: 2px solid var(--link); }

@@ -4,6 +4,8 @@ import { groupBy } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
 import type { Unrendered } from '../../../base/messages/rendered';
 import { peerOnStore, type Region } from '../../../engines/placement/model/region';
+import { levelName } from '../../../model/results/names';
+import type { SimulateResult } from '../../../model/results/results';
 import { type ExampleRegion, fates, type RegionPlacement } from '../../../model/results/simulation/course';
 import { rareRegion } from '../../../simulator/pd/layout/rare-region';
 import {
@@ -15,18 +17,24 @@ import {
 import type { SimulationRun } from '../../../simulator/simulation/simulation';
 import type { Stage } from '../../../simulator/simulation/stage';
 import { expectedOutage } from '../../judge/outage';
+import { crowdedRecordsOf } from './crowded';
 import { storyOf } from './story';
 
 /** Shares below this are errors of floating-point sums. */
 const roundingError = 1e-12;
 
-/** Returns the examples, the worst fate first. Their shares add up to 1. */
-export function examplesOf(run: SimulationRun, history: RegionHistory): Unrendered<ExampleRegion>[] {
+/** Returns the examples, the worst fate first. Their shares add up to 1. The crowded Regions are among them. */
+export function examplesOf(
+  run: SimulationRun,
+  history: RegionHistory,
+): Pick<Unrendered<SimulateResult>, 'examples' | 'crowdedExample'> {
+  const crowded = crowdedRecordsOf(history.records, run.stage.world);
+  const isCrowded = (record: RegionRecord) => crowded?.counts.has(record) === true;
   const byFate = groupBy(history.records, ({ fate }) => fate);
   const usedStores = new Set<number>();
   const sampled = fates.flatMap((fate) => {
     const records = byFate.get(fate) ?? [];
-    const record = typicalOf(records, run.stage, usedStores);
+    const record = typicalOf(records, run.stage, usedStores, isCrowded);
     for (const id of record ? voterStores(record.start) : []) usedStores.add(id);
     return record ? { ...record, share: totalShare(records) } : [];
   });
@@ -37,13 +45,24 @@ export function examplesOf(run: SimulationRun, history: RegionHistory): Unrender
   );
   const online = sampled.filter(({ fate, share }) => !losesQuorum(fate) && share > 0);
   const offlineShare = online.length === 0 ? 1 : Math.min(1, totalShare(offline));
-  return [...scaledTo(offline, offlineShare), ...scaledTo(online, 1 - offlineShare)]
+  const exampleOf = (record: RegionRecord): Unrendered<ExampleRegion> => {
+    const { states, log } = storyOf(record, run, history);
+    const [before, after] = [placementOf(states[0]), placementOf(states.at(-1))];
+    return { fate: record.fate, share: record.share, before, after, states, log };
+  };
+  const examples = [...scaledTo(offline, offlineShare), ...scaledTo(online, 1 - offlineShare)]
     .filter(({ share }) => share > roundingError)
-    .map((record) => {
-      const { states, log } = storyOf(record, run, history);
-      const [before, after] = [placementOf(states[0]), placementOf(states.at(-1))];
-      return { fate: record.fate, share: record.share, before, after, states, log };
-    });
+    .map(exampleOf);
+  const record = crowded && typicalOf([...crowded.counts.keys()], run.stage, usedStores, () => false);
+  const share = sum(
+    examples.map(({ fate, share: ofFate }) => {
+      const records = byFate.get(fate) ?? [];
+      return (ofFate * totalShare(records.filter(isCrowded))) / (totalShare(records) || 1);
+    }),
+  );
+  if (!crowded || !record || share <= roundingError) return { examples };
+  const [level, replicas] = [levelName(crowded.level), crowded.counts.get(record) ?? 0];
+  return { examples, crowdedExample: { ...exampleOf({ ...record, share }), level, replicas } };
 }
 
 function placementOf(state: RegionPlacement | undefined): RegionPlacement {
@@ -63,13 +82,15 @@ function typicalOf(
   records: readonly RegionRecord[],
   { world }: Stage,
   usedStores: ReadonlySet<number>,
+  hasOwnExample: (record: RegionRecord) => boolean,
 ): RegionRecord | undefined {
   const fromStart = records.filter(({ isLate }) => !isLate);
   const byEnd = groupBy(fromStart.length > 0 ? fromStart : records, ({ start, changes }) => {
     const voters = voterStores(changes.at(-1)?.region ?? start);
     return `${voters.filter((id) => world.isUp(id)).length} of ${voters.length}`;
   });
-  const [usual = []] = [...byEnd.values()].sort((a, b) => totalShare(b) - totalShare(a));
+  const [alike = []] = [...byEnd.values()].sort((a, b) => totalShare(b) - totalShare(a));
+  const usual = alike.every(hasOwnExample) ? alike : alike.filter((record) => !hasOwnExample(record));
   // Rows on the same stores would look like one Region.
   const overlap = ({ start }: RegionRecord) =>
     start.peers.filter(({ storeId }) => usedStores.has(storeId)).length;

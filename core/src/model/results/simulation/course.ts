@@ -69,3 +69,10 @@ export interface ExampleRegion {
   readonly states: readonly RegionState[];
   readonly log: readonly RegionLogEntry[];
 }
+
+/** One Region that ends with more replicas in one zone or rack than it had. Its `share` is a part of the fates' shares. */
+export interface CrowdedRegion extends ExampleRegion {
+  /** The widest level on which that happens, such as `zone`, and the Region's replicas in one domain of it. */
+  readonly level: string;
+  readonly replicas: number;
+}

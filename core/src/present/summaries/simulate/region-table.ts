@@ -31,6 +31,7 @@ export const regionWords = {
   up: tr('Replicas up'),
   caption: tr('Each row shows one example Region.'),
   someStores: tr('Only their {shown} of the {count} stores are shown.'),
+  crowded: tr('The last row is a part of those above.'),
   story: tr('One such Region, in one run'),
 };
 
@@ -48,6 +49,7 @@ const fateWords: Readonly<Record<Fate, Template>> = {
   'lost-follower': tr('lose a follower'),
   unaffected: tr('are unaffected'),
 };
+const crowdedWords = tr('get {count} replicas in one {level}');
 const allLost = tr('lose all replicas');
 
 const serviceWords: Readonly<Record<RegionState['service'] | 'plain', Template>> = {
@@ -92,10 +94,21 @@ export function hasRegionTable({ examples = [] }: SimulateResult): boolean {
   return examples.some(({ fate }) => fate !== 'unaffected');
 }
 
+/** Returns the Regions of the table's rows. `kind` is the fate, or `crowded` for the Region that has a row of its own. */
+export function shownExamples({
+  examples = [],
+  crowdedExample,
+}: SimulateResult): (ExampleRegion & { readonly kind: Fate | 'crowded' })[] {
+  return [
+    ...examples.map((example) => ({ kind: example.fate, ...example })),
+    ...(crowdedExample ? [{ kind: 'crowded' as const, ...crowdedExample }] : []),
+  ];
+}
+
 /** Returns the table at `tMs`, in ms from the first event. */
 export function regionTable(result: SimulateResult, tMs: number, language: Language): RegionTable {
   const format = formatIn(language);
-  const { examples = [], absences } = result;
+  const { crowdedExample: crowded, absences } = result;
   const stateOf = ({ states }: ExampleRegion) => states.findLast((state) => state.tMs <= tMs) ?? states[0];
   const { groups: allGroups, tikvCount } = columnsOf(result);
   const failed = idsIn(absences, 'failed', tMs);
@@ -104,7 +117,7 @@ export function regionTable(result: SimulateResult, tMs: number, language: Langu
     stores: group.stores.map((store) => (failed.has(store.address) ? { ...store, isDown: true } : store)),
   }));
   const columns = groups.flatMap(({ stores }) => stores);
-  const rows = examples.flatMap((example) => {
+  const rows = shownExamples(result).flatMap((example) => {
     const state = stateOf(example);
     if (state === undefined) return [];
     const { stores, down, service } = state;
@@ -115,7 +128,10 @@ export function regionTable(result: SimulateResult, tMs: number, language: Langu
     ];
     return {
       share: render(printShare(example.share), language),
-      fate: format(isLost ? allLost : fateWords[example.fate]),
+      fate:
+        crowded && example.kind === 'crowded'
+          ? format(crowdedWords, { count: crowded.replicas, level: crowded.level })
+          : format(isLost ? allLost : fateWords[example.fate]),
       cells: columns.map(({ address }) => markOf(address, state, example)),
       up: { text: format(words, { up: stores.length, count: stores.length + down.length }), status },
     };
@@ -124,7 +140,8 @@ export function regionTable(result: SimulateResult, tMs: number, language: Langu
     columns.length < tikvCount
       ? [format(regionWords.someStores, { shown: columns.length, count: tikvCount })]
       : [];
-  return { groups, rows, caption: render(paragraph([format(regionWords.caption), ...some]), language) };
+  const sentences = [format(regionWords.caption), ...(crowded ? [format(regionWords.crowded)] : []), ...some];
+  return { groups, rows, caption: render(paragraph(sentences), language) };
 }
 
 function markOf(
@@ -149,9 +166,8 @@ function shortenerOf(names: readonly string[]): (name: string) => string {
 
 /** Returns the table's stores by location, as they are before the failure. A timeline asks at each of its moments. */
 const columnsOf = remembered((result: SimulateResult) => {
-  const { examples = [] } = result;
   const used = new Set(
-    examples.flatMap(({ states }) => states.flatMap(({ stores, down }) => [...stores, ...down])),
+    shownExamples(result).flatMap(({ states }) => states.flatMap(({ stores, down }) => [...stores, ...down])),
   );
   const tikv = result.stores.flatMap((store, index) => (store.role === 'tikv' ? { index, ...store } : []));
   const shown = tikv.length > maxStores ? tikv.filter(({ address }) => used.has(address)) : tikv;
