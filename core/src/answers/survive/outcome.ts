@@ -11,6 +11,7 @@ import { type Message, message, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printShare } from '../../base/units/print';
 import { type SurviveLevel, surviveLevel } from '../../input/cluster/survive-objective';
+import { overflowedZoneOf } from '../../model/capacity/losses/overflowed-zone';
 import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
 import type { FailureLevel } from '../../model/description/failures/levels';
@@ -22,12 +23,13 @@ import type { AnswerOutcome } from '../../model/results/outcome';
 import type { Safety } from '../../model/results/safety';
 import { type Check, type Trouble, trouble, verdictOf } from '../../model/results/verdict';
 import { locationAssumption } from '../conditions/assumptions';
-import type { AfterLoss, Breach } from '../conditions/breaches';
+import { type AfterLoss, type Breach, breachesOf, worstBreachFirst } from '../conditions/breaches';
 import { lossChecks } from '../conditions/loss-checks';
 import type { Models } from '../judge/after-loss';
 import { levelIndex, levelsFrom } from '../judge/asked-levels';
 import { judgingLevels, judgingRepairs, type Loss, type LossLevel, survivalWanted } from '../judge/losses';
 import { harmHeadlines } from './harm-headlines';
+import { findingLargestLevel, repairHeadlines } from './largest-level';
 
 const messages = {
   survives: { ...tr('Survives the loss of any one {level}'), short: tr('Survives any one {level}') },
@@ -79,7 +81,8 @@ export function* surviveOutcome(
   yield* judgingRepairs(levels);
   const [coarsest] = levels;
   if (coarsest === undefined) return unknownOutcome();
-  const level = safety === undefined ? lossName(cluster, coarsest.level) : levelWord(safety.level);
+  // `--require` asks about one level, so its headline names no larger one.
+  const repairWords = safety ? undefined : yield* wordingRepair(models, levels);
   // The losses of a level are judged if listed Nodes locate every store, even if PD's labels are unknown.
   const isUnjudged = (label: string) =>
     nodesByRole(cluster.nodes).stores.some((store) => domainOf(store, label) === undefined);
@@ -93,6 +96,8 @@ export function* surviveOutcome(
     // infinite weight exists even without a loss, and stays a failure.
     if (wanted?.unit === 'nothing' && lossTrouble?.status === 'failed' && Number.isFinite(lossTrouble.weight))
       return { ...check, trouble: { ...lossTrouble, status: 'warning' } };
+    if (what === 'repair' && lossTrouble?.status === 'warning' && repairWords)
+      return { ...check, trouble: { ...lossTrouble, headlines: repairWords } };
     if (what !== 'quorums') return check;
     return {
       what,
@@ -105,7 +110,33 @@ export function* surviveOutcome(
     };
   });
   const requiredLevelChecks = objectiveChecks(cluster, allLevels, wanted, safety);
-  return verdictOf([...checks, ...requiredLevelChecks], [message(messages.survives, { level })]);
+  const allChecks = [...checks, ...requiredLevelChecks];
+  const isTick = safety === undefined && allChecks.every((check) => check.trouble === undefined);
+  const largest = isTick ? yield* findingLargestLevel(models, levels, 'nothing') : undefined;
+  const level = safety ? levelWord(safety.level) : lossName(cluster, largest ?? coarsest.level);
+  return verdictOf(allChecks, [message(messages.survives, { level })]);
+}
+
+/** Returns the headlines for the worst repair, if the cluster survives a larger loss than the one that it cannot repair. */
+function* wordingRepair(
+  models: Models,
+  levels: readonly LossLevel[],
+): Generator<void, Message[] | undefined> {
+  const [{ cluster, levels: allLevels }] = models;
+  const [worst] = levels
+    .flatMap(({ level, losses }) =>
+      losses.flatMap(({ after }) => {
+        const { repair } = after;
+        const breach = repair && breachesOf(cluster, after).find(({ what }) => what === 'repair');
+        return repair && breach ? { level, repair, breach } : [];
+      }),
+    )
+    .sort((a, b) => worstBreachFirst(a.breach, b.breach));
+  if (worst === undefined || overflowedZoneOf(cluster)) return undefined;
+  const largest = yield* findingLargestLevel(models, levels, 'warnings');
+  if (largest === undefined || allLevels.indexOf(largest) >= allLevels.indexOf(worst.level)) return undefined;
+  const names = { largest: lossName(cluster, largest), level: lossName(cluster, worst.level) };
+  return repairHeadlines(worst.repair, { ...names, why: worst.breach.why });
 }
 
 /**
