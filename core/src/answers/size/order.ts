@@ -63,17 +63,21 @@ export function isEnough(needs: readonly Order[]): boolean | undefined {
   return withKnownLoad(needs).length > 0 ? true : undefined;
 }
 
-/** Returns the count for screens. Nobody should remove nodes because of an estimate, so only a measured load shows fewer. */
+/**
+ * Returns the count for screens. A lower count reads as advice to remove nodes, so it needs a measured load. Fewer
+ * stores may also repair less, which only a saving checks, so only a saving shows them.
+ */
 export function shownCount({
+  component,
   count: { mid },
   present,
+  outOfService,
   isEstimated,
-  fewerFillDisk,
-}: Pick<Order, 'present' | 'isEstimated' | 'fewerFillDisk'> & {
+}: Pick<Order, 'component' | 'present' | 'outOfService' | 'isEstimated'> & {
   readonly count: { readonly mid: number };
 }): number {
-  // A lower count reads as advice to shrink, which must not cost the repair within a zone.
-  return isEstimated || fewerFillDisk ? Math.max(mid, present) : mid;
+  const holdsReplicas = component === 'tikv' || component === 'tiflash';
+  return isEstimated || holdsReplicas ? Math.max(mid, present - (outOfService?.count ?? 0)) : mid;
 }
 
 /** Returns true if the data fits with all nodes up, but the copies to rebuild after a failure do not. */

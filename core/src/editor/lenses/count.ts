@@ -11,7 +11,13 @@ import { needsSampleOf } from '../../answers/judge/losses';
 import { defaultHorizon } from '../../answers/size/count-nodes';
 import { dateAfter, monthName } from '../../answers/size/dates';
 import { noSpareStore, sizingForLenses } from '../../answers/size/listed';
-import { decidingLossOf, lacksRepairRoom, needSentence, type Order } from '../../answers/size/order';
+import {
+  decidingLossOf,
+  lacksRepairRoom,
+  needSentence,
+  type Order,
+  shownCount,
+} from '../../answers/size/order';
 import { ordersOf } from '../../answers/size/verdict/accepted-orders';
 import { basisOf } from '../../answers/size/verdict/basis';
 import { dueReplacement, serviceStatus } from '../../answers/size/verdict/out-of-service';
@@ -133,7 +139,7 @@ function orderFigure(context: LensContext, order: Order): LensFigure | undefined
   const { described, format, language, today } = context;
   const { component, present, because, short } = order;
   const { guesses, uses } = sizingForLenses(described);
-  const args = { count: order.count.mid, present };
+  const args = { count: shownCount(order), present };
   const explain = () => [render(needSentence(order, today), language)];
   // The count is uncertain if it rests on a guessed value. If the nodes are too few, only a guess about the scarce
   // resource matters. Otherwise any guess matters.
@@ -231,7 +237,7 @@ function inServiceFigure(
   const [inServiceStatus, allNodesStatus = 'ok'] = [serviceStatus(outOfService), figureOfAllNodes.status];
   const status = isWorse(allNodesStatus, inServiceStatus) ? allNodesStatus : inServiceStatus;
   if (status === 'unknown') return figureOfAllNodes;
-  const needs = format(titles.needs, { count: order.count.mid, present: order.present - count });
+  const needs = format(titles.needs, { count: shownCount(order), present: order.present - count });
   const neededReplacement = dueReplacement([order]);
   return {
     status,

@@ -41,7 +41,7 @@ export interface Need {
   readonly costsQuorum?: true;
   /** True if the load that decides the count was not measured. */
   readonly isEstimated?: true;
-  /** True if `count.mid` is below `present` only because a repair may fill a disk. Screens then show the present count. */
+  /** True if `count.mid` is below `present` only because a repair may fill a disk. */
   readonly fewerFillDisk?: true;
   /** The arithmetic of `count.mid`. Null if redundancy, a formula or PD's uneven placement decides. */
   readonly basis: Basis | null;
@@ -100,8 +100,10 @@ export interface Basis {
   readonly month: number;
   /** The demand of all nodes in that month: bytes, cores, a rate per second, or a count. */
   readonly total: number;
-  /** The share that the fullest node uses after the judged loss. */
+  /** The share that the fullest node uses after the judged loss, or the mean if `isMean` is set. */
   readonly use: number;
+  /** Set if `use` is the mean of the disks that PD may rebuild on. Single disks get fuller, up to PD's limit. */
+  readonly isMean?: true;
   readonly limit: number;
   /** The next smaller count that the layout allows. */
   readonly fewer: { readonly count: number; readonly use: number };

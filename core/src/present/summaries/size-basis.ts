@@ -1,7 +1,6 @@
 /** Lays out the arithmetic of a count or of a remedy, for the terminal, the hover, the report and the purchase request. */
 
 import { judgedCell, tableWords } from '../../answers/size/arithmetic/table';
-import { shownCount } from '../../answers/size/order';
 import { type Language, message } from '../../base/messages/message';
 import { rendered } from '../../base/messages/rendered';
 import { printNumber, printShare } from '../../base/units/print';
@@ -10,13 +9,12 @@ import type { Need } from '../../model/results/size-result';
 import type { Section } from '../summary';
 import { leftColumn, markedValue, rightColumn } from './parts';
 
-/** Returns the section of a need. Empty if it has no arithmetic, or if screens do not show its count. */
+/** Returns the section of a need. Empty if it has no arithmetic. */
 export function basisSection(
-  need: Pick<Need, 'basis' | 'count' | 'present' | 'isEstimated' | 'fewerFillDisk'>,
+  { basis, present }: Pick<Need, 'basis' | 'present'>,
   language: Language,
 ): Section[] {
-  const { basis, present } = need;
-  if (basis === null || shownCount(need) !== need.count.mid) return [];
+  if (basis === null) return [];
   const { title, sum, headings, limit, note } = basis;
   const rows = basis.rows.map(({ count, allUp, use, leavesNoNode = false }) => {
     const name = printNumber(count);

@@ -3,11 +3,12 @@
  * set of failures that stops the service.
  */
 
+import { roleName } from '../../base/facts/roles';
 import { formatIn, type Language, type Message, message, render, tr } from '../../base/messages/message';
 import { joinList, punctuation } from '../../base/messages/punctuation';
 import { printShare } from '../../base/units/print';
 import { levelWord, partName } from '../../model/results/names';
-import { overloadMessage } from '../../model/results/overload';
+import { type Overload, overloadMessage } from '../../model/results/overload';
 import type { CutResult, FailureResult, LevelResult, SurviveResult } from '../../model/results/results';
 import { recoveryOf } from '../../model/results/state';
 import type { Cell, Section } from '../summary';
@@ -15,6 +16,7 @@ import { repairCell, repairNote, serviceCell, withFileDoubt } from './failure-ce
 import { leftColumn, rightColumn } from './parts';
 
 const messages = {
+  meanFill: tr('the {role} disks are {share} full on average'),
   level: tr('Failures by {level} ({count})'),
   failures: tr('every failure'),
   fails: tr('Fails'),
@@ -99,13 +101,21 @@ function levelSection(
   };
 }
 
+/** The disk space of a whole component is the mean of its remaining disks. */
+function loadMessage(overload: Overload): Message {
+  const { scope, resource, at } = overload;
+  return resource === 'disk-space' && at <= 1 && (scope === 'tikv' || scope === 'tiflash')
+    ? message(messages.meanFill, { role: roleName(scope), share: printShare(at) })
+    : overloadMessage(overload);
+}
+
 function failureRow(failure: FailureResult, result: SurviveResult, language: Language): Cell[] {
   const { domains, count, unavailable, degraded, range: unavailableRange, overloaded, healing } = failure;
   const share = printShare(unavailable);
   const bounds = shareRange(unavailableRange.low, unavailableRange.high);
   const service = withFileDoubt(serviceCell(failure, language), result, language);
   const overloadTexts = overloaded
-    .map((overload) => render(overloadMessage(overload), language))
+    .map((overload) => render(loadMessage(overload), language))
     .filter((text) => !service.text.endsWith(text));
   // Hide the overloads if the service fails for another reason. The cell of a failed service has a `note` only if an
   // overload is the cause.

@@ -4,6 +4,8 @@ import { groupBy } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
 import { type Fleet, nodeCount } from '../../../model/capacity/fleet';
 import { judgedUsages, type Shortfall } from '../../../model/capacity/judge';
+import { repairWayOf } from '../../../model/capacity/losses/repair-way';
+import { withoutGuessedDisks } from '../../../model/capacity/stated-disks';
 import { isBeyond, itemizedUsagesOf, loadsOf, type Usage } from '../../../model/capacity/usage';
 import type { Description } from '../../../model/description/describe';
 import { withoutGuessedDisks } from '../../../model/disks/account/stated-disks';
@@ -20,6 +22,8 @@ export interface FleetUse {
   readonly worst: Shortfall;
   /** What is lost in that case, such as `zone`. Undefined if no loss makes the use higher. */
   readonly lost: string | undefined;
+  /** True if `use` is the mean of the disks that a repair may use. PD fills those nearest to the lost store first. */
+  readonly isMean: boolean;
   /** The demand of all nodes in the month of the row, and today. */
   readonly total: number;
   readonly totalToday: number;
@@ -56,11 +60,24 @@ export function fleetUses(cluster: Description, fleet: Fleet, month: number): Fl
         use: useOf(worst),
         worst,
         lost: failure === undefined ? undefined : lostIn(cluster, component, failure),
+        isMean: isMeanAfterRepair(cluster, fleet, worst),
         total: totalIn(month),
         totalToday: totalIn(0),
       };
     })
     .sort((a, b) => b.use / b.worst.limit - a.use / a.worst.limit);
+}
+
+/** A use counts as the mean up to this multiple of it. */
+const meanMargin = 1.01;
+
+function isMeanAfterRepair({ demand }: Description, { rules }: Fleet, usage: Shortfall): boolean {
+  const { component, resource, failure, use, mean } = usage;
+  if (resource !== 'disk-space' || failure === undefined || repairWayOf(demand.subject) !== 'anywhere')
+    return false;
+  // Where `isolation-level` keeps a repair in one zone, the use is that of the fullest zone, above the mean of all.
+  const isIsolated = rules.every((rule) => rule.component !== component || rule.isolationLevel !== '');
+  return !(isIsolated && use > meanMargin * mean);
 }
 
 function lostIn(cluster: Description, component: Component, failure: string): string {

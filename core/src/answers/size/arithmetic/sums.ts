@@ -26,6 +26,7 @@ const terms = {
   inAll: tr('{total} in all'),
   inTime: tr('{total} to finish the analytic queries in time'),
   part: tr('{amount} × {share} (the largest share)'),
+  meanPart: tr('{amount} × {share} (the mean share)'),
   parts: tr('({writes} for writes × {copies} + {reads} for reads × {queries})'),
   uneven: tr('{left} × {factor} (uneven load)'),
   other: tr('({left} + {amount} of other use)'),
@@ -188,7 +189,7 @@ export function useSum(row: FleetUse): UseSum | undefined {
         reads: print(total * (1 - shareByCopies)),
         queries: printExactly(ofQueries),
       })
-    : message(terms.part, { amount: print(total), share: printExactly(share) });
+    : message(row.isMean ? terms.meanPart : terms.part, { amount: print(total), share: printExactly(share) });
   const ownPart = isSame(own, total * share)
     ? part
     : message(terms.uneven, { left: part, factor: printNumber(own / (total * share)) });

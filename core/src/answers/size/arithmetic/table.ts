@@ -24,6 +24,8 @@ const messages = {
   judged: tr('Against the limit'),
   repaired: tr('After a lost {lost} is repaired'),
   worstRepaired: tr('After the worst loss is repaired'),
+  mean: tr('Mean after a lost {lost} is repaired'),
+  worstMean: tr('Mean after the worst loss is repaired'),
   worst: tr('After the worst loss'),
   lost: tr('After one {lost} is lost'),
   within: tr('{use}, and the limit is {limit}'),
@@ -57,9 +59,11 @@ export function topicOf(row: FleetUse, month: number, today: string | undefined)
 export function useHeadings(rows: readonly FleetUse[]): Message[] {
   const [lost, otherLost] = new Set(rows.flatMap((row) => row.lost ?? []));
   const [afterLoss, afterWorst] =
-    rows[0]?.worst.resource === 'disk-space'
-      ? [messages.repaired, messages.worstRepaired]
-      : [messages.lost, messages.worst];
+    rows[0]?.worst.resource !== 'disk-space'
+      ? [messages.lost, messages.worst]
+      : rows.some(({ isMean }) => isMean)
+        ? [messages.mean, messages.worstMean]
+        : [messages.repaired, messages.worstRepaired];
   const judged = lost === undefined ? messages.judged : otherLost === undefined ? afterLoss : afterWorst;
   return [message(messages.allUp), message(judged, { lost: lost ?? '' })];
 }

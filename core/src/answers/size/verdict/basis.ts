@@ -60,6 +60,7 @@ export function basisOf(
     month,
     total: stated ? own.total / stated.diskBytes : own.total,
     use: own.use,
+    ...(own.isMean && { isMean: true }),
     limit: own.worst.limit,
     fewer: { count: fewer.count, use: fewer.use },
     title: message(tableWords.why, {
