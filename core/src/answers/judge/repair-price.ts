@@ -116,7 +116,7 @@ function crowdingsAfter(model: SurvivalModel, failed: FailedDomains): Crowding[]
   const away = new Set([...down, ...leaving].filter((store) => !own.has(store)));
   const gone = new Set([...away, ...own]);
   const crowdings = ruleParts.flatMap((part) => {
-    if (!part.votes) return [];
+    if (!part.votes || hasDomainForEachCopy(part, gone)) return [];
     const [before, after] = [mostByLevel(part, away), mostByLevel(part, gone)];
     const index = after.findIndex((count, at) => count > (before[at] ?? count));
     const [level, count = 0, fatal] = [
@@ -135,6 +135,14 @@ function crowdingsAfter(model: SurvivalModel, failed: FailedDomains): Crowding[]
   if (crowdings.length === 0 || mayLoseQuorum(model, failed)) return [];
   const { outcome } = repairByLocations(model, hitOf(tree, new Set([...down, ...own])));
   return outcome === 'unknown' ? [] : crowdings;
+}
+
+/** Returns true if enough of the widest domains keep a store. That is the usual case, and far quicker to see. */
+function hasDomainForEachCopy({ tree, placed }: RulePart, without: ReadonlySet<number>): boolean {
+  const { failed } = hitOf(tree, without);
+  return (
+    tree.root.children.filter((domain) => (failed.get(domain) ?? 0) < domain.shape.stores).length >= placed
+  );
 }
 
 /** Returns the most copies of a rule in one domain of each level above the machines. Empty if they do not all fit. */
