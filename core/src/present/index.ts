@@ -49,6 +49,7 @@ export {
   regionTable,
   regionWords,
   replicaMarks,
+  shownExamples,
   storySpeaker,
 } from './summaries/simulate/region-table';
 export { doubtsOf, isHeadlineAboutNodeCount, printNodeHardware, sizeSummary } from './summaries/size';

@@ -115,6 +115,7 @@ export { p99TooLow } from './plan/p99-too-low';
 export { rpoNotKept } from './plan/rpo-not-kept';
 export { sharedPlace } from './plan/shared-place';
 export { tooFewNodes } from './plan/too-few-nodes';
+export { unknownLevel } from './plan/unknown-level';
 export { usedAboveDisk } from './plan/used-above-disk';
 export { followerBesideLeader } from './policies/follower-beside-leader';
 export { policyIsolationLost } from './policies/isolation-lost';

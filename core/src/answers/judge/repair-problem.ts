@@ -11,7 +11,6 @@ import { type RepairRoom, roomAfter } from '../../model/capacity/room-after';
 import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
 import { diskLimitsOf } from '../../model/disks/account/limits';
-import type { Outlook } from '../../model/sizing/work';
 import { Refill, type RefillResult } from '../../simulator/pd/refill';
 import { sameMachineMessage } from '../../simulator/pd/same-machine';
 import { plainReasons } from '../diagnosis/messages/reasons';

@@ -1,7 +1,7 @@
 /** Collects the figures of one option of `compare`. It asks the other commands, and calculates nothing itself. */
 
 import { isOverloadedToday } from '../../answers/judge/after-loss';
-import { modelsToJudge, survivalWanted, wantedRepairPrice } from '../../answers/judge/losses';
+import { modelsToJudge, storeRepairPrice, survivalWanted } from '../../answers/judge/losses';
 import { judgingSelfRepair } from '../../answers/judge/self-repair';
 import { timingCrash } from '../../answers/simulate/crash-times';
 import { quickSizing } from '../../answers/size/quick-size';
@@ -84,7 +84,7 @@ export function* figuresOf(
     const { isPending: _, ...earlier } = known.figures;
     const figures = yield* withStores(earlier, described, options.language);
     const { store, isCrowded } = figures.harms.repair ?? {};
-    const price = store === 'rebuilds' && isCrowded ? wantedRepairPrice(described) : undefined;
+    const price = store === 'rebuilds' && isCrowded ? storeRepairPrice(described) : undefined;
     known.figures = {
       ...figures,
       ...(price && { repairPrice: render(price, options.language) }),

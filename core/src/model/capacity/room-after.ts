@@ -182,7 +182,8 @@ function roomWith(
   // the node counts of the `size` command rely on that.
   const crowded = crowdedCopies(remainingGroups, rules);
   const crowdedFill = highestTargetFill(crowded);
-  if (isBeyond(crowdedFill, fullAt)) return { ...figures, state: 'short', isClose: false };
+  const overflow = overflowOf(remainingGroups, rules, (store) => isBeyond(fillOf(store), stopFill));
+  if (isBeyond(crowdedFill, fullAt)) return { ...figures, state: 'short', isClose: false, overflow };
   const freeBytes = (store: StoreWithCopies) => {
     const limitBytes = fullAt * diskOf(store.group, store.process);
     return {
@@ -190,7 +191,6 @@ function roomWith(
       after: limitBytes - bytesOn(store, store.held),
     };
   };
-  const overflow = overflowOf(remainingGroups, rules, (store) => isBeyond(fillOf(store), stopFill));
   return {
     ...figures,
     state: 'fills',

@@ -1,7 +1,7 @@
 /** Builds the summary of the `size` command, with one row for each component. */
 
 import { monthName } from '../../answers/size/dates';
-import { newLocationsText } from '../../answers/size/order';
+import { newLocationsText, shownCount } from '../../answers/size/order';
 import { priceAfterOrder } from '../../answers/size/prices/bill';
 import { dueReplacement } from '../../answers/size/verdict/out-of-service';
 import { lazyFields, withFields } from '../../base/collections/lazy-fields';
@@ -174,7 +174,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
         contents: format(messages.schedule),
       },
       ...result.needs.flatMap((need) =>
-        need.short === null && (countAfter(saving, need.component) ?? need.count.mid) === need.count.mid
+        need.short === null && (countAfter(saving, need.component) ?? shownCount(need)) === need.count.mid
           ? basisSection(need, language)
           : [],
       ),

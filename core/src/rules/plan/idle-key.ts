@@ -8,7 +8,7 @@ import type { Cluster } from '../../input/cluster/cluster';
 import { distanceLabelsOf } from '../../input/cluster/distance-labels';
 import { isMachineLevel, levelNamed } from '../../input/cluster/level-names';
 import { measuredRoles, measuresRole, type Plan } from '../../input/formats/plan/plan';
-import { intendedLevel, unknownRebuiltLevel } from '../../input/formats/schema/intended-word';
+import { intendedLevel } from '../../input/formats/schema/intended-word';
 import { describeCluster } from '../../model/description/describe';
 import { keepsBackups } from '../../model/sizing/backups/inputs';
 import { requestedCompanions } from '../../model/sizing/companions';
@@ -31,12 +31,7 @@ export const idleKey: Rule = {
     // A key may seem idle only because another one could not be read, and must then not be offered for removal.
     if (context.plan === undefined || context.plan.unread.length > 0) return;
     const { survive, rebuild } = context.plan.objectives;
-    const unknownLevel = unknownRebuiltLevel(rebuild, cluster);
-    if (unknownLevel !== undefined && rebuild?.at !== undefined) {
-      const { at } = rebuild;
-      const meant = intendedLevel(rebuild, cluster);
-      yield { at, severity: 'error', ...unknownLevel, fixes: meant === undefined ? [] : [fixTo(at, meant)] };
-    }
+    // `plan/unknown-level` reports a level that comes from `rebuild`.
     const near = survive === rebuild ? undefined : intendedLevel(survive, cluster);
     if (near !== undefined && survive?.at !== undefined) {
       const { at, value: level } = survive;

@@ -177,6 +177,7 @@ describe('the repair of lost stores', () => {
         store: rebuilding,
         machine: rebuilding,
         isProbable: false,
+        isCrowded: false,
         apart: { level: 'zone', when: 'always' },
       });
     });

@@ -89,7 +89,7 @@ describe('TiKV stores needed', () => {
       6,
     ],
     // 6 × 0.6 = 3.6 TB on 4 × 0.79 = 3.16: too little; with nine stores six are left.
-    ['a fuller one', { tikv: 6, zones: 3 }, `objectives: { survive: zone }\n${used(0.6)}`, 9],
+    ['a fuller one', { tikv: 6, zones: 3 }, `objectives: { rebuild: zone }\n${used(0.6)}`, 9],
     // Each zone has one copy, 1.2 TB; a single store of a zone cannot take that alone.
     [
       'an isolated zone makes its replicas again itself',

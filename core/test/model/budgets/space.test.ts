@@ -91,7 +91,7 @@ describe('the space budget of a store', () => {
     [
       'a lost zone that is rebuilt',
       zones(4, ''),
-      plan(zone),
+      plan(zone).replace('survive', 'rebuild'),
       0,
       'ok 1000: data 250, old-versions 50, raft-log 11, repair 155, reserve 210',
     ],
