@@ -7,7 +7,7 @@ import { judgedUsages, type Shortfall } from '../../../model/capacity/judge';
 import { repairWayOf } from '../../../model/capacity/losses/repair-way';
 import { isBeyond, itemizedUsagesOf, loadsOf, type Usage } from '../../../model/capacity/usage';
 import type { Description } from '../../../model/description/describe';
-import { withoutGuessedDisks, withoutGuessedDisks } from '../../../model/disks/account/stated-disks';
+import { withoutGuessedDisks } from '../../../model/disks/account/stated-disks';
 import type { Component } from '../../../model/results/resource';
 import type { Work } from '../../../model/sizing/work';
 import { lostLevelOf } from '../needs';
