@@ -113,6 +113,7 @@ module.exports = {
       'placed-copies',
       'model/capacity/(placed-copies|sampled-copies|balance|shares|spread)',
       'model/capacity/',
+      'model/disks/fills',
     ),
     // `why` plays the checkers to explain their decisions, and takes its marks from the judge.
     onlyJudgeUses('repairs', 'simulator/pd/refill', 'answers/why/(aftermath|hypothesis)'),

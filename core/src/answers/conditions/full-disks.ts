@@ -27,7 +27,7 @@ const messages = {
 export function fullDisksTrouble(cluster: Description): Trouble | undefined {
   // A dump shows the real free space.
   const reserve = cluster.dumps.includes('store') ? undefined : reserveShortageOf(cluster);
-  const certain = isOverfull(cluster) ? message(messages.overfull) : writeRefusalOf(cluster);
+  const certain = writeRefusalOf(cluster) ?? (isOverfull(cluster) && message(messages.overfull));
   if (certain) return { ...trouble('failed', certain), weight: Number.POSITIVE_INFINITY };
   if (reserve === undefined || reserve.mayBeLarger) return undefined;
   return trouble(cluster.demand.subject.workload.knowsData ? 'failed' : 'unknown', reserve.headline);

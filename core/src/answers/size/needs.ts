@@ -17,7 +17,7 @@ import { type NodeShortage, needsNodes, type Shortfall } from '../../model/capac
 import { repairWayOf } from '../../model/capacity/losses/repair-way';
 import type { Description } from '../../model/description/describe';
 import { fillsUnknownDisks } from '../../model/disks/account/stated-disks';
-import { isOverfull, writeStopOf } from '../../model/disks/fills';
+import { writeStopOf } from '../../model/disks/fills';
 import { levelName } from '../../model/results/names';
 import type { Resource } from '../../model/results/resource';
 import type { Component, Need, NodeMachine } from '../../model/results/size-result';
@@ -145,16 +145,13 @@ function orderOf(cluster: Description, demand: Demand, counter: Counter, horizon
             allUp,
             ...(onlyFillsDisk && { only: 'fills-disk' }),
             ...(lostLevel && { lost: lostLevel }),
-            ...(component === 'tikv' && stopsWrites(cluster) && { refusesWrites: true }),
+            ...(component === 'tikv' && writeStopOf(cluster) && { refusesWrites: true }),
           },
     larger: null,
     ...(!isMeasured(demand, component, because) && { isEstimated: true }),
     ...(fewerFillDisk && { fewerFillDisk }),
   };
 }
-
-/** Data that does not fit at all is a plan, and not a cluster that has stopped. */
-const stopsWrites = (cluster: Description) => writeStopOf(cluster) !== undefined && !isOverfull(cluster);
 
 /** Returns true if the load that decides a count was measured. If redundancy decides, the stores' disks or the CPU count. */
 export function isMeasured({ subject }: Demand, component: Component, because: Order['because']): boolean {

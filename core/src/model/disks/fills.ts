@@ -86,9 +86,11 @@ function plannedFills(cluster: Description): DiskFill[] {
       fillWith(placed) + (isStated || !disk?.sizeBytes ? 0 : disk.placeholderBytes / disk.sizeBytes);
     const likely = diskStateAt(limits, fill);
     // A stated mean proves a refusal only if PD cannot have put the replicas elsewhere, also at the low end of a range.
-    const isProved = () =>
-      isStated &&
-      diskStateAt(limits, fillWith(crowdedCopies(groups, rules)[index] ?? placed, lowShare)) === 'refusing';
+    // More than a full disk describes no running store, so that is data which does not fit.
+    const isProved = () => {
+      const leastFill = fillWith(crowdedCopies(groups, rules)[index] ?? placed, lowShare);
+      return isStated && diskStateAt(limits, leastFill) === 'refusing' && !isBeyond(leastFill, 1);
+    };
     const figures = {
       fill,
       standing: isStated ? 'stated' : 'estimated',

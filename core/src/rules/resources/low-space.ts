@@ -1,7 +1,7 @@
 import { usableBytes } from '../../answers/size/usable';
 import { tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
-import { isOverfull, tooFullDisk } from '../../model/disks/fills';
+import { tooFullDisk } from '../../model/disks/fills';
 import { dataAmount, dataUnitOf, printInDataUnit } from '../../model/sizing/data-unit';
 import { statedFillOf } from '../../model/sizing/measured/stated-fill';
 import type { Rule } from '../rule';
@@ -29,7 +29,7 @@ export const lowSpace: Rule = {
     const { description, sheet, subject, maxDiskFill } = sizing;
     const share = printShare(disk.limits.lowSpace);
     const place = { at: sectionKey(cluster, 'tikv'), related: [relatedPlannedData(sizing)] };
-    const isRefusing = disk.state === 'refusing' && !isOverfull(description);
+    const isRefusing = disk.state === 'refusing';
     if (isRefusing || statedFillOf(subject)) {
       const template = isRefusing ? messages.refusing : messages.stated;
       yield { ...place, template, args: { fill: printShare(disk.fill), share } };

@@ -251,8 +251,9 @@ describe('the account of a disk', () => {
   ] as const)
     it(`says ${says?.source ?? 'nothing'} of ${share} % on disks of unknown size`, () => {
       const files = filesOf(1, `observed: { storeUsed: ${share} % }`);
-      for (const text of [resultOf(size(files)).outcome.headline, resultOf(why(files)).verdict.sentence])
-        if (says) assert.match(text, says);
-        else assert.doesNotMatch(text, /storeUsed/);
+      const { sentence } = resultOf(why(files)).verdict;
+      if (says) assert.match(sentence, says);
+      else assert.doesNotMatch(sentence, /storeUsed/);
+      assert.equal(resultOf(size(files)).outcome.status === 'failed', says !== undefined);
     });
 });

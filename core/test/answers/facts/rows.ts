@@ -157,6 +157,11 @@ const goals: Rows = {
     { to: 'in-place', beside: { 'workload.data': '4.5 TB' }, up: ['size.nodes:tikv'] },
     { to: 'replace', beside: { 'workload.data': '6.3 TB' }, down: ['size.nodes:tikv'] },
   ],
+  // They may be 53 % full to rebuild a zone. 5.4 TB fill about 60 %.
+  'objectives.rebuild': [
+    { to: 'zone', beside: { 'workload.data': '5.4 TB' }, up: ['size.nodes:tikv'] },
+    { to: 'none', beside: { 'workload.data': '6.3 TB' }, down: ['size.nodes:tikv'] },
+  ],
   'objectives.budget': { to: '1 USD/month', idle: true, up: ['design.trouble'] },
   'backups.snapshots': { to: 1000, beside: { 'prices.s3': '1 USD/GB/month' }, up: ['size.cost', 'design.cost'] },
   'backups.log': { to: '1 year', beside: { 'prices.s3': '1 USD/GB/month', 'backups.snapshots': 1 }, up: ['size.cost', 'design.cost'] },

@@ -21,7 +21,8 @@ describe('the room for a repair on six stores in three zones', () => {
   for (const [name, files, require, status, hasPrice] of [
     ['35 %', filled(0.35), undefined, 'ok', false],
     ['60 %', filled(0.6), undefined, 'ok', true],
-    ['60 % and the objective of a zone', filled(0.6, 'survive: zone'), undefined, 'warning', true],
+    ['60 % and a zone to survive', filled(0.6, 'survive: zone'), undefined, 'ok', true],
+    ['60 % and a zone to rebuild', filled(0.6, 'rebuild: zone'), undefined, 'warning', true],
     ['60 % and --require zone', filled(0.6), 'zone', 'warning', true],
     ['50 % and in-place', filled(0.5, 'repair: in-place'), undefined, 'warning', true],
     [

@@ -168,7 +168,7 @@ describe('simulate', () => {
     },
   ]) {
     it(`takes no ${role} of unknown location for an outage, and says how to give its location`, () => {
-      const { verdict, client } = play(elsewhere(role), 'zone=z1');
+      const { verdict, client } = play(elsewhere(role), 'zone=z1', {}, tb);
       assert.equal(verdict.ok, true);
       assert.match(verdict.sentence, says);
       assert.match(verdict.sentence, /Add labels to the hosts in the plan file\./);

@@ -103,7 +103,7 @@ describe('layouts', () => {
     it(`${isSaid ? 'name' : 'keep no'} room for a zone of the main city with repair: ${repair}`, () => {
       const files = plannedZones(`workload: { sizeOnDisk: 6 TB }
 hardware: { tikv: { disk: 2 TB } }
-objectives: { survive: zone, repair: ${repair} }`);
+objectives: { survive: zone, rebuild: zone, repair: ${repair} }`);
       const after = withEdits(opened(files), ['layout two-cities far=z3'], 'en');
       assert.ok(after.ok);
       assert.equal(
