@@ -31,6 +31,7 @@ import {
   statedSurvival,
 } from '../input/formats/plan/plan';
 import type { Scenario } from '../input/formats/scenario/scenario';
+import { unknownRebuiltLevel } from '../input/formats/schema/intended-word';
 import { proposedPlan } from './proposal/proposed-plan';
 import { scenarioTargets } from './scenario-targets';
 
@@ -131,8 +132,8 @@ export function withPlanApplied(cluster: Cluster, plan: Plan): Cluster {
  * Expands the levels of the plan's objectives to the cluster's full label names. For example, `zone` may become
  * `topology.kubernetes.io/zone`. It also raises `survive` to `rebuild`, because only the cluster orders its levels.
  */
-export function withFullLevel(plan: Plan, { replication }: Cluster): Plan {
-  const labels = replication.locationLabels.value;
+export function withFullLevel(plan: Plan, cluster: Cluster): Plan {
+  const labels = cluster.replication.locationLabels.value;
   let { objectives } = plan;
   for (const key of ['survive', 'rebuild'] as const) {
     const level = objectives[key];
@@ -140,7 +141,9 @@ export function withFullLevel(plan: Plan, { replication }: Cluster): Plan {
     if (level && value !== level.value) objectives = { ...objectives, [key]: { ...level, value } };
   }
   const survive = statedSurvival({ ...plan, objectives }, labels);
-  if (survive && survive !== objectives.survive) objectives = { ...objectives, survive };
+  // A level that the cluster lacks is an error, and must not hide the one to survive.
+  if (survive && survive !== objectives.survive && !unknownRebuiltLevel(survive, cluster))
+    objectives = { ...objectives, survive };
   return objectives === plan.objectives ? plan : { ...plan, objectives };
 }
 

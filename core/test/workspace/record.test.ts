@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { check, compare, type InputFile, simulate, size, survive, why } from '#core/index';
 import { withNeighbours } from '#core/workspace/tree/neighbourhood';
+import { zoned } from '../cluster-of';
 import { nodeForms, password, podForms, zoneKey } from '../examples/kubectl-forms';
 
 const manifest = ({ tikv = 3, tidb = 3 } = {}) => ({
@@ -370,4 +371,14 @@ describe('placement rules and policies', () => {
       });
       assert.deepEqual(quorums, expected);
     });
+});
+
+describe('a named list of Pods beside a TiUP topology', () => {
+  const topology = { path: 'topology.yaml', text: zoned(3, 1) };
+  const list = pods({}, 'pods.json', '-o json');
+
+  it('is of another kind if it is whole', () => assert.equal(usesOf([topology, list])['pods.json'], 'other'));
+
+  it('is refused if it breaks off', () =>
+    assert.equal(gate([topology, { ...list, text: list.text.slice(0, -40) }]), 'refused'));
 });

@@ -9,6 +9,7 @@ import type { AnswerOutcome } from '../../model/results/outcome';
 import { type ChangeStep, interrupts } from '../../model/results/proposal/change-result';
 import { type Check, trouble, verdictOf } from '../../model/results/verdict';
 import { assumedFacts, roomAssumptions, scaleInAssumptions } from '../conditions/assumptions';
+import { writeRefusalOf } from '../conditions/full-disks';
 import { unclassifiedKeys } from './classes/refusals';
 import { lostRoom } from './lost-room';
 import { unknownVolumes } from './moving-pods/risks';
@@ -29,6 +30,7 @@ const messages = {
   unclassified: tr('{verdict}, if {keys} can change like this: that is unknown'),
   unclassifiedShort: tr('It is unknown how {keys} can change'),
   room: tr('{verdict}, if the data fits: the disk usage is unknown'),
+  refusing: tr('{verdict}, but {refusal}'),
   lessRoom: tr('{verdict}, if the data fits in {room} (was {before})'),
 };
 
@@ -93,6 +95,12 @@ export function changeOutcome(
   const unclassifiedHeadlines = [messages.unclassified, messages.unclassifiedShort].map((template) =>
     message(template, { verdict: summary, keys: abbreviatedList(unclassified) }),
   );
+  // A change that makes nothing worse still cannot promise service on disks that take no writes before or after it.
+  const refusal =
+    steps.length > 0 &&
+    !difference.added.some(isTiKV) &&
+    writeRefusalOf(today) &&
+    writeRefusalOf(sides.end());
   // In each condition, `trouble` says why the condition does not hold, and `rests` lists its assumptions.
   const conditions: Check[] = [
     {
@@ -103,6 +111,14 @@ export function changeOutcome(
     ...(unclassified.length === 0
       ? []
       : [{ what: 'settings' as const, trouble: trouble('unknown', ...unclassifiedHeadlines) }]),
+    ...(refusal
+      ? [
+          {
+            what: 'disks' as const,
+            trouble: trouble('warning', message(messages.refusing, { verdict: count, refusal })),
+          },
+        ]
+      : []),
     {
       what: 'service',
       trouble: warningIf(outageStep !== undefined),

@@ -52,7 +52,7 @@ const dependents: readonly (readonly [key: RegExp, conditions: Names, onlyWith?:
   [/^(?:hardware|hosts|observed|workload)\..*(?:cpu|qps|connections)$/i, load],
   [/^hosts\..*\.labels\b|^sites\b|^objectives(?:\.survive)?$/, [...capacity, ...service]],
   [/^(?:workload|observed|hardware|hosts|formulas|profile|schedule)\b/, capacity],
-  [/^network\.bandwidth\b|^objectives\.(?:headroom|repair)\b/, capacity],
+  [/^network\.bandwidth\b|^objectives\.(?:headroom|repair|rebuild)\b/, capacity],
   [/^network\b/, ['objectives.p99', 'objectives.rto']],
   [/^objectives\.restore\b/, ['nodes']],
   // An unread objective has no condition yet. It gets one in the answers that would have judged it.

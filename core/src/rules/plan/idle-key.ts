@@ -30,9 +30,8 @@ export const idleKey: Rule = {
   check: function* (cluster, context) {
     // A key may seem idle only because another one could not be read, and must then not be offered for removal.
     if (context.plan === undefined || context.plan.unread.length > 0) return;
-    const { survive, rebuild } = context.plan.objectives;
-    // `plan/unknown-level` reports a level that comes from `rebuild`.
-    const near = survive === rebuild ? undefined : intendedLevel(survive, cluster);
+    const { survive } = context.plan.objectives;
+    const near = intendedLevel(survive, cluster);
     if (near !== undefined && survive?.at !== undefined) {
       const { at, value: level } = survive;
       yield { at, severity: 'warning', template: otherWord, args: { level, near }, fixes: [fixTo(at, near)] };

@@ -82,7 +82,7 @@ export function withSaveAdvice(reason: Message, path: string, text: string): Mes
 export function kubectlFileEntries(files: readonly AnalysedFile[], sources: KubectlSources): FileEntry[] {
   const paths = { pods: sources.podPaths, nodes: sources.nodePaths };
   return files.flatMap((file): FileEntry[] => {
-    const { path, kubectl: { parts = [], broken } = {}, state, companion, unreadable } = file;
+    const { path, kubectl: { parts = [] } = {}, companion } = file;
     const isList = parts.some(hasLists);
     const kind = isList ? (parts.some(hasPods) ? 'pods' : 'nodes') : kindByName(path);
     const better = files.find((one) => kind && paths[kind].includes(one.path) && rankOf(one) > rankOf(file));
@@ -90,33 +90,44 @@ export function kubectlFileEntries(files: readonly AnalysedFile[], sources: Kube
       const reason = message(outputMessages.outranked, { path, other: better.path });
       return [{ path, use: 'outranked', reason, isQuiet: true }];
     }
-    const advice = saveAdvice(path);
-    // A Git hook names every manifest and document, and only a list among them is surely saved output.
-    const isReported =
-      state || !/\.(?:ya?ml|md)$/i.test(path) || (broken && /^items:/m.test(file.parsed.text));
-    const findingOf = (code: string, severity: 'error' | 'warning') =>
-      isReported && { finding: { code, severity } };
-    if (broken !== undefined || unreadable !== undefined) {
-      const args = {
-        path: broken?.line ? `${path}:${broken.line}` : path,
-        reason: broken?.problem ?? '',
-        advice,
-      };
-      const doubt = { refuses: 'all', ...findingOf(dumpCode.broken, 'error') } as const;
-      return [notUnderstood(path, unreadable ?? message(messages.broken, args), doubt)];
-    }
+    const unread = brokenList(file);
+    if (unread !== undefined) return [unread];
     const gap = parts.find((part) => part.gap)?.gap;
     // Other output in the file, such as PD's stores, is accounted for as pasted output.
     const isUseless = !parts.some((part) => hasLists(part) || part.nodes || part.dumps?.length);
     if (gap === undefined && !isUseless) return formEntries(file, sources);
-    const args = { path, reason: gap ?? message(messages.nothing), advice };
+    const args = { path, reason: gap ?? message(messages.nothing), advice: saveAdvice(path) };
     return [
       notUnderstood(path, message(isUseless ? messages.broken : messages.partial, args), {
         ...(isUseless && !companion && { refuses: 'all' }),
-        ...findingOf(dumpCode.empty, 'warning'),
+        ...findingOf(file, dumpCode.empty, 'warning'),
       }),
     ];
   });
+}
+
+/** Returns the entry of kubectl's output that breaks off or cannot be read. */
+export function brokenList(file: AnalysedFile): FileEntry | undefined {
+  const { path, kubectl: { broken } = {}, unreadable } = file;
+  if (broken === undefined && unreadable === undefined) return undefined;
+  const args = {
+    path: broken?.line ? `${path}:${broken.line}` : path,
+    reason: broken?.problem ?? '',
+    advice: saveAdvice(path),
+  };
+  const doubt = { refuses: 'all', ...findingOf(file, dumpCode.broken, 'error') } as const;
+  return notUnderstood(path, unreadable ?? message(messages.broken, args), doubt);
+}
+
+/** A Git hook names every manifest and document, and only a list among them is surely saved output. */
+function findingOf(
+  { path, state, kubectl, parsed }: AnalysedFile,
+  code: string,
+  severity: 'error' | 'warning',
+) {
+  const isReported =
+    state || !/\.(?:ya?ml|md)$/i.test(path) || (kubectl?.broken && /^items:/m.test(parsed.text));
+  return isReported && { finding: { code, severity } };
 }
 
 /** Names what the form of a list lacks. */

@@ -22,7 +22,7 @@ import { dumpsReach } from '../tree/scopes';
 import { leftOutPatches } from '../unapplied-patches';
 import type { AnalysedFile, Workspace } from '../workspace';
 import type { FileEntry, UnreadFile } from './entry';
-import { kubectlFileEntries, openPoints } from './kubectl-lists';
+import { brokenList, kubectlFileEntries, openPoints } from './kubectl-lists';
 import { placementEntries } from './placement-files';
 import { unreadPlan } from './plan-files';
 import { outrankedDumps, unfittingLists, unreadOutput } from './saved-output';
@@ -45,6 +45,7 @@ export const recordOf = rememberedPair((cluster: Cluster, workspace: Workspace):
     ...ofPlans.filter(({ path }) => planPaths.includes(path.toLowerCase())),
     ...ofOutput.filter(({ path }) => isOutputOf(cluster, path, workspace)),
     ...(sources ? kubectlFileEntries(lists, sources) : []),
+    ...strayLists(kubectlFiles, clusters),
     ...unfittingLists(deployed, files),
     ...(sources ? openPoints(cluster, plans.get(cluster), sources) : []),
     ...placementEntries(cluster, base, workspace),
@@ -57,6 +58,16 @@ function brokenTopologies(cluster: Cluster, files: readonly AnalysedFile[]): Fil
   return sortedFiles(files).withProblems.flatMap((file) => {
     const reason = paths.includes(file.path) ? syntaxRefusal([file]) : undefined;
     return reason ? { path: file.path, use: 'not-understood', reason, isQuiet: true } : [];
+  });
+}
+
+/** Accounts for named output of kubectl if no cluster runs on Kubernetes. It is of another kind, unless it is broken. */
+function strayLists(lists: readonly AnalysedFile[], clusters: readonly Cluster[]): FileEntry[] {
+  if (lists.length === 0 || clusters.some(({ kubernetes }) => kubernetes)) return [];
+  return lists.flatMap((file) => {
+    const { path, companion, inFolder, state, kubectl } = file;
+    if (companion || inFolder || state || kubectl?.parts.some(({ dumps }) => dumps?.length)) return [];
+    return brokenList(file) ?? { path, use: 'other' };
   });
 }
 

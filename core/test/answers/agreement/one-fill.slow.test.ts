@@ -1,7 +1,7 @@
 /** The law of full disks: however the fill of a cluster is stated, each command gives it the same mark. */
 
 import { strict as assert } from 'node:assert';
-import { check, type Outcome, simulate, survive, why } from '#core/index';
+import { change, check, type Outcome, simulate, survive, why } from '#core/index';
 import { statusMarks } from '#core/model/results/outcome';
 import type { InputFile } from '#core/workspace/files';
 import { fullRunIt } from '../../../../tools/mocha/runs';
@@ -61,4 +61,23 @@ describe('a fill that is stated in five ways', () => {
             isLow,
           }),
       );
+});
+
+describe('a restart of stores that refuse writes', () => {
+  for (const way of ['share', 'sizeOnDisk', 'share without a size'] as const)
+    for (const [percent, mark] of [
+      [55, '✓'],
+      [97, '▲'],
+    ] as const)
+      it(`gets ${mark} from change at ${percent} %, as ${way}`, () => {
+        const today = filledTo(percent, way);
+        const wanted = today.map((file) => ({
+          ...file,
+          text: file.text.replace(
+            'server_configs:',
+            'server_configs:\n  tikv: { server.grpc-concurrency: 8 }',
+          ),
+        }));
+        assert.equal(statusMarks[resultOf(change(today, wanted)).outcome.status], mark);
+      });
 });

@@ -43,14 +43,14 @@ describe('the arithmetic of a count', () => {
   ] as const;
   for (const [plan, sum] of sums) it(`is ${sum}`, () => assert.equal(tikvOf(six, plan).basis?.sum, sum));
 
-  it('shows fewer nodes than there are only for a measured load', () => {
+  it('shows no fewer stores than there are without a saving, because three would repair nothing', () => {
     const needsCell = (plan: string) => {
       const cell = sizeSummary(sized(six, plan), { language: 'en' }).table?.rows[0]?.[2];
       return typeof cell === 'string' ? cell : cell?.text;
     };
     assert.deepEqual(['workload: { data: 100 GB }', 'observed: { storeUsed: 20 GB }'].map(needsCell), [
       '6',
-      '3',
+      '6',
     ]);
   });
 });
