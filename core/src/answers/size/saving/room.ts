@@ -1,6 +1,7 @@
 /** Tells from the counts alone which machines may be spare. No file is edited, and no loss is judged. */
 
 import { groupBy } from '../../../base/collections/maps';
+import { rebuildingAll } from '../../../model/capacity/losses/repair-way';
 import type { Description } from '../../../model/description/describe';
 import type { Node } from '../../../model/description/nodes';
 import { unreadForCounts } from '../../conditions/unread';
@@ -44,6 +45,9 @@ export function largestCuts(cluster: Description, horizon: number): Cut[] {
     });
   // The high counts take another search, so the middle ones are asked first.
   if (!freesEnough(cluster, cutsBy('mid'))) return [];
+  // A saving keeps the room to rebuild all that must be survived. Those counts are no lower, so they are searched last.
+  const stricter = rebuildingAll(cluster);
+  if (stricter !== cluster) return largestCuts(stricter, horizon);
   const isGuessed = guessesOf(cluster).some(
     ({ component, resource }) =>
       (component === 'tikv' || component === 'tidb') && (resource === 'cpu' || resource === 'disk-space'),

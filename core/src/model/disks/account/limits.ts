@@ -39,7 +39,11 @@ export type DiskState = 'fine' | 'low-space' | 'refusing';
  * Returns the limits of a disk of `sizeBytes`. If the size is 0, which means unknown, TiKV's reserve is its least share.
  * Only TiKV refuses writes. Source: tikv/tikv components/raftstore, check_normal_proposal_with_disk_full_opt.
  */
-export function diskLimitsOf(source: Description | Subject, sizeBytes = 0, role = 'tikv'): DiskLimits {
+export function diskLimitsOf(
+  source: Description | Pick<Subject, 'cluster'>,
+  sizeBytes = 0,
+  role = 'tikv',
+): DiskLimits {
   // A scenario can change PD's settings, and only the description's view has those changes.
   const [cluster, lowSpace] =
     'view' in source
@@ -86,15 +90,15 @@ export function takesNoReplicas(
 export const defaultLowSpace = defaultConfig.schedule.lowSpaceRatio;
 
 /** Returns true if some TiKV refuses writes before PD stops filling its disk. By default, that is so up to 25 GiB. */
-export function stopsWritesFirst(subject: Subject): boolean {
-  return tikvDiskSizes(subject.cluster).some((bytes) => {
-    const limits = diskLimitsOf(subject, bytes);
-    return diskStateAt(limits, limits.lowSpace) === 'refusing';
-  });
+export function stopsWritesFirst({ cluster }: Subject): boolean {
+  return refusesBeforeLowSpace(cluster);
 }
 
-const tikvDiskSizes = remembered((cluster: Cluster) =>
-  [...new Set(instancesOf(cluster, 'tikv').map(diskBytesReader(cluster)))].flatMap((bytes) => bytes || []),
+const refusesBeforeLowSpace = remembered((cluster: Cluster) =>
+  [...new Set(instancesOf(cluster, 'tikv').map(diskBytesReader(cluster)))].some((bytes) => {
+    const limits = diskLimitsOf({ cluster }, bytes);
+    return Boolean(bytes) && diskStateAt(limits, limits.lowSpace) === 'refusing';
+  }),
 );
 
 /** Returns the fraction of a disk that data can take before the disk is low on space. TiKV's placeholder file takes the rest. */
