@@ -24,7 +24,7 @@ describe('example Regions of drawn failures', () => {
       const options = { fail: failure.domains.join(), how, healsMs };
       const [plain, told] = [simulate(files, options), simulate(files, { ...options, regions: true })];
       assert.ok(plain.ok && told.ok);
-      const { examples = [], ...rest } = told.result;
+      const { examples = [], crowdedExample: _, ...rest } = told.result;
       assert.deepEqual(rest, plain.result);
       assertLaws(told.result);
       const margin = 1e-6 + (failure.spread ?? 0);

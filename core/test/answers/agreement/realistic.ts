@@ -229,7 +229,7 @@ function planOf(
           `workload: { data: 3 TB, tables: [{ name: orders, rows: 1e9, row: 200 B, tiflash: 2 }]${queries} }`,
         ]),
     ...(tiproxy.length === 0 ? [] : ['proxy: tiproxy']),
-    ...(objective === undefined ? [] : [`objectives: { survive: ${objective} }`]),
+    ...(objective === undefined ? [] : [`objectives: { survive: ${objective}, rebuild: ${objective} }`]),
     ...places,
     '',
   ].join('\n');

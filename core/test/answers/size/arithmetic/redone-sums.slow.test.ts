@@ -69,7 +69,7 @@ const rows: readonly (readonly [string, readonly InputFile[], RemedyKind, RegExp
   ],
   [
     'isolated zones',
-    filesOf({ tikv: [4, 4, 4] }, 'workload: { sizeOnDisk: 6.6 TB }\nobjectives: { survive: zone }'),
+    filesOf({ tikv: [4, 4, 4] }, 'workload: { sizeOnDisk: 6.6 TB }\nobjectives: { rebuild: zone }'),
     'setting',
     /after one zone is lost: .*after one store is lost: .*= 73.3 %/,
   ],
