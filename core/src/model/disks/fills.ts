@@ -147,10 +147,12 @@ export function isOverfull(cluster: Description, role?: 'tikv' | 'tiflash'): boo
  */
 export function diskOverloads(cluster: Description, lost: ReadonlySet<Node> = new Set()): Overload[] {
   const counted = diskFills(cluster).filter(({ node, need }) => isBeyond(need, 1) || !lost.has(node));
-  return [...groupBy(counted, ({ node }) => node.role)].flatMap(([role, fills]) => {
-    const [{ node, fill, need, state, standing }] = fills;
+  return [...groupBy(counted, ({ node }) => node.role)].flatMap(([role, [fullest]]) => {
+    const { node, fill, need, state, standing } = fullest;
     if (state === 'fine' && !isBeyond(need, 1)) return [];
-    const isEven = standing !== 'measured' && fills.every((other) => !isBeyond(fill, other.fill));
+    const isEven =
+      standing !== 'measured' &&
+      diskFills(cluster).every((other) => other.node.role !== role || !isBeyond(fill, other.fill));
     const at = isBeyond(need, 1) ? need : Math.min(1, fill);
     return { scope: isEven ? role : node.id, resource: 'disk-space', at };
   });
