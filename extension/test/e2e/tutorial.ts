@@ -89,7 +89,9 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
     await radio('before compression').check();
     for (const [name, value] of Object.entries(answers))
       await workbench.webview().getByRole('textbox', { name, exact: true }).fill(value);
-    for (const name of ['a zone', 'AWS list']) await radio(name).check();
+    // The form offers a zone twice: first to survive, and then to rebuild.
+    for (const index of [0, 1]) await radio('a zone').nth(index).check();
+    await radio('AWS list').check();
     await workbench.lenses(quoted('▲ Needs 12, has 9 | Disk 45 % of 2 TB | Memory 58 % of 64 GiB'));
     await button('Save plan file').click();
     await workbench.tab(/^Size /).waitFor({ state: 'detached' });
