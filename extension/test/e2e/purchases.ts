@@ -17,8 +17,8 @@ tikv_servers:
 ${zones.map((zone) => store(zone, 1) + store(zone, 2)).join('')}`;
 
 /** Six disks of 2 TB hold 6.6 TB, so they have no room for the copies of a lost zone. */
-const plan = `workload: { sizeOnDisk: 6.6 TB, qps: 25000, growth: 3 %/month }
-objectives: { survive: zone }
+const plan = `workload: { sizeOnDisk: 6.6 TB, qps: 25000, costPerQuery: simple, growth: 3 %/month }
+objectives: { survive: zone, rebuild: zone }
 hardware:
   default: { cpu: 16, memory: 64 GiB, disk: 500 GB }
   tikv: { disk: 2 TB }
@@ -72,7 +72,7 @@ export async function purchases(workbench: Workbench, editor: Editor, tally: Tal
   writeFileSync(join(editor.workspace, 'clicks', 'clicks.yaml'), manifest);
   writeFileSync(
     join(editor.workspace, 'clicks', 'clicks.plan.yaml'),
-    'workload: { data: 3.4 TiB, qps: 70k }\nobjectives: { survive: zone }\nprices: { list: aws }\n',
+    'workload: { data: 3.4 TiB, qps: 70k, costPerQuery: simple }\nobjectives: { survive: zone }\nprices: { list: aws }\n',
   );
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   const button = (name: string) => workbench.webview().getByRole('button', { name, exact: true });

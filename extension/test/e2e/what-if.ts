@@ -26,7 +26,7 @@ export async function whatIf(workbench: Workbench, editor: Editor, tally: Tally)
     );
     writeFileSync(
       join(editor.workspace, 'trial/short.plan.yaml'),
-      `${plan.replace('4.5 TB', '6 TB')}prices: { list: aws }\n`,
+      `${plan.replace('4.5 TB', '6 TB').replace('survive: zone', 'rebuild: zone')}prices: { list: aws }\n`,
     );
     for (const suffix of ['.yaml', '.plan.yaml'])
       cpSync(
