@@ -122,6 +122,22 @@ describe('a share of six disks of unknown size', () => {
     });
 });
 
+describe('other files in bytes beside a share of disks of unknown size', () => {
+  // A share that is too high by itself stays so with more files.
+  for (const [percent, marks] of [
+    [40, '??'],
+    [72, '✕▲'],
+  ] as const)
+    it(`give ${marks} from size and survive at ${percent} %`, () => {
+      const files = filledTo(percent, 'share without a size').map((file) => ({
+        ...file,
+        text: file.text.replace('storeUsed:', 'otherFiles: 1 TB, storeUsed:'),
+      }));
+      const answers = [size(files), survive(files)];
+      assert.equal(answers.map((one) => one.ok && statusMarks[one.result.outcome.status]).join(''), marks);
+    });
+});
+
 describe('an estimate of the data', () => {
   it('proves no refusal of writes, however full it makes the disks', () => {
     const files = filledTo(0, 'share').map((file) => ({

@@ -13,7 +13,7 @@ import { budgetMark, storeComponents } from '../../../model/results/budget';
 import type { Component } from '../../../model/results/size-result';
 import { type Check, type Trouble, trouble } from '../../../model/results/verdict';
 import { componentNames, instancesOf, roleOf } from '../../../model/sizing/components';
-import { statedFillOf } from '../../../model/sizing/measured/stated-fill';
+import { hasUnweighedFiles, statedFillOf } from '../../../model/sizing/measured/stated-fill';
 import { reserveShortageOf } from '../../conditions/reserve-shortage';
 
 const messages = {
@@ -23,6 +23,10 @@ const messages = {
   one: tr('{scope} needs a disk of at least {size}'),
   noDate: {
     ...tr('Cannot tell how long the disks last: a growth in bytes needs their size'),
+    short: tr('Storage: how large is the disk?'),
+  },
+  otherFiles: {
+    ...tr('Cannot tell how full the disks are: the other files need their size'),
     short: tr('Storage: how large is the disk?'),
   },
   ask: tr('The size of some disks is unknown. Give it in the plan file as {keys}.'),
@@ -90,9 +94,7 @@ export function diskCheck(
   horizon: number,
   orderedComponents: readonly Component[],
 ): Check {
-  const [diskSizeMessage] = lacksDate(cluster)
-    ? [message(messages.noDate)]
-    : diskOrderMessages(cluster, horizon);
+  const diskSizeMessage = openBesideShare(cluster) ?? diskOrderMessages(cluster, horizon)[0];
   const smallDisk = smallDiskTrouble(cluster, horizon, orderedComponents) ?? reserveTrouble(cluster);
   return {
     what: 'disks',
@@ -104,9 +106,11 @@ export function diskCheck(
   };
 }
 
-/** Returns true if only the fill of TiKV's disks is known, while the growth is in bytes. */
-function lacksDate({ demand: { subject } }: Description): boolean {
-  return subject.plan?.workload.growth?.value.dimension === 'byteRate' && statedFillOf(subject) !== undefined;
+/** Says which figure in bytes cannot be judged, if only the fill of TiKV's disks is known. */
+function openBesideShare({ demand: { subject } }: Description): Message | undefined {
+  if (hasUnweighedFiles(subject)) return message(messages.otherFiles);
+  const growsByBytes = subject.plan?.workload.growth?.value.dimension === 'byteRate';
+  return growsByBytes && statedFillOf(subject) ? message(messages.noDate) : undefined;
 }
 
 /** Reports disks that TiKV's reserve fills. The budgets leave every disk a little room, so they miss that for tiny data. */
@@ -131,7 +135,7 @@ export function unknownDiskNotes(cluster: Description, horizon: number): Message
 /** Returns the keys of the plan that would state the unknown disks. */
 function missingKeys(cluster: Description, horizon: number): string[] {
   const roles = diskOrdersOf(cluster, horizon).map(({ component }) => roleOf(component));
-  if (lacksDate(cluster)) roles.push('tikv');
+  if (openBesideShare(cluster)) roles.push('tikv');
   return [...new Set(roles.map((role) => `hardware.${role}.disk`))];
 }
 

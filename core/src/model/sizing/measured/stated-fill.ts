@@ -40,6 +40,11 @@ export const statedFillOf = remembered((subject: Subject): StatedFill | undefine
   return { share, diskBytes, usedBytes: scaled(share, sum(sizes.map((size) => size ?? diskBytes))) };
 });
 
+/** Returns true if the plan states other files in bytes beside such a share. Their share of a disk is then unknown. */
+export function hasUnweighedFiles(subject: Subject): boolean {
+  return Boolean(subject.plan?.observed.otherFiles?.value.mid) && statedFillOf(subject) !== undefined;
+}
+
 /** Returns the work for TiKV's disk space by the stated fill. Only a growth in per cent applies to a share. */
 export function statedFillWorks(source: WorkSource): Work[] {
   const { plan, copies } = source.subject;
