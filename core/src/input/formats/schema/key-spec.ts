@@ -1,6 +1,7 @@
 /**
  * Defines how the keys of Regionwise's own files (plans, scenarios and settings) are specified. Each key has one
- * `KeySpec`, from which validation, the JSON Schema, completion and hover are all derived.
+ * `KeySpec`, from which validation, the JSON Schema, completion and hover are all derived. A key of a plan also says
+ * there how it relates to other keys and to the answers.
  */
 
 import type { Template } from '../../../base/messages/message';
@@ -55,7 +56,42 @@ export interface KeySpec {
   /** The default value as text. */
   readonly fallback?: string;
   readonly example?: string;
+  /** For a map: the keys that its example must have. Of the keys that `|` joins, one is enough. */
+  readonly requiredKeys?: readonly string[];
+  /**
+   * The keys without which this one changes no answer, as `plan/idle-key` then reports. Of the keys that `|` joins, one
+   * is enough, and the message names the first. `workload.data` and `workload.qps` stand for any source of that amount.
+   */
+  readonly needs?: readonly string[];
+  /** The keys that are ignored beside this one. `plan/idle-key` reports them, and `import --update` does not add them. */
+  readonly outranks?: readonly string[];
+  /**
+   * The figures of `size` that a hover on the key shows, such as `tidb.use`. `growth` stands for the sentences on how
+   * long the nodes last. The default is that of the parent key.
+   */
+  readonly moves?: readonly string[];
+  /** What becomes unknown if the value cannot be read. The default is that of the parent key. */
+  readonly decides?: Decided;
+  /** The sentence that `size` lists while the key is missing, unless the key would change no answer. */
+  readonly assumption?: Template;
+  /** The sizing formula that the key's quantity replaces. Such a key needs no field in `Plan`. */
+  readonly formula?: string;
+  /**
+   * The keys with which a measured value must agree. `import --update` leaves this key alone if the user wrote one of
+   * them, or if one was not measured again.
+   */
+  readonly tiedTo?: readonly string[];
+  /** The Grafana panel that shows the value, as TiDB's `grafana-*-dashboard` pages name it. */
+  readonly panel?: string;
 }
+
+/**
+ * A group of conditions that depend on a key. Each of `nodes`, `memory`, `load`, `capacity` and `service` includes the
+ * one before it. `future` is `capacity` in the answers that look ahead. The others are objectives, and `latency` is both
+ * `p99` and `rto`.
+ */
+export type Decided =
+  'nodes' | 'memory' | 'load' | 'capacity' | 'service' | 'future' | 'latency' | 'p99' | 'rpo' | 'rto';
 
 /** A node of the tree of key specifications. Validation walks this tree in parallel with the YAML tree of a file. */
 export interface KeyNode {
