@@ -70,6 +70,7 @@ function typeOf(type: ValueType, node: KeyNode): { readonly [key: string]: Json 
     }
     case 'formula':
       return { anyOf: [{ type: ['number', 'string'] }, interval({ type: ['number', 'string'] })] };
+    case 'day':
     case 'comparison':
       return { type: ['string', 'number'] };
     case 'any':

@@ -10,7 +10,6 @@ export { isAboutAbsentNodes } from './judge/outage-first';
 export { judgingObjectives, type NamedObjectiveJudgement } from './objectives/objectives';
 export { lossOutcome } from './simulate/outcome';
 export { simulatingScript } from './simulate/simulate';
-export { dateAfter, monthName } from './size/dates';
 export { isEnough, orderReasons } from './size/order';
 export { capacityConditions, lacksCapacity } from './size/outcome';
 export { priceAfterOrder } from './size/prices/bill';

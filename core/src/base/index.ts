@@ -49,6 +49,7 @@ export type { Directive, Pair, ParsedFile, Place } from './text/tree/node';
 export { absolute } from './text/tree/place';
 export { asMap, asScalar, find } from './text/tree/walk';
 export { findDirectives, isSql, scalarRangeAt } from './text/yaml/directives';
+export { readingsOfDay } from './units/day';
 export { parseQuantity } from './units/parse-quantity';
 export {
   monthMs,

@@ -37,6 +37,7 @@ import {
 import { openToday, proposalFor } from './open-proposal';
 import { sizeProposal } from './size';
 import { effectOf, type RemedyOptions } from './what-if/effect';
+import { leadingRemedyOf } from './what-if/first-remedy';
 import { remediesOf, titleOf } from './what-if/remedies';
 
 const messages = {
@@ -169,10 +170,8 @@ function* withRemedy(
   const recorded = withControlEdits(files, { entries });
   const start = recorded.ok ? recorded.result : files;
   const { tried } = yield* remediesOf(withoutDumps(start) ?? start, options);
-  const chosen = chosenRemedy(
-    tried.map(({ remedy }) => remedy),
-    kind,
-  );
+  const remedies = tried.map(({ remedy }) => remedy);
+  const chosen = chosenRemedy({ remedies, leadingRemedy: leadingRemedyOf(size, remedies) }, kind);
   const remedied = tried.find(({ remedy }) => remedy === chosen)?.proposal;
   const whole = remedied && proposalFor(pending.today, remedied);
   return whole?.ok ? whole.result : pending;

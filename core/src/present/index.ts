@@ -67,6 +67,7 @@ export {
 } from './summaries/size-budgets';
 export { holdingSection } from './summaries/size-headroom';
 export { comparisonSection, horizonMonthsOf, queryCostLine, sizeLines } from './summaries/size-lines';
+export { ordersTable } from './summaries/size-orders';
 export { roomSection } from './summaries/size-room';
 export { roleTable } from './summaries/size-table';
 export { surviveSummary } from './summaries/survive';

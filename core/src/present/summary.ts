@@ -28,6 +28,8 @@ export interface Summary {
         }[];
       }
     | undefined;
+  /** The dated orders of the first choice. They stand below the choices. */
+  readonly orders?: Table | undefined;
   /** Up to four key figures. They are shown below the table, if there is one. */
   readonly figures: readonly SummaryFigure[];
   readonly table?: Table;

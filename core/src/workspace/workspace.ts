@@ -5,6 +5,7 @@ import type { Finding } from '../base/findings/finding';
 import type { Message } from '../base/messages/message';
 import { parseFile } from '../base/text/parse';
 import type { ParsedFile, YamlNode } from '../base/text/tree/node';
+import type { Day } from '../base/units/day';
 import { withoutOfflineMarks } from '../input/cluster/as-running';
 import type { Cluster } from '../input/cluster/cluster';
 import { isWorse, notInPd, stateOfWord } from '../input/cluster/shown';
@@ -16,6 +17,7 @@ import { instanceFinder } from '../input/formats/pd/match';
 import { detectRules } from '../input/formats/pd/rules/detect';
 import { type ReadRules, readRules } from '../input/formats/pd/rules/read';
 import { replacedDumps } from '../input/formats/pd/state';
+import { planOn } from '../input/formats/plan/period';
 import type { Plan } from '../input/formats/plan/plan';
 import { type ReadResult, readParsed } from '../input/formats/read';
 import { isKubectlOutput } from '../input/import/kubectl/detect';
@@ -61,6 +63,8 @@ export interface Workspace {
   readonly clusters: readonly Cluster[];
   /** The plan of each cluster that has one beside it. */
   readonly plans: ReadonlyMap<Cluster, Plan>;
+  /** The day to which the plans with `asOf` are aged. Without it, each is judged on the day of its figures. */
+  readonly agedTo?: Day | undefined;
   readonly settings: SettingsByPath;
   /** The findings on how the files refer to one another. */
   readonly findings: readonly Finding[];
@@ -77,8 +81,9 @@ export interface VersionOptions {
 }
 
 export interface WorkspaceOptions extends VersionOptions {
-  /** Today's date, such as `2027-06-30`. */
+  /** Today's date, such as `2027-06-30`. The plans are aged to that day, unless `keepsFigures` is set. */
   readonly today?: string | undefined;
+  readonly keepsFigures?: boolean | undefined;
   /** The path of the topology that a scale-out file extends if it finds no other. */
   readonly defaultBase?: string | undefined;
   /** The name or the path of the cluster that the user chose. */
@@ -230,13 +235,21 @@ export function openWorkspace(
     settings,
     options.today,
   );
-  return {
+  const workspace = {
     files: analysed,
     clusters,
     plans,
     settings,
     findings: [...joined.findings, ...withPlacement.findings, ...kubernetesUpdates(analysed), ...findings],
   };
+  return options.keepsFigures ? workspace : agedTo(workspace, options.today);
+}
+
+/** Returns the workspace whose plans are judged on the day `today`, with the amounts that are expected then. */
+export function agedTo<Opened extends Workspace>(workspace: Opened, today: Day | undefined): Opened {
+  if (today === undefined || ![...workspace.plans.values()].some(({ asOf }) => asOf)) return workspace;
+  const plans = new Map([...workspace.plans].map(([cluster, plan]) => [cluster, planOn(plan, today)]));
+  return { ...workspace, plans, agedTo: today };
 }
 
 /** Returns the cluster with the version that a flag or the nearest settings give it. */

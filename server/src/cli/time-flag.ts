@@ -1,31 +1,55 @@
 /** This module parses the flags whose value is a duration, such as `--horizon 3y`. */
 
-import { type Message, message, parseQuantity, type Template, tr, translate } from '#core/base';
+import {
+  type Message,
+  message,
+  parseQuantity,
+  readingsOfDay,
+  type Template,
+  tr,
+  translate,
+} from '#core/base';
 import { maxHorizonMonths } from '#core/commands';
+import { wholeMonths } from '#core/input';
 import { type Call, type Flag, isRefusal, type Refusal, refuse } from './command';
 
 const messages = {
   notATime: tr('--{flag} is a time like {example}, not "{value}"{near}'),
   didYouMean: tr('. Did you mean {near}?'),
   horizonExample: tr('18 months or 3y'),
+  notADay: tr('--today is a day like 2027-03-01, not "{value}"'),
+  twoDays: tr('--today {value} may mean {one} or {other}. Write one of these'),
   tooFar: tr('--horizon is at most 20 years'),
 } as const;
-
-const monthMs = (365 * 86_400_000) / 12;
 
 export const horizonFlag: Flag = {
   name: 'horizon',
   type: 'text',
   placeholder: 'TIME',
-  about: tr('how far to look ahead (default: 1 year)'),
+  about: tr('how far to look ahead (default: objectives.horizon, or 1 year)'),
 };
+
+export const todayFlag: Flag = {
+  name: 'today',
+  type: 'text',
+  placeholder: 'DATE',
+  about: tr('judge the amounts that are expected on this day, if the plan file has asOf'),
+};
+
+/** Returns `--today` as an ISO day, or undefined if the flag is absent. */
+export function readTodayFlag({ flags }: Pick<Call, 'flags'>): string | Refusal | undefined {
+  const value = flags.text('today');
+  if (value === undefined) return undefined;
+  const [one, other] = readingsOfDay(value);
+  if (one === undefined) return refuse(message(messages.notADay, { value }));
+  return other === undefined ? one : refuse(message(messages.twoDays, { value, one, other }));
+}
 
 /** Returns `--horizon` in months, rounded up, or undefined if the flag is absent. */
 export function readHorizonFlag(call: Call): number | Refusal | undefined {
   const durationMs = readDurationFlag(call, 'horizon', messages.horizonExample, 'calendar');
   if (durationMs === undefined || isRefusal(durationMs)) return durationMs;
-  // Subtract a tiny amount, so that a floating-point error does not add a month.
-  const months = Math.ceil(durationMs / monthMs - 1e-9);
+  const months = wholeMonths(durationMs);
   return months > maxHorizonMonths ? refuse(message(messages.tooFar)) : months;
 }
 

@@ -3,7 +3,7 @@
  * know TiDB. The report and `size --format markdown` share it.
  */
 
-import { dateAfter, lacksCapacity, monthName, orderReasons } from '#core/answers';
+import { lacksCapacity, orderReasons } from '#core/answers';
 import {
   formatIn,
   joinList,
@@ -18,7 +18,9 @@ import {
 } from '#core/base';
 import {
   chosenRemedy,
+  dateAfter,
   formatOutcome,
+  monthName,
   type Purchase,
   type Remedy,
   type RemedyKind,
@@ -94,7 +96,7 @@ const minQuotedUse = 0.01;
 export function purchaseRequest(size: SizeResult, language: Language, chosen?: RemedyKind | Remedy): string {
   const format = formatIn(language);
   const { cluster, outcome, remedies, currency = 'USD' } = size;
-  const remedy = typeof chosen === 'object' ? chosen : chosenRemedy(remedies, chosen);
+  const remedy = typeof chosen === 'object' ? chosen : chosenRemedy(size, chosen);
   const newNodes = size.isNew ? presentNodes(size, language).map((line) => ({ ...line, month: 0 })) : [];
   const lead =
     size.isNew && size.unread === undefined
@@ -252,7 +254,7 @@ function priceSentences(size: SizeResult, remedy: Remedy | undefined, language: 
 }
 
 /** A line of the table. The machines that the cluster has need no date. */
-type Line = Omit<Purchase, 'month' | 'date'> & Partial<Purchase>;
+type Line = Pick<Purchase, 'item' | 'count' | 'costPerMonth'> & Partial<Purchase>;
 
 function nodeItem({ component, each, machineType }: SizeResult['needs'][number], language: Language): string {
   const { colon, remark } = punctuation(language);

@@ -6,14 +6,14 @@ import type { Unrendered } from '../../base/messages/rendered';
 import { printNumber, printShare } from '../../base/units/print';
 import type { Sheet } from '../../engines/formula/sheet';
 import { resourceNames } from '../../model/results/resource';
+import { dateAfter, deadlineName } from '../../model/results/size/dates';
 import type { Bottleneck, Use } from '../../model/results/size-result';
 import { roleOf, scopeName } from '../../model/sizing/components';
-import { dateAfter, dateRemark } from './dates';
 import { type Order, orderReasons } from './order';
 
 const messages = {
   never: tr('Nearest to its limit: {resource} of {scope}, with {use} used.'),
-  later: tr('{scope} is limited by {resource} from month {month}{date}. It uses {use} now.'),
+  later: tr('{scope} is limited by {resource} from {when}. It uses {use} now.'),
   now: tr('{scope} is already over its limit for {resource}, with {use} used.'),
   regions: tr(
     'A store holds about {count} Regions. It needs tuning above {comfortable}, and becomes slow above {most}.',
@@ -55,11 +55,10 @@ export function bottleneckOf(
   const template = month === null ? messages.never : month === 0 ? messages.now : messages.later;
   const date = dateAfter(today, month);
   const args = {
-    date: dateRemark(date),
+    when: deadlineName(tightest.daysLeft ?? 0, today),
     resource: message(resourceNames[resource]),
     scope: scopeName(scope),
     use: printShare(use),
-    month: month ?? 0,
   };
   return {
     ...tightest,

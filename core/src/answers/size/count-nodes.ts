@@ -16,9 +16,6 @@ import { lazyInterval } from '../../model/sizing/intervals';
 import type { Outlook } from '../../model/sizing/work';
 import { type Search, type SmallestFleet, searchesOf } from './search';
 
-/** The default number of months to look ahead. */
-export const defaultHorizon = 12;
-
 /** Returns the searches that find a cluster's smallest fleet. Components on the same machines are searched together. */
 const searchesFor = remembered((cluster: Description) =>
   searchesOf(placedFleetOf(cluster), [...leastNodes(cluster.demand.subject).keys()]),

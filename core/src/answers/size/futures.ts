@@ -14,7 +14,8 @@ import type { Description } from '../../model/description/describe';
 import { withoutGuessedDisks } from '../../model/disks/account/stated-disks';
 import type { Design } from '../../model/results/design-result';
 import type { Component } from '../../model/results/resource';
-import { type Demand, futuresOf } from '../../model/sizing/demand';
+import type { Demand } from '../../model/sizing/demand';
+import { futuresOf } from '../../model/sizing/forecast/futures';
 
 export const futureCount = 128;
 

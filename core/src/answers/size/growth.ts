@@ -4,21 +4,21 @@ import { type Message, message, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printNumber, printShare } from '../../base/units/print';
 import type { Interval } from '../../base/units/quantity';
-import type { Sheet } from '../../engines/formula/sheet';
 import type { Description } from '../../model/description/describe';
 import { diskLimitsOf, lowSpaceShare } from '../../model/disks/account/limits';
-import { monthFilled } from '../../model/disks/fill-date';
+import { isAnyDiskFullerThan } from '../../model/disks/fill-date';
+import { dateAfter, deadlineName } from '../../model/results/size/dates';
 import type { ForecastPoint, GrowthLimit } from '../../model/results/size-result';
-import type { End } from '../../model/sizing/growing';
-import { dataAfter, monthsUntil } from '../../model/sizing/growing';
-import type { Subject } from '../../model/sizing/subject';
-import { dateAfter, dateRemark } from './dates';
+import type { Demand } from '../../model/sizing/demand';
+import { firstTimeOf } from '../../model/sizing/forecast/deadline';
+import { dataChanges } from '../../model/sizing/forecast/forecast';
+import type { End } from '../../model/sizing/intervals';
 import { usableBytes } from './usable';
 
 const messages = {
   already: tr('{limit}: reached already'),
-  month: tr('{limit}: in {month} months{date}'),
-  range: tr('{limit}: in {month} months{date}, at the earliest in {earliest}'),
+  month: tr('{limit}: {when}'),
+  range: tr('{limit}: {when}, at the earliest {earliest}'),
   lowSpace: tr('Disks reach {share} (low-space-ratio)'),
   headroom: tr('The headroom of {share} is used up'),
   regions: tr('A store reaches {count} peers'),
@@ -28,23 +28,27 @@ type GrowthRow = Unrendered<GrowthLimit>;
 
 /** Returns one row for each limit that the plan's growth reaches, the nearest first. */
 export function growthOf(cluster: Description, today: string | undefined): GrowthRow[] {
-  const { subject, sheet } = cluster.demand;
-  const growth = subject.plan?.workload.growth;
+  const { sheet, forecast, growing } = cluster.demand;
   const data = sheet.value('data');
-  if (growth === undefined || data === undefined) return [];
+  if (!dataChanges(forecast) || data === undefined) return [];
   return limitsOf(cluster)
     .flatMap(({ limit, bytes: limitBytes, name, fill }): GrowthRow[] => {
-      // Returns the month in which the limit is reached, or undefined if it never is. The growth and the limit are
-      // both uncertain, and the arguments choose the low, middle or high estimate of each.
-      const firstMonth = (growthEnd: End, limitEnd: End) => {
-        if (fill !== undefined) return monthFilled(cluster, fill, growthEnd);
-        const months = Math.ceil(monthsUntil(data[growthEnd], limitBytes[limitEnd], growth, growthEnd));
-        return Number.isFinite(months) ? months : undefined;
-      };
-      const month = firstMonth('mid', 'mid');
-      if (month === undefined) return [];
-      // The earliest month follows from the least room and the fastest growth.
-      const earliest = Math.min(month, firstMonth('high', 'low') ?? month);
+      // Returns the month and the day on which the limit is reached, or undefined if it never is. The growth and the
+      // limit are both uncertain, and the arguments choose the low, middle or high estimate of each.
+      const reachedAt = (end: End, limitEnd: End) =>
+        firstTimeOf(
+          (month) =>
+            fill === undefined
+              ? data[end] * growing.data(month, end) >= limitBytes[limitEnd]
+              : isAnyDiskFullerThan(cluster, fill, { month, end }),
+          forecast,
+        );
+      const expected = reachedAt('mid', 'mid');
+      if (expected === undefined) return [];
+      const { month } = expected;
+      // The earliest time follows from the least room and the fastest growth.
+      const fast = reachedAt('high', 'low') ?? expected;
+      const earliest = Math.min(month, fast.month);
       const futureTemplate = earliest < month ? messages.range : messages.month;
       const template = month === 0 ? messages.already : futureTemplate;
       const date = dateAfter(today, month);
@@ -54,12 +58,16 @@ export function growthOf(cluster: Description, today: string | undefined): Growt
           month,
           reached: month === 0,
           low: earliest,
-          high: firstMonth('low', 'high') ?? null,
+          high: reachedAt('low', 'high')?.month ?? null,
           bytes: Math.round(limitBytes.mid),
           lowBytes: Math.round(limitBytes.low),
           highBytes: Math.round(limitBytes.high),
           date,
-          sentence: message(template, { limit: name, month, earliest, date: dateRemark(date) }),
+          sentence: message(template, {
+            limit: name,
+            when: deadlineName(expected.daysLeft, today),
+            earliest: deadlineName(Math.max(0, fast.daysLeft), today),
+          }),
         },
       ];
     })
@@ -75,13 +83,14 @@ function forecastLength([nearest]: readonly GrowthRow[]): number {
   return forecastLengths.find((months) => months >= minMonths) ?? 96;
 }
 
-/** Returns the amount of data in each coming month. Empty if the plan gives no growth. */
-export function forecastOf({ plan }: Subject, sheet: Sheet, limits: readonly GrowthRow[]): ForecastPoint[] {
-  const growth = plan?.workload.growth;
+/** Returns the most data up to each coming month. Empty if the data does not change. */
+export function forecastPoints(
+  { sheet, forecast, growing }: Demand,
+  limits: readonly GrowthRow[],
+): ForecastPoint[] {
   const data = sheet.value('data');
-  if (growth === undefined || data === undefined || data.mid <= 0) return [];
-  const bytesAfter = (month: number, end: keyof Interval) =>
-    Math.round(dataAfter(data[end], month, growth, end));
+  if (!dataChanges(forecast) || data === undefined || data.mid <= 0) return [];
+  const bytesAfter = (month: number, end: End) => Math.round(data[end] * growing.data(month, end));
   return Array.from({ length: forecastLength(limits) + 1 }, (_, month) => ({
     month,
     bytes: bytesAfter(month, 'mid'),

@@ -10,7 +10,7 @@ import { componentsWithUnknownDisks } from '../../model/disks/account/stated-dis
 import type { Headroom } from '../../model/results/size-result';
 import { type Demand, demandOf } from '../../model/sizing/demand';
 import { wasNearlyIdle } from '../../model/sizing/measured/nearly-idle';
-import { withData, withQps } from '../../model/sizing/scaled';
+import { asTodays, valueToday, withData, withQps } from '../../model/sizing/scaled';
 import type { Subject } from '../../model/sizing/subject';
 import { unreadForCounts } from '../conditions/unread';
 import { confirmedLimit } from './holds/confirmed-limit';
@@ -34,17 +34,17 @@ export function dataLimitOf(cluster: Description, wanted?: RepairWay): FoundLimi
 }
 
 const dataSearchOf = remembered((cluster: Description) => {
-  const { subject, sheet } = cluster.demand;
+  const { subject } = cluster.demand;
   const { plan, shapes, workload } = subject;
   const knowsDisks = shapes.tikv.count > 0 && !componentsWithUnknownDisks(subject).includes('tikv');
   const canScale =
     unreadForCounts(plan) === undefined && knowsDisks && (plan !== undefined || workload.knowsData);
-  const today = sheet.value('data')?.mid;
+  const today = valueToday(cluster.demand, 'data');
   // All searches begin with the same values.
   const isExact = hasOnlyGuessedFactors(subject);
   const demands = new Map<number | undefined, Demand>(isExact ? [] : [[today, cluster.demand]]);
   const demandAt = (bytes: number) =>
-    cached(demands, bytes, () => demandOf(withData(cluster.demand, bytes, isExact)));
+    cached(demands, bytes, () => asTodays('data', demandOf(withData(cluster.demand, bytes, isExact))));
   const limits = new Map<RepairWay, FoundLimit | null>();
   const start = Math.min(1e12, shapes.tikv.diskBytes || 1e12);
   const limitUnder = (way: RepairWay): FoundLimit | null =>
@@ -72,7 +72,7 @@ function hasOnlyGuessedFactors({ plan, measured }: Subject): boolean {
 }
 
 function qpsLimitOf(cluster: Description): FoundLimit | null {
-  const { subject, sheet } = cluster.demand;
+  const { subject } = cluster.demand;
   const { plan, shapes } = subject;
   if (plan === undefined || unreadForCounts(plan) !== undefined) return null;
   // A measured CPU use can be scaled only if the load at which it was measured is known, and explains that use.
@@ -81,13 +81,14 @@ function qpsLimitOf(cluster: Description): FoundLimit | null {
   const knowsCpu = (role: 'tidb' | 'tikv') =>
     plan.observed[`${role}Cpu`] === undefined ? shapes[role].cpuCores !== undefined : hasMeasuredLoad;
   if (!knowsCpu('tikv') || !(subject.isTikvAlone || knowsCpu('tidb'))) return null;
-  const today = sheet.value('qps')?.mid;
+  const today = valueToday(cluster.demand, 'queries');
   return searchLimit(cluster, {
     today,
     start: 10_000,
     least: 0.01,
     way: repairWayOf(subject),
-    demandAt: (qps) => (qps === today ? cluster.demand : demandOf(withQps(subject, plan, qps))),
+    demandAt: (qps) =>
+      qps === today ? cluster.demand : asTodays('queries', demandOf(withQps(subject, plan, qps))),
     // Writes leave old versions on the disks, but a disk that is past its headroom still serves queries.
     counts: ({ resource }) => resource !== 'disk-space',
   });

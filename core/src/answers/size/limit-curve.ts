@@ -21,12 +21,12 @@ import { isBeyond } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
 import { storeDisks } from '../../model/disks/account/store-disks';
 import { fullestInService } from '../../model/disks/fills';
+import { dateAfter } from '../../model/results/size/dates';
 import type { LimitCurve } from '../../model/results/size-result';
 import { lazyInterval } from '../../model/sizing/intervals';
 import type { Outlook } from '../../model/sizing/work';
 import { unknownIfGuessed } from '../objectives/capacity';
 import type { Counter } from './count-nodes';
-import { dateAfter, monthName } from './dates';
 import { proposedOrdersOf } from './needs';
 import type { Order } from './order';
 import { orderedCountsOf } from './verdict/accepted-orders';
@@ -101,13 +101,16 @@ export function* limitCurve(
   const useToday = points[0]?.use.mid ?? 0;
   const isFullAlready = useToday === leastUse && isBeyond(leastUse, limit);
   const reached = isFullAlready
-    ? { ...deciding, month: 0, usage: { ...usage, failure: undefined } }
+    ? {
+        ...deciding,
+        month: 0,
+        daysLeft: Math.min(0, deciding.daysLeft ?? 0),
+        usage: { ...usage, failure: undefined },
+      }
     : deciding;
-  const date = dateAfter(today, reached.month);
-  const limitDate = { date, name: monthName({ month: reached.month ?? 0, date }) };
   const curve = {
     orderMonth: deciding.month,
-    ...toDecidingLimit(reached, useToday, demand, limitDate),
+    ...toDecidingLimit(reached, useToday, demand, today),
     points,
   };
   if (!withSequel) return curve;

@@ -6,10 +6,11 @@ import { usesOf } from '../../model/budgets/uses';
 import type { Description } from '../../model/description/describe';
 import { hasWorkload } from '../../model/sizing/subject';
 import { needsSampleOf } from '../judge/losses';
-import { countersOf, defaultHorizon } from './count-nodes';
+import { countersOf } from './count-nodes';
 import { proposedOrdersOf } from './needs';
 import { outOfReach } from './out-of-reach';
 import { guessesOf } from './outcome';
+import { plannedMonths } from './schedule/period';
 
 /**
  * Returns the proposed orders and the utilisation of each resource (`uses`). `guesses` has the utilisations that rest on an
@@ -19,12 +20,12 @@ export const sizingForLenses = remembered((described: Description) => {
   const { demand } = described;
   if (!hasWorkload(demand.subject)) return { problem: undefined, orders: [], guesses: [], uses: [] };
   const counters = countersOf(described, demand);
-  const problem = outOfReach(counters, demand, { month: defaultHorizon, end: 'mid' });
+  const problem = outOfReach(counters, demand, { month: plannedMonths(described), end: 'mid' });
   return {
     problem,
     orders: problem === undefined ? proposedOrdersOf(described) : [],
     guesses: guessesOf(described),
-    uses: usesOf(described, defaultHorizon, needsSampleOf(described)),
+    uses: usesOf(described, plannedMonths(described), needsSampleOf(described)),
   };
 });
 

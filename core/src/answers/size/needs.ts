@@ -8,6 +8,7 @@ import { fewest } from '../../base/collections/fewest';
 import { cached } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import type { Unrendered } from '../../base/messages/rendered';
+import { monthDays } from '../../base/units/day';
 import { roundUpToPrintedBytes } from '../../base/units/print';
 import { exactly, type Interval } from '../../base/units/quantity';
 import { isMachineLevel } from '../../input/cluster/level-names';
@@ -28,9 +29,10 @@ import { diskBytesReader } from '../../model/sizing/disk-parts';
 import { median, memoryOf } from '../../model/sizing/hardware';
 import { statedFillOf } from '../../model/sizing/measured/stated-fill';
 import { listsOnlyStores } from '../../model/sizing/subject';
-import { type Counter, countedInputs, countersOf, defaultHorizon } from './count-nodes';
+import { type Counter, countedInputs, countersOf } from './count-nodes';
 import { extraNodes, newNodesOf } from './new-nodes';
 import { needSentence, type Order } from './order';
+import { deadlineIn, plannedMonths, shortageTime } from './schedule/period';
 import type { Counts } from './sites';
 import { type DiskOrder, diskOrdersOf } from './verdict/disks';
 import { withOutOfService } from './verdict/out-of-service';
@@ -47,7 +49,7 @@ const orderCache = remembered((_: readonly Counter[]) => new Map<number, readonl
  */
 export function proposedOrdersOf(
   cluster: Description,
-  horizon = defaultHorizon,
+  horizon = plannedMonths(cluster),
   demand = cluster.demand,
   counters = countersOf(cluster, demand),
 ): readonly Order[] {
@@ -109,9 +111,8 @@ function orderOf(cluster: Description, demand: Demand, counter: Counter, horizon
   // disk sizes are unknown, every store may be needed for its space. The reason is then `disk-space`.
   const because =
     !isShort && reason === 'failures' && fillsUnknownDisks(demand, component) ? 'disk-space' : reason;
-  const firstShortMonth = isShort
-    ? (fewest((candidateMonth) => lacksBy(candidateMonth).length > 0, 0, horizon) ?? horizon)
-    : undefined;
+  const isShortAt = (month: number) => lacksBy(month).length > 0;
+  const firstShortMonth = isShort ? (fewest(isShortAt, 0, horizon) ?? horizon) : undefined;
   const add = newNodesOf(cluster, counts, component);
   const firstLacks = firstShortMonth === undefined ? [] : lacksBy(firstShortMonth);
   const onlyFillsDisk = firstLacks.length > 0 && firstLacks.every((lack) => 'isFirstTarget' in lack);
@@ -141,7 +142,7 @@ function orderOf(cluster: Description, demand: Demand, counter: Counter, horizon
       firstShortMonth === undefined
         ? null
         : {
-            month: firstShortMonth,
+            ...shortageTime(isShortAt, firstShortMonth, demand),
             allUp,
             ...(onlyFillsDisk && { only: 'fills-disk' }),
             ...(lostLevel && { lost: lostLevel }),
@@ -234,7 +235,7 @@ function fixedOrder(
     add: extraNodes(cluster, component, missingCount),
     each: nodeHardwareOf(demand, component),
     because: null,
-    short: missingCount > 0 ? { month: 0, allUp: false } : null,
+    short: missingCount > 0 ? { month: 0, ...deadlineIn(0, demand), allUp: false } : null,
     larger: null,
   };
 }
@@ -280,7 +281,8 @@ export function monthlyCount(
 ): (month: number) => number {
   const counter =
     order.because === null ? undefined : counters.find(({ component }) => component === order.component);
-  const raisedFrom = order.raisedFrom ?? Number.POSITIVE_INFINITY;
+  const raisedFrom =
+    order.raisedAfter === undefined ? Number.POSITIVE_INFINITY : (order.raisedAfter + 0.5) / monthDays;
   // On shared machines, an earlier month may divide the load differently. Its counts are then no step toward the order.
   const leadsToOrder = (month: number) =>
     counters.every(
@@ -305,7 +307,7 @@ export function needOf(
   today?: string,
 ): Omit<Unrendered<Need>, 'costPerMonth' | 'safeCount' | 'basis'> {
   const countIn = monthlyCount(order, counters, horizon);
-  // The load only grows, so if two months have equal counts, all months between them have that count too.
+  // The load is a running peak, so if two months have equal counts, all months between them have that count too.
   const countsBetween = (from: number, to: number): number[] => {
     if (to - from <= 1 || countIn(from) === countIn(to))
       return Array.from({ length: to - from }, () => countIn(from));
@@ -313,7 +315,8 @@ export function needOf(
     return [...countsBetween(from, middle), ...countsBetween(middle, to)];
   };
   const byMonth = [...countsBetween(0, horizon), countIn(horizon)].map((count, month) => ({ month, count }));
-  return { ...order, count: { ...order.count }, byMonth, sentence: needSentence(order, today) };
+  const { raisedAfter: _, ...shown } = order;
+  return { ...shown, count: { ...order.count }, byMonth, sentence: needSentence(order, today) };
 }
 
 /**

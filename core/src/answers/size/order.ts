@@ -9,10 +9,10 @@ import { printBytes, printNumber, printShare } from '../../base/units/print';
 import { pathOf } from '../../model/capacity/fleet';
 import { levelWord, partName } from '../../model/results/names';
 import { resourceNames } from '../../model/results/resource';
+import { deadlineName } from '../../model/results/size/dates';
 import type { Need, NodeMachine, Use } from '../../model/results/size-result';
 import { componentNames, countedName, scopeName } from '../../model/sizing/components';
 import type { Families } from '../../model/sizing/families';
-import { dateAfter, monthName } from './dates';
 import { dueReplacement } from './verdict/out-of-service';
 
 /**
@@ -24,7 +24,10 @@ import { dueReplacement } from './verdict/out-of-service';
  * - `each`: the hardware of one node.
  * - `add`: the missing nodes by location.
  */
-export type Order = Omit<Need, 'sentence' | 'byMonth' | 'costPerMonth' | 'safeCount' | 'basis'>;
+export type Order = Omit<Need, 'sentence' | 'byMonth' | 'costPerMonth' | 'safeCount' | 'basis'> & {
+  /** The last day before `raisedFrom` applies, counted from today. */
+  readonly raisedAfter?: number;
+};
 
 const messages = {
   more: tr('Buy {more} more {name} with {machine} each, for a total of {total}.'),
@@ -118,7 +121,7 @@ export function orderSentence(
 ): Message {
   const { uses, disks, months, today } = context;
   const [tightestUse] = uses;
-  const replacementSentence = dueReplacement(needs)?.sentence;
+  const replacementSentence = dueReplacement(needs, today)?.sentence;
   const sentences = [
     ...needs.flatMap((need) => orderMessages(need, context)),
     ...[...(replacementSentence ? [replacementSentence] : []), ...disks].map((text) =>
@@ -130,11 +133,11 @@ export function orderSentence(
   if (loadedNeeds.length === 0) return message(messages.unknown);
   // There is nothing to order, but a resource may still exceed its limit within the horizon. If so, `month` is set.
   if (tightestUse !== undefined && tightestUse.month !== null) {
-    const { scope, resource, use, month } = tightestUse;
+    const { scope, resource, use, month, daysLeft = 0 } = tightestUse;
     const args = {
       name: scopeName(scope),
       resource: message(resourceNames[resource]),
-      when: monthName({ month, date: dateAfter(today, month) }),
+      when: deadlineName(daysLeft, today),
     };
     const limited = message(month === 0 ? messages.now : messages.later, args);
     return message(messages.atLimit, { limited, use: printShare(use) });
@@ -204,7 +207,7 @@ export function orderReasons(
   if (because === null) return [message(messages.fromFormula)];
   if (because === 'failures' || short === null) return [message(messages.failures)];
   const { month, allUp } = short;
-  const when = monthName({ month, date: dateAfter(today, month) });
+  const when = deadlineName(short.daysLeft, today);
   const args = { name: componentNames[component], resource: message(resourceNames[because]), when };
   if (lacksRepairRoom(order))
     return [

@@ -45,8 +45,9 @@ import { namesOf } from './holds/arithmetic';
 import { memoryCheck } from './memory-check';
 import { isEnough, type Order } from './order';
 import { noCountTrouble } from './out-of-reach';
+import type { Step } from './schedule/additions';
 import { diskCheck } from './verdict/disks';
-import { orderHeadlines, type Step, wholeSteps } from './verdict/order-headline';
+import { orderHeadlines, wholeSteps } from './verdict/order-headline';
 import { stateChecks } from './verdict/out-of-service';
 import { ownDisksQuestion } from './verdict/own-disks';
 import { holdsHeadlines, needsHeadlines } from './verdict/partial-headlines';
@@ -201,10 +202,12 @@ export function sizeChecks(
     uses,
     horizon,
     steps = wholeSteps(needs),
+    today,
   }: Pick<SizeResult, 'uses'> & {
     readonly needs: readonly Order[];
     readonly horizon: number;
     readonly steps?: readonly Step[] | undefined;
+    readonly today?: string | undefined;
   },
   objectives: readonly NamedObjectiveJudgement[],
   losses: readonly Check[],
@@ -212,7 +215,7 @@ export function sizeChecks(
   // A guess is a resource usage that rests on an assumption. Its field `missing` names the kind of information that is
   // lacking.
   const guesses = guessesOf(cluster);
-  const order = orderTrouble(needs, steps, guesses);
+  const order = orderTrouble(needs, steps, guesses, today);
   const question = order && ownDisksQuestion(cluster, needs, horizon);
   const missingNodes = question ? { ...order, headlines: [question.headline] } : order;
   // An unknown disk is reported by the condition `disks` instead.
@@ -258,7 +261,7 @@ export function sizeChecks(
       horizon,
       needs.flatMap(({ component, short }) => (short === null ? [] : component)),
     ),
-    ...stateChecks(needs),
+    ...stateChecks(needs, today),
     ...losses,
     ...objectives.map((objective) => objectiveCheck(cluster, objective)),
     ...limitChecks(cluster, horizon, diskSpeedMonths(needs, horizon)),
@@ -309,11 +312,12 @@ export function orderTrouble(
   needs: readonly Order[],
   steps: readonly Step[],
   guesses: readonly Usage[],
+  today?: string,
 ): Trouble | undefined {
   const shortNeeds = needs.filter((need) => need.short !== null);
   if (shortNeeds.length === 0) return undefined;
   const isDue = shortNeeds.some(({ short }) => short !== null && shortageMark(short) === 'failed');
-  const headlines = orderHeadlines(shortNeeds, steps);
+  const headlines = orderHeadlines(shortNeeds, steps, today);
   const isGuessed = shortNeeds.every(({ component, because }) =>
     guesses.some((guess) => guess.component === component && guess.resource === because),
   );

@@ -16,18 +16,18 @@ import { lacksDataAndQueries } from '../../model/sizing/subject';
 import { unreadForCounts, withUnread } from '../conditions/unread';
 import { judgingWantedLosses } from '../judge/losses';
 import { withOutageFirst } from '../judge/outage-first';
-import { firstAdditions } from './additions';
-import { countersOf, defaultHorizon } from './count-nodes';
+import { countersOf } from './count-nodes';
 import { withShownHeadline } from './disk-contents/headline';
 import { figureContextOf } from './figures/figure';
 import { storageFiguresWith, storageGrowthOf } from './figures/storage';
 import { holdingsOf } from './holds/holdings';
 import { holdsOf } from './holds/holds';
 import { type CurveOptions, limitCurve } from './limit-curve';
-import { monthlyCount } from './needs';
-import { judgeOrders } from './size';
+import { firstStepsOf } from './schedule/additions';
+import { expectedOf } from './schedule/expected';
+import { periodOf } from './schedule/period';
 import { findingOrders } from './verdict/accepted-orders';
-import type { Step } from './verdict/order-headline';
+import { judgeOrders } from './verdict/judge-orders';
 
 /** Matches the figures on caches that are shown below the bars. None of them depends on a node count. */
 const quickFigureNames = /^memory\.cacheShare$|^tiflash\.hotCacheShare$/;
@@ -60,28 +60,28 @@ function* sizing(
   options: QuickSizeOptions,
   reword: typeof withShownHeadline,
 ): Steps<QuickSizeResult> {
-  const { language, today, horizon = defaultHorizon } = options;
+  const { language } = options;
+  const { horizon, today } = periodOf(described, options);
   const { demand } = described;
   const counters = countersOf(described, demand);
   const orders = yield* findingOrders(described, horizon);
   yield;
-  const additions: Step[] = [];
-  for (const order of orders) {
-    additions.push(...firstAdditions(order, monthlyCount(order, counters, horizon), horizon, today));
-    yield;
-  }
-  additions.sort((a, b) => a.month - b.month);
+  const steps = firstStepsOf(described, orders, horizon);
+  yield;
   yield* judgingWantedLosses(described, 'sample');
   // Passing `undefined` for the objectives means that all of them are judged.
-  const { outcome, uses } = judgeOrders(described, orders, horizon, undefined, additions);
+  const { outcome, uses } = judgeOrders(described, orders, horizon, undefined, { steps, today });
   yield;
   const { profile, plan } = demand.subject;
   const unread = unreadForCounts(plan);
   const context = figureContextOf(described, language);
   const mainSheet = demand.sheet.with(hotDataInputs(described)).withoutRanges();
+  const expected = expectedOf(demand, orders);
   const result: Unrendered<QuickSizeResult> = {
     outcome: withUnread(reword(outcome, described, orders, horizon), plan),
     ...(unread && { unread }),
+    ...(today && { today }),
+    ...(expected && { expected }),
     dataUnit: dataUnitOf(demand),
     dataGrowth: demand.growing.data(horizon, 'mid'),
     storageGrowth: storageGrowthOf(demand, horizon),
@@ -121,7 +121,7 @@ function* sizing(
     budgets: mergedBudgets(budgetsOf(described, horizon)),
     budgetsToday: mergedBudgets(budgetsOf(described, 0)),
     figures: storageFiguresWith(context, mainSheet, quickFigureNames),
-    curve: unread ? null : yield* limitCurve(described, counters, orders, { ...options, horizon }),
+    curve: unread ? null : yield* limitCurve(described, counters, orders, { ...options, horizon, today }),
   };
   return rendered(withOutageFirst(result, described), language);
 }

@@ -203,8 +203,8 @@ export class Search {
   }
 
   /**
-   * Returns a function that tests whether a fleet with given counts is enough, and caches its results. The load only
-   * grows, so a fleet that is enough in one month is enough in all earlier months. A fleet that is short stays short.
+   * Returns a function that tests whether a fleet with given counts is enough, and caches its results. The load is
+   * a running peak, so a fleet that is enough in one month is enough in all earlier months. A fleet that is short stays short.
    */
   acceptsIn(demand: Demand, outlook: Outlook): Accepts {
     const { month, end } = outlook;
@@ -213,7 +213,7 @@ export class Search {
     return (counts) => {
       const fleet = this.fleetWith(counts);
       const lifetime = cached(lifetimes, fleet, () => ({
-        enoughUpTo: -1,
+        enoughUpTo: Number.NEGATIVE_INFINITY,
         shortFrom: Number.POSITIVE_INFINITY,
       }));
       if (month > lifetime.enoughUpTo && month < lifetime.shortFrom)

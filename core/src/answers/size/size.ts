@@ -14,7 +14,7 @@ import type { GivenValue, Sheet } from '../../engines/formula/sheet';
 import { currencyOf } from '../../input/formats/plan/plan';
 import { budgetsOf, mergedBudgets } from '../../model/budgets/budgets';
 import { memoryUseOf } from '../../model/budgets/memory/observed';
-import { cpuSkew, usesOf } from '../../model/budgets/uses';
+import { cpuSkew } from '../../model/budgets/uses';
 import { durationInputs, durationsOf } from '../../model/capacity/durations';
 import { hotDataInputs } from '../../model/capacity/hot-data';
 import { manyRegionsOf } from '../../model/capacity/many-regions';
@@ -31,15 +31,12 @@ import { lacksDataAndQueries } from '../../model/sizing/subject';
 import { speedNotes } from '../conditions/disk-speed';
 import { reserveShortageOf } from '../conditions/reserve-shortage';
 import { unreadForCounts, unreadHeadlines, withUnread } from '../conditions/unread';
-import { needsSampleOf } from '../judge/losses';
 import { withOutageFirst } from '../judge/outage-first';
 import { judgedOutcome } from '../objectives/judgement';
 import { judgeLatency } from '../objectives/latency';
-import { judgingObjectives } from '../objectives/objectives';
-import { additionsOf } from './additions';
 import { assumptionsOf } from './assumption-list';
 import { bottleneckOf } from './bottleneck';
-import { countedInputs, countersOf, defaultHorizon } from './count-nodes';
+import { countedInputs, countersOf } from './count-nodes';
 import { diskContentsIfShort } from './disk-contents/contents';
 import { withShownHeadline } from './disk-contents/headline';
 import { capacityFigures, existingNodeFigures } from './figures/capacity';
@@ -49,7 +46,7 @@ import { figureOf, figureRows, figuresOf } from './figures/rows';
 import { spaceFigures } from './figures/space';
 import { storageFiguresWith, storageGrowthOf } from './figures/storage';
 import { tableFigures } from './figures/tables';
-import { forecastOf, growthOf } from './growth';
+import { forecastPoints, growthOf } from './growth';
 import { headroomOf } from './headroom';
 import { holdingsOf } from './holds/holdings';
 import { holdsOf } from './holds/holds';
@@ -62,36 +59,34 @@ import { littleMemoryNotes } from './memory/little-memory';
 import { newTablesNote } from './memory/new-tables';
 import { memoryBasisOf, memorySizesOf } from './memory/sizes';
 import { needOf, proposedOrdersOf } from './needs';
-import type { Order } from './order';
-import { isEnough, orderSentence } from './order';
+import { orderSentence } from './order';
 import { outOfReach } from './out-of-reach';
-import { diskSpeedMonths, monthsAhead, sizeChecks, sizeOutcome } from './outcome';
+import { diskSpeedMonths, monthsAhead } from './outcome';
 import { billOf, priceFacts, totalOf } from './prices/bill';
 import { costOf, machineInputs, machineTypeOf } from './prices/machines';
 import { isNewCluster } from './prices/purchases';
+import { additionsOf } from './schedule/additions';
+import { expectedOf } from './schedule/expected';
+import { laterOrderOf } from './schedule/later-order';
+import { type PeriodOptions, periodOf, plannedMonths } from './schedule/period';
 import { lostQuorumOf, ordersOf, sizedRepairPrice, sizedUnaskedRepair } from './verdict/accepted-orders';
 import { basisOf } from './verdict/basis';
 import { diskOrderMessages, smallFirstDiskNotes, unknownDiskNotes } from './verdict/disks';
-import { sizeLossChecks } from './verdict/losses';
-import type { Step } from './verdict/order-headline';
+import { judgeOrders } from './verdict/judge-orders';
 import { outageRoomOf } from './verdict/outage-room';
 import { ownDisksQuestion } from './verdict/own-disks';
 import { doubtedQueryCostOf } from './verdict/query-cost';
 import { throttleNotes } from './verdict/throttle-notes';
 import { fasterGrowthText, workloadText } from './workload-text';
 
-export interface SizeOptions {
+export interface SizeOptions extends PeriodOptions {
   readonly language: Language;
-
-  /** The number of months to look ahead. The default is 12. */
-  readonly horizon?: number | undefined;
-  /** Today's date, such as `2027-06-30`. Without it, the answer has no dates. */
-  readonly today?: string | undefined;
 }
 
 /** Computes the figures with their assumptions. */
 function computeFigures(described: Description, options: SizeOptions) {
-  const { language, horizon = defaultHorizon } = options;
+  const { language } = options;
+  const { horizon, today } = periodOf(described, options);
   const { demand } = described;
   // Each of the `counters` searches for the number of nodes that one component needs.
   const { counters, orders, sheet } = countedSheet(described, demand, horizon);
@@ -106,7 +101,7 @@ function computeFigures(described: Description, options: SizeOptions) {
     ...sizeAssumptions(described, horizon, sheet),
     ...(highEndProblem === undefined ? [] : [highEndProblem]),
   ];
-  const growth = growthOf(described, options.today);
+  const growth = growthOf(described, today);
   return { problem, counters, orders, sheet, context, figures, assumptions, growth };
 }
 
@@ -147,7 +142,8 @@ export function sizeFigures(described: Description, options: SizeOptions): SizeF
 export function sizeCluster(described: Description, options: SizeOptions): SizeResult {
   const computed = computeFigures(described, options);
   const { problem, counters, orders, sheet, context, figures, assumptions, growth } = computed;
-  const { language, today, horizon = defaultHorizon } = options;
+  const { language } = options;
+  const { horizon, today } = periodOf(described, options);
   const { subject } = described.demand;
   const { cluster, profile } = subject;
   // An order's safe count is the number of nodes that is enough in 80 % of the futures.
@@ -159,8 +155,11 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
     ...machineTypeOf(order, subject),
   }));
   const latency = judgeLatency(described);
-  const additions = additionsOf(needs, subject, today);
-  const { outcome, uses, objectives } = judgeOrders(described, needs, horizon, undefined, additions);
+  const additions = additionsOf(described, orders, horizon, today);
+  const { outcome, uses, objectives } = judgeOrders(described, needs, horizon, undefined, {
+    steps: additions,
+    today,
+  });
   // If an objective is missed, the answer says so instead of what to order. The objective `p99` is left out here,
   // because the field `latency` reports it.
   const missed = objectives.find(({ status, objective }) => status === 'missed' && objective !== 'p99');
@@ -189,15 +188,20 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
   const repairPrice = unread ? undefined : sizedRepairPrice(described, horizon);
   const unaskedRepair = unread ? undefined : sizedUnaskedRepair(described, horizon);
   const outageRoom = unread ? undefined : outageRoomOf(described);
-  const ifFaster = unread ? undefined : fasterGrowthText(described, additions[0]?.month ?? 0, today);
+  const ifFaster = unread ? undefined : fasterGrowthText(described, additions[0]?.daysLeft ?? 0, today);
   const queryCost = unread || problem ? undefined : doubtedQueryCostOf(described, orders, horizon);
   const diskContents = unread ? undefined : diskContentsIfShort(described, orders, horizon);
+  const expected = expectedOf(described.demand, orders);
+  const laterOrder = unread ? undefined : laterOrderOf(described, needs, horizon, today);
   const result: Unrendered<EagerFields> = {
     schema: 'regionwise/size/1',
     outcome: withUnread(withShownHeadline(outcome, described, needs, horizon), subject.plan),
     cluster: cluster.name,
     path: cluster.path,
     profile,
+    ...(today && { today }),
+    ...(expected && { expected }),
+    ...(laterOrder && { laterOrder: laterOrder.sentence }),
     answer:
       problem ??
       missed?.message ??
@@ -244,7 +248,7 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
     ...(lacksDataAndQueries(subject) && { holdings: holdingsOf(described) }),
     durations: durationsOf(described, horizon),
     growth,
-    forecast: forecastOf(subject, sheet, growth),
+    forecast: forecastPoints(described.demand, growth),
     curve: toEnd(limitCurve(described, counters, needs, { horizon, today })),
     ...(isNewCluster(described) && { isNew: true }),
     ...(manyRegions && { manyRegions }),
@@ -295,7 +299,7 @@ type EagerFields = Omit<SizeResult, keyof LazyFields | 'needs'> & {
 /** Returns the 99th percentiles of a write's and a read's latency, without deriving the other figures. */
 export function latenciesOf(
   described: Description,
-  { language, horizon = defaultHorizon }: SizeOptions,
+  { language, horizon = plannedMonths(described) }: SizeOptions,
 ): (Figure | undefined)[] {
   const { sheet } = countedSheet(described, described.demand, horizon);
   const context = figureContextOf(described, language);
@@ -312,35 +316,6 @@ export function sizeAssumptions(
   sheet = countedSheet(described, described.demand, horizon).sheet,
 ): Message[] {
   return [...assumptionsOf(described, sheet), ...described.demand.assumptions];
-}
-
-/**
- * Returns the verdict for the orders in `needs` and the objectives in `objectiveNames`, without computing ranges or
- * figures. `steps` say how many nodes to add in which month.
- */
-export function judgeOrders(
-  described: Description,
-  needs: readonly Order[],
-  horizon: number,
-  objectiveNames: readonly ('survive' | 'rpo' | 'p99' | 'restore')[] = ['survive', 'rpo', 'p99', 'restore'],
-  steps?: readonly Step[],
-) {
-  const { plan } = described.demand.subject;
-  const uses = usesOf(described, horizon, needsSampleOf(described));
-  // If nodes must be ordered, skip the objectives, because the order provides the headline. `restore` is judged even
-  // then, as the order may not fix a slow restore.
-  const objectivesToJudge = objectiveNames.filter(
-    (name) => plan?.objectives[name] && (isEnough(needs) !== false || name === 'restore'),
-  );
-  // An order's `short` is null if the present nodes are enough.
-  const addsStores = needs.some(({ component, short }) => component === 'tikv' && short !== null);
-  // If the order adds stores, do not report a restore that is too slow for lack of capacity.
-  const objectives = toEnd(
-    judgingObjectives(described, horizon, { only: objectivesToJudge, depth: 'sample' }),
-  ).filter(({ objective, cause }) => !(objective === 'restore' && addsStores && cause === 'capacity'));
-  const losses = sizeLossChecks(described, horizon);
-  const checks = sizeChecks(described, { needs, uses, horizon, steps }, objectives, losses);
-  return { outcome: sizeOutcome(described, checks, needs, horizon), uses, objectives, checks, losses };
 }
 
 /**

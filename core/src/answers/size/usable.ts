@@ -6,7 +6,8 @@ import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { diskPoolOf } from '../../model/capacity/fleet';
 import { situationAllUp } from '../../model/capacity/judge';
 import type { Description } from '../../model/description/describe';
-import { type End, partlyScaled } from '../../model/sizing/growing';
+import { partlyScaled } from '../../model/sizing/forecast/growing';
+import type { End } from '../../model/sizing/intervals';
 
 /**
  * Returns the most logical data (one copy, before compression) that fills no store beyond the fraction `maxFill` of

@@ -18,13 +18,14 @@ import { afterLoss } from '../judge/after-loss';
 import { levelIndex, levelsFrom } from '../judge/asked-levels';
 import { judgingLosses, modelsToJudge } from '../judge/losses';
 import { judgingObjectives } from '../objectives/objectives';
-import { defaultHorizon } from './count-nodes';
 import { memoryTroubles } from './memory-check';
 import { proposedOrdersOf } from './needs';
 import { needSentence } from './order';
 import { guessesOf, orderTrouble } from './outcome';
-import { judgeOrders } from './size';
+import { plannedMonths } from './schedule/period';
 import { findingOrders, ordersOf } from './verdict/accepted-orders';
+import { judgeOrders } from './verdict/judge-orders';
+import { wholeSteps } from './verdict/order-headline';
 
 /** A condition that does not hold, for one part of the cluster. */
 export interface Fault {
@@ -229,7 +230,7 @@ function* objectiveFaults(cluster: Description): Steps<Fault[]> {
 /** Returns the objectives that growth breaks within the horizon. There is time to act, so none is fatal. */
 function* laterObjectiveFaults(cluster: Description): Steps<Fault[]> {
   if (!hasGrowth(cluster.demand)) return [];
-  const objectives = yield* judgingObjectives(cluster, defaultHorizon, { depth: 'capacity' });
+  const objectives = yield* judgingObjectives(cluster, plannedMonths(cluster), { depth: 'capacity' });
   return objectives.flatMap(({ objective, status, message: why }) =>
     status === 'missed' ? faultOf(`objectives.${objective}`, { status: 'warning', headlines: [why] }) : [],
   );
@@ -237,19 +238,18 @@ function* laterObjectiveFaults(cluster: Description): Steps<Fault[]> {
 
 /** Returns the conditions of `size` that do not hold. Missing nodes and memory count for each component. */
 function* sizeFaults(cluster: Description): Steps<Fault[]> {
-  const proposed = proposedOrdersOf(cluster, defaultHorizon);
+  const proposed = proposedOrdersOf(cluster, plannedMonths(cluster));
   yield;
   // Trying an order of stores is slow, and can only raise its count. So it is tried here only if no store seems to lack.
   const lacksStores = proposed.some(({ component, short }) => component === 'tikv' && short !== null);
-  const needs = lacksStores ? proposed : yield* findingOrders(cluster, defaultHorizon);
+  const needs = lacksStores ? proposed : yield* findingOrders(cluster, plannedMonths(cluster));
   const missingNodeFaults = needs.flatMap((need): Fault[] => {
     const { component, count, present, short } = need;
     if (short === null) return [];
-    const step = { component, month: short.month, date: null, more: count.mid - present, count: count.mid };
-    const unmet = orderTrouble([need], [step], guessesOf(cluster));
+    const unmet = orderTrouble([need], wholeSteps([need]), guessesOf(cluster));
     if (!unmet) return [];
     // Of two equal orders, the one that is due earlier is worse.
-    const amount = step.more - short.month / (defaultHorizon + 1);
+    const amount = count.mid - present - short.month / (plannedMonths(cluster) + 1);
     // The sentence shows a range of node counts, which takes two more searches. Most faults are old and never shown.
     return [
       withFields(
@@ -265,7 +265,7 @@ function* sizeFaults(cluster: Description): Steps<Fault[]> {
     part,
     isFatal: unmet.status === 'failed',
   }));
-  const { checks, losses } = judgeOrders(cluster, needs, defaultHorizon, []);
+  const { checks, losses } = judgeOrders(cluster, needs, plannedMonths(cluster), []);
   // Today's losses are compared level by level. Only their repair also depends on the horizon.
   const otherFaults = checks
     .filter((check) => check.what === 'repair' || (check.what !== 'nodes' && !losses.includes(check)))

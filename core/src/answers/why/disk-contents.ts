@@ -10,8 +10,8 @@ import { headlineOf } from '../../model/results/outcome';
 import type { WhyResult } from '../../model/results/why-result';
 import { withoutRepeatedSetup } from '../diagnosis/advice/next-steps';
 import type { TroubleObstacle } from '../diagnosis/advice/trouble';
-import { defaultHorizon } from '../size/count-nodes';
 import { diskContentsOf } from '../size/disk-contents/contents';
+import { plannedMonths } from '../size/schedule/period';
 
 export function isLackOfTikvSpace({ reason, stores, tiflash }: TroubleObstacle): boolean {
   return (reason === 'low-space' || reason === 'disk-full') && tiflash === undefined && stores.length > 0;
@@ -20,7 +20,7 @@ export function isLackOfTikvSpace({ reason, stores, tiflash }: TroubleObstacle):
 /** Returns the answer with the account. Large other files come before the steps that add space, and the rest after them. */
 export function withDiskContents(answer: Unrendered<WhyResult>, cluster: Description): Unrendered<WhyResult> {
   const { outcome, store, symptoms = [] } = answer;
-  const diskContents = diskContentsOf(cluster, defaultHorizon, store?.address);
+  const diskContents = diskContentsOf(cluster, plannedMonths(cluster), store?.address);
   const isLarge = diskContents.otherFiles === 'large';
   const looks = diskContents.next;
   const commandOf = ({ commands }: Unrendered<NextStep>) => render(commands.at(-1) ?? '', 'en');

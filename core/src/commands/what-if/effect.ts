@@ -1,12 +1,12 @@
 /** Works out the effect of a proposal for a buyer: what it buys, what it adds to the bill, and how long it lasts. */
 
-import { scheduleOf } from '../../answers/size/additions';
 import { budgetReasons } from '../../answers/size/arithmetic/budget-reasons';
 import { loadReasons } from '../../answers/size/arithmetic/load-reasons';
-import { defaultHorizon } from '../../answers/size/count-nodes';
 import { capacityConditions, lacksCapacity } from '../../answers/size/outcome';
 import { followsHardware } from '../../answers/size/prices/bill';
 import { boughtIn, purchasesOf } from '../../answers/size/prices/purchases';
+import { deliveriesOf } from '../../answers/size/schedule/deliveries';
+import { periodOf } from '../../answers/size/schedule/period';
 import { once } from '../../base/collections/remembered';
 import { message, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
@@ -26,7 +26,7 @@ const messages = {
 };
 
 export interface RemedyOptions extends ProspectOptions {
-  /** The months for which a remedy must last. Default: 12. */
+  /** The months for which a remedy must last. The default is the plan's horizon. */
   readonly horizon?: number | undefined;
 }
 
@@ -39,18 +39,19 @@ export function effectOf(
   proposal: Proposal,
   before: Pick<QuickSizeResult, 'needs'>,
   after: QuickSizeResult,
-  { language, horizon = defaultHorizon, today }: RemedyOptions,
+  given: RemedyOptions,
   withoutNodes: OpenedCluster | undefined,
 ): Unrendered<Omit<Remedy, 'kind' | 'title' | 'changes' | 'drawback' | 'remains' | 'purchases'>> & {
   readonly listPurchases: () => Unrendered<Purchase>[];
 } {
   const from = describeCluster(proposal.today.cluster, proposal.today.plan);
   const to = describeCluster(proposal.cluster, proposal.plan);
+  const { horizon, today } = periodOf(to, given);
   // A price that the plan states for a role says nothing about other hardware.
   const isPriced = boughtIn(proposal).upgrades.every(({ instance }) =>
     followsHardware(proposal.plan, instance.role),
   );
-  const options = { language, horizon, today };
+  const options = { language: given.language, horizon, today };
   const [present, proposed] = [capacityOf(from, options), capacityOf(to, options, after)];
   const costOnce = isPriced && proposed.costOnce - present.costOnce;
   const { month, when } = proposed.lasting;
@@ -75,7 +76,7 @@ export function effectOf(
         proposal,
         { today: before.needs, proposed: after.needs },
         once(() =>
-          withoutNodes ? scheduleOf(describeCluster(withoutNodes.cluster, withoutNodes.plan), horizon) : [],
+          withoutNodes ? deliveriesOf(describeCluster(withoutNodes.cluster, withoutNodes.plan), horizon) : [],
         ),
         today,
       ),

@@ -3,9 +3,18 @@
 import { isShortage } from '../../answers/size/outcome';
 import { orderHeadlines } from '../../answers/size/verdict/order-headline';
 import { withFields } from '../../base/collections/lazy-fields';
-import { type Language, message, render, type Template, tr, verbatim } from '../../base/messages/message';
+import {
+  type Language,
+  type Message,
+  message,
+  render,
+  type Template,
+  tr,
+  verbatim,
+} from '../../base/messages/message';
 import { headlineOf } from '../../model/results/outcome';
-import type { Remedy } from '../../model/results/remedy';
+import type { Remedy, RemedyKind } from '../../model/results/remedy';
+import { dueText } from '../../model/results/size/dates';
 import type { QuickSizeResult, SizeResult } from '../../model/results/size-result';
 
 /** Each of these continues a headline such as “Add 3 TiKV or …”. */
@@ -20,6 +29,9 @@ const words = {
 
 const needsLarger = tr('Needs {what}');
 const needsLargerAndMore = { ...tr('Needs {what} and more nodes'), short: tr('More and larger nodes') };
+
+const due = tr('{order} {due}');
+const starting = tr('{order}, starting {due}');
 
 /** Nobody multiplies the nodes by more than this if larger ones do as well. */
 const maxGrowthFactor = 3;
@@ -44,23 +56,44 @@ export function withMachinesInHeadline<Size extends QuickSizeResult>(
   const { outcome } = result;
   const addsNodes = remedy.changes.some(({ key }) => result.needs.some(({ component }) => component === key));
   const summary = message(addsNodes ? needsLargerAndMore : needsLarger, { what: message(wordsFor(remedy)) });
-  const { headline, short = summary } = headlineOf(outcome.status, message(verbatim(remedy.title)), summary);
+  const title = message(verbatim(remedy.title));
+  const days = Math.min(...result.needs.flatMap((need) => need.short?.daysToOrder ?? []));
+  const dated = (order: Message) =>
+    Number.isFinite(days)
+      ? message(addsNodes ? starting : due, { order, due: dueText(days, result.today) })
+      : order;
+  const { headline, short = summary } = headlineOf(outcome.status, dated(title), dated(summary), summary);
   return withFields(result, {
     outcome: { ...outcome, headline: render(headline, language), short: render(short, language) },
   });
 }
 
+/** Returns the kind of the remedy that the headline names first, or undefined if it names none. */
+export function leadingRemedyOf(
+  result: QuickSizeResult,
+  remedies: readonly Remedy[],
+): RemedyKind | undefined {
+  const has = (kind: RemedyKind) => remedies.some((remedy) => remedy.kind === kind);
+  if (isOrderOutOfProportion(result) && has('machines')) return 'machines';
+  return result.outcome.decidedBy === 'nodes' && has('nodes') ? 'nodes' : undefined;
+}
+
 /** Returns the result with a headline such as “Add 3 TiKV or larger disks now”, if both are remedies. */
-export function withFirstRemedyInHeadline(result: SizeResult, language: Language): SizeResult {
-  const { outcome, remedies, needs, additions } = result;
-  if (isOrderOutOfProportion(result) && remedies.some(({ kind }) => kind === 'machines'))
-    return withMachinesInHeadline(result, remedies, language);
+export function withFirstRemedyInHeadline(sized: SizeResult, language: Language): SizeResult {
+  const { outcome, remedies, needs, additions } = sized;
+  const leadingRemedy = leadingRemedyOf(sized, remedies);
+  if (leadingRemedy === undefined) return sized;
+  const result = withFields(sized, { leadingRemedy });
+  if (leadingRemedy === 'machines') return withMachinesInHeadline(result, remedies, language);
   const [first] = remedies;
-  if (!first || first.kind === 'nodes' || !remedies.some(({ kind }) => kind === 'nodes')) return result;
+  if (!first || first.kind === 'nodes') return result;
   const orders = needs.filter(({ short }) => short !== null);
   const headlineWith = (instead?: Template) =>
     render(
-      headlineOf(outcome.status, ...orderHeadlines(orders, additions, instead && message(instead))).headline,
+      headlineOf(
+        outcome.status,
+        ...orderHeadlines(orders, additions, result.today, instead && message(instead)),
+      ).headline,
       language,
     );
   // Another headline, such as a question or a shortage of memory, stays.

@@ -56,8 +56,8 @@ export function filesHeadline(
 /** Says why the nodes that are due first are needed. */
 function firstShortage(size: Prospects['size'], language: Language): string | undefined {
   const shortNeeds = size.unread ? [] : size.needs.filter(({ short }) => short !== null);
-  const [first] = shortNeeds.sort((a, b) => (a.short?.month ?? 0) - (b.short?.month ?? 0));
-  const [reason] = first ? orderReasons(first, size.curve?.points[0]?.date ?? undefined) : [];
+  const [first] = shortNeeds.sort((a, b) => (a.short?.daysLeft ?? 0) - (b.short?.daysLeft ?? 0));
+  const [reason] = first ? orderReasons(first, size.today) : [];
   return reason && render(reason, language);
 }
 

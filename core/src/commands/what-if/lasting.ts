@@ -3,11 +3,11 @@
  * The input is the result of the `size` command, whose `curve` is the use of the limiting resource over the months.
  */
 
-import { dateAfter, monthName } from '../../answers/size/dates';
 import { formatIn, type Language, render, tr } from '../../base/messages/message';
 import { maxLimitSearchMonths } from '../../model/capacity/limit/deciding';
 import type { ConditionName } from '../../model/results/outcome';
 import type { Component } from '../../model/results/resource';
+import { deadlineName } from '../../model/results/size/dates';
 import type { QuickSizeResult } from '../../model/results/size-result';
 
 const overYears = tr('over {years} years');
@@ -18,7 +18,9 @@ const datedConditions: readonly ConditionName[] = ['nodes', 'machines', 'memory'
 export interface Lasting {
   /** The first month beyond a limit: 0 is today, and Infinity means that no limit was found. Undefined if unknown. */
   readonly month: number | undefined;
-  /** The month as text, such as `March 2029` or `over 8 years`. Empty if `month` is 0 or unknown. */
+  /** The days until the last day within all limits. Present if `month` is after today and finite. */
+  readonly daysLeft?: number;
+  /** That day as text, rounded down, such as `March 2029` or `over 8 years`. Empty if `month` is 0 or unknown. */
   readonly when: string;
   /** The component that runs short in that month, with its present count. Absent if more nodes would not help. */
   readonly nodes?: { readonly component: Component; readonly count: number };
@@ -41,22 +43,23 @@ export function lastingOf({ size }: { readonly size: QuickSizeResult }, language
   if (curve === null || conditions.some(({ status }) => status === 'unknown')) return unknown;
   // The curve covers only the limits that more nodes would lift. `uses` has the other limits too, such as those of a
   // hot Region or of the PD leader, which may be reached earlier.
+  const lastingUses = uses.filter(({ resource }) => resource !== 'memory');
   const month = Math.min(
     curve.month ?? Number.POSITIVE_INFINITY,
     ...needs.flatMap(({ short }) => short?.month ?? []),
-    ...uses.flatMap((use) => (use.resource === 'memory' ? [] : (use.month ?? []))),
+    ...lastingUses.flatMap((use) => use.month ?? []),
   );
   if (month === 0) return shortToday;
-  const monthText = (monthsAhead: number) =>
-    render(
-      monthName({ month: monthsAhead, date: dateAfter(curve.points[0]?.date ?? undefined, monthsAhead) }),
-      language,
-    );
   const format = formatIn(language);
   if (Number.isFinite(month)) {
+    const daysLeft = Math.min(
+      ...[curve, ...needs.flatMap(({ short }) => short ?? []), ...lastingUses].flatMap(
+        (limit) => limit.daysLeft ?? [],
+      ),
+    );
     const need = needs.find(({ component }) => component === curve.component && month === curve.month);
     const nodes = need && { nodes: { component: need.component, count: need.present } };
-    return { month, when: monthText(month), ...nodes };
+    return { month, daysLeft, when: render(deadlineName(daysLeft, size.today), language), ...nodes };
   }
   // No limit is reached. A curve of one point means that the plan states no growth, so no duration is known.
   return curve.points.length > 1

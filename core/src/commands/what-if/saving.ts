@@ -1,6 +1,5 @@
 /** Finds the saving of a cluster that is too large. Like a remedy, it is tried on an edited copy of the files. */
 
-import { defaultHorizon } from '../../answers/size/count-nodes';
 import { isMeasured } from '../../answers/size/needs';
 import { trialSize } from '../../answers/size/quick-size';
 import { isAsSafe } from '../../answers/size/saving/as-safe';
@@ -21,6 +20,7 @@ import { printNumber } from '../../base/units/print';
 import { clusterErrors } from '../../check/analyse';
 import { editableProposal, withEdit } from '../../generate/reshape/reshape';
 import { described } from '../../generate/reshape/steps';
+import { horizonOf } from '../../input/formats/plan/period';
 import { currencyOf } from '../../input/formats/plan/plan';
 import type { Description } from '../../model/description/describe';
 import { addedCost } from '../../model/results/proposal/added-cost';
@@ -52,7 +52,7 @@ const measurables = [
 
 /** Returns the saving, or null. A cluster whose counts show no room is not tried. */
 export function* savingOf(files: Proposal, options: RemedyOptions): Steps<Saving | null> {
-  const { language, horizon = defaultHorizon } = options;
+  const { language, horizon = horizonOf(files.plan) } = options;
   const today = described(files);
   let cuts = largestCuts(today, horizon);
   if (cuts.length === 0 || !hasSoundFiles(files) || trialSize(today, options).outcome.status !== 'ok')

@@ -3,7 +3,6 @@
  * answers (`Prospects`) before and after the edits.
  */
 
-import { defaultHorizon } from '../../answers/size/count-nodes';
 import { largestCuts } from '../../answers/size/saving/room';
 import { groupBy } from '../../base/collections/maps';
 import { once, remembered } from '../../base/collections/remembered';
@@ -18,6 +17,7 @@ import type { Wanted } from '../../generate/what-if/control-definition';
 import { controlsOf, type WhatIfControl } from '../../generate/what-if/controls';
 import { withoutDumpsCaveat } from '../../generate/what-if/without-dumps';
 import type { Cluster } from '../../input/cluster/cluster';
+import { horizonOf } from '../../input/formats/plan/period';
 import { budgetsOf, mergedBudgets } from '../../model/budgets/budgets';
 import { describeCluster } from '../../model/description/describe';
 import type { Budget } from '../../model/results/budget';
@@ -149,7 +149,7 @@ export class WhatIf {
     if (this.savingCache !== undefined) return this.savingCache;
     // Only a cluster with room is worth parsing the files again.
     const { cluster, plan } = this.callersProposal;
-    const hasRoom = !this.problem && largestCuts(describeCluster(cluster, plan), defaultHorizon).length > 0;
+    const hasRoom = !this.problem && largestCuts(describeCluster(cluster, plan), horizonOf(plan)).length > 0;
     this.savingCache = hasRoom ? yield* savingOf(this.uneditedProposal(), this.options) : null;
     return this.savingCache;
   }

@@ -67,6 +67,7 @@ function valuesOf(type: ValueType, typed: string, example: string | undefined): 
       );
     }
     case 'integer':
+    case 'day':
     case 'text':
     case 'formula':
     case 'comparison':

@@ -3,8 +3,8 @@
  * nodes. A lens has titles, a note that gives the reason for a warning, and sentences for its hover.
  */
 
-import { defaultHorizon } from '../../answers/size/count-nodes';
 import { storageFigures } from '../../answers/size/figures/storage';
+import { plannedMonths } from '../../answers/size/schedule/period';
 import { type Template, tr } from '../../base/messages/message';
 import {
   naturalByteFamily,
@@ -19,6 +19,7 @@ import type { Instance } from '../../input/cluster/cluster';
 import { budgetsOf } from '../../model/budgets/budgets';
 import type { SpaceBudget } from '../../model/budgets/disk/space';
 import { observedMemory } from '../../model/budgets/memory/observed';
+import { hasGrowth } from '../../model/capacity/limit/deciding';
 import type { Description } from '../../model/description/describe';
 import { budgetMark } from '../../model/results/budget';
 import type { OutcomeStatus } from '../../model/results/outcome';
@@ -81,10 +82,9 @@ export function worstBudget<Resource extends keyof Budgets>(
   nodes: readonly Instance[],
   month = 0,
 ): Budgets[Resource] | undefined {
-  const { growth, qpsGrowth } = described.demand.subject.plan?.workload ?? {};
   const ids = new Set(nodes.map(({ id }) => id));
   // Without growth, every month has the budgets of month 0.
-  const budgetsOfNodes = budgetsOf(described, (growth ?? qpsGrowth) ? month : 0).filter(
+  const budgetsOfNodes = budgetsOf(described, hasGrowth(described.demand) ? month : 0).filter(
     (one): one is Budgets[Resource] =>
       one.resource === resource && one.instances.some(({ id }) => ids.has(id)),
   );
@@ -98,7 +98,7 @@ export function worstBudget<Resource extends keyof Budgets>(
 export function diskFigures(context: LensContext, nodes: readonly Instance[]): LensFigure[] {
   const { described, format, language } = context;
   const today = worstBudget(described, 'disk', nodes);
-  const atHorizon = worstBudget(described, 'disk', nodes, defaultHorizon);
+  const atHorizon = worstBudget(described, 'disk', nodes, plannedMonths(described));
   // `leastBytes` is the smallest disk that is enough, or 0 if the need is unknown.
   if (today === undefined || atHorizon === undefined || today.leastBytes === 0) return [];
   const { totalBytes, scope } = today;
@@ -111,7 +111,9 @@ export function diskFigures(context: LensContext, nodes: readonly Instance[]): L
   const tooltip = format(sentences.parts, { scope, parts: partsText(context, today, unitFamily) });
   const explain = () => [
     tooltip,
-    ...(totalBytes === null ? [format(sentences.diskNeeded, { months: defaultHorizon, bytes })] : []),
+    ...(totalBytes === null
+      ? [format(sentences.diskNeeded, { months: plannedMonths(described), bytes })]
+      : []),
     ...(nodes[0]?.role === 'tikv'
       ? storageComparison(
           {
@@ -142,7 +144,7 @@ export function memoryFigures(context: LensContext, nodes: readonly Instance[]):
 function memoryUseFigures(context: LensContext, nodes: readonly Instance[]): LensFigure[] {
   const { described, format, language } = context;
   const today = worstBudget(described, 'memory', nodes);
-  const atHorizon = worstBudget(described, 'memory', nodes, defaultHorizon);
+  const atHorizon = worstBudget(described, 'memory', nodes, plannedMonths(described));
   if (today === undefined || atHorizon === undefined || today.parts.length === 0) return [];
   // The worst overrun, if any: `bytes` are taken, but the machine or a process's cap provides only `availableBytes`.
   const [excess] = worstExcesses([today]);
@@ -169,7 +171,10 @@ function memoryUseFigures(context: LensContext, nodes: readonly Instance[]): Len
     ...(status === today.status
       ? []
       : [
-          format(sentences.later, { months: defaultHorizon, bytes: printRoughly(atHorizon.neededBytes.mid) }),
+          format(sentences.later, {
+            months: plannedMonths(described),
+            bytes: printRoughly(atHorizon.neededBytes.mid),
+          }),
         ]),
     ...(nodes[0]?.role === 'tikv' ? cacheComparison(today, language) : []),
   ];
@@ -187,7 +192,7 @@ function memoryUseFigures(context: LensContext, nodes: readonly Instance[]): Len
   const note =
     status === today.status
       ? format(areLimitsTooHigh ? notes.limits : notes.memory, { bytes: printRoughly(takenBytes) })
-      : format(notes.memoryLater, { bytes, months: defaultHorizon });
+      : format(notes.memoryLater, { bytes, months: plannedMonths(described) });
   const lensTitles = shareTitles(
     context,
     areLimitsTooHigh ? titles.limits : titles.memory,

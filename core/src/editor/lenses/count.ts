@@ -8,8 +8,6 @@
 
 import { serversWithoutLoad } from '../../answers/conditions/unknown-load';
 import { needsSampleOf } from '../../answers/judge/losses';
-import { defaultHorizon } from '../../answers/size/count-nodes';
-import { dateAfter, monthName } from '../../answers/size/dates';
 import { noSpareStore, sizingForLenses } from '../../answers/size/listed';
 import {
   decidingLossOf,
@@ -18,13 +16,17 @@ import {
   type Order,
   shownCount,
 } from '../../answers/size/order';
+import { firstStepsOf } from '../../answers/size/schedule/additions';
+import { plannedMonths } from '../../answers/size/schedule/period';
 import { ordersOf } from '../../answers/size/verdict/accepted-orders';
 import { basisOf } from '../../answers/size/verdict/basis';
+import { orderText } from '../../answers/size/verdict/order-headline';
 import { dueReplacement, serviceStatus } from '../../answers/size/verdict/out-of-service';
 import { doubtedQueryCostOf } from '../../answers/size/verdict/query-cost';
-import { message, render, tr } from '../../base/messages/message';
+import { message, render, tr, verbatim } from '../../base/messages/message';
 import { rendered } from '../../base/messages/rendered';
 import { printShare } from '../../base/units/print';
+import { hasGrowth } from '../../model/capacity/limit/deciding';
 import { uncheckedLoad } from '../../model/capacity/load-assumptions';
 import type { Description } from '../../model/description/describe';
 import { shortageMark } from '../../model/results/outcome';
@@ -32,7 +34,7 @@ import { countAfter } from '../../model/results/proposal/saving';
 import { resourceNames } from '../../model/results/resource';
 import type { Basis, Component, OutOfService } from '../../model/results/size-result';
 import { isWorse } from '../../model/results/verdict';
-import { roleOf } from '../../model/sizing/components';
+import { countedName, roleOf } from '../../model/sizing/components';
 import { knowsTiflashCpu } from '../../model/sizing/tiflash/queries';
 import { basisSection } from '../../present/summaries/size-basis';
 import type { LensContext, LensFigure } from './figure';
@@ -44,6 +46,7 @@ const titles = {
   fewer: tr('{count} of {present} would be enough'),
   noLoad: tr('Load unknown'),
   needs: tr('Needs {count}, has {present}'),
+  nodes: tr('{more} {name}'),
   guessed: tr('May need {count}, has {present}'),
   outOfService: tr('{needs} (+{count} out)'),
   total: tr('{needs} in all'),
@@ -60,7 +63,6 @@ const notes = {
   limited: tr('limited by {resource}'),
   afterFailure: tr('limited by {resource} after a failure'),
   failures: tr('too few to survive a failure'),
-  from: tr('{reason} from {when}'),
   out: tr('{count} out of service'),
 };
 
@@ -154,15 +156,18 @@ function orderFigure(context: LensContext, order: Order): LensFigure | undefined
   if (short !== null) {
     const note = shortageNote(context, order, short);
     const reasons = () => {
-      const basis = rendered<Basis | null>(basisOf(described, order, defaultHorizon, today), language);
+      const basis = rendered<Basis | null>(
+        basisOf(described, order, plannedMonths(described), today),
+        language,
+      );
       return basisSection({ ...order, basis }, language);
     };
     return {
       status: shortageMark(short),
-      titles: [format(order.costsQuorum ? titles.rulesFirst : titles.needs, args)],
+      titles: order.costsQuorum ? [format(titles.rulesFirst)] : shortageTitles(context, order),
       note,
       explain: () => {
-        const doubt = doubtedQueryCostOf(described, [order], defaultHorizon)?.doubt;
+        const doubt = doubtedQueryCostOf(described, [order], plannedMonths(described))?.doubt;
         return [...explain(), ...(doubt ? [render(doubt, language)] : [])];
       },
       reasons,
@@ -238,7 +243,7 @@ function inServiceFigure(
   const status = isWorse(allNodesStatus, inServiceStatus) ? allNodesStatus : inServiceStatus;
   if (status === 'unknown') return figureOfAllNodes;
   const needs = format(titles.needs, { count: shownCount(order), present: order.present - count });
-  const neededReplacement = dueReplacement([order]);
+  const neededReplacement = dueReplacement([order], today);
   return {
     status,
     titles: [format(titles.outOfService, { needs, count }), needs],
@@ -251,22 +256,33 @@ function inServiceFigure(
   };
 }
 
-/** Returns why and from when the nodes are too few. Returns undefined if a formula in the plan sets the count. */
+/** Returns the titles of a shortage. If the load changes, they give the first order with its date, as the headline does. */
+function shortageTitles({ described, format, language, today }: LensContext, order: Order): string[] {
+  const [first] = hasGrowth(described.demand)
+    ? firstStepsOf(described, [order], plannedMonths(described))
+    : [];
+  if (first === undefined)
+    return [format(titles.needs, { count: shownCount(order), present: order.present })];
+  const args = { more: first.more, name: countedName(order.component, first.more) };
+  return [message(titles.nodes, args), message(verbatim('{more}'), args)].map((nodes) =>
+    render(orderText(nodes, first, today), language),
+  );
+}
+
+/** Returns why the nodes are too few. Returns undefined if a formula in the plan sets the count. */
 function shortageNote(
-  { format, today }: LensContext,
+  { format }: LensContext,
   order: Order,
-  { month, allUp: isShortWithAllNodesUp }: NonNullable<Order['short']>,
+  { allUp: isShortWithAllNodesUp }: NonNullable<Order['short']>,
 ): string | undefined {
   const { because } = order;
   if (because === null) return undefined;
   if (because === 'failures') return format(notes.failures);
-  const reason = lacksRepairRoom(order)
+  return lacksRepairRoom(order)
     ? format(notes.repair, { lost: decidingLossOf(order) })
     : format(isShortWithAllNodesUp ? notes.limited : notes.afterFailure, {
         resource: message(resourceNames[because]),
       });
-  const when = monthName({ month, date: dateAfter(today, month) });
-  return month === 0 ? reason : format(notes.from, { reason, when });
 }
 
 /** Returns the lens of a component's highest CPU use today, with all nodes up. Empty if load or cores are unknown. */

@@ -1,9 +1,9 @@
 /** Adds two things to a memory lens: that the memory is below what is recommended for tests, and what more of it buys. */
 
-import { defaultHorizon } from '../../answers/size/count-nodes';
 import { sizingForLenses } from '../../answers/size/listed';
 import { littleMemoryNotes, littleMemoryOf } from '../../answers/size/memory/little-memory';
 import { memoryBasisOf, memorySizesOf } from '../../answers/size/memory/sizes';
+import { plannedMonths } from '../../answers/size/schedule/period';
 import { render, tr } from '../../base/messages/message';
 import type { Instance } from '../../input/cluster/cluster';
 import { hitRateKey, memorySizesSections } from '../../present/summaries/memory-sizes';
@@ -41,7 +41,7 @@ function sizesOfTikv({ described, format, language }: LensContext): Pick<LensFig
   const reasons = () => {
     const { orders } = sizingForLenses(described);
     const memoryBasis = memoryBasisOf(described, orders);
-    const memorySizes = memorySizesOf(described, orders, defaultHorizon);
+    const memorySizes = memorySizesOf(described, orders, plannedMonths(described));
     return memoryBasis ? memorySizesSections({ memoryBasis, memorySizes }, language) : [];
   };
   const isEstimated = workload.knowsData && workload.knowsQueries && !plan?.observed.cacheHitRate;

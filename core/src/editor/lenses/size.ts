@@ -5,6 +5,7 @@
 
 import { unreadForCounts, unreadHeadlines } from '../../answers/conditions/unread';
 import { sizingForLenses } from '../../answers/size/listed';
+import { periodOf } from '../../answers/size/schedule/period';
 import type { Role } from '../../base/facts/roles';
 import { formatIn, type Language, render, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
@@ -51,11 +52,12 @@ export function sizeLenses(
   language: Language,
   { today, isQuick = false, saving }: Partial<Pick<LensContext, 'today' | 'isQuick' | 'saving'>> = {},
 ): SizeRow[] {
+  const described = describeCluster(cluster, plan);
   const context = {
-    described: describeCluster(cluster, plan),
+    described,
     language,
     format: formatIn(language),
-    today,
+    today: periodOf(described, { today }).today,
     isQuick,
     holdings: isQuick && hasSlowHoldings(cluster) ? [] : lensHoldings(cluster, plan, language),
     saving,

@@ -4,11 +4,11 @@ import { judgeLatency, modelledLatency } from '../../answers/objectives/latency'
 import { judgingObjectives } from '../../answers/objectives/objectives';
 import { judgeRestore } from '../../answers/objectives/restore';
 import { bottleneckOf } from '../../answers/size/bottleneck';
-import { countersOf, defaultHorizon } from '../../answers/size/count-nodes';
+import { countersOf } from '../../answers/size/count-nodes';
 import type { Order } from '../../answers/size/order';
 import { outOfReach } from '../../answers/size/out-of-reach';
-import { judgeOrders } from '../../answers/size/size';
 import { ordersOf } from '../../answers/size/verdict/accepted-orders';
+import { judgeOrders } from '../../answers/size/verdict/judge-orders';
 import { unknownLocation } from '../../answers/survive/unknown-location';
 import type { Finding } from '../../base/findings/finding';
 import { localized, type Message, message, tr } from '../../base/messages/message';
@@ -16,6 +16,7 @@ import { rendered } from '../../base/messages/rendered';
 import type { Steps } from '../../base/steps';
 import { printDuration } from '../../base/units/print';
 import { analyse } from '../../check/analyse';
+import { horizonOf } from '../../input/formats/plan/period';
 import { memoryBudgetsOf } from '../../model/budgets/memory/loaded';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { memberRoles } from '../../model/description/failures/levels';
@@ -62,7 +63,7 @@ export function* acceptOrRefuse(
   // The slow rules judge a whole year, which says nothing about a trial for fewer months.
   const analysis = analyse(files, {
     language,
-    withoutSamples: wish.isTrial === true && horizon < defaultHorizon,
+    withoutSamples: wish.isTrial === true && horizon < horizonOf(wish.plan),
   });
   yield;
   const chosen = chooseCluster(analysis, undefined);
@@ -111,7 +112,7 @@ export function* acceptOrRefuse(
   // `size` decides.
   const findings = [...analysis.byFile.values()]
     .flat()
-    .filter(({ code }) => horizon >= defaultHorizon || code !== 'plan/objective-missed')
+    .filter(({ code }) => horizon >= horizonOf(wish.plan) || code !== 'plan/objective-missed')
     // The catalogue may have only small machines, so they are no reason to refuse. The verdict warns about them.
     .filter(({ code }) => code !== 'resources/small-machine' && code !== 'resources/small-disk');
   const blockingFinding = findings.find(

@@ -3,7 +3,6 @@
  * machines to choose from.
  */
 
-import { defaultHorizon } from '../../answers/size/count-nodes';
 import { awsPlanPrices } from '../../base/facts/aws';
 import type { Finding } from '../../base/findings/finding';
 import { syntaxFindings } from '../../base/findings/syntax';
@@ -15,6 +14,7 @@ import type { Place } from '../../base/text/tree/node';
 import { absolute } from '../../base/text/tree/place';
 import { type SurviveLevel, unstatedSurvival } from '../../input/cluster/survive-objective';
 import { type PlanEntry, withPlanEntries } from '../../input/formats/plan/entries';
+import { horizonOf } from '../../input/formats/plan/period';
 import {
   type CatalogueMachine,
   currencyOf,
@@ -140,7 +140,7 @@ export function readWish(file: InputFile | undefined, options: DesignOptions): R
   const contradiction = entries.result.length > 0 ? findings.find(isError) : undefined;
   if (contradiction !== undefined) return { ok: false, problem: contradiction.message };
   const machines = plan.catalogue.length > 0 ? plan.catalogue : builtInMachines(plan);
-  const { horizon = defaultHorizon, platform = 'tiup' } = options;
+  const { horizon = horizonOf(plan), platform = 'tiup' } = options;
   const baseWish = { plan, machines, options: { ...options, horizon, platform }, problemAt };
   // With `--from`, the list prices are added later, so that the prices in today's plan take precedence.
   const wish = options.from === undefined ? withListPrices(baseWish) : baseWish;

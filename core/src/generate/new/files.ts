@@ -8,7 +8,7 @@ import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { exceedsAnyLimit, needsNodes } from '../../model/capacity/judge';
 import type { Usage } from '../../model/capacity/usage';
 import type { NodePool } from '../../model/results/design-result';
-import type { End } from '../../model/sizing/growing';
+import type { End } from '../../model/sizing/intervals';
 import type { InputFile } from '../../workspace/files';
 import { maxStarterMachines } from './answers';
 import { clusterFiles, describeWritten } from './cluster-files';

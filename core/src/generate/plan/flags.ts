@@ -103,7 +103,8 @@ export function flagEntries({ set = [], ...named }: PlanFlags, namesFlag = true)
 
 /** Returns why the entries are no valid plan, or undefined if they are one. */
 function problemOf(...entries: readonly PlanEntry[]): Message | undefined {
-  const text = withPlanEntries(planName, '', entries);
+  // The user's plan may have the day that events need.
+  const text = withPlanEntries(planName, 'asOf: 2000-01-01\n', entries);
   return text.ok ? readPlan(parseFile(planName, text.result)).findings[0]?.message : text.problem;
 }
 

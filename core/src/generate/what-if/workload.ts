@@ -12,7 +12,7 @@ import { dataMeasures, dataPerByteOf } from '../../input/formats/plan/other-size
 import { describeCluster } from '../../model/description/describe';
 import { sources } from '../../model/sizing/assumptions';
 import { dataUnitOf, printInDataUnit } from '../../model/sizing/data-unit';
-import { dataAfter, partlyScaled } from '../../model/sizing/growing';
+import { partlyScaled } from '../../model/sizing/forecast/growing';
 import { hasTiFlashTables } from '../../model/sizing/subject';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { acceptedEdits, type ControlDefinition, type ControlEdits } from './control-definition';
@@ -147,7 +147,8 @@ export function growthControl({ cluster, plan }: Proposal): ControlDefinition {
   const { subject } = demand;
   const data = subject.workload.given.get('data')?.value.mid;
   const byteRate = growth?.value.dimension === 'byteRate' ? growth.value : undefined;
-  const firstYearShare = growth && data ? dataAfter(data, 12, growth, 'mid') / data - 1 : undefined;
+  const { trend } = demand.forecast.data;
+  const firstYearShare = growth && data ? trend(12, 'mid') / trend(0, 'mid') - 1 : undefined;
   const printDaily = (rate: number) =>
     printBytes(rate * daySeconds * dataUnitOf(demand).factor, byteRate?.family);
   const shareRange = rangeText(growth?.value, (share) => printShare(share, 'exact'));

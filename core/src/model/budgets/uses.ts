@@ -20,6 +20,7 @@ import { fullestInService } from '../disks/fills';
 import type { Use } from '../results/size-result';
 import { componentOf, roleOf } from '../sizing/components';
 import type { Demand } from '../sizing/demand';
+import { daysLeftField } from '../sizing/forecast/deadline';
 import { memoryLoadsByComponent } from '../sizing/memory/loads';
 import { worstExcesses } from '../sizing/memory/machines';
 import { memoryBudgetsOf } from './memory/loaded';
@@ -40,19 +41,26 @@ export function usesOf(cluster: Description, horizon: number, needsSample: boole
     );
   const uses = usagesIn(0).flatMap(({ component, scope, resource, use, limit, isDeadline }, index): Use[] => {
     // The first month in which the use exceeds its limit, or null if that does not happen within the horizon.
-    const month =
-      fewest(
-        (candidateMonth) => isBeyond(usagesIn(candidateMonth)[index]?.use ?? 0, limit),
-        horizon,
-        horizon,
-      ) ?? null;
+    const isOver = (time: number) => isBeyond(usagesIn(time)[index]?.use ?? 0, limit);
+    const month = fewest(isOver, horizon, horizon) ?? null;
     // `isDeadline` marks the brief load of queries that must finish in time. That load is left out if the queries
     // always meet their deadline, because it does not show how busy the nodes usually are.
     if (isDeadline && month === null) return [];
     const isEstimated =
       resource === 'cpu' && !(`${roleOf(component)}Cpu` in (demand.subject.plan?.observed ?? {}));
     return Number.isFinite(use) && use > 0
-      ? [{ scope, component, resource, use, limit, month, ...(isEstimated && { isEstimated }) }]
+      ? [
+          {
+            scope,
+            component,
+            resource,
+            use,
+            limit,
+            month,
+            ...daysLeftField(isOver, month, demand.forecast),
+            ...(isEstimated && { isEstimated }),
+          },
+        ]
       : [];
   });
   // Components that share a machine report the same use, so duplicates are removed. Each keeps its CPU use, which
@@ -86,7 +94,8 @@ function memoryUses(cluster: Description, horizon: number): Use[] {
       worstExcesses(budgetsIn(month)).filter(
         ({ capped: cappedProcess }) => !cappedProcess || componentOf(cappedProcess.instance) === component,
       );
-    const month = fewest((candidateMonth) => excessesIn(candidateMonth).length > 0, horizon, horizon);
+    const isOver = (time: number) => excessesIn(time).length > 0;
+    const month = fewest(isOver, horizon, horizon);
     const [worst, ...otherExcesses] = month === undefined ? [] : excessesIn(month);
     if (month === undefined || worst === undefined) return [];
     const { budget, capped: cappedProcess, bytes, availableBytes } = worst;
@@ -111,6 +120,7 @@ function memoryUses(cluster: Description, horizon: number): Use[] {
       use: (month === 0 ? bytes : neededBytesToday) / availableBytes,
       limit: 1,
       month,
+      ...daysLeftField(isOver, month, cluster.demand.forecast),
     };
   });
 }

@@ -64,7 +64,7 @@ export interface Load {
    * (`Pool.growing`) grows by the same factor.
    */
   readonly growth?: number | undefined;
-  /** For disk space in a later month: today's `amount`. */
+  /** For disk space at a later time: the `amount` on the day of the figures. */
   readonly today?: number | undefined;
 }
 
@@ -76,11 +76,14 @@ export function loadsOf(works: readonly Work[], groups: readonly Group[], outloo
     amount: work.amount(outlook, stores),
     perNode: Math.min(work.perNode?.[outlook.end] ?? 0, work.mostPerNode?.(stores, outlook.end) ?? Infinity),
     growth: work.growth?.(outlook.month, outlook.end),
-    today:
-      work.resource === 'disk-space' && outlook.month > 0
-        ? work.amount({ month: 0, end: outlook.end }, stores)
-        : undefined,
+    today: work.resource === 'disk-space' ? earlierAmount(work, outlook, stores) : undefined,
   }));
+}
+
+/** Returns the amount on the day of the figures, unless the outlook is for that day. A deadline must not depend on today. */
+function earlierAmount({ amount }: Work, outlook: Outlook, stores: number): number | undefined {
+  const stated = amount({ month: Number.NEGATIVE_INFINITY, end: outlook.end }, stores);
+  return outlook.month > 0 || stated < amount(outlook, stores) ? stated : undefined;
 }
 
 /** Returns the usage of each load. A load is skipped if it has no serving node of known capacity. */

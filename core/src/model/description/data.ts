@@ -15,6 +15,7 @@ import { instancesOf } from '../sizing/components';
 import type { Demand } from '../sizing/demand';
 import { nonRegionPartsReader } from '../sizing/disk/own-parts';
 import { diskBytesReader } from '../sizing/disk-parts';
+import type { GrowingQuantity } from '../sizing/forecast/growing';
 import { fillSheet } from '../sizing/sheet';
 import { regionsOnDisk } from '../sizing/workload';
 import { type DataClass, isForTiflash, tikvCopies } from './classes';
@@ -72,13 +73,19 @@ export function dataOf(demand: Demand, splitBytes: number): Data {
       // ask for (`replicas`).
       const { peers, usedBytes } = subject.measured;
       const copiesPerRegion = usedBytes === undefined ? subject.replicas : copies;
+      // The sheet has the figures of `asOf`, which may have grown since.
+      const grown = (quantity: GrowingQuantity) => demand.growing[quantity](0, 'mid');
       const tiflashCopyBytes =
-        (sheet.value('tiflash_storage')?.mid ?? 0) / (regionCount * subject.tiflashCopies);
+        (((sheet.value('tiflash_storage')?.mid ?? 0) / (regionCount * subject.tiflashCopies)) *
+          grown('data')) /
+        grown('regions');
       return {
         ...(tiflashCopyBytes > 0 && Number.isFinite(tiflashCopyBytes) ? { tiflashCopyBytes } : {}),
-        regions: Math.max(1, Math.round(regionCount)),
+        regions: Math.max(1, Math.round(regionCount * grown('regions'))),
         copyBytes:
-          (bytesPerStore * tikvStores.length) / (peers ?? regionCount * Math.max(1, copiesPerRegion)),
+          (((bytesPerStore * tikvStores.length) / (peers ?? regionCount * Math.max(1, copiesPerRegion))) *
+            grown('stored')) /
+          grown('regions'),
         writeNodeBytes,
         isAssumed: false,
       };

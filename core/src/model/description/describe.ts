@@ -152,15 +152,18 @@ export interface Description {
 /** A cache of descriptions by cluster and plan, because lens, hover and report ask for the same one. */
 const descriptionCache = new WeakMap<
   Cluster,
-  { readonly plan: Plan | undefined; readonly description: Description }
+  { readonly plan: Plan | undefined; readonly description: Description }[]
 >();
 
 /** Returns the description of a cluster. It never fails: unknown facts are assumed, and listed as assumptions. */
 export function describeCluster(cluster: Cluster, plan?: Plan): Description {
-  const entry = descriptionCache.get(cluster);
-  if (entry !== undefined && entry.plan === plan) return entry.description;
+  const entries = descriptionCache.get(cluster) ?? [];
+  const entry = entries.find((one) => one.plan === plan);
+  if (entry !== undefined) return entry.description;
   const description = describeAnew(cluster, plan);
-  descriptionCache.set(cluster, { plan, description });
+  // Findings judge a plan on the day of its figures, and sizing judges it today, so both versions are kept.
+  const otherDay = entries.find((one) => one.plan?.root === plan?.root && one.plan?.today !== plan?.today);
+  descriptionCache.set(cluster, [{ plan, description }, ...(otherDay ? [otherDay] : [])]);
   return description;
 }
 

@@ -17,7 +17,8 @@ import type { Description } from '../description/describe';
 import type { Node } from '../description/nodes';
 import type { Overload } from '../results/overload';
 import type { Component } from '../results/resource';
-import { statedFillOf } from '../sizing/measured/stated-fill';
+import { isDumpOutdated } from '../sizing/measured/measured';
+import { fillGrowthOf, statedFillOf } from '../sizing/measured/stated-fill';
 import { type DiskLimits, type DiskState, diskLimitsOf, diskStateAt, writableShare } from './account/limits';
 import { copyBytesOf } from './account/stated-disks';
 import { storeDisks } from './account/store-disks';
@@ -37,18 +38,19 @@ export interface DiskFill {
   /** It is `refusing` only if that is certain, so never by an estimate. */
   readonly state: DiskState;
   readonly limits: DiskLimits;
-  /** The planned data divided by what the disk can take at all. Above 1, the data does not fit. 0 if it is measured. */
+  /** The data of the day of the figures, divided by what the disk can take at all. Above 1, the data does not fit. 0 if it is measured. */
   readonly need: number;
 }
 
-/** Returns the fill of each store for which the files give one, the fullest first. A dump outranks the plan file. */
+/** Returns the fill of each store for which the files give one, the fullest first. A dump outranks the plan file, unless it is older. */
 export const diskFills = remembered((cluster: Description): readonly DiskFill[] => {
   const measured = measuredFills(cluster);
   return (measured.length > 0 ? measured : plannedFills(cluster)).sort((a, b) => b.fill - a.fill);
 });
 
 function measuredFills(cluster: Description): DiskFill[] {
-  if (!cluster.dumps.includes('store')) return [];
+  const { subject } = cluster.demand;
+  if (!cluster.dumps.includes('store') || isDumpOutdated(subject.cluster, subject.plan)) return [];
   const disks = storeDisks(cluster);
   return cluster.stores.flatMap(({ node, store: { capacityBytes, availableBytes } }) => {
     if (!disks.get(node.id)?.isMeasured) return [];
@@ -68,6 +70,7 @@ function plannedFills(cluster: Description): DiskFill[] {
   const lowShare = statedLowShare(cluster);
   const hasStatedFill = statedFillOf(cluster.demand.subject) !== undefined;
   const writable = writableShare(cluster.demand);
+  const grown = Math.max(1, grownSinceFigures(cluster));
   return proportionalCopies(groups, rules).flatMap((placed, index) => {
     const { group, process: store } = placed;
     const role = store.component;
@@ -88,21 +91,27 @@ function plannedFills(cluster: Description): DiskFill[] {
     // A stated mean proves a refusal only if PD cannot have put the replicas elsewhere, also at the low end of a range.
     // More than a full disk describes no running store, so that is data which does not fit.
     const isProved = () => {
-      const leastFill = fillWith(crowdedCopies(groups, rules)[index] ?? placed, lowShare);
+      const leastFill = fillWith(crowdedCopies(groups, rules)[index] ?? placed, (lowShare ?? 1) / grown);
       return isStated && diskStateAt(limits, leastFill) === 'refusing' && !isBeyond(leastFill, 1);
     };
     const figures = {
       fill,
-      standing: isStated ? 'stated' : 'estimated',
+      standing: isStated && grown === 1 ? 'stated' : 'estimated',
       state: likely === 'refusing' && !isProved() ? 'low-space' : likely,
       limits,
-      need: fillWith(placed) / (isTikv ? writable : 1),
+      need: fillWith(placed, 1 / grown) / (isTikv ? writable : 1),
     } as const;
     return group.machines.flatMap((nodes) => {
       const node = nodes[store.index];
       return node ? { node, ...figures } : [];
     });
   });
+}
+
+/** Returns the factor by which the used space is expected to have grown since the day of its figure. That proves nothing. */
+function grownSinceFigures({ demand, data }: Description): number {
+  if (data.isReplaced) return 1;
+  return (statedFillOf(demand.subject) ? fillGrowthOf(demand) : demand.growing.stored)(0, 'mid');
 }
 
 /** Returns the low end of TiKV's stated used space, as a fraction of its middle. Undefined if the space is estimated. */
@@ -168,5 +177,5 @@ export function fullestInService(
   const fullest = diskFills(cluster).find(
     ({ node, standing }) => standing === 'measured' && node.role === component && !absent.includes(node),
   );
-  return fullest && { scope: fullest.node.id, use: fullest.fill };
+  return fullest && { scope: fullest.node.id, use: fullest.fill * grownSinceFigures(cluster) };
 }

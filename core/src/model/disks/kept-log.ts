@@ -3,7 +3,7 @@
 import { compressedShare, fastCodecLoss } from '../../base/facts/compression';
 import { physicalSheetOf } from '../description/data';
 import type { Description } from '../description/describe';
-import type { End } from '../sizing/growing';
+import type { End } from '../sizing/intervals';
 import { typicalStoreSettings } from '../sizing/typical-settings';
 
 /** What decides the size of a kept log. */

@@ -3,6 +3,7 @@
 import type { Words } from '../../base/messages/rendered';
 import type { Interval } from '../../base/units/quantity';
 import type { Component, Resource } from './resource';
+import type { Deadline } from './size/deadline';
 
 /** The hardware of one node. */
 export interface NodeMachine {
@@ -62,22 +63,7 @@ export interface Need {
    * The month from which the present nodes are too few. `allUp` is true if they are too few even without a failure.
    * Null if they are enough.
    */
-  readonly short: {
-    readonly month: number;
-    readonly allUp: boolean;
-    /**
-     * Set if a repair only fills one disk to its limit, and goes on elsewhere. The service is safe then, so even an order
-     * for today is a warning.
-     */
-    readonly only?: 'fills-disk';
-    /**
-     * `machine`, or a label such as `zone`: after the loss of one such domain, there is no room to rebuild its copies.
-     * Set only if the domain has more than one store.
-     */
-    readonly lost?: string;
-    /** True if TiKV's disks are so full that it refuses all writes today. */
-    readonly refusesWrites?: true;
-  } | null;
+  readonly short: Shortage | null;
   /**
    * The size that each node needs if more nodes do not help, as for PD's single leader. Null if the nodes are large
    * enough.
@@ -92,6 +78,25 @@ export interface Need {
   readonly byMonth: readonly { readonly month: number; readonly count: number }[];
   /** A sentence such as `9 TiKV (has 6): disk space decides, from month 11 on`. */
   readonly sentence: Words;
+}
+
+export interface Shortage extends Deadline {
+  readonly month: number;
+  readonly allUp: boolean;
+  /**
+   * Set if a repair only fills one disk to its limit, and goes on elsewhere. The service is safe then, so even an order
+   * for today is a warning.
+   */
+  readonly only?: 'fills-disk';
+  /**
+   * `machine`, or a label such as `zone`: after the loss of one such domain, there is no room to rebuild its copies.
+   * Set only if the domain has more than one store.
+   */
+  readonly lost?: string;
+  /** True if TiKV's disks are so full that it refuses all writes today. */
+  readonly refusesWrites?: true;
+  /** True if the nodes were enough on the day of the figures, so that only an estimate shows today's shortage. */
+  readonly isExpected?: true;
 }
 
 /** The arithmetic of a count. It holds that `use ≤ limit < fewer.use`. */
@@ -125,7 +130,7 @@ export interface Basis {
   readonly note?: Words;
 }
 
-export interface Addition {
+export interface Addition extends Deadline {
   readonly component: Component;
   /** The first month in which the existing nodes are too few. 0 is now. */
   readonly month: number;
@@ -149,4 +154,6 @@ export interface OutOfService {
   readonly down: number;
   /** The month from which the remaining nodes are too few. Null if they never are. */
   readonly month: number | null;
+  /** The days until the last day on which they are enough. Present if `month` is after today. */
+  readonly daysLeft?: number;
 }

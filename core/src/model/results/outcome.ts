@@ -136,11 +136,13 @@ export interface OutageNowResult {
 export function shortageMark({
   month,
   only,
+  isExpected,
 }: {
   readonly month: number;
   readonly only?: string;
+  readonly isExpected?: true;
 }): 'failed' | 'warning' {
-  return month === 0 && only === undefined ? 'failed' : 'warning';
+  return month === 0 && only === undefined && !isExpected ? 'failed' : 'warning';
 }
 
 /** Returns the mark of one condition of an answer, or undefined if the condition holds or is not listed. */

@@ -1,6 +1,8 @@
 /** Defines a remedy: one complete way to end a shortage of capacity. */
 
 import type { Words } from '../../base/messages/rendered';
+import type { Component } from './resource';
+import type { Deadline, PurchaseDates } from './size/deadline';
 
 /**
  * The kinds of remedy, in the order in which they are offered if there are no prices.
@@ -55,13 +57,25 @@ export interface Reason {
   readonly notes: readonly Words[];
 }
 
-/** Returns the remedy of a kind. By default it is the first, but giving up an objective is never chosen for the user. */
-export function chosenRemedy(remedies: readonly Remedy[], kind: RemedyKind | undefined): Remedy | undefined {
+/**
+ * Returns the remedy of a kind. By default it is the one that the headline names first, or else the first of the list.
+ * Giving up an objective is never chosen for the user.
+ */
+export function chosenRemedy(
+  {
+    remedies,
+    leadingRemedy,
+  }: { readonly remedies: readonly Remedy[]; readonly leadingRemedy?: RemedyKind | undefined },
+  kind = leadingRemedy,
+): Remedy | undefined {
   return remedies.find((remedy) => (kind === undefined ? remedy.kind !== 'objective' : remedy.kind === kind));
 }
 
 /** One line of a purchase request. */
-export interface Purchase {
+export interface Purchase extends Deadline, PurchaseDates {
+  readonly component: Component;
+  /** The line in a few words, such as `3 TiKV`. */
+  readonly what: Words;
   readonly item: Words;
   readonly count: number;
   /** Where the new nodes go, such as `1 in z1 and 1 in z2`. Absent if that is unknown. */
@@ -69,5 +83,9 @@ export interface Purchase {
   /** The month from which the first of them is needed, and its date if today's date is known. */
   readonly month: number;
   readonly date: string | null;
+  /** The name of the event that makes the purchase due, as the user wrote it. */
+  readonly event?: string;
   readonly costPerMonth: number | null;
+  /** The cost from `neededBy` to `until`, for nodes that are given back. */
+  readonly costInAll?: number;
 }

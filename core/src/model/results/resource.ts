@@ -52,6 +52,8 @@ export interface DecidingLimit {
    * happen within 8 years.
    */
   readonly month: number | null;
+  /** The days from today to the last day within the limit. Null with `month`. */
+  readonly daysLeft: number | null;
   /** The calendar month of `month`, such as `2027-06`. Null if it is unknown. */
   readonly date: string | null;
   /** A title, such as `Fullest TiKV disk after one store is lost`. */

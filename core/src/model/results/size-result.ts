@@ -14,9 +14,10 @@ import type { Budget, MemoryUse } from './budget';
 import type { MemoryBasis, MemorySize } from './memory-sizes';
 import type { Addition, Need } from './need';
 import type { Saving } from './proposal/saving';
-import type { Remedy } from './remedy';
+import type { Remedy, RemedyKind } from './remedy';
 import type { Component, DecidingLimit, Resource } from './resource';
 import type { Warned } from './results';
+import type { Expected } from './size/deadline';
 import type { DiskContents } from './size/disk-contents';
 import type { FillLimits } from './size/fill-limits';
 import type { OutageRoom } from './size/outage-room';
@@ -31,6 +32,12 @@ export interface SizeResult extends Warned {
    * engines.
    */
   readonly profile: Profile;
+  /** The day that is month 0. Absent if it is unknown. */
+  readonly today?: string;
+  /** Absent unless today's amounts are estimated from the figures of an earlier day. */
+  readonly expected?: Expected;
+  /** Names an order that is due within the horizon, for a deadline beyond it. */
+  readonly laterOrder?: Words;
   /** What to order, in a sentence. */
   readonly answer: Words;
   /** The nodes that are needed, by component. */
@@ -79,6 +86,8 @@ export interface SizeResult extends Warned {
   readonly workload: Words;
   /** The ways to end a shortage, the cheapest first. Empty without a shortage, or if nothing was found to end it. */
   readonly remedies: readonly Remedy[];
+  /** The kind of the remedy that the headline names first. Absent if it names none. */
+  readonly leadingRemedy?: RemedyKind;
   /** How far the cluster can shrink and stay as safe. Null unless that frees a quarter of TiKV's or TiDB's machines. */
   readonly saving: Saving | null;
   /** Why a shortage has no remedy, or why more nodes would cost a quorum. */
@@ -136,6 +145,8 @@ export interface QuickSizeResult
     Pick<
       SizeResult,
       | 'profile'
+      | 'today'
+      | 'expected'
       | 'uses'
       | 'budgets'
       | 'budgetsToday'
@@ -270,6 +281,8 @@ export interface Use {
   readonly limit: number;
   /** The month in which the use exceeds its limit. 0 is today. Null if that does not happen within the horizon. */
   readonly month: number | null;
+  /** The days until the last day within the limit. Present if `month` is after today. */
+  readonly daysLeft?: number;
   /** True for a use of CPU that follows from the workload, and not from a measurement. */
   readonly isEstimated?: true;
 }

@@ -6,13 +6,14 @@
 import type { GivenValue } from '../../engines/formula/sheet';
 import { sources } from './assumptions';
 import type { Demand } from './demand';
-import { amountAfterGrowth } from './growing';
+import { amountAfterGrowth } from './forecast/growing';
+import { growsByBytes } from './forecast/rates';
 import { lazyInterval } from './intervals';
 import { isDisaggregated } from './subject';
 
 /** Returns the inputs for the bill `month` months from now. */
 export function billedMonthInputs(
-  { subject, sheet, growing }: Demand,
+  { subject, sheet, forecast, growing }: Demand,
   month: number,
 ): [string, GivenValue][] {
   const source = month === 0 ? sources.plan : sources.atHorizon;
@@ -20,16 +21,18 @@ export function billedMonthInputs(
   const s3BytesToday = isDisaggregated(subject.cluster) ? sheet.value('tiflash_storage') : undefined;
   // `growth_factor` scales the rate at which data is added. That rate rises if the plan's growth is a percentage, and
   // is constant if it is in bytes per day.
-  const isCompounded = subject.plan?.workload.growth?.value.dimension === 'growth';
   const s3Bytes = lazyInterval((end) =>
     s3BytesToday === undefined ? 0 : amountAfterGrowth(s3BytesToday, growing.data, month, end),
   );
   return [
     ['object_bytes', { value: s3Bytes, source, from: ['tiflash_storage'] }],
-    ['load_factor', { value: lazyInterval((end) => growing.queries(month, end)), source }],
+    ['load_factor', { value: lazyInterval((end) => Math.max(0, forecast.queries.at(month, end))), source }],
     [
       'growth_factor',
-      { value: lazyInterval((end) => (isCompounded ? growing.data(month, end) : 1)), source },
+      {
+        value: lazyInterval((end) => (growsByBytes(subject.plan) ? 1 : forecast.data.trend(month, end))),
+        source,
+      },
     ],
   ];
 }

@@ -1,13 +1,14 @@
 /** Prints amounts of data as the user stated them: in the same kind of size, and in the same units. */
 
 import { type Message, message, tr } from '../../base/messages/message';
+import { daySeconds } from '../../base/units/factors';
 import { byteUnitOf, printBytes, printNumber } from '../../base/units/print';
 import { dataMeasures, dataPerByteOf, shownPerStatedByte } from '../../input/formats/plan/other-sizes';
 import type { DataUnit } from '../results/size-result';
 import { sources } from './assumptions';
 import type { Demand } from './demand';
 import { familiesOf } from './families';
-import { partlyScaled } from './growing';
+import { partlyScaled } from './forecast/growing';
 import { copiesInStoredSize } from './measured/formulas';
 
 /** Returns the kind and the units of the size that the plan states. What PD has counted is shown as space on disk. */
@@ -50,6 +51,16 @@ export function printInDataUnit(
 /** Prints a growth of logical bytes in the user's unit. */
 export function printGrowthInDataUnit(dataBytes: number, unit: DataUnit): string {
   return printInDataUnit(dataBytes, { ...unit, fixedBytes: 0 });
+}
+
+/** Prints a day's growth at a rate in logical bytes per second. A growth that is stated on disk stays in that measure. */
+export function printedGrowth(rate: number, demand: Demand): Message | string {
+  const unit = dataUnitOf(demand);
+  if (!demand.forecast.rates.growth?.isOnDisk) return printGrowthInDataUnit(rate * daySeconds, unit);
+  const onDisk = shownPerStatedByte('sizeOnDisk', demand.subject.replicas) / dataPerByteOf('sizeOnDisk');
+  return message(dataMeasures.sizeOnDisk.amount, {
+    bytes: printBytes(rate * daySeconds * onDisk, unit.family),
+  });
 }
 
 /** Prints logical bytes in the user's unit, and names the kind of size: `130 TB on disk`. */

@@ -9,16 +9,16 @@ import type { CompanionRole, DiskSpeed, SizedRole } from '../../base/facts/hardw
 import { exactly } from '../../base/units/quantity';
 import type { Profile } from '../../engines/formula/catalogue';
 import { calibration } from '../../engines/formula/generated/calibration';
-import { defaultSampling, drawSamples, type Sampling } from '../../engines/formula/sampling';
+import { defaultSampling, type Sampling } from '../../engines/formula/sampling';
 import type { Sheet, Values } from '../../engines/formula/sheet';
 import type { Planned } from '../../input/formats/plan/plan';
 import { busyShare } from '../results/overload';
 import type { Resource } from '../results/resource';
 import type { Component } from '../results/size-result';
 import { carriesLoad } from './companions';
-import type { Growth } from './growing';
-import { type End, type GrowthFactors, growthFactorsOf } from './growing';
-import { lazyInterval } from './intervals';
+import { type Forecast, forecastOf } from './forecast/forecast';
+import { type GrowthFactors, growthFactorsOf } from './forecast/growing';
+import { type End, lazyInterval } from './intervals';
 import { copiesInStoredSize } from './measured/formulas';
 import { statedFillWorks } from './measured/stated-fill';
 import { memoryLoadsByComponent } from './memory/loads';
@@ -31,8 +31,12 @@ import { diskSpaceOptions, type Work, type WorkOptions, type WorkSource, work, w
 
 export interface Demand extends FilledSheet {
   readonly subject: Subject;
-  /** The growth factors of the data and the queries, by month. */
+  /** The data and the queries on each day. */
+  readonly forecast: Forecast;
+  /** The highest factors of the forecast up to each month. The works follow these. */
   readonly growing: GrowthFactors;
+  /** The sheet that gives the CPU. It differs from `sheet` only for a `textbook` plan with measurements. */
+  readonly cpuSheet: Sheet;
   /** One `Work` for each component and resource with a known load. */
   readonly works: readonly Work[];
 }
@@ -43,40 +47,21 @@ export function demandOf(
   profile = subject.profile,
   sampling: Sampling = defaultSampling,
 ): Demand {
-  const { plan } = subject;
   const { sheet, assumptions } = fillSheet(subject, profile, sampling);
-  const growing = growthFactorsOf(plan?.workload ?? {}, sheet);
   const cpuSheet = measuredSheet(subject, profile, sampling) ?? sheet;
-  const works = worksOf({ subject, sheet, fullSheet: sheet, growing }, cpuSheet);
-  return { subject, sheet, assumptions, growing, works };
+  return withForecast({ subject, sheet, assumptions, cpuSheet }, forecastOf(subject, sheet));
 }
 
-/**
- * Returns `count` futures. Each is a copy of `demand` whose `works` use one random sample of every uncertain value,
- * including the growth.
- */
-export function futuresOf(demand: Demand, count: number): Demand[] {
-  const { subject, sheet: fullSheet } = demand;
-  const { plan } = subject;
-  const cpuSamples = measuredSheet(subject, subject.profile, defaultSampling)?.samples(count);
-  const [dataGrowths, qpsGrowths] = (['growth', 'qpsGrowth'] as const).map((name) => {
-    const rate = plan?.workload[name];
-    if (rate === undefined) return [];
-    const samples = drawSamples(
-      { ...rate.value, name, unit: undefined },
-      { ...defaultSampling, samples: count - 1 },
-    );
-    return [...samples].map(
-      (sampledRate) => ({ ...rate, value: { ...rate.value, ...exactly(sampledRate) } }) as Growth,
-    );
-  });
-  return fullSheet.samples(count).map((sheet, index) => {
-    const growing = growthFactorsOf({ growth: dataGrowths?.[index], qpsGrowth: qpsGrowths?.[index] }, sheet);
-    return {
-      ...demand,
-      works: worksOf({ subject, sheet, fullSheet, growing }, cpuSamples?.[index] ?? sheet),
-    };
-  });
+/** Returns the demand under another forecast. With `fromDay`, the peaks before that day do not count. */
+export function withForecast(
+  demand: Omit<Demand, 'forecast' | 'growing' | 'works'>,
+  forecast: Forecast,
+  fromDay = 0,
+): Demand {
+  const { subject, sheet, assumptions, cpuSheet } = demand;
+  const growing = growthFactorsOf(forecast, sheet, fromDay);
+  const works = worksOf({ subject, sheet, fullSheet: sheet, forecast, growing }, cpuSheet);
+  return { subject, sheet, assumptions, cpuSheet, forecast, growing, works };
 }
 
 /**
@@ -92,7 +77,7 @@ function measuredSheet(subject: Subject, profile: Profile, sampling: Sampling): 
 }
 
 /** Returns all works. Those for the CPU of TiDB, TiKV and PD take their values from `cpuSheet`. */
-function worksOf(source: WorkSource, cpuSheet: Values): Work[] {
+export function worksOf(source: WorkSource, cpuSheet: Values): Work[] {
   const { subject } = source;
   return [
     ...(subject.workload.knowsData ? dataWorks(source) : []),

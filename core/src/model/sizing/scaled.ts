@@ -3,8 +3,8 @@
 import type { DimensionName } from '../../base/units/dimension';
 import { exactly, type Interval, type Quantity } from '../../base/units/quantity';
 import type { Plan, Planned } from '../../input/formats/plan/plan';
-import type { Demand } from './demand';
-import { partlyScaled } from './growing';
+import { type Demand, withForecast } from './demand';
+import { partlyScaled } from './forecast/growing';
 import { times } from './intervals';
 import type { Measured, Measurement } from './measured/measured';
 import { type Subject, withWorkload } from './subject';
@@ -66,6 +66,24 @@ export function withQps(subject: Subject, plan: Plan, qps: number): Subject {
     },
   };
   return withWorkload(subject, scaledPlan, subject.measured);
+}
+
+/** Returns the data in logical bytes, or the QPS, that is expected today. Undefined if no file gives it. */
+export function valueToday({ sheet, growing }: Demand, quantity: 'data' | 'queries'): number | undefined {
+  const stated = sheet.value(quantity === 'data' ? 'data' : 'qps')?.mid;
+  return stated && stated * growing[quantity](0, 'mid');
+}
+
+/** Returns the demand whose data or QPS counts as today's, and no longer as that of an earlier day. */
+export function asTodays(quantity: 'data' | 'queries', demand: Demand): Demand {
+  if (demand.growing[quantity](0, 'mid') === 1) return demand;
+  const { at, trend, events } = demand.forecast[quantity];
+  const fromToday =
+    (valueAt: typeof at): typeof at =>
+    (month, end) =>
+      valueAt(Math.max(0, month), end) / valueAt(0, end);
+  const series = { at: fromToday(at), trend: fromToday(trend), firstDay: 0, events };
+  return withForecast(demand, { ...demand.forecast, [quantity]: series });
 }
 
 /** Wraps an interval as a value that the plan states. */

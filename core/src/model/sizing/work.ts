@@ -5,10 +5,12 @@ import type { Interval } from '../../base/units/quantity';
 import type { Sheet, Values } from '../../engines/formula/sheet';
 import { busyShare } from '../results/overload';
 import type { Component, Resource } from '../results/resource';
-import { amountAfterGrowth, type End, type GrowingQuantity, type GrowthFactors } from './growing';
+import type { Forecast } from './forecast/forecast';
+import { amountAfterGrowth, type GrowingQuantity, type GrowthFactors } from './forecast/growing';
+import type { End } from './intervals';
 import type { Subject } from './subject';
 
-/** A month from now, and which end of the ranges to take. */
+/** A time in months from today, which may be a fraction, and which end of the ranges to take. */
 export interface Outlook {
   readonly month: number;
   readonly end: End;
@@ -65,6 +67,7 @@ export type WorkOptions = Partial<Work> & { readonly grows?: GrowingQuantity; re
 /** The inputs from which works are built. */
 export interface WorkSource {
   readonly subject: Subject;
+  readonly forecast: Forecast;
   readonly growing: GrowthFactors;
   /** The values to use: those of `fullSheet`, or one random sample from its ranges. */
   readonly sheet: Values;

@@ -7,7 +7,7 @@ import type { GivenValue } from '../../engines/formula/sheet';
 import { dataMeasures, dataPerDiskByte, type SizeKind } from '../../input/formats/plan/other-sizes';
 import type { Plan, Planned } from '../../input/formats/plan/plan';
 import { assumptionTexts, sources } from './assumptions';
-import { growthRate } from './growing';
+import { addsBytes, newDataRate } from './forecast/rates';
 import { atEachEnd, sumIntervals, times } from './intervals';
 import type { Measured, Measurement } from './measured/measured';
 import { indexOverheadBytes, tableBytes } from './tables/bytes';
@@ -55,7 +55,7 @@ export function workloadInputs(
     setInput('data', data.value, data.source);
     assumptions.push(message(data.template));
   }
-  setInput('new_data', newData(plan, data?.value.mid ?? 0), sources.plan);
+  setInput('new_data', newDataRate(plan, data?.value.mid ?? 0), sources.plan);
   const tables = sizedTables(plan?.workload.tables ?? [], data?.value.mid, sizes);
   const qps = plan?.workload.qps ?? plan?.observed.qps;
   const fromTables = tableInputs(tables, sizes, plan?.workload.tableCount?.value.mid, data?.keyBytes);
@@ -86,12 +86,6 @@ export function workloadInputs(
   };
 }
 
-/** Returns the growth of the data in bytes per second. */
-function newData(plan: Plan | undefined, data: number): Interval {
-  const growth = plan?.workload.growth;
-  return growth === undefined ? exactly(0) : atEachEnd((end) => growthRate(data, growth, end));
-}
-
 /** An estimate of the amount of data. `template` tells the user how it was made, and is listed among the assumptions. */
 interface DataEstimate {
   readonly value: Interval;
@@ -115,7 +109,7 @@ export function logicalData(
   const data = statedData(plan, measured, regionBytes, copies);
   // A share of disks of unknown size gives no amount, but it shows that there is data.
   const isEmpty = !data?.value.mid && !plan?.observed.storeUsed?.value.mid;
-  return isEmpty && plan?.workload.growth?.value.dimension === 'byteRate'
+  return isEmpty && addsBytes(plan)
     ? {
         value: exactly(emptyDatabaseBytes),
         source: sources.assumption,

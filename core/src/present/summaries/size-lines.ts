@@ -25,6 +25,7 @@ import {
 const messages = {
   storage: tr('Storage'),
   stored: tr('{stored} on disk in {replicas} replicas today'),
+  expected: tr('about {stored} on disk in {replicas} replicas today'),
   converted: tr('{data} take {stored} in {replicas} replicas'),
   inYear: tr('{today}, {stored} in a year'),
   inMonths: tr('{today}, {stored} in {months} months'),
@@ -107,16 +108,19 @@ function storageLine(result: QuickSizeResult, language: Language): SummaryFigure
     (name) => figureNamed(result, `storage.${name}`)?.value,
   );
   if (!data || !replicated || !stored) return undefined;
-  const today = format(dataUnit.kind === 'sizeOnDisk' ? messages.stored : messages.converted, {
-    data: dataAmount(data, dataUnit),
+  const { dataFactor = 1, storageFactor = 1 } = result.expected ?? {};
+  const onDisk = dataFactor === 1 ? messages.stored : messages.expected;
+  const today = format(dataUnit.kind === 'sizeOnDisk' ? onDisk : messages.converted, {
+    data: dataAmount(data * dataFactor, dataUnit),
     replicas: printNumber(dataUnit.measuredCopies ?? replicated / data),
-    stored: printBytes(stored, dataUnit.family),
+    stored: printBytes(stored * storageFactor, dataUnit.family),
   });
   const months = horizonMonthsOf(result);
   const later = { today, months, stored: printBytes(stored * storageGrowth, dataUnit.family) };
   return {
     label: format(messages.storage),
-    text: dataGrowth === 1 ? today : format(months === 12 ? messages.inYear : messages.inMonths, later),
+    text:
+      dataGrowth === dataFactor ? today : format(months === 12 ? messages.inYear : messages.inMonths, later),
   };
 }
 

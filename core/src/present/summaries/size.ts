@@ -1,25 +1,16 @@
 /** Builds the summary of the `size` command, with one row for each component. */
 
-import { monthName } from '../../answers/size/dates';
 import { newLocationsText, shownCount } from '../../answers/size/order';
 import { priceAfterOrder } from '../../answers/size/prices/bill';
 import { dueReplacement } from '../../answers/size/verdict/out-of-service';
 import { lazyFields, withFields } from '../../base/collections/lazy-fields';
-import { groupBy } from '../../base/collections/maps';
-import {
-  type Format,
-  formatIn,
-  type Language,
-  message,
-  type Template,
-  tr,
-  trAs,
-} from '../../base/messages/message';
-import { listOf, punctuation } from '../../base/messages/punctuation';
+import { type Format, formatIn, type Language, type Template, tr, trAs } from '../../base/messages/message';
+import { punctuation } from '../../base/messages/punctuation';
 import { printHardwareBytes, printNumber } from '../../base/units/print';
 import type { NextStep } from '../../model/results/next-step';
 import type { AnswerOutcome } from '../../model/results/outcome';
 import { countAfter } from '../../model/results/proposal/saving';
+import { chosenRemedy } from '../../model/results/remedy';
 import { resourceNames } from '../../model/results/resource';
 import type {
   Bottleneck,
@@ -50,6 +41,7 @@ import { basisSection, shortageSections } from './size-basis';
 import { budgetSection, componentName } from './size-budgets';
 import { headroomNotes, holdingSection } from './size-headroom';
 import { comparisonSection, firstScreenLines, horizonMonthsOf } from './size-lines';
+import { hasSchedule, ordersTable } from './size-orders';
 import { foldedRoomSection, roomSection } from './size-room';
 import { needsTable } from './size-table';
 
@@ -66,8 +58,6 @@ const messages = {
   billed: tr('The bill is that of month {month}.'),
   ordered: tr('With the new nodes, the bill is {cost} {currency} a month.'),
   once: tr('The machines cost {cost} {currency} once, which is not in the monthly cost.'),
-  later: tr('Start with {nodes}. More are needed from {when}.'),
-  some: tr('{more} {name}'),
   cores: tr('{cores} cores'),
   redundancy: tr('redundancy'),
   unknown: tr('not sized'),
@@ -144,20 +134,27 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
     ...rates.map(({ title, text }) => ({ text: title + punctuation(language).colon + text })),
   ];
   const explanation = [
-    result.noRemedy ?? saving?.sentence ?? scheduleSentence(result, language),
+    result.expected?.advice,
+    result.expected?.sentence,
+    result.noRemedy ?? saving?.sentence,
+    result.laterOrder?.startsWith(outcome.headline) ? undefined : result.laterOrder,
     queryCost?.doubt,
   ].filter((sentence) => sentence !== undefined);
+  const purchases = result.additions.length > 0 ? (chosenRemedy(result)?.purchases ?? []) : [];
   const parts = {
     subject: [
       cluster,
       // Show the horizon only if there is growth. With a tick, the headline already names the months.
-      ...(months > 0 && result.forecast.length > 0 && outcome.status !== 'ok'
+      ...(months > 0 &&
+      (result.forecast.length > 0 || result.additions.some(({ month }) => month > 0)) &&
+      outcome.status !== 'ok'
         ? [format(messages.horizon, { months })]
         : []),
       ...(profile === 'physical' ? [] : [format(messages.profile, { profile })]),
     ],
     explanation: explanation.join(punctuation(language).sentence) || undefined,
     choices: remedyChoices(result, language),
+    orders: hasSchedule(purchases) ? ordersTable(purchases, result, language) : undefined,
     table: needsTable(result, language),
     figures,
     ...(memory.comparison && { comparison: memory.comparison }),
@@ -215,16 +212,6 @@ export function doubtsOf({ needs, measureNext }: Pick<SizeResult, 'needs' | 'mea
 /** Returns true if the verdict is not a tick and its headline is about the number of nodes. */
 export function isHeadlineAboutNodeCount({ decidedBy }: AnswerOutcome): boolean {
   return decidedBy === 'nodes';
-}
-
-/** Says which nodes come first and which later, if the order of the headline is not due all at once. */
-function scheduleSentence({ additions, outcome }: SizeResult, language: Language): string | undefined {
-  const [first, second] = groupBy(additions, ({ month }) => month).values();
-  if (first === undefined || second === undefined || !isHeadlineAboutNodeCount(outcome)) return undefined;
-  const nodes = listOf(
-    first.map(({ component, more }) => message(messages.some, { more, name: countedName(component, more) })),
-  );
-  return formatIn(language)(messages.later, { nodes, when: monthName(second[0]) });
 }
 
 /** Returns the notes on the bill: its month (if it grows), the one-time prices, and its total with the new nodes. */
@@ -315,7 +302,7 @@ export function printNodeHardware(
 
 /** Returns the most urgent next step. The sizing has already checked the counts and locations of new nodes. */
 function nextSteps(
-  { needs, additions, measureNext, outcome, remedies, costsQuorum }: SizeResult,
+  { needs, additions, measureNext, outcome, remedies, costsQuorum, today }: SizeResult,
   language: Language,
 ): NextStep[] {
   // The explanation below the headline already says to change the placement rules first.
@@ -335,7 +322,10 @@ function nextSteps(
         return format(messages.orMore, { ...args, all: args.count + outOfServiceCount });
       return format(domains === '' ? messages.add : messages.addAt, args);
     });
-  const replacementSentence = dueReplacement(needs.filter(({ short }) => short === null))?.sentence;
+  const replacementSentence = dueReplacement(
+    needs.filter(({ short }) => short === null),
+    today,
+  )?.sentence;
   const titles = [
     ...orders,
     ...(replacementSentence ? [format(messages.sentence, { due: replacementSentence })] : []),

@@ -1,11 +1,11 @@
 /** Reports Pods that deliberately request almost no resources, so that they fit on any Kubernetes Node. */
 
-import { defaultHorizon } from '../../answers/size/count-nodes';
 import { tr } from '../../base/messages/message';
 import { parseKubernetesQuantity } from '../../base/units/bytes';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { quantityOf } from '../../input/formats/operator/resources';
+import { horizonOf } from '../../input/formats/plan/period';
 import type { Plan } from '../../input/formats/plan/plan';
 import { memoryBudgetsOf } from '../../model/budgets/memory/loaded';
 import { describeCluster } from '../../model/description/describe';
@@ -42,7 +42,7 @@ export function tinyRequestViolations(
   sets: readonly PodSet[],
 ): Violation[] {
   if (sets.length === 0) return [];
-  const budgets = memoryBudgetsOf(describeCluster(cluster, plan), defaultHorizon);
+  const budgets = memoryBudgetsOf(describeCluster(cluster, plan), horizonOf(plan));
   const requests = sets.flatMap(({ name, instances, container }) => {
     const [at, limit] = [container.requests.memory, container.limits.memory];
     if (at === undefined) return [];

@@ -1,6 +1,6 @@
 import { hasLearnersAmongVoters } from '../../answers/judge/losses';
 import { judgingObjectives, type NamedObjectiveJudgement } from '../../answers/objectives/objectives';
-import { defaultHorizon } from '../../answers/size/count-nodes';
+import { plannedMonths } from '../../answers/size/schedule/period';
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { toEnd } from '../../base/steps';
@@ -8,6 +8,7 @@ import type { Place } from '../../base/text/tree/node';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
 import { judgedObjectives } from '../../input/formats/plan/plan';
+import { hasGrowth } from '../../model/capacity/limit/deciding';
 import { type Description, describeCluster } from '../../model/description/describe';
 
 /** A judgement with the place in the plan at which it is reported. */
@@ -23,7 +24,7 @@ const maxSampledStores = 200;
  * judgement, and `missed` wins over `unknown`.
  */
 const unmetJudgementsOf = remembered((cluster: Description): PlacedJudgement[] => {
-  const { objectives = {}, workload } = cluster.demand.subject.plan ?? {};
+  const { objectives = {} } = cluster.demand.subject.plan ?? {};
   const only = ['survive', 'headroom', 'rto', 'p99', 'restore'] as const;
   const byFormulas = toEnd(judgingObjectives(cluster, 0, { only, depth: 'formulas' }));
   // Formulas only estimate the share of Regions that a failure affects. If they find `survive` unmet, judge again with
@@ -35,15 +36,14 @@ const unmetJudgementsOf = remembered((cluster: Description): PlacedJudgement[] =
         objective === 'survive' && (status !== 'met' || hasLearnersAmongVoters(cluster)),
     );
   const today = needsSample ? toEnd(judgingObjectives(cluster, 0, { only, depth: 'sample' })) : byFormulas;
-  const atHorizon =
-    (workload?.growth ?? workload?.qpsGrowth)
-      ? toEnd(
-          judgingObjectives(cluster, defaultHorizon, {
-            only: ['survive', 'headroom', 'restore'],
-            depth: 'capacity',
-          }),
-        )
-      : [];
+  const atHorizon = hasGrowth(cluster.demand)
+    ? toEnd(
+        judgingObjectives(cluster, plannedMonths(cluster), {
+          only: ['survive', 'headroom', 'restore'],
+          depth: 'capacity',
+        }),
+      )
+    : [];
   const unmet = [...today, ...atHorizon].flatMap((judgement): PlacedJudgement[] => {
     const statedAt = objectives[judgement.objective]?.at;
     // `survive` implies a default headroom. If the plan states no headroom, a miss is reported at `survive`.

@@ -1,8 +1,10 @@
 import { unhashed } from '../../base/findings/fingerprint';
 import { tr } from '../../base/messages/message';
+import { monthDays } from '../../base/units/day';
 import { monthMs, printDuration, printShare } from '../../base/units/print';
 import { diskLimitsOf } from '../../model/disks/account/limits';
-import { isAnyDiskFullerThan, monthFilled } from '../../model/disks/fill-date';
+import { isAnyDiskFullerThan } from '../../model/disks/fill-date';
+import { firstTimeOf } from '../../model/sizing/forecast/deadline';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
@@ -20,21 +22,21 @@ export const lowSpaceAhead: Rule = {
   check: function* (cluster, context) {
     const sizing = clusterSizingOf(cluster, context);
     if (sizing === undefined) return;
-    const { plan, description, maxDiskFill } = sizing;
-    const growthAt = plan?.workload.growth?.at;
-    if (
-      growthAt === undefined ||
-      !isAnyDiskFullerThan(description, maxDiskFill, { month: monthsAhead, end: 'mid' })
-    )
-      return;
-    const month = monthFilled(description, maxDiskFill, 'mid');
+    const { description, maxDiskFill } = sizing;
+    const { forecast } = description.demand;
+    const growthAt = forecast.rates.growth?.at ?? forecast.data.events[0]?.event.place;
+    const isFull = (month: number) => isAnyDiskFullerThan(description, maxDiskFill, { month, end: 'mid' });
+    if (growthAt === undefined || !isFull(monthsAhead)) return;
+    const filled = firstTimeOf(isFull, forecast);
     // If the disks are already full today, `resources/low-space` reports that.
-    if (month === undefined || month === 0) return;
+    if (filled === undefined || filled.month === 0) return;
+    const days = Math.max(1, filled.daysLeft);
+    const ms = days < 2 * monthDays ? (days / monthDays) * monthMs : Math.floor(days / monthDays) * monthMs;
     yield {
       at: sectionKey(cluster, 'tikv'),
       template: tr('The disks reach {share} in about {time}. PD then puts no more replicas on them.'),
       args: {
-        time: unhashed(printDuration(month * monthMs)),
+        time: unhashed(printDuration(ms)),
         share: printShare(diskLimitsOf(description).lowSpace),
       },
       related: [related(growthAt, tr('The planned growth.'))],

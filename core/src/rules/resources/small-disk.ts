@@ -1,9 +1,9 @@
 /** Reports the disks without a store that `size` finds too small. Other rules cover the disks of TiKV, TiFlash and PD. */
 
-import { defaultHorizon } from '../../answers/size/count-nodes';
 import { tr } from '../../base/messages/message';
 import { naturalByteFamily, printBytes } from '../../base/units/print';
 import type { Instance } from '../../input/cluster/cluster';
+import { horizonOf } from '../../input/formats/plan/period';
 import { storelessBudgetsOf } from '../../model/budgets/disk/space';
 import { describeCluster } from '../../model/description/describe';
 import type { Rule } from '../rule';
@@ -19,7 +19,7 @@ export const smallOtherDisk: Rule = {
     if (plan === undefined || !cluster.instances.some(isJudged)) return;
     for (const { status, instances, totalBytes, leastBytes } of storelessBudgetsOf(
       describeCluster(cluster, plan),
-      defaultHorizon,
+      horizonOf(plan),
     )) {
       const node = instances.find(isJudged);
       if (status !== 'failed' || node === undefined || totalBytes === null) continue;

@@ -71,13 +71,13 @@ export function planStreams(
   pieces: Pick<Pieces, 'ranges'>,
   costs: Costs,
 ): { readonly streams: Stream[]; readonly reads: Reads } {
-  const { growing, works, subject } = demand;
+  const { forecast, growing, works, subject } = demand;
   const [fromMonth, toMonth] = [fromMs / monthMs, toMs / monthMs];
   const grownBytes =
     (growing.data(toMonth, 'mid') - growing.data(fromMonth, 'mid')) *
     (costs.figure('data') || costs.dataBytes);
   const insertRate = Math.max(0, grownBytes / ((toMs - fromMs) / 1000));
-  const queryGrowth = growing.queries(fromMonth, 'mid');
+  const queryGrowth = Math.max(0, forecast.queries.at(fromMonth, 'mid'));
   const writeRate = Math.max(insertRate, costs.figure('write_rate') * queryGrowth);
   const cpuWork = works.find(({ component, resource }) => component === 'tikv' && resource === 'cpu');
   const cores = cpuWork?.amount({ month: fromMonth, end: 'mid' }, subject.stores) ?? 0;

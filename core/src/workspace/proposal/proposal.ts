@@ -76,6 +76,7 @@ export function proposalOf(workspace: Workspace, cluster: Cluster): Proposal {
     options: {
       clusterName: tiupName,
       defaultBase: base,
+      today: workspace.agedTo,
       keepsScaleOutsApart: cluster.parts === undefined,
       // The origin `setting` means that a flag or an editor setting gave the version.
       ...(version.origin === 'setting' && { clusterVersion: version.value }),

@@ -25,6 +25,7 @@ export function proposedPlan(
       ? { ...(own.workload.data ? otherLoad : todays.workload), ...own.workload }
       : todays.workload,
     observed: { ...measurements, ...own.observed },
+    ...daysOf(own.asOf ? own : todays),
     unread: own.path === todays.path ? own.unread : [...own.unread, ...todays.unread.filter(isOfLoad)],
   };
   if (kind !== 'tiup-scale-out') return { ...own, ...load };
@@ -56,8 +57,13 @@ function joinedHardware<Entry extends Hardware>(
   return joined;
 }
 
+/** Returns the days that belong to the load of a plan. */
+function daysOf({ asOf, today }: Plan): Pick<Plan, 'asOf' | 'today'> {
+  return { ...(asOf && { asOf }), ...(today && { today }) };
+}
+
 function isOfLoad({ key }: Plan['unread'][number]): boolean {
-  return /^(?:workload|observed)\b/.test(key);
+  return /^(?:asOf|workload|observed)\b/.test(key);
 }
 
 /**
@@ -67,5 +73,12 @@ function isOfLoad({ key }: Plan['unread'][number]): boolean {
 export function underProposedLoad(todays: Plan | undefined, proposed: Plan | undefined): Plan | undefined {
   if (todays === undefined || proposed === undefined || todays === proposed) return todays ?? proposed;
   const { objectives, observed, workload } = proposed;
-  return { ...todays, objectives, observed, workload: { ...workload, tables: todays.workload.tables } };
+  const { asOf: _, today: __, ...undated } = todays;
+  return {
+    ...undated,
+    ...daysOf(proposed),
+    objectives,
+    observed,
+    workload: { ...workload, tables: todays.workload.tables },
+  };
 }

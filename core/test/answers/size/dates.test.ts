@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
-import { dateAfter } from '#core/answers/size/dates';
 import { size } from '#core/commands/size';
+import { dateAfter } from '#core/model/results/size/dates';
 
 describe('dates of a sizing', () => {
   for (const [today, months, date] of [

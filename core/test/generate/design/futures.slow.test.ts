@@ -8,7 +8,7 @@ import { readWish } from '#core/generate/design/wish';
 import { simulatingWorst } from '#core/generate/design/worst-failure';
 import { describeWritten } from '#core/generate/new/cluster-files';
 import { design, type InputFile } from '#core/index';
-import { futuresOf } from '#core/model/sizing/demand';
+import { futuresOf } from '#core/model/sizing/forecast/futures';
 import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { size } from '../../lazy-size/library';
 import { ask, catalogue } from './wishes';

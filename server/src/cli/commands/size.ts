@@ -14,7 +14,7 @@ import { derivationText } from '../output/derivation-text';
 import { printAnswer } from '../output/print-answer';
 import { printWarnings } from '../output/warnings';
 import { outcomeLine } from '../text/outcome';
-import { horizonFlag, readHorizonFlag } from '../time-flag';
+import { horizonFlag, readHorizonFlag, readTodayFlag, todayFlag } from '../time-flag';
 import { readWorkloadFlags, workloadFlags } from '../workload-flags';
 
 const messages = {
@@ -56,6 +56,7 @@ export const size: Command = {
     formatFlag('text', 'json', 'markdown'),
     ...workloadFlags,
     horizonFlag,
+    todayFlag,
     {
       name: 'explain',
       type: 'text',
@@ -100,11 +101,13 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   if (call.paths.length === 0) return refuse(message(cliMessages.noPaths, { command: 'size' }));
   const horizon = readHorizonFlag(call);
   if (isRefusal(horizon)) return horizon;
+  const today = readTodayFlag(call) ?? terminal.today();
+  if (isRefusal(today)) return today;
   const input = await readForAnswer(call);
   if (isRefusal(input)) return input;
   const options = {
     language,
-    today: terminal.today(),
+    today,
     ...versionOption,
     horizon,
     cluster: flags.text('cluster'),
@@ -131,11 +134,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     // Pasted output opens as no cluster here. It shows what runs, so it has no pending order.
     const opened = openWithFlags(input.files, options, options.flags);
     const pending = opened.ok ? toEnd(pendingOrder(opened.result, deployed, kind, options)) : undefined;
-    if (
-      kind !== undefined &&
-      pending?.remedy.kind !== kind &&
-      chosenRemedy(result.remedies, kind) === undefined
-    )
+    if (kind !== undefined && pending?.remedy.kind !== kind && chosenRemedy(result, kind) === undefined)
       return refuse(message(messages.noRemedy, { kind }));
     printWarnings(result, call);
     terminal.out(purchaseRequest(pending?.size ?? result, language, pending?.remedy ?? kind));

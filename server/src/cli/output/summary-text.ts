@@ -27,6 +27,9 @@ type Block = readonly string[];
 /** The limits on the screen lines for notes. Notes keep `minNoteLines` lines even if fewer next steps fit as a result. */
 const [minNoteLines, maxNoteLines] = [3, 8];
 
+/** The first screen lists this many orders, which is two years of quarterly orders. */
+const maxOrderRows = 8;
+
 /** The number of lines that a table's rows and the figures below the table share. */
 const tableAndFigureLines = 16;
 
@@ -99,8 +102,26 @@ function heightOf(blocks: readonly Block[]): number {
   return blocks.reduce((sum, { length }) => sum + (length && length + 1), 0);
 }
 
+/** Leaves out the key figures, the table and the notes of the choices, in that order, until the dated orders fit. */
+function withRoomForOrders(summary: Summary, print: PrintOptions): Summary {
+  const { orders, choices } = summary;
+  if (orders === undefined) return summary;
+  const { comparison: _, ...withoutFigures } = { ...summary, figures: [] };
+  const options = choices?.options.map((option) => ({ ...option, note: '' })) ?? [];
+  const { table: __, ...withoutTable } = withoutFigures;
+  const otherLines = Math.max(1, essentialLineCount(summary)) + 2 + (summary.next.length > 0 ? 2 : 0);
+  const fits = (one: Summary) => heightOf(headBlocks(one, print, false)) + otherLines <= screen.lines;
+  return (
+    [summary, withoutFigures, withoutTable].find(fits) ?? {
+      ...withoutTable,
+      choices: choices && { ...choices, options },
+    }
+  );
+}
+
 /** Returns the head with the first reason, if that fits. The key figures give way to it if necessary. */
-function headWithReason(summary: Summary, print: PrintOptions): Block[] {
+function headWithReason(whole: Summary, print: PrintOptions): Block[] {
+  const summary = withRoomForOrders(whole, print);
   const head = headBlocks(summary, print, false);
   const [first] = summary.reasons ?? [];
   if (first === undefined) return head;
@@ -127,7 +148,7 @@ function reasonLines({ title, text = '', items = [], table }: Section, print: Pr
 
 /** Returns the head of a summary. `subject` says what the answer is about. `showsAll` lifts all limits on length. */
 function headBlocks(
-  { outcome, explanation, subject, lead, diff = [], choices, figures, table, comparison }: Summary,
+  { outcome, explanation, subject, lead, diff = [], choices, orders, figures, table, comparison }: Summary,
   print: PrintOptions,
   showsAll: boolean,
 ): Block[] {
@@ -163,6 +184,7 @@ function headBlocks(
     ],
     diffLines,
     choices === undefined ? [] : choiceLines(choices, print),
+    orders ? fittedTable(orders, print, showsAll ? maxRows : maxOrderRows) : [],
     table ? fittedTable(table, print, maxRows) : [],
     figureLines,
     comparison ? fittedTable(comparison, print, maxRows) : [],

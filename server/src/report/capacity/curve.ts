@@ -3,9 +3,8 @@
  * values that the user tries with the values in the files.
  */
 
-import { monthName } from '#core/answers';
 import { formatIn, type Language, printShare, render, tr, translate } from '#core/base';
-import { componentNames, type LimitCurve, type QuickSizeResult } from '#core/model';
+import { componentNames, type LimitCurve, monthName, type QuickSizeResult } from '#core/model';
 import { type Chart, lineChart, type Point, type Series } from '../chart';
 import { html, type Markup } from '../markup';
 

@@ -3,7 +3,7 @@
  * reason, and an action button.
  */
 
-import { dateAfter, orderReasons } from '#core/answers';
+import { orderReasons } from '#core/answers';
 import { render, tr, translate } from '#core/base';
 import { type ClusterReport, type Headline, hasSameCause, verdictSentence } from '#core/model';
 import { surviveSummary } from '#core/present';
@@ -52,9 +52,7 @@ export function leadOf(cluster: ClusterReport, outcomes: TabHeadlines, view: Vie
   const [firstAddition] = size?.additions ?? [];
   const order = size?.needs.find(({ component }) => component === firstAddition?.component);
   if (firstAddition && order && isVerdictToAddNodes(cluster)) {
-    // Work out the date of month 0 by counting back from the date on which the addition is due.
-    const startDate = dateAfter(firstAddition.date ?? undefined, -firstAddition.month) ?? undefined;
-    const [reason = ''] = orderReasons(order, startDate);
+    const [reason = ''] = orderReasons(order, size?.today);
     return {
       outcome: { status: outcome.status, headline: outcome.short ?? outcome.headline },
       reason: render(reason, language),

@@ -57,7 +57,7 @@ export function budgetReasons(
   return [...memories, ...disks].flatMap(([before, after]) => {
     if (!before || !after || after.status === before.status) return [];
     const topic = message(resourceNames[after.resource === 'memory' ? 'memory' : 'disk-space']);
-    const resource = hasGrowth(to.demand) ? inMonth(topic, month, today) : topic;
+    const resource = hasGrowth(to.demand) ? inMonth(topic, to.demand.forecast.data, month, today) : topic;
     return { title: message(messages.title, { name: after.scope, resource }), ...tableOf(before, after) };
   });
 }

@@ -4,7 +4,9 @@ import { type Message, message, tr, verbatim, type Wording } from '../../../base
 import { printBytes, printNumber, printShare } from '../../../base/units/print';
 import { dataAmount, dataUnitOf, printGrowthInDataUnit } from '../../../model/sizing/data-unit';
 import { familiesOf } from '../../../model/sizing/families';
-import { statedFillOf } from '../../../model/sizing/measured/stated-fill';
+import type { Series } from '../../../model/sizing/forecast/forecast';
+import { growsByBytes } from '../../../model/sizing/forecast/rates';
+import { fillGrowthOf, statedFillOf } from '../../../model/sizing/measured/stated-fill';
 import { isMeasured } from '../needs';
 import type { FleetUse } from './fleet-use';
 
@@ -14,6 +16,8 @@ const terms = {
   filled: tr('{count} equal disks × {share} full'),
   today: tr('{amount} today'),
   added: tr('({today} + {amount} of growth)'),
+  addedWithEvents: tr('({today} + {amount} of growth and events)'),
+  withEvents: tr('{left} × {factor} (growth and events)'),
   onlyGrowth: tr('{amount} of growth'),
   growth: tr('{left} × {factor} (growth)'),
   converted: tr('{left} × {factor} (assumed in TiDB)'),
@@ -60,7 +64,7 @@ export function demandSum(row: FleetUse, month: number): Message {
   const { isDeadline } = row.worst;
   const left = isDeadline
     ? fromDeadline(row)
-    : (fromStatedFill(row) ??
+    : (fromStatedFill(row, month) ??
       fromData(row, month) ??
       fromQueries(row, month) ??
       fromMeasuredCpu(row) ??
@@ -70,27 +74,28 @@ export function demandSum(row: FleetUse, month: number): Message {
     : message(isDeadline ? terms.inTime : terms.inAll, { total });
 }
 
-function grown(left: Message, factor: number): Message {
-  return isSame(factor, 1) ? left : message(terms.growth, { left, factor: printNumber(factor) });
+function grown(left: Message, factor: number, series?: Series): Message {
+  const template = series?.events.length ? terms.withEvents : terms.growth;
+  return isSame(factor, 1) ? left : message(template, { left, factor: printNumber(factor) });
 }
 
 /** Returns the term with its growth: the amount `added` if the plan states bytes, and otherwise the `factor`. */
 function withGrowth({ cluster, worst }: FleetUse, today: Message, factor: number, added: Wording): Message {
-  const { plan, workload } = cluster.demand.subject;
-  const growsByBytes =
-    (worst.resource === 'disk-space' || worst.resource === 'regions') &&
-    plan?.workload.growth?.value.dimension === 'byteRate';
-  return growsByBytes && factor > 1
-    ? message(workload.startsEmpty ? terms.onlyGrowth : terms.added, { today, amount: added })
-    : grown(today, factor);
+  const { subject, forecast } = cluster.demand;
+  const isOfData = worst.resource === 'disk-space' || worst.resource === 'regions';
+  const series = isOfData ? forecast.data : forecast.queries;
+  const inBytes = isOfData && (growsByBytes(subject.plan) || series.events.length > 0);
+  if (!inBytes || factor <= 1) return grown(today, factor, series);
+  const withEvents = series.events.length > 0 ? terms.addedWithEvents : terms.added;
+  return message(subject.workload.startsEmpty ? terms.onlyGrowth : withEvents, { today, amount: added });
 }
 
-function fromStatedFill({ cluster, worst, total, totalToday }: FleetUse): Message | undefined {
+function fromStatedFill({ cluster, worst }: FleetUse, month: number): Message | undefined {
   const { subject } = cluster.demand;
   const stated = worst.resource === 'disk-space' && worst.component === 'tikv' && statedFillOf(subject);
   if (!stated) return undefined;
   const left = message(terms.filled, { count: subject.stores, share: printShare(stated.share.mid) });
-  return grown(left, total / totalToday);
+  return grown(left, fillGrowthOf(cluster.demand)(month, 'mid'));
 }
 
 function fromData(row: FleetUse, month: number): Message | undefined {
@@ -129,7 +134,7 @@ function fromQueries({ cluster: { demand }, worst, total }: FleetUse, month: num
   if (resource !== 'cpu' || !servesQueries || !qps || isMeasured(demand, component, resource))
     return undefined;
   const factor = demand.growing.queries(month, 'mid');
-  const left = grown(message(verbatim(`${printNumber(qps)} QPS`)), factor);
+  const left = grown(message(verbatim(`${printNumber(qps)} QPS`)), factor, demand.forecast.queries);
   return message(terms.perCore, { left, qps: printNumber((qps * factor) / total) });
 }
 
@@ -141,7 +146,7 @@ function fromMeasuredCpu({ cluster, worst, total, totalToday }: FleetUse): Messa
   const { cores } = measuredOn[component];
   if (!share || !cores || !isSame(cores * share, totalToday)) return undefined;
   const left = message(terms.measured, { cores: printNumber(cores), share: printShare(share) });
-  return grown(left, total / totalToday);
+  return grown(left, total / totalToday, cluster.demand.forecast.queries);
 }
 
 function fromDeadline({ cluster, total }: FleetUse): Message | undefined {

@@ -1,13 +1,17 @@
 /** Words what the table of a count and the table of a remedy have in common. */
 
 import { type Message, message, tr, type Wording } from '../../../base/messages/message';
+import { addDays } from '../../../base/units/day';
 import { printMostBytes, printShare } from '../../../base/units/print';
+import { printMonth } from '../../../base/units/print-day';
 import { isBeyond } from '../../../model/capacity/usage';
 import { bothRooms } from '../../../model/results/proposal/room-text';
 import { resourceNames } from '../../../model/results/resource';
+import { dateAfter, monthName } from '../../../model/results/size/dates';
 import { countedName } from '../../../model/sizing/components';
 import { dataUnitOf } from '../../../model/sizing/data-unit';
-import { dateAfter, monthName } from '../dates';
+import type { Series } from '../../../model/sizing/forecast/forecast';
+import { peakDayOf } from '../../../model/sizing/forecast/growing';
 import type { FleetUse } from './fleet-use';
 import { useSum } from './sums';
 
@@ -44,15 +48,26 @@ export function countedNodes({ count, worst }: FleetUse): Message {
   return message(messages.counted, { more: count, name: countedName(worst.component, count) });
 }
 
-/** Returns a topic with its month, such as `disk space in December 2027`. */
-export function inMonth(resource: Message, month: number, today: string | undefined): Message {
-  return message(messages.inMonth, { resource, when: monthName({ month, date: dateAfter(today, month) }) });
+/** Returns a topic with the month in which its demand is highest, such as `disk space in December 2027`. */
+export function inMonth(topic: Message, series: Series, horizon: number, today: string | undefined): Message {
+  const day = peakDayOf(series, horizon);
+  const when =
+    day === undefined || today === undefined
+      ? monthName({ month: horizon, date: dateAfter(today, horizon) })
+      : printMonth(addDays(today, day));
+  return message(messages.inMonth, { resource: topic, when });
 }
 
 /** Returns a row's resource, with the month if the demand grows until then. */
-export function topicOf(row: FleetUse, month: number, today: string | undefined): Message {
-  const resource = message(resourceNames[row.worst.resource]);
-  return row.total > row.totalToday ? inMonth(resource, month, today) : resource;
+export function topicOf(
+  { cluster, worst, total, totalToday }: FleetUse,
+  month: number,
+  today: string | undefined,
+): Message {
+  const resource = message(resourceNames[worst.resource]);
+  const { data, queries } = cluster.demand.forecast;
+  const series = worst.resource === 'disk-space' || worst.resource === 'regions' ? data : queries;
+  return total > totalToday ? inMonth(resource, series, month, today) : resource;
 }
 
 /** Returns the headings of the use with all nodes up, and of the use that is judged. */

@@ -8,7 +8,8 @@ import { type Fleet, groupsWith, pathOf, processesOf } from '../../../model/capa
 import type { Description } from '../../../model/description/describe';
 import { atLikelyLocation, type Node } from '../../../model/description/nodes';
 import type { Component } from '../../../model/results/resource';
-import { countersOf, defaultHorizon } from '../count-nodes';
+import { countersOf } from '../count-nodes';
+import { plannedMonths } from '../schedule/period';
 import { hardwareKey } from '../search';
 import { type Counts, type Site, sitesOf } from '../sites';
 import { orderedCountsOf, ordersOf } from '../verdict/accepted-orders';
@@ -42,7 +43,7 @@ function searchedOrder(cluster: Description, component: Component): Counts | und
   const counter = countersOf(cluster, cluster.demand).find((one) => one.component === component);
   const order = counter && ordersOf(cluster).find((one) => one.component === component);
   return counter && order?.short && order.because
-    ? orderedCountsOf(cluster, counter, defaultHorizon)
+    ? orderedCountsOf(cluster, counter, plannedMonths(cluster))
     : undefined;
 }
 

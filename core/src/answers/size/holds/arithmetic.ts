@@ -14,7 +14,7 @@ import { coresOf } from '../../../model/sizing/core-pools';
 import { demandOf } from '../../../model/sizing/demand';
 import { diskBytesReader } from '../../../model/sizing/disk-parts';
 import { largeDiskFormula } from '../../../model/sizing/reserve';
-import { withQps } from '../../../model/sizing/scaled';
+import { asTodays, withQps } from '../../../model/sizing/scaled';
 import { inMysql, type Room } from './room';
 
 const terms = {
@@ -129,7 +129,9 @@ export function qpsArithmetic({ demand: { subject } }: Description, limit: Headr
   const { component, resource, most } = limit;
   const total = printNumber(Number(most.mid.toPrecision(3)));
   const works =
-    subject.plan && resource === 'cpu' ? demandOf(withQps(subject, subject.plan, most.mid)).works : [];
+    subject.plan && resource === 'cpu'
+      ? asTodays('queries', demandOf(withQps(subject, subject.plan, most.mid))).works
+      : [];
   const work = works.find((one) => one.component === component && one.resource === resource);
   const nodes = instancesOf(subject.cluster, component);
   const cores = sum(coresOf(nodes).map((count) => count ?? 0));

@@ -15,8 +15,7 @@ import { withoutGuessedDisks } from '../../../model/disks/account/stated-disks';
 import type { HeadroomLimit } from '../../../model/results/size-result';
 import { roleOf } from '../../../model/sizing/components';
 import type { Demand } from '../../../model/sizing/demand';
-import type { End } from '../../../model/sizing/growing';
-import { lazyInterval } from '../../../model/sizing/intervals';
+import { type End, lazyInterval } from '../../../model/sizing/intervals';
 
 export interface LimitSearch {
   /** The present quantity, if the files give it. */

@@ -10,8 +10,7 @@ import { placedAllUp, situationAllUp, situationBehind, usagesAllUp } from '../..
 import { type Disks, disksIn, replicasOn } from '../../../model/capacity/limit/tikv-disks';
 import type { Description } from '../../../model/description/describe';
 import { diskWorkOf } from '../../../model/sizing/demand';
-import type { End } from '../../../model/sizing/growing';
-import { lazyInterval } from '../../../model/sizing/intervals';
+import { type End, lazyInterval } from '../../../model/sizing/intervals';
 import { dataLimitOf } from '../headroom';
 import type { FoundLimit } from './limit-search';
 

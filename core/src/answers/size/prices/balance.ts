@@ -9,8 +9,8 @@ import type { Description } from '../../../model/description/describe';
 import type { BalanceLine } from '../../../model/results/proposal/option-brief';
 import { componentNames, componentOf, roleOf } from '../../../model/sizing/components';
 import { familiesOf } from '../../../model/sizing/families';
-import { defaultHorizon } from '../count-nodes';
 import { machineText } from '../order';
+import { plannedMonths } from '../schedule/period';
 import { costIn, followsHardware, serviceLines } from './bill';
 import { billedMachines, type Sized } from './machines';
 import { placesOf, zoneReader } from './purchases';
@@ -114,7 +114,10 @@ function linesOf(kind: BalanceLine['kind'], machines: readonly Machine[]): Line[
 }
 
 function changedServices(today: Description, option: Description): Line[] {
-  const [before, after] = [serviceLines(today, defaultHorizon), serviceLines(option, defaultHorizon)];
+  const [before, after] = [
+    serviceLines(today, plannedMonths(option)),
+    serviceLines(option, plannedMonths(option)),
+  ];
   return services.flatMap(([what, name]) => {
     const costPerMonth = costIn({ bill: after }, what) - costIn({ bill: before }, what);
     return costPerMonth === 0 ? [] : { kind: 'change', item: message(name), costPerMonth, costOnce: 0 };

@@ -14,7 +14,7 @@ import { backupSheet } from '../../../model/capacity/durations';
 import type { Description } from '../../../model/description/describe';
 import type { BillLine, SizeResult } from '../../../model/results/size-result';
 import { lazyInterval } from '../../../model/sizing/intervals';
-import { defaultHorizon } from '../count-nodes';
+import { plannedMonths } from '../schedule/period';
 import { listedCosts, purchasePrices } from './machines';
 
 export { followsHardware };
@@ -43,7 +43,7 @@ export function billOf(cluster: Description, month: number): BillLine[] {
 }
 
 /** Returns the total of the bill of `month`, or undefined if the bill is empty. */
-export function monthlyPrice(cluster: Description, month = defaultHorizon): number | undefined {
+export function monthlyPrice(cluster: Description, month = plannedMonths(cluster)): number | undefined {
   const bill = billOf(cluster, month);
   return bill.length === 0 ? undefined : totalOf(bill);
 }

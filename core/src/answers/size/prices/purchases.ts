@@ -5,6 +5,7 @@ import { sum } from '../../../base/collections/sum';
 import { type Message, message, type Template, tr } from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';
 import type { Unrendered } from '../../../base/messages/rendered';
+import { monthDays } from '../../../base/units/day';
 import type { Instance, Resources } from '../../../input/cluster/cluster';
 import { isMachineLevel, isZoneLevel } from '../../../input/cluster/level-names';
 import { followsHardware, measuredRoles, measuresRole } from '../../../input/formats/plan/plan';
@@ -12,10 +13,12 @@ import { type Description, describeCluster } from '../../../model/description/de
 import { domainOf } from '../../../model/description/nodes';
 import { type HardwareChange, type HardwareResource, printAmount } from '../../../model/difference/hardware';
 import type { Purchase } from '../../../model/results/remedy';
-import type { Addition, Need } from '../../../model/results/size-result';
+import { dateAfter } from '../../../model/results/size/dates';
+import type { Need } from '../../../model/results/size-result';
 import {
   componentNames,
   componentOf,
+  countedName,
   instancesOf,
   machineOf,
   roleOf,
@@ -26,8 +29,9 @@ import { familiesOf } from '../../../model/sizing/families';
 import { memoryOf } from '../../../model/sizing/hardware';
 import type { Subject } from '../../../model/sizing/subject';
 import { differenceIn, type Proposal } from '../../../workspace/proposal/proposal';
-import { dateAfter } from '../dates';
 import { machineText } from '../order';
+import { type Delivery, datesOf, deliveryOf } from '../schedule/deliveries';
+import { deadlineIn } from '../schedule/period';
 import { cents } from './bill';
 import { isPaidOnce, listedCosts, machineTypesOf } from './machines';
 
@@ -36,6 +40,8 @@ const messages = {
   node: tr('{name} with {machine}'),
   name: tr('{name} node'),
   disk: tr('Disk of {size} for a further TiKV on a present machine'),
+  nodes: tr('{more} {name}'),
+  times: tr('{count} × {item}'),
   place: tr('{count} in {labels}'),
 };
 
@@ -56,10 +62,7 @@ const fieldsOf: Readonly<Record<HardwareResource, readonly (keyof Resources)[]>>
   bandwidth: ['diskBytesPerSecond'],
 };
 
-type Sized = Pick<Need, 'component' | 'each' | 'short'>;
-
-/** The month from which a number of new nodes is needed. */
-type Due = Pick<Addition, 'component' | 'month' | 'more'>;
+type Sized = Pick<Need, 'component' | 'present' | 'each' | 'short'>;
 
 /** Returns true if the plan says that the cluster does not exist yet. Dumps and measured nodes show that it does. */
 export function isNewCluster({ demand, dumps }: Description): boolean {
@@ -95,23 +98,32 @@ export function boughtIn(proposal: Proposal): {
 }
 
 /**
- * Returns the lines of a purchase request, the upgrades first. `needs` are the orders of `size` for today's cluster and
+ * Returns the lines of a purchase request, the earliest first. `needs` are the orders of `size` for today's cluster and
  * for the proposed one: the former give the dates, and the latter the hardware that no file states. `schedule` dates
  * the nodes one by one, if it has just as many. Each line costs what it adds to the bill after the lines before it.
  */
 export function purchasesOf(
   proposal: Proposal,
   needs: { readonly today: readonly Sized[]; readonly proposed: readonly Sized[] },
-  schedule: () => readonly Due[],
+  schedule: () => readonly Delivery[],
   today: string | undefined,
 ): Unrendered<Purchase>[] {
   const described = describeCluster(proposal.cluster, proposal.plan);
   const { subject } = described.demand;
   const { ids, upgrades } = boughtIn(proposal);
-  const dated = ({ role }: Instance) => {
-    const month =
-      needs.today.find(({ component, short }) => roleOf(component) === role && short)?.short?.month ?? 0;
-    return { month, date: dateAfter(today, month) };
+  const deployed = describeCluster(proposal.today.cluster, proposal.today.plan);
+  // Without a schedule, a line is due when today's nodes of its role run short, or else now.
+  const dueFor = (node: Instance, more: number): Delivery => {
+    const need = needs.today.find(({ component, short }) => roleOf(component) === node.role && short);
+    const { month = 0, daysLeft = 0 } = need?.short ?? {};
+    const component = need?.component ?? componentOf(node) ?? 'monitoring';
+    const count = (need?.present ?? 0) + more;
+    return deliveryOf(deployed, { component, month, more, count, ...deadlineIn(daysLeft, described.demand) });
+  };
+  const dated = (delivery: Delivery) => {
+    const { component, month, daysLeft, daysToOrder, event } = delivery;
+    const dates = { date: dateAfter(today, month), ...datesOf(delivery, today) };
+    return { component, month, daysLeft, daysToOrder, ...dates, ...(event !== undefined && { event }) };
   };
   const oldResources = new Map(proposal.today.cluster.instances.map(({ id, resources }) => [id, resources]));
   const wanted = new Map(subject.cluster.instances.map((node) => [node.id, node]));
@@ -150,10 +162,12 @@ export function purchasesOf(
     const pieces = changes.map(({ instance: node }) =>
       isOfMachine ? machineOf(node) : (node.resources.sharedDisk ?? node.id),
     );
+    const [item, count] = [message(upgradeItems[resource], args), new Set(pieces).size];
     return {
-      item: message(upgradeItems[resource], args),
-      count: new Set(pieces).size,
-      ...dated(instance),
+      what: message(messages.times, { count, item }),
+      item,
+      count,
+      ...dated(dueFor(instance, count)),
       costPerMonth: followsHardware(subject.plan, instance.role) ? cost : null,
     };
   });
@@ -164,26 +178,30 @@ export function purchasesOf(
       const steps = schedule().filter(({ component }) => component === need.component);
       const isScheduled = sum(steps.map(({ more }) => more)) === nodes.length;
       const waiting = inTurn(nodes, zoneOf);
-      return (isScheduled ? steps : [{ month: dated(nodes[0]).month, more: nodes.length }]).map(
-        ({ month, more }) => {
-          const bought = waiting.splice(0, more);
-          const cost = addedCost(() => {
-            for (const node of bought) owned.set(node.id, node);
-          });
-          const costPerMonth = isPaidOnce(subject.plan, need.component) ? null : cost;
-          return {
-            item,
-            count: more,
-            ...placesOf(bought.map(zoneOf)),
-            month,
-            date: dateAfter(today, month),
-            costPerMonth,
-          };
-        },
-      );
+      return (isScheduled ? steps : [dueFor(nodes[0], nodes.length)]).map((delivery) => {
+        const { more, daysLeft, lastDay } = delivery;
+        const bought = waiting.splice(0, more);
+        const cost = addedCost(() => {
+          for (const node of bought) owned.set(node.id, node);
+        });
+        const costPerMonth = isPaidOnce(subject.plan, need.component) ? null : cost;
+        return {
+          what: message(messages.nodes, { more, name: countedName(need.component, more) }),
+          item,
+          count: more,
+          ...placesOf(bought.map(zoneOf)),
+          ...dated(delivery),
+          component: need.component,
+          costPerMonth,
+          ...(costPerMonth !== null &&
+            lastDay !== undefined && {
+              costInAll: cents((costPerMonth * (lastDay - Math.max(0, daysLeft))) / monthDays),
+            }),
+        };
+      });
     }),
   );
-  return [...upgradeLines, ...nodeLines];
+  return [...upgradeLines, ...nodeLines].sort((a, b) => Math.max(0, a.daysLeft) - Math.max(0, b.daysLeft));
 }
 
 /** A line of a request names at most this many locations. */

@@ -13,6 +13,7 @@ import { budgetMark, storeComponents } from '../../../model/results/budget';
 import type { Component } from '../../../model/results/size-result';
 import { type Check, type Trouble, trouble } from '../../../model/results/verdict';
 import { componentNames, instancesOf, roleOf } from '../../../model/sizing/components';
+import { growsByBytes } from '../../../model/sizing/forecast/rates';
 import { hasUnweighedFiles, statedFillOf } from '../../../model/sizing/measured/stated-fill';
 import { reserveShortageOf } from '../../conditions/reserve-shortage';
 
@@ -22,7 +23,7 @@ const messages = {
   each: tr('Each {name} needs a disk of at least {size}'),
   one: tr('{scope} needs a disk of at least {size}'),
   noDate: {
-    ...tr('Cannot tell how long the disks last: a growth in bytes needs their size'),
+    ...tr('Cannot tell how long the disks last: a change in bytes needs their size'),
     short: tr('Storage: how large is the disk?'),
   },
   otherFiles: {
@@ -107,10 +108,10 @@ export function diskCheck(
 }
 
 /** Says which figure in bytes cannot be judged, if only the fill of TiKV's disks is known. */
-function openBesideShare({ demand: { subject } }: Description): Message | undefined {
+function openBesideShare({ demand: { subject, forecast } }: Description): Message | undefined {
   if (hasUnweighedFiles(subject)) return message(messages.otherFiles);
-  const growsByBytes = subject.plan?.workload.growth?.value.dimension === 'byteRate';
-  return growsByBytes && statedFillOf(subject) ? message(messages.noDate) : undefined;
+  const hasBytes = growsByBytes(subject.plan) || forecast.data.events.length > 0;
+  return hasBytes && statedFillOf(subject) ? message(messages.noDate) : undefined;
 }
 
 /** Reports disks that TiKV's reserve fills. The budgets leave every disk a little room, so they miss that for tiny data. */

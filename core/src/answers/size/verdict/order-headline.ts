@@ -1,18 +1,21 @@
 /** Builds the headline of the `size` command if nodes must be added. */
 
+import { groupBy } from '../../../base/collections/maps';
+import { sum } from '../../../base/collections/sum';
 import { type Message, message, type Template, tr, withoutRepeats } from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';
 import { resourceNames } from '../../../model/results/resource';
-import type { Addition } from '../../../model/results/size-result';
+import { dueText } from '../../../model/results/size/dates';
+import type { Deadline } from '../../../model/results/size/deadline';
 import { countedName } from '../../../model/sizing/components';
-import { monthName } from '../dates';
 import { decidingLossOf, lacksRepairRoom, type Order } from '../order';
+import type { Step } from '../schedule/additions';
 
 const messages = {
   now: tr('Add {nodes} now'),
-  later: tr('Add {nodes} by {when}'),
-  startingNow: tr('Add {nodes}, starting now'),
-  startingLater: tr('Add {nodes}, starting by {when}'),
+  later: tr('Add {nodes} {due}'),
+  orderNow: tr('Order {nodes} now'),
+  orderLater: tr('Order {nodes} {due}'),
   rulesFirst: tr('Change the placement rules before you add TiKV'),
   because: tr('{order}: {reason}'),
   bare: { ...tr('{order}'), short: tr('{order}') },
@@ -26,61 +29,69 @@ const messages = {
   formula: tr('the plan file’s formula'),
 };
 
-/** The nodes of one component to add in one month. */
-export type Step = Omit<Addition, 'sentence' | 'costPerMonth'>;
-
-/**
- * Converts each order into one step that adds all its nodes, in the first month with too few nodes (`short.month`).
- * Skips an order whose present nodes are enough. The earliest step comes first.
- */
+/** Converts each order into one step that adds all its nodes when the present ones end. The earliest step comes first. */
 export function wholeSteps(orders: readonly Order[]): Step[] {
   return orders
-    .flatMap(({ component, present, count: { mid }, short }) =>
-      short === null ? [] : [{ component, month: short.month, date: null, more: mid - present, count: mid }],
-    )
-    .sort((a, b) => a.month - b.month);
+    .flatMap(({ component, present, count: { mid }, short }) => {
+      if (short === null) return [];
+      const { month, daysLeft, daysToOrder } = short;
+      return { component, month, daysLeft, daysToOrder, more: mid - present, count: mid };
+    })
+    .sort((a, b) => a.daysLeft - b.daysLeft);
+}
+
+/** Returns the first order, such as `Add 3 TiKV before May 2027`. With a lead time, it names the day to order. */
+export function orderText(
+  nodes: Message,
+  { daysLeft, daysToOrder }: Deadline,
+  today: string | undefined,
+): Message {
+  const [now, later] =
+    daysToOrder < daysLeft ? [messages.orderNow, messages.orderLater] : [messages.now, messages.later];
+  return message(daysToOrder <= 0 ? now : later, { nodes, due: dueText(daysToOrder, today) });
+}
+
+/** Returns the steps that are ordered first: those that are due now, or else on the earliest day. A component has one at most. */
+function dueSteps(steps: readonly Step[]): Step[] {
+  const firstDay = Math.max(0, steps[0]?.daysToOrder ?? 0);
+  const due = steps.filter(({ daysToOrder }) => daysToOrder <= firstDay);
+  return [...groupBy(due, ({ component }) => component).values()].map((own) => ({
+    ...own[0],
+    more: sum(own.map(({ more }) => more)),
+    count: Math.max(...own.map(({ count }) => count)),
+  }));
 }
 
 /**
- * Returns alternative headlines with all nodes of the `orders` and the date of the first of the `steps`, longest first.
- * They give a reason only if all orders have the same one. `instead` names a remedy that is offered beside the nodes.
+ * Returns alternative headlines for the first of the `steps`, longest first. They give a reason only if all its orders
+ * have the same one. `instead` names a remedy that is offered beside the nodes.
  */
 export function orderHeadlines(
-  orders: readonly Order[],
+  allOrders: readonly Order[],
   steps: readonly Step[],
+  today: string | undefined,
   instead?: Message,
 ): Message[] {
   const [first] = steps;
   if (first === undefined) return [];
-  const blocked = orders.find(({ costsQuorum }) => costsQuorum);
+  const due = dueSteps(steps);
+  const stepOf = ({ component }: Order) => due.find((step) => step.component === component);
+  const orders = allOrders.filter(stepOf);
+  const blocked = allOrders.find(({ costsQuorum }) => costsQuorum);
   if (blocked !== undefined) {
     const [order, reasons] = [message(messages.rulesFirst), message(reasonOf(blocked))];
     return [message(messages.because, { order, reason: message(messages.limited, { reasons }) }), order];
   }
-  const isAtOnce = orders.every(({ component, count }) =>
-    steps.some(
-      (step) => step.month === first.month && step.component === component && step.count === count.mid,
-    ),
-  );
-  const [now, later] = isAtOnce
-    ? [messages.now, messages.later]
-    : [messages.startingNow, messages.startingLater];
-  const orInstead = (nodes: Message) => (instead ? message(messages.or, { nodes, instead }) : nodes);
-  const addNodesText = (nodesTemplate: Template) =>
-    message(first.month === 0 ? now : later, {
-      nodes: orInstead(
-        listOf(
-          orders.map(({ component, present, count }) =>
-            message(nodesTemplate, {
-              name: countedName(component, count.mid - present),
-              more: count.mid - present,
-              total: count.mid,
-            }),
-          ),
+  const addNodesText = (nodesTemplate: Template) => {
+    const nodes = listOf(
+      orders
+        .flatMap((order) => stepOf(order) ?? [])
+        .map(({ component, more, count }) =>
+          message(nodesTemplate, { name: countedName(component, more), more, total: count }),
         ),
-      ),
-      when: monthName(first),
-    });
+    );
+    return orderText(instead ? message(messages.or, { nodes, instead }) : nodes, first, today);
+  };
   const withoutReason = message(messages.bare, { order: addNodesText(messages.named) });
   if (orders.some(({ short }) => short?.refusesWrites))
     return [

@@ -10,18 +10,19 @@ import type { Description } from '../../../model/description/describe';
 import { zonesOf } from '../../../model/description/failures/zones';
 import { withoutGuessedDisks } from '../../../model/disks/account/stated-disks';
 import type { OutcomeStatus } from '../../../model/results/outcome';
+import { deadlineName, dueText } from '../../../model/results/size/dates';
 import type { Need, OutOfService } from '../../../model/results/size-result';
 import { type Check, trouble } from '../../../model/results/verdict';
 import { componentOf, countedName } from '../../../model/sizing/components';
 import type { Demand } from '../../../model/sizing/demand';
-import { monthName } from '../dates';
+import { daysLeftField } from '../../../model/sizing/forecast/deadline';
 
 const messages = {
   now: {
     ...tr('Bring back or replace {nodes} now: those in service are too few'),
     short: tr('Bring back or replace {nodes} now'),
   },
-  later: tr('Bring back or replace {nodes} by {when}'),
+  later: tr('Bring back or replace {nodes} {due}'),
   downUntil: {
     ...tr('Bring back {nodes} now: the others last until {when}'),
     short: tr('Bring back {nodes} now'),
@@ -65,7 +66,13 @@ export function withOutOfService<Order extends CountedOrder>(
   const month = fewest(lacksNodesIn, 0, horizon) ?? null;
   return {
     ...order,
-    outOfService: { count, down, month, ...(month !== null && zones.length > 0 && { zones }) },
+    outOfService: {
+      count,
+      down,
+      month,
+      ...daysLeftField(lacksNodesIn, month, demand.forecast),
+      ...(month !== null && zones.length > 0 && { zones }),
+    },
   };
 }
 
@@ -84,11 +91,13 @@ export function serviceStatus({ down, month }: OutOfService): Exclude<OutcomeSta
  */
 export function dueReplacement(
   orders: readonly CountedOrder[],
+  today: string | undefined,
 ): { month: number; sentence: Message } | undefined {
   const month = Math.min(...orders.flatMap((order) => order.outOfService?.month ?? []));
   const due = orders.filter((order) => order.outOfService?.month === month);
   if (due.length === 0) return undefined;
-  const args = { nodes: nodesText(due), when: monthName({ month, date: null }) };
+  const daysLeft = Math.min(...due.map((order) => order.outOfService?.daysLeft ?? 0));
+  const args = { nodes: nodesText(due), when: deadlineName(daysLeft, today), due: dueText(daysLeft, today) };
   // Say that the remaining nodes are too few only if the load is known.
   const now = due.every(({ because }) => because !== null) ? messages.now : messages.now.short;
   const later = due.every(({ outOfService: absent }) => absent?.down === absent?.count)
@@ -98,7 +107,7 @@ export function dueReplacement(
 }
 
 /** Returns the verdict's condition about nodes that are out of service, or none if they cause no warning or failure. */
-export function stateChecks(orders: readonly CountedOrder[]): Check[] {
+export function stateChecks(orders: readonly CountedOrder[], today: string | undefined): Check[] {
   const ordersWithStatus = (status: OutcomeStatus) =>
     orders.filter((order) => order.outOfService && serviceStatus(order.outOfService) === status);
   const [failed, warned] = [ordersWithStatus('failed'), ordersWithStatus('warning')];
@@ -107,7 +116,7 @@ export function stateChecks(orders: readonly CountedOrder[]): Check[] {
   const template = warned.every(({ because }) => because !== null)
     ? messages.enoughWithoutThem
     : messages.down;
-  const sentence = dueReplacement(orders)?.sentence ?? message(template, { nodes: nodesText(warned) });
+  const sentence = dueReplacement(orders, today)?.sentence ?? message(template, { nodes: nodesText(warned) });
   return [{ what: 'states', trouble: trouble(failed.length > 0 ? 'failed' : 'warning', sentence) }];
 }
 

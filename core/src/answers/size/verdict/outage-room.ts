@@ -19,7 +19,7 @@ import { storeDisks, storedSizeOf } from '../../../model/disks/account/store-dis
 import { isMostlyLog, keptLogBytes, logRuleOf, longestOutageMinutes } from '../../../model/disks/kept-log';
 import { levelName } from '../../../model/results/names';
 import type { OutageRoom } from '../../../model/results/size/outage-room';
-import type { End } from '../../../model/sizing/growing';
+import type { End } from '../../../model/sizing/intervals';
 import { Costs } from '../../../simulator/writes/costs';
 import { steadyWrites } from '../../../simulator/writes/steady';
 import { storeOutages } from '../../judge/store-outages';

@@ -14,9 +14,9 @@ import { type Message, message, type Template, tr } from '../../../base/messages
 import { printBytes, printNumber, printShare } from '../../../base/units/print';
 import { exactly } from '../../../base/units/quantity';
 import { defaultSampling } from '../../../engines/formula/sampling';
+import type { Growth } from '../../../input/formats/plan/plan';
 import type { Description } from '../../../model/description/describe';
 import { type Demand, demandOf } from '../../../model/sizing/demand';
-import type { Growth } from '../../../model/sizing/growing';
 
 export interface OpenGuess {
   /** The key of the plan that settles the guess. */

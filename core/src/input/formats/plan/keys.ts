@@ -16,6 +16,7 @@ import {
   priceKeySpecs,
   scheduleKeySpecs,
 } from './keys/surroundings';
+import { timeKeySpecs } from './keys/time';
 import { workloadKeySpecs } from './keys/workload';
 
 export const planKeys: readonly KeySpec[] = [
@@ -23,6 +24,7 @@ export const planKeys: readonly KeySpec[] = [
   ...workloadKeySpecs,
   ...observedKeySpecs,
   ...objectiveKeySpecs,
+  ...timeKeySpecs,
   ...backupKeySpecs,
   ...machineKeySpecs,
   ...catalogueKeySpecs,

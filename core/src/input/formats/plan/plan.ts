@@ -5,6 +5,7 @@
 
 import type { CostPerQuery } from '../../../base/facts/query-costs';
 import type { MapNode, Place } from '../../../base/text/tree/node';
+import type { Day } from '../../../base/units/day';
 import type { DimensionName } from '../../../base/units/dimension';
 import type { Quantity } from '../../../base/units/quantity';
 import type { Profile } from '../../../engines/formula/catalogue';
@@ -16,6 +17,7 @@ import {
   type SurviveObjective,
   unstatedSurvival,
 } from '../../cluster/survive-objective';
+import type { WorkloadEvent } from './events';
 
 import type { OtherSizeKey } from './other-sizes';
 
@@ -28,6 +30,10 @@ export interface Plan {
   /** The plan's YAML tree, for rules that point at a key. */
   readonly root: MapNode | undefined;
   readonly version?: Sourced<string>;
+  /** The day on which the figures of `workload` and `observed` were true. */
+  readonly asOf?: Sourced<Day>;
+  /** The day on which the plan is judged, if that is after `asOf`. `planOn` sets it. */
+  readonly today?: Day;
   readonly workload: Workload;
   readonly observed: Observed;
   readonly objectives: Objectives;
@@ -74,6 +80,9 @@ export interface UnreadValue {
   readonly isAmbiguous: boolean;
 }
 
+/** A fraction per year, or logical bytes per second. With `isOnDisk`, the bytes are converted from `growthOnDisk`. */
+export type Growth = (Planned<'growth'> | Planned<'byteRate'>) & { readonly isOnDisk?: true };
+
 export interface Workload {
   /** The logical size: one copy with indexes, before compression. */
   readonly data?: Planned<'bytes'>;
@@ -81,7 +90,8 @@ export interface Workload {
   readonly dataFrom?: OtherSizeKey;
   /** The data that is read often, as logical bytes or as a share of `data`. */
   readonly hotData?: Planned<'bytes'> | Planned<'share'>;
-  readonly growth?: Planned<'growth'> | Planned<'byteRate'>;
+  readonly growth?: Growth;
+  readonly events?: readonly WorkloadEvent[];
   /** The peak number of queries per second. */
   readonly qps?: Planned<'rate'>;
   readonly qpsGrowth?: Planned<'growth'>;
@@ -214,6 +224,9 @@ export interface Objectives {
   readonly p99?: Planned<'duration'>;
   /** The share of the disks to keep free. */
   readonly headroom?: Planned<'share'>;
+  readonly horizon?: Planned<'duration'>;
+  /** The time from an order until the nodes serve. */
+  readonly leadTime?: Planned<'duration'>;
   /** The most that a designed cluster may cost. */
   readonly budget?: Planned<'nodePrice'>;
 }

@@ -7,35 +7,26 @@ import { present } from '../../../base/collections/present';
 import { awsPlanPrices } from '../../../base/facts/aws';
 import { costsPerQuery } from '../../../base/facts/query-costs';
 import type { Finding } from '../../../base/findings/finding';
-import { type Message, tr } from '../../../base/messages/message';
+import type { Message } from '../../../base/messages/message';
 import { parseFile } from '../../../base/text/parse';
 import type { MapNode, ParsedFile } from '../../../base/text/tree/node';
 import { firstDocumentPlace } from '../../../base/text/tree/place';
-import {
-  asMap,
-  asScalar,
-  asSequence,
-  entries,
-  find,
-  firstToken,
-  itemsAt,
-  resolve,
-  scalarAt,
-} from '../../../base/text/tree/walk';
+import { asMap, asScalar, asSequence, entries, find, itemsAt } from '../../../base/text/tree/walk';
 import type { DimensionName } from '../../../base/units/dimension';
 import { parseQuantity } from '../../../base/units/parse-quantity';
 import { profiles } from '../../../engines/formula/catalogue';
 import { surviveLevel } from '../../cluster/survive-objective';
-import { type Codes, schemaError } from '../schema/messages';
 import { validate } from '../schema/validate';
+import { checkCatalogue, readCatalogueMachine } from './catalogue';
 import { checkAnalytics, checkContradictions, checkStatements } from './contradictions';
+import { readEvents } from './events';
 import { checkFormulas, readFormulas } from './formulas';
 import { planTree } from './keys';
 import { withRightPlaces } from './misplaced';
-import { dataMeasures, sizeKinds } from './other-sizes';
+import { dataMeasures, dataPerByteOf, sizeKinds } from './other-sizes';
 import type {
-  CatalogueMachine,
   Disk,
+  Growth,
   Hardware,
   HostPlan,
   Plan,
@@ -62,7 +53,11 @@ export function readPlan(parsed: ParsedFile): PlanFile {
   const formulas = readFormulas(reader.nested('formulas').map);
   const valueFindings = validate(parsed.documents[0]?.root, planTree, planCodes, 'plan');
   const formulaFindings = checkFormulas(formulas);
-  const unread = unreadValues(parsed, [...valueFindings, ...formulaFindings]);
+  const { events, findings: eventFindings } = readEvents(
+    reader.nested('workload'),
+    find(root, 'asOf') !== undefined,
+  );
+  const unread = unreadValues(parsed, [...valueFindings, ...formulaFindings, ...eventFindings]);
   // A bill without one of its prices would be too low, so one unread price leaves the whole cost unknown.
   const lacksPrice = unread.some(({ key, isAmbiguous }) => key.startsWith('prices.') && !isAmbiguous);
   const plan = present<Plan>({
@@ -72,7 +67,8 @@ export function readPlan(parsed: ParsedFile): PlanFile {
     version: reader.text('version'),
     proxy: reader.text('proxy'),
     environment: reader.text('environment'),
-    workload: readWorkload(reader.nested('workload')),
+    asOf: reader.day('asOf'),
+    workload: { ...readWorkload(reader.nested('workload')), ...(events.length > 0 && { events }) },
     observed: readObserved(reader.nested('observed')),
     objectives: readObjectives(reader.nested('objectives')),
     backups: readBackups(reader.nested('backups')),
@@ -104,6 +100,7 @@ export function readPlan(parsed: ParsedFile): PlanFile {
   });
   const findings = [
     ...withRightPlaces(root, valueFindings),
+    ...eventFindings,
     ...checkStatements(plan, planCodes),
     ...checkAnalytics(plan, planCodes),
     ...checkCatalogue(root, planCodes),
@@ -119,7 +116,10 @@ function readWorkload(reader: TypedMapReader): Workload {
     ...readData(reader),
     // Each of these keys is either relative (a percentage) or absolute (in bytes), so both forms are tried.
     hotData: reader.quantity('hotData', 'share') ?? reader.quantity('hotData', 'bytes'),
-    growth: reader.quantity('growth', 'growth') ?? reader.quantity('growth', 'byteRate'),
+    growth:
+      reader.quantity('growth', 'growth') ??
+      reader.quantity('growth', 'byteRate') ??
+      readGrowthOnDisk(reader),
     qps: reader.quantity('qps', 'rate'),
     qpsGrowth: reader.quantity('qpsGrowth', 'growth'),
     connections: reader.quantity('connections', 'count'),
@@ -153,6 +153,15 @@ function readData(reader: TypedMapReader): Pick<Workload, 'data' | 'dataFrom'> {
     return { data: { ...size, value: logicalSize }, dataFrom: key };
   }
   return {};
+}
+
+/** Reads `growthOnDisk` as logical bytes, by the middle estimate. The forecast converts them back exactly. */
+function readGrowthOnDisk(reader: TypedMapReader): Growth | undefined {
+  const stated = reader.quantity('growthOnDisk', 'byteRate');
+  if (stated === undefined) return undefined;
+  const [{ low, mid, high }, factor] = [stated.value, dataPerByteOf('sizeOnDisk')];
+  const value = { ...stated.value, low: low * factor, mid: mid * factor, high: high * factor };
+  return { ...stated, value, isOnDisk: true };
 }
 
 function readStatements(reader: TypedMapReader): Statements | undefined {
@@ -232,6 +241,8 @@ function readObjectives(reader: TypedMapReader): Plan['objectives'] {
     restore: reader.quantity('restore', 'duration'),
     p99: reader.quantity('p99', 'duration'),
     headroom: reader.quantity('headroom', 'share'),
+    horizon: reader.quantity('horizon', 'duration'),
+    leadTime: reader.quantity('leadTime', 'duration'),
     budget: reader.quantity('budget', 'nodePrice'),
   });
 }
@@ -280,24 +291,6 @@ function readSite(reader: TypedMapReader): PlannedZone | undefined {
   );
 }
 
-function readCatalogueMachine(reader: TypedMapReader, map: MapNode): CatalogueMachine | undefined {
-  const name = reader.text('name')?.value;
-  const cpuCores = reader.quantity('cpu', 'cores')?.value.mid;
-  const memoryBytes = reader.quantity('memory', 'bytes')?.value.mid;
-  if (name === undefined || cpuCores === undefined || memoryBytes === undefined) return undefined;
-  return present<CatalogueMachine>({
-    name,
-    cpuCores,
-    memoryBytes,
-    diskBytes: reader.quantity('disk', 'bytes')?.value.mid ?? 0,
-    diskIops: reader.quantity('iops', 'rate')?.value.mid,
-    diskBytesPerSecond: reader.quantity('bandwidth', 'byteRate')?.value.mid,
-    price: reader.quantity('price', 'nodePrice')?.value.mid,
-    for: asSequence(find(map, 'for')?.value)?.items.flatMap((item) => asScalar(item)?.text ?? []),
-    available: reader.integer('available')?.value,
-  });
-}
-
 function readNetwork(reader: TypedMapReader): Plan['network'] {
   return present<Plan['network']>({
     host: reader.quantity('host', 'duration'),
@@ -342,40 +335,6 @@ function readScheduledNodes(reader: TypedMapReader): ScheduledNodes | undefined 
   if (hours?.at === undefined || from === undefined || to === undefined || replicas === undefined)
     return undefined;
   return { from, to, replicas, at: hours.at };
-}
-
-const messages = {
-  empty: tr('The catalogue has no machine. List at least one, or write `catalogue: generic`'),
-  missing: tr('This machine has no {key}. Each needs name, cpu and memory'),
-  twice: tr('Another machine is named “{name}” too'),
-  noPrice: tr('This machine has no price, but others have one. Give a price for all or for none'),
-};
-
-/** Returns the errors in the `catalogue` of a plan. */
-function checkCatalogue(root: MapNode | undefined, codes: Codes): Finding[] {
-  const pair = find(root, 'catalogue');
-  if (pair === undefined) return [];
-  const value = resolve(pair.value);
-  // There is nothing to check in a word (the name of a built-in catalogue) or a map (a type error that `validate`
-  // reports).
-  if (value?.kind === 'map' || asScalar(value)?.text) return [];
-  const machines = (asSequence(value)?.items ?? []).flatMap((item) => asMap(item) ?? []);
-  if (machines.length === 0) return [schemaError(codes.value, pair.key, messages.empty)];
-  const hasAnyPrice = machines.some((machine) => find(machine, 'price') !== undefined);
-  const names = new Set<string>();
-  return machines.flatMap((machine): Finding[] => {
-    const name = scalarAt(machine, 'name');
-    const at = name ?? firstToken(machine);
-    const missingKey = ['name', 'cpu', 'memory'].find((key) => find(machine, key) === undefined);
-    if (missingKey !== undefined)
-      return [schemaError(codes.value, at, messages.missing, { key: missingKey })];
-    if (name === undefined) return [];
-    if (names.has(name.text)) return [schemaError(codes.value, at, messages.twice, { name: name.text })];
-    names.add(name.text);
-    return hasAnyPrice && find(machine, 'price') === undefined
-      ? [schemaError(codes.value, at, messages.noPrice)]
-      : [];
-  });
 }
 
 /** Returns the first error in the text of a plan. An ambiguous figure counts too, so that a form asks what is meant. */

@@ -3,10 +3,11 @@
 import type { MapNode, YamlNode } from '../../../base/text/tree/node';
 import { booleanOf } from '../../../base/text/tree/scalar';
 import { asMap, entries, find, itemsAt, mapAt, scalarAt } from '../../../base/text/tree/walk';
+import { type Day, readingsOfDay } from '../../../base/units/day';
 import type { DimensionName } from '../../../base/units/dimension';
 import type { Quantity } from '../../../base/units/quantity';
 import type { Sourced } from '../../cluster/source';
-import { readQuantityNode } from '../schema/amount';
+import { factorIn, readQuantityNode } from '../schema/amount';
 import { childOf, type KeyNode } from '../schema/key-spec';
 import { codesOf } from '../schema/messages';
 import type { Planned } from './plan';
@@ -70,6 +71,18 @@ export class TypedMapReader {
     const text = this.text(key);
     const value = words.find((word) => word === text?.value);
     return text === undefined || value === undefined ? undefined : { ...text, value };
+  }
+
+  /** Reads a date that means exactly one day. */
+  day(key: string): PlacedValue<Day> | undefined {
+    const scalar = scalarAt(this.map, key);
+    const [day, other] = readingsOfDay(scalar?.text ?? '');
+    return scalar && day !== undefined && other === undefined ? fromPlan(day, scalar) : undefined;
+  }
+
+  /** Reads a factor such as `3x`. */
+  factor(key: string): number | undefined {
+    return factorIn(scalarAt(this.map, key)?.text ?? '');
   }
 
   boolean(key: string): Sourced<boolean> | undefined {

@@ -56,6 +56,12 @@ export function parseAs(
     : first;
 }
 
+/** Returns the number in a factor such as `3x` or `×1.5`, which is below 1,000. Undefined for any other text. */
+export function factorIn(text: string): number | undefined {
+  const [, before, number, after] = /^([x×]?)\s*(\d{1,3}(?:\.\d+)?)\s*([x×倍]?)$/i.exec(text.trim()) ?? [];
+  return Boolean(before) !== Boolean(after) ? Number(number) : undefined;
+}
+
 function readScalar(node: ScalarNode, type: QuantityType, codes: Codes): QuantityResult {
   const splitNumber = splitNumberError(node, type, codes);
   if (splitNumber !== undefined) return { ok: false, findings: [splitNumber] };

@@ -13,6 +13,8 @@ export type ValueType =
   | QuantityType
   | { readonly kind: 'integer'; readonly min: number; readonly max: number }
   | { readonly kind: 'boolean' }
+  /** A date in any usual spelling, such as `2027-03-01` or `1 March 2027`. */
+  | { readonly kind: 'day' }
   | { readonly kind: 'word'; readonly words: readonly string[] }
   /** One of the words, or a map from one of the words to its details, such as `{slowDisk: {factor: 10}}`. */
   | { readonly kind: 'word-or-map'; readonly words: readonly string[] }
@@ -41,6 +43,8 @@ export interface QuantityType {
   readonly interval: boolean;
   /** True if any currency code may replace USD. Values are not converted. */
   readonly anyCurrency?: true;
+  /** True if a factor such as `3x` is accepted in place of a quantity. */
+  readonly orFactor?: true;
   /** The words that are accepted in place of a quantity. */
   readonly words?: readonly string[];
 }

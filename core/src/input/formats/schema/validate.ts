@@ -2,13 +2,15 @@
  * Validates a plan, a scenario or a settings file against its key specifications, and reports unknown keys and
  * invalid values. A `KeyNode` holds the specification of one key and those of the keys below it.
  */
+
 import type { Finding } from '../../../base/findings/finding';
 import { fixTo } from '../../../base/findings/finding';
 import type { MapNode, Pair, Place, ScalarNode, YamlNode } from '../../../base/text/tree/node';
 import { asMap, entries, resolve } from '../../../base/text/tree/walk';
 import { dimensions } from '../../../base/units/dimension';
 import { parseQuantity } from '../../../base/units/parse-quantity';
-import { readQuantityNode } from './amount';
+import { factorIn, readQuantityNode } from './amount';
+import { dayErrors } from './day';
 import { intendedWord } from './intended-word';
 import { childOf, type KeyNode, type ValueType } from './key-spec';
 import { type Codes, messages, schemaError } from './messages';
@@ -80,6 +82,7 @@ export function validateValue(
       return [];
     case 'quantity': {
       if (resolved.kind === 'scalar' && type.words?.includes(resolved.text)) return [];
+      if (resolved.kind === 'scalar' && type.orFactor && factorIn(resolved.text) !== undefined) return [];
       return [...readQuantityNode(resolved, type, codes).findings];
     }
     case 'map':
@@ -120,6 +123,8 @@ function validateScalar(
     case 'text':
       if (type.pattern === undefined || type.pattern.test(text)) return [];
       return [schemaError(codes.value, scalar, messages.badText, { text, example: exampleOf(keyNode) })];
+    case 'day':
+      return dayErrors(scalar, codes);
     case 'boolean':
       return /^(true|false)$/.test(text)
         ? []

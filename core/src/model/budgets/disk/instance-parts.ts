@@ -150,7 +150,10 @@ function growthOfParts(demand: Demand): [Demand, Demand] {
     ((live + old) * growing.stored(month, 'mid') - live * growing.data(month, 'mid')) / old;
   return [
     { ...demand, growing: { ...growing, stored: growing.data } },
-    { ...demand, growing: { ...growing, stored: (month) => (month === 0 ? 1 : ofOld(month)) } },
+    {
+      ...demand,
+      growing: { ...growing, stored: (month) => (growing.data(month, 'mid') === 1 ? 1 : ofOld(month)) },
+    },
   ];
 }
 

@@ -7,6 +7,8 @@ import { fewest } from '../../../base/collections/fewest';
 import type { RepairWay } from '../../../input/formats/plan/plan';
 import type { Component } from '../../results/resource';
 import { type Demand, knowsLoad } from '../../sizing/demand';
+import { daysLeftUntil } from '../../sizing/forecast/deadline';
+import { changesOverTime } from '../../sizing/forecast/forecast';
 import type { Outlook } from '../../sizing/work';
 import { needsNodes, type Shortfall } from '../judge';
 import { repairWayOf } from '../losses/repair-way';
@@ -30,6 +32,8 @@ export interface FirstReachedLimit<One extends JudgedComponent = JudgedComponent
   readonly usage: Shortfall;
   /** The first month beyond the limit, or null if the limit is not reached. */
   readonly month: number | null;
+  /** The days until the last day within the limit, or null if the limit is not reached. */
+  readonly daysLeft: number | null;
 }
 
 /** Returns the limit that is reached first, or undefined if no load is known. */
@@ -37,13 +41,19 @@ export function firstReachedLimitOf<One extends JudgedComponent>(
   components: readonly One[],
   demand: Demand,
 ): FirstReachedLimit<One> | undefined {
-  return components
+  const limits = components
     .filter(({ component }) => knowsLoad(demand, component))
-    .flatMap((judged) => firstLimitOf(judged, demand) ?? [])
+    .flatMap((judged) => firstLimitOf(judged, demand) ?? []);
+  const firstMonth = Math.min(...limits.map(({ month }) => month ?? Number.POSITIVE_INFINITY));
+  return limits
+    .filter(({ month }) => (month ?? Number.POSITIVE_INFINITY) === firstMonth)
+    .map(({ judged, usage, month }) => {
+      const isShort = (time: number) => ownUsages(judged, demand, time).some(needsNodes);
+      const daysLeft = month === null ? null : daysLeftUntil(isShort, month, demand.forecast);
+      return { judged, usage, month, daysLeft };
+    })
     .sort(
-      (a, b) =>
-        (a.month ?? Number.MAX_SAFE_INTEGER) - (b.month ?? Number.MAX_SAFE_INTEGER) ||
-        ratioToLimit(b.usage) - ratioToLimit(a.usage),
+      (a, b) => (a.daysLeft ?? 0) - (b.daysLeft ?? 0) || ratioToLimit(b.usage) - ratioToLimit(a.usage),
     )[0];
 }
 
@@ -72,9 +82,9 @@ export function highestUseOf(
   return isMean && use < limit ? Math.max(use, Math.min(limit, highestUse('in-place'))) : use;
 }
 
-/** Returns true if the plan says that the data or the queries grow. */
-export function hasGrowth({ subject: { plan } }: Demand): boolean {
-  return (plan?.workload.growth ?? plan?.workload.qpsGrowth) !== undefined;
+/** Returns true if the data or the queries grow, or if an event will change them. */
+export function hasGrowth({ forecast }: Demand): boolean {
+  return changesOverTime(forecast);
 }
 
 /**
@@ -92,9 +102,8 @@ export function hasUnknownDisks({ subject: { workload, shapes } }: Demand): bool
 function firstLimitOf<One extends JudgedComponent>(
   judged: One,
   demand: Demand,
-): FirstReachedLimit<One> | undefined {
-  const usagesIn = (month: number) =>
-    judged.usages(demand, { month, end: 'mid' }).filter(({ component }) => component === judged.component);
+): Omit<FirstReachedLimit<One>, 'daysLeft'> | undefined {
+  const usagesIn = (month: number) => ownUsages(judged, demand, month);
   const month =
     fewest(
       (candidateMonth) => usagesIn(candidateMonth).some(needsNodes),
@@ -109,6 +118,10 @@ function firstLimitOf<One extends JudgedComponent>(
     ),
   );
   return usage && { judged, usage, month };
+}
+
+function ownUsages({ component, usages }: JudgedComponent, demand: Demand, month: number): Shortfall[] {
+  return usages(demand, { month, end: 'mid' }).filter((usage) => usage.component === component);
 }
 
 /** Returns the usage that is highest relative to its limit. On a tie, the first wins. */

@@ -7,7 +7,7 @@ import { sum } from '../../../base/collections/sum';
 import { monthMs } from '../../../base/units/print';
 import type { Values } from '../../../engines/formula/sheet';
 import type { Demand } from '../../sizing/demand';
-import type { End } from '../../sizing/growing';
+import type { End } from '../../sizing/intervals';
 import { indexCount, indexEntryBytes } from '../../sizing/tables/bytes';
 import { hotTables } from '../../sizing/tables/hot-table';
 import type { SizedTable } from '../../sizing/tables/regions';
@@ -36,7 +36,7 @@ export function regionCeiling(sheet: Values, entryBytes: number, end: End = 'mid
  * their size. `insertShare` overrides the plan's share of inserts among the writes.
  */
 export function hotRegionOf(
-  { subject, sheet, growing }: Demand,
+  { subject, sheet, forecast, growing }: Demand,
   month: number,
   insertShare?: number,
 ): HotRegion | undefined {
@@ -49,7 +49,7 @@ export function hotRegionOf(
   const listedTablesShare = Math.min(1, sum(tables.map(bytesOf)) / midValueOf('data') || 1);
   const writtenBytesPerSecond = midValueOf('write_rate') * growing.queries(month, 'mid');
   const growthBytesPerMonth =
-    midValueOf('data') * (growing.data(month + 1, 'mid') - growing.data(month, 'mid'));
+    midValueOf('data') * (forecast.data.trend(month + 1, 'mid') - forecast.data.trend(month, 'mid'));
   // The inserts must at least account for the growth of the data.
   const insertedBytesPerSecond = Math.max(
     growthBytesPerMonth / (monthMs / 1000),

@@ -1,11 +1,12 @@
 /** Builds the title and the sentence for the deciding limit, which is the limit that the present nodes reach first. */
 
-import { type Message, message, tr } from '../../../base/messages/message';
+import { message, tr } from '../../../base/messages/message';
 import type { Unrendered } from '../../../base/messages/rendered';
 import { printShare } from '../../../base/units/print';
 import { diskLimitsOf } from '../../disks/account/limits';
 import { levelName } from '../../results/names';
 import { type DecidingLimit, resourceNames } from '../../results/resource';
+import { dateAfter, deadlineName } from '../../results/size/dates';
 import { componentNames, scopeName } from '../../sizing/components';
 import type { Demand } from '../../sizing/demand';
 import { repairWayOf } from '../losses/repair-way';
@@ -29,18 +30,15 @@ const sentences = {
   never: tr('{title}: {use} today, with a limit of {limit}.'),
 };
 
-/** The name of a month whose calendar date is unknown. */
-const numberedMonth = tr('month {month}');
-
 /**
  * Converts the limit to its form in a result. `use` is the fraction of the resource that is used today. `month` is the
- * number of months until the limit is reached, or null for never. `when` gives that month's calendar date and name.
+ * number of months until the limit is reached, or null for never. Without `today`, the time is counted instead of named.
  */
 export function toDecidingLimit(
-  { usage: { component, resource, failure, limit }, month }: FirstReachedLimit,
+  { usage: { component, resource, failure, limit }, month, daysLeft }: FirstReachedLimit,
   use: number,
   { subject }: Demand,
-  when?: { readonly date: string | null; readonly name: Message },
+  today?: string,
 ): Unrendered<DecidingLimit> {
   const resourceTitle = message(
     titles[resource === 'disk-space' ? 'disk' : resource === 'regions' ? 'regions' : 'other'],
@@ -75,7 +73,7 @@ export function toDecidingLimit(
     use: printShare(use),
     limit: printShare(limit),
     full: printShare(lowSpaceRatio),
-    month: when?.name ?? message(numberedMonth, { month: month ?? 0 }),
+    month: deadlineName(daysLeft ?? 0, today),
   });
   return {
     component,
@@ -83,7 +81,8 @@ export function toDecidingLimit(
     failure: failure ?? null,
     limit,
     month,
-    date: when?.date ?? null,
+    daysLeft,
+    date: dateAfter(today, month),
     title,
     sentence,
   };

@@ -7,7 +7,7 @@ import { instancesOf } from '../../sizing/components';
 import type { Demand } from '../../sizing/demand';
 import { diskWorkOf } from '../../sizing/demand';
 import { diskBytesReader } from '../../sizing/disk-parts';
-import { statedFillOf } from '../../sizing/measured/stated-fill';
+import { fillGrowthOf, statedFillOf } from '../../sizing/measured/stated-fill';
 import type { Subject } from '../../sizing/subject';
 import type { Work } from '../../sizing/work';
 
@@ -61,12 +61,10 @@ export function fillsUnknownDisks(demand: Demand, component: Component): boolean
  * Returns the bytes of one copy of all data today, or 0 where they are unknown. For a stated fill, they are those on the
  * disks that stand in for the unknown ones, so they may only be compared with the fleet's disks.
  */
-export function copyBytesOf(
-  { data, demand: { subject } }: Description,
-  component: 'tikv' | 'tiflash',
-): number {
+export function copyBytesOf({ data, demand }: Description, component: 'tikv' | 'tiflash'): number {
+  const { subject } = demand;
   const stated = component === 'tikv' && !data.isReplaced ? statedFillOf(subject) : undefined;
-  if (stated) return stated.usedBytes.mid / subject.copies;
+  if (stated) return (stated.usedBytes.mid * fillGrowthOf(demand)(0, 'mid')) / subject.copies;
   if (data.isAssumed) return 0;
   return data.regions * (component === 'tikv' ? data.copyBytes : (data.tiflashCopyBytes ?? 0));
 }

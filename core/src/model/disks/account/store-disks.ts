@@ -11,7 +11,7 @@ import type { Description } from '../../description/describe';
 import type { Node } from '../../description/nodes';
 import { storesOnSameDisk } from '../../description/stores';
 import type { BudgetPart } from '../../results/budget';
-import { partlyScaled } from '../../sizing/growing';
+import { partlyScaled } from '../../sizing/forecast/growing';
 import { statedFillOf } from '../../sizing/measured/stated-fill';
 import { placeholderBytesOn } from '../../sizing/reserve';
 

@@ -10,9 +10,8 @@ import type { Sheet } from '../../../engines/formula/sheet';
 import type { DiskPartName } from '../../results/budget';
 import { sources } from '../assumptions';
 import type { Demand } from '../demand';
-import type { End } from '../growing';
-import { amountAfterGrowth, type GrowingQuantity } from '../growing';
-import { lazyInterval } from '../intervals';
+import { amountAfterGrowth, type GrowingQuantity } from '../forecast/growing';
+import { type End, lazyInterval } from '../intervals';
 
 /** A named number in the derivation of a part. It comes from the cluster's files, and has no formula in the sheet. */
 export interface Factor {

@@ -10,6 +10,7 @@ import { constantExpression } from '../../../engines/formula/formula';
 import type { Override } from '../../../engines/formula/sheet';
 import { replicaOnDisk } from '../../../input/formats/plan/other-sizes';
 import { sources } from '../assumptions';
+import { growsByBytes } from '../forecast/rates';
 import { placeholderBytesOn } from '../reserve';
 import type { Subject } from '../subject';
 import { sourceOf } from '../workload';
@@ -110,9 +111,9 @@ function growingCopies({ cluster, plan, measured, measuredOn, workload }: Subjec
   const { usedBytes } = measured;
   // If the data is only known from the used bytes, then all of them count as data.
   if (usedBytes === undefined || workload.isDataFromUse) return 'stored_copies';
-  const growsByBytes = plan?.workload.growth?.value.dimension === 'byteRate';
   // A size on disk includes the placeholders too, so a growth in bytes is a share of all used bytes.
-  if (growsByBytes && plan.workload.dataFrom === 'sizeOnDisk') return 'min(stored_copies, data * replicas)';
+  if (growsByBytes(plan) && plan?.workload.dataFrom === 'sizeOnDisk')
+    return 'min(stored_copies, data * replicas)';
   const { count } = measuredOn.tikv;
   const placeholders = count * placeholderBytesOn(cluster, (measuredOn.diskBytes ?? 0) / (count || 1));
   // The placeholders are only estimated, so a small remainder says little about the data. It yields to the model.
@@ -126,7 +127,7 @@ function growingCopies({ cluster, plan, measured, measuredOn, workload }: Subjec
       ? `max(stored_copies - ${placeholders} B, ${leastBytes})`
       : 'stored_copies';
   // A growth in bytes takes no more room than without compression, whatever else fills the disks today.
-  return growsByBytes ? `min(${withoutPlaceholders}, data * replicas)` : withoutPlaceholders;
+  return growsByBytes(plan) ? `min(${withoutPlaceholders}, data * replicas)` : withoutPlaceholders;
 }
 
 /**

@@ -1,7 +1,8 @@
-/** Collects the measurements of the data. Figures from a dump of PD take priority over the plan's `observed` section. */
+/** Collects the measurements of the data. Figures from a dump of PD take priority over the plan's, unless `asOf` is later. */
 
 import { remembered } from '../../../base/collections/remembered';
 import { sum } from '../../../base/collections/sum';
+import { type Day, dayAt } from '../../../base/units/day';
 import { mib } from '../../../base/units/factors';
 import { exactly, type Interval } from '../../../base/units/quantity';
 import type { Cluster } from '../../../input/cluster/cluster';
@@ -35,6 +36,8 @@ export interface Measured {
   readonly dataBytes?: number;
   /** The total bytes on the disks of all TiFlash stores, as reported to PD. */
   readonly tiflashBytes?: number;
+  /** The day of the dump that gave these figures. Absent if the plan gave them, or if it has no `asOf`. */
+  readonly day?: Day;
   /** The factor by which the data was scaled after the hit rate had been measured. */
   readonly dataFactor?: number;
 }
@@ -51,13 +54,32 @@ export function measuredOf(
   const { tikv, diskBytes } = measuredOn;
   // If the files list no TiKV, one store is assumed for each copy.
   const usedFactor = storeUsed?.value.dimension === 'share' ? diskBytes : tikv.count || Math.ceil(copies);
+  const counted = isDumpOutdated(cluster, plan) ? {} : countedByPd(today, countedCopies);
+  const day = plan?.asOf && dumpDayOf(today);
   return {
     ...(regions === undefined ? {} : { regions: observed(regions.value, 1) }),
     ...(storeUsed && usedFactor
       ? { usedBytes: observed(storeUsed.value, usedFactor * (copies / measuredOn.copies)) }
       : {}),
-    ...withMoreCopies(countedByPd(today, countedCopies), copies / countedCopies),
+    ...withMoreCopies(counted, copies / countedCopies),
+    ...(day && counted.usedBytes && { day }),
   };
+}
+
+/** Returns the day of the latest heartbeat in the dump of the stores, if it has any. */
+function dumpDayOf({ running }: Cluster): Day | undefined {
+  const latestMs = (running?.state.stores ?? []).reduce(
+    (ms, { status }) => Math.max(ms, status.heartbeatMs ?? 0),
+    0,
+  );
+  return latestMs > 0 ? dayAt(latestMs) : undefined;
+}
+
+/** Returns true if the plan states an amount of data for a later day than that of the dump. That amount then counts. */
+export function isDumpOutdated(cluster: Cluster, plan: Plan | undefined): boolean {
+  if (plan?.asOf === undefined || (plan.workload.data ?? plan.observed.storeUsed) === undefined) return false;
+  const day = dumpDayOf(cluster.proposed?.today ?? cluster);
+  return day !== undefined && day < plan.asOf.value;
 }
 
 /** Returns the size of all disks of TiKV, or undefined if one of them is unknown. */

@@ -8,7 +8,8 @@ import { sum } from '../../../base/collections/sum';
 import { advisedShapes } from '../../../base/facts/hardware';
 import type { Interval } from '../../../base/units/quantity';
 import { diskBytesReader } from '../disk-parts';
-import { dataAfter } from '../growing';
+import type { Series } from '../forecast/forecast';
+import { growsByBytes } from '../forecast/rates';
 import { scaled } from '../intervals';
 import { minReserveShare, reserveSettingOf } from '../reserve';
 import type { Subject } from '../subject';
@@ -45,14 +46,20 @@ export function hasUnweighedFiles(subject: Subject): boolean {
   return Boolean(subject.plan?.observed.otherFiles?.value.mid) && statedFillOf(subject) !== undefined;
 }
 
-/** Returns the work for TiKV's disk space by the stated fill. Only a growth in per cent applies to a share. */
+/** Returns the factor by which the stated fill grows. Only a growth in per cent applies to a share. */
+export function fillGrowthOf({
+  subject,
+  forecast,
+}: Pick<WorkSource, 'subject' | 'forecast'>): Series['trend'] {
+  return growsByBytes(subject.plan) ? () => 1 : forecast.data.trend;
+}
+
+/** Returns the work for TiKV's disk space by the stated fill. */
 export function statedFillWorks(source: WorkSource): Work[] {
-  const { plan, copies } = source.subject;
+  const { copies } = source.subject;
   const stated = statedFillOf(source.subject);
   if (stated === undefined) return [];
-  const { growth } = plan?.workload ?? {};
-  const stored: WorkSource['growing']['stored'] = (month, end) =>
-    growth?.value.dimension === 'growth' ? dataAfter(1, month, growth, end) : 1;
+  const stored = fillGrowthOf(source);
   return work({ ...source, growing: { ...source.growing, stored } }, 'tikv', 'disk-space', stated.usedBytes, {
     ...diskSpaceOptions(source, 'store_disk'),
     grows: 'stored',

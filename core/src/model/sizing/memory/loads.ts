@@ -8,7 +8,7 @@ import { remembered } from '../../../base/collections/remembered';
 import type { Component } from '../../results/size-result';
 import { carriesLoad } from '../companions';
 import { componentOf } from '../components';
-import type { GrowingQuantity } from '../growing';
+import type { GrowingQuantity } from '../forecast/growing';
 import type { Subject } from '../subject';
 import type { LoadName } from './process-needs';
 

@@ -3,7 +3,7 @@
 import type { Override } from '../../../engines/formula/sheet';
 import type { AnalyticQuery, Plan } from '../../../input/formats/plan/plan';
 import { sources } from '../assumptions';
-import type { End } from '../growing';
+import type { End } from '../intervals';
 
 /** The keys of the plan's `observed` section that measure TiFlash, each with the resource that it measures. */
 export const tiflashMeasures = [

@@ -27,7 +27,7 @@ export function withDiskContents(parts: Parts, result: SizeResult, language: Lan
   const order = outcome.conditions.find(({ what }) => what === outcome.decidedBy)?.reason;
   if (!look || !table || !order || !contents.withoutOtherFiles?.isEnoughToday || order === outcome.headline)
     return { ...parts, lead: text, next: [...(look ? [look] : []), ...parts.next] };
-  const { choices, table: roles, reasons = [], comparison: _, ...rest } = parts;
+  const { choices, table: roles, reasons = [], comparison: _, orders: __, ...rest } = parts;
   const options = choices?.options.map(({ title, facts, note }) => ({
     text: [title, ...facts].join(' · '),
     items: note ? [note] : [],

@@ -1,12 +1,12 @@
 /** Builds the quick fix that divides the memory of machines and Pods among their processes. */
 
-import { defaultHorizon } from '../../../answers/size/count-nodes';
 import { sum } from '../../../base/collections/sum';
 import { atLeast } from '../../../base/facts/versions';
 import type { Fix } from '../../../base/findings/finding';
 import { tr } from '../../../base/messages/message';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
 import { configContextOf } from '../../../input/config/maps';
+import { horizonOf } from '../../../input/formats/plan/period';
 import type { Plan } from '../../../input/formats/plan/plan';
 import { memoryBudgetsOf } from '../../../model/budgets/memory/loaded';
 import { divideToEqualFill } from '../../../model/capacity/level-out';
@@ -83,7 +83,7 @@ export function dividedMemory(
   const scopesToFix = new Set(
     [...shortages.map(({ budget }) => budget), ...budgetsWithSetting].map(({ scope }) => scope),
   );
-  const budgetsBefore = memoryBudgetsOf(describeCluster(cluster, plan), defaultHorizon);
+  const budgetsBefore = memoryBudgetsOf(describeCluster(cluster, plan), horizonOf(plan));
   const statusesBefore = new Map(budgetsBefore.map(({ scope, status }) => [scope, status]));
   // A budget that the fix changes must become `ok`, or at least have no excess if the machine's memory is unknown.
   // Any other budget must become `ok` or keep its status.
@@ -98,7 +98,7 @@ export function dividedMemory(
     );
     const edits = sizes.some(({ bytes }) => bytes < minSizeBytes) ? [] : writeSizes(cluster, sizes);
     const editedCluster = edits.length === 0 ? undefined : tryEdits(edits);
-    if (editedCluster !== undefined && memoryBudgetsOf(editedCluster, defaultHorizon).every(isAcceptable))
+    if (editedCluster !== undefined && memoryBudgetsOf(editedCluster, horizonOf(plan)).every(isAcceptable))
       return sizes;
   }
   return [];

@@ -1,0 +1,86 @@
+/** Schedules the machines to add. It searches the months first, and then the days of the one month that it found. */
+
+import { fewest } from '../../../base/collections/fewest';
+import { message, tr } from '../../../base/messages/message';
+import type { Unrendered } from '../../../base/messages/rendered';
+import type { Description } from '../../../model/description/describe';
+import { dateAfter, dueText } from '../../../model/results/size/dates';
+import type { Addition } from '../../../model/results/size-result';
+import { countedName } from '../../../model/sizing/components';
+import { daysLeftUntil } from '../../../model/sizing/forecast/deadline';
+import { countersOf } from '../count-nodes';
+import { monthlyCount } from '../needs';
+import type { Order } from '../order';
+import { cents } from '../prices/bill';
+import { newNodePrice } from '../prices/machines';
+import { deadlineIn } from './period';
+
+const sentence = tr('{more} {component} {due}, {count} in all');
+
+/** Each addition must be enough for at least this many months, because nobody orders every month. */
+const minMonthsApart = 3;
+
+/** The nodes of one component to add at one time. */
+export type Step = Omit<Addition, 'date' | 'sentence' | 'costPerMonth'>;
+
+/** Yields the steps of an order, the earliest first. Each is searched for only when it is asked for. */
+export function* stepsOf(cluster: Description, order: Order, horizon: number): Generator<Step> {
+  const { demand } = cluster;
+  const { component, present, short } = order;
+  if (short === null) return;
+  const neededIn = monthlyCount(order, countersOf(cluster, demand), horizon);
+  let [countSoFar, guess] = [present, short.month];
+  while (countSoFar < order.count.mid) {
+    const isShort = (time: number) => neededIn(time) > countSoFar;
+    const month = fewest(isShort, guess, horizon) ?? horizon;
+    const count = neededIn(Math.min(horizon, month + minMonthsApart - 1));
+    // The order knows when the present nodes end, also if that day has passed.
+    const isKnown = countSoFar === present && short.month <= month;
+    const daysLeft = isKnown ? short.daysLeft : daysLeftUntil(isShort, month, demand.forecast);
+    yield { component, month, more: count - countSoFar, count, ...deadlineIn(daysLeft, demand) };
+    if (month + minMonthsApart > horizon) return;
+    [countSoFar, guess] = [count, month + minMonthsApart];
+  }
+}
+
+const byDeadline = (a: Step, b: Step) => a.daysLeft - b.daysLeft || a.month - b.month;
+
+/** Returns all steps of the orders, the earliest first. */
+export function allStepsOf(cluster: Description, orders: readonly Order[], horizon: number): Step[] {
+  return orders.flatMap((order) => [...stepsOf(cluster, order, horizon)]).sort(byDeadline);
+}
+
+/** Returns the first step of each order, the earliest first. */
+export function firstStepsOf(cluster: Description, orders: readonly Order[], horizon: number): Step[] {
+  return orders
+    .flatMap((order) => {
+      const [first] = stepsOf(cluster, order, horizon);
+      return first ?? [];
+    })
+    .sort(byDeadline);
+}
+
+/** Returns the steps of the orders with their dates and prices. */
+export function additionsOf(
+  cluster: Description,
+  orders: readonly Order[],
+  horizon: number,
+  today: string | undefined,
+): Unrendered<Addition>[] {
+  return allStepsOf(cluster, orders, horizon).map((step) => {
+    const { component, month, more, count, daysLeft } = step;
+    const order = orders.find((one) => one.component === component);
+    const price = order && newNodePrice(order, cluster.demand.subject);
+    return {
+      ...step,
+      date: dateAfter(today, month),
+      costPerMonth: price === undefined ? null : cents(more * price),
+      sentence: message(sentence, {
+        more,
+        count,
+        component: countedName(component, more),
+        due: dueText(daysLeft, today),
+      }),
+    };
+  });
+}

@@ -1,0 +1,84 @@
+/** Judges the orders of `size`, and gives its verdict. */
+
+import { toEnd } from '../../../base/steps';
+import { usesOf } from '../../../model/budgets/uses';
+import type { Description } from '../../../model/description/describe';
+import { type Check, trouble } from '../../../model/results/verdict';
+import { needsSampleOf } from '../../judge/losses';
+import { judgingObjectives } from '../../objectives/objectives';
+import type { Order } from '../order';
+import { isEnough } from '../order';
+import { sizeChecks, sizeOutcome } from '../outcome';
+import type { Step } from '../schedule/additions';
+import { asStated } from '../schedule/expected';
+import { laterOrderOf } from '../schedule/later-order';
+import { ordersOf } from './accepted-orders';
+import { sizeLossChecks } from './losses';
+
+type ObjectiveNames = readonly ('survive' | 'rpo' | 'p99' | 'restore')[];
+
+/**
+ * Returns the verdict for the orders in `needs` and the objectives in `objectiveNames`, without computing ranges or
+ * figures. `steps` say how many nodes to add when.
+ */
+export function judgeOrders(
+  described: Description,
+  needs: readonly Order[],
+  horizon: number,
+  objectiveNames: ObjectiveNames = ['survive', 'rpo', 'p99', 'restore'],
+  dated: { readonly steps?: readonly Step[]; readonly today?: string | undefined } = {},
+) {
+  const { plan } = described.demand.subject;
+  const uses = usesOf(described, horizon, needsSampleOf(described));
+  // If nodes must be ordered, skip the objectives, because the order provides the headline. `restore` is judged even
+  // then, as the order may not fix a slow restore.
+  const objectivesToJudge = objectiveNames.filter(
+    (name) => plan?.objectives[name] && (isEnough(needs) !== false || name === 'restore'),
+  );
+  // An order's `short` is null if the present nodes are enough.
+  const addsStores = needs.some(({ component, short }) => component === 'tikv' && short !== null);
+  // If the order adds stores, do not report a restore that is too slow for lack of capacity.
+  const objectives = toEnd(
+    judgingObjectives(described, horizon, { only: objectivesToJudge, depth: 'sample' }),
+  ).filter(({ objective, cause }) => !(objective === 'restore' && addsStores && cause === 'capacity'));
+  const losses = sizeLossChecks(described, horizon);
+  const checks = withoutProofByEstimate(
+    sizeChecks(described, { needs, uses, horizon, ...dated }, objectives, losses),
+    described,
+    objectiveNames,
+  );
+  const laterOrder = laterOrderOf(described, needs, horizon, dated.today);
+  const dueCheck: Check[] = laterOrder?.isDue
+    ? [{ what: 'nodes', trouble: trouble('warning', laterOrder.headline) }]
+    : [];
+  return {
+    outcome: sizeOutcome(
+      described,
+      dueCheck.length > 0 ? [...dueCheck, ...checks.filter(({ what }) => what !== 'nodes')] : checks,
+      needs,
+      horizon,
+    ),
+    uses,
+    objectives,
+    checks,
+    losses,
+  };
+}
+
+/** Turns a failure into a warning if the figures themselves do not show it, but only the amount that is expected today. */
+function withoutProofByEstimate(
+  checks: Check[],
+  described: Description,
+  objectiveNames: ObjectiveNames,
+): Check[] {
+  const stated = checks.some(({ trouble }) => trouble?.status === 'failed') ? asStated(described) : undefined;
+  if (stated === undefined) return checks;
+  const proved = judgeOrders(stated, ordersOf(stated, 0), 0, objectiveNames).checks;
+  const isProved = ({ what }: Check) =>
+    proved.some((check) => check.what === what && check.trouble?.status === 'failed');
+  return checks.map((check) =>
+    check.trouble?.status === 'failed' && !isProved(check)
+      ? { ...check, trouble: { ...check.trouble, status: 'warning' } }
+      : check,
+  );
+}

@@ -1,0 +1,37 @@
+/** Defines the days by which something must be ordered and be there. */
+
+import type { Words } from '../../../base/messages/rendered';
+
+/** Both figures count from today, which is 0. They are negative if the day has passed. */
+export interface Deadline {
+  /** The last day on which the nodes are enough. It is never before the day of the plan's figures. */
+  readonly daysLeft: number;
+  /** That day less `objectives.leadTime`. */
+  readonly daysToOrder: number;
+}
+
+/** The dates of one purchase, as ISO days. All are null if today's date is unknown. */
+export interface PurchaseDates {
+  /** The last day on which the cluster is enough without it. */
+  readonly neededBy: string | null;
+  /** `neededBy` at the high end of the growth. */
+  readonly earliest: string | null;
+  /** `neededBy` less the lead time. It may have passed. */
+  readonly orderBy: string | null;
+  /** The last day on which nodes without data are needed. Null if they stay. */
+  readonly until: string | null;
+}
+
+/** Says which amounts an answer uses, if the plan's figures are from an earlier day. */
+export interface Expected {
+  /** The day of the amount of data: `asOf`, or the day of a later dump. */
+  readonly since: string;
+  /** Today's data, space on disk and queries as multiples of the stated ones. */
+  readonly dataFactor: number;
+  readonly storageFactor: number;
+  readonly queryFactor: number;
+  /** The stated and the expected amounts, with the day. */
+  readonly sentence: Words;
+  /** Says to measure again. Present if only the expected amounts show that the nodes are too few today. */
+  readonly advice?: Words;
+}

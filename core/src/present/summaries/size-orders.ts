@@ -1,0 +1,80 @@
+/** Builds the table of the dated orders, which the terminal, the tab *Capacity* and the purchase request share. */
+
+import { formatIn, type Language, render, type Template, tr, trAs } from '../../base/messages/message';
+import { punctuation } from '../../base/messages/punctuation';
+import { daysBetween } from '../../base/units/day';
+import { printNumber } from '../../base/units/print';
+import { printDay } from '../../base/units/print-day';
+import type { Purchase } from '../../model/results/remedy';
+import { deadlineName, dueText } from '../../model/results/size/dates';
+import type { SizeResult } from '../../model/results/size-result';
+import type { Table } from '../summary';
+import { leftColumn, rightColumn } from './parts';
+
+const headings = {
+  order: trAs('when to order', 'Order'),
+  what: trAs('to order', 'What'),
+  needed: tr('Needed'),
+  reason: trAs('reason of an order', 'For'),
+  fast: tr('With fast growth'),
+  cost: tr('{currency} a month'),
+};
+
+const messages = {
+  since: tr('since {when}'),
+  until: tr('until {when}'),
+  inAll: tr('{cost} in all'),
+};
+
+/**
+ * Returns one row for each purchase, or undefined without any. A column that no row fills is left out. *Needed* is
+ * filled if it differs from the day to order.
+ */
+export function ordersTable(
+  purchases: readonly Purchase[],
+  { today, currency = 'USD' }: Pick<SizeResult, 'today' | 'currency'>,
+  language: Language,
+): Table | undefined {
+  const format = formatIn(language);
+  const due = (days: number) => render(dueText(days, today), language);
+  const needed = (days: number) =>
+    days < 0 ? format(messages.since, { when: deadlineName(days, today) }) : due(days);
+  const rows = purchases.map(
+    ({ what, daysLeft, daysToOrder, earliest, until, event, costPerMonth, costInAll }) => {
+      const fewestDays = today && earliest ? daysBetween(today, earliest) : daysLeft;
+      const cost = costPerMonth === null ? '' : `+${printNumber(costPerMonth)}`;
+      return {
+        order: due(daysToOrder),
+        what,
+        needed: daysToOrder < daysLeft || daysLeft < 0 ? needed(daysLeft) : '',
+        reason: [event, until && format(messages.until, { when: printDay(until) })]
+          .filter(Boolean)
+          .join(punctuation(language).comma),
+        fast: fewestDays < daysLeft ? needed(fewestDays) : '',
+        cost: costInAll === undefined ? cost : format(messages.inAll, { cost: printNumber(costInAll) }),
+      };
+    },
+  );
+  const keys = (['order', 'what', 'needed', 'reason', 'fast', 'cost'] as const).filter((key) =>
+    rows.some((row) => row[key] !== ''),
+  );
+  const titleOf = (heading: Template) => format(heading, { currency });
+  if (rows.length === 0) return undefined;
+  return {
+    columns: keys.map((key) => (key === 'cost' ? rightColumn : leftColumn)(titleOf(headings[key]))),
+    rows: rows.map((row, index) =>
+      keys.map((key) => (index === 0 && key === 'order' ? { text: row[key], isStrong: true } : row[key])),
+    ),
+  };
+}
+
+/** Returns true if the table says more than a headline with the first order does. */
+export function hasSchedule(purchases: readonly Purchase[]): boolean {
+  return purchases.some(
+    ({ daysLeft, daysToOrder, neededBy, earliest, until, event }) =>
+      Math.max(0, daysLeft) !== Math.max(0, purchases[0]?.daysLeft ?? 0) ||
+      (daysLeft > 0 && daysToOrder < daysLeft) ||
+      earliest !== neededBy ||
+      Boolean(until ?? event),
+  );
+}
