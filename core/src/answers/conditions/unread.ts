@@ -2,7 +2,9 @@
 
 import { type Message, message, tr, verbatim } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
+import { inheritedField } from '../../input/formats/plan/key-facts';
 import type { Plan, UnreadValue } from '../../input/formats/plan/plan';
+import type { Decided } from '../../input/formats/schema/key-spec';
 import {
   type AnswerOutcome,
   type Condition,
@@ -43,25 +45,28 @@ const capacity: Names = [
 ];
 
 /**
- * The conditions that depend on each key. The first matching row counts. A row with a third entry applies only to an
- * answer that has one of those conditions: growth does not matter to an answer about today.
+ * The conditions in each group that a key `decides`. A group with `onlyWith` applies only to an answer that has one of
+ * those conditions: growth does not matter to an answer about today.
  */
-const dependents: readonly (readonly [key: RegExp, conditions: Names, onlyWith?: Names])[] = [
-  [/^workload\.(?:growth|qpsGrowth)\b/, capacity, ['nodes', 'writes']],
-  [/^(?:hardware|hosts|observed)\..*memory$|^workload\.(?:hotData|tableCount)\b|^proxy/i, counts],
-  [/^(?:hardware|hosts|observed|workload)\..*(?:cpu|qps|connections)$/i, load],
-  [/^hosts\..*\.labels\b|^sites\b|^objectives(?:\.survive)?$/, [...capacity, ...service]],
-  [/^(?:workload|observed|hardware|hosts|formulas|profile|schedule)\b/, capacity],
-  [/^network\.bandwidth\b|^objectives\.(?:headroom|repair|rebuild)\b/, capacity],
-  [/^network\b/, ['objectives.p99', 'objectives.rto']],
-  [/^objectives\.restore\b/, ['nodes']],
+const groups: Readonly<Record<Decided, { readonly names: Names; readonly onlyWith?: Names }>> = {
+  nodes: { names: ['nodes'] },
+  memory: { names: counts },
+  load: { names: load },
+  capacity: { names: capacity },
+  service: { names: [...capacity, ...service] },
+  future: { names: capacity, onlyWith: ['nodes', 'writes'] },
+  latency: { names: ['objectives.p99', 'objectives.rto'] },
   // An unread objective has no condition yet. It gets one in the answers that would have judged it.
-  [/^objectives\.p99\b/, ['objectives.p99'], ['nodes']],
-  [/^objectives\.rpo\b/, ['objectives.rpo'], ['nodes', 'requests']],
-  [/^objectives\.rto\b/, ['objectives.rto'], ['requests']],
-];
+  p99: { names: ['objectives.p99'], onlyWith: ['nodes'] },
+  rpo: { names: ['objectives.rpo'], onlyWith: ['nodes', 'requests'] },
+  rto: { names: ['objectives.rto'], onlyWith: ['requests'] },
+};
 
-const rowOf = ({ key }: UnreadValue) => dependents.find(([pattern]) => pattern.test(key));
+function groupOf({ key }: UnreadValue) {
+  // An unread section may hide any objective, while an unknown key in it decides nothing.
+  const decided = key === 'objectives' ? 'service' : inheritedField(key, 'decides');
+  return decided && groups[decided];
+}
 
 /** Returns the wordings of the headline for an unread value, longest first. */
 export function unreadHeadlines({ key, line, isAmbiguous }: UnreadValue): [Message, ...Message[]] {
@@ -73,12 +78,12 @@ export function unreadHeadlines({ key, line, isAmbiguous }: UnreadValue): [Messa
 
 /** Returns the first unread value on which the numbers of nodes depend. */
 export function unreadForCounts(plan: Plan | undefined): UnreadValue | undefined {
-  return plan?.unread.find((value) => rowOf(value)?.[1].includes('nodes'));
+  return plan?.unread.find((value) => groupOf(value)?.names.includes('nodes'));
 }
 
 /** Returns the first unread value that decides whether a loss is survived today. */
 export function unreadForSafety(plan: Plan | undefined): UnreadValue | undefined {
-  return plan?.unread.find((value) => rowOf(value)?.[1].includes('require') && !rowOf(value)?.[2]);
+  return plan?.unread.find((value) => groupOf(value)?.names.includes('require') && !groupOf(value)?.onlyWith);
 }
 
 /**
@@ -94,7 +99,7 @@ export function withUnread(
 }
 
 function withUnreadValue(outcome: Unrendered<AnswerOutcome>, value: UnreadValue): Unrendered<AnswerOutcome> {
-  const [, names, onlyWith] = rowOf(value) ?? [];
+  const { names, onlyWith } = groupOf(value) ?? {};
   const has = (name: string) => outcome.conditions.some(({ what }) => what === name);
   if (names === undefined || !(onlyWith ?? names).some(has)) return outcome;
   const headlines = unreadHeadlines(value);

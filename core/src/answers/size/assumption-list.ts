@@ -6,6 +6,8 @@ import { type Message, message, type Template, tr } from '../../base/messages/me
 import { printBytes, printNumber } from '../../base/units/print';
 import { printFigureInterval } from '../../engines/formula/derivation';
 import type { Sheet } from '../../engines/formula/sheet';
+import { lacksKey } from '../../input/formats/plan/key-facts';
+import { planKeys } from '../../input/formats/plan/keys';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { domainPath } from '../../model/capacity/tolerance';
 import { absentNodes } from '../../model/description/absent-nodes';
@@ -63,7 +65,11 @@ export function assumptionsOf(described: Description, sheet: Sheet): Message[] {
     size: printBytes(regionBytes, 'binary'),
     version: cluster.version.value,
   });
-  addIf(plan?.objectives.headroom === undefined, assumptionTexts.headroom);
+  for (const { path, assumption, formula } of planKeys) {
+    // Nothing is assumed about a formula that the profile lacks, or that the plan overrides by name.
+    if (!assumption || plan?.formulas.some(({ name }) => name === formula)) continue;
+    addIf(lacksKey(cluster, plan, path) && (!formula || sheet.value(formula) !== undefined), assumption);
+  }
   addIf(
     shapes.tikv.count > 0 && shapes.tikv.diskBytes === undefined && workload.knowsData,
     assumptionTexts.diskClass,
@@ -144,14 +150,14 @@ function cpuAndLatencyNotes(subject: Subject, sheet: Sheet): Message[] {
   const notes: Message[] = [];
   const isTidbCpuModelled = isCpuEstimated(subject, 'tidb');
   if (workload.knowsQueries && (isTidbCpuModelled || tikvCpu === undefined)) {
-    const { autocommit } = plan.workload;
     notes.push(message(assumptionTexts.cpuFromBenchmarks));
     const queryClass = isTidbCpuModelled && queryClassOf(subject, 'tidb');
     if (queryClass === 'unknown')
       notes.push(message(assumptionTexts.costPerQuery, { factor: queryFactors.unknown.tidb.mid }));
     if (queryClass === 'counted')
       notes.push(message(assumptionTexts.countedQueries, { most: queryFactors.counted.tidb.high }));
-    if (!autocommit && sheet.value('write_share')?.high) notes.push(message(assumptionTexts.autocommit));
+    if (lacksKey(subject.cluster, plan, 'workload.autocommit') && sheet.value('write_share')?.high)
+      notes.push(message(assumptionTexts.autocommit));
   }
   if (tidbCpu !== undefined) notes.push(...measuredCpuNotes(sheet, 'TiDB'));
   if (tikvCpu !== undefined) notes.push(...measuredCpuNotes(sheet, 'TiKV'));

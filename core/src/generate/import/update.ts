@@ -8,6 +8,8 @@ import { parseFile } from '../../base/text/parse';
 import type { Edit, Pair, ParsedFile, YamlNode } from '../../base/text/tree/node';
 import { absolute } from '../../base/text/tree/place';
 import { asMap } from '../../base/text/tree/walk';
+import { keysOutranking } from '../../input/formats/plan/key-facts';
+import { planKeyAt } from '../../input/formats/plan/key-paths';
 import { sizeKeys } from '../../input/formats/plan/other-sizes';
 
 export interface PlanUpdate {
@@ -28,28 +30,7 @@ const messages = {
 const measurementComment =
   /^([ \t]+)(# (?:From |来源：)?(?:(?:PD|Prometheus)[,，][^\r\n]*\d{4}-\d\d-\d\d|SHOW GLOBAL STATUS[,，])[^\r\n]*)/;
 
-/** The keys that are measured together, and are meaningful only as a set. */
-const cpuKeys = ['observed.qps', 'observed.tidbCpu', 'observed.tikvCpu'];
-/**
- * For each plan key, the keys that are *tied* to it. Two keys are tied if they are alternatives or are measured
- * together. The update skips a key if the user has set one of its tied keys.
- */
-const tiedKeys: Readonly<Record<string, readonly string[]>> = {
-  'workload.sizeOnDisk': sizeKeys,
-  // A growth in bytes is converted from the size on disk, so it would not fit another measure.
-  'workload.growth': sizeKeys.filter((key) => key !== 'workload.sizeOnDisk'),
-  'observed.cacheHitRate': ['observed.blockCaches'],
-  'workload.reads': ['workload.statements'],
-  'hardware.tikv.disk': ['hardware.tikv.disks'],
-  ...Object.fromEntries(cpuKeys.map((key) => [key, cpuKeys])),
-};
-
-/** For each mean over nodes, the keys that say on which nodes it was measured. The first is their number. */
-const measuredOnKeys = new Map<string, readonly [string, ...string[]]>([
-  ['observed.storeUsed', ['observed.nodes.tikv', 'observed.replicas']],
-  ['observed.tikvCpu', ['observed.nodes.tikv', 'observed.cores.tikv', 'observed.replicas']],
-  ['observed.tidbCpu', ['observed.nodes.tidb', 'observed.cores.tidb']],
-]);
+const keysTiedTo = (key: string) => planKeyAt(key.split('.'))?.spec?.tiedTo ?? [];
 
 /**
  * Copies the measured values from a new import's plan into the old plan. Replaces values that have a measurement
@@ -70,8 +51,8 @@ export function updatePlan(path: string, oldText: string, newText: string): Plan
     const { value, comment } = measured;
     // A number of nodes changes only together with a mean over those nodes.
     const isNumberOfNodes = key.startsWith('observed.nodes.');
-    if (isNumberOfNodes && !changes.some((change) => measuredOnKeys.get(change.key)?.[0] === key)) continue;
-    const tied = [key, ...(tiedKeys[key] ?? []), ...(measuredOnKeys.get(key) ?? [])];
+    if (isNumberOfNodes && !changes.some((change) => keysTiedTo(change.key).includes(key))) continue;
+    const tied = [key, ...keysOutranking(key), ...keysTiedTo(key)];
     // Do not update the key if it or a tied key is user-written or stale. Stale means that the old plan has a
     // measurement of it but the new import has none.
     const isStale = (tiedKey: string) =>

@@ -10,6 +10,7 @@ import { parseQuantity } from '../../base/units/parse-quantity';
 import { printNumber } from '../../base/units/print';
 import { levelNamed } from '../../input/cluster/level-names';
 import { instanceLocations } from '../../input/cluster/location';
+import { lacksKey } from '../../input/formats/plan/key-facts';
 import { meansByRole, measuredRoles } from '../../input/formats/plan/plan';
 import { typedEntry } from '../../input/formats/plan/typed';
 import type { Description } from '../../model/description/describe';
@@ -185,7 +186,7 @@ function readNumber(answer: string, dimension: 'share' | 'rate'): number {
 function queryQuestions({ demand: { subject, sheet }, nodes }: Description): EstimateQuestion[] {
   const { plan } = subject;
   const { knowsQueries } = subject.workload;
-  const { reads, statements, costPerQuery, autocommit, cdc } = plan?.workload ?? {};
+  const lacks = (key: string) => lacksKey(subject.cluster, plan, key);
   const { tidbCpu, tikvCpu } = plan?.observed ?? {};
   const hasWrites = (sheet.value('write_share')?.high ?? 0) > 0;
   return [
@@ -193,7 +194,7 @@ function queryQuestions({ demand: { subject, sheet }, nodes }: Description): Est
       id: 'workload.reads',
       title: messages.reads,
       example: '70 %',
-      isOpen: knowsQueries && (reads ?? statements) === undefined,
+      isOpen: lacks('workload.reads'),
     },
     {
       id: preparedQuestion.id,
@@ -201,26 +202,26 @@ function queryQuestions({ demand: { subject, sheet }, nodes }: Description): Est
       choices: (['heavy', 'typical', 'simple'] as const).map((kind) =>
         choice(kind, preparedQuestion[kind].label, preparedQuestion[kind].example),
       ),
-      isOpen: knowsQueries && (costPerQuery ?? tidbCpu) === undefined,
+      isOpen: lacks(preparedQuestion.id) && tidbCpu === undefined,
     },
     {
       id: 'workload.autocommit',
       title: messages.autocommit,
       example: '30 %',
-      isOpen: knowsQueries && hasWrites && autocommit === undefined && !(tidbCpu && tikvCpu),
+      isOpen: lacks('workload.autocommit') && hasWrites && !(tidbCpu && tikvCpu),
     },
     {
       id: 'observed.cacheHitRate',
       title: messages.hits,
       example: '97 %',
-      isOpen: knowsQueries && subject.workload.knowsData && plan?.observed.cacheHitRate === undefined,
+      isOpen: lacks('observed.cacheHitRate') && subject.workload.knowsData,
     },
     {
       id: 'workload.cdc',
       title: messages.cdc,
       choices: knowsQueries ? [choice('all', messages.allWrites)] : [],
       example: '30k',
-      isOpen: cdc === undefined && nodes.some(({ role }) => role === 'ticdc'),
+      isOpen: lacks('workload.cdc') && nodes.some(({ role }) => role === 'ticdc'),
     },
   ];
 }

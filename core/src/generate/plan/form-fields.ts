@@ -8,6 +8,7 @@
 import { roleName } from '../../base/facts/roles';
 import { filled, message, type Template, tr } from '../../base/messages/message';
 import { isMachineLevel } from '../../input/cluster/level-names';
+import { planKeyAt } from '../../input/formats/plan/key-paths';
 import { typedEntry } from '../../input/formats/plan/typed';
 import { repairWayOf } from '../../model/capacity/losses/repair-way';
 import { describeCluster } from '../../model/description/describe';
@@ -27,23 +28,9 @@ const messages = {
   panel: tr('Grafana: {panel}'),
 };
 
-const grafana = (panel: string) => filled(messages.panel, { panel });
-
-/** Where to find each figure. The panel names are from TiDB's `grafana-*-dashboard` pages. */
-const whereToFind: Readonly<Record<string, Template>> = {
-  'workload.reads': grafana('TiDB › Query Summary › QPS'),
-  'observed.storeUsed': grafana('TiKV-Details › Cluster › Store size'),
-  'observed.cacheHitRate': grafana('TiKV-Details › RocksDB - kv › Block cache hit › data'),
-  'observed.tidbCpu': grafana('Overview › System Info › CPU Usage'),
-  'observed.tikvCpu': grafana('Overview › System Info › CPU Usage'),
-  'observed.tiflashCpu': grafana('Overview › System Info › CPU Usage'),
-  'observed.tikvMemory': grafana('TiKV-Details › Cluster › Memory'),
-  'observed.tidbMemory': grafana('TiDB › Server › Memory Usage'),
-};
-
 function hintFor(key: string): { hint?: Template } {
-  const hint = whereToFind[key];
-  return hint === undefined ? {} : { hint };
+  const panel = planKeyAt(key.split('.'))?.spec?.panel;
+  return panel === undefined ? {} : { hint: filled(messages.panel, { panel }) };
 }
 
 /** Returns the fields for the workload, the two goals and the machines. */

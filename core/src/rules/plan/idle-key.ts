@@ -7,7 +7,7 @@ import { asMap, asScalar, asSequence, find } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
 import { distanceLabelsOf } from '../../input/cluster/distance-labels';
 import { isMachineLevel, levelNamed } from '../../input/cluster/level-names';
-import { measuredRoles, measuresRole, type Plan } from '../../input/formats/plan/plan';
+import type { Plan } from '../../input/formats/plan/plan';
 import { intendedLevel } from '../../input/formats/schema/intended-word';
 import { describeCluster } from '../../model/description/describe';
 import { keepsBackups } from '../../model/sizing/backups/inputs';
@@ -180,15 +180,6 @@ function keysWithoutTarget({ plan, hasRole, hasS3, hasLevel, distanceLabels }: F
     'qpsGrowth',
     reasons.noQps,
   );
-  for (const role of measuredRoles) {
-    const cpuKey = `observed.${role}Cpu`;
-    if (!measuresRole(plan, role))
-      idle.push({ path: ['observed', 'nodes', role], reason: reasons.without, other: cpuKey });
-    if (!observed[`${role}Cpu`])
-      idle.push({ path: ['observed', 'cores', role], reason: reasons.without, other: cpuKey });
-  }
-  if (!measuresRole(plan, 'tikv'))
-    idle.push({ path: ['observed', 'replicas'], reason: reasons.without, other: 'observed.storeUsed' });
   const hasObservedCpu = observed.tidbCpu !== undefined || observed.tikvCpu !== undefined;
   addIf(!hasObservedCpu && workload.qps !== undefined, 'observed', 'qps', reasons.noCpu);
   return idle;

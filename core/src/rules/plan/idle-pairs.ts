@@ -1,85 +1,75 @@
 /** Finds the keys of a plan that are idle (they change no answer) because another key is missing or overrides them. */
 
 import { databaseRoles, isCompanion, sizedRoles } from '../../base/facts/hardware';
+import type { Template } from '../../base/messages/message';
+import type { YamlNode } from '../../base/text/tree/node';
+import { asMap, asSequence, entries } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
+import { idleCauseOf, meetsNeed } from '../../input/formats/plan/key-facts';
+import { planKeys } from '../../input/formats/plan/keys';
 import { sizeKeys } from '../../input/formats/plan/other-sizes';
 import type { Plan, Table } from '../../input/formats/plan/plan';
+import { type KeySpec, stepsOf } from '../../input/formats/schema/key-spec';
 import { keepsBackups } from '../../model/sizing/backups/inputs';
 import { isClustered } from '../../model/sizing/tables/bytes';
 import { type IdleKey, reasons } from './idle-reasons';
 
-/**
- * The dotted paths of keys that are idle if `isIdle` is true. `other` is the missing or overriding key, which the
- * message names.
- */
-type Row = readonly [isIdle: boolean, keys: readonly string[], other: string];
-
 export function idlePairs(cluster: Cluster, plan: Plan): IdleKey[] {
-  const { workload, prices } = plan;
-  const roles = databaseRoles.filter(
-    (role) => role !== 'tiflash' || cluster.instances.some((instance) => instance.role === role),
-  );
-  const unpricedRole = prices.list ? undefined : roles.find((role) => !prices.nodes.has(role));
-  // The plan can give the size of the data with several keys. `dataFrom` names the key that is used.
-  const dataKey = `workload.${workload.dataFrom ?? 'data'}`;
-  const usesS3 = keepsBackups(plan) || cluster.instances.some(({ tiflashMode }) => tiflashMode === 'write');
-  const servicePrices = [prices.traffic, ...(usesS3 ? [prices.s3] : [])];
-  const overriddenRows: readonly Row[] = [
-    [
-      prices.nodes.has('node') && servicePrices.every((price) => price?.at !== prices.list?.at),
-      ['prices.list'],
-      'prices.node',
-    ],
-    [workload.statements !== undefined, ['workload.reads'], 'workload.statements'],
-    [
-      [...databaseRoles, ...cluster.instances.map(({ role }) => role).filter(isCompanion)].every((role) =>
-        prices.nodes.has(role),
-      ),
-      ['prices.node'],
-      databaseRoles.map((role) => `prices.${role}`).join(', '),
-    ],
-  ];
-  const otherSizes = sizeKeys.filter((key) => key !== dataKey);
-  const keysOf = (rows: readonly Row[], reason: IdleKey['reason']) =>
-    rows.flatMap(([isIdle, keys, other]) =>
-      isIdle ? keys.map((key) => ({ path: key.split('.'), reason, other })) : [],
-    );
+  const { hotData, tables } = plan.workload;
+  // Hot data in bytes needs no amount of data.
+  const isShareOfNothing = hotData?.value.dimension === 'share' && !meetsNeed(cluster, plan, 'workload.data');
   return [
-    ...keysOf(missingKeyRows(cluster, plan, unpricedRole), reasons.without),
-    ...keysOf([[workload.data !== undefined, otherSizes, dataKey]], reasons.secondSize),
-    ...keysOf(overriddenRows, reasons.outranked),
-    ...workload.tables.flatMap(overriddenTableKeys),
-    ...workload.tables.flatMap(idleKeyType),
+    ...planKeys.flatMap((spec) => idleBySpec(cluster, plan, spec)),
+    ...(isShareOfNothing
+      ? [{ path: ['workload', 'hotData'], reason: reasons.without, other: 'workload.data' }]
+      : []),
+    ...idlePrices(cluster, plan),
+    ...tables.flatMap(overriddenTableKeys),
+    ...tables.flatMap(idleKeyType),
   ];
 }
 
-/**
- * Returns the rows for keys that need another key. `unpricedRole` is a role without a price, if any. Such a role makes
- * the other prices idle, because no total cost can be computed.
- */
-function missingKeyRows(cluster: Cluster, plan: Plan, unpricedRole: string | undefined): Row[] {
-  const { workload, observed, failures, prices } = plan;
-  const hasQueries = (workload.qps ?? observed.qps) !== undefined;
-  const hasData =
-    (workload.data ?? workload.tables[0] ?? observed.regions ?? observed.storeUsed ?? cluster.running) !==
-    undefined;
-  const priceKeys = [...sizedRoles, ...(keepsBackups(plan) ? [] : ['s3']), 'traffic'].map(
-    (key) => `prices.${key}`,
+/** Returns each use of a key if a key that it `needs` is missing, or if another one `outranks` it. */
+function idleBySpec(cluster: Cluster, plan: Plan, spec: KeySpec): IdleKey[] {
+  const cause = idleCauseOf(cluster, plan, spec);
+  if (cause === undefined) return [];
+  const outranked = sizeKeys.includes(spec.path) ? reasons.secondSize : reasons.outranked;
+  const reason = cause.isMissing ? reasons.without : outranked;
+  return writtenPaths(plan.root, stepsOf(spec.path)).map((path) => ({ path, reason, other: cause.other }));
+}
+
+/** Returns the paths below `node` that match the steps of a specification, with each `[]` and `*` filled in. */
+function writtenPaths(node: YamlNode | undefined, [step, ...rest]: readonly string[]): IdleKey['path'][] {
+  if (step === undefined) return [[]];
+  const children =
+    step === '[]'
+      ? [...(asSequence(node)?.items.entries() ?? [])]
+      : entries(asMap(node)).map(({ key, value }) => [key.text, value] as const);
+  return children.flatMap(([key, child]) =>
+    [key, '[]', '*'].includes(step) ? writtenPaths(child, rest).map((path) => [key, ...path]) : [],
   );
+}
+
+/** Returns the prices that other prices override. A role without a price makes all idle, because there is no total. */
+function idlePrices(cluster: Cluster, plan: Plan): IdleKey[] {
+  const { nodes, list, traffic, s3 } = plan.prices;
+  const roles = cluster.instances.map(({ role }) => role);
+  const unpricedRole = databaseRoles.find(
+    (role) => !nodes.has(role) && (role !== 'tiflash' || roles.includes(role)),
+  );
+  const usesS3 = keepsBackups(plan) || cluster.instances.some(({ tiflashMode }) => tiflashMode === 'write');
+  const idle = (key: string, reason: Template, other: string) => ({ path: ['prices', key], reason, other });
+  if (!nodes.has('node')) {
+    const keys =
+      list || !unpricedRole ? [] : [...sizedRoles, ...(keepsBackups(plan) ? [] : ['s3']), 'traffic'];
+    return keys.map((key) => idle(key, reasons.without, `prices.${unpricedRole}`));
+  }
+  const isListIdle = [traffic, ...(usesS3 ? [s3] : [])].every((price) => price?.at !== list?.at);
+  const isNodeIdle = [...databaseRoles, ...roles.filter(isCompanion)].every((role) => nodes.has(role));
+  const roleKeys = databaseRoles.map((role) => `prices.${role}`).join(', ');
   return [
-    [
-      !hasQueries,
-      ['workload.reads', 'workload.statements', 'workload.costPerQuery', 'workload.autocommit'],
-      'workload.qps',
-    ],
-    [!hasQueries, ['observed.cacheHitRate'], 'workload.qps'],
-    [!hasData, ['observed.otherFiles'], 'observed.storeUsed'],
-    [observed.cacheHitRate === undefined, ['observed.blockCaches'], 'observed.cacheHitRate'],
-    [!hasQueries && observed.ingest === undefined, ['prices.traffic', 'backups.log'], 'workload.qps'],
-    [!hasData, ['workload.growth', 'backups.snapshots', 'backups.log'], 'workload.data'],
-    [!hasData && workload.hotData?.value.dimension === 'share', ['workload.hotData'], 'workload.data'],
-    [failures.levels.size === 0, ['failures.repair'], 'failures.host'],
-    [unpricedRole !== undefined && !prices.nodes.has('node'), priceKeys, `prices.${unpricedRole}`],
+    ...(isListIdle ? [idle('list', reasons.outranked, 'prices.node')] : []),
+    ...(isNodeIdle ? [idle('node', reasons.outranked, roleKeys)] : []),
   ];
 }
 

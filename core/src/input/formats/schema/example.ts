@@ -10,23 +10,12 @@ const wildcardNames: Readonly<Record<string, string>> = {
   'events[].config': 'schedule.max-store-down-time',
 };
 
-/** The keys without which a map is incomplete, by its path. Of the keys that `|` joins, one is enough. */
-const neededKeys: Readonly<Record<string, readonly string[]>> = {
-  'workload.statements': ['pointGet', 'rangeScan', 'write'],
-  'workload.tables[]': ['name', 'rows|size', 'row|size'],
-  'workload.analytics[]': ['rows|cpuTime', 'perHour|within'],
-  'catalogue[]': ['name', 'cpu', 'memory'],
-  'sites[]': ['zone'],
-  'schedule.computeNodes[]': ['hours', 'replicas'],
-};
-
 /** Returns the keys of a map's example: `wanted` or else the first one, and those that must stand beside it. */
 export function exampleKeys({ spec, children }: KeyNode, wanted?: string): string[] {
   const path = spec?.path ?? '';
   const step = wanted ?? [...children.keys()][0] ?? '*';
   const key = step === '*' ? (wildcardNames[path] ?? step) : step;
-  const needed = path.endsWith('.disks[]') ? ['size'] : (neededKeys[path] ?? []);
-  const others = needed
+  const others = (spec?.requiredKeys ?? [])
     .map((one) => one.split('|'))
     .flatMap((keys) => (keys.includes(key) ? key : keys.slice(0, 1)));
   return [...new Set([...others, key])];

@@ -78,7 +78,7 @@ export interface KeySpec {
   readonly decides?: Decided;
   /** The sentence that `size` lists while the key is missing, unless the key would change no answer. */
   readonly assumption?: Template;
-  /** The sizing formula that the key's quantity replaces. Such a key needs no field in `Plan`. */
+  /** The sizing formula that the key's share or count replaces. Such a key needs no field in `Plan`. */
   readonly formula?: string;
   /**
    * The keys with which a measured value must agree. `import --update` leaves this key alone if the user wrote one of

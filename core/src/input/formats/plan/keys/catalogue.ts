@@ -26,6 +26,7 @@ export const catalogueKeySpecs: readonly KeySpec[] = [
     path: 'catalogue[]',
     type: { kind: 'map' },
     description: tr('One machine type that `design` may choose.'),
+    requiredKeys: ['name', 'cpu', 'memory'],
   },
   {
     path: 'catalogue[].name',
@@ -33,10 +34,10 @@ export const catalogueKeySpecs: readonly KeySpec[] = [
     description: tr('Name of the machine type.'),
     example: 'large',
   },
-  // Reuse the general keys of a machine, with another description of `disk`.
+  // Reuse the general keys of a machine, with another description of `disk`. They decide nothing about a cluster.
   ...machineKeysAt('catalogue[]')
     .filter(({ path }) => /\.(?:cpu|memory|disk)$/.test(path))
-    .map((spec) =>
+    .map(({ decides: _, tiedTo: __, ...spec }) =>
       spec.path.endsWith('disk')
         ? {
             ...spec,

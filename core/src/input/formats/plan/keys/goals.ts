@@ -8,7 +8,7 @@ import { roleName } from '../../../../base/facts/roles';
 import { tr } from '../../../../base/messages/message';
 import { profiles } from '../../../../engines/formula/catalogue';
 import type { KeySpec } from '../../schema/key-spec';
-import { measuredRoles, memoryRoles, repairWays } from '../plan';
+import { type MeasuredRole, meansByRole, measuredRoles, memoryRoles, repairWays } from '../plan';
 import {
   byteRateType,
   bytesUpTo,
@@ -28,6 +28,15 @@ export const versionKeySpecs: readonly KeySpec[] = [
   },
 ];
 
+/** The keys that are measured together, and are meaningful only as a set. */
+const cpuKeys = ['observed.qps', 'observed.tidbCpu', 'observed.tikvCpu'];
+const ofCpuUse = { decides: 'load', panel: 'Overview › System Info › CPU Usage' } as const;
+const anyMeanOf = (role: MeasuredRole) => meansByRole[role].map((key) => `observed.${key}`).join('|');
+const memoryPanels: Readonly<Record<string, string>> = {
+  tikv: 'TiKV-Details › Cluster › Memory',
+  tidb: 'TiDB › Server › Memory Usage',
+};
+
 /** The keys for the measured use of CPU, disk and network, and for the QPS during the measurement. */
 const utilizationKeys: readonly KeySpec[] = [
   {
@@ -35,18 +44,26 @@ const utilizationKeys: readonly KeySpec[] = [
     type: quantityUpTo('rate', '1000000000'),
     description: tr('The QPS at the time when the CPU use was measured. The default is `workload.qps`.'),
     example: '8000',
+    decides: 'load',
+    tiedTo: cpuKeys,
   },
   {
     path: 'observed.tidbCpu',
     type: shareType,
     description: tr('Measured CPU use of the TiDB servers, as a percentage of all their cores.'),
     example: '45 %',
+    ...ofCpuUse,
+    moves: ['tidb.count', 'tidb.use'],
+    tiedTo: [...cpuKeys, 'observed.nodes.tidb', 'observed.cores.tidb'],
   },
   {
     path: 'observed.tikvCpu',
     type: shareType,
     description: tr('Measured CPU use of the TiKV stores, as a percentage of all their cores.'),
     example: '60 %',
+    ...ofCpuUse,
+    moves: ['tikv.cpuUse'],
+    tiedTo: [...cpuKeys, 'observed.nodes.tikv', 'observed.cores.tikv', 'observed.replicas'],
   },
   {
     path: 'observed.cpuSkew',
@@ -68,6 +85,7 @@ const utilizationKeys: readonly KeySpec[] = [
       'Measured CPU use of TiFlash, as a percentage of all its cores. In disaggregated mode, count only the Compute Nodes.',
     ),
     example: '55 %',
+    ...ofCpuUse,
   },
   {
     path: 'observed.tiflashDiskBandwidth',
@@ -103,6 +121,7 @@ const measuredOnKeys: readonly KeySpec[] = [
             )
           : tr('The number of {name} nodes during the measurements.', { name: roleName(role) }),
       example: role === 'tikv' ? '6' : '3',
+      needs: [`observed.${role}Cpu|${anyMeanOf(role)}`],
     }),
   ),
   {
@@ -117,6 +136,7 @@ const measuredOnKeys: readonly KeySpec[] = [
     type: { ...countUpTo('10000000'), min: '0.1', interval: false },
     description: tr('The total cores of all {name} nodes during the measurements.', { name: roleName(role) }),
     example: '96',
+    needs: [`observed.${role}Cpu`],
   })),
   {
     path: 'observed.blockCaches',
@@ -125,6 +145,7 @@ const measuredOnKeys: readonly KeySpec[] = [
       'The total size of all block caches when `cacheHitRate` was measured. Set this if it has changed since.',
     ),
     example: '130 GiB',
+    needs: ['observed.cacheHitRate'],
   },
   {
     path: 'observed.replicas',
@@ -133,6 +154,7 @@ const measuredOnKeys: readonly KeySpec[] = [
       'The number of replicas of a Region during the measurements. Set this if it has changed since.',
     ),
     example: '3',
+    needs: [anyMeanOf('tikv')],
   },
 ];
 
@@ -142,6 +164,7 @@ export const observedKeySpecs: readonly KeySpec[] = [
     path: 'observed',
     type: { kind: 'map' },
     description: tr('Values measured on the running cluster. They replace the model’s estimates.'),
+    decides: 'capacity',
   },
   {
     path: 'observed.regions',
@@ -154,6 +177,9 @@ export const observedKeySpecs: readonly KeySpec[] = [
     type: { ...bytesUpTo('10 PB'), or: 'share' },
     description: tr('The mean disk space that a TiKV store uses, in bytes or as a percentage of its disk.'),
     example: '610 GiB',
+    moves: ['storage.provisioned', 'tikv.diskUse'],
+    tiedTo: ['observed.nodes.tikv', 'observed.replicas'],
+    panel: 'TiKV-Details › Cluster › Store size',
   },
   {
     path: 'observed.otherFiles',
@@ -162,6 +188,8 @@ export const observedKeySpecs: readonly KeySpec[] = [
       'The mean space that other files, such as logs and backups, take on the disk of a TiKV store: its capacity minus its available and its used size. They come on top of `storeUsed` and `sizeOnDisk`.',
     ),
     example: '120 GiB',
+    needs: ['observed.storeUsed|workload.data'],
+    moves: ['tikv.diskUse'],
   },
   {
     path: 'observed.ingest',
@@ -174,6 +202,9 @@ export const observedKeySpecs: readonly KeySpec[] = [
     type: shareType,
     description: tr('The hit rate of TiKV’s block cache for data blocks, at peak load.'),
     example: '97 %',
+    needs: ['workload.qps'],
+    tiedTo: ['observed.blockCaches'],
+    panel: 'TiKV-Details › RocksDB - kv › Block cache hit › data',
   },
   ...utilizationKeys,
   ...measuredOnKeys,
@@ -185,6 +216,8 @@ export const observedKeySpecs: readonly KeySpec[] = [
       { name: roleName(role) },
     ),
     example: role === 'tikv' ? '38 GiB' : '4 GiB',
+    decides: 'memory' as const,
+    ...(memoryPanels[role] && { panel: memoryPanels[role] }),
   })),
 ];
 
@@ -207,6 +240,7 @@ export const objectiveKeySpecs: readonly KeySpec[] = [
       'The kind of failure domain whose loss the cluster must survive: a location label such as `zone`, or `host`.',
     ),
     example: 'zone',
+    decides: 'service',
   },
   {
     path: 'objectives.rebuild',
@@ -216,6 +250,7 @@ export const objectiveKeySpecs: readonly KeySpec[] = [
     ),
     fallback: 'host',
     example: 'zone',
+    decides: 'capacity',
   },
   {
     path: 'objectives.repair',
@@ -225,30 +260,36 @@ export const objectiveKeySpecs: readonly KeySpec[] = [
     ),
     fallback: 'anywhere',
     example: 'replace',
+    decides: 'capacity',
   },
   {
     path: 'objectives.rto',
     type: durationUpTo('1 year'),
     description: tr('The longest downtime that applications may see after a failure.'),
     example: '30 s',
+    decides: 'rto',
   },
   {
     path: 'objectives.rpo',
     type: durationUpTo('1 year'),
     description: tr('The longest period of recent writes that may be lost in a failure.'),
     example: '0',
+    decides: 'rpo',
   },
   {
     path: 'objectives.restore',
     type: { ...durationUpTo('1 year'), interval: false },
     description: tr('The longest time that the restore of a full snapshot may take.'),
     example: '4 h',
+    moves: ['restore.time'],
+    decides: 'nodes',
   },
   {
     path: 'objectives.p99',
     type: durationUpTo('1 h'),
     description: tr('The latency within which 99 % of the queries must finish.'),
     example: '50 ms',
+    decides: 'p99',
   },
   {
     path: 'objectives.headroom',
@@ -256,6 +297,9 @@ export const objectiveKeySpecs: readonly KeySpec[] = [
     description: tr('The percentage of disk space to keep free.'),
     fallback: '20 %',
     example: '20 %',
+    moves: ['storage.usable', 'tikv.diskUse'],
+    decides: 'capacity',
+    assumption: tr('Headroom of 20 % is assumed.'),
   },
   {
     path: 'objectives.budget',
@@ -275,11 +319,13 @@ export const sizingMethodKeySpecs: readonly KeySpec[] = [
     ),
     fallback: 'physical',
     example: 'physical',
+    decides: 'capacity',
   },
   {
     path: 'formulas',
     type: { kind: 'map' },
     description: tr('Overrides sizing formulas by name, each with a number, an expression or an interval.'),
+    decides: 'capacity',
   },
   {
     path: 'formulas.*',
@@ -299,6 +345,7 @@ export const backupKeySpecs: readonly KeySpec[] = [
     description: tr(
       'The backups that BR keeps in object storage. `prices.s3` gives the price of that storage.',
     ),
+    moves: ['backup.storage', 'backup.time'],
   },
   {
     path: 'backups.snapshots',
@@ -306,6 +353,7 @@ export const backupKeySpecs: readonly KeySpec[] = [
     description: tr('How many full snapshot backups are kept.'),
     fallback: '1',
     example: '7',
+    needs: ['workload.data'],
   },
   {
     path: 'backups.log',
@@ -314,5 +362,6 @@ export const backupKeySpecs: readonly KeySpec[] = [
       'How long the log backup is kept, for a restore to a point in time. By default there is none.',
     ),
     example: '7 days',
+    needs: ['workload.qps|observed.ingest', 'workload.data'],
   },
 ];

@@ -13,18 +13,21 @@ export function machineKeysAt(path: string): KeySpec[] {
       type: { kind: 'quantity', dimension: 'cores', min: '0.1', max: '4096', interval: false },
       description: tr('Cores (hardware threads) of the machine.'),
       example: '16',
+      decides: 'load',
     },
     {
       path: `${path}.memory`,
       type: { ...bytesUpTo('256 TiB'), min: '1 MB', context: 'memory', interval: false },
       description: tr('Memory of the machine.'),
       example: '64 GiB',
+      decides: 'memory',
     },
     {
       path: `${path}.disk`,
       type: { ...bytesUpTo('10 PB'), min: '1 MB', interval: false },
       description: tr('Size of the machine’s data disk. For several disks, use `disks`.'),
       example: '1.5 TB',
+      tiedTo: [`${path}.disks`],
     },
     {
       path: `${path}.disks`,
@@ -37,6 +40,7 @@ export function machineKeysAt(path: string): KeySpec[] {
       path: `${path}.disks[]`,
       type: { kind: 'map' },
       description: tr('A data disk.'),
+      requiredKeys: ['size'],
     },
     {
       path: `${path}.disks[].path`,

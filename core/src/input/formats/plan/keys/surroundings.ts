@@ -10,6 +10,12 @@ import type { KeySpec } from '../../schema/key-spec';
 import { machineKeysAt } from './machine';
 import { byteRateType, durationUpTo, frequencyType, nodePriceType, quantityUpTo } from './types';
 
+const movedByHardware: Readonly<Record<string, readonly string[]>> = {
+  default: ['storage.usable', 'tikv.diskUse', 'tikv.cpuUse', 'tidb.use'],
+  tikv: ['storage.usable', 'tikv.diskUse', 'tikv.cpuUse'],
+  tidb: ['tidb.use'],
+};
+
 /** The keys that say which machines the cluster has and where they are: `proxy`, `hardware`, `hosts` and `sites`. */
 export const machineKeySpecs: readonly KeySpec[] = [
   {
@@ -19,6 +25,7 @@ export const machineKeySpecs: readonly KeySpec[] = [
       'Set this if clients connect through TiProxy. `size` and `design` then compute how many TiProxy nodes are needed.',
     ),
     example: 'tiproxy',
+    decides: 'memory',
   },
   {
     path: 'hardware',
@@ -26,6 +33,7 @@ export const machineKeySpecs: readonly KeySpec[] = [
     description: tr(
       'The hardware of each component’s machines. `default` applies to the components that are not listed.',
     ),
+    decides: 'capacity',
   },
   ...['default', ...sizedRoles].flatMap((role) => [
     {
@@ -35,6 +43,7 @@ export const machineKeySpecs: readonly KeySpec[] = [
         role === 'default'
           ? tr('The hardware of every component that has no entry of its own in `hardware`.')
           : tr('The hardware of a machine that runs {role}.', { role: roleName(role) }),
+      moves: movedByHardware[role] ?? [],
     },
     ...machineKeysAt(`hardware.${role}`),
   ]),
@@ -42,6 +51,7 @@ export const machineKeySpecs: readonly KeySpec[] = [
     path: 'hosts',
     type: { kind: 'map' },
     description: tr('The location and hardware of individual machines, by their address in the topology.'),
+    decides: 'capacity',
   },
   {
     path: 'hosts.*',
@@ -54,6 +64,7 @@ export const machineKeySpecs: readonly KeySpec[] = [
     description: tr(
       'The location labels of the machine, such as its zone. They also apply to PD, TiDB and TiProxy, which have no labels of their own.',
     ),
+    decides: 'service',
   },
   {
     path: 'hosts.*.labels.*',
@@ -68,11 +79,13 @@ export const machineKeySpecs: readonly KeySpec[] = [
     description: tr(
       'The zones that are available to the cluster. `design` chooses among them. Pods that a manifest spreads evenly by zone are assumed to run in them.',
     ),
+    decides: 'service',
   },
   {
     path: 'sites[]',
     type: { kind: 'map', orName: true },
     description: tr('One available zone: its name, or a map with `zone` and `region`.'),
+    requiredKeys: ['zone'],
   },
   {
     path: 'sites[].zone',
@@ -93,6 +106,7 @@ export const networkKeySpecs: readonly KeySpec[] = [
     path: 'network',
     type: { kind: 'map' },
     description: tr('Network round-trip times and bandwidth between the machines.'),
+    decides: 'latency',
   },
   {
     path: 'network.host',
@@ -117,6 +131,7 @@ export const networkKeySpecs: readonly KeySpec[] = [
     type: { ...byteRateType, context: 'network' },
     description: tr('Network bandwidth of one machine.'),
     example: '10 Gbit/s',
+    decides: 'capacity',
   },
 ];
 
@@ -133,6 +148,7 @@ export const failureKeySpecs: readonly KeySpec[] = [
     type: durationUpTo('1 year'),
     description: tr('The time until failed hardware is replaced or is back in service.'),
     example: '4 h',
+    needs: ['failures.host|failures.zone|failures.rack|failures.region|failures.disk'],
   },
   {
     path: 'failures.host',
@@ -202,6 +218,7 @@ export const priceKeySpecs: readonly KeySpec[] = [
     type: { ...quantityUpTo('trafficPrice', '10 USD/GB'), anyCurrency: true },
     description: tr('Price of traffic between zones, both directions together.'),
     example: '0.02 USD/GB',
+    needs: ['workload.qps|observed.ingest'],
   },
 ];
 
@@ -210,6 +227,7 @@ export const scheduleKeySpecs: readonly KeySpec[] = [
     path: 'schedule',
     type: { kind: 'map' },
     description: tr('The daily schedule of components whose number of nodes changes during the day.'),
+    decides: 'capacity',
   },
   {
     path: 'schedule.computeNodes',
@@ -220,6 +238,7 @@ export const scheduleKeySpecs: readonly KeySpec[] = [
     path: 'schedule.computeNodes[]',
     type: { kind: 'map' },
     description: tr('One period of the day, with its number of Compute Nodes.'),
+    requiredKeys: ['hours', 'replicas'],
   },
   {
     path: 'schedule.computeNodes[].hours',

@@ -3,41 +3,50 @@
 import { costsPerQuery } from '../../../../base/facts/query-costs';
 import { tr } from '../../../../base/messages/message';
 import type { KeySpec } from '../../schema/key-spec';
+import { sizeKeys } from '../other-sizes';
 import { bytesUpTo, countUpTo, durationUpTo, growthType, quantityUpTo, shareType } from './types';
+
+/** The fields of a key that gives the amount of data. It outranks those that follow it in `sizeKeys`. */
+const amountAt = (path: string) => ({
+  path,
+  type: bytesUpTo(),
+  outranks: sizeKeys.slice(sizeKeys.indexOf(path) + 1),
+  moves: ['storage.replicated', 'storage.provisioned', 'storage.perStore', 'regions.count'],
+});
+
+/** The fields of a key that says what kind of queries there are. */
+const ofQueryMix = { needs: ['workload.qps'], moves: ['tidb.use', 'tikv.cpuUse'] };
 
 const dataAndQueryKeys: readonly KeySpec[] = [
   {
     path: 'workload',
     type: { kind: 'map' },
     description: tr('The data that the cluster must store and the queries that it must serve.'),
+    decides: 'capacity',
   },
   {
-    path: 'workload.data',
-    type: bytesUpTo(),
+    ...amountAt('workload.data'),
     description: tr(
       'The size of the keys and values of all rows and indexes, for one replica before compression. For a running cluster, give `sizeOnDisk` instead.',
     ),
     example: '500 GB',
   },
   {
-    path: 'workload.innodbSize',
-    type: bytesUpTo(),
+    ...amountAt('workload.innodbSize'),
     description: tr(
       'In place of `data`: the size in MySQL, DATA_LENGTH + INDEX_LENGTH of uncompressed tables. The data is assumed to be 0.5–1.3 times that.',
     ),
     example: '600 GB',
   },
   {
-    path: 'workload.exportSize',
-    type: bytesUpTo(),
+    ...amountAt('workload.exportSize'),
     description: tr(
       'In place of `data`: the size of an export as uncompressed SQL or CSV. The data is assumed to be 0.8–2 times that.',
     ),
     example: '400 GB',
   },
   {
-    path: 'workload.sizeOnDisk',
-    type: bytesUpTo(),
+    ...amountAt('workload.sizeOnDisk'),
     description: tr(
       'In place of `data`: the total used disk space of all TiKV stores, in a cluster with three replicas. Before compression, the data is assumed to be 0.48–1.5 times that. Grafana’s `used` leaves out other files on the disks, so give those as `observed.otherFiles`.',
     ),
@@ -51,6 +60,7 @@ const dataAndQueryKeys: readonly KeySpec[] = [
       'The data that is read often: a percentage of all data, or bytes of one replica before compression. It counts in whole blocks, so scattered hot rows make all data hot.',
     ),
     example: '10 %',
+    decides: 'memory',
   },
   {
     path: 'workload.growth',
@@ -59,12 +69,19 @@ const dataAndQueryKeys: readonly KeySpec[] = [
       'How fast the data grows: a compound rate such as `20 %/year`, or bytes per day for one replica before compression.',
     ),
     example: '20 %/year',
+    needs: ['workload.data'],
+    moves: ['growth'],
+    decides: 'future',
+    // A growth in bytes is converted from the size on disk, so it would not fit another measure.
+    tiedTo: sizeKeys.filter((key) => key !== 'workload.sizeOnDisk'),
   },
   {
     path: 'workload.qps',
     type: quantityUpTo('rate', '1000000000'),
     description: tr('Peak QPS.'),
     example: '10000',
+    moves: ['tidb.count', 'tidb.use', 'tikv.cpuUse', 'pd.timestamps'],
+    decides: 'load',
   },
   {
     path: 'workload.qpsGrowth',
@@ -72,6 +89,8 @@ const dataAndQueryKeys: readonly KeySpec[] = [
     description: tr('How fast the QPS grows, as a compound rate such as `30 %/year`.'),
     fallback: '0 %/year',
     example: '30 %/year',
+    moves: ['tidb.count'],
+    decides: 'future',
   },
   {
     path: 'workload.connections',
@@ -80,12 +99,14 @@ const dataAndQueryKeys: readonly KeySpec[] = [
       'Open connections to all TiDB servers at the peak. They grow with the queries and count against `instance.max_connections`.',
     ),
     example: '3000',
+    decides: 'load',
   },
   {
     path: 'workload.tableCount',
     type: countUpTo('1e8'),
     description: tr('The number of all tables. Each TiDB server caches their schemas and statistics.'),
     example: '100000',
+    decides: 'memory',
   },
   {
     path: 'workload.cdc',
@@ -101,6 +122,8 @@ const dataAndQueryKeys: readonly KeySpec[] = [
     description: tr('Share of reads among the queries.'),
     fallback: '80 %',
     example: '70 %',
+    ...ofQueryMix,
+    panel: 'TiDB › Query Summary › QPS',
   },
   {
     path: 'workload.statements',
@@ -108,6 +131,9 @@ const dataAndQueryKeys: readonly KeySpec[] = [
     description: tr(
       'The mix of point gets, range scans and writes, in more detail than `reads`. The shares must add up to 100 %.',
     ),
+    ...ofQueryMix,
+    outranks: ['workload.reads'],
+    requiredKeys: ['pointGet', 'rangeScan', 'write'],
   },
   {
     path: 'workload.statements.pointGet',
@@ -134,6 +160,7 @@ const dataAndQueryKeys: readonly KeySpec[] = [
       'How much CPU a query takes. `typical` is an application that reuses prepared statements, such as JDBC with cachePrepStmts. `heavy` is one that sends SQL as text or prepares it each time, such as Django, Rails or WordPress. `simple` is a benchmark like sysbench. If this key is not set, an application is assumed, and the range covers all three.',
     ),
     example: 'typical',
+    ...ofQueryMix,
   },
   {
     path: 'workload.autocommit',
@@ -142,6 +169,8 @@ const dataAndQueryKeys: readonly KeySpec[] = [
       'Share of the writes that run in autocommit, each as its own transaction. Such a write takes about twice the CPU. If this key is not set, the estimate assumes 0 %, and its range covers up to 100 %.',
     ),
     example: '50 %',
+    ...ofQueryMix,
+    formula: 'autocommit_share',
   },
   {
     path: 'workload.replicaRead',
@@ -183,6 +212,7 @@ const tableKeys: readonly KeySpec[] = [
     path: 'workload.tables[]',
     type: { kind: 'map' },
     description: tr('One large table, with its size, primary key and TiFlash replicas.'),
+    requiredKeys: ['name', 'rows|size', 'row|size'],
   },
   {
     path: 'workload.tables[].name',
@@ -269,6 +299,7 @@ const analyticsKeys: readonly KeySpec[] = [
     path: 'workload.analytics[]',
     type: { kind: 'map' },
     description: tr('One kind of query that runs in TiFlash.'),
+    requiredKeys: ['rows|cpuTime', 'perHour|within'],
   },
   {
     path: 'workload.analytics[].rows',
