@@ -29,7 +29,6 @@ export const assumptionTexts = {
     'All inserts into {table} go to its last Region, because its keys increase. More stores do not help, but AUTO_RANDOM spreads them.',
   ),
   noWrites: tr('The write rate is unknown, so old versions of rows are not counted.'),
-  headroom: tr('Headroom of 20 % is assumed.'),
   tikvAlone: tr('The cluster has no TiDB, so its clients are assumed to use TiKV directly.'),
   noStores: tr('The topology has no TiKV: {count} stores are assumed.'),
   assumedHardware: tr('{role} nodes are assumed to have {machine} each.'),

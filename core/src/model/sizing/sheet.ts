@@ -13,6 +13,7 @@ import { tunedSpaceExpression } from '../../engines/formula/catalogue/storage';
 import { constantExpression } from '../../engines/formula/formula';
 import { defaultSampling, type Sampling } from '../../engines/formula/sampling';
 import { type Override, Sheet } from '../../engines/formula/sheet';
+import { statedFormulas } from '../../input/formats/plan/key-facts';
 import { needsNoSpare } from '../../input/formats/plan/trial-cluster';
 import { sources } from './assumptions';
 import { keepsBackups } from './backups/inputs';
@@ -62,6 +63,11 @@ function overridesOf(subject: Subject, profile: Profile): Override[] {
     ...measuredFormulas(subject, profile),
     ...(profile === 'physical' ? measuredCores(subject) : []),
     ...diskOverrides,
+    ...statedFormulas(plan).map(({ name, value }) => ({
+      name,
+      expression: constantExpression(value),
+      source: sources.plan,
+    })),
     ...statedQueries(subject),
     ...hotReadOverrides(subject),
     ...changefeedOverrides(subject),
@@ -90,9 +96,9 @@ const queryMemory: Readonly<Record<CostPerQuery, Readonly<Record<string, Overrid
   },
 };
 
-/** Returns the overrides that follow from the class of the queries and from `workload.autocommit`. */
+/** Returns the overrides that follow from the class of the queries. */
 function statedQueries(subject: Subject): Override[] {
-  const { costPerQuery, autocommit } = subject.plan?.workload ?? {};
+  const { costPerQuery } = subject.plan?.workload ?? {};
   const memoryOverrides = Object.entries(costPerQuery ? queryMemory[costPerQuery.value] : {}).map(
     ([name, expression]) => ({ name, expression, source: sources.plan }),
   );
@@ -103,10 +109,7 @@ function statedQueries(subject: Subject): Override[] {
     // The formula itself has the factor of an unknown application.
     return queryClass === 'unknown' ? [] : { name: `${role}_query_factor`, expression, source };
   });
-  const autocommitOverrides = autocommit
-    ? [{ name: 'autocommit_share', expression: constantExpression(autocommit.value), source: sources.plan }]
-    : [];
-  return [...costOverrides, ...autocommitOverrides, ...memoryOverrides];
+  return [...costOverrides, ...memoryOverrides];
 }
 
 /**

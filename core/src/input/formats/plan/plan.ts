@@ -105,8 +105,6 @@ export interface Workload {
   readonly reads?: Planned<'share'>;
   readonly statements?: Statements;
   readonly costPerQuery?: Sourced<CostPerQuery>;
-  /** The share of the writes that are a transaction of their own. */
-  readonly autocommit?: Planned<'share'>;
   /** The value of TiDB's variable `tidb_replica_read`. */
   readonly replicaRead?: Sourced<string>;
   /** The zone in which the application runs. */

@@ -128,7 +128,6 @@ function readWorkload(reader: TypedMapReader): Workload {
     reads: reader.quantity('reads', 'share'),
     statements: readStatements(reader.nested('statements')),
     costPerQuery: reader.word('costPerQuery', costsPerQuery),
-    autocommit: reader.quantity('autocommit', 'share'),
     replicaRead: reader.text('replicaRead'),
     zone: reader.text('zone'),
     tables: reader.items('tables', readTable),
