@@ -15,7 +15,6 @@ const headings = {
   order: trAs('when to order', 'Order'),
   what: trAs('to order', 'What'),
   needed: tr('Needed'),
-  reason: trAs('reason of an order', 'For'),
   fast: tr('With fast growth'),
   cost: tr('{currency} a month'),
 };
@@ -27,8 +26,7 @@ const messages = {
 };
 
 /**
- * Returns one row for each purchase, or undefined without any. A column that no row fills is left out. *Needed* is
- * filled if it differs from the day to order.
+ * Returns one row for each purchase, or undefined without any. A column that no row fills is left out.
  */
 export function ordersTable(
   purchases: readonly Purchase[],
@@ -37,25 +35,20 @@ export function ordersTable(
 ): Table | undefined {
   const format = formatIn(language);
   const due = (days: number) => render(dueText(days, today), language);
-  const needed = (days: number) =>
-    days < 0 ? format(messages.since, { when: deadlineName(days, today) }) : due(days);
-  const rows = purchases.map(
-    ({ what, daysLeft, daysToOrder, earliest, until, event, costPerMonth, costInAll }) => {
-      const fewestDays = today && earliest ? daysBetween(today, earliest) : daysLeft;
-      const cost = costPerMonth === null ? '' : `+${printNumber(costPerMonth)}`;
-      return {
-        order: due(daysToOrder),
-        what,
-        needed: daysToOrder < daysLeft || daysLeft < 0 ? needed(daysLeft) : '',
-        reason: [event, until && format(messages.until, { when: printDay(until) })]
-          .filter(Boolean)
-          .join(punctuation(language).comma),
-        fast: fewestDays < daysLeft ? needed(fewestDays) : '',
-        cost: costInAll === undefined ? cost : format(messages.inAll, { cost: printNumber(costInAll) }),
-      };
-    },
-  );
-  const keys = (['order', 'what', 'needed', 'reason', 'fast', 'cost'] as const).filter((key) =>
+  const named = (days: number) => render(deadlineName(days, today), language);
+  const rows = purchases.map((purchase) => {
+    const { what, daysLeft, daysToOrder, earliest, costPerMonth, costInAll } = purchase;
+    const fewestDays = today && earliest ? daysBetween(today, earliest) : daysLeft;
+    const cost = costPerMonth === null ? '' : `+${printNumber(costPerMonth)}`;
+    return {
+      order: due(daysToOrder),
+      what,
+      needed: neededText(purchase, today, language),
+      fast: fewestDays < daysLeft ? named(fewestDays) : '',
+      cost: costInAll === undefined ? cost : format(messages.inAll, { cost: printNumber(costInAll) }),
+    };
+  });
+  const keys = (['order', 'what', 'needed', 'fast', 'cost'] as const).filter((key) =>
     rows.some((row) => row[key] !== ''),
   );
   const titleOf = (heading: Template) => format(heading, { currency });
@@ -66,6 +59,20 @@ export function ordersTable(
       keys.map((key) => (index === 0 && key === 'order' ? { text: row[key], isStrong: true } : row[key])),
     ),
   };
+}
+
+/** Says when a purchase is needed, for which event and until when. It is empty if the day to order says all. */
+function neededText(
+  { daysLeft, daysToOrder, neededBy, until, event }: Purchase,
+  today: string | undefined,
+  language: Language,
+): string {
+  const format = formatIn(language);
+  const when = deadlineName(daysLeft, today);
+  const start = daysLeft < 0 ? format(messages.since, { when }) : render(when, language);
+  const end = until && format(messages.until, { when: printDay(until, neededBy ?? undefined) });
+  if (event === undefined && !end) return daysToOrder < daysLeft || daysLeft < 0 ? start : '';
+  return [event ?? start, end || start].join(punctuation(language).comma);
 }
 
 /** Returns true if the table says more than a headline with the first order does. */

@@ -29,6 +29,7 @@ export const timeKeySpecs: readonly KeySpec[] = [
       'How fast the used space of all TiKV grows, as Grafana shows it. Like `sizeOnDisk`, it counts three replicas. Give it in place of `growth`.',
     ),
     example: '10 GB/day',
+    needs: ['workload.data'],
     moves: ['growth'],
     decides: 'future',
   },

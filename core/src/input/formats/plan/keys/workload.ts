@@ -69,6 +69,7 @@ const dataAndQueryKeys: readonly KeySpec[] = [
       'How fast the data grows: a compound rate such as `20 %/year`, or bytes per day for one replica before compression.',
     ),
     example: '20 %/year',
+    outranks: ['workload.growthOnDisk'],
     needs: ['workload.data'],
     moves: ['growth'],
     decides: 'future',
