@@ -11,6 +11,7 @@ const isHan = /\p{Script=Han}/u;
 /** These files read what people type in Chinese, or what an earlier release wrote. They print no Chinese. */
 const readersOfChinese = [
   'core/src/base/messages/chinese.ts',
+  'core/src/base/units/day.ts',
   'core/src/base/units/dimension.ts',
   'core/src/base/units/spelling.ts',
   'core/src/generate/design/answer-fields.ts',
@@ -19,6 +20,7 @@ const readersOfChinese = [
   'core/src/generate/import/update.ts',
   'core/src/generate/plan/read-shape.ts',
   'core/src/generate/reshape/stale-comments.ts',
+  'core/src/input/formats/schema/amount.ts',
   'core/src/input/import/schema/size-sums.ts',
   'core/src/model/results/width.ts',
   'server/src/report/markup.ts',

@@ -27,9 +27,9 @@ import {
   type HostPlan,
   type Plan,
   type Planned,
-  speedAlone,
   statedSurvival,
 } from '../input/formats/plan/plan';
+import { speedAlone } from '../input/formats/plan/speed-alone';
 import type { Scenario } from '../input/formats/scenario/scenario';
 import { unknownRebuiltLevel } from '../input/formats/schema/intended-word';
 import { proposedPlan } from './proposal/proposed-plan';

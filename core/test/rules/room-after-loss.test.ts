@@ -123,9 +123,13 @@ describe('room for the copies of a lost machine', () => {
         budgetsToday.some(({ resource, status }) => resource === 'disk' && status === 'failed') ||
           repair?.includes(', but ') === true,
       );
-      const month = uses.find(({ resource }) => resource === 'disk-space')?.month || undefined;
-      assert.equal(/in about (\d+)\smonth/.exec(found('low-space-ahead') ?? '')?.[1], month?.toString());
-      if (month !== undefined) assert.equal(growth.find(({ limit }) => limit === 'lowSpace')?.month, month);
+      const { month, daysLeft = 0 } = uses.find(({ resource }) => resource === 'disk-space') ?? {};
+      assert.equal(found('low-space-ahead') !== undefined, Boolean(month));
+      if (!month) return;
+      assert.equal(growth.find(({ limit }) => limit === 'lowSpace')?.month, month);
+      const wholeMonths = Math.floor((daysLeft * 12) / 365);
+      if (wholeMonths > 2)
+        assert.match(found('low-space-ahead') ?? '', new RegExp(`in about ${wholeMonths}\\smonths`));
     });
     fc.assert(property, runs(25));
   });

@@ -26,7 +26,7 @@ export const horizonFlag: Flag = {
   name: 'horizon',
   type: 'text',
   placeholder: 'TIME',
-  about: tr('how far to look ahead (default: objectives.horizon, or 1 year)'),
+  about: tr('how far to look ahead (default: as in the plan file, or 1 year)'),
 };
 
 export const todayFlag: Flag = {

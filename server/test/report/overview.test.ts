@@ -40,7 +40,7 @@ describe('the overview', () => {
     const text = textOf(overview(planOf(growing, `${prices}objectives: { rto: 1 min }`)));
     assert.match(
       text,
-      /^Add to topology ▲ Add 3 TiKV by month \d+ From month \d+, the other disks have no room to rebuild/,
+      /^Add to topology ▲ Add 3 TiKV by day (\d+) From day \1, the other disks have no room to rebuild/,
     );
     assert.match(
       text,
@@ -122,14 +122,11 @@ describe('the purchase request', () => {
       assert.ok(overview(plan, language).includes(`data-text="${request}"`));
     });
 
-  it('names the price that the files have after the order, and the later date below the headline', () => {
+  it('names the price that the files have after the order, and the later orders in a table', () => {
     const plan = planOf('data: 9.5 TB, qps: 5k, growth: 50 %/year', prices);
     const before = sized(plan);
-    assert.match(before.outcome.headline, /^Add 9 TiKV \(18 in all\), starting now/);
-    assert.match(
-      sizeSummary(before, { language: 'en' }).explanation ?? '',
-      /^Start with \d TiKV\. More are needed from month \d+/,
-    );
+    assert.match(before.outcome.headline, /^Add 3 TiKV \(12 in all\) now/);
+    assert.equal(sizeSummary(before, { language: 'en' }).orders?.rows.length, 3);
     const analysis = analyse(filesOf(plan), { language: 'en' });
     const [cluster] = analysis.clusters;
     const changes = (cluster && orderFix(cluster, analysis)?.changes) ?? [];

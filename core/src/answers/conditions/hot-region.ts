@@ -4,20 +4,21 @@
  */
 
 import { fewest } from '../../base/collections/fewest';
-import { type Message, message, type Template, tr } from '../../base/messages/message';
+import { type Message, message, type Template, tr, type Wording } from '../../base/messages/message';
 import { printNumber, printShare } from '../../base/units/print';
 import { type HotRegion, hotLeaderUse, hotRegionOf } from '../../model/capacity/limit/hot-region';
 import { isBeyond } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
 import { busyShare } from '../../model/results/overload';
 import type { Check, Trouble } from '../../model/results/verdict';
+import { deadlineText } from '../../model/sizing/forecast/deadline';
 import { isClustered } from '../../model/sizing/tables/bytes';
 
 const messages = {
   beyond: tr('One Region of {table} gets {rows} inserts a second but can take only {ceiling}. Use {cure}'),
   failed: tr('One Region cannot take the inserts into {table}: use {cure}'),
   unknown: tr('One Region may not take the inserts into {table}: use {cure}'),
-  later: tr('The inserts into {table} outgrow one Region in month {month}: use {cure}'),
+  later: tr('The inserts into {table} outgrow one Region from {when}: use {cure}'),
   cpu: tr('The inserts into {table} use up the CPU of one store: use {cure}'),
   brief: { ...tr('{table} is hot: use {cure}'), short: tr('{table} has a hot Region') },
   ifInserts: tr(
@@ -35,7 +36,7 @@ const messages = {
  * - The insert rate lies between the two estimates.
  * - The plan does not state the share of inserts among the writes, and a share of 100 % would overload the Region.
  */
-export function hotRegionCheck({ demand }: Description, months: number): Check | undefined {
+export function hotRegionCheck({ demand }: Description, months: number, day?: string): Check | undefined {
   const [today, atHorizon] = [hotRegionOf(demand, 0), hotRegionOf(demand, months)];
   // The third argument is the share of inserts among the writes.
   const ifAllInserts = hotRegionOf(demand, 0, 1);
@@ -46,16 +47,16 @@ export function hotRegionCheck({ demand }: Description, months: number): Check |
   const troubledCheck = (
     status: Trouble['status'],
     hot: HotRegion,
-    month: number,
+    when: Wording,
     ...templates: Template[]
   ): Check => {
-    const headlines = [...templates, messages.brief].map((template) => hotMessage(template, hot, { month }));
+    const headlines = [...templates, messages.brief].map((template) => hotMessage(template, hot, { when }));
     // More nodes do not help, so a failure or warning gets a weight that puts it before the advice to add nodes.
     return { what, trouble: { status, headlines, weight: status === 'unknown' ? 0 : 1 }, rests: assumptions };
   };
   if (isBeyond(today.rows / today.highCeiling, 1))
-    return troubledCheck('failed', today, 0, messages.beyond, messages.failed);
-  if (isOverCeiling(today)) return troubledCheck('unknown', today, 0, messages.unknown);
+    return troubledCheck('failed', today, '', messages.beyond, messages.failed);
+  if (isOverCeiling(today)) return troubledCheck('unknown', today, '', messages.unknown);
   const isInsertShareStated = demand.subject.plan?.formulas.some(({ name }) => name === 'insert_share');
   // The fraction of its store's cores that the Region's leader uses if all writes are inserts.
   const leaderCpuUse = hotLeaderUse(demand, 0, 1);
@@ -74,14 +75,17 @@ export function hotRegionCheck({ demand }: Description, months: number): Check |
     };
   }
   // Find the first month in which the Region is over its ceiling.
-  const month = fewest(
-    (candidateMonth) => isOverCeiling(hotRegionOf(demand, candidateMonth)),
-    months,
-    months,
-  );
-  if (month !== undefined) return troubledCheck('warning', atHorizon, month, messages.later);
+  const isOver = (time: number) => isOverCeiling(hotRegionOf(demand, time));
+  const month = fewest(isOver, months, months);
+  if (month !== undefined)
+    return troubledCheck(
+      'warning',
+      atHorizon,
+      deadlineText(isOver, month, demand.forecast, day),
+      messages.later,
+    );
   if (isBeyond(hotLeaderUse(demand, months), busyShare))
-    return troubledCheck('warning', atHorizon, 0, messages.cpu);
+    return troubledCheck('warning', atHorizon, '', messages.cpu);
   return { what, rests: assumptions };
 }
 

@@ -4,7 +4,7 @@
  */
 
 import { fewest } from '../../base/collections/fewest';
-import { message, tr } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import { printBytes, printShare } from '../../base/units/print';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { usagesAllUp } from '../../model/capacity/judge';
@@ -14,13 +14,14 @@ import type { Description } from '../../model/description/describe';
 import { resourceNames } from '../../model/results/resource';
 import { type Check, type Trouble, trouble } from '../../model/results/verdict';
 import { componentNames, roleOf } from '../../model/sizing/components';
+import { deadlineText } from '../../model/sizing/forecast/deadline';
 import type { Work } from '../../model/sizing/work';
 import { unknownSpeedCheck } from './disk-speed';
 import { hotRegionCheck } from './hot-region';
 
 const messages = {
   now: tr('{name} needs {use} of its {resource}'),
-  later: tr('{name} is limited by {resource} from month {month}'),
+  later: tr('{name} is limited by {resource} from {when}'),
   small: {
     ...tr('{name} has less than the {cores} cores and {memory} recommended even for tests'),
     short: tr('The machines of {name} are too small'),
@@ -45,12 +46,18 @@ const limits = {
  * - It warns if the load exceeds the allowed utilisation, now or later.
  * Disks of unknown speed are judged only `speedMonths` ahead, because stores will be added by then.
  */
-export function limitChecks(cluster: Description, months: number, speedMonths = months): Check[] {
+export function limitChecks(
+  cluster: Description,
+  months: number,
+  speedMonths = months,
+  today?: string,
+): Check[] {
   if (cluster.demand.subject.plan === undefined) return [];
-  const checkOf = (what: keyof typeof limits) => modelledLimitCheck(cluster, what, limits[what], months);
+  const checkOf = (what: keyof typeof limits) =>
+    modelledLimitCheck(cluster, what, limits[what], months, today);
   return [
-    hotRegionCheck(cluster, months),
-    diskSpeedCheck(cluster, months, speedMonths),
+    hotRegionCheck(cluster, months, today),
+    diskSpeedCheck(cluster, months, speedMonths, today),
     checkOf('tidb-cpu'),
     checkOf('network'),
     checkOf('pd-load'),
@@ -62,8 +69,13 @@ export function limitChecks(cluster: Description, months: number, speedMonths = 
  * Returns the condition `disk-speed`, with the months of `limitChecks`. It merges the known and the unknown speeds,
  * because a plan may give only IOPS or only bandwidth.
  */
-export function diskSpeedCheck(cluster: Description, months: number, speedMonths: number): Check | undefined {
-  const known = modelledLimitCheck(cluster, 'disk-speed', limits['disk-speed'], months);
+export function diskSpeedCheck(
+  cluster: Description,
+  months: number,
+  speedMonths: number,
+  today?: string,
+): Check | undefined {
+  const known = modelledLimitCheck(cluster, 'disk-speed', limits['disk-speed'], months, today);
   const unknown = unknownSpeedCheck(cluster, speedMonths);
   if (known === undefined || unknown === undefined) return known ?? unknown;
   return {
@@ -78,6 +90,7 @@ function modelledLimitCheck(
   what: keyof typeof limits,
   isOfLimit: WorkFilter,
   months: number,
+  today: string | undefined,
 ): Check | undefined {
   const { demand } = cluster;
   if (!demand.works.some(isOfLimit)) return undefined;
@@ -93,10 +106,14 @@ function modelledLimitCheck(
       .filter((usage) => isOfLimit(usage) && isBeyond(usage.use, usage.limit))
       .sort((a, b) => b.use - a.use)[0];
   // Find the first month in which the limit is exceeded.
-  const month = fewest((candidateMonth) => worstExcessIn(candidateMonth) !== undefined, months, months);
+  const isOver = (time: number) => worstExcessIn(time) !== undefined;
+  const month = fewest(isOver, months, months);
   const usage = month === undefined ? undefined : worstExcessIn(month);
   if (month === undefined || usage === undefined) return { what };
-  const limitTrouble = troubleOf(usage, month);
+  const limitTrouble = troubleOf(
+    usage,
+    month === 0 ? undefined : deadlineText(isOver, month, demand.forecast, today),
+  );
   const role = roleOf(usage.component);
   if (!usage.isAssumed || demand.subject.shapes[role].cpuCores !== undefined)
     return { what, trouble: limitTrouble };
@@ -105,17 +122,17 @@ function modelledLimitCheck(
   return { what, trouble: { ...limitTrouble, status: 'unknown' }, rests };
 }
 
-/** Describes an exceeded limit with a status and a headline. */
-function troubleOf({ component, resource, use }: Usage, month: number): Trouble {
+/** Describes an exceeded limit with a status and a headline. `when` is undefined if it is exceeded today. */
+function troubleOf({ component, resource, use }: Usage, when: Message | undefined): Trouble {
   const args = {
     name: componentNames[component],
     resource: message(resourceNames[resource]),
     use: printShare(use),
-    month,
+    when: when ?? '',
   };
   return {
-    status: month === 0 && isBeyond(use, 1) ? 'failed' : 'warning',
-    headlines: [message(month === 0 ? messages.now : messages.later, args)],
+    status: when === undefined && isBeyond(use, 1) ? 'failed' : 'warning',
+    headlines: [message(when === undefined ? messages.now : messages.later, args)],
     // The highest weight supplies the verdict's headline. A low weight lets the advice to add nodes win.
     weight: -2,
     amount: use,

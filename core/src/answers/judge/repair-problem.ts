@@ -68,8 +68,10 @@ export function checkersRepair(
 export function lacksRoom({ cluster }: SurvivalModel, lost: ReadonlySet<Node>, room: RepairRoom): boolean {
   const { state, isClose, dependsOnOrder, growth } = room;
   if (state === 'short') return true;
-  // A close call in a later month is left to the formulas, because the growth is no more exact than they are.
-  const asksCheckers = dependsOnOrder ? growth >= 1 : isClose && growth === 1;
+  // A close call after the day of the figures is left to the formulas, because the growth is no more exact than they are.
+  const asksCheckers = dependsOnOrder
+    ? growth >= 1
+    : isClose && growth === 1 && cluster.demand.forecast.data.at(0, 'mid') === 1;
   return asksCheckers && checkersLackRoom(withRoomFor(cluster, growth), lost);
 }
 

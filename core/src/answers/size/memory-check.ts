@@ -15,6 +15,7 @@ import type { Component } from '../../model/results/resource';
 import { type Check, type Trouble, trouble } from '../../model/results/verdict';
 import { roleOf } from '../../model/sizing/components';
 import { familiesOf } from '../../model/sizing/families';
+import { deadlineText } from '../../model/sizing/forecast/deadline';
 import { type BudgetExcess, worstExcesses } from '../../model/sizing/memory/machines';
 
 const tooLittle = tr('Too little memory on {scope}');
@@ -25,7 +26,7 @@ const messages = {
   tooLittle: { ...tr('{scope} needs {needed} of memory and has {total}'), short: tooLittle },
   overLimit: { ...tr('{scope} needs {needed} of memory, and its limit is {total}'), short: tooLittle },
   aboveExpected: tr('{name} uses more memory than expected'),
-  later: tr('{scope} runs out of memory in month {month}'),
+  later: tr('{scope} lacks memory from {when}'),
   overcommitted: tr('Memory is overcommitted: {scope} has {total}, and its limits allow {limit}'),
 };
 
@@ -43,11 +44,16 @@ const causes: Readonly<Record<string, Template>> = {
  * within `horizon` months, if the processes' limits exceed the memory, or if more was measured than expected. An
  * unknown memory size is only listed as an assumption.
  */
-export function memoryCheck(cluster: Description, horizon: number, ordersForMemory: boolean): Check {
+export function memoryCheck(
+  cluster: Description,
+  horizon: number,
+  ordersForMemory: boolean,
+  today?: string,
+): Check {
   const unknownBudgets = memoryBudgetsOf(cluster, horizon).filter(({ status }) => status === 'unknown');
   const roles = unknownBudgets.flatMap(({ components }) => components.map(roleOf));
   const missingKeys = [...new Set(roles)].map((role) => `hardware.${role}.memory`);
-  const memoryTrouble = budgetTrouble(cluster, horizon) ?? observedTrouble(cluster);
+  const memoryTrouble = budgetTrouble(cluster, horizon, undefined, today) ?? observedTrouble(cluster);
   // The higher weight gives this failure the headline, unless the order already adds nodes for memory.
   const weight = memoryTrouble?.status === 'failed' && !ordersForMemory ? 1 : 0;
   return {
@@ -84,6 +90,7 @@ function budgetTrouble(
   cluster: Description,
   horizon: number,
   onlyComponent?: Component,
+  today?: string,
 ): Trouble | undefined {
   const worstIn = (month: number) =>
     worstExcesses(
@@ -109,7 +116,13 @@ function budgetTrouble(
   }
   return month === 0
     ? { ...trouble('failed', ...failedHeadlines(worst, scope, print)), amount }
-    : trouble('warning', message(messages.later, { scope, month }));
+    : trouble(
+        'warning',
+        message(messages.later, {
+          scope,
+          when: deadlineText(failsIn, month, cluster.demand.forecast, today),
+        }),
+      );
 }
 
 /**

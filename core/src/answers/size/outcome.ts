@@ -255,6 +255,7 @@ export function sizeChecks(
       cluster,
       horizon,
       needs.some(({ short, because }) => short !== null && because === 'memory'),
+      today,
     ),
     diskCheck(
       cluster,
@@ -264,7 +265,7 @@ export function sizeChecks(
     ...stateChecks(needs, today),
     ...losses,
     ...objectives.map((objective) => objectiveCheck(cluster, objective)),
-    ...limitChecks(cluster, horizon, diskSpeedMonths(needs, horizon)),
+    ...limitChecks(cluster, horizon, diskSpeedMonths(needs, horizon), today),
   ];
 }
 

@@ -5,7 +5,8 @@ import { copyInFlow } from '../../base/text/edit/copy-yaml';
 import { parseQuantity } from '../../base/units/parse-quantity';
 import { type Instance, isTiKV } from '../../input/cluster/cluster';
 import { type PlanEntry, planNodeAt } from '../../input/formats/plan/entries';
-import { type Hardware, type Plan, speedAlone } from '../../input/formats/plan/plan';
+import type { Hardware, Plan } from '../../input/formats/plan/plan';
+import { speedAlone } from '../../input/formats/plan/speed-alone';
 import { acceptWithEntries, optionalQuestion, type PlannedCluster, type PlanQuestion } from './question';
 
 const messages = {

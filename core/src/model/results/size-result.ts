@@ -20,6 +20,7 @@ import type { Warned } from './results';
 import type { Expected } from './size/deadline';
 import type { DiskContents } from './size/disk-contents';
 import type { FillLimits } from './size/fill-limits';
+import type { ForecastPoint, GrowthLimit } from './size/growth';
 import type { OutageRoom } from './size/outage-room';
 import type { QueryCost } from './size/query-cost';
 
@@ -315,39 +316,7 @@ export interface LimitCurve extends DecidingLimit {
   readonly sequel?: readonly { readonly month: number; readonly use: number }[];
 }
 
-/** The amount of data in one month, in bytes of one copy before compression. */
-export interface ForecastPoint {
-  /** The number of months from now. */
-  readonly month: number;
-  readonly bytes: number;
-  readonly low: number;
-  readonly high: number;
-}
-
-export interface GrowthLimit {
-  /**
-   * The limit that the data reaches:
-   * - `lowSpace`: PD places no more data.
-   * - `headroom`: the plan's headroom is used up.
-   * - `regions`: a store has too many Regions.
-   */
-  readonly limit: 'lowSpace' | 'headroom' | 'regions';
-  /** The first month in which the limit is exceeded. 0 if it already is. */
-  readonly month: number;
-  /** True if `month` is 0. */
-  readonly reached: boolean;
-  /** The calendar month of `month`, such as `2027-06`. Null if it is unknown. */
-  readonly date: string | null;
-  /** `month` in the least favourable case. */
-  readonly low: number;
-  /** `month` in the most favourable case. Null if that case never reaches the limit. */
-  readonly high: number | null;
-  /** The amount of data at which the limit is reached, followed by its low and high estimates. */
-  readonly bytes: number;
-  readonly lowBytes: number;
-  readonly highBytes: number;
-  readonly sentence: Words;
-}
+export type { ForecastPoint, GrowthLimit };
 
 /** The figures that `headroom` has with a plan that states the assumptions. They affect no mark and no order. */
 export interface Holds {

@@ -2,7 +2,8 @@
 
 import { asMap, find } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
-import { type Hardware, type Plan, speedAlone } from '../../input/formats/plan/plan';
+import type { Hardware, Plan } from '../../input/formats/plan/plan';
+import { speedAlone } from '../../input/formats/plan/speed-alone';
 import { type IdleKey, reasons } from './idle-reasons';
 
 /**

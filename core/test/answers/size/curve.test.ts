@@ -41,7 +41,7 @@ describe('the curve of the limit that decides', () => {
 
   it('crosses its limit in the month of the first order', () => {
     const { outcome, curve } = sized('data: 1 TB, growth: 10 GB/day');
-    assert.match(`${outcome.headline} ${curve?.sentence}`, /by March 2027.+from March 2027\.$/);
+    assert.match(`${outcome.headline} ${curve?.sentence}`, /by (\d+ February 2027).+from \1\.$/);
   });
 
   for (const [data, sentence] of [

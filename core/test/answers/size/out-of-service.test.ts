@@ -46,7 +46,7 @@ describe('size with nodes that are out of service', () => {
     [leaving, 'data: 4 TB', tooFew('1 TiKV in z1')],
     [store, 'data: 2 TB', atRisk],
     [leaving, 'data: 2 TB', 'ok: The nodes are enough for today’s workload'],
-    [leaving, 'data: 2 TB, growth: 100 %/year', 'warning: Bring back or replace 1 TiKV in z1 by month 8'],
+    [leaving, 'data: 2 TB, growth: 100 %/year', 'warning: Bring back or replace 1 TiKV in z1 by month 7'],
     [{ '10.0.8.1': 'Down' }, 'data: 2 TB', 'warning: The nodes in service are enough. Down: 1 TiDB'],
     [{ '10.0.8.1': 'Down', '10.0.8.2': 'Down' }, 'data: 2 TB', tooFew('2 TiDB')],
     [{ '10.0.9.1': 'Down' }, 'data: 2 TB', tooFew('1 PD')],

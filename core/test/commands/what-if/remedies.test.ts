@@ -143,6 +143,7 @@ describe('the answer of size', () => {
 
   // After a repair, five stores hold 6.65 TB of their usable 7.9 TB. At 60 % a year, that factor of 1.19 takes 4.4 months.
   it('dates the shortage for a faster growth', () => {
-    assert.match(sized('sizeOnDisk: 6.65 TB, qps: 1k, growth: 40 %').ifFaster ?? '', /60 % .* month 5/);
+    // ln(7.9 / 6.65) / ln(1.6) is 4.4 months, which is rounded down.
+    assert.match(sized('sizeOnDisk: 6.65 TB, qps: 1k, growth: 40 %').ifFaster ?? '', /60 % .* month 4/);
   });
 });

@@ -77,7 +77,7 @@ describe('the headline and the remedy for saved stores with unequal disks', () =
       const answer = size(saved(plan, [small, large, small, large, small, large]));
       assert.ok(answer.ok);
       const { outcome, remedies } = answer.result;
-      const title = remedies.find(({ kind }) => kind === 'nodes')?.title;
-      assert.ok(title && outcome.headline.startsWith(title), `${outcome.headline}, but ${title}`);
+      const first = remedies.find(({ kind }) => kind === 'nodes')?.purchases[0]?.what;
+      assert.ok(first && outcome.headline.startsWith(`Add ${first}`), `${outcome.headline}, but ${first}`);
     });
 });

@@ -41,7 +41,7 @@ export function judgeOrders(
   const objectives = toEnd(
     judgingObjectives(described, horizon, { only: objectivesToJudge, depth: 'sample' }),
   ).filter(({ objective, cause }) => !(objective === 'restore' && addsStores && cause === 'capacity'));
-  const losses = sizeLossChecks(described, horizon);
+  const losses = sizeLossChecks(described, horizon, dated.today);
   const checks = withoutProofByEstimate(
     sizeChecks(described, { needs, uses, horizon, ...dated }, objectives, losses),
     described,

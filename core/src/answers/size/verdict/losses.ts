@@ -6,6 +6,7 @@ import { type Steps, toEnd } from '../../../base/steps';
 import { hasGrowth } from '../../../model/capacity/limit/deciding';
 import type { Description } from '../../../model/description/describe';
 import { type Check, type Trouble, trouble } from '../../../model/results/verdict';
+import { deadlineText } from '../../../model/sizing/forecast/deadline';
 import { repairAfter } from '../../judge/after-loss';
 import { isRoomAskedFor } from '../../judge/asked-levels';
 import { findingWantedExamples, type LossLevel, modelsToJudge, wantedLosses } from '../../judge/losses';
@@ -13,12 +14,12 @@ import { levelChecks, lossName } from '../../survive/outcome';
 
 const messages = {
   'fills-disk': {
-    ...tr('From month {month}, the repair of a lost {level} fills a disk'),
-    short: tr('Repair fills a disk from month {month}'),
+    ...tr('From {when}, the repair of a lost {level} fills a disk'),
+    short: tr('Repair fills a disk from {when}'),
   },
   'no-room': {
-    ...tr('From month {month}, the disks have no room to repair a lost {level}'),
-    short: tr('No room to repair from month {month}'),
+    ...tr('From {when}, the disks have no room to repair a lost {level}'),
+    short: tr('No room to repair from {when}'),
   },
 };
 
@@ -32,12 +33,12 @@ const headlineWeight = -1;
  * Returns the `survive` command's conditions (`Check`s) for the losses that must be survived. A condition that does not
  * hold has a `trouble`. The `repair` condition is also checked with the growth of the next `horizon` months.
  */
-export function sizeLossChecks(cluster: Description, horizon: number): Check[] {
+export function sizeLossChecks(cluster: Description, horizon: number, today?: string): Check[] {
   const levels = wantedLosses(cluster, 'sample');
   if (levels.length === 0) return [];
   return levelChecks(cluster, levels).map(({ what, trouble: troubleToday, rests = [] }) => {
     const lossTrouble =
-      troubleToday ?? (what === 'repair' ? laterRepairTrouble(cluster, levels, horizon) : undefined);
+      troubleToday ?? (what === 'repair' ? laterRepairTrouble(cluster, levels, horizon, today) : undefined);
     // `rests` lists the condition's assumptions. Keep their sources but drop their texts, so that the verdict of `size`
     // mentions only assumptions about the workload and the hardware, and the plan's choice of repair.
     return {
@@ -84,6 +85,7 @@ function laterRepairTrouble(
   cluster: Description,
   levels: readonly LossLevel[],
   horizon: number,
+  today: string | undefined,
 ): Trouble | undefined {
   const models = modelsToJudge(cluster, 'sample');
   if (models === undefined || !hasGrowth(cluster.demand)) return undefined;
@@ -97,13 +99,14 @@ function laterRepairTrouble(
     return undefined;
   };
   // Search for the earliest month up to the horizon that has an obstacle.
-  const month = fewest((candidateMonth) => obstacleIn(candidateMonth) !== undefined, horizon, horizon);
+  const hasObstacle = (time: number) => obstacleIn(Math.max(0, time)) !== undefined;
+  const month = fewest(hasObstacle, horizon, horizon);
   const firstObstacle = month === undefined ? undefined : obstacleIn(month);
   if (month === undefined || firstObstacle === undefined) return undefined;
   return trouble(
     'warning',
     message(messages[firstObstacle.cause === 'no-room' ? 'no-room' : 'fills-disk'], {
-      month,
+      when: deadlineText(hasObstacle, month, cluster.demand.forecast, today),
       level: firstObstacle.level,
     }),
   );

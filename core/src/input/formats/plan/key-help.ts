@@ -58,6 +58,9 @@ export function describePlanKey(typed: string, language: Language): KeyHelp | un
     formula && (typeof formula.expression === 'string' ? formula.expression : formula.expression.mid);
   const { keys, value } = expression ? { keys: steps, value: expression } : assignmentOf(planTree, steps);
   const lines = keys.map((key, depth) => `${'  '.repeat(depth)}${key}:`);
+  const besides = steps
+    .flatMap((_, depth) => planKeyAt(steps.slice(0, depth + 1))?.spec?.invalidWithout ?? [])
+    .map((key) => `${key}: ${exampleOf(planKeyAt([key]))}\n`);
   return {
     key: printKeyPath(steps),
     description: translate(formula?.explanation ?? description, language),
@@ -65,7 +68,7 @@ export function describePlanKey(typed: string, language: Language): KeyHelp | un
     values: ('words' in type && type.words) || [],
     takesRange: type.kind === 'formula' || (type.kind === 'quantity' && type.interval),
     default: fallback ?? null,
-    example: `${lines.join('\n')} ${expression ? JSON.stringify(value) : value}\n`,
+    example: `${besides.join('')}${lines.join('\n')} ${expression ? JSON.stringify(value) : value}\n`,
     set: `${keys.join('.')}=${value}`,
     keys: listPlanKeys(language, node),
   };

@@ -3,7 +3,7 @@
 import { formulaNames } from '../../../engines/formula/catalogue';
 import { rankOf } from '../../cluster/level-names';
 import { intendedWord } from '../schema/intended-word';
-import { childOf, type KeyNode, stepsOf } from '../schema/key-spec';
+import { childOf, type KeyNode, type KeySpec, stepsOf } from '../schema/key-spec';
 import type { PlanEntry } from './entries';
 import { planKeys, planTree } from './keys';
 
@@ -70,8 +70,11 @@ export function pathsOfKey(name: string, context: readonly string[] = []): strin
   const role = context.find((key) => planKeyAt(['hardware', key])) ?? 'default';
   const shared = (steps: readonly string[]) =>
     steps.slice(0, -1).filter((step) => context.includes(step)).length;
+  const named = planKeys.filter(({ path }) => `.${path}`.endsWith(`.${name}`));
+  const isMeant = ({ path, isNamesake }: KeySpec) =>
+    !isNamesake || name.includes('.') || context.includes(stepsOf(path).at(-3) ?? '');
   return [
-    ...planKeys.flatMap(({ path }) => (`.${path}`.endsWith(`.${name}`) ? [stepsOf(path)] : [])),
+    ...named.filter(isMeant).map(({ path }) => stepsOf(path)),
     ...(/^\w+$/.test(name) && rankOf(name) !== undefined ? [['hosts', '*', 'labels', name]] : []),
     ...(name.includes('_') && formulaNames().includes(name) ? [['formulas', name]] : []),
   ]

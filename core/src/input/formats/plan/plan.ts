@@ -386,14 +386,6 @@ export interface PlannedFormula {
   readonly at: Place;
 }
 
-/**
- * Returns the first entry of `disks` that has neither a size nor a path. Such an entry gives only the disk's speed, and
- * the size comes from elsewhere.
- */
-export function speedAlone({ disks }: Hardware): Disk | undefined {
-  return disks.find(({ size, path }) => size === undefined && path === undefined);
-}
-
 /** The objectives of a plan that get a verdict. */
 export const judgedObjectives = ['survive', 'rto', 'rpo', 'restore', 'p99', 'headroom'] as const;
 

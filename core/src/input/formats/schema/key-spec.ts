@@ -60,6 +60,10 @@ export interface KeySpec {
   /** The default value as text. */
   readonly fallback?: string;
   readonly example?: string;
+  /** True for a key of a list's item that repeats the name of a better known key. That name alone means the other key. */
+  readonly isNamesake?: true;
+  /** A top-level key without which this one is an error, so that an example must have it too. */
+  readonly invalidWithout?: string;
   /** For a map: the keys that its example must have. Of the keys that `|` joins, one is enough. */
   readonly requiredKeys?: readonly string[];
   /**

@@ -2,7 +2,9 @@
 
 import { fewest } from '../../../base/collections/fewest';
 import { lazyFields } from '../../../base/collections/lazy-fields';
-import { monthDays } from '../../../base/units/day';
+import type { Message } from '../../../base/messages/message';
+import { type Day, monthDays } from '../../../base/units/day';
+import { deadlineName } from '../../results/size/dates';
 import type { Forecast } from './forecast';
 
 /**
@@ -45,4 +47,14 @@ export function firstTimeOf(
   return month === undefined
     ? undefined
     : lazyFields({ month: () => month, daysLeft: () => daysLeftUntil(isShort, month, forecast) });
+}
+
+/** Names the last time that is not short, rounded down. `month` is the first whole month that is. */
+export function deadlineText(
+  isShort: (month: number) => boolean,
+  month: number,
+  forecast: Forecast,
+  today: Day | undefined,
+): Message {
+  return deadlineName(daysLeftUntil(isShort, month, forecast), forecast.today ?? today);
 }

@@ -40,6 +40,7 @@ export const timeKeySpecs: readonly KeySpec[] = [
       'Changes of the data or the QPS on known days, such as a sale or a planned delete. They need `asOf`. A plan file can have up to {maxEvents}.',
       { maxEvents },
     ),
+    invalidWithout: 'asOf',
     moves: ['growth'],
     decides: 'future',
   },
@@ -54,6 +55,7 @@ export const timeKeySpecs: readonly KeySpec[] = [
     type: { kind: 'text' },
     description: tr('The name of the event in charts and purchase requests.'),
     example: 'Autumn sale',
+    isNamesake: true,
   },
   {
     path: 'workload.events[].from',
@@ -72,6 +74,7 @@ export const timeKeySpecs: readonly KeySpec[] = [
     type: { ...quantityUpTo('rate', '1000000000'), min: '-1000000000', interval: false, orFactor: true },
     description: tr('The QPS that the event adds, or a factor such as `3x`. Factors apply first.'),
     example: '3x',
+    isNamesake: true,
   },
   ...sizeKinds.map(
     (kind): KeySpec => ({
@@ -81,6 +84,7 @@ export const timeKeySpecs: readonly KeySpec[] = [
         'The data that the event adds, in the measure of the same key of `workload`. A negative amount is deleted. The amount does not grow.',
       ),
       example: '500 GB',
+      isNamesake: true,
     }),
   ),
   {
