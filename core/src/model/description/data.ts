@@ -15,7 +15,7 @@ import { instancesOf } from '../sizing/components';
 import type { Demand } from '../sizing/demand';
 import { nonRegionPartsReader } from '../sizing/disk/own-parts';
 import { diskBytesReader } from '../sizing/disk-parts';
-import type { GrowingQuantity } from '../sizing/forecast/growing';
+import { storageGrowthOf } from '../sizing/forecast/growing';
 import { fillSheet } from '../sizing/sheet';
 import { regionsOnDisk } from '../sizing/workload';
 import { type DataClass, isForTiflash, tikvCopies } from './classes';
@@ -74,18 +74,15 @@ export function dataOf(demand: Demand, splitBytes: number): Data {
       const { peers, usedBytes } = subject.measured;
       const copiesPerRegion = usedBytes === undefined ? subject.replicas : copies;
       // The sheet has the figures of `asOf`, which may have grown since.
-      const grown = (quantity: GrowingQuantity) => demand.growing[quantity](0, 'mid');
-      const tiflashCopyBytes =
-        (((sheet.value('tiflash_storage')?.mid ?? 0) / (regionCount * subject.tiflashCopies)) *
-          grown('data')) /
-        grown('regions');
+      const { growing } = demand;
+      const moreRegions = growing.regions(0, 'mid');
+      const tiflashBytes = (sheet.value('tiflash_storage')?.mid ?? 0) * growing.data(0, 'mid');
+      const tiflashCopyBytes = tiflashBytes / (regionCount * moreRegions * subject.tiflashCopies);
+      const tikvBytes = bytesPerStore * tikvStores.length * storageGrowthOf({ sheet, growing }, 0);
       return {
         ...(tiflashCopyBytes > 0 && Number.isFinite(tiflashCopyBytes) ? { tiflashCopyBytes } : {}),
-        regions: Math.max(1, Math.round(regionCount * grown('regions'))),
-        copyBytes:
-          (((bytesPerStore * tikvStores.length) / (peers ?? regionCount * Math.max(1, copiesPerRegion))) *
-            grown('stored')) /
-          grown('regions'),
+        regions: Math.max(1, Math.round(regionCount * moreRegions)),
+        copyBytes: tikvBytes / ((peers ?? regionCount * Math.max(1, copiesPerRegion)) * moreRegions),
         writeNodeBytes,
         isAssumed: false,
       };

@@ -5,7 +5,6 @@ import { otherProfile } from '../../../engines/formula/catalogue';
 import type { Sheet } from '../../../engines/formula/sheet';
 import type { Description } from '../../../model/description/describe';
 import type { Figure } from '../../../model/results/size-result';
-import type { Demand } from '../../../model/sizing/demand';
 import { fillSheet } from '../../../model/sizing/sheet';
 import { type FigureContext, figureContextOf } from './figure';
 import { figureOf, figureRows } from './rows';
@@ -32,10 +31,4 @@ export function storageFiguresWith(context: FigureContext, sheet: Sheet, names: 
     ...storageFigures(context.cluster, context.language),
     ...figureRows.flatMap((row) => (names.test(row.name) ? figureOf(context, sheet, row, '') : [])),
   ];
-}
-
-/** Returns the factor by which `storage.provisioned` grows until `month`. The Raft logs in it do not grow. */
-export function storageGrowthOf({ sheet, growing }: Demand, month: number): number {
-  const [all, copies = 0] = ['storage_provisioned', 'stored_copies'].map((name) => sheet.value(name)?.mid);
-  return all ? 1 + (copies * (growing.stored(month, 'mid') - 1)) / all : 1;
 }

@@ -12,8 +12,8 @@ import type { Expected } from '../../../model/results/size/deadline';
 import { dataAmount, dataUnitOf, printInDataUnit } from '../../../model/sizing/data-unit';
 import type { Demand } from '../../../model/sizing/demand';
 import { isExpected, type Series } from '../../../model/sizing/forecast/forecast';
+import { storageGrowthOf } from '../../../model/sizing/forecast/growing';
 import { fillGrowthOf, statedFillOf } from '../../../model/sizing/measured/stated-fill';
-import { storageGrowthOf } from '../figures/storage';
 import type { Order } from '../order';
 
 const messages = {

@@ -115,3 +115,12 @@ export function amountAfterGrowth(
   if (!(amountError * growthError > 0)) return amount[end] * growth(month, end);
   return amount.mid * factor * Math.exp(Math.sign(amountError) * Math.hypot(amountError, growthError));
 }
+
+/** Returns the factor by which `storage_provisioned` grows until `month`. The Raft logs in it do not grow. */
+export function storageGrowthOf(
+  { sheet, growing }: { readonly sheet: Values; readonly growing: GrowthFactors },
+  month: number,
+): number {
+  const [all, copies = 0] = ['storage_provisioned', 'stored_copies'].map((name) => sheet.value(name)?.mid);
+  return all ? 1 + (copies * (growing.stored(month, 'mid') - 1)) / all : 1;
+}
