@@ -54,6 +54,8 @@ export interface Layout {
   readonly split?: (Omit<CatalogueMachine, 'name'> & { readonly stores: number }) | undefined;
   /** The memory limit of a TiDB server on a machine that also runs PD. */
   readonly tidbMemoryBytes?: number | undefined;
+  /** The memory of a machine that runs both TiKV and TiDB. Default: 64 GiB. */
+  readonly sharedMemoryBytes?: number | undefined;
   /** The disk size of each TiFlash node. */
   readonly tiflashDiskBytes?: number | undefined;
 }

@@ -8,7 +8,7 @@ import type { SizedRole } from '../../base/facts/hardware';
 import type { Role } from '../../base/facts/roles';
 import type { Arguments, Language } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
-import { mib } from '../../base/units/factors';
+import { gib, mib } from '../../base/units/factors';
 import { defaultCacheShare } from '../../model/sizing/memory/cache-bytes';
 import { gracefulSeconds, type Layout, type Machine, mustEnableRules } from './layout';
 import { explanationLines, survivalCommentKeys } from './messages';
@@ -37,9 +37,14 @@ export function tiupFile(layout: Layout, purpose: Purpose, name: string, languag
     `      server.labels: { ${hasZones || machine.rack ? `${locationLabelsText(machine)}, ` : ''}host: ${host} }`;
   const zoneLines = (machine: Machine) =>
     hasZones ? ['    config:', `      labels: { ${locationLabelsText(machine)} }`] : [];
+  // Returns the part of a shared machine's memory that is `gibibytes` of 64, in whole GiB.
+  const sharedPart = (gibibytes: number) =>
+    Math.max(1, Math.floor((gibibytes / 64) * ((layout.sharedMemoryBytes ?? 64 * gib) / gib)));
   // Returns TiDB's memory limit if the machine also runs TiKV or PD. Otherwise returns a falsy value.
   const tidbMemoryLimit = ({ tikv, pd }: Machine) =>
-    tikv ? '24G' : pd && tidbMemoryBytes !== undefined && `${Math.floor(tidbMemoryBytes / mib)}M`;
+    tikv
+      ? `${sharedPart(24)}G`
+      : pd && tidbMemoryBytes !== undefined && `${Math.floor(tidbMemoryBytes / mib)}M`;
   const settingLines = (key: 'acrossRegions' | 'farStore', column: number, settings: object = {}) =>
     Object.entries(settings).flatMap(([name, value], index) => [
       ...(index === 0 ? commentLines(key, column) : []),
@@ -48,7 +53,7 @@ export function tiupFile(layout: Layout, purpose: Purpose, name: string, languag
   const tikvLines = [
     // `isShared` means that TiKV shares its machines with TiDB.
     ...(layout.isShared
-      ? [...commentLines('sharedMemory', 4), '    storage.block-cache.capacity: 20GiB']
+      ? [...commentLines('sharedMemory', 4), `    storage.block-cache.capacity: ${sharedPart(20)}GiB`]
       : []),
     ...(splitMachine
       ? [

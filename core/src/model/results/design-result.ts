@@ -19,7 +19,7 @@ export interface DesignResult extends Warned {
   readonly summary: string;
   /** The number of months for which the designs are enough. */
   readonly horizon: number;
-  /** The designs, cheapest first. */
+  /** The designs. The first is the cheapest that meets every objective. */
   readonly designs: readonly Design[];
   /** The name of the design to order, which `outcome`, `summary` and `notes` describe. Null without a design. */
   readonly recommended: 'cheapest' | 'least-regret' | null;
@@ -43,6 +43,8 @@ export interface DesignResult extends Warned {
   readonly instead: readonly string[];
   /** The sentences that say why `outcome` is not `ok`. They are also in `notes`. */
   readonly doubts: readonly string[];
+  /** The sentences that offer a cheaper layout than the recommended design. They are also in `notes`. */
+  readonly offers?: readonly string[];
   /** Caveats on the answer: unused keys of the plan, and unknown facts. */
   readonly notes: readonly string[];
   /**
@@ -75,8 +77,9 @@ export interface Design {
    * The kind of design:
    * - `least-regret` has more spare capacity than `cheapest`. It is listed only if it is the recommended one.
    * - `safer` survives the next wider level of failure, or else has five replicas.
+   * - `fewer-stores` is the recommended design with one TiKV machine less in each zone, and no room kept for a repair.
    */
-  readonly name: 'cheapest' | 'least-regret' | 'safer';
+  readonly name: 'cheapest' | 'least-regret' | 'safer' | 'fewer-stores';
   readonly replicas: number;
   /** The sum of the middle values of `bill`. */
   readonly costPerMonth: number;
@@ -89,6 +92,11 @@ export interface Design {
   readonly nodes: readonly DesignNodes[];
   /** On Kubernetes: the node pools to create, or those of today's cluster that get more Pods. */
   readonly pools?: readonly NodePool[];
+  /** The used fraction of the fullest TiKV disk with today's data and all nodes. Absent if the disks are unknown. */
+  readonly disks?: { readonly fill: number; readonly isEstimated: boolean };
+  /** Fewer TiKV, with which to load and measure data whose size is only estimated, and the fill of their disks. */
+  readonly firstLoad?: { readonly count: number; readonly fill: number };
+  readonly repair?: DesignRepair;
   /** What to buy now and later. The last purchase brings the cluster to `nodes`; without growth it is the only one. */
   readonly purchases: readonly Purchase[];
   /**
@@ -147,6 +155,21 @@ export interface Design {
   } | null;
 }
 
+/** What PD can do about the replicas of lost stores. */
+export interface DesignRepair {
+  /**
+   * What follows the loss of one TiKV machine:
+   * - `rebuilds`: the design keeps room for its replicas.
+   * - `with-room`: the design keeps no such room, so PD rebuilds them only while the disks happen to have it.
+   * - `blocked`: no other store may take them.
+   */
+  readonly machine: 'rebuilds' | 'with-room' | 'blocked';
+  /** For `with-room`: the fill of the disks up to which they have that room. */
+  readonly maxFill?: number;
+  /** A level that the design survives, such as `zone`, but whose replicas PD cannot rebuild elsewhere. */
+  readonly waitsFor?: string;
+}
+
 /**
  * A purchase of nodes. The resulting cluster passes the `size` and `check` commands until `untilMonth`, the month of
  * the next purchase or the horizon.
@@ -196,13 +219,15 @@ export interface DesignNodes {
   /** The Kubernetes Node to buy for each new Pod. */
   readonly node?: NodeMachine;
   readonly count: number;
-  /** The count that `size` gives for the design's files. The rest of `count` is margin. */
+  /** `needs[].count.mid` of `size` for the design's files. The rest of `count` is margin. */
   readonly needed: number;
   /**
-   * The number of machines to buy, if it differs from `count`. It is 0 if PD runs on TiDB's machines, and less than
-   * `count` if several stores share a machine. `each` then describes a machine instead of a node.
+   * The number of machines to buy, if it differs from `count`. It is 0 if the nodes run on the machines of `beside`, and
+   * less than `count` if several stores share a machine. `each` then describes a machine instead of a node.
    */
   readonly machines?: number;
+  /** The component on whose machines these nodes run, if they have none of their own. */
+  readonly beside?: Component;
   /** The part of `count` that is new, compared with the existing topology that `--from` names. */
   readonly added: number;
   /** The number of nodes in each zone. Nodes whose zone is unknown are left out. */

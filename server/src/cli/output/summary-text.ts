@@ -199,9 +199,11 @@ function noteLines(
   enoughLines = maxLines,
 ): string[] {
   const lines: string[] = [];
-  for (const { text, status } of notes)
-    if (lines.length < enoughLines)
-      lines.push(...wrapParagraph(text, { lines: maxLines - lines.length }).map(style.status(status)));
+  for (const { text, status, isNeverCut } of notes) {
+    const freeLines = maxLines - lines.length;
+    if (lines.length >= enoughLines || (isNeverCut && wrapParagraph(text).length > freeLines)) break;
+    lines.push(...wrapParagraph(text, { lines: freeLines }).map(style.status(status)));
+  }
   return lines;
 }
 
