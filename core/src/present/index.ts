@@ -27,6 +27,7 @@ export {
 } from './summaries/compare';
 export { type DesignSummaryOptions, designSummary, machineSize, priceSourceText } from './summaries/design';
 export { purchaseNotes, serviceCosts } from './summaries/design/bill';
+export { diskFigures, diskNotes, repairNotes } from './summaries/design/disks';
 export { poolLines, poolList } from './summaries/design/pools';
 export { designComparisonFigures, designNames, designTitle } from './summaries/design-comparison';
 export { diskContentsText } from './summaries/disk-contents/account';

@@ -56,6 +56,8 @@ export interface Value {
   readonly isStrong?: boolean;
   /** True for a note that the first screen shows in full. */
   readonly isEssential?: boolean;
+  /** True for a note that the first screen leaves out if it cannot show all of it. */
+  readonly isNeverCut?: boolean;
   /** True if the text only qualifies the answer. The report may fold such a text away. */
   readonly isCaveat?: boolean;
   /** The file and the line, starting at 0, that the report links the text to. */

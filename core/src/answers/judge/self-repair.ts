@@ -3,7 +3,7 @@
 import type { Steps } from '../../base/steps';
 import { roomAfter } from '../../model/capacity/room-after';
 import type { Description } from '../../model/description/describe';
-import type { FailureLevel } from '../../model/description/failures/levels';
+import type { FailureDomain, FailureLevel } from '../../model/description/failures/levels';
 import { levelName } from '../../model/results/names';
 import type { Models } from './after-loss';
 import { hitOf } from './copies/hit';
@@ -43,6 +43,12 @@ export function* judgingSelfRepair(cluster: Description): Steps<SelfRepair | und
   return { store, machine, isProbable, isCrowded, apart: { level: levelName(level), when } };
 }
 
+/** Returns for each model where the rules let PD rebuild the replicas of a lost domain, whatever room the disks have. */
+export function repairOutcomes(models: Models, domain: FailureDomain) {
+  const failed = new Set([...models[0].down, ...domain.stores]);
+  return models.map((model) => repairByLocations(model, hitOf(model.tree, failed)).outcome);
+}
+
 /** `crowds` is true if some repair of the level leaves the replicas of a Region closer together than they were. */
 function* judgingRepair(
   models: Models,
@@ -59,8 +65,7 @@ function* judgingRepair(
     if (domain.stores.length === 0) continue;
     if (after.quorums.maxOffline > 0 || after.repair?.cause === 'unknown-room')
       return { rebuilding: undefined, crowds };
-    const failed = new Set([...main.down, ...domain.stores]);
-    const outcomes = models.map((model) => repairByLocations(model, hitOf(model.tree, failed)).outcome);
+    const outcomes = repairOutcomes(models, domain);
     const cause = after.repair?.component === 'tikv' ? after.repair.cause : undefined;
     isBlocked ||= outcomes.includes('blocked') || cause === 'repair-off';
     lacksRoom ||= cause === 'no-room';

@@ -29,7 +29,7 @@ const messages = {
 const fullCpuShare = 1;
 
 export function* alternativesOf(wish: Wish, candidate: Candidate | undefined): Steps<Rejection[]> {
-  if (candidate === undefined) return [];
+  if (candidate === undefined || candidate.isAllShared) return [];
   const isolationRejections = yield* withoutIsolation(wish, candidate);
   if (wish.options.platform === 'kubernetes') return isolationRejections;
   return [

@@ -26,6 +26,10 @@ export interface Arrangement {
   readonly replicas: number;
   /** True if PD runs on TiDB's machines. */
   readonly isPdShared?: boolean;
+  /** True if each of TiKV's machines also runs TiDB, and PD runs on those. */
+  readonly isAllShared?: boolean;
+  /** The memory that TiKV and TiDB divide on a shared machine. By default, they get the limits that `new` writes. */
+  readonly sharedMemoryBytes?: number;
   /** True if PD may put two copies into one failure domain when no other is left. */
   readonly isIsolatedByHost?: boolean;
   readonly tiflash?: TiFlashNodes;

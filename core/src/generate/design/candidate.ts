@@ -22,6 +22,7 @@ export interface Choice {
 export interface Candidate extends Arrangement {
   /**
    * The choice for each role. If PD runs on TiDB's machines, its choice is TiDB's machine with a count of 0.
+   * With `isAllShared`, TiDB's count is 0 too.
    * TiFlash's Write and Compute Nodes use one kind of machine.
    */
   readonly nodes: Readonly<Record<'tikv' | 'tidb' | 'pd', Choice> & Partial<Record<Role, Choice>>>;
@@ -67,11 +68,13 @@ export interface NodeGroup {
 
 export function nodeGroupsOf(wish: Wish, candidate: Candidate): NodeGroup[] {
   return choicesOf(candidate).flatMap(({ role, machine, count }) => {
+    const besideTikv = role === 'tidb' && candidate.isAllShared ? candidate.nodes.tikv.count : undefined;
+    const nodeCount = role === 'pd' ? candidate.replicas : besideTikv;
     const group = (component: Component, machines: number, paidMachines = machines): NodeGroup => ({
       role,
       component,
       machine,
-      nodes: role === 'pd' ? candidate.replicas : machines * nodesPerMachineOf(wish, role, machine),
+      nodes: nodeCount ?? machines * nodesPerMachineOf(wish, role, machine),
       machines,
       cost: paidMachines * costOf(machine),
     });

@@ -1,7 +1,7 @@
 /**
- * Implements `design`: turns a workload and objectives into the cluster to buy, and its files. It shows up to three
- * designs: the cheapest, the recommended, and a safer one that survives more. The recommended design should be sound,
- * which means that it is likely to last the horizon and that its machines are fit for production.
+ * Implements `design`: turns a workload and objectives into the cluster to buy, and its files. It shows up to four
+ * designs: the cheapest, the recommended, a safer one that survives more, and one with fewer stores. The recommended
+ * design should be sound, which means that it is likely to last the horizon and that its machines are fit for production.
  */
 
 import { holdingShareOf } from '../../answers/size/futures';
@@ -26,12 +26,12 @@ import { designNewCluster, newClusterProblem } from './new-cluster';
 import { objectiveCosts } from './objective-costs';
 import { sentenceOf } from './outcome';
 import { priceSourcesOf } from './price-notes';
-import { fewerStoresOffer } from './recommend/fewer-stores';
+import { fewerStoresDesign, fewerStoresOffer } from './recommend/fewer-stores';
 import { gradeProblemsOf, unacceptedGradeProblems, wantedGrade } from './recommend/grades';
 import { isSound, lastingDesign, nearestDesign, soundDesign } from './recommend/recommend';
 import { replicaYearNotes } from './recommend/replica-years';
 import { designOf, judgementOf } from './shown-design';
-import { smallLayouts } from './small-layouts';
+import { designSharedCluster, sharedLayoutOffer, testClusterOffer } from './small-layouts';
 import { type DesignOptions, readWish, survivedLevelOf, type Wish, withPlanChanges } from './wish';
 
 const messages = {
@@ -65,8 +65,7 @@ export function* costingObjectives(
 ): Steps<Result<ObjectiveCost[]>> {
   const task = readTask(plan, options);
   if (!task.ok) return task;
-  const { wish, search } = task.result;
-  const { found } = yield* search(wish);
+  const [{ found }, { wish, search }] = yield* firstSearch(task.result);
   return { ok: true, result: found === undefined ? [] : yield* objectiveCosts(wish, found, search) };
 }
 
@@ -112,6 +111,27 @@ function* searchNewCluster(wish: Wish): Steps<Attempt> {
 }
 
 /**
+ * Searches for the cheapest design. If a new cluster has too few machines to give each role its own, the roles share
+ * them. The returned task then lets all further searches do so too.
+ */
+function* firstSearch(task: Task): Steps<readonly [Attempt, Task]> {
+  const { wish } = task;
+  const attempt = yield* task.search(wish);
+  const lacksMachines = !attempt.found && !wish.options.from && attempt.rejected[0]?.cause === 'stock';
+  const found = lacksMachines ? yield* designSharedCluster(wish) : undefined;
+  if (found === undefined) return [attempt, task];
+  function* search(variant: Wish): Steps<Attempt> {
+    const apart = yield* task.search(variant);
+    const shared = apart.found ? undefined : yield* designSharedCluster(variant);
+    return shared ? { ...apart, found: shared } : apart;
+  }
+  return [
+    { ...attempt, found },
+    { wish, search },
+  ];
+}
+
+/**
  * Returns a design that survives a wider failure: a zone instead of a host, or a region instead of a zone. If there is
  * none, tries five replicas. The design meets the other objectives, including the budget, and is at least as likely to
  * last as the other designs.
@@ -146,9 +166,9 @@ function* saferDesign(
 /**
  * Runs all searches for a task, and builds the result. The yielded numbers are the fraction of the work that is done.
  */
-function* searchDesigns(task: Task): Steps<Designed> {
+function* searchDesigns(givenTask: Task): Steps<Designed> {
+  const [attempt, task] = yield* firstSearch(givenTask);
   const { wish, search } = task;
-  const attempt = yield* search(wish);
   const { found: cheapest } = attempt;
   if (cheapest === undefined) return { result: yield* noDesign(task, attempt), files: [] };
   const { onlyCheapest, isBrief, from, language, horizon, written = 'least-regret' } = wish.options;
@@ -178,20 +198,26 @@ function* searchDesigns(task: Task): Steps<Designed> {
   const suggestions = isSound(wish, recommended)
     ? []
     : yield* changesForSoundDesign(task, cheapest, soundAttempt);
-  // The offers are notes on further options: fewer stores, the other number of replicas, cheaper layouts for a small
-  // workload, and reads from the replica in TiDB's own zone.
+  const fewer = yield* fewerStoresDesign(wish, cheapest, recommended);
+  const fewerDesign =
+    fewer && (yield* designOf('fewer-stores', { wish: fewer.wish, search }, fewer.found, recommended));
   const offers = [
-    ...(yield* fewerStoresOffer(wish, recommended)),
+    ...(fewerDesign ? [fewerStoresOffer(fewerDesign, recommended)] : []),
+    ...(yield* sharedLayoutOffer(wish, recommended)),
+  ];
+  // These notes are on the other number of replicas, a cluster for tests, and reads from TiDB's own zone.
+  const furtherOptions = [
     ...(yield* replicaYearNotes(wish, earlyResult.designs.at(-1), designs)),
-    ...(yield* smallLayouts(wish, recommended)),
+    ...(yield* testClusterOffer(wish, recommended)),
     ...(yield* closeReadsOffer(wish, cheapest, search)),
   ];
   const renderText = (one: Message) => render(one, language);
-  const writtenDesign = { cheapest, 'least-regret': recommended, safer }[written] ?? recommended;
+  const writtenDesign =
+    { cheapest, 'least-regret': recommended, safer, 'fewer-stores': fewer?.found }[written] ?? recommended;
   return {
     result: {
       ...earlyResult,
-      designs,
+      designs: fewerDesign ? [...designs, fewerDesign] : designs,
       ...(writtenDesign !== recommended && {
         written: { name: written, ...(yield* judgementOf(wish, writtenDesign)) },
       }),
@@ -199,14 +225,15 @@ function* searchDesigns(task: Task): Steps<Designed> {
       notes: earlyResult.notes.toSpliced(
         earlyResult.outcome.status === 'ok' ? 0 : 1,
         0,
-        ...offers.map(renderText),
+        ...[...offers, ...furtherOptions].map(renderText),
       ),
+      offers: offers.map(renderText),
       guesses: yield* withSavings(wish, cheapest, recommended, weighedGuesses),
-      objectiveCosts: yield* objectiveCosts(wish, cheapest, search),
+      objectiveCosts: isBrief ? [] : yield* objectiveCosts(wish, cheapest, search),
       rejected,
       instead: suggestions.map(renderText),
     },
-    files: safer ? [...files, safer.files] : files,
+    files: [...files, ...[safer, fewer?.found].flatMap((found) => (found ? [found.files] : []))],
   };
 }
 

@@ -34,11 +34,8 @@ export const fileNames = { topology: 'topology.yaml', plan: 'topology.plan.yaml'
  * Returns the topology and its plan. If the design needs them, also returns the S3 bucket policy and the files that
  * keep the leaders in the application's zone.
  */
-export function candidateFiles(
-  wish: Wish,
-  candidate: Candidate,
-  layout = layoutOf(wish, candidate),
-): InputFile[] {
+export function candidateFiles(wish: Wish, candidate: Candidate): InputFile[] {
+  const layout = layoutOf(wish, candidate);
   const { language, platform, name = fileNames.topology } = wish.options;
   const { level, nodes } = candidate;
   const { machines, zones } = layout;
@@ -78,7 +75,10 @@ export function candidateFiles(
       ? [
           ...explanationLines('designed', language, 0),
           'hardware:',
-          ...choices.map(({ role, machine }) => `  ${role}: ${hardwareText(machine, role)}`),
+          // A section for each role would give each role a disk of its own.
+          ...(candidate.isAllShared
+            ? [`  default: ${hardwareText(nodes.tikv.machine, 'tikv')}`]
+            : choices.map(({ role, machine }) => `  ${role}: ${hardwareText(machine, role)}`)),
         ]
       : (nodes.tikv.machine.diskIops ?? nodes.tikv.machine.diskBytesPerSecond) === undefined
         ? []
@@ -101,7 +101,8 @@ function priceKeys(wish: Wish, candidate: Candidate, layout: Layout): Record<str
   const usesList = isOnAws(wish) && (!layout.hasZones || wish.plan.prices.traffic !== undefined);
   const isListPrice = (role: Role, machine: CatalogueMachine) => {
     const isShared =
-      role === 'tikv' ? layout.split : candidate.isPdShared && (role === 'pd' || role === 'tidb');
+      layout.isShared ||
+      (role === 'tikv' ? layout.split : candidate.isPdShared && (role === 'pd' || role === 'tidb'));
     if (!usesList || isShared) return false;
     const isPod = wish.options.platform !== 'tiup';
     const { cpuCores, memoryBytes } = isPod ? podShareOf(machine) : machine;
@@ -138,7 +139,7 @@ const tiflashModes: Readonly<Partial<Record<Component, TiFlashMode>>> = {
 
 /** Spreads the candidate's machines evenly over its failure domains, and decides which components run on each. */
 function layoutOf(wish: Wish, candidate: Candidate): Layout {
-  const { level, domains, replicas, nodes, isPdShared, isIsolatedByHost } = candidate;
+  const { level, domains, replicas, nodes, isPdShared, isIsolatedByHost, isAllShared } = candidate;
   const regions = new Set(domains.map(({ region }) => region));
   const hasRegions = regions.size > 1 && !regions.has(undefined);
   const groups = nodeGroupsOf(wish, candidate);
@@ -157,7 +158,7 @@ function layoutOf(wish: Wish, candidate: Candidate): Layout {
         region: hasRegions ? region : undefined,
         // PD runs on the first machines of a domain. If there are no dedicated PD machines, those are TiDB machines.
         pd: index < evenShare(replicas, domains.length, domainIndex),
-        tidb: component === 'tidb',
+        tidb: component === 'tidb' || isAllShared === true,
         tikv: component === 'tikv',
         tiflash: tiflashModes[component],
         tiproxy: component === 'tiproxy',
@@ -182,13 +183,14 @@ function layoutOf(wish: Wish, candidate: Candidate): Layout {
     farRegion: named.hasFarCity && hasRegions ? [...regions].at(-1) : undefined,
     tikvSettings: named.tikvSettings,
     readsClose: usesCloseReads(wish),
-    isShared: false,
+    isShared: isAllShared === true,
+    sharedMemoryBytes: candidate.sharedMemoryBytes,
     stores: nodes.tikv.count,
     copies: replicas,
     isolation: isolatesSites(domains.length, replicas) && !isIsolatedByHost ? level : 'host',
     version: versionOf(wish),
     split: storesPerMachine > 1 ? { ...nodes.tikv.machine, stores: storesPerMachine } : undefined,
-    tidbMemoryBytes: isPdShared ? tidbMemoryBesidePd(nodes.tidb.machine) : undefined,
+    tidbMemoryBytes: isPdShared && !isAllShared ? tidbMemoryBesidePd(nodes.tidb.machine) : undefined,
     tiflashDiskBytes: nodes.tiflash?.machine.diskBytes,
   };
 }

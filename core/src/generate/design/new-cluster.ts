@@ -167,14 +167,20 @@ export function* designNewCluster(wish: Wish, replicaCounts: readonly number[] =
     const budgetProblem = overBudget(wish, last.cost);
     if (budgetProblem !== undefined)
       return finish(undefined, [{ cause: 'budget', what: proposer.what, reason: budgetProblem }]);
-    const pools = candidatePools(wish, last.candidate);
-    const verdict = unlessPending(yield* acceptOrRefuse(candidateFiles(wish, last.candidate), wish), pools);
-    if (!('cause' in verdict)) return finish(toFoundDesign(wish, last, verdict, pools));
+    const verdict = yield* checkCandidate(wish, last.candidate);
+    if (!('cause' in verdict)) return finish(verdict);
     const isCorrected = refusals < maxRefusals && applyRefusal(wish, proposer, last, verdict);
     best.last = isCorrected
       ? yield* proposer.propose()
       : { cause: verdict.cause, what: proposer.what, reason: verdict.reason };
   }
+}
+
+/** Writes the files of a candidate and checks them. Returns its design, or the reason to refuse it. */
+export function* checkCandidate(wish: Wish, candidate: Candidate): Steps<FoundDesign | Refused> {
+  const pools = candidatePools(wish, candidate);
+  const verdict = unlessPending(yield* acceptOrRefuse(candidateFiles(wish, candidate), wish), pools);
+  return 'cause' in verdict ? verdict : toFoundDesign(wish, candidate, verdict, pools);
 }
 
 /** Refuses an accepted design if one of its Pods may not start on its pools, and records if that is unknown. */
@@ -242,7 +248,7 @@ function podNote({ nodes }: Candidate): Message {
 /** Returns the design for an accepted proposal, with notes on what it ignores or assumes. */
 function toFoundDesign(
   wish: Wish,
-  { candidate }: CostedCandidate,
+  candidate: Candidate,
   accepted: Accepted,
   pools: readonly NodePool[] | undefined,
 ): FoundDesign {
@@ -259,9 +265,8 @@ function toFoundDesign(
     ),
   ];
   const nodes = nodeGroupsOf(wish, candidate).map(({ component, machine, nodes: count, machines, cost }) => {
-    // The machines are spread evenly over the failure domains. A PD on TiDB's machines has no machines of its own, so
-    // its nodes are spread instead.
-    const spreadCount = machines || count;
+    // The nodes are spread evenly over the failure domains, but the stores of one machine stay together.
+    const spreadCount = component === 'tikv' ? machines : count;
     return {
       component,
       machine: machine.name,
@@ -270,6 +275,9 @@ function toFoundDesign(
       count,
       needed: accepted.size.needs.find((need) => need.component === component)?.count.mid ?? count,
       ...(machines !== count && { machines }),
+      ...(machines === 0 && {
+        beside: candidate.isAllShared ? ('tikv' as const) : ('tidb' as const),
+      }),
       added: count,
       byZone: Object.fromEntries(
         domainsByZone.map(([zone, zoneDomains]) => [

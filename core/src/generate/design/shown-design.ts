@@ -19,11 +19,13 @@ import { isDisaggregated } from '../../model/sizing/subject';
 import type { FoundDesign, Search } from './attempt';
 import { billAssumptions, trafficNotes } from './bill/assumptions';
 import { closeReadsNotes } from './bill/close-reads';
+import { firstLoadOf } from './bill/first-load';
 import { purchasesOf } from './bill/purchases';
 import { costPoints, relativeCostsNote } from './catalogue';
 import { leaderNotes } from './leaders';
 import { designOutcome, doubtsOf, isAboutRegionLimit, risksOf } from './outcome';
 import { catalogueNotes } from './price-notes';
+import { disksOf, repairOf } from './recommend/disks';
 import { gradeProblemsOf } from './recommend/grades';
 import { moreMemoryAdvice } from './recommend/more-memory';
 import { yearOf } from './recommend/replica-years';
@@ -94,6 +96,7 @@ export function* designOf(
   const worst = isSimulated ? yield* simulatingWorst(cluster, wish) : { simulated: null };
   const risks = [...(worst.problem ? [worst.problem] : []), ...risksOf(wish, found)];
   const yearly = yield* yearOf(found);
+  const purchases = yield* purchasesOf(wish, found, search);
   return {
     name,
     ...design,
@@ -104,7 +107,10 @@ export function* designOf(
     isForProduction: gradeProblemsOf(wish, found).length === 0,
     risks: [...new Set(risks.map((risk) => render(risk, language)))],
     runsOut: firstShortageOf(cluster, horizon),
-    purchases: yield* purchasesOf(wish, found, search),
+    ...disksOf(cluster),
+    ...(isSimulated && (yield* firstLoadOf(wish, found, purchases))),
+    ...repairOf(found),
+    purchases,
     ...computeCacheOf(cluster, horizon),
     durations: durationsOf(cluster, horizon),
   };

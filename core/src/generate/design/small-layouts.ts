@@ -1,22 +1,23 @@
 /**
- * Offers cheaper layouts if the workload leaves the smallest production cluster nearly idle: three machines that each
- * run all components, or a test cluster. A layout is offered only if it is likely to last the horizon.
+ * Finds layouts with fewer machines than a production cluster usually has: equal machines that the roles share, or a
+ * test cluster. Source of the former: TiDB documentation, three-nodes-hybrid-deployment.
  */
 
-import { holdingShareOf } from '../../answers/size/futures';
-import { serviceLines, totalOf } from '../../answers/size/prices/bill';
+import { futureCount, holdingShareOf } from '../../answers/size/futures';
+import { cached } from '../../base/collections/maps';
+import { remembered } from '../../base/collections/remembered';
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
+import type { CatalogueMachine } from '../../input/formats/plan/plan';
 import { recommendedShare } from '../../model/results/design-result';
-import { layOut } from '../new/layout';
 import { defaultCopies } from '../new/wishes';
-import { acceptOrRefuse } from './accept';
-import { minMachineCount, versionOf } from './arrangements';
-import { type Accepted, costMessage, type FoundDesign } from './attempt';
-import { type Candidate, choicesOf } from './candidate';
-import { costOf } from './catalogue';
-import { candidateFiles } from './files';
-import { designNewCluster } from './new-cluster';
+import { type Arrangement, arrangementsOf, minMachineCount } from './arrangements';
+import { costMessage, type FoundDesign, overBudget } from './attempt';
+import { choicesOf } from './candidate';
+import { costOf, hasAtLeastResourcesOf, mayRun } from './catalogue';
+import { checkCandidate, designNewCluster } from './new-cluster';
+import { machinesOfWantedGrade } from './recommend/grades';
+import { nodesPerMachineOf } from './sharing';
 import { forTests, isForTests, type Wish } from './wish';
 
 const messages = {
@@ -24,68 +25,116 @@ const messages = {
     'This workload also fits 3 machines of the type {machine} that each run TiKV, TiDB and PD, for {cost}. `{command}` writes that layout.',
   ),
   tests: tr('For tests, `--environment test` gives a cluster for {cost}.'),
+  tooFew: tr(
+    'Too few machines are available to give each node its own, so the topology limits the memory of those that share one. They also compete for its cores and its disk.',
+  ),
 };
 
+/** The most machines to share. A larger cluster should keep its roles apart. */
+const maxSharedMachines = 12;
+
+/** The most layouts that one search checks. */
+const maxChecks = 24;
+
 /**
- * Returns the offers. Returns none if the recommended design needs more than the minimum number of machines for any
- * role.
+ * Returns the cheapest design in which equal machines each run TiKV and TiDB, and three of them PD, or undefined if none meets
+ * the wish.
  */
-export function* smallLayouts(wish: Wish, { candidate, design }: FoundDesign): Steps<Message[]> {
-  // `candidate` lists the design's machines. It is undefined unless the design is for a new cluster.
+export function* designSharedCluster(wish: Wish): Steps<FoundDesign | undefined> {
+  const [arrangement] = arrangementsOf(wish, [defaultCopies]);
+  if (arrangement === undefined || !canShare(wish, arrangement)) return undefined;
+  const suitable = wish.machines.filter((one) => ['tikv', 'tidb', 'pd'].every((role) => mayRun(one, role)));
+  const step = arrangement.domains.length;
+  const layouts = machinesOfWantedGrade(wish, arrangement, 'tikv', suitable)
+    .flatMap((machine) =>
+      Array.from(
+        { length: Math.min(machine.available ?? maxSharedMachines, maxSharedMachines) },
+        (_, index) => index + 1,
+      )
+        .filter((count) => count >= defaultCopies && count % step === 0)
+        .map((count) => ({ machine, count })),
+    )
+    .sort((a, b) => a.count * costOf(a.machine) - b.count * costOf(b.machine));
+  const tooSmall: typeof layouts = [];
+  for (const { machine, count } of layouts) {
+    if (tooSmall.length >= maxChecks) break;
+    if (tooSmall.some((one) => one.count === count && hasAtLeastResourcesOf(one.machine, machine))) continue;
+    const found = yield* sharedDesign(
+      wish,
+      { ...arrangement, sharedMemoryBytes: machine.memoryBytes },
+      machine,
+      count,
+    );
+    const missed =
+      found && wish.odds ? futureCount * (1 - holdingShareOf(found.cluster, wish.options.horizon)) : 0;
+    if (found && missed <= (wish.odds?.misses ?? 0))
+      return overBudget(wish, found.design.costPerMonth) ? undefined : found;
+    tooSmall.push({ machine, count });
+  }
+  return undefined;
+}
+
+/** Returns true if all roles may share machines, which takes TiUP, hosts or three zones, and only TiKV, TiDB and PD. */
+function canShare({ options }: Wish, { level, domains, tiflash, companions = [] }: Arrangement): boolean {
+  const isSimple = level === 'host' || (level === 'zone' && domains.length === defaultCopies);
+  return isSimple && options.platform === 'tiup' && !options.layout && !tiflash && companions.length === 0;
+}
+
+/** The checked layouts of a plan. The searches for more spare capacity ask for the same ones again. */
+const sharedDesigns = remembered(
+  (_: Wish['plan']) => new Map<CatalogueMachine, Map<string, FoundDesign | undefined>>(),
+);
+
+/** Returns the design of `count` equal machines, or undefined if the checks refuse it. */
+function* sharedDesign(
+  wish: Wish,
+  arrangement: Arrangement,
+  machine: CatalogueMachine,
+  count: number,
+): Steps<FoundDesign | undefined> {
+  if (nodesPerMachineOf(wish, 'tikv', machine) > 1) return undefined;
+  const known = cached(sharedDesigns(wish.plan), machine, () => new Map<string, FoundDesign | undefined>());
+  const key = `${count} ${wish.isTrial} ${wish.options.horizon}`;
+  if (known.has(key)) return known.get(key);
+  const none = { machine, count: 0 };
+  const nodes = { tikv: { machine, count }, tidb: none, pd: none };
+  const candidate = { ...arrangement, isAllShared: true, isPdShared: true, nodes };
+  const verdict = yield* checkCandidate(wish, candidate);
+  const found =
+    'cause' in verdict ? undefined : { ...verdict, notes: [message(messages.tooFew)].concat(verdict.notes) };
+  known.set(key, found);
+  return found;
+}
+
+/** Offers three shared machines of the type that TiKV has, if three stores are enough and that layout is likely to last. */
+export function* sharedLayoutOffer(wish: Wish, recommended: FoundDesign): Steps<Message[]> {
+  const { candidate } = recommended;
+  if (candidate === undefined || candidate.isAllShared || isForTests(wish)) return [];
+  const { nodes, ...arrangement } = candidate;
+  const { machine, count } = nodes.tikv;
+  if (count !== defaultCopies || !canShare(wish, arrangement)) return [];
+  const found = yield* sharedDesign({ ...wish, isTrial: true }, arrangement, machine, count);
+  const command = `regionwise new --machines 3${candidate.level === 'zone' ? ' --zones 3' : ''}`;
+  const cost = found?.size.outcome.status === 'warning' ? undefined : lowerCost(wish, found, recommended);
+  return cost ? [message(messages.shared, { machine: machine.name, command, cost })] : [];
+}
+
+/** Offers a test cluster, if the workload leaves the smallest production cluster of built-in machines nearly idle. */
+export function* testClusterOffer(wish: Wish, recommended: FoundDesign): Steps<Message[]> {
+  const { candidate } = recommended;
   const hasMinimumCounts =
     candidate && choicesOf(candidate).every(({ role, count }) => count <= minMachineCount(candidate, role));
-  if (!hasMinimumCounts || isForTests(wish)) return [];
-  // Design the alternatives as trials, which skip the analysis and the simulation of failures.
-  const trial = { ...wish, isTrial: true };
-  const testDesign =
-    wish.plan.catalogue.length === 0
-      ? (yield* designNewCluster(forTests(trial), [defaultCopies])).found
-      : undefined;
-  const { costPerMonth, costUnit } = design;
-  const sharedLayoutCost = yield* sharedCost(trial, candidate, costUnit === 'USD');
-  const command = `regionwise new --machines 3${candidate.level === 'zone' ? ' --zones 3' : ''}`;
-  const { name: machine } = candidate.nodes.tikv.machine;
-  const offers = [
-    [messages.shared, sharedLayoutCost],
-    [
-      messages.tests,
-      testDesign && isLikelyToLast(wish, testDesign) ? testDesign.design.costPerMonth : undefined,
-    ],
-  ] as const;
-  // Offer a layout only if it has a cost, and that cost is below the cost of the recommended design.
-  return offers.flatMap(([template, cost = costPerMonth]) =>
-    cost < costPerMonth ? message(template, { machine, command, cost: costMessage(cost, costUnit) }) : [],
-  );
+  if (!hasMinimumCounts || isForTests(wish) || wish.plan.catalogue.length > 0) return [];
+  const { found } = yield* designNewCluster(forTests({ ...wish, isTrial: true }), [defaultCopies]);
+  const cost = lowerCost(wish, found, recommended);
+  return cost ? [message(messages.tests, { cost })] : [];
 }
 
-/**
- * Returns the cost of the shared layout: three machines of the type chosen for TiKV, each running TiKV, TiDB and PD.
- * Returns undefined if that layout does not suit the design or would not last. Source: TiDB documentation,
- * three-nodes-hybrid-deployment.
- */
-function* sharedCost(wish: Wish, candidate: Candidate, isPriced: boolean): Steps<number | undefined> {
-  const { level, domains, tiflash, companions = [] } = candidate;
-  const { tikv } = candidate.nodes;
-  const hasOnlyBasicComponents =
-    (level === 'host' || level === 'zone') && tiflash === undefined && companions.length === 0;
-  if (!hasOnlyBasicComponents || tikv.count !== defaultCopies || wish.options.platform === 'kubernetes')
-    return undefined;
-  const zones = { count: domains.length, given: domains.map(({ zone }) => zone) };
-  const layout = {
-    ...layOut({ platform: 'tiup', machines: { count: defaultCopies }, zones }),
-    version: versionOf(wish),
-  };
-  const verdict = yield* acceptOrRefuse(
-    candidateFiles(wish, { ...candidate, nodes: { tikv, tidb: tikv, pd: tikv } }, layout),
-    wish,
-  );
-  if ('cause' in verdict || verdict.size.outcome.status === 'warning' || !isLikelyToLast(wish, verdict))
-    return undefined;
-  const services = isPriced ? serviceLines(verdict.cluster, wish.options.horizon) : [];
-  return defaultCopies * costOf(tikv.machine) + totalOf(services);
-}
-
-/** Returns true if the nodes are enough until the horizon in at least `recommendedShare` of the futures. */
-function isLikelyToLast({ options }: Wish, { cluster }: Accepted): boolean {
-  return holdingShareOf(cluster, options.horizon) >= recommendedShare;
+/** Returns the cost of a design, if it is cheaper than the recommended one and likely to last. */
+function lowerCost({ options }: Wish, found: FoundDesign | undefined, recommended: FoundDesign) {
+  if (found === undefined || found.design.costPerMonth >= recommended.design.costPerMonth) return undefined;
+  const { costPerMonth, costUnit } = found.design;
+  return holdingShareOf(found.cluster, options.horizon) >= recommendedShare
+    ? costMessage(costPerMonth, costUnit)
+    : undefined;
 }

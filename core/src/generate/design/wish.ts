@@ -57,7 +57,8 @@ export interface DesignOptions {
   readonly onlyCheapest?: boolean;
   /**
    * True if the caller shows only the recommended and the written design in full. The other designs are then not
-   * simulated, and their `simulated` is null. `rejected` lacks the alternatives that are tried only to explain them.
+   * simulated, their `simulated` is null, and they have no `firstLoad`. `rejected` lacks the alternatives that are tried
+   * only to explain them, and `objectiveCosts` is empty.
    */
   readonly isBrief?: boolean | undefined;
   /** The design whose files will be written. The result then has a verdict on it too. */

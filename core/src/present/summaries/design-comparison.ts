@@ -19,6 +19,7 @@ export const designNames: Readonly<Record<Design['name'], Template>> = {
   cheapest: tr('Cheapest'),
   'least-regret': tr('Recommended'),
   safer: tr('Safer'),
+  'fewer-stores': tr('Fewer TiKV'),
 };
 
 const messages = {
@@ -39,6 +40,7 @@ const messages = {
   never: tr('{name} {resource}, not reached'),
   holds: tr('Lasts {horizon} months'),
   likely: tr('{share} likely'),
+  disks: tr('Disk use'),
   risk: tr('Main risk'),
   shortage: tr('{name} {resource}'),
   notForProduction: tr('not for production'),
@@ -74,7 +76,13 @@ export function comparisonOf(result: DesignResult, format: Format): Table {
     const args = { cost, sign: extraCostShare < 0 ? '−' : '+', share: printShare(Math.abs(extraCostShare)) };
     return extraCostShare === 0 ? cost : format(verbatim('{cost} ({sign}{share})'), args);
   };
-  const titles = [messages.design, messages[first?.costUnit ?? 'relative'], messages.holds, messages.risk];
+  const titles = [
+    messages.design,
+    messages[first?.costUnit ?? 'relative'],
+    messages.holds,
+    messages.disks,
+    messages.risk,
+  ];
   const { horizon } = result;
   const columns = [...titles, ...(designs.length > 1 ? [messages.differs] : [])];
   return {
@@ -85,8 +93,11 @@ export function comparisonOf(result: DesignResult, format: Format): Table {
         costOf(design),
         // `holds` is the chance that the design lasts until the horizon.
         format(messages.likely, { share: printLikelihood(design.holds) }),
+        design.disks ? format(verbatim('{share}'), { share: printShare(design.disks.fill, 'rough') }) : '',
         riskText(design, format),
+        // The machine for monitoring only follows the others, and would crowd them out.
         design.nodes
+          .filter(({ component }) => component !== 'monitoring')
           .flatMap((nodes) => differenceOf(nodes, first ?? design, format))
           .join(format(messages.comma)),
       ].slice(0, columns.length),
@@ -112,7 +123,12 @@ function differenceOf(
 ): string[] {
   const otherNodes = otherDesign.nodes.find((nodes) => nodes.component === component);
   const args = { count, name: componentNames[component], machine };
-  if (otherNodes === undefined || otherNodes.machine === machine)
+  // The column is narrow, so another number of PD is named without the size of its machines.
+  if (
+    otherNodes === undefined ||
+    otherNodes.machine === machine ||
+    (component === 'pd' && otherNodes.count !== count)
+  )
     return otherNodes?.count === count ? [] : [format(messages.nodes, args)];
   const sizeDifferences = [
     ...(nodeSize.cores === otherNodes.each.cores ? [] : [format(messages.cores, { cores: nodeSize.cores })]),

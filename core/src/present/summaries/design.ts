@@ -19,6 +19,7 @@ import type { NextStep } from '../../model/results/next-step';
 import { componentNames, countedName } from '../../model/sizing/components';
 import type { Section, Summary, Table } from '../summary';
 import { billNotes, serviceCosts } from './design/bill';
+import { diskNotes, repairNotes } from './design/disks';
 import { poolList, poolStep } from './design/pools';
 import { comparisonOf, designComparisonFigures, designTitle } from './design-comparison';
 import { durationRemark } from './durations';
@@ -39,7 +40,7 @@ const messages = {
   relative: tr('Relative cost'),
   cores: tr('{cores} cores'),
   machines: tr('{machines} machines'),
-  besideTidb: tr('on the machines of TiDB'),
+  beside: tr('on the machines of {name}'),
   total: tr('Total'),
   simulated: tr('In a simulated failure of {failure}, service is back in about {usual}, at most {time}.'),
   limit: tr('{label}: {text}.'),
@@ -53,11 +54,13 @@ const messages = {
   rejectedContents: tr('what was rejected'),
   reason: tr('{what}: {reason}.'),
   write: tr('Write the topology and its plan file.'),
-  choose: tr('Write the files of the recommended design. For another, use --choose {names}.'),
+  choose: tr('Write the recommended design. For another, use --choose {names}.'),
   check: tr('Replace the example addresses and names in {folder} with yours, and check the files.'),
   change: tr('Give the new nodes in {folder} their real addresses, and plan the steps.'),
-  margin: tr('Of {all} {name}, {needed} are needed, and the rest is margin for the guess at {key}.'),
-  plainMargin: tr('Of {all} {name}, {needed} are needed, and the rest is margin.'),
+  margin: tr(
+    '{fewer} of the {all} {name} carry the expected load. The rest is margin for the guess at {key}.',
+  ),
+  plainMargin: tr('{fewer} of the {all} {name} carry the expected load. The rest is margin.'),
   guess: tr('Guess: {sentence}'),
   guesses: tr('Smaller guesses'),
   recommendedGuesses: tr('Guesses of the recommended design'),
@@ -91,6 +94,10 @@ export function designSummary(answer: DesignResult, options: DesignSummaryOption
     items: result.rejected.map((rejection) => format(messages.reason, rejection)),
   };
   const margins = leading && !result.written ? marginNotes(leading, result, format) : [];
+  const offers = result.written ? [] : (result.offers ?? []);
+  const disks = leading ? diskNotes(leading, language) : [];
+  const repairs = leading ? repairNotes(leading, language, result.designs[0]) : [];
+  const essentials = [...disks, ...repairs, ...offers];
   const guesses = result.guesses.map(({ sentence }) => sentence);
   const horizonText = format(messages.horizon, { horizon: result.horizon });
   const objectiveCosts = result.objectiveCosts.map(({ text }) => format(messages.sentence, { text }));
@@ -123,16 +130,22 @@ export function designSummary(answer: DesignResult, options: DesignSummaryOption
             // The doubts are the notes that explain why the verdict is not a tick, so they come early.
             ...result.doubts,
             ...result.instead,
+            ...essentials,
             ...margins,
             ...guesses.slice(0, guessNoteCount).map((sentence) => format(messages.guess, { sentence })),
             ...billNotes(leading, language),
-            ...result.notes.filter((note) => !result.doubts.includes(note)),
+            ...result.notes.filter((note) => !result.doubts.includes(note) && !offers.includes(note)),
             ...result.priceSources.map((source) => format(priceSourceText, { ...source })),
             ...simulatedRemark(leading, language),
             ...durationRemark(leading.durations, language),
             ...(objectiveCosts.length === 0 ? [] : [objectiveCosts.join(punctuation(language).sentence)]),
             ...limitRemark(leading, result, format),
-          ].map((text) => ({ text, isCaveat: !margins.includes(text) })),
+          ].map((text) => ({
+            text,
+            isCaveat: ![...disks, ...offers, ...margins].includes(text),
+            isEssential: essentials.includes(text),
+            isNeverCut: !result.doubts.includes(text),
+          })),
           next: result.designs.some(({ nodes }) => nodes.some(({ added }) => added > 0))
             ? [
                 ...(output === undefined ? sampleSteps(result.guesses, language) : []),
@@ -159,15 +172,24 @@ export function designSummary(answer: DesignResult, options: DesignSummaryOption
   return summaryOf({ ...result, path: horizonText }, options, parts);
 }
 
-/** Returns a note for each component whose new nodes include a margin. It names the guess that raises the load most. */
-function marginNotes({ nodes }: Design, { guesses }: DesignResult, format: Format): string[] {
-  return nodes.flatMap(({ component, count: all, needed, added }) => {
+/**
+ * Returns a note for each component whose new nodes include a margin. It names the guess that raises the load most. It
+ * does not call the lower count a need, because `size` shows no need below the nodes that an estimate is served by.
+ */
+function marginNotes(
+  { nodes, replicas, firstLoad }: Design,
+  { guesses }: DesignResult,
+  format: Format,
+): string[] {
+  return nodes.flatMap(({ component, count: all, needed, added, machines }) => {
+    // The count to start with says more about TiKV's margin. One store for each replica would also repair less.
+    if (machines === 0 || (component === 'tikv' && (firstLoad || needed <= replicas))) return [];
     const [largest] = guesses
       .flatMap(({ key, loads }) =>
         loads.flatMap((load) => (load.component === component ? { key, ...load } : [])),
       )
       .sort((a, b) => b.factor - a.factor);
-    const args = { all, needed, name: countedName(component, all), key: largest?.key ?? '' };
+    const args = { all, fewer: needed, name: countedName(component, all), key: largest?.key ?? '' };
     return added > 0 && all > needed ? format(largest ? messages.margin : messages.plainMargin, args) : [];
   });
 }
@@ -189,6 +211,8 @@ function otherDesignSection(design: Design, result: DesignResult, language: Lang
     contents: format(messages.others),
     items: [
       ...design.risks,
+      ...diskNotes(design, language),
+      ...repairNotes(design, language),
       ...billNotes(design, language),
       ...limitRemark(design, result, format),
       ...simulatedRemark(design, language),
@@ -201,7 +225,7 @@ function otherDesignSection(design: Design, result: DesignResult, language: Lang
 
 function tableOf(design: Design, format: Format): Table {
   const { nodes, costPerMonth, costUnit } = design;
-  // `machines` is set only if nodes share machines. It is 0 for PD on the machines of TiDB.
+  // `machines` is set only if nodes share machines. It is 0 for nodes on the machines of another component.
   const sharesMachines = nodes.some(({ machines }) => machines !== undefined);
   const zones = [...new Set(nodes.flatMap(({ byZone }) => Object.keys(byZone)))];
   // Returns two cells, such as `6 (+2)` and `2 + 2 + 2`: the count with the new nodes in brackets, and the counts by
@@ -258,11 +282,11 @@ function machineText(nodes: DesignNodes, format: Format): string {
  * that hosts the Pod, not the Pod itself.
  */
 export function machineSize(
-  { machines, each: nodeSize, node: machine = nodeSize }: DesignNodes,
+  { machines, beside = 'tidb', each: nodeSize, node: machine = nodeSize }: DesignNodes,
   format: Format,
 ): string {
   const { cores, memoryBytes, diskBytes } = machine;
-  if (machines === 0) return format(messages.besideTidb);
+  if (machines === 0) return format(messages.beside, { name: componentNames[beside] });
   const printSize = (bytes: number) => printBytes(bytes, bytes % 1024 ** 3 === 0 ? 'binary' : 'decimal');
   const parts = [
     format(messages.cores, { cores }),

@@ -84,28 +84,29 @@ describe('the futures of design', () => {
       const [first, second] = result.designs;
       assert.deepEqual(
         result.designs.map(({ name }) => name),
-        ['cheapest', 'least-regret', 'safer'],
+        ['cheapest', 'least-regret', 'safer', 'fewer-stores'],
       );
       assert.ok(first && second && second.costPerMonth > first.costPerMonth && second.holds > first.holds);
     });
 
     it('each design was simulated, and has its own files', () => {
       assert.ok(result.designs.every(({ simulated }) => simulated !== null));
-      assert.equal(new Set(result.files.map((files) => JSON.stringify(files))).size, 3);
+      assert.equal(new Set(result.files.map((files) => JSON.stringify(files))).size, 4);
     });
 
     fullRunIt(
-      'a brief answer lacks the other simulations and the last rejections, and nothing else differs',
+      'a brief answer lacks the other simulations, the last rejections and the costs of objectives, and nothing else differs',
       () => {
         const [all, few] = [false, true].map((isBrief) => ask(growing, { isBrief, written: 'safer' }));
         assert.ok(all?.ok && few?.ok);
         const { result: whole } = all.result;
-        const designs = whole.designs.map((one) =>
-          one.name === 'cheapest' ? { ...one, simulated: null } : one,
-        );
+        const designs = whole.designs.map((one) => {
+          const { firstLoad: _, ...rest } = one;
+          return one.name === 'cheapest' || one.name === 'fewer-stores' ? { ...rest, simulated: null } : one;
+        });
         const rejected = whole.rejected.slice(0, few.result.result.rejected.length);
         assert.ok(rejected.length < whole.rejected.length);
-        assert.deepEqual(few.result.result, { ...whole, designs, rejected });
+        assert.deepEqual(few.result.result, { ...whole, designs, rejected, objectiveCosts: [] });
       },
     );
 
@@ -127,7 +128,7 @@ describe('the futures of design', () => {
       });
     });
 
-    fullRunIt('only the cheapest design is offered if no other meets the budget', () => {
+    fullRunIt('no dearer design is offered if only the cheapest meets the budget', () => {
       const budget = `budget: ${result.designs[0]?.costPerMonth} USD/month, survive`;
       const answer = design([plan(growing.replace('survive', budget))]);
       assert.deepEqual(answer.ok && answer.result.designs.map(({ name }) => name), ['cheapest']);

@@ -24,7 +24,8 @@ const messages = {
   onePlan: tr('`design` reads one plan file, not {paths}. Give today’s topology with --from.'),
   platformWithFrom: tr('--from keeps the platform of its topology. Leave out --platform.'),
   chooseWithoutOutput: tr('--choose says which design to write. Add --output DIR or --format markdown.'),
-  noSafer: tr('No safer design was found, so nothing was written. Leave out --choose.'),
+  safer: tr('No safer design was found, so nothing was written. Leave out --choose.'),
+  'fewer-stores': tr('No design with fewer stores is enough, so nothing was written. Leave out --choose.'),
 } as const;
 
 /** The result's name for the recommended design. On the command line, it is `--choose recommended`. */
@@ -96,7 +97,9 @@ export const design: Command = {
       type: 'text',
       values: ['recommended', ...Object.keys(designNames)],
       placeholder: 'DESIGN',
-      about: tr('recommended, cheapest or safer (default: cheapest with --output, else recommended)'),
+      about: tr(
+        'recommended, cheapest, safer or fewer-stores (default: cheapest with --output, else recommended)',
+      ),
     },
     formatFlag('text', 'json', 'markdown'),
     htmlFlag,
@@ -117,7 +120,8 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   if (fromPath !== undefined && flags.has('platform')) return refuse(message(messages.platformWithFrom));
   const isRequest = flags.text('format') === 'markdown';
   const choice = flags.text('choose') ?? (outputFolder === undefined ? 'recommended' : 'cheapest');
-  const chosenName = choice === 'cheapest' || choice === 'safer' ? choice : recommendedName;
+  const chosenName =
+    choice === 'cheapest' || choice === 'safer' || choice === 'fewer-stores' ? choice : recommendedName;
   if (flags.has('choose') && outputFolder === undefined && !isRequest)
     return refuse(message(messages.chooseWithoutOutput));
   // Read no dumps: they describe the running cluster, and are not part of the files that are written.
@@ -148,7 +152,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     platform: platforms.find((one) => one === flags.text('platform')),
     horizon,
     from: todayInput?.files,
-    isBrief: flags.text('format') !== 'json' && !flags.has('all') && !flags.has('html'),
+    isBrief: !isRequest && flags.text('format') !== 'json' && !flags.has('all') && !flags.has('html'),
     written: outputFolder === undefined ? undefined : chosenName,
   });
   // The arguments that state the requirements. The summary repeats them in the commands that it suggests.
@@ -175,7 +179,8 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   if (!answer.ok) return refuse(answer.problem);
   const { result } = answer.result;
   const foundIndex = result.designs.findIndex(({ name }) => name === chosenName);
-  if (result.ok && foundIndex < 0 && chosenName === 'safer') return refuse(message(messages.noSafer));
+  if (result.ok && foundIndex < 0 && (chosenName === 'safer' || chosenName === 'fewer-stores'))
+    return refuse(message(messages[chosenName]));
   // If the recommended design is the cheapest one, it has no entry of its own. The cheapest has index 0.
   const chosenIndex = Math.max(0, foundIndex);
   const chosenFiles = answer.result.files[chosenIndex] ?? [];

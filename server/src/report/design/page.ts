@@ -11,6 +11,7 @@ import {
   type DesignSummaryOptions,
   designComparisonFigures,
   designSummary,
+  diskFigures,
   machineSize,
   pictureOf,
   topologyOf,
@@ -55,6 +56,7 @@ const style = `
 main { max-width: 1440px; }
 .cheapest { --design: var(--purple); }
 .leading { --design: var(--blue); }
+.fewer-stores { --design: var(--faint); }
 .safer { --design: var(--green); }
 .designs { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 230px), 1fr)); gap: 12px; margin-top: 16px; }
 .design { display: grid; grid-row: span 6; grid-template-rows: subgrid; grid-template-columns: minmax(0, 1fr); gap: 10px; padding: 12px 14px;
@@ -220,9 +222,13 @@ function designCard(
       html`<tr><th scope="row">${one.count} ${componentNames[one.component]}</th><td>${one.machines ? `${one.machines} × ` : ''}${prose(machineSize(one, format))}</td></tr>`,
   );
   const { holds, survives, limit } = designComparisonFigures(design, format, result.horizon);
-  const facts = [holds, survives, ...yearlyFigures(design.yearly, format), limit].map(
-    ({ label, text }) => html`<div><dt>${label}</dt> <dd>${prose(text)}</dd></div>`,
-  );
+  const facts = [
+    holds,
+    survives,
+    ...diskFigures(design, language),
+    ...yearlyFigures(design.yearly, format),
+    limit,
+  ].map(({ label, text }) => html`<div><dt>${label}</dt> <dd>${prose(text)}</dd></div>`);
   const risks = design.risks.map(
     (risk) => html`<li>${statusSign('warning')}<span>${prose(risk)}</span></li>`,
   );

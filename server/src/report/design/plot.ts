@@ -67,11 +67,13 @@ export function designPlot(result: DesignResult, language: Language): Markup | u
 }
 
 /**
- * Orders designs by the failure level that they survive, then by replicas, then by the fraction of futures in which
- * their nodes are enough. An unlisted level counts as `host`.
+ * Orders designs by the failure level that they survive, then by replicas, then by their repair, then by the fraction of
+ * futures in which their nodes are enough. An unlisted level counts as `host`.
  */
 function saferFirst(a: Design, b: Design): number {
   const rankOf = ({ survives }: Design) =>
     survivalLevels.indexOf(survivalLevels.includes(survives) ? survives : 'host');
-  return rankOf(b) - rankOf(a) || b.replicas - a.replicas || b.holds - a.holds;
+  const repairOf = ({ repair }: Design) =>
+    ['blocked', 'with-room', 'rebuilds'].indexOf(repair?.machine ?? '');
+  return rankOf(b) - rankOf(a) || b.replicas - a.replicas || repairOf(b) - repairOf(a) || b.holds - a.holds;
 }

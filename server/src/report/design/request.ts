@@ -4,12 +4,14 @@ import { formatIn, joinList, type Language, printNumber, punctuation, sum, tr, t
 import { type Design, type DesignResult, printLikelihood, resourceNames } from '#core/model';
 import {
   componentName,
+  diskNotes,
   inlineMarkdown,
   leftColumn,
   machineSize,
   poolList,
   priceSourceText,
   purchaseNotes,
+  repairNotes,
   rightColumn,
   serviceCosts,
   tableMarkdown,
@@ -62,10 +64,14 @@ export function designRequest(design: Design, result: DesignResult, language: La
     `**${format(isPriced ? messages.priced : messages.unpriced, { count, cost: printNumber(cost) })}**`,
     ...(count === 0 ? [] : [itemTable(design, language)]),
     ...(isNew ? zoneSentences(design, language).map(inlineMarkdown) : []),
-    ...purchaseNotes(design, language).map(inlineMarkdown),
+    ...[...diskNotes(design, language), ...purchaseNotes(design, language)].map(inlineMarkdown),
     ...(pools ? [`## ${pools.title}`, list(pools.items)] : []),
     `## ${format(messages.why)}`,
-    paragraph(workload, format(messages.lasts, { share: printLikelihood(design.holds), horizon })),
+    paragraph(
+      workload,
+      format(messages.lasts, { share: printLikelihood(design.holds), horizon }),
+      ...repairNotes(design, language),
+    ),
     ...(alternatives.length === 0 ? [] : [`## ${format(messages.alternatives)}`, list(alternatives)]),
     `## ${format(messages.changes)}`,
     paragraph(

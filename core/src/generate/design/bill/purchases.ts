@@ -46,9 +46,11 @@ interface PurchaseStep extends InterimCluster {
 export function* purchasesOf(wish: Wish, found: FoundDesign, search: Search): Steps<Purchase[]> {
   const { horizon } = wish.options;
 
-  const quarterEnds = hasGrowth(found.cluster.demand)
-    ? [3, 2, 1].map((quarter) => Math.ceil((horizon * quarter) / 4))
-    : [];
+  // Machines that the roles share are the fewest that will do, and cannot be bought role by role.
+  const quarterEnds =
+    hasGrowth(found.cluster.demand) && !found.candidate?.isAllShared
+      ? [3, 2, 1].map((quarter) => Math.ceil((horizon * quarter) / 4))
+      : [];
   let next: PurchaseStep = { cluster: found.cluster, counts: found.design.nodes, untilMonth: horizon };
   const steps = [next];
   // The steps are computed backwards from the full design. If that design is enough in at least `recommendedShare` of
@@ -109,11 +111,11 @@ function* smallerStep(
  * Reduces the candidate's machine counts to what `size` requires for the trial's horizon. The counts in `next` are
  * upper limits.
  */
-function fewerMachines(
+export function fewerMachines(
   trial: Wish,
   cluster: Description,
   candidate: Candidate,
-  next: InterimCluster,
+  next: Pick<InterimCluster, 'counts'>,
 ): Candidate {
   const counters = countersOf(cluster, trial.reserve?.(cluster.demand) ?? cluster.demand);
   const outlook = { month: trial.options.horizon, end: 'mid' } as const;

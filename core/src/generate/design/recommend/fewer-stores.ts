@@ -1,49 +1,69 @@
 /**
- * Offers a design without its room for a repair. With one replica in each zone, that room takes one more machine in
- * each. Three stores keep no such room, so a design goes from three stores straight to nine.
+ * Finds the recommended design without its room for a repair. With one replica in each zone, that room takes one more
+ * machine in each. Three stores keep no such room, so the recommendation goes from three stores straight to nine.
  */
 
 import { holdingShareOf } from '../../../answers/size/futures';
 import { type Message, message, tr } from '../../../base/messages/message';
 import type { Steps } from '../../../base/steps';
-import { printShare } from '../../../base/units/print';
-import { wantedRepairWay } from '../../../input/formats/plan/plan';
-import { recommendedShare } from '../../../model/results/design-result';
-import { acceptOrRefuse } from '../accept';
+import { printMostShare } from '../../../base/units/print';
+import { type Design, recommendedShare } from '../../../model/results/design-result';
 import type { FoundDesign } from '../attempt';
 import { costOf } from '../catalogue';
-import { candidateFiles } from '../files';
-import { nodesPerMachineOf } from '../sharing';
+import { checkCandidate } from '../new-cluster';
 import { type Wish, withPlanChanges } from '../wish';
+import { disksOf } from './disks';
 
-const offer = tr(
-  '{count} TiKV instead of {own} would also last, and cost {share} less. But PD may then lack the room to rebuild a lost machine. Until you replace it, a second failure can stop service. To accept that, set `objectives.repair` to `replace`.',
-);
+const messages = {
+  upTo: tr(
+    '{count} TiKV instead of {own} can rebuild a lost machine only up to {share} full. Beyond that, a second failure can stop service. Their plan file accepts that, with `repair` set to `replace`.',
+  ),
+  withRoom: tr(
+    '{count} TiKV instead of {own} keep no room to rebuild a lost machine. Until you replace it, a second failure can stop service. Their plan file accepts that, with `repair` set to `replace`.',
+  ),
+};
 
 /** The least share of the bill for which it is worth giving up the repair. */
 const minSaving = 0.1;
 
-/** Tries the design with one TiKV machine less in each zone, and returns the offer if that is likely to last too. */
-export function* fewerStoresOffer(wish: Wish, { candidate, design }: FoundDesign): Steps<Message[]> {
-  if (candidate === undefined || wantedRepairWay(wish.plan) !== 'anywhere') return [];
+/** Disks that start below this fill look nearly empty to their buyer, so the step below is shown whatever it saves. */
+const nearlyEmpty = 1 / 3;
+
+/** Below this likelihood, `size` warns that the nodes may not last. */
+const evenOdds = 0.5;
+
+/**
+ * Tries the recommended design with one TiKV machine less in each zone. Returns it with its wish if it saves enough and
+ * is as sound. Two machines in each zone, in place of three that start nearly empty, need only be more likely than not
+ * to last. A plan that asks for a repair gets no such design.
+ */
+export function* fewerStoresDesign(
+  given: Wish,
+  cheapest: FoundDesign,
+  { candidate, design, cluster }: FoundDesign,
+): Steps<{ readonly wish: Wish; readonly found: FoundDesign } | undefined> {
+  const { repair, rebuild } = given.plan.objectives;
+  if (candidate === undefined || candidate.isAllShared || (repair ?? rebuild) !== undefined) return undefined;
   const { level, domains, replicas, nodes } = candidate;
-  if (level === 'host' || domains.length !== replicas) return [];
+  if (level === 'host' || domains.length !== replicas) return undefined;
   const tikv = { ...nodes.tikv, count: nodes.tikv.count - domains.length };
+  const fillsGap = tikv.count === 2 * replicas && (disksOf(cluster).disks?.fill ?? 1) < nearlyEmpty;
   const saving = (domains.length * costOf(tikv.machine)) / design.costPerMonth;
-  if (tikv.count <= replicas || saving < minSaving) return [];
-  const trial = { ...withPlanChanges(wish, { 'objectives.repair': 'replace' }), isTrial: true };
-  const verdict = yield* acceptOrRefuse(
-    candidateFiles(trial, { ...candidate, nodes: { ...nodes, tikv } }),
-    trial,
+  if (tikv.count <= replicas || (saving < minSaving && !fillsGap)) return undefined;
+  const wish = withPlanChanges(given, { 'objectives.repair': 'replace' });
+  const found = yield* checkCandidate(wish, { ...candidate, nodes: { ...nodes, tikv } });
+  if ('cause' in found || found.design.costPerMonth === cheapest.design.costPerMonth) return undefined;
+  const likelihood = holdingShareOf(found.cluster, wish.options.horizon);
+  return likelihood >= (fillsGap ? evenOdds : recommendedShare) ? { wish, found } : undefined;
+}
+
+/** Returns the sentences on what the design with fewer stores gives up. */
+export function fewerStoresOffer(fewer: Design, { design }: FoundDesign): Message {
+  const [count = 0, own = 0] = [fewer, design].map(
+    ({ nodes }) => nodes.find(({ component }) => component === 'tikv')?.count,
   );
-  if ('cause' in verdict || holdingShareOf(verdict.cluster, wish.options.horizon) < recommendedShare)
-    return [];
-  const stores = nodesPerMachineOf(wish, 'tikv', tikv.machine);
-  return [
-    message(offer, {
-      count: stores * tikv.count,
-      own: stores * nodes.tikv.count,
-      share: printShare(saving, 'rough'),
-    }),
-  ];
+  const maxFill = fewer.repair?.maxFill;
+  return maxFill === undefined
+    ? message(messages.withRoom, { count, own })
+    : message(messages.upTo, { count, own, share: printMostShare(maxFill) });
 }

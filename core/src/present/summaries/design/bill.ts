@@ -24,6 +24,7 @@ const messages = {
   nothingNow: tr('Buy nothing now.'),
   step: tr('{nodes} by month {month}'),
   later: tr('{now} Add {steps}.'),
+  unmeasured: tr('You can also buy in steps without measuring. {steps}'),
   cache: tr(
     'The Compute Nodes can cache {share} of TiFlash’s data. Queries read the rest from S3, which is slower.',
   ),
@@ -55,7 +56,7 @@ export function billNotes(design: Design, language: Language): string[] {
 
 /** Returns a sentence on what to buy in which month, or none if everything is bought at once. */
 export function purchaseNotes(
-  { purchases: [firstPurchase, ...laterPurchases] }: Design,
+  { purchases: [firstPurchase, ...laterPurchases], firstLoad }: Design,
   language: Language,
 ): string[] {
   if (firstPurchase === undefined || laterPurchases.length === 0) return [];
@@ -74,12 +75,11 @@ export function purchaseNotes(
   const steps = laterPurchases.map((purchase) =>
     format(messages.step, { nodes: addedNodesText(purchase), month: purchase.month }),
   );
-  return [
-    format(messages.later, {
-      now: format(nowTemplate, { nodes }),
-      steps: steps.join(punctuation(language).semicolon),
-    }),
-  ];
+  const sentences = format(messages.later, {
+    now: format(nowTemplate, { nodes }),
+    steps: steps.join(punctuation(language).semicolon),
+  });
+  return [firstLoad ? format(messages.unmeasured, { steps: sentences }) : sentences];
 }
 
 function cacheNotes({ computeCache }: Design, language: Language): string[] {
