@@ -63,7 +63,7 @@ export function fewerStoresOffer(fewer: Design, { design }: FoundDesign): Messag
     ({ nodes }) => nodes.find(({ component }) => component === 'tikv')?.count,
   );
   const maxFill = fewer.repair?.maxFill;
-  return maxFill === undefined
+  return maxFill === undefined || maxFill < (fewer.disks?.fill ?? 0)
     ? message(messages.withRoom, { count, own })
     : message(messages.upTo, { count, own, share: printMostShare(maxFill) });
 }

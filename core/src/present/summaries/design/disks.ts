@@ -40,6 +40,9 @@ const figures = {
 
 const storeCountOf = ({ nodes }: Design) => nodes.find(({ component }) => component === 'tikv')?.count ?? 0;
 
+/** Returns true if the disks are too full for a repair from the start. */
+const startsTooFull = ({ disks, repair }: Design) => (disks?.fill ?? 0) > (repair?.maxFill ?? 1);
+
 /** Returns the sentences on the fill of the disks, with the stores to start with if fewer do for the first load. */
 export function diskNotes(design: Design, language: Language): string[] {
   const { disks, firstLoad } = design;
@@ -77,14 +80,18 @@ export function repairNotes(design: Design, language: Language, cheapest?: Desig
             : []),
         ]
       : [
-          maxFill ? format(messages.upTo, { share: printMostShare(maxFill) }) : format(messages[machine]),
+          maxFill && !startsTooFull(design)
+            ? format(messages.upTo, { share: printMostShare(maxFill) })
+            : format(messages[machine]),
           ...(level ? [format(messages.noLevel, { level })] : []),
         ];
   return [sentences.join(punctuation(language).sentence)];
 }
 
 /** Returns the fill and the repair as figures, for a design's card. */
-export function diskFigures({ disks, repair }: Design, language: Language): SummaryFigure[] {
+export function diskFigures(design: Design, language: Language): SummaryFigure[] {
+  const { disks } = design;
+  const repair = startsTooFull(design) ? { machine: 'blocked' as const, maxFill: undefined } : design.repair;
   const format = formatIn(language);
   const fill =
     disks &&
