@@ -1,6 +1,7 @@
 /**
- * `npm run cases -- [--cold] [FOLDER | PART OF A NAME]…` runs acceptance cases, one on each core at a time.
- * Without an argument it runs all those of the repository. The exit code is 1 if one fails.
+ * `npm run cases -- [--cold] [--one-in N] [FOLDER | PART OF A NAME]…` runs acceptance cases, one on each core at a time.
+ * Without an argument it runs all those of the repository.
+ * `--one-in 2` runs every second case. The exit code is 1 if one fails.
  */
 import { statSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -15,10 +16,13 @@ const ownCases = 'server/test/acceptance';
 
 async function main(): Promise<void> {
   const { values, positionals } = parseArgs({
-    options: { cold: { type: 'boolean' } },
+    options: { cold: { type: 'boolean' }, 'one-in': { type: 'string', default: '1' } },
     allowPositionals: true,
   });
-  const queue = [...new Set((positionals.length > 0 ? positionals : [ownCases]).flatMap(casesOf))];
+  const step = Number(values['one-in']);
+  if (!Number.isInteger(step) || step < 1) throw new Error('--one-in takes a whole number from 1.');
+  const chosen = new Set((positionals.length > 0 ? positionals : [ownCases]).flatMap(casesOf));
+  const queue = [...chosen].filter((_, index) => index % step === 0);
   const all = queue.length;
   let failed = 0;
   const work = async (command: Command) => {
@@ -48,7 +52,9 @@ function casesOf(word: string): string[] {
 
 if (isMainThread) {
   main().catch((error: Error) => {
-    console.error(`${error.message}\nusage: npm run cases -- [--cold] [FOLDER | PART OF A NAME]…`);
+    console.error(
+      `${error.message}\nusage: npm run cases -- [--cold] [--one-in N] [FOLDER | PART OF A NAME]…`,
+    );
     process.exitCode = 1;
   });
 } else serveCommands();

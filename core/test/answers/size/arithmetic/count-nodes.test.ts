@@ -1,11 +1,11 @@
 import { strict as assert } from 'node:assert';
 import { loadReasons } from '#core/answers/size/arithmetic/load-reasons';
 import { countedInputs, countersOf } from '#core/answers/size/count-nodes';
-import { storageGrowthOf } from '#core/answers/size/figures/storage';
 import { sizedRepairPrice } from '#core/answers/size/verdict/accepted-orders';
 import { render } from '#core/base/messages/message';
 import { rendered } from '#core/base/messages/rendered';
 import type { Reason } from '#core/model/results/remedy';
+import { storageGrowthOf } from '#core/model/sizing/forecast/growing';
 import { described } from '../../../described';
 import { filesOf } from '../../../model/capacity/clusters';
 
