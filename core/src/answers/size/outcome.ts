@@ -45,7 +45,7 @@ import { namesOf } from './holds/arithmetic';
 import { memoryCheck } from './memory-check';
 import { isEnough, type Order } from './order';
 import { noCountTrouble } from './out-of-reach';
-import type { Step } from './schedule/additions';
+import type { Step } from './schedule/steps';
 import { diskCheck } from './verdict/disks';
 import { orderHeadlines, wholeSteps } from './verdict/order-headline';
 import { stateChecks } from './verdict/out-of-service';

@@ -24,9 +24,9 @@ import { storageFiguresWith } from './figures/storage';
 import { holdingsOf } from './holds/holdings';
 import { holdsOf } from './holds/holds';
 import { type CurveOptions, limitCurve } from './limit-curve';
-import { firstStepsOf } from './schedule/additions';
 import { expectedOf } from './schedule/expected';
 import { periodOf } from './schedule/period';
+import { firstStepsOf } from './schedule/steps';
 import { findingOrders } from './verdict/accepted-orders';
 import { judgeOrders } from './verdict/judge-orders';
 

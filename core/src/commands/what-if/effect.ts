@@ -7,6 +7,7 @@ import { followsHardware } from '../../answers/size/prices/bill';
 import { boughtIn, purchasesOf } from '../../answers/size/prices/purchases';
 import { deliveriesOf } from '../../answers/size/schedule/deliveries';
 import { periodOf } from '../../answers/size/schedule/period';
+import { ordersOf } from '../../answers/size/verdict/accepted-orders';
 import { once } from '../../base/collections/remembered';
 import { message, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
@@ -75,9 +76,10 @@ export function effectOf(
       purchasesOf(
         proposal,
         { today: before.needs, proposed: after.needs },
-        once(() =>
-          withoutNodes ? deliveriesOf(describeCluster(withoutNodes.cluster, withoutNodes.plan), horizon) : [],
-        ),
+        once(() => {
+          const cluster = withoutNodes && describeCluster(withoutNodes.cluster, withoutNodes.plan);
+          return cluster ? deliveriesOf(cluster, ordersOf(cluster, horizon), horizon) : [];
+        }),
         today,
       ),
     reasons: [...loadReasons(from, to, horizon, today), ...budgetReasons(from, to, horizon, today)],

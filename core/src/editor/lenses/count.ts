@@ -16,8 +16,8 @@ import {
   type Order,
   shownCount,
 } from '../../answers/size/order';
-import { firstStepsOf } from '../../answers/size/schedule/additions';
 import { plannedMonths } from '../../answers/size/schedule/period';
+import { firstStepsOf } from '../../answers/size/schedule/steps';
 import { ordersOf } from '../../answers/size/verdict/accepted-orders';
 import { basisOf } from '../../answers/size/verdict/basis';
 import { orderText } from '../../answers/size/verdict/order-headline';

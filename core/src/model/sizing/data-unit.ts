@@ -9,7 +9,7 @@ import { sources } from './assumptions';
 import type { Demand } from './demand';
 import { familiesOf } from './families';
 import { partlyScaled } from './forecast/growing';
-import { copiesInStoredSize } from './measured/formulas';
+import { copiesInStoredSize } from './stored-copies';
 
 /** Returns the kind and the units of the size that the plan states. What PD has counted is shown as space on disk. */
 export function dataUnitOf({ subject, sheet }: Pick<Demand, 'subject' | 'sheet'>): DataUnit {

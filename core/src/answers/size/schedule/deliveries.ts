@@ -12,8 +12,8 @@ import { daysLeftUntil } from '../../../model/sizing/forecast/deadline';
 import { forecastOf } from '../../../model/sizing/forecast/forecast';
 import { fastRates } from '../../../model/sizing/forecast/rates';
 import { countersOf } from '../count-nodes';
-import { ordersOf } from '../verdict/accepted-orders';
-import { allStepsOf, type Step } from './additions';
+import type { Order } from '../order';
+import { allStepsOf, type Step } from './steps';
 
 /** Nodes that arrive together and leave together. The days count from today. */
 export interface Delivery extends Omit<Step, 'count'> {
@@ -28,9 +28,9 @@ export interface Delivery extends Omit<Step, 'count'> {
 /** These components hold no data, so their nodes can leave as soon as the load falls. */
 const statelessComponents: readonly Component[] = ['tidb', 'tiproxy', 'ticdc', 'tiflash-compute'];
 
-/** Returns the deliveries of the nodes that a cluster needs within `horizon` months, the earliest first. */
-export function deliveriesOf(cluster: Description, horizon: number): Delivery[] {
-  return allStepsOf(cluster, ordersOf(cluster, horizon), horizon).flatMap((step) => {
+/** Returns the deliveries of a cluster's orders within `horizon` months, the earliest first. */
+export function deliveriesOf(cluster: Description, orders: readonly Order[], horizon: number): Delivery[] {
+  return allStepsOf(cluster, orders, horizon).flatMap((step) => {
     const delivery = deliveryOf(cluster, step);
     const lastDayOf = lastDayReader(cluster, step.component, horizon);
     const nodeNumbers = Array.from({ length: step.more }, (_, index) => step.count - step.more + index + 1);

@@ -9,10 +9,10 @@ import { judgingObjectives } from '../../objectives/objectives';
 import type { Order } from '../order';
 import { isEnough } from '../order';
 import { sizeChecks, sizeOutcome } from '../outcome';
-import type { Step } from '../schedule/additions';
 import { asStated } from '../schedule/expected';
-import { laterOrderOf } from '../schedule/later-order';
+import type { Step } from '../schedule/steps';
 import { ordersOf } from './accepted-orders';
+import { laterOrderOf } from './later-order';
 import { sizeLossChecks } from './losses';
 
 type ObjectiveNames = readonly ('survive' | 'rpo' | 'p99' | 'restore')[];

@@ -9,7 +9,7 @@ import { dueText } from '../../../model/results/size/dates';
 import type { Deadline } from '../../../model/results/size/deadline';
 import { countedName } from '../../../model/sizing/components';
 import { decidingLossOf, lacksRepairRoom, type Order } from '../order';
-import type { Step } from '../schedule/additions';
+import type { Step } from '../schedule/steps';
 
 const messages = {
   now: tr('Add {nodes} now'),

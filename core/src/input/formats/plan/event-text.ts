@@ -4,8 +4,8 @@ import { type Message, message, tr } from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';
 import { printBytes, printNumber } from '../../../base/units/print';
 import { printDay } from '../../../base/units/print-day';
-import type { WorkloadEvent } from './events';
 import { dataMeasures } from './other-sizes';
+import type { WorkloadEvent } from './workload-event';
 
 const messages = {
   unnamed: tr('Event'),

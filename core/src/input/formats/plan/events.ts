@@ -5,26 +5,13 @@ import type { Finding } from '../../../base/findings/finding';
 import { tr } from '../../../base/messages/message';
 import type { MapNode } from '../../../base/text/tree/node';
 import { find, firstToken } from '../../../base/text/tree/walk';
-import type { Day } from '../../../base/units/day';
 import { schemaError } from '../schema/messages';
-import { type SizeKind, sizeKinds } from './other-sizes';
+import { sizeKinds } from './other-sizes';
 import { planCodes, type TypedMapReader } from './reader';
+import type { WorkloadEvent } from './workload-event';
 
 /** Each search for a peak goes through all events. */
 export const maxEvents = 100;
-
-export interface WorkloadEvent {
-  readonly place: MapNode;
-  /** The user's text. It may hold any character, so a page must escape it. */
-  readonly name?: string;
-  readonly from: Day;
-  /** The last day. Without it, the change stays. */
-  readonly until?: Day;
-  /** The data that is added, in bytes of the measure `kind`. It is negative for a delete. */
-  readonly amount?: { readonly kind: SizeKind; readonly bytes: number };
-  readonly addedQps?: number;
-  readonly qpsFactor?: number;
-}
 
 export const eventMessages = {
   noAsOf: tr('Events need `asOf`, the day on which the figures of the plan file were true'),

@@ -17,9 +17,8 @@ import {
   type SurviveObjective,
   unstatedSurvival,
 } from '../../cluster/survive-objective';
-import type { WorkloadEvent } from './events';
-
 import type { OtherSizeKey } from './other-sizes';
+import type { WorkloadEvent } from './workload-event';
 
 /** A quantity that the plan states, with a low, a middle and a high value. */
 export type Planned<D extends DimensionName> = Sourced<Quantity<D>>;

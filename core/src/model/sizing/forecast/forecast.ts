@@ -5,11 +5,11 @@
 
 import { type Day, daysBetween, monthDays } from '../../../base/units/day';
 import type { Values } from '../../../engines/formula/sheet';
-import type { WorkloadEvent } from '../../../input/formats/plan/events';
 import { dataMeasures, dataPerByteOf, shownPerStatedByte } from '../../../input/formats/plan/other-sizes';
 import type { Growth } from '../../../input/formats/plan/plan';
+import type { WorkloadEvent } from '../../../input/formats/plan/workload-event';
 import type { End } from '../intervals';
-import { copiesInStoredSize } from '../measured/formulas';
+import { copiesInStoredSize } from '../stored-copies';
 import type { Subject } from '../subject';
 import { grownBytes, type Rates } from './rates';
 

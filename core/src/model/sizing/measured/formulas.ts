@@ -12,6 +12,7 @@ import { replicaOnDisk } from '../../../input/formats/plan/other-sizes';
 import { sources } from '../assumptions';
 import { growsByBytes } from '../forecast/rates';
 import { placeholderBytesOn } from '../reserve';
+import { usesObservedSize } from '../stored-copies';
 import type { Subject } from '../subject';
 import { sourceOf } from '../workload';
 
@@ -128,17 +129,4 @@ function growingCopies({ cluster, plan, measured, measuredOn, workload }: Subjec
       : 'stored_copies';
   // A growth in bytes takes no more room than without compression, whatever else fills the disks today.
   return growsByBytes(plan) ? `min(${withoutPlaceholders}, data * replicas)` : withoutPlaceholders;
-}
-
-/**
- * Returns how many copies the stored size includes. A measured size includes only the copies that exist. A computed size
- * includes all copies that the rules ask for.
- */
-export function copiesInStoredSize({ measured, profile, copies, replicas }: Subject): number {
-  return measured.usedBytes !== undefined && usesObservedSize(measured, profile) ? copies : replicas;
-}
-
-/** The textbook profile has its own model of disk use, which only a dump overrides. */
-function usesObservedSize({ usedBytes }: Subject['measured'], profile: Profile): boolean {
-  return profile !== 'textbook' || usedBytes?.isCounted === true;
 }

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
-import { firstStepsOf } from '#core/answers/size/schedule/additions';
 import { deliveriesOf } from '#core/answers/size/schedule/deliveries';
+import { firstStepsOf } from '#core/answers/size/schedule/steps';
 import { ordersOf } from '#core/answers/size/verdict/accepted-orders';
 import { addDays } from '#core/base/units/day';
 import { type Description, describeCluster } from '#core/model/description/describe';
@@ -81,7 +81,8 @@ describe('the laws of dates', () => {
       });
 
       it('is never short if its orders are followed', () => {
-        const deliveries = deliveriesOf(onDay(dated, 0), horizon);
+        const cluster = onDay(dated, 0);
+        const deliveries = deliveriesOf(cluster, ordersOf(cluster, horizon), horizon);
         // The demand is nearest to the nodes on the day before a delivery, after a return, and at the end.
         const days = [
           730,

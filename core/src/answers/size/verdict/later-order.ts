@@ -8,9 +8,9 @@ import type { Description } from '../../../model/description/describe';
 import { deadlineName } from '../../../model/results/size/dates';
 import { countedName } from '../../../model/sizing/components';
 import type { Order } from '../order';
-import { ordersOf } from '../verdict/accepted-orders';
-import { orderText } from '../verdict/order-headline';
-import { firstStepsOf } from './additions';
+import { firstStepsOf } from '../schedule/steps';
+import { ordersOf } from './accepted-orders';
+import { orderText } from './order-headline';
 
 const messages = {
   nodes: tr('{more} {name}'),

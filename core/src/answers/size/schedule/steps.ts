@@ -1,21 +1,13 @@
 /** Schedules the machines to add. It searches the months first, and then the days of the one month that it found. */
 
 import { fewest } from '../../../base/collections/fewest';
-import { message, tr } from '../../../base/messages/message';
-import type { Unrendered } from '../../../base/messages/rendered';
 import type { Description } from '../../../model/description/describe';
-import { dateAfter, dueText } from '../../../model/results/size/dates';
 import type { Addition } from '../../../model/results/size-result';
-import { countedName } from '../../../model/sizing/components';
 import { daysLeftUntil } from '../../../model/sizing/forecast/deadline';
 import { countersOf } from '../count-nodes';
 import { monthlyCount } from '../needs';
 import type { Order } from '../order';
-import { cents } from '../prices/bill';
-import { newNodePrice } from '../prices/machines';
 import { deadlineIn } from './period';
-
-const sentence = tr('{more} {component} {due}, {count} in all');
 
 /** Each addition must be enough for at least this many months, because nobody orders every month. */
 const minMonthsApart = 3;
@@ -58,29 +50,4 @@ export function firstStepsOf(cluster: Description, orders: readonly Order[], hor
       return first ?? [];
     })
     .sort(byDeadline);
-}
-
-/** Returns the steps of the orders with their dates and prices. */
-export function additionsOf(
-  cluster: Description,
-  orders: readonly Order[],
-  horizon: number,
-  today: string | undefined,
-): Unrendered<Addition>[] {
-  return allStepsOf(cluster, orders, horizon).map((step) => {
-    const { component, month, more, count, daysLeft } = step;
-    const order = orders.find((one) => one.component === component);
-    const price = order && newNodePrice(order, cluster.demand.subject);
-    return {
-      ...step,
-      date: dateAfter(today, month),
-      costPerMonth: price === undefined ? null : cents(more * price),
-      sentence: message(sentence, {
-        more,
-        count,
-        component: countedName(component, more),
-        due: dueText(daysLeft, today),
-      }),
-    };
-  });
 }
