@@ -3,6 +3,7 @@
 import type { Severity } from '../../base/findings/finding';
 import type { Range } from '../../base/text/tree/lines';
 import type { DocumentKind } from '../../input/cluster/cluster';
+import type { FigureDays } from './size/figure-days';
 
 export interface CheckResult {
   readonly schema: 'regionwise/check/1';
@@ -14,6 +15,8 @@ export interface CheckResult {
   readonly notUnderstood?: readonly string[];
   /** The files that describe only a part of a cluster. The rules that need the whole cluster did not run on them. */
   readonly fragments?: readonly string[];
+  /** The plan files that have `asOf`, each with the day whose figures were judged. Absent if there are none. */
+  readonly datedPlans?: readonly ({ readonly path: string } & FigureDays)[];
   /** With `--fix`: the findings that were fixed. `files` has the remaining ones. */
   readonly fixed?: readonly FixedResult[];
   /**

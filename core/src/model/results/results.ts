@@ -20,6 +20,7 @@ import type { DrAutoSyncResult } from './simulation/replication-result';
 import type { SimulatedStore } from './simulation/store-result';
 import type { TiflashResult } from './simulation/tiflash-result';
 import type { WrittenResult } from './simulation/writes-result';
+import type { FigureDays } from './size/figure-days';
 
 export interface ShareRange {
   readonly low: number;
@@ -122,7 +123,7 @@ export interface CutResult {
 }
 
 /** The fields that all answers on one cluster share. */
-export interface Warned {
+export interface Warned extends FigureDays {
   readonly outcome: AnswerOutcome;
   /** Absent unless data is offline already. */
   readonly now?: OutageNowResult;

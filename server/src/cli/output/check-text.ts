@@ -20,6 +20,7 @@ import {
   type CheckSummary,
   type FindingResult,
   type FixedResult,
+  figureDaysText,
   severities,
 } from '#core/model';
 import type { Style } from '../style';
@@ -221,7 +222,14 @@ export function summaryLines(result: CheckResult, { style, language, countsNotes
     ...(hasUnshown ? [outputMessages.allNotes] : []),
     ...(hasShown ? [outputMessages.explain] : []),
   ];
-  return [sentence, ...parts, ...footer.map((line) => style.faint(translate(line, language)))];
+  const days = (result.datedPlans ?? [])
+    .slice(0, maxListedItems)
+    .flatMap((plan) =>
+      figureDaysText(plan).map(
+        (text) => sanitizeLine(plan.path) + punctuation(language).colon + render(text, language),
+      ),
+    );
+  return [sentence, ...parts, ...days, ...footer.map((line) => style.faint(translate(line, language)))];
 }
 
 export function findingCountOf(summary: CheckSummary, severity: Severity): number {

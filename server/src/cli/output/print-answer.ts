@@ -8,7 +8,7 @@ import { summaryHead, summaryText } from './summary-text';
 import { printWarnings } from './warnings';
 
 /** The flags that select the cluster. When a summary suggests another command, it repeats these flags. */
-const inputFlags = ['state', 'cluster', 'cluster-name', 'cluster-version'];
+const inputFlags = ['state', 'cluster', 'cluster-name', 'cluster-version', 'today'];
 
 type Summarize<Result> = (result: Result, options: SummaryOptions) => Summary;
 

@@ -3,6 +3,7 @@
 import type { Interval } from '../../../base/units/quantity';
 import type { Headline, OutcomeStatus } from '../outcome';
 import type { Component } from '../resource';
+import type { Expected } from '../size/deadline';
 import type { SpaceSettings } from '../size/space-settings';
 import type { DataUnit, Holds } from '../size-result';
 
@@ -15,6 +16,8 @@ export interface CompareResult {
   readonly outcome: Headline;
   /** Today's amount of data with its measure, such as `6 TB in MySQL`. Absent if it is unknown. */
   readonly data?: string;
+  /** The stated and the expected amounts of today's cluster. Absent if they are equal. */
+  readonly expected?: Expected;
   /** Today's cluster, and then the other options in the order in which they were given. */
   readonly options: readonly ComparedOption[];
 }
@@ -125,7 +128,11 @@ export interface ComparedOption {
   readonly differsOnlyIn?: 'objectives' | 'workload';
   /** The first month with too little capacity; 0 is today. Null if it is unknown, or beyond eight years. */
   readonly untilMonth: number | null;
-  /** That month in words, such as `March 2028` or `over 8 years`. Empty if it is today or unknown. */
+  /** The days until the last day with enough capacity. Absent unless `untilMonth` is 1 or more. */
+  readonly daysLeft?: number | undefined;
+  /** True if only the amount that is expected today shows that `untilMonth` is 0. */
+  readonly isShortByEstimate?: true;
+  /** The last day in words, rounded down, such as `March 2028` or `over 8 years`. Empty if it is today or unknown. */
   readonly until: string;
   readonly costPerMonth: number | null;
   readonly currency: string;
