@@ -6,16 +6,19 @@ import type { PlanEntry } from '../input/formats/plan/entries';
 import { describeCluster } from '../model/description/describe';
 import { atEachEnd } from '../model/sizing/intervals';
 import type { PlannedCluster } from '../workspace/plans';
+import { openWorkspace } from '../workspace/workspace';
+
+/** A caller that has only a plan file leaves out the cluster. */
+type Planned = Pick<PlannedCluster, 'plan'> & Partial<PlannedCluster>;
+
+/** The growth of the QPS does not depend on the nodes, so any cluster can stand in. */
+const anyCluster = () => openWorkspace([{ path: 'a.yaml', text: 'tikv_servers: [{ host: a }]' }]).clusters[0];
 
 /**
  * Returns the entries that go with an amount of data that was measured on `day`: `asOf`, and the QPS that the growth and
  * the events give for that day. `written` are the caller's own entries, whose keys are left to it.
  */
-export function measuredOnDay(
-  planned: PlannedCluster,
-  day: Day,
-  written: readonly PlanEntry[] = [],
-): PlanEntry[] {
+export function measuredOnDay(planned: Planned, day: Day, written: readonly PlanEntry[] = []): PlanEntry[] {
   const writes = (key: string) => written.some(({ path }) => path.join('.') === key);
   if (writes('asOf') || planned.plan?.asOf?.value === day) return [];
   const qpsEntries = writes('workload.qps') || writes('observed.qps') ? [] : qpsOnDay(planned, day);
@@ -23,9 +26,11 @@ export function measuredOnDay(
 }
 
 /** Returns the entries that state the QPS of a later day. There are none if it has not changed since `asOf`. */
-function qpsOnDay({ cluster, plan }: PlannedCluster, day: Day): PlanEntry[] {
+function qpsOnDay({ plan, ...planned }: Planned, day: Day): PlanEntry[] {
   const qps = (plan?.workload.qps ?? plan?.observed.qps)?.value;
   if (plan?.asOf === undefined || qps === undefined || day < plan.asOf.value) return [];
+  const cluster = planned.cluster ?? anyCluster();
+  if (cluster === undefined) return [];
   // An event that begins on the new day is no part of the figures yet.
   const events = (plan.workload.events ?? []).filter(({ from }) => from < day);
   const { forecast } = describeCluster(cluster, { ...plan, workload: { ...plan.workload, events } }).demand;

@@ -44,7 +44,6 @@ const messages = {
 
 interface Options {
   readonly language: Language;
-  readonly today?: string;
   /** True for `check`, which needs no nodes and reports unrecognised files itself. */
   readonly isCheck?: true;
   /** True for `why`, which can answer from dumps alone, and asks for what it lacks in its own next steps. */
@@ -127,8 +126,9 @@ export function withPasted<T extends object>(
   const sources = pasted.map(({ file }) => file);
   if (first === undefined || sources.every((file) => kindOf(file) === 'sql')) return command(files);
 
-  const { language, today, isCheck } = options;
-  const imported = importFiles(sources, { language, today, allowsSomeStores: options.isWhy });
+  const { language, isCheck } = options;
+  // The import gets no date, so that it adds no `asOf` to the user's plan.
+  const imported = importFiles(sources, { language, allowsSomeStores: options.isWhy });
   if (!imported.ok) return imported;
   const hasTopology = imported.result.files.some(({ path }) => path === 'topology.yaml');
   if (!hasTopology && !isCheck)

@@ -25,6 +25,7 @@ import { planPath } from '../../workspace/plans';
 import { type EarlierFacts, type EarlierImport, readEarlier } from './earlier';
 import { dumpPath, fromDump } from './from-dumps';
 import { type Imported, type ImportOptions, importFiles } from './import';
+import { changedFigures, withMeasurementDay } from './measurement-day';
 import { withoutOutdatedNotes, withRenewedDirectives } from './renewed-comments';
 import { updatePlan } from './update';
 
@@ -123,11 +124,15 @@ export function addToImport(
         replacesLoad && name === 'topology.plan.yaml' ? withNewLoad(path, current, text) : current;
       const merged = mergeDocuments(path, renewed, textIn(before, name), text, warnings);
       if (typeof merged !== 'string') return { ok: false, problem: merged };
-      written.push({
-        name,
-        path,
-        text: name === 'topology.yaml' ? withRenewedDirectives(text, merged) : merged,
-      });
+      if (name === 'topology.yaml') {
+        written.push({ name, path, text: withRenewedDirectives(text, merged) });
+        continue;
+      }
+      const update = { text: merged, changes: changedFigures(path, edited, merged), warnings: [] };
+      const dated = options.today ? withMeasurementDay(path, update, options.today) : update;
+      if ('template' in dated) return { ok: false, problem: dated };
+      warnings.push(...dated.warnings);
+      written.push({ name, path, text: dated.text });
     }
   }
 

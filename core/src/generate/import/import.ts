@@ -25,6 +25,7 @@ import type { InputFile } from '../../workspace/files';
 import { analyseFile } from '../../workspace/workspace';
 import { type DumpFacts, dumpPath, fromDump } from './from-dumps';
 import { kubernetesFile } from './kubernetes-file';
+import { importedDay } from './measurement-day';
 import { isTombstoneNode, type MergedImport, merge } from './merge';
 import { unmergedKinds } from './merged-dumps';
 import { missingIn } from './missing';
@@ -78,7 +79,7 @@ export interface ImportOptions {
   readonly earlier?: readonly Inventory[];
   /** The names of the sources of `parts`, for comments in the plan. */
   readonly sources?: readonly string[];
-  /** The date of the import, for the same comments. */
+  /** The date of the import, for the same comments and for `asOf`. */
   readonly today?: string | undefined;
   /** True if a filtered list of stores is enough. The topology then records that the other stores are unknown. */
   readonly allowsSomeStores?: boolean | undefined;
@@ -174,6 +175,8 @@ export function importFiles(
   if (merged.hasOnlySomeStores && !options.allowsSomeStores)
     return { ok: false, problem: message(messages.someStores, { sources: sourceNames.join(', ') }) };
   const hasNodes = merged.nodes.some((node) => !isTombstoneNode(node));
+  // An addition decides itself whether the day of the earlier import moves.
+  const asOf = today && !options.earlier ? importedDay(merged, today) : undefined;
   const written = [
     ...(hasNodes
       ? [
@@ -185,7 +188,12 @@ export function importFiles(
       : []),
     {
       path: 'topology.plan.yaml',
-      text: planFile(merged, [...sourceNames, ...(today === undefined ? [] : [today])].join(', '), language),
+      text: planFile(
+        merged,
+        [...sourceNames, ...(today === undefined ? [] : [today])].join(', '),
+        language,
+        asOf,
+      ),
     },
     ...policiesFiles(schema, language),
     ...merged.dumps.map(({ kind, text }) => ({ path: dumpPath(kind), text })),

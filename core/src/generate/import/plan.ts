@@ -20,7 +20,7 @@ function measuredText({ value, source }: Measurement, language: Language): strin
 }
 
 /** Returns the text of the plan. `sources` names the files or addresses that were read, and the date. */
-export function planFile(merged: MergedImport, sources: string, language: Language): string {
+export function planFile(merged: MergedImport, sources: string, language: Language, asOf?: string): string {
   const sourceComment = commentLine(translate(messages.source, language).replace('{sources}', () => sources));
   const { roles, hosts } = hardwareOf(merged);
   const rows = [
@@ -38,6 +38,7 @@ export function planFile(merged: MergedImport, sources: string, language: Langua
   const workload = nestedLines(uniqueRows.filter(isOfWorkload), 0);
   return [
     commentLine(translate(messages.about, language)),
+    ...(asOf === undefined ? [] : [`asOf: ${asOf}`]),
     ...(merged.version === undefined ? [] : [`version: ${stringText(merged.version)} ${sourceComment}`]),
     ...(workload.length === 0 && tableLines.length > 0 ? [`workload: ${sourceComment}`] : workload),
     ...tableLines,

@@ -8,16 +8,11 @@ import { parseFile } from '../../base/text/parse';
 import type { Edit, Pair, ParsedFile, YamlNode } from '../../base/text/tree/node';
 import { absolute } from '../../base/text/tree/place';
 import { asMap } from '../../base/text/tree/walk';
+import type { Day } from '../../base/units/day';
 import { keysOutranking } from '../../input/formats/plan/key-facts';
 import { planKeyAt } from '../../input/formats/plan/key-paths';
 import { sizeKeys } from '../../input/formats/plan/other-sizes';
-
-export interface PlanUpdate {
-  readonly text: string;
-  /** The changed keys. `before` is absent if the key is new. */
-  readonly changes: readonly { readonly key: string; readonly before?: string; readonly after: string }[];
-  readonly warnings: readonly Message[];
-}
+import { type PlanUpdate, withMeasurementDay } from './measurement-day';
 
 const messages = {
   notYaml: tr('{path} is not a plan file in valid YAML, so it was not updated. Run regionwise check on it.'),
@@ -36,8 +31,14 @@ const keysTiedTo = (key: string) => planKeyAt(key.split('.'))?.spec?.tiedTo ?? [
  * Copies the measured values from a new import's plan into the old plan. Replaces values that have a measurement
  * comment, and adds missing ones; all other bytes are unchanged. A value without that comment is the user's, and is
  * kept with a warning. Returns a message if the old text is not a valid YAML map, or if an edit would damage it.
+ * With `today`, a new amount of data also moves `asOf`.
  */
-export function updatePlan(path: string, oldText: string, newText: string): PlanUpdate | Message {
+export function updatePlan(
+  path: string,
+  oldText: string,
+  newText: string,
+  today?: Day,
+): PlanUpdate | Message {
   const { documents, problems } = parseFile(path, oldText);
   if (problems.length > 0 || documents.length !== 1 || asMap(documents[0]?.root) === undefined)
     return message(messages.notYaml, { path });
@@ -75,7 +76,8 @@ export function updatePlan(path: string, oldText: string, newText: string): Plan
     changes.push({ key, ...(old === undefined ? {} : { before: old.value }), after: value });
     text = updated.result;
   }
-  return { text, changes, warnings };
+  const update = { text, changes, warnings };
+  return today === undefined ? update : withMeasurementDay(path, update, today);
 }
 
 /**

@@ -1,7 +1,6 @@
 import { message, render, tr } from '#core/base';
 import { importFiles } from '#core/generate';
 import { importSummary } from '#core/present';
-import { today } from '../../today';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { addToFolder } from '../files/add-import';
@@ -14,6 +13,7 @@ import { readLive } from '../live/read-live';
 import { updateFolder } from '../live/update';
 import { cliMessages } from '../messages';
 import { printAnswer } from '../output/print-answer';
+import { readTodayFlag, todayFlag } from '../time-flag';
 
 const messages = {
   noFiles: tr(
@@ -49,6 +49,7 @@ export const importCluster: Command = {
       about: tr('write the files into this folder; nothing is overwritten'),
     },
     ...liveFlags,
+    { ...todayFlag, about: tr('the day of the measurements, which becomes asOf (default: today)') },
     allFlag,
     formatFlag('text', 'json'),
   ],
@@ -60,6 +61,8 @@ export const importCluster: Command = {
 
 async function run(call: Call): Promise<ExitCode | Refusal> {
   const { paths, flags, language, terminal } = call;
+  const today = readTodayFlag(call) ?? terminal.today();
+  if (isRefusal(today)) return today;
   const files = await readNamedFiles(paths, terminal);
   if (isRefusal(files)) return files;
   // Query the servers of `--pd` and `--prometheus`, if any.
@@ -70,12 +73,13 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const outputFolder = flags.text('output');
   // `--update` without a server only adds the files to the earlier import. `--update` with a server is handled below.
   if (outputFolder !== undefined && flags.has('update') && liveSources.length === 0)
-    return addToFolder(call, outputFolder, files);
+    return addToFolder(call, outputFolder, files, today);
   const liveOptions = liveSources.length > 0 && { parts: liveAnswer.result, sources: liveSources };
-  const answer = importFiles(files, { language, today: today(), ...liveOptions });
+  const answer = importFiles(files, { language, today, ...liveOptions });
   if (!answer.ok) return refuse(answer.problem);
   const imported = answer.result;
-  if (outputFolder !== undefined && flags.has('update')) return updateFolder(call, outputFolder, imported);
+  if (outputFolder !== undefined && flags.has('update'))
+    return updateFolder(call, outputFolder, imported, today);
   const newFiles =
     outputFolder === undefined
       ? []

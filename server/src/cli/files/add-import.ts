@@ -7,7 +7,6 @@ import { importSummary } from '#core/present';
 import type { InputFile } from '#core/workspace';
 import { decode } from '../../files/decode';
 import { errorCodeOrMessage } from '../../files/read-text';
-import { today } from '../../today';
 import { type Call, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { cliMessages } from '../messages';
@@ -27,6 +26,7 @@ export async function addToFolder(
   call: Call,
   folder: string,
   givenFiles: readonly InputFile[],
+  today: string,
 ): Promise<ExitCode | Refusal> {
   const { language, terminal } = call;
   const topologyName = 'topology.yaml';
@@ -46,7 +46,7 @@ export async function addToFolder(
   if (existingFiles.length === 0) return refuse(message(noEarlierImport, { folder }));
   const answer = addToImport({ topology: topologyName, files: existingFiles }, givenFiles, {
     language,
-    today: today(),
+    today,
   });
   if (!answer.ok) return refuse(answer.problem);
   const changedFiles = answer.result.files.map(({ path, text }) => ({

@@ -31,6 +31,7 @@ export async function updateFolder(
   call: Call,
   folder: string,
   imported: Imported,
+  today: string,
 ): Promise<ExitCode | Refusal> {
   const { flags, language, terminal } = call;
   const absolutePathOf = (name: string) => absolutePath(terminal.cwd, pathIn(folder, name));
@@ -40,7 +41,7 @@ export async function updateFolder(
     message(messages.noPlan, { path: planPath, reason: errorCodeOrMessage(error) }),
   );
   if (typeof oldText !== 'string') return refuse(oldText);
-  const planUpdate = updatePlan(planPath, oldText, newTextOf(planName));
+  const planUpdate = updatePlan(planPath, oldText, newTextOf(planName), today);
   // A result with a `template` is an error message.
   if ('template' in planUpdate) return refuse(planUpdate);
   const membersPath = dumpPath('members');

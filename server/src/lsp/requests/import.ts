@@ -24,10 +24,11 @@ export async function importText(
   const language = sessionLanguage(session);
   const pasted = [{ path: translate(pastedTextName, language), text }];
   const earlier = into === undefined ? undefined : await earlierImport(session, into);
-  const addition = earlier && addToImport(earlier, pasted, { language });
+  const options = { language, today: session.host.today() };
+  const addition = earlier && addToImport(earlier, pasted, options);
   // Text that does not belong to the earlier import (`isUnrelated`) is imported on its own.
   const isAddition = addition !== undefined && (addition.ok || addition.isUnrelated !== true);
-  const answer = isAddition ? addition : importFiles(pasted, { language });
+  const answer = isAddition ? addition : importFiles(pasted, options);
   if (!answer.ok) return { problem: withoutCommandLineAdvice(render(answer.problem, language)) };
   const { result } = answer.result;
   const previousTexts = new Map(isAddition ? earlier?.files.map((file) => [file.path, file.text]) : []);
