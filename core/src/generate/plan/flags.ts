@@ -36,6 +36,8 @@ export type PlanFlags = Readonly<Partial<Record<FlagName, string | undefined>>> 
 /** The flags that give the amount of data. */
 export const sizeFlags = sizeKinds.map((kind) => dataMeasures[kind].flag);
 
+const growthOnDisk = 'workload.growthOnDisk';
+
 const planName = 'topology.plan.yaml';
 
 const messages = {
@@ -98,7 +100,20 @@ export function flagEntries({ set = [], ...named }: PlanFlags, namesFlag = true)
     if (problem !== undefined) return refusal(`--${typed(flag)}`, problem);
     entries.push(entry);
   }
-  return { ok: true, result: [...entries, ...setEntries] };
+  // A plan has one growth of the data, and `--growth` outranks the other.
+  const onDisk = entryByKey.get(growthOnDisk);
+  if (flags.growth !== undefined)
+    return {
+      ok: true,
+      result: [...entries, ...removals(growthOnDisk), ...setEntries.filter((one) => one !== onDisk)],
+    };
+  return { ok: true, result: [...entries, ...(onDisk ? removals(keyByFlag.growth) : []), ...setEntries] };
+}
+
+/** Returns true if the entries give an amount of data. An amount from a flag is today's. */
+export function givesAmount(entries: readonly PlanEntry[]): boolean {
+  const { workload, observed } = planOfEntries(entries).plan;
+  return (workload.data ?? observed.storeUsed) !== undefined;
 }
 
 /** Returns why the entries are no valid plan, or undefined if they are one. */

@@ -4,18 +4,20 @@ import { unreadHeadlines } from '../../answers/conditions/unread';
 import { message, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import { intendedLevel, unknownRebuiltLevel } from '../../input/formats/schema/intended-word';
+import { describeCluster } from '../../model/description/describe';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { removals } from '../plan/field';
-import { flagEntries, type PlanFlags, planOfEntries } from '../plan/flags';
+import { flagEntries, givesAmount, type PlanFlags, planOfEntries } from '../plan/flags';
 import { outgrownRebuild } from '../plan/goal-fields';
 import { acceptedEdits, type ControlEdits } from './control-definition';
 import { withGrowthInBytes } from './growth-in-rows';
 import { withControlEdits } from './rewrite';
 import { withoutDumps } from './without-dumps';
-import { dataControl, qpsControl } from './workload';
+import { dataControl, measuredToday, qpsControl } from './workload';
 
 const messages = {
   level: tr('{flag}: this cluster has no level “{level}”. Did you mean {near}?'),
+  noAsOf: tr('Events need the day on which the figures of the plan file were true. Add --set asOf=DATE.'),
   counted: tr(
     'The saved pd-ctl output gives the used space of the stores, so the amount of data in --set does not change it.',
   ),
@@ -34,7 +36,8 @@ export function withFlags(
   const { flags, notes: growthNotes } = withGrowthInBytes(typed, original.plan);
   const entries = flagEntries(flags, namesFlag);
   if (!entries.ok) return entries;
-  const { workload, objectives } = planOfEntries(entries.result).plan;
+  const { asOf, workload, objectives } = planOfEntries(entries.result).plan;
+  if (workload.events?.length && (asOf ?? original.plan?.asOf) === undefined) return refused(messages.noAsOf);
   const near = intendedLevel(objectives.survive, original.cluster);
   const flag = flags.survive === undefined ? '--set objectives.survive' : '--survive';
   if (near !== undefined)
@@ -42,14 +45,21 @@ export function withFlags(
   const unknownLevel = unknownRebuiltLevel(objectives.rebuild, original.cluster);
   if (unknownLevel !== undefined) return { ok: false, problem: unknownLevel };
   const proposal = (workload.data && !keepsDumps && withoutDumps(original)) || original;
+  const newDay = givesAmount(entries.result) ? measuredToday(proposal, entries.result) : [];
+  // The amount of a later day outranks a dump.
+  const replacesDump =
+    keepsDumps &&
+    newDay.length > 0 &&
+    describeCluster(proposal.cluster, proposal.plan).demand.forecast.data.firstDay < 0;
   const sideEffects: ControlEdits[] = [{ notes: growthNotes }];
   for (const [figure, controlOf] of [
-    [workload.data, dataControl],
+    [workload.data, (one: Proposal) => dataControl(one, { movesDay: false })],
     [workload.qps, qpsControl],
   ] as const) {
     if (figure === undefined) continue;
     const { refusal, write } = controlOf(proposal);
     if (refusal !== undefined && !keepsDumps) return { ok: false, problem: refusal };
+    if (refusal !== undefined && replacesDump) continue;
     const written = refusal
       ? acceptedEdits({ notes: [message(messages.counted)] })
       : (write?.(figure.value.mid) ?? acceptedEdits({}));
@@ -60,6 +70,7 @@ export function withFlags(
     edits: sideEffects.flatMap(({ edits = [] }) => edits),
     notes: sideEffects.flatMap(({ notes = [] }) => notes),
     entries: [
+      ...newDay,
       ...sideEffects.flatMap((effect) => effect.entries ?? []).filter(({ path }) => path[0] === 'observed'),
       ...entries.result,
       ...(objectives.rebuild ? [] : outgrownRebuild(original.plan, objectives.survive)),

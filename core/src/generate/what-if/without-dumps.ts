@@ -8,6 +8,7 @@ import { sitesOf } from '../../answers/size/sites';
 import { groupBy } from '../../base/collections/maps';
 import { message, tr } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
+import { measuredOnDay } from '../../edits/measured-on-day';
 import { isTiKV } from '../../input/cluster/cluster';
 import { dataDirOf } from '../../input/cluster/data-dir';
 import type { PlanEntry } from '../../input/formats/plan/entries';
@@ -76,7 +77,12 @@ export function withoutDumps(proposal: Proposal): Proposal | undefined {
 export function measurementEdits(running: Description, proposal: Proposal) {
   const stated = describeCluster(proposal.cluster, proposal.plan);
   const { entries, edits } = diskSizeChanges(pairsOf(running, stated), proposal, newDiskBytesOf(running));
-  return { entries: [...amountEntries(running, stated), ...entries], edits };
+  // With `asOf`, the data grows from the day of the dump, so the plan gets that day with the amounts.
+  const { day } = running.demand.subject.measured;
+  const amounts = day
+    ? [...amountEntries(running, stated, 0), ...measuredOnDay(proposal, day)]
+    : amountEntries(running, stated);
+  return { entries: [...amounts, ...entries], edits };
 }
 
 /** Returns true if the files that gave `readBack` state the data, the disks and the labels of the `running` cluster. */
@@ -122,7 +128,7 @@ function pairsOf(running: Description, described: Description): StorePair[] {
 }
 
 /** Returns a plan entry (a key with its value) for each measured amount that is missing or different in the files. */
-function amountEntries(running: Description, stated: Description): PlanEntry[] {
+function amountEntries(running: Description, stated: Description, tolerance?: number): PlanEntry[] {
   const { measuredOn, copies, plan } = stated.demand.subject;
   const kind = plan?.workload.dataFrom === 'sizeOnDisk' ? 'sizeOnDisk' : 'data';
   // The mean is written for the nodes and the copies to which the plan's other measurements refer.
@@ -144,7 +150,9 @@ function amountEntries(running: Description, stated: Description): PlanEntry[] {
   ];
   const statedAmounts = amountsOf(stated);
   return amountsOf(running).flatMap(({ path, value, print }, index) =>
-    value === undefined || isCloseTo(statedAmounts[index]?.value, value) ? [] : { path, yaml: print(value) },
+    value === undefined || isCloseTo(statedAmounts[index]?.value, value, tolerance)
+      ? []
+      : { path, yaml: print(value) },
   );
 }
 

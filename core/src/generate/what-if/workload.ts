@@ -7,7 +7,9 @@ import { filled, type Message, message, tr, trAs, verbatim } from '../../base/me
 import { daySeconds } from '../../base/units/factors';
 import { printBytes, printNumber, printShare } from '../../base/units/print';
 import { type Interval, isExact } from '../../base/units/quantity';
+import { measuredOnDay } from '../../edits/measured-on-day';
 import { hitRateFactor, type ScaledKey, scaleObserved } from '../../edits/observed';
+import type { PlanEntry } from '../../input/formats/plan/entries';
 import { dataMeasures, dataPerByteOf } from '../../input/formats/plan/other-sizes';
 import { describeCluster } from '../../model/description/describe';
 import { sources } from '../../model/sizing/assumptions';
@@ -15,6 +17,7 @@ import { dataUnitOf, printInDataUnit } from '../../model/sizing/data-unit';
 import { partlyScaled } from '../../model/sizing/forecast/growing';
 import { hasTiFlashTables } from '../../model/sizing/subject';
 import type { Proposal } from '../../workspace/proposal/proposal';
+import { removals } from '../plan/field';
 import { acceptedEdits, type ControlDefinition, type ControlEdits } from './control-definition';
 import { overriddenByDump, placeInStoresDump } from './refusals';
 import { gigabytes, roundNumbers, sizeYaml } from './sizes';
@@ -41,9 +44,10 @@ const messages = {
 
 /**
  * Returns the control for the data. Its values are logical bytes, but it shows and writes the kind of size that the
- * plan states. A size that is estimated from other facts is marked as an estimate.
+ * plan states. A size that is estimated from other facts is marked as an estimate. The values are today's, so the present
+ * one is the expected amount. Without `movesDay`, the caller writes `asOf` itself.
  */
-export function dataControl(proposal: Proposal): ControlDefinition {
+export function dataControl(proposal: Proposal, { movesDay = true } = {}): ControlDefinition {
   const { cluster, plan } = proposal;
   const { demand } = describeCluster(cluster, plan);
   const { subject } = demand;
@@ -54,10 +58,15 @@ export function dataControl(proposal: Proposal): ControlDefinition {
   const print = (bytes: number) => printInDataUnit(bytes, unit);
   // Round the present value to whole bytes, as the control's steps are. A size such as `1.2 TiB` is not a whole number
   // of bytes.
-  const present = data && Math.round(data.value.mid);
+  // An event that begins today comes on top of today's amount.
+  const grown = Math.max(0, demand.forecast.data.at(-1e-5, 'mid'));
+  const stated = data && Math.round(data.value.mid);
+  const present = data && Math.round(data.value.mid * grown);
   const statedRange =
     plan?.workload.data !== undefined && data?.source === sources.plan ? data.value : undefined;
-  const isEstimate = data !== undefined && kind === 'data' && !statedRange && data.source !== sources.counted;
+  const isEstimate =
+    data !== undefined &&
+    (grown !== 1 || (kind === 'data' && !statedRange && data.source !== sources.counted));
   // If the measurements alone give the data, scaling them is enough.
   const isOnlyMeasured = kind !== 'data' && !plan?.workload.data && plan?.workload.tables.length === 0;
   return {
@@ -65,7 +74,7 @@ export function dataControl(proposal: Proposal): ControlDefinition {
     label: filled(labels.data, { measure: message(dataMeasures[kind].words) }),
     present,
     presentText: isEstimate
-      ? message(messages.about, { value: print(data.value.mid) })
+      ? message(messages.about, { value: print(data.value.mid * grown) })
       : rangeText(statedRange, print),
     defaultValue: gigabytes(1000, family),
     steps: () =>
@@ -80,13 +89,13 @@ export function dataControl(proposal: Proposal): ControlDefinition {
       const scaledMeasurements = scaleMeasurements(
         proposal,
         ['storeUsed', 'regions', 'cacheHitRate'],
-        present ? bytes / present : 1,
+        stated ? bytes / stated : 1,
       );
       const entry = plan?.workload.dataFrom
         ? { path: ['workload', kind], yaml: sizeYaml(bytes / dataPerByteOf(kind), family) }
         : { path: ['workload', 'data'], yaml: sizeYaml(bytes) };
       return acceptedEdits({
-        entries: isOnlyMeasured ? [] : [entry],
+        entries: [...(isOnlyMeasured ? [] : [entry]), ...(movesDay ? measuredToday(proposal) : [])],
         edits: scaledMeasurements.edits,
         notes: [
           ...rangeNote('data', statedRange),
@@ -96,6 +105,13 @@ export function dataControl(proposal: Proposal): ControlDefinition {
       });
     },
   };
+}
+
+/** Returns the entries that make a new amount of data today's. A plan without `asOf` needs none. */
+export function measuredToday(proposal: Proposal, written?: readonly PlanEntry[]): PlanEntry[] {
+  const { cluster, plan } = proposal;
+  const today = plan?.asOf && describeCluster(cluster, plan).demand.forecast.today;
+  return today ? measuredOnDay(proposal, today, written) : [];
 }
 
 /** Returns the control for the peak QPS. */
@@ -164,7 +180,14 @@ export function growthControl({ cluster, plan }: Proposal): ControlDefinition {
     print: (share) => message(messages.yearly, { share: printShare(share) }),
     write: (share) =>
       acceptedEdits({
-        entries: [{ path: ['workload', 'growth'], yaml: `${Number((share * 100).toPrecision(6))} %/year` }],
+        entries: [
+          {
+            path: ['workload', 'growth'],
+            yaml: `${Number((share * 100).toPrecision(6))} %/year`,
+            insteadOf: 'growthOnDisk',
+          },
+          ...removals('workload.growthOnDisk'),
+        ],
         notes: [
           ...rangeNote('growth', growth?.value),
           ...(data === undefined ? [message(messages.growthNeedsData)] : []),
