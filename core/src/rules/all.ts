@@ -104,6 +104,7 @@ export { rulesSwitchedOff } from './placement-rules/switched-off';
 export { ruleTooFewStores } from './placement-rules/too-few-stores';
 export { ruleTwoPlaces } from './placement-rules/two-places';
 export { ruleUnknownLabel } from './placement-rules/unknown-label';
+export { eventBelowZero } from './plan/event-below-zero';
 export { hotDataTooLarge } from './plan/hot-data-too-large';
 export { idleKey } from './plan/idle-key';
 export { labelConflict } from './plan/label-conflict';

@@ -17,6 +17,7 @@ import { hasTiflashQueries, tiflashMeasures } from '../../model/sizing/tiflash/q
 import type { RuleContext } from '../context';
 import { removalFix } from '../messages';
 import type { Rule } from '../rule';
+import { idleEvents } from './idle-events';
 import { idleHardware } from './idle-hardware';
 import { idlePairs } from './idle-pairs';
 import { type IdleKey, reasons } from './idle-reasons';
@@ -36,6 +37,7 @@ export const idleKey: Rule = {
       const { at, value: level } = survive;
       yield { at, severity: 'warning', template: otherWord, args: { level, near }, fixes: [fixTo(at, near)] };
     }
+    yield* idleEvents(cluster, context.plan);
     const facts = factsOf(cluster, context.plan, context);
     const reportedPairs = new Set<Pair>();
     // The candidates are keys that would be idle if the plan had them. A key may be listed with several reasons, and
