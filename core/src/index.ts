@@ -67,7 +67,11 @@ export function check(files: readonly InputFile[], options: CheckOptions = {}): 
       (preparedFiles) =>
         withSetKeys(preparedFiles, { ...validOptions, isCheck: true }, (edited) => ({
           ok: true,
-          result: inOwnFiles(checkFiles(edited, validOptions), preparedFiles, edited),
+          result: inOwnFiles(
+            checkFiles(edited, { keepsFigures: false, ...validOptions }),
+            preparedFiles,
+            edited,
+          ),
         })),
       // A pasted file may have become several files, or none. This gives the result one entry for each input file.
       withOneEntryPerSource,

@@ -1,5 +1,6 @@
 /** Converts an analysis into the result of the `check` command, which is plain data that can be printed as JSON. */
 
+import { figureDaysOf } from '../answers/conditions/figure-days';
 import { anchorOf } from '../base/findings/anchor';
 import type { Finding, Fix, Related } from '../base/findings/finding';
 import { fingerprint } from '../base/findings/fingerprint';
@@ -14,6 +15,7 @@ import { countBySeverity } from '../model/results/severity';
 import { wholeClusters } from '../workspace/choose-cluster';
 import type { InputFile } from '../workspace/files';
 import { listWarnings } from '../workspace/record/findings';
+import { unanswerable } from '../workspace/unanswerable';
 import { unappliedPatches } from '../workspace/unapplied-patches';
 import { type Analysis, type AnalysisOptions, analyse } from './analyse';
 import { fixesOf, offeredEdits } from './offered-fixes';
@@ -60,11 +62,20 @@ export function toCheckResult(analysis: Analysis, offered = offeredFixesOf(analy
       render(note, analysis.language),
     ),
   );
+  const daysByPlan = new Map(
+    [...analysis.plans].flatMap(([cluster, plan]) =>
+      plan.asOf && !cluster.fragment && !unanswerable(cluster, analysis)
+        ? [[plan.path, figureDaysOf(cluster, plan)]]
+        : [],
+    ),
+  );
+  const datedPlans = [...daysByPlan].map(([path, days]) => ({ path, ...days }));
   return {
     schema: 'regionwise/check/1',
     files,
     ...(warnings.length > 0 && { warnings }),
     ...(fragments.length > 0 && { fragments }),
+    ...(datedPlans.length > 0 && { datedPlans }),
     summary: { files: files.length, ...countBySeverity(files), silenced: analysis.silenced, ms: 0 },
   };
 }

@@ -1,5 +1,6 @@
 /** Opens the files, chooses one cluster and runs a command on it. The commands share these steps. */
 
+import { figureDaysOf } from '../answers/conditions/figure-days';
 import { withFields } from '../base/collections/lazy-fields';
 import { syntaxRefusal } from '../base/findings/broken-text';
 import { type Language, message, render, tr } from '../base/messages/message';
@@ -43,6 +44,8 @@ export interface AnswerOptions<Preview = never> extends VersionOptions {
   readonly language: Language;
   /** The name or path of the cluster to use, if the files hold several. */
   readonly cluster?: string | undefined;
+  /** The day whose expected amounts count, for a plan with `asOf`. Without it, the figures themselves count. */
+  readonly today?: string | undefined;
   /** A callback that runs every few milliseconds during a long computation. */
   readonly onStep?: OnStep<Preview>;
 }
@@ -119,5 +122,10 @@ export function answerOn<T extends Warned>(
   const inputFiles = inputFilesOf(cluster, workspace).map((file) =>
     rendered<InputFileResult>(file, language),
   );
-  return { ok: true, result: withFields(result, { inputFiles, ...(warnings.length > 0 && { warnings }) }) };
+  // A command that has judged another day than the plan's names that itself.
+  const days = !showsAmount && result.asOf === undefined && figureDaysOf(cluster, plan);
+  return {
+    ok: true,
+    result: withFields(result, { ...days, inputFiles, ...(warnings.length > 0 && { warnings }) }),
+  };
 }

@@ -7,6 +7,7 @@
 import { type ChangeRequest, planningChange } from '../answers/change/plan';
 import type { Phase, RefusalKind } from '../answers/change/runbook';
 import type { Side, Sides } from '../answers/change/sides';
+import { figureDaysOf } from '../answers/conditions/figure-days';
 import { withUnread } from '../answers/conditions/unread';
 import { groupBy } from '../base/collections/maps';
 import { atLeast, newestLts, parseVersion } from '../base/facts/versions';
@@ -182,6 +183,7 @@ function* planning(
     ok: true,
     result: {
       ...runbook.result,
+      ...figureDaysOf(today.cluster, today.plan),
       outcome: runbook.result.ok
         ? errorsFirst(outcome, wanted.cluster, wanted.workspace, language, unread)
         : runbook.result.outcome,

@@ -8,6 +8,7 @@ import { judgedOutcome } from '../answers/objectives/judgement';
 import { judgingObjectives, type NamedObjectiveJudgement } from '../answers/objectives/objectives';
 import { lacksCapacity } from '../answers/size/outcome';
 import { quickSizing } from '../answers/size/quick-size';
+import { asStated } from '../answers/size/schedule/expected';
 import { survivalOutcome } from '../answers/survive/survive';
 import { type Language, message, tr } from '../base/messages/message';
 import { rendered } from '../base/messages/rendered';
@@ -27,6 +28,10 @@ const messages = {
   error: { ...tr('The files have 1 error'), short: tr('1 error to fix first') },
   errors: { ...tr('The files have {count} errors'), short: tr('{count} errors to fix first') },
   withGoal: tr('{said}. The goal is {goal}'),
+  byEstimate: {
+    ...tr('By an estimate, capacity runs short. {why}'),
+    short: tr('By an estimate, capacity runs short'),
+  },
   runsShort: {
     ...tr('Enough today, but capacity runs short. {why}'),
     short: tr('Enough today, but capacity runs short'),
@@ -96,10 +101,12 @@ export function* judgingParts(
   size?: { readonly outcome: AnswerOutcome },
 ): Generator<unknown, VerdictParts> {
   const { language } = options;
-  const survival = yield* survivalOutcome(cluster, language);
+  // An expected amount proves no failure, so only the verdict on capacity uses it.
+  const stated = asStated(cluster) ?? cluster;
+  const survival = yield* survivalOutcome(stated, language);
   const { outcome } = size ?? (yield* quickSizing(cluster, options));
   const currentMonth = 0;
-  const judgements = yield* judgingObjectives(cluster, currentMonth, { depth });
+  const judgements = yield* judgingObjectives(stated, currentMonth, { depth });
   return {
     survival,
     capacity: capacityVerdict(cluster, outcome),
@@ -136,7 +143,8 @@ export function objectiveVerdict(
   const laterMiss = missedOnSameLine(cluster, judgement);
   if (laterMiss !== undefined) {
     const why = laterMiss.message;
-    const capacitySummary = laterMiss.cause === 'capacity' ? [message(messages.runsShort, { why })] : [];
+    const summary = asStated(cluster) ? messages.byEstimate : messages.runsShort;
+    const capacitySummary = laterMiss.cause === 'capacity' ? [message(summary, { why })] : [];
     const outcome = verdictOf(
       [{ what: `objectives.${key}`, trouble: trouble('warning', why, ...capacitySummary) }],
       [],

@@ -1,8 +1,10 @@
 /** Collects the data of a report: the findings of the files, and the answers of the commands for each cluster. */
 
+import { figureDaysOf } from '../answers/conditions/figure-days';
 import { restartSteps } from '../answers/judge/outage-first';
 import { usualDowntime } from '../answers/objectives/failures';
 import { noSpareStore } from '../answers/size/listed';
+import { asStated } from '../answers/size/schedule/expected';
 import { surviving } from '../answers/survive/survive';
 import { nodesNotUp } from '../answers/why/node-states';
 import { symptomsOf, whyCluster } from '../answers/why/why';
@@ -31,6 +33,7 @@ import { withoutLaterStates, withScenarioInstances } from '../workspace/joining'
 import { proposalOf } from '../workspace/proposal/proposal';
 import { unreadFiles } from '../workspace/record/record';
 import { unanswerable } from '../workspace/unanswerable';
+import { agedTo } from '../workspace/workspace';
 import { orderFix } from './order-fix';
 import { judgingParts, overallVerdict } from './overall';
 import { sizeDescribed, withProportionateHeadline, withRemedies, withSaving } from './size';
@@ -46,7 +49,8 @@ export interface ReportOptions {
 }
 
 /** Returns the data of a saved report: the findings of the files, and the answers and remedies for each cluster. */
-export function report(analysis: Analysis, options: ReportOptions): ReportData {
+export function report(checked: Analysis, options: ReportOptions): ReportData {
+  const analysis = agedTo(checked, checked.today);
   const data = toEnd(reporting(analysis, options));
   const { language, today } = analysis;
   const clusters = data.clusters.map((section) => {
@@ -64,9 +68,11 @@ export function report(analysis: Analysis, options: ReportOptions): ReportData {
 
 /** Runs `report` as a generator that yields every few milliseconds. An editor asks for the slow remedies later. */
 export function* reporting(
-  analysis: Analysis,
+  checked: Analysis,
   { about, ...options }: ReportOptions,
 ): Generator<unknown, ReportData> {
+  // The findings stay those of the figures, while the answers use the amounts that are expected today.
+  const analysis = agedTo(checked, checked.today);
   const { language } = analysis;
   // `companion` flags a file that the user did not request, and that is read only for the sake of another.
   const requestedFiles = analysis.files.filter(({ companion }) => !companion);
@@ -155,7 +161,14 @@ function* clusterReport(
   const withFileErrors = <Result extends Warned>(result: Result) =>
     withErrors(result, cluster, analysis, language);
   const sharesFile = analysis.clusters.some((other) => other !== cluster && other.path === cluster.path);
-  const survive = described && withFileErrors(yield* surviving(described, surviveOptions));
+  // An expected amount proves no failure, so failures are judged with the figures themselves.
+  const stated = described && (asStated(described) ?? described);
+  const survive =
+    stated &&
+    withFileErrors({
+      ...(yield* surviving(stated, surviveOptions)),
+      ...figureDaysOf(cluster, stated.source.plan),
+    });
   const hasValidFiles = survive?.errors === undefined && unreadFiles(cluster, analysis).length === 0;
   // The objectives are not shown for faulty files, so they need no simulation then.
   const verdictParts =
@@ -169,7 +182,7 @@ function* clusterReport(
     survive?.now?.next ?? rendered<readonly NextStep[]>(described ? restartSteps(described) : [], language);
   const topology = topologyOf(cluster, lines, described);
   const noSpareWarning = described && noSpareStore(described);
-  const plan = plans.get(cluster);
+  const plan = stated?.source.plan;
   // The report already leads with an outage.
   const isOdd =
     described &&

@@ -1,4 +1,6 @@
+import { figureDaysOf } from '../answers/conditions/figure-days';
 import { unreadForSafety } from '../answers/conditions/unread';
+import { asStated } from '../answers/size/schedule/expected';
 import { type SafetyRequest, safetyQuestion } from '../answers/survive/question';
 import { withDoubt } from '../answers/survive/safety';
 import { type SurviveOptions, surviving } from '../answers/survive/survive';
@@ -10,9 +12,11 @@ import { toEnd } from '../base/steps';
 import { withNodesDown } from '../input/cluster/as-running';
 import type { Cluster } from '../input/cluster/cluster';
 import type { Plan } from '../input/formats/plan/plan';
-import { describeCluster } from '../model/description/describe';
+import { type Description, describeCluster } from '../model/description/describe';
+import type { AnswerOutcome } from '../model/results/outcome';
 import type { SurviveResult } from '../model/results/results';
 import type { Safety } from '../model/results/safety';
+import { trouble, withCheck } from '../model/results/verdict';
 import type { InputFile } from '../workspace/files';
 import type { OpenedCluster } from '../workspace/proposal/proposal';
 import type { UnreadFile } from '../workspace/record/entry';
@@ -23,6 +27,8 @@ import { type AnswerOptions, answerFrom } from './answer';
 const messages = {
   unread: tr('{path} cannot be fully read'),
   unreadValue: tr('{key} in the plan file cannot be read'),
+  byEstimate: tr('Measure again. By an estimate for today: {harm}'),
+  measure: tr('Measure again: the load that is expected today does not survive a failure'),
   patches: tr('its Kustomize patches are not applied'),
 };
 
@@ -44,6 +50,23 @@ export function survive(files: readonly InputFile[], options: Options): Result<S
 
 function surviveOn(cluster: Cluster, plan: Plan | undefined, options: Options): Result<SurviveResult> {
   const described = describeCluster(cluster, plan);
+  const answer = surviveDescribed(described, options);
+  const stated = answer.ok && isUnsafe(answer.result) ? asStated(described) : undefined;
+  const proved = stated && surviveDescribed(stated, options);
+  if (!answer.ok || !proved?.ok || isUnsafe(proved.result)) return answer;
+  // An expected amount proves nothing, so the figures give the answer, and the estimate only warns.
+  const warning = message(messages.byEstimate, { harm: answer.result.outcome.headline });
+  const check = { what: 'load', trouble: trouble('warning', warning, message(messages.measure)) } as const;
+  const outcome = rendered<AnswerOutcome>(withCheck(proved.result.outcome, check, true), options.language);
+  const days = figureDaysOf(cluster, stated?.source.plan);
+  return { ok: true, result: withFields(proved.result, { outcome, ...days }) };
+}
+
+function isUnsafe({ outcome, safety }: SurviveResult): boolean {
+  return safety ? safety.answer !== 'safe' : outcome.status === 'failed';
+}
+
+function surviveDescribed(described: Description, options: Options): Result<SurviveResult> {
   // The safety question asks whether the cluster survives the loss of one more failure domain. `options.require`
   // names the level of that domain, and `options.down` lists the domains that are already lost.
   const hasSafetyQuestion = options.require !== undefined || (options.down ?? []).length > 0;

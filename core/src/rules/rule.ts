@@ -37,6 +37,8 @@ export interface Rule extends Described {
   readonly varyingArgs?: readonly string[];
   /** True if the rule may place a sample of Regions or search for a count of nodes. That takes too long for a keystroke. */
   readonly usesSample?: true;
+  /** True if its findings rest on the amount of data or on the QPS. They then name the day of those figures. */
+  readonly judgesLoad?: true;
   /** True if some violations are errors, although the rule's own severity is lower. */
   readonly raisesToError?: true;
   readonly check: (cluster: Cluster, context: RuleContext) => Iterable<Violation>;
@@ -55,6 +57,8 @@ export interface Violation {
    * severity needs `raisesToError`.
    */
   readonly severity?: Severity;
+  /** Overrides the rule's `judgesLoad`. */
+  readonly judgesLoad?: boolean;
   /** A key for what the finding is about, usually the rule's code. The JSON result passes it on. */
   readonly topic?: string;
   /** The path of the faulty value, as TiDB Operator or the Kubernetes API server spells it in its own errors. */

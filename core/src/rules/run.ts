@@ -1,14 +1,16 @@
 /** Runs the rules on a cluster, and turns their violations into findings. */
 
+import { figureDaysOf } from '../answers/conditions/figure-days';
 import { remembered } from '../base/collections/remembered';
 import type { Finding } from '../base/findings/finding';
-import { message, tr } from '../base/messages/message';
+import { composed, message, render, tr, withParts } from '../base/messages/message';
 import type { Place } from '../base/text/tree/node';
 import { asDeployed } from '../input/cluster/as-running';
 import type { Cluster } from '../input/cluster/cluster';
 import { exceededLimits } from '../input/formats/count-limits';
 import type { Plan } from '../input/formats/plan/plan';
 import { standingsOf } from '../model/description/facts';
+import { type FigureDays, figureDaysText } from '../model/results/size/figure-days';
 import { catalogue } from './catalogue';
 import { type RuleContext, ruleContext, type Trial } from './context';
 import { beyondLimit } from './replicas/beyond-limit';
@@ -69,9 +71,21 @@ function runRule(rule: Rule, cluster: Cluster, context: RuleContext): Finding[] 
     // later steps can cache by identity.
     const finding = cachedEntry?.rule === rule ? cachedEntry.finding : toFinding(rule, violation);
     if (cachedEntry?.finding !== finding) findingCache.set(violation, { rule, finding });
-    findings.push(finding);
+    const isOfLoad = violation.judgesLoad ?? rule.judgesLoad;
+    findings.push(isOfLoad ? withFigureDays(finding, figureDaysOf(cluster, context.plan)) : finding);
   }
   return findings;
+}
+
+const datedFinding = tr('{finding} This is based on the {days}.');
+
+/** Names the day of the figures. That goes into the template, because baselines store a hash of the arguments. */
+function withFigureDays(finding: Finding, days: FigureDays): Finding {
+  const [text] = figureDaysText(days);
+  if (text === undefined) return finding;
+  const { template, args } = finding.message;
+  const parts = { finding: template, days: composed((language) => render(text, language)) };
+  return { ...finding, message: message(withParts(datedFinding, parts), args) };
 }
 
 const findingCache = new WeakMap<Violation, { readonly rule: Rule; readonly finding: Finding }>();

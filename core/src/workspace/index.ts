@@ -39,4 +39,4 @@ export { unanswerable } from './unanswerable';
 export { templateRefusal } from './unfilled';
 export { unreadParts } from './unread';
 export type { Workspace } from './workspace';
-export { type AnalysedFile, analyseFile, openWorkspace } from './workspace';
+export { type AnalysedFile, agedTo, analyseFile, openWorkspace, withStatedFigures } from './workspace';

@@ -17,7 +17,7 @@ import { instanceFinder } from '../input/formats/pd/match';
 import { detectRules } from '../input/formats/pd/rules/detect';
 import { type ReadRules, readRules } from '../input/formats/pd/rules/read';
 import { replacedDumps } from '../input/formats/pd/state';
-import { planOn } from '../input/formats/plan/period';
+import { planOn, statedPlanOf } from '../input/formats/plan/period';
 import type { Plan } from '../input/formats/plan/plan';
 import { type ReadResult, readParsed } from '../input/formats/read';
 import { isKubectlOutput } from '../input/import/kubectl/detect';
@@ -247,9 +247,17 @@ export function openWorkspace(
 
 /** Returns the workspace whose plans are judged on the day `today`, with the amounts that are expected then. */
 export function agedTo<Opened extends Workspace>(workspace: Opened, today: Day | undefined): Opened {
-  if (today === undefined || ![...workspace.plans.values()].some(({ asOf }) => asOf)) return workspace;
+  // The day is kept even if no plan has `asOf`, because an edit may add that key.
+  if (today === undefined || workspace.agedTo === today) return workspace;
   const plans = new Map([...workspace.plans].map(([cluster, plan]) => [cluster, planOn(plan, today)]));
   return { ...workspace, plans, agedTo: today };
+}
+
+/** Undoes `agedTo`. */
+export function withStatedFigures<Opened extends Workspace>(workspace: Opened): Opened {
+  if (![...workspace.plans.values()].some(({ today }) => today)) return workspace;
+  const plans = new Map([...workspace.plans].map(([cluster, plan]) => [cluster, statedPlanOf(plan)]));
+  return { ...workspace, plans, agedTo: undefined };
 }
 
 /** Returns the cluster with the version that a flag or the nearest settings give it. */

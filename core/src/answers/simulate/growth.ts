@@ -20,16 +20,13 @@ import { toDecidingLimit } from '../../model/capacity/limit/wording';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import type { DecidingLimit } from '../../model/results/resource';
 import type { SeriesPoint } from '../../model/results/simulation/writes-result';
+import { dueText } from '../../model/results/size/dates';
 import { componentNames } from '../../model/sizing/components';
 import type { Ending } from './ending';
 
 const headlines = {
   enough: tr('Disks go from {from} to {to}'),
-  now: { ...tr('Disks go from {from} to {to}; add {name} now'), short: tr('Add {name} now') },
-  later: {
-    ...tr('Disks go from {from} to {to}; add {name} by month {month}'),
-    short: tr('Add {name} by month {month}'),
-  },
+  due: { ...tr('Disks go from {from} to {to}; add {name} {due}'), short: tr('Add {name} {due}') },
 };
 
 /**
@@ -65,15 +62,16 @@ export interface WritesHeadline {
   readonly headlines: readonly Message[];
 }
 
-/** Returns a headline that says how the fullest disk changes, and in which month the limit is reached. */
+/** Returns a headline that says how the fullest disk changes, and by when nodes must be added. */
 export function growthHeadline(
   limit: Unrendered<DecidingLimit>,
   series: readonly SeriesPoint[],
   ending: Ending,
 ): WritesHeadline {
-  const { component, month } = limit;
+  const { component, month, daysLeft } = limit;
   const fillText = (index: number) => printShare(series.at(index)?.fullest ?? 0);
-  const template = month === null ? headlines.enough : month === 0 ? headlines.now : headlines.later;
-  const args = { from: fillText(0), to: fillText(-1), name: componentNames[component], month: month ?? 0 };
+  const template = month === null ? headlines.enough : headlines.due;
+  const due = dueText(daysLeft ?? 0, ending.script.start.demand.forecast.today);
+  const args = { from: fillText(0), to: fillText(-1), name: componentNames[component], due };
   return { status: isLimitReached(limit, ending) ? 'warning' : 'ok', headlines: [message(template, args)] };
 }

@@ -3,6 +3,8 @@
  * version of that cluster is a proposal for it, and a different cluster stands on its own.
  */
 
+import { expectedOf } from '../../answers/size/schedule/expected';
+import { ordersOf } from '../../answers/size/verdict/accepted-orders';
 import { formatIn, type Language, render, tr } from '../../base/messages/message';
 import { rendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
@@ -13,6 +15,7 @@ import { describeCluster } from '../../model/description/describe';
 import type { Headline } from '../../model/results/outcome';
 import { timeAssumedBy } from '../../model/results/proposal/change-result';
 import type { ComparedOption, CompareResult } from '../../model/results/proposal/compare-result';
+import type { Expected } from '../../model/results/size/deadline';
 import { statedAmount } from '../../model/sizing/data-unit';
 import type { InputFile } from '../../workspace/files';
 import type { OpenedCluster, Proposal } from '../../workspace/proposal/proposal';
@@ -212,7 +215,17 @@ export function* comparingVersions(
   const outcome = rendered<Headline>(compareHeadline(first, compared.at(-1) ?? first), language);
   const demand = today.ok ? describeCluster(today.result.cluster, today.result.plan).demand : undefined;
   const data = demand?.subject.workload.knowsData ? { data: render(statedAmount(demand), language) } : {};
-  return { result: { schema: 'regionwise/compare/1', outcome, ...data, options: compared }, today, versions };
+  const orders =
+    today.ok && first.isShortByEstimate
+      ? ordersOf(describeCluster(today.result.cluster, today.result.plan), 0)
+      : [];
+  const expected = demand && expectedOf(demand, orders);
+  const amounts = { ...data, ...(expected && { expected: rendered<Expected>(expected, language) }) };
+  return {
+    result: { schema: 'regionwise/compare/1', outcome, ...amounts, options: compared },
+    today,
+    versions,
+  };
 }
 
 /** The change plans that have been made, by their proposal and language. An editor shows them again with each edit. */

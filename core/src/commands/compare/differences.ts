@@ -1,6 +1,7 @@
 /** Weighs the figures of an option against today's, and lists its gains and its drawbacks. */
 
 import { formatIn, type Language, message, render, tr } from '../../base/messages/message';
+import { monthDays } from '../../base/units/day';
 import { printDuration, printShare } from '../../base/units/print';
 import { maxLimitSearchMonths } from '../../model/capacity/limit/deciding';
 import type { ComparedOption } from '../../model/results/proposal/compare-result';
@@ -36,7 +37,6 @@ const messages = {
 const hints = {
   endsShortage: tr('enough capacity'),
   isShort: tr('not enough capacity'),
-  onlyUntil: tr('runs short in month {month}'),
 };
 
 /** Smaller differences are within the error of the estimates. */
@@ -112,12 +112,12 @@ function componentsOnlyIn(one: OptionFigures, other: OptionFigures, isGain: bool
   });
 }
 
-type Dated = Pick<OptionFigures, 'untilMonth' | 'until'>;
+type Dated = Pick<OptionFigures, 'untilMonth' | 'until' | 'daysLeft'>;
 
 /** Weighs how long two versions last. With `isEnough`, the end of today's shortage is named instead of the months. */
 export function lastingDifference(today: Dated, option: Dated, isEnough: boolean): Weighed | undefined {
-  const [before, after] = [today, option].map(
-    ({ untilMonth, until }) => untilMonth ?? (until === '' ? undefined : maxLimitSearchMonths),
+  const [before, after] = [today, option].map(({ untilMonth, until, daysLeft }) =>
+    daysLeft ? daysLeft / monthDays : (untilMonth ?? (until === '' ? undefined : maxLimitSearchMonths)),
   );
   const what = 'capacity';
   // A shortage outweighs every ratio. Without growth, a cluster that is enough has no date.
@@ -142,8 +142,7 @@ export function lastingDifference(today: Dated, option: Dated, isEnough: boolean
   return {
     what,
     isGain,
-    words: message(template, { months: Math.abs(after - before), until: option.until }),
-    ...(template === messages.onlyUntil && { hint: message(hints.onlyUntil, { month: after }) }),
+    words: message(template, { months: Math.floor(Math.abs(after - before)), until: option.until }),
     ratio: Math.max(before, after) / Math.max(1, Math.min(before, after)),
   };
 }

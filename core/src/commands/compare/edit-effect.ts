@@ -49,16 +49,18 @@ export function* editEffect(
   today: OpenedCluster,
   edited: OpenedCluster,
   language: Language,
+  day?: string,
 ): Steps<EditEffect | undefined> {
   const newErrors = newErrorCodes(today, edited);
   if (newErrors.some((code) => refusedCodes.test(code))) return undefined;
   yield;
   const proposal = proposalFor(today, edited);
   const option = proposal.ok ? proposal.result : edited;
-  const before = yield* quickFiguresOf(withGoalOf(option, today), { language });
-  const after = yield* quickFiguresOf(option, { language });
+  const options = { language, today: day };
+  const before = yield* quickFiguresOf(withGoalOf(option, today), options);
+  const after = yield* quickFiguresOf(option, options);
   const { differences } = yield* underBothGoals(differencesOf(before, after), [today, option], (opened) =>
-    quickFiguresOf(opened, { language }),
+    quickFiguresOf(opened, options),
   );
   const isFutile = differences.every(({ what }) => what !== 'capacity') && addsNoRoom(before, after);
   const all = [...differences, ...(isFutile ? [noMoreRoom] : [])]

@@ -5,6 +5,7 @@ import { modelsToJudge, storeRepairPrice, survivalWanted } from '../../answers/j
 import { judgingSelfRepair } from '../../answers/judge/self-repair';
 import { timingCrash } from '../../answers/simulate/crash-times';
 import { quickSizing } from '../../answers/size/quick-size';
+import { asStated } from '../../answers/size/schedule/expected';
 import { judgingEffects } from '../../answers/survive/effects';
 import { safetyQuestion } from '../../answers/survive/question';
 import { answeringSafetyWithReasons } from '../../answers/survive/survive';
@@ -68,6 +69,9 @@ const knownOf = remembered((opened: OpenedCluster, _languageAndDate: string): Kn
   };
 });
 
+/** An expected amount proves no failure, so failures are judged with the figures themselves. */
+const provenOf = (described: Description) => asStated(described) ?? described;
+
 const keyOf = ({ language, today }: ProspectOptions) => `${language} ${today}`;
 
 /** Returns the figures of a cluster to at least `depth`, yielding every few milliseconds. */
@@ -79,7 +83,7 @@ export function* figuresOf(
   const known = knownOf(opened, keyOf(options));
   const described = describeCluster(opened.cluster, opened.plan);
   if (depth !== 'drawing' && known.figures.isPending && known.figures.survives.length === 0)
-    known.figures = { ...known.figures, ...(yield* survivalFigures(described, options.language)) };
+    known.figures = { ...known.figures, ...(yield* survivalFigures(provenOf(described), options.language)) };
   if (depth === 'figures' && known.figures.isPending) {
     const { isPending: _, ...earlier } = known.figures;
     const figures = yield* withStores(earlier, described, options.language);
@@ -174,27 +178,32 @@ function* laterFigures(opened: OpenedCluster, options: ProspectOptions) {
     mostQps,
     untilMonth,
     until,
+    daysLeft,
     costPerMonth,
     currency,
     holds,
     byteFamily,
   } = yield* optionProspects(opened, options);
   const { topic: _, ...outcome } = overall;
-  const yearlyOutageMs = (yield* judgingYear(modelsToJudge(described, 'sample')))?.outageMs ?? undefined;
+  const yearlyOutageMs =
+    (yield* judgingYear(modelsToJudge(provenOf(described), 'sample')))?.outageMs ?? undefined;
   const warnings = [...unreadParts(cluster, workspace), ...scaledSizeNotes(described.demand)].map((part) =>
     render(part, language),
   );
   return {
     outcome,
     ...(warnings.length > 0 && { warnings }),
-    downtimeMs: yield* downtimeOf(described),
+    downtimeMs: yield* downtimeOf(provenOf(described)),
     writeMs,
     readMs,
     mostQps,
     holds,
     byteFamily,
     ...(yearlyOutageMs !== undefined && { yearlyOutageMs }),
-    ...(hasLoad(described) && size.unread === undefined && { untilMonth, until }),
+    ...(hasLoad(described) && size.unread === undefined && { untilMonth, until, daysLeft }),
+    ...(untilMonth === 0 &&
+      size.outcome.status !== 'failed' &&
+      asStated(described) && { isShortByEstimate: true as const }),
     costPerMonth,
     currency,
     errors: allErrorsOf(cluster, workspace, today).length,

@@ -7,17 +7,22 @@ import { type Description, describeCluster } from '../../model/description/descr
 import { addedCostText } from '../../model/results/proposal/added-cost';
 import { todayUnder } from '../../workspace/proposal/inherit';
 import type { Proposal } from '../../workspace/proposal/proposal';
-import { type Capacity, capacityOf } from '../what-if/prospects';
+import { type Capacity, capacityOf, type ProspectOptions } from '../what-if/prospects';
 import { lastingDifference } from './differences';
 
 const tooFewNodes = tr('too few nodes');
 
 /** Returns phrases such as `+1,900 USD a month` and `lasts 9 months longer`. Omits unchanged or unknown figures. */
-export function* priceTag({ today, cluster, plan }: Proposal, language: Language): Steps<string[]> {
+export function* priceTag(
+  { today, cluster, plan }: Proposal,
+  language: Language,
+  day?: string,
+): Steps<string[]> {
   if (plan === undefined) return [];
   const running = todayUnder(today, plan);
-  const before = yield* sizing(describeCluster(running.cluster, running.plan), language);
-  const after = yield* sizing(describeCluster(cluster, plan), language);
+  const options = { language, today: day };
+  const before = yield* sizing(describeCluster(running.cluster, running.plan), options);
+  const after = yield* sizing(describeCluster(cluster, plan), options);
   const lasting = lastingDifference(before, after, after.lasting.isEnoughToday === true);
   const lastingText =
     lasting &&
@@ -25,7 +30,7 @@ export function* priceTag({ today, cluster, plan }: Proposal, language: Language
   return [addedCostText(before, after, language) ?? [], lastingText ?? []].flat();
 }
 
-function* sizing(described: Description, language: Language): Steps<Capacity> {
+function* sizing(described: Description, options: ProspectOptions): Steps<Capacity> {
   yield;
-  return capacityOf(described, { language }, yield* quickSizing(described, { language }));
+  return capacityOf(described, options, yield* quickSizing(described, options));
 }

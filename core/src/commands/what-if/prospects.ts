@@ -40,7 +40,7 @@ export interface Prospects extends Capacity {
 /** The part of the prospects that needs no workspace and no simulation. */
 export interface Capacity
   extends Priced,
-    Pick<ComparedOption, 'untilMonth' | 'until' | 'writeMs' | 'readMs' | 'mostQps'>,
+    Pick<ComparedOption, 'untilMonth' | 'until' | 'daysLeft' | 'writeMs' | 'readMs' | 'mostQps'>,
     Required<Pick<ComparedOption, 'holds' | 'byteFamily'>> {
   /** The result of the `size` command, without its slow parts. */
   readonly size: QuickSizeResult;
@@ -102,6 +102,7 @@ export function capacityOf(
       const { month } = capacity.lasting;
       return month !== undefined && Number.isFinite(month) ? month : null;
     },
+    daysLeft: () => capacity.lasting.daysLeft,
     until: () => capacity.lasting.when,
     writeMs: () => latencies()[0] ?? null,
     readMs: () => latencies()[1] ?? null,

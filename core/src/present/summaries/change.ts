@@ -15,7 +15,7 @@ import {
   timeAssumedBy,
 } from '../../model/results/proposal/change-result';
 import type { Summary, Value } from '../summary';
-import { leftColumn, markedValue, rightColumn } from './parts';
+import { leftColumn, markedValue, rightColumn, withFigureDays } from './parts';
 
 const messages = {
   step: tr('Step'),
@@ -63,7 +63,7 @@ export function changeSummary(result: ChangeResult, language: Language): Summary
   const timeAssumes = timeAssumedBy(steps);
   return {
     outcome,
-    subject: [`${from} → ${to}`],
+    subject: withFigureDays([`${from} → ${to}`], result, language),
     diff: lines,
     figures: [],
     ...(rows.length > 0 && {

@@ -21,7 +21,7 @@ import { differsInSpace, unsizedRatio } from '../../model/results/proposal/space
 import type { Component } from '../../model/results/resource';
 import { componentNames } from '../../model/sizing/components';
 import { type Cell, type Summary, type Table, toValue, type Value } from '../summary';
-import { leftColumn, markedValue } from './parts';
+import { expectedNotes, leftColumn, markedValue } from './parts';
 
 const messages = {
   today: trAs('option', 'Today'),
@@ -50,6 +50,7 @@ const messages = {
   unfold: tr('{rows}. --all shows the whole table.'),
   until: tr('Capacity lasts until'),
   shortNow: tr('too little today'),
+  shortByEstimate: tr('too little, by an estimate'),
   cost: tr('Cost a month'),
   errors: tr('Errors in the files'),
   change: tr('Getting there'),
@@ -205,9 +206,10 @@ export function compareTable({ options }: CompareResult, language: Language): Ta
       const room = differs ? bothRooms(without, holds, unit) : withRepair;
       return assumesDisks(holds) ? format(messages.assumedDisks, { room }) : render(room, language);
     }),
-    ...row(messages.until, ({ untilMonth, until }) =>
-      untilMonth === 0 ? { text: format(messages.shortNow), status: 'failed' } : until || undefined,
-    ),
+    ...row(messages.until, ({ untilMonth, until, isShortByEstimate }) => {
+      if (isShortByEstimate) return { text: format(messages.shortByEstimate), status: 'warning' };
+      return untilMonth === 0 ? { text: format(messages.shortNow), status: 'failed' } : until || undefined;
+    }),
     ...row(messages.cost, ({ costPerMonth, currency }) =>
       costPerMonth === null ? undefined : `${printNumber(Math.round(costPerMonth))} ${currency}`,
     ),
@@ -324,7 +326,11 @@ export function compareTroubles(result: CompareResult, language: Language): Valu
 /** Returns the troubles of the options, and then the notes on the edits. */
 export function compareNotes(result: CompareResult, language: Language): Value[] {
   const notes = new Set(result.options.flatMap((option) => option.notes ?? []));
-  return [...compareTroubles(result, language), ...[...notes].map((text) => ({ text }))];
+  return [
+    ...expectedNotes(result),
+    ...compareTroubles(result, language),
+    ...[...notes].map((text) => ({ text })),
+  ];
 }
 
 /** Returns a sentence such as `9 more machines, for 5,310 USD more a month.`, or undefined if neither differs. */

@@ -2,10 +2,12 @@
 
 import { sampleAdvice } from '../../answers/actions/measuring/sample-commands';
 import { shellWord } from '../../answers/actions/shell';
-import { type Format, formatIn, type Language, tr } from '../../base/messages/message';
+import { type Format, formatIn, type Language, render, tr } from '../../base/messages/message';
 import type { NextStep } from '../../model/results/next-step';
 import { type OutcomeStatus, statusMarks } from '../../model/results/outcome';
 import type { Warned } from '../../model/results/results';
+import type { Expected } from '../../model/results/size/deadline';
+import { type FigureDays, figureDaysText } from '../../model/results/size/figure-days';
 import type { Column, Section, Summary, Value } from '../summary';
 import { inputFilesSection } from './input-files';
 
@@ -64,6 +66,16 @@ export function detailSection(text: string, format: Format): Section {
   return { id: 'details', title: format(messages.details), text };
 }
 
+/** Returns the parts of a subject line with the day of the figures. That comes early, because a long line is cut. */
+export function withFigureDays(subject: readonly string[], days: FigureDays, language: Language): string[] {
+  return subject.toSpliced(1, 0, ...figureDaysText(days).map((text) => render(text, language)));
+}
+
+/** Returns the note with the stated and the expected amounts, if they differ. */
+export function expectedNotes({ expected }: { readonly expected?: Expected }): Value[] {
+  return [expected?.sentence, expected?.advice].flatMap((text) => (text ? { text, isEssential: true } : []));
+}
+
 /** What the result of every command has. `errors` counts the errors in the files, and `now` describes a current outage. */
 type Answer = Warned & { readonly path: string; readonly assumptions: readonly string[] };
 
@@ -109,7 +121,7 @@ export function summaryOf(
     outcome,
     figures: [],
     ...parts,
-    subject: [...parts.subject, result.path],
+    subject: [...withFigureDays(parts.subject, result, options.language), result.path],
     notes: [
       ...(currentOutage === undefined && !isUrgent
         ? [...errorWarning, ...notes]

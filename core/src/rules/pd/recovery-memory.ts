@@ -11,6 +11,7 @@ export const recoveryMemory: Rule = {
   code: 'pd/recovery-memory',
   severity: 'information',
   title: tr('PD has too little memory to recover without a quorum'),
+  judgesLoad: true,
   check: function* (cluster, context) {
     const members = context.ofRole('pd');
     const memberMemoryBytes = members.flatMap(({ resources }) => resources.memoryBytes?.value ?? []);

@@ -33,7 +33,7 @@ export const objectiveMissed: Rule = {
         cause === 'capacity' && objective !== 'p99'
           ? moreNodesRemedy(describeCluster(cluster, context.plan), context)
           : {};
-      yield { at, template: messages.missed, args: { why }, ...remedy };
+      yield { at, template: messages.missed, args: { why }, judgesLoad: cause === 'capacity', ...remedy };
     }
   },
 };

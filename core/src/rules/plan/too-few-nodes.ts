@@ -94,6 +94,7 @@ export const tooFewNodes: Rule = {
       yield {
         at: countPlace(cluster, roleOf(order.component)),
         severity: isCertain ? 'warning' : 'information',
+        judgesLoad: order.because !== 'failures',
         template: messages.order,
         args: { order: unhashed(headline) },
         fixes: fix === undefined ? [] : [fix],

@@ -4,6 +4,7 @@ import { monthDays } from '../../base/units/day';
 import { monthMs, printDuration, printShare } from '../../base/units/print';
 import { diskLimitsOf } from '../../model/disks/account/limits';
 import { isAnyDiskFullerThan } from '../../model/disks/fill-date';
+import { deadlineName } from '../../model/results/size/dates';
 import { firstTimeOf } from '../../model/sizing/forecast/deadline';
 import { related } from '../messages';
 import type { Rule } from '../rule';
@@ -19,6 +20,7 @@ export const lowSpaceAhead: Rule = {
   code: 'resources/low-space-ahead',
   severity: 'information',
   title: tr('The disks reach PD’s low-space-ratio within a year'),
+  judgesLoad: true,
   check: function* (cluster, context) {
     const sizing = clusterSizingOf(cluster, context);
     if (sizing === undefined) return;
@@ -34,9 +36,12 @@ export const lowSpaceAhead: Rule = {
     const ms = days < 2 * monthDays ? (days / monthDays) * monthMs : Math.floor(days / monthDays) * monthMs;
     yield {
       at: sectionKey(cluster, 'tikv'),
-      template: tr('The disks reach {share} in about {time}. PD then puts no more replicas on them.'),
+      // A duration would count from the day of the figures, but a reader counts from today.
+      template: forecast.today
+        ? tr('The disks stay below {share} until {time}. PD then puts no more replicas on them.')
+        : tr('The disks reach {share} in about {time}. PD then puts no more replicas on them.'),
       args: {
-        time: unhashed(printDuration(ms)),
+        time: unhashed(forecast.today ? deadlineName(days, forecast.today) : printDuration(ms)),
         share: printShare(diskLimitsOf(description).lowSpace),
       },
       related: [related(growthAt, tr('The planned growth.'))],

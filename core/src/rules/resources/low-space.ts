@@ -21,6 +21,7 @@ export const lowSpace: Rule = {
   code: 'resources/low-space',
   severity: 'warning',
   title: tr('The planned data fills the disks beyond PD’s low-space-ratio'),
+  judgesLoad: true,
   check: function* (cluster, context) {
     const sizing = clusterSizingOf(cluster, context);
     const disk = sizing && tooFullDisk(sizing.description, 'tikv');
@@ -52,7 +53,7 @@ export const lowSpace: Rule = {
               'The planned {data} do not fit: these stores hold {fits} ({low}–{high} depending on compression) before PD counts them as {share} full and places nothing more. Add stores or disks.',
             ),
       args: {
-        data: dataAmount(data.mid, unit),
+        data: dataAmount(data.mid * description.demand.growing.data(0, 'mid'), unit),
         fits: print(maxData.mid),
         low: print(maxData.low),
         high: print(maxData.high),

@@ -36,6 +36,7 @@ export const memoryOnMachine: Rule = {
         // Point at the main consumer's memory setting, or at its instance if no file has that setting.
         at: settingAt ?? mainConsumer.instance.head,
         severity: doesNeedExceedMemory ? 'warning' : 'information',
+        judgesLoad: doesNeedExceedMemory,
         template: doesNeedExceedMemory ? messages.needed : ifAllowed,
         args: {
           where: shortageScopeText(shortages),

@@ -32,6 +32,7 @@ export const noRoomAfterLoss: Rule = {
   severity: 'warning',
   title: tr('No room to rebuild the replicas of a lost machine'),
   usesSample: true,
+  judgesLoad: true,
   check: function* (cluster, context) {
     const sizing = clusterSizingOf(cluster, context);
     // If the data does not fit even without a loss, another rule reports that.

@@ -12,6 +12,7 @@ export const regionHeartbeats: Rule = {
   code: 'resources/region-heartbeats',
   severity: 'information',
   title: tr('More than a million Regions for one PD leader'),
+  judgesLoad: true,
   check: function* (cluster, context) {
     const sizing = clusterSizingOf(cluster, context);
     const regions = sizing?.sheet.value('regions_count')?.mid;

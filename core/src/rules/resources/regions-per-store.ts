@@ -19,7 +19,7 @@ export const regionsPerStore: Rule = {
       at: store?.head ?? sectionKey(cluster, 'tikv'),
       severity,
       ...text,
-      ...(sizing && { related: [relatedPlannedData(sizing)] }),
+      ...(sizing && { related: [relatedPlannedData(sizing)], judgesLoad: true }),
     };
   },
 };

@@ -8,6 +8,7 @@ export const diskTooSmall: Rule = {
   code: 'tiflash/disk-too-small',
   severity: 'warning',
   title: tr('TiFlash’s disks do not hold its replicas'),
+  judgesLoad: true,
   check: function* (cluster, context) {
     const nodes = context.ofRole('tiflash').filter(({ tiflashMode }) => tiflashMode === 'coupled');
     const sizing = nodes.length === 0 ? undefined : clusterSizingOf(cluster, context);

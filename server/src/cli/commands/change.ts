@@ -10,6 +10,7 @@ import { clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag, stateFlag
 import { changeText } from '../output/change-text';
 import { printWarnings } from '../output/warnings';
 import { Progress } from '../progress';
+import { readTodayFlag, todayFlag } from '../time-flag';
 import { setFlag } from '../workload-flags';
 
 const needsTwoOperands = tr(
@@ -36,6 +37,7 @@ export const change: Command = {
     clusterFlag,
     clusterNameFlag,
     setFlag,
+    todayFlag,
     stateFlag,
     {
       ...clusterVersionFlag,
@@ -62,6 +64,8 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   if (from === undefined || to === undefined || paths.length > 2) return refuse(message(needsTwoOperands));
   const versionOption = readClusterVersionFlag(flags);
   if (isRefusal(versionOption)) return versionOption;
+  const today = readTodayFlag(call);
+  if (isRefusal(today)) return today;
   const versions = await readVersions(paths, call, lists);
   if (isRefusal(versions)) return versions;
   const [todayFiles = [], wantedFiles = []] = versions;
@@ -74,6 +78,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     onStep: (fractionDone) => progress.report(fractionDone),
     clusterName: flags.text('cluster-name'),
     set: flags.all('set'),
+    today,
     ...versionOption,
   });
   if (!answer.ok) return refuse(answer.problem);

@@ -25,6 +25,7 @@ import { cliMessages } from '../messages';
 import { checkFormats } from '../output/check';
 import { deliver, readDestinations } from '../output/deliver';
 import { printWarnings } from '../output/warnings';
+import { readTodayFlag, todayFlag } from '../time-flag';
 import { setFlag } from '../workload-flags';
 import {
   openBaseline,
@@ -75,6 +76,7 @@ export const check: Command = {
     writeBaselineFlag,
     stateFlag,
     setFlag,
+    todayFlag,
     clusterVersionFlag,
     stdinFilenameFlag,
     fixFlag,
@@ -91,6 +93,8 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const { flags, terminal } = call;
   const versionOption = readClusterVersionFlag(flags);
   if (isRefusal(versionOption)) return versionOption;
+  const today = readTodayFlag(call);
+  if (isRefusal(today)) return today;
   const misuseRefusal = refuseMisusedArguments(call);
   if (misuseRefusal !== undefined) return misuseRefusal;
   const outputDestinations = readDestinations(flags);
@@ -103,7 +107,9 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const language = flags.has('lang')
     ? call.language
     : (languageFromSettings(originalInput.files, settings) ?? call.language);
-  const options = { language, today: terminal.today(), nowMs: terminal.nowMs, ...versionOption };
+  // The clock only lets `ignore` entries expire, so that unchanged files keep their findings.
+  const time = { today: today ?? terminal.today(), keepsFigures: today === undefined };
+  const options = { language, ...time, nowMs: terminal.nowMs, ...versionOption };
   const checkOptions = { ...options, set: flags.all('set') };
   // The fixes are made without `--set`, so that its values reach no file. A bad value must stop the run before them.
   const trial =

@@ -5,6 +5,7 @@ import { type Call, type Command, isRefusal, type Refusal, refuse } from '../com
 import { type ExitCode, exitCode } from '../exit';
 import { readInput } from '../files/read';
 import { clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag } from '../flags';
+import { readTodayFlag, todayFlag } from '../time-flag';
 import { setFlag } from '../workload-flags';
 
 const defaultFolder = 'state';
@@ -38,6 +39,7 @@ export const collect: Command = {
     clusterFlag,
     clusterNameFlag,
     setFlag,
+    todayFlag,
     clusterVersionFlag,
   ],
   exits: {
@@ -49,6 +51,8 @@ export const collect: Command = {
 async function run({ paths, flags, language, terminal }: Call): Promise<ExitCode | Refusal> {
   const versionOption = readClusterVersionFlag(flags);
   if (isRefusal(versionOption)) return versionOption;
+  const today = readTodayFlag({ flags });
+  if (isRefusal(today)) return today;
   // The last argument turns off the reading of existing dumps, because they do not affect how new dumps are taken.
   const input = await readInput(paths, terminal, undefined, false);
   const [unreadable] = input.refusals;
@@ -61,6 +65,7 @@ async function run({ paths, flags, language, terminal }: Call): Promise<ExitCode
     ...versionOption,
     ...(cluster === undefined ? {} : { cluster }),
     set: flags.all('set'),
+    today,
   };
   const answer = withSetKeys(input.files, options, (files) => collectFrom(files, options));
   if (!answer.ok) return refuse(answer.problem);

@@ -27,6 +27,7 @@ import { Progress } from '../progress';
 import { outcomeLine } from '../text/outcome';
 import { screen } from '../text/screen';
 import { fittedTable } from '../text/summary-table';
+import { readTodayFlag, todayFlag } from '../time-flag';
 import { readWorkloadFlags, workloadFlags } from '../workload-flags';
 
 const needsOperand = tr(
@@ -89,6 +90,7 @@ export const compare: Command = {
     clusterFlag,
     clusterNameFlag,
     ...workloadFlags,
+    todayFlag,
     stateFlag,
     { ...clusterVersionFlag, about: tr('the version of TiDB that runs today') },
   ],
@@ -102,6 +104,8 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   if (paths.length === 0) return refuse(message(needsOperand));
   const versionOption = readClusterVersionFlag(flags);
   if (isRefusal(versionOption)) return versionOption;
+  const day = readTodayFlag(call) ?? terminal.today();
+  if (isRefusal(day)) return day;
   const versions = await readVersions(paths, call, lists);
   if (isRefusal(versions)) return versions;
   const [today = [], ...others] = versions;
@@ -114,7 +118,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
       names: paths.filter((_, index) => !isRefusal(versions[index])),
       edits: flags.all('edit'),
       flags: readWorkloadFlags(flags),
-      today: terminal.today(),
+      today: day,
       cluster: flags.text('cluster'),
       clusterName: flags.text('cluster-name'),
       ...versionOption,
@@ -123,7 +127,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const answer = toEnd(steps, progressOf(call));
   if (!answer.ok) return refuse(answer.problem);
   const { result } = answer.result;
-  const written = await writeOutputs(answer.result, call);
+  const written = await writeOutputs(answer.result, day, call);
   if (isRefusal(written)) return written;
   printWarnings({ warnings: [...new Set(result.options.flatMap(({ warnings = [] }) => warnings))] }, call);
   const format = flags.text('format');
@@ -171,6 +175,7 @@ function progressOf(call: Call): OnStep<CompareResult> {
 /** Writes what `--output` and `--html` ask for. Returns the path by which a command reads the written cluster. */
 async function writeOutputs(
   comparison: Comparison,
+  day: string,
   call: Call,
 ): Promise<{ readonly operand?: string | undefined } | Refusal> {
   const { flags, language, terminal } = call;
@@ -183,7 +188,7 @@ async function writeOutputs(
       ? wholeCluster(today.ok ? today.result : undefined, last.result, language)
       : { files: [], isFaithful: true };
   const files = filesIn(folder ?? '', whole.files, terminal.cwd);
-  const makePage = () => comparePage(comparison, { language, today: terminal.today() });
+  const makePage = () => comparePage(comparison, { language, today: day });
   const problem = await writeFilesAndPage(files, makePage, call);
   if (problem !== undefined) return refuse(problem);
   if (!whole.isFaithful) printWarnings({ warnings: [translate(notFaithful, language)] }, call);

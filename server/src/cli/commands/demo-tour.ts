@@ -53,7 +53,7 @@ export function runTour(originalFiles: readonly InputFile[], call: Call): Tour |
   if (analyse(originalFiles, options).clusters.length > 1) return refuse(message(messages.severalClusters));
   const survivalBeforeFix = survive(originalFiles, { language });
   if (!survivalBeforeFix.ok) return refuse(survivalBeforeFix.problem);
-  const checked = check(originalFiles, options);
+  const checked = check(originalFiles, { ...options, keepsFigures: true });
   if (!checked.ok) return refuse(checked.problem);
   const { files: fixedFiles, fixed: appliedFixes } = fixAll(originalFiles, options);
   const survivalAfterFix = survive(fixedFiles, { language });

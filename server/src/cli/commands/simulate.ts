@@ -30,7 +30,7 @@ import { reportTitle, reportWrittenMessage } from '../output/messages';
 import { AnswerPrinter, inputFlagsOf } from '../output/print-answer';
 import { regionsText } from '../output/regions-text';
 import { Progress } from '../progress';
-import { readDurationFlag } from '../time-flag';
+import { readDurationFlag, readTodayFlag, todayFlag } from '../time-flag';
 import { setFlag } from '../workload-flags';
 
 const messages = {
@@ -109,6 +109,7 @@ export const simulate: Command = {
     clusterFlag,
     clusterNameFlag,
     setFlag,
+    todayFlag,
     stateFlag,
     clusterVersionFlag,
     formatFlag('text', 'json'),
@@ -167,6 +168,8 @@ function runSimulation(
   const progress = new Progress('simulate', terminal);
   const versionOption = readClusterVersionFlag(flags);
   if (isRefusal(versionOption)) return versionOption;
+  const today = readTodayFlag(call);
+  if (isRefusal(today)) return today;
   const failedDomains = flags.text('fail');
   const options = {
     onStep: (fractionDone?: number, preview?: SimulateResult) =>
@@ -181,6 +184,7 @@ function runSimulation(
     regions: flags.has('regions') || flags.text('html') !== undefined,
     clusterName: flags.text('cluster-name'),
     set: flags.all('set'),
+    today,
     ...versionOption,
   };
   if (failedDomains !== undefined && flags.text('scenario') === undefined) {
@@ -242,7 +246,7 @@ async function writeSimulationReport(
       flags.text(flag) === undefined ? [] : [`--${flag}`, flags.text(flag) ?? ''],
     ),
     ...(flags.has('writes') ? ['--writes'] : []),
-    ...inputFlagsOf(flags, ['set']),
+    ...inputFlagsOf(flags, ['set', 'today']),
     '--seed',
     String(result.seed),
   ]);
@@ -252,15 +256,27 @@ async function writeSimulationReport(
     about: result.path,
   };
   const cluster = flags.text('cluster');
+  // The report shows the capacity on the day of the simulation.
+  const day = result.expectedOn === undefined ? {} : { today: result.expectedOn };
   // `withPasted` first converts pasted command output into a topology, if the files have no cluster.
   const answer = withPasted(files, { language }, (clusterFiles) =>
-    withSetKeys(clusterFiles, { language, cluster: result.path, set: flags.all('set') }, (edited) => ({
-      ok: true,
-      result: report(
-        analyse(edited, { language, cluster, keepsScaleOutsApart: false, keepsFoldersApart: false }),
-        options,
-      ),
-    })),
+    withSetKeys(
+      clusterFiles,
+      { language, ...day, cluster: result.path, set: flags.all('set') },
+      (edited) => ({
+        ok: true,
+        result: report(
+          analyse(edited, {
+            language,
+            ...day,
+            cluster,
+            keepsScaleOutsApart: false,
+            keepsFoldersApart: false,
+          }),
+          options,
+        ),
+      }),
+    ),
   );
   if (!answer.ok) return refuse(answer.problem);
   const reportData = answer.result;

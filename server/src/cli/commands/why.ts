@@ -8,6 +8,7 @@ import { readForWhy } from '../files/why-input';
 import { allFlag, clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
 import { pdFlags } from '../live/flags';
 import { printAnswer } from '../output/print-answer';
+import { readTodayFlag, todayFlag } from '../time-flag';
 import { setFlag } from '../workload-flags';
 
 /** `regionwise why` explains what PD does with a store or a Region, or why PD does nothing. */
@@ -72,6 +73,7 @@ export const why: Command = {
     clusterFlag,
     clusterNameFlag,
     setFlag,
+    todayFlag,
     stateFlag,
     ...pdFlags,
     clusterVersionFlag,
@@ -88,12 +90,15 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const { flags, language } = call;
   const versionOption = readClusterVersionFlag(flags);
   if (isRefusal(versionOption)) return versionOption;
+  const today = readTodayFlag(call);
+  if (isRefusal(today)) return today;
   const input = await readForWhy(call);
   if (isRefusal(input)) return input;
   const answer = answerWhy(input.files, {
     language,
     clusterName: flags.text('cluster-name'),
     set: flags.all('set'),
+    today,
     ...versionOption,
     store: flags.text('store'),
     region: flags.text('region'),

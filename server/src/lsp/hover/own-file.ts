@@ -7,6 +7,7 @@ import { type Hover, planValueHover } from '#core/editor';
 import { type JudgedObjective, judgedObjectives } from '#core/input';
 import type { ObjectiveCost } from '#core/model';
 import { describeCluster } from '#core/model';
+import { agedTo } from '#core/workspace';
 import type { OpenDocument } from '../documents/document';
 import { planOrScenarioSupport } from '../documents/own-file';
 import { answerWhenIdle } from '../idle-answer';
@@ -81,7 +82,7 @@ async function clusterEffectParagraphs(
   const verdictParagraphs =
     objective === undefined ? [] : await objectiveVerdictParagraphs(session, document, objective, token);
   const language = languageOf(session, document.uri);
-  const size = sizeFigures(describeCluster(cluster, analysis.plans.get(cluster)), {
+  const size = sizeFigures(describeCluster(cluster, agedTo(analysis, analysis.today).plans.get(cluster)), {
     language,
     today: analysis.today,
   });

@@ -51,28 +51,33 @@ export const noChange: ChangeLensTexts = { phrases: [], priceTag: [] };
  * Returns the summary of a change, without simulating it. Returns `noChange` if the two sides cannot be compared or
  * do not differ.
  */
-export function* difference(_: Analysis, params: ChangeJobParams): Generator<unknown, ChangeLensTexts> {
+export function* difference(
+  { today: day }: Analysis,
+  params: ChangeJobParams,
+): Generator<unknown, ChangeLensTexts> {
   const { today, wanted, language } = params;
   // If the deployed side comes from git, first compare the sides without the dumps. If they are then equal, the user
   // has edited nothing, and only the running cluster has drifted. The findings report that instead.
   const wantedWithoutDumps = wanted.filter(({ state: isDump }) => isDump !== true);
   const comparesGitWithDumps = 'folder' in today && wantedWithoutDumps.length < wanted.length;
   const comparisonWithoutDumps = comparesGitWithDumps
-    ? yield* compareSides({ ...params, wanted: wantedWithoutDumps })
+    ? yield* compareSides({ ...params, wanted: wantedWithoutDumps }, day)
     : undefined;
   const comparison =
-    comparesGitWithDumps && comparisonWithoutDumps === undefined ? undefined : yield* compareSides(params);
+    comparesGitWithDumps && comparisonWithoutDumps === undefined
+      ? undefined
+      : yield* compareSides(params, day);
   if (comparison === undefined) return noChange;
-  return { phrases: comparison.phrases, priceTag: yield* priceTag(comparison.proposal, language) };
+  return { phrases: comparison.phrases, priceTag: yield* priceTag(comparison.proposal, language, day) };
 }
 
 /**
  * Compares the two sides. Returns their proposal, with a phrase for each difference. Returns undefined if they cannot
  * be read or do not differ.
  */
-function* compareSides(params: ChangeJobParams) {
+function* compareSides(params: ChangeJobParams, day: string | undefined) {
   const { language } = params;
-  const opened = openProposal(sidesOf(params), { language });
+  const opened = openProposal(sidesOf(params), { language, today: day });
   if (!opened.ok) return undefined;
   yield;
   const proposal = opened.result;

@@ -11,7 +11,7 @@ import { bulkLoad, bulkLoadLines, growthLines, missingKeyForWrites } from '#core
 import { type Cluster, clusterId, type Plan } from '#core/input';
 import { type Description, describeCluster, type SimulateResult, toJson } from '#core/model';
 import { failureScript, failureWords, operationScript, type Script, scenarioScript } from '#core/simulator';
-import { analyseFile, unanswerable } from '#core/workspace';
+import { analyseFile, unanswerable, withStatedFigures } from '#core/workspace';
 import type { Run } from '../../protocol/requests';
 import { withoutCommandLineAdvice } from '../../report/sentences';
 import { messages } from '../messages';
@@ -50,7 +50,8 @@ export function* failure(
   const { language, regions } = request;
   const opened = tried && (yield* openTried(todaysAnalysis, tried, language));
   if (opened?.ok === false) return { problem: render(opened.problem, language) };
-  const analysis = opened?.result.analysis ?? todaysAnalysis;
+  // Like `simulate`, this judges the figures of `asOf`.
+  const analysis = withStatedFigures(opened?.result.analysis ?? todaysAnalysis);
   if (request.scenario !== undefined) return yield* simulateScenario(analysis, path, request);
   const clusters = clustersOfDocument(analysis, path).filter((cluster) =>
     matchesIdOrName(cluster, clusterIdOrName),

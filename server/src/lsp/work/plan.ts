@@ -1,6 +1,6 @@
 /** Defines the background job that computes the lenses of a plan. */
 
-import { judgingObjectives, type NamedObjectiveJudgement, survivalOutcome } from '#core/answers';
+import { asStated, judgingObjectives, type NamedObjectiveJudgement, survivalOutcome } from '#core/answers';
 import { type Analysis, errorsFirst, withErrors } from '#core/check';
 import { objectiveVerdict, sizeDescribed, withProportionateHeadline, withSaving } from '#core/commands';
 import type { JudgedObjective } from '#core/input';
@@ -69,15 +69,16 @@ export function* plan(
     };
   };
   if (question === 'needs') {
-    const answer = yield* sizeCache.getOrCompute(
-      checkedCacheKey(cluster, analysis, { language }),
-      function* () {
-        const size = yield* withSaving(sizeDescribed(cluster, clusterPlan, language), cluster, analysis, {
-          language,
-        });
-        return yield* withProportionateHeadline(size, cluster, analysis, { language });
-      },
-    );
+    const options = { language, today: analysis.today };
+    const answer = yield* sizeCache.getOrCompute(checkedCacheKey(cluster, analysis, options), function* () {
+      const size = yield* withSaving(
+        sizeDescribed(cluster, clusterPlan, language, options),
+        cluster,
+        analysis,
+        options,
+      );
+      return yield* withProportionateHeadline(size, cluster, analysis, options);
+    });
     const { outcome } = answer;
     const summary = sizeSummary(withErrors(answer, cluster, analysis, language), { language });
     // A hover omits the next steps that have shell commands.
@@ -88,16 +89,18 @@ export function* plan(
     };
   }
   const description = describeCluster(cluster, clusterPlan);
+  // An expected amount proves no failure. `objectiveVerdict` warns of what only that amount shows.
+  const stated = asStated(description) ?? description;
   const [judgement] = yield* judgementCache.getOrCompute(
     answerCacheKey(cluster, clusterPlan, { question }),
-    () => judgingObjectives(description, 0, { only: [question] }),
+    () => judgingObjectives(stated, 0, { only: [question] }),
   );
   if (judgement === undefined) return undefined;
   const verdict = objectiveVerdict(
     description,
     judgement,
     yield* survivalCache.getOrCompute(answerCacheKey(cluster, clusterPlan, { language }), () =>
-      survivalOutcome(description, language),
+      survivalOutcome(stated, language),
     ),
     language,
   );

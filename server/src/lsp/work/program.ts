@@ -1,5 +1,6 @@
+import { remembered } from '#core/base';
 import { type Analysis, analyse } from '#core/check';
-import type { InputFile } from '#core/workspace';
+import { agedTo, type InputFile } from '#core/workspace';
 import type { Host } from '../host';
 import { type JobName, type JobParamsOf, jobs } from './jobs';
 import type { FromWorker, JobMessage, ToWorker } from './messages';
@@ -13,6 +14,19 @@ const rulesByJob: Partial<Record<JobName, Rules>> = {
   buttonChanges: 'all',
   findingLoss: 'quick',
 };
+
+/** The jobs that judge the figures of `asOf`, as the findings do. All others use the amounts that are expected today. */
+const jobsOnFigures: readonly JobName[] = [
+  'slowRules',
+  'findingLoss',
+  'storeHints',
+  'survival',
+  'lossVerdict',
+  'takeDowns',
+];
+
+/** Jobs cache their answers by the analysis, so each analysis is aged only once. */
+const agedOf = remembered((analysis: Analysis) => agedTo(analysis, analysis.today));
 
 /** A cached analysis with its inputs: the texts of the files, and a key for everything else. */
 interface CachedAnalysis {
@@ -51,7 +65,8 @@ export class WorkerProgram {
     const { id, job, params } = jobMessage;
     this.activeIds.add(id);
     try {
-      const steps = startJob(job, this.analysisFor(jobMessage), params);
+      const analysis = this.analysisFor(jobMessage);
+      const steps = startJob(job, jobsOnFigures.includes(job) ? analysis : agedOf(analysis), params);
       const isCancelled = () => !this.activeIds.has(id);
       const answer = await runInSlices(
         this.host,

@@ -19,6 +19,9 @@ export interface EditHintParams extends JobParams {
   readonly text: string;
 }
 
+/** The day is a part of the cache key, because the plans are aged to it. */
+type DatedParams = EditHintParams & { readonly day: string | undefined };
+
 /** The effect on each cluster, by its id. */
 type Effects = ReadonlyMap<string, EditEffect | undefined>;
 
@@ -33,22 +36,22 @@ let latest: Baseline | undefined;
 
 /** Returns the effect of the last edit. A baseline without a cluster, as of a new file, gives way to the earlier text. */
 export function* editHint(
-  _: Analysis,
+  { today: day }: Analysis,
   params: EditHintParams,
 ): Generator<unknown, (EditEffect & { readonly isOfNewFile: boolean }) | null> {
-  const { earlierText, text, ...sides } = params;
+  const { earlierText, text, ...sides } = { ...params, day };
   const isOfNewFile = baselineOf(sides).clusters.length === 0;
   const baseline = isOfNewFile ? { ...sides.baseline, text: earlierText } : sides.baseline;
-  const effect = yield* newEffect({ ...params, baseline });
+  const effect = yield* newEffect({ ...params, day, baseline });
   return effect && { ...effect, isOfNewFile };
 }
 
-function baselineOf(sides: Omit<EditHintParams, 'earlierText' | 'text'>): Baseline {
+function baselineOf(sides: Omit<DatedParams, 'earlierText' | 'text'>): Baseline {
   const key = JSON.stringify(sides);
   if (latest?.key === key) return latest;
   const opened = {
     key,
-    clusters: clustersIn([sides.baseline, ...sides.others], sides.path),
+    clusters: clustersIn([sides.baseline, ...sides.others], sides),
     known: new Map(),
   };
   if (opened.clusters.length > 0) latest = opened;
@@ -56,8 +59,8 @@ function baselineOf(sides: Omit<EditHintParams, 'earlierText' | 'text'>): Baseli
 }
 
 /** Returns the effect of the text against its baseline. Returns null if there is none, or if the earlier text had it too. */
-function* newEffect({ earlierText, text, ...sides }: EditHintParams): Generator<unknown, EditEffect | null> {
-  const { path, language, others, baseline } = sides;
+function* newEffect({ earlierText, text, ...sides }: DatedParams): Generator<unknown, EditEffect | null> {
+  const { day, language, others, baseline } = sides;
   const cache = baselineOf(sides);
   // Dumps describe the baseline. If the cluster has drifted from it, even an unchanged text has an effect.
   const withoutDumps = others.filter(({ state: isDump }) => !isDump);
@@ -65,15 +68,15 @@ function* newEffect({ earlierText, text, ...sides }: EditHintParams): Generator<
     const effects = new Map<string, EditEffect | undefined>();
     if (ownText === baseline.text && withoutDumps.length === others.length) return effects;
     yield;
-    for (const edited of clustersIn([{ ...baseline, text: ownText }, ...withoutDumps], path)) {
+    for (const edited of clustersIn([{ ...baseline, text: ownText }, ...withoutDumps], sides)) {
       const id = clusterId(edited.cluster);
       const today = cache.clusters.find(({ cluster }) => clusterId(cluster) === id);
-      effects.set(id, today && (yield* editEffect(today, edited, language)));
+      effects.set(id, today && (yield* editEffect(today, edited, language, day)));
     }
     return effects;
   }
   const meaningOf = (ownText: string) =>
-    clustersIn([{ ...baseline, text: ownText }, ...withoutDumps], path)
+    clustersIn([{ ...baseline, text: ownText }, ...withoutDumps], sides)
       .map(({ cluster, workspace }) => checkedCacheKey(cluster, workspace, {}))
       .join();
   if (meaningOf(earlierText) === meaningOf(text)) return null;
@@ -91,8 +94,11 @@ function* newEffect({ earlierText, text, ...sides }: EditHintParams): Generator<
 }
 
 /** Returns the whole clusters of a document. The files are parsed anew, because a keystroke changes the worker's own trees. */
-function clustersIn(files: readonly InputFile[], path: string): OpenedCluster[] {
-  const workspace = openWorkspace(files, {});
+function clustersIn(
+  files: readonly InputFile[],
+  { path, day }: Pick<DatedParams, 'path' | 'day'>,
+): OpenedCluster[] {
+  const workspace = openWorkspace(files, { today: day });
   if (workspace.files.some((file) => file.path === path && fileHasSyntaxError(file))) return [];
   return clustersOfDocument(workspace, path)
     .filter((cluster) => !cluster.fragment && unanswerable(cluster, workspace) === undefined)
