@@ -48,7 +48,7 @@ export const growthLimit = remembered(({ script }: Ending): Unrendered<DecidingL
   );
   if (deciding === undefined || deciding.usage.isAssumed) return undefined;
   const useToday = highestUseOf(deciding.judged, deciding.usage, demand, { month: 0, end: 'mid' });
-  return toDecidingLimit(deciding, useToday, demand);
+  return toDecidingLimit(deciding, useToday, demand, demand.forecast.today);
 });
 
 /** Returns true if the limit is reached before the simulation ends. */

@@ -8,6 +8,8 @@ import { sitesOf } from '../../answers/size/sites';
 import { groupBy } from '../../base/collections/maps';
 import { message, tr } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
+import { byteUnitOf } from '../../base/units/print';
+import type { ByteFamily } from '../../base/units/unit';
 import { measuredOnDay } from '../../edits/measured-on-day';
 import { isTiKV } from '../../input/cluster/cluster';
 import { dataDirOf } from '../../input/cluster/data-dir';
@@ -80,7 +82,7 @@ export function measurementEdits(running: Description, proposal: Proposal) {
   // With `asOf`, the data grows from the day of the dump, so the plan gets that day with the amounts.
   const { day } = running.demand.subject.measured;
   const amounts = day
-    ? [...amountEntries(running, stated, 0), ...measuredOnDay(proposal, day)]
+    ? [...amountEntries(running, stated, true), ...measuredOnDay(proposal, day)]
     : amountEntries(running, stated);
   return { entries: [...amounts, ...entries], edits };
 }
@@ -128,7 +130,8 @@ function pairsOf(running: Description, described: Description): StorePair[] {
 }
 
 /** Returns a plan entry (a key with its value) for each measured amount that is missing or different in the files. */
-function amountEntries(running: Description, stated: Description, tolerance?: number): PlanEntry[] {
+function amountEntries(running: Description, stated: Description, isPrecise = false): PlanEntry[] {
+  const sizeText = isPrecise ? preciseSize : sizeYaml;
   const { measuredOn, copies, plan } = stated.demand.subject;
   const kind = plan?.workload.dataFrom === 'sizeOnDisk' ? 'sizeOnDisk' : 'data';
   // The mean is written for the nodes and the copies to which the plan's other measurements refer.
@@ -139,18 +142,18 @@ function amountEntries(running: Description, stated: Description, tolerance?: nu
       value: subject.workload.given.get('data')?.value.mid,
       // The units of this key are those of all answers, so the user's choice stays.
       print: (bytes: number) =>
-        sizeYaml(bytes / dataPerByteOf(kind), plan?.workload.data?.value.family ?? 'binary'),
+        sizeText(bytes / dataPerByteOf(kind), plan?.workload.data?.value.family ?? 'binary'),
     },
     { path: ['observed', 'regions'], value: subject.measured.regions?.value.mid, print: String },
     {
       path: ['observed', 'storeUsed'],
       value: subject.measured.usedBytes?.value.mid,
-      print: (total: number) => dumpedSize(total / storeCount),
+      print: (total: number) => sizeText(total / storeCount, 'binary'),
     },
   ];
   const statedAmounts = amountsOf(stated);
   return amountsOf(running).flatMap(({ path, value, print }, index) =>
-    value === undefined || isCloseTo(statedAmounts[index]?.value, value, tolerance)
+    value === undefined || isCloseTo(statedAmounts[index]?.value, value, isPrecise ? 1e-5 : undefined)
       ? []
       : { path, yaml: print(value) },
   );
@@ -240,6 +243,12 @@ function fitsDump(bytes: number | undefined, pair: StorePair): boolean {
 
 function dumpedBytes({ dumped }: StorePair): number {
   return dumped.store.capacityBytes;
+}
+
+/** Formats a size with five digits. With three, a deadline could move by days. */
+function preciseSize(bytes: number, family: ByteFamily = 'binary'): string {
+  const { symbol, size } = byteUnitOf(bytes, family);
+  return `${Number((bytes / size).toPrecision(5))} ${symbol}`;
 }
 
 /** Formats a size in binary units, as pd-ctl does. */
