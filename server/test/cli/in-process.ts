@@ -1,13 +1,15 @@
 import { Readable } from 'node:stream';
 import { run } from '#server/cli/run';
 import { printable } from '#server/cli/text/colour';
-import { today } from '#server/today';
+import { today as clock } from '#server/today';
 
 export interface Invocation {
   readonly args: readonly string[];
   readonly cwd: string;
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly stdin?: Uint8Array;
+  /** Replaces the clock's date. */
+  readonly today?: () => string;
   /** Told of each write to standard output. */
   readonly onOut?: (text: string) => void;
   /** Makes the terminal one that can show an early answer. */
@@ -27,6 +29,7 @@ export async function runInProcess({
   cwd,
   env,
   stdin = new Uint8Array(),
+  today = clock,
   onOut,
   showMeanwhile,
 }: Invocation): Promise<Outcome> {

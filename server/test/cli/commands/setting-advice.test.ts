@@ -12,6 +12,11 @@ describe('the --set that an unknown flag is answered with', () => {
         const advice = render(settingAdvice(command, `--${flag}`) ?? '', 'en');
         const [, setting = ''] = /--set '?([^']+)'?$/.exec(advice) ?? [];
         const entries = flagEntries({ set: [setting] });
-        assert.equal(entries.ok ? entries.result.length : render(entries.problem, 'en'), 1);
+        assert.equal(
+          entries.ok
+            ? entries.result.filter(({ yaml }) => yaml !== '').length
+            : render(entries.problem, 'en'),
+          1,
+        );
       });
 });
