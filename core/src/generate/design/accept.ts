@@ -25,6 +25,7 @@ import type { SizeResult } from '../../model/results/size-result';
 import { roleOf } from '../../model/sizing/components';
 import { chooseCluster } from '../../workspace/choose-cluster';
 import type { InputFile } from '../../workspace/files';
+import { agedTo } from '../../workspace/workspace';
 import type { Accepted, Rejection } from './attempt';
 import { type Role, roles } from './catalogue';
 import { pdTimestampProblem } from './pd-limit';
@@ -68,7 +69,10 @@ export function* acceptOrRefuse(
   yield;
   const chosen = chooseCluster(analysis, undefined);
   if (!chosen.ok) return { cause: 'other', reason: chosen.problem };
-  const cluster = describeCluster(chosen.result, analysis.plans.get(chosen.result));
+  const cluster = describeCluster(
+    chosen.result,
+    agedTo(analysis, wish.options.today).plans.get(chosen.result),
+  );
   const pdOverload = pdTimestampProblem(cluster.demand, horizon);
   if (pdOverload !== undefined) return { cause: 'load', reason: pdOverload };
   const restore = judgeRestore(cluster, horizon);

@@ -5,12 +5,14 @@
  */
 
 import { holdingShareOf } from '../../answers/size/futures';
+import { expectedOf } from '../../answers/size/schedule/expected';
 import { workloadText } from '../../answers/size/workload-text';
 import { type Message, message, render, tr } from '../../base/messages/message';
 import { rendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import { Preview, type Steps } from '../../base/steps';
 import type { DesignResult, ObjectiveCost } from '../../model/results/design-result';
+import type { Expected } from '../../model/results/size/deadline';
 import { trouble, verdictOf } from '../../model/results/verdict';
 import { statedAmount } from '../../model/sizing/data-unit';
 import { tableBytes } from '../../model/sizing/tables/bytes';
@@ -76,7 +78,7 @@ interface Task {
 }
 
 function readTask(plan: InputFile | undefined, options: DesignOptions): Result<Task> {
-  const todaysCluster = options.from && readToday(options.from);
+  const todaysCluster = options.from && readToday(options.from, options.today);
   if (todaysCluster?.ok === false) return todaysCluster;
   const planFile = plan ?? options.from?.find(({ path }) => path === todaysCluster?.result.plan?.path);
   const wishResult = readWish(planFile, options);
@@ -303,8 +305,10 @@ function* noDesign({ wish, search }: Task, attempt: Attempt): Steps<DesignResult
 function* resultOf(task: Task, cheapest: FoundDesign, recommended: FoundDesign): Steps<DesignResult> {
   const { wish } = task;
   const { language, horizon } = wish.options;
+  const expected = expectedOf(recommended.cluster.demand, []);
   return {
     schema,
+    ...(expected && { expected: rendered<Expected>(expected, language) }),
     ...(yield* judgementOf(wish, recommended)),
     ok: true,
     summary: render(sentenceOf(wish, recommended), language),

@@ -6,8 +6,9 @@ import { companionRoles } from '../../base/facts/hardware';
 import { podShareOf } from '../../base/facts/pod-share';
 import { flowText } from '../../base/text/edit/render';
 import type { TiFlashMode } from '../../input/cluster/cluster';
+import { planOn } from '../../input/formats/plan/period';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
-import type { Description } from '../../model/description/describe';
+import { type Description, describeCluster } from '../../model/description/describe';
 import type { NodePool } from '../../model/results/design-result';
 import type { Component } from '../../model/results/size-result';
 import { keepsBackups } from '../../model/sizing/backups/inputs';
@@ -121,7 +122,9 @@ function priceKeys(wish: Wish, candidate: Candidate, layout: Layout): Record<str
 
 /** Returns the description that every command would read from the candidate's files. */
 export function describeCandidate(wish: Wish, candidate: Candidate): Description {
-  return describeWritten(candidateFiles(wish, candidate));
+  const written = describeWritten(candidateFiles(wish, candidate));
+  const [{ cluster, plan }, { today }] = [written.source, wish.options];
+  return plan?.asOf && today ? describeCluster(cluster, planOn(plan, today)) : written;
 }
 
 /** Formats a price for a plan, per hour unless the monthly price is more than three digits shorter. */

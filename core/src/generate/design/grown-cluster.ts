@@ -71,8 +71,8 @@ const messages = {
 };
 
 /** Opens today's cluster as a proposal. Refuses files that have errors, or that do not describe exactly one cluster. */
-export function readToday(files: readonly InputFile[]): Result<Proposal> {
-  const workspace = openWorkspace(files);
+export function readToday(files: readonly InputFile[], day: string | undefined): Result<Proposal> {
+  const workspace = openWorkspace(files, { today: day });
   const chosen = chooseCluster(workspace, undefined);
   if (!chosen.ok) return chosen;
   const today = proposalOf(workspace, chosen.result);
@@ -90,7 +90,7 @@ function inNewFolder(today: Proposal, lines: readonly string[]): Proposal | unde
   const copies = withSettings(copiedFiles(today, fileNames.topology), today.workspace.files);
   const path = planPath(copies[0]?.path ?? '');
   const files = changedFiles(copies, [changeBetween(path, '', `${lines.join('\n')}\n`)]);
-  const workspace = openWorkspace(files);
+  const workspace = openWorkspace(files, { today: today.workspace.agedTo });
   const chosen = chooseCluster(workspace, undefined);
   return chosen.ok ? { ...proposalOf(workspace, chosen.result), files, newAddresses: 'examples' } : undefined;
 }

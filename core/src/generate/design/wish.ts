@@ -12,9 +12,10 @@ import { parseFile } from '../../base/text/parse';
 import { LineIndex } from '../../base/text/tree/lines';
 import type { Place } from '../../base/text/tree/node';
 import { absolute } from '../../base/text/tree/place';
+import { measuredOnDay } from '../../edits/measured-on-day';
 import { type SurviveLevel, unstatedSurvival } from '../../input/cluster/survive-objective';
 import { type PlanEntry, withPlanEntries } from '../../input/formats/plan/entries';
-import { horizonOf } from '../../input/formats/plan/period';
+import { horizonOf, planOn } from '../../input/formats/plan/period';
 import {
   type CatalogueMachine,
   currencyOf,
@@ -32,7 +33,7 @@ import { keepsBackups } from '../../model/sizing/backups/inputs';
 import { hasTiFlashTables } from '../../model/sizing/subject';
 import type { InputFile } from '../../workspace/files';
 import type { Platform } from '../new/wishes';
-import { flagEntries, type PlanFlags } from '../plan/flags';
+import { flagEntries, givesAmount, type PlanFlags } from '../plan/flags';
 import { awsCatalogue, awsTestMachines } from './aws-catalogue';
 import { genericCatalogue, genericTestMachines } from './catalogue';
 import { changesOf, type PlanChanges, planLines } from './plan-lines';
@@ -51,6 +52,8 @@ export interface DesignOptions {
   readonly name?: string;
   /** The months that the design must last. Default: 12. */
   readonly horizon?: number | undefined;
+  /** Today's date. A plan with `asOf` is designed for the amounts that are expected from that day on. */
+  readonly today?: string | undefined;
   /** The files of today's cluster, to which nodes are added. */
   readonly from?: readonly InputFile[] | undefined;
   /** True to return only the design that is cheapest under the middle estimates. This skips most of the computation. */
@@ -133,9 +136,12 @@ export function readWish(file: InputFile | undefined, options: DesignOptions): R
   const isDeep = ({ path }: PlanEntry) => path.length > 2;
   const text = withPlanEntries(parsed.path, parsed.text, entries.result.filter(isDeep));
   if (!text.ok) return text;
+  // An amount from a flag is today's. A plan without `asOf` gets none.
+  const day = options.today && planOn(original.plan, options.today).today;
+  const newDay = day && givesAmount(entries.result) ? measuredOnDay(original, day, entries.result) : [];
   const { plan, findings } = reread(
     entries.result.some(isDeep) ? readPlan(parseFile(parsed.path, text.result)).plan : original.plan,
-    { ...options.changes, ...changesOf(entries.result.filter((entry) => !isDeep(entry))) },
+    { ...options.changes, ...changesOf([...newDay, ...entries.result.filter((entry) => !isDeep(entry))]) },
   );
   // A valid flag may still contradict the plan, as a catalogue without prices contradicts a budget.
   const contradiction = entries.result.length > 0 ? findings.find(isError) : undefined;

@@ -7,6 +7,7 @@
 import { type Printed, printShare } from '../../base/units/print';
 import type { Resource } from './resource';
 import type { Warned, Yearly } from './results';
+import type { Expected } from './size/deadline';
 import type { BillLine, Bottleneck, Component, Duration, NodeMachine } from './size-result';
 
 /** The fraction of the futures in which a design must be enough to be recommended without a warning. */
@@ -19,6 +20,8 @@ export interface DesignResult extends Warned {
   readonly summary: string;
   /** The number of months for which the designs are enough. */
   readonly horizon: number;
+  /** The stated and the expected amounts, if the plan file's figures are from an earlier day. */
+  readonly expected?: Expected;
   /** The designs. The first is the cheapest that meets every objective. */
   readonly designs: readonly Design[];
   /** The name of the design to order, which `outcome`, `summary` and `notes` describe. Null without a design. */

@@ -23,7 +23,7 @@ import { diskNotes, repairNotes } from './design/disks';
 import { poolList, poolStep } from './design/pools';
 import { comparisonOf, designComparisonFigures, designTitle } from './design-comparison';
 import { durationRemark } from './durations';
-import { leftColumn, rightColumn, type SummaryOptions, sampleSteps, summaryOf } from './parts';
+import { expectedNotes, leftColumn, rightColumn, type SummaryOptions, sampleSteps, summaryOf } from './parts';
 
 /** The sentence that says where the prices come from. */
 export const priceSourceText = tr('{what} prices: {terms}, {date}, from {source}');
@@ -169,7 +169,10 @@ export function designSummary(answer: DesignResult, options: DesignSummaryOption
         };
   // `summaryOf` shows `path` at the end of the line that names the cluster. A design has no path, so the horizon is
   // shown there.
-  return summaryOf({ ...result, path: horizonText }, options, parts);
+  return summaryOf({ ...result, path: horizonText }, options, {
+    ...parts,
+    notes: [...expectedNotes(result), ...parts.notes],
+  });
 }
 
 /**

@@ -17,7 +17,7 @@ import { cliMessages } from '../messages';
 import { AnswerPrinter } from '../output/print-answer';
 import { printWarnings } from '../output/warnings';
 import { Progress } from '../progress';
-import { horizonFlag, readHorizonFlag } from '../time-flag';
+import { horizonFlag, readHorizonFlag, readTodayFlag, todayFlag } from '../time-flag';
 import { readWorkloadFlags, workloadFlags } from '../workload-flags';
 
 const messages = {
@@ -56,6 +56,7 @@ const wishFlags: readonly Flag[] = [
     about: tr('tiup (machines, the default) or kubernetes (TiDB Operator)'),
   },
   horizonFlag,
+  todayFlag,
   {
     name: 'from',
     type: 'text',
@@ -117,6 +118,8 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const [fromPath, outputFolder] = [flags.text('from'), flags.text('output')];
   const horizon = readHorizonFlag(call);
   if (isRefusal(horizon)) return horizon;
+  const today = readTodayFlag(call) ?? terminal.today();
+  if (isRefusal(today)) return today;
   if (fromPath !== undefined && flags.has('platform')) return refuse(message(messages.platformWithFrom));
   const isRequest = flags.text('format') === 'markdown';
   const choice = flags.text('choose') ?? (outputFolder === undefined ? 'recommended' : 'cheapest');
@@ -151,6 +154,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     },
     platform: platforms.find((one) => one === flags.text('platform')),
     horizon,
+    today,
     from: todayInput?.files,
     isBrief: !isRequest && flags.text('format') !== 'json' && !flags.has('all') && !flags.has('html'),
     written: outputFolder === undefined ? undefined : chosenName,

@@ -42,10 +42,12 @@ export function* design(analysis: Analysis, params: DesignJobParams): Generator<
   });
   // A form with an invalid value has no `options`, so there is nothing to search for.
   if (form !== undefined && (params.onlyForm || form.options === undefined)) return pageOf();
-  const answer = yield* mapProgress(designing(plan, { language, platform, ...form?.options }), (step) =>
-    step instanceof Preview && params.wantsPartial
-      ? new PartialAnswer(pageOf({ result: step.result, files: [] }))
-      : step,
+  const answer = yield* mapProgress(
+    designing(plan, { language, platform, today: analysis.today, ...form?.options }),
+    (step) =>
+      step instanceof Preview && params.wantsPartial
+        ? new PartialAnswer(pageOf({ result: step.result, files: [] }))
+        : step,
   );
   if (answer.ok) return pageOf(answer.result);
   const problem = render(answer.problem, language);
@@ -72,7 +74,7 @@ export function* costs(
   analysis: Analysis,
   { path, language }: JobParams,
 ): Generator<unknown, ObjectiveCost[]> {
-  const answer = yield* costingObjectives(planAt(analysis, path), { language });
+  const answer = yield* costingObjectives(planAt(analysis, path), { language, today: analysis.today });
   return answer.ok ? answer.result : [];
 }
 
