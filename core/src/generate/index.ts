@@ -36,6 +36,7 @@ export {
 export { type AskOptions, askPlan, missingSizingKeys, type SizingKey } from './plan/ask';
 export { confirmedZones, type RankedChips, rankChips } from './plan/chips';
 export { planDraft } from './plan/draft';
+export { eventIndexOf, eventKey } from './plan/event-form';
 export type { AnswerField } from './plan/field';
 export type { PlanFlags } from './plan/flags';
 export { answerForm } from './plan/form';

@@ -18,6 +18,7 @@ function opened(plan: string, replicas = 3) {
     demand: describeCluster(cluster, workspace.plans.get(cluster)).demand,
     form: (answers: Record<string, string>) =>
       answerForm(cluster, workspace, {
+        today: '2027-01-02',
         plan: { path: 'topology.plan.yaml', text: plan },
         answers,
         language: 'en',
@@ -58,14 +59,14 @@ describe('the measures of data', () => {
       assert.match(entries.ok ? '' : render(entries.problem, 'en'), problem);
     });
 
-  it('has the same choices and the same preselection in both forms', () => {
+  it('has the same choices in both forms, and starts on disk only for a cluster that exists', () => {
     const design = answerPlan({ path: 'new.plan.yaml', text: '' }, {}, { language: 'en' });
     const [sizing, designing] = [opened('', 5).form({}), design].map((form) => {
       const field = form?.fields.find(({ id }) => id === 'dataKind');
       return [field?.suggested, field?.choices];
     });
-    assert.deepEqual(sizing, designing);
-    assert.equal(sizing?.[0], 'sizeOnDisk');
+    assert.deepEqual(sizing?.[1], designing?.[1]);
+    assert.deepEqual([sizing?.[0], designing?.[0]], ['sizeOnDisk', 'innodbSize']);
   });
 
   // One replica takes 1 TiB, and its Regions four times that: 4 × 1024 × 1024 MiB ÷ 256 MiB.

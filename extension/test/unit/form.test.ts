@@ -69,6 +69,15 @@ describe('the host of the form', () => {
     assert.deepEqual([state.plan, state.pageLoads], ['plan a=5 # mine b=2', 1]);
   });
 
+  it('keeps a written event when it is shown for the next one, and drops the inputs of the first', async () => {
+    const { host, state, type } = createForm();
+    await host.show(['workload.events[]']);
+    await type({ 'event.qps': '1', 'event.from': 'x' });
+    await host.show(['workload.events[]']);
+    await type({ 'event.qps': '2' });
+    assert.deepEqual([state.plan, state.kept], ['plan event.qps=1 event.qps=2', {}]);
+  });
+
   for (const [b, saved, isClosed] of [
     ['2', 'plan a=1 b=2', true],
     ['x', 'plan a=1', false],

@@ -49,6 +49,8 @@ export class FormHost {
   private planTexts: { readonly base: string; readonly afterLastEdit: string } | undefined;
   /** The inputs that have been written to the plan. */
   private writtenInputs: Inputs = {};
+  /** The plan keys for which the form was last shown. */
+  private keys: readonly string[] = [];
   /** The serial number of the page's last request. */
   private serial = 0;
   private timer: ReturnType<typeof setTimeout> | undefined;
@@ -62,8 +64,13 @@ export class FormHost {
   ) {}
 
   /** Loads the page with the focus on the fields for the plan's `keys`. Returns an error message if there is no form. */
-  async show(keys?: readonly string[]): Promise<string | undefined> {
-    const answer = await this.flush(keys ?? []);
+  async show(keys: readonly string[] = []): Promise<string | undefined> {
+    if (this.planTexts !== undefined) await this.flush();
+    // The keys may name another event, by its place in the present text. So the form starts again from that text.
+    this.restart();
+    this.inputs = Object.fromEntries(Object.entries(this.inputs).filter(([id]) => !id.startsWith('event.')));
+    this.keys = keys;
+    const answer = await this.flush(true);
     return 'message' in answer ? answer.message : undefined;
   }
 
@@ -83,10 +90,10 @@ export class FormHost {
     this.timer = setTimeout(() => void this.refresh(), debounceMs);
   }
 
-  /** Writes the typed inputs immediately. With `keys`, also reloads the page, with the focus on their fields. */
-  flush(keys?: readonly string[]): Promise<PlanFormAnswer> {
+  /** Writes the typed inputs immediately. With `reloads`, also loads the page anew. */
+  flush(reloads = false): Promise<PlanFormAnswer> {
     clearTimeout(this.timer);
-    const answer = this.queue.then(() => this.write(keys));
+    const answer = this.queue.then(() => this.write(reloads));
     this.queue = answer.catch(() => undefined);
     return answer;
   }
@@ -98,7 +105,11 @@ export class FormHost {
     if (serial !== this.serial) return;
     this.post(serial, form);
     if ('message' in form || form.refused.length > 0) return;
-    const formWithVerdict = await this.editor.request({ inputs, base: this.planTexts?.base });
+    const formWithVerdict = await this.editor.request({
+      inputs,
+      base: this.planTexts?.base,
+      keys: this.keys,
+    });
     if (serial === this.serial && inputs === this.inputs) this.post(serial, formWithVerdict);
   }
 
@@ -118,17 +129,17 @@ export class FormHost {
     else if (isSaved) this.editor.close();
   }
 
-  private async write(focusKeys: readonly string[] | undefined): Promise<PlanFormAnswer> {
-    let keys = focusKeys;
+  private async write(reloadsAnyway: boolean): Promise<PlanFormAnswer> {
+    let reloads = reloadsAnyway;
     for (let attempt = 1; ; attempt++) {
-      const { inputs, planTexts } = this;
+      const { inputs, planTexts, keys } = this;
       const form = await this.editor.request({ inputs, base: planTexts?.base, keys, onlyForm: true });
       if ('message' in form) return form;
       if (planTexts !== undefined && !isSameText(form.plan.text, planTexts.afterLastEdit)) {
         // The plan was edited outside the form. That text takes precedence, so start again from it and reload the
         // page.
-        [this.inputs, this.writtenInputs, this.planTexts] = [this.unwritten(), {}, undefined];
-        keys ??= [];
+        this.restart();
+        reloads = true;
         continue;
       }
       const outcome = form.edit ? await this.editor.apply(changesOf(form.edit)) : 'done';
@@ -139,9 +150,14 @@ export class FormHost {
         Object.entries(inputs).filter(([id]) => !form.refused.includes(id)),
       );
       this.editor.storeUnwritten(this.unwritten());
-      if (keys !== undefined) this.editor.load(form);
+      if (reloads) this.editor.load(form);
       return form;
     }
+  }
+
+  /** Takes the plan's present text as the new base, and keeps only the inputs that it lacks. */
+  private restart(): void {
+    [this.inputs, this.writtenInputs, this.planTexts] = [this.unwritten(), {}, undefined];
   }
 
   private unwritten(): Inputs {

@@ -102,6 +102,7 @@ export class FormPanel implements WebviewPanelSerializer {
           const panelOptions = { ...webviewOptions, retainContextWhenHidden: true };
           const panel =
             form.panel ?? this.attach(form, window.createWebviewPanel(viewType, title, column, panelOptions));
+          panel.title = title;
           showPage(panel.webview, html, formId);
         },
         post: (update) => void form.panel?.webview.postMessage(update),
@@ -113,8 +114,9 @@ export class FormPanel implements WebviewPanelSerializer {
         },
         measureSample: async () => void editorCommands.executeCommand(commands.measureSample, uri, cluster),
         close: () => {
-          // The report opens first, so that it takes over the form's column.
-          this.showOverview(topology, form.panel?.viewColumn);
+          // The report opens first, so that it takes over the form's column. A form that a chip of the report has opened
+          // only closes, which leads back to the chip's tab.
+          if (cluster === undefined) this.showOverview(topology, form.panel?.viewColumn);
           form.panel?.dispose();
         },
       },

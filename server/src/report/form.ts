@@ -89,17 +89,22 @@ export function fieldId({ id }: AnswerField): string {
   return `input-${id}`;
 }
 
+/** Returns the problem of a field, unless it only waits for a value. The user has then made no mistake. */
+export function errorOf({ problem, isRequired, suggested }: AnswerField): string | undefined {
+  return isRequired && suggested.trim() === '' ? undefined : problem;
+}
+
 /**
  * Returns the error messages of these fields, or else their hints. A field without a hint shows the detail of its
  * selected choice. A field's `suggested` is its current value.
  */
 export function fieldNotes(fields: readonly AnswerField[]): Markup {
-  const problems = new Set(fields.flatMap(({ problem }) => problem ?? []));
+  const problems = new Set(fields.flatMap((field) => errorOf(field) ?? []));
   if (problems.size > 0)
     return html`${[...problems].map((text) => html`<p class="value failed">${prose(text)}</p>`)}`;
   const hints = fields.flatMap(
-    ({ hint, choices, suggested }) =>
-      hint ?? ((choices.find(({ value }) => value === suggested) ?? choices[0])?.detail || []),
+    ({ hint, problem, choices, suggested }) =>
+      hint ?? problem ?? ((choices.find(({ value }) => value === suggested) ?? choices[0])?.detail || []),
   );
   return html`<small>${[...new Set(hints)].join(' ')}</small>`;
 }
@@ -109,10 +114,10 @@ export function fieldNotes(fields: readonly AnswerField[]): Markup {
  * `<label>`.
  */
 export function fieldControl(field: AnswerField, noteId: string, name?: string): Markup {
-  const { kind, suggested: value, choices, problem, example, isFixed: isReadOnly } = field;
+  const { kind, suggested: value, choices, example, isFixed: isReadOnly } = field;
   const id = fieldId(field);
   const commonAttributes = html`id="${id}" aria-describedby="${noteId}"${name && html` aria-label="${name}"`}`;
-  const inputAttributes = html`${commonAttributes} name="${field.id}" aria-invalid="${String(problem !== undefined)}"`;
+  const inputAttributes = html`${commonAttributes} name="${field.id}" aria-invalid="${String(errorOf(field) !== undefined)}"`;
   if (kind === 'switch')
     return html`<input type="checkbox" role="switch" ${inputAttributes}${value && html` checked`}>`;
   if (kind === 'paste')

@@ -4,7 +4,7 @@ import { formatIn, type Language, tr } from '#core/base';
 import type { AnswerField } from '#core/generate';
 import { sizeKeys } from '#core/input';
 import { type OutcomeStatus, statusMarks } from '#core/model';
-import { controlStyle, fieldControl, fieldId, fieldNotes } from './form';
+import { controlStyle, errorOf, fieldControl, fieldId, fieldNotes } from './form';
 import { html, type Markup, prose } from './markup';
 import { wholePage } from './page';
 import { pageStyle } from './style';
@@ -12,7 +12,11 @@ import { statusSign } from './summary';
 
 export const formTitle = tr('Size {name}');
 
+export const eventFormTitle = tr('Event of {name}');
+
 const messages = {
+  aboutEvent: tr('An event changes the data or the QPS on known days, such as a sale or a planned delete.'),
+  invalidEvent: tr('Correct “{label}”. Until then, the plan file stays as it was.'),
   about: tr('The lenses follow each answer. Leave out what you do not know.'),
   sample: tr('Measure from sample rows…'),
   sampleSteps: tr(
@@ -41,6 +45,8 @@ h1 { margin: 0; font-size: 20px; }
 .field.asked { margin: 0 -10px; padding-inline: 10px; box-shadow: inset 3px 0 var(--focus); }
 .field .entry { display: flex; flex-wrap: wrap; align-items: center; gap: 4px 7px; }
 .field input[type=text] { width: 96px; }
+.field input:is([name="event.from"], [name="event.until"]) { width: 150px; }
+.field input:is([name="event.name"], [value^="{"]) { width: 340px; max-width: 100%; }
 .field .value { font-size: 12.5px; }
 .field .link { margin-left: 4px; }
 .sizing details { margin: 0; }
@@ -74,6 +80,8 @@ export interface FormPage {
    * the previous one.
    */
   readonly verdict: (VerdictLine & { readonly other?: VerdictLine }) | undefined;
+  /** True if the fields are those of one event. */
+  readonly isEvent?: boolean;
   readonly language: Language;
 }
 
@@ -81,7 +89,14 @@ export interface FormPage {
 type Row = [AnswerField, ...AnswerField[]];
 
 /** Returns the whole page, with `{{nonce}}` still to be filled in. */
-export function planFormPage({ title, fields, highlightedKeys, verdict, language }: FormPage): string {
+export function planFormPage({
+  title,
+  fields,
+  highlightedKeys,
+  verdict,
+  isEvent,
+  language,
+}: FormPage): string {
   const format = formatIn(language);
   const rows: Row[] = [];
   for (const field of fields) {
@@ -89,22 +104,37 @@ export function planFormPage({ title, fields, highlightedKeys, verdict, language
     else rows.push([field]);
   }
   const highlightedFields = highlightedKeys.flatMap((key) => fieldFor(key, fields) ?? []);
-  const invalidRow = rows.find((row) => row.some(({ problem }) => problem !== undefined));
+  const invalidRow = rows.find((row) => row.some((field) => errorOf(field) !== undefined));
+  const request = fields.find(({ problem }) => problem !== undefined)?.problem;
   const isHighlighted = (row: Row) => row.some((field) => highlightedFields.includes(field));
   const drawRow = (row: Row) => rowOf(row, isHighlighted(row), language);
   // These rows are in the collapsed section *More*.
   const rareRows = rows.filter(([first]) => first.isRare);
   const isMoreOpen = rareRows.some((row) => isHighlighted(row) || row === invalidRow);
   const verdictLines: VerdictLine[] = invalidRow
-    ? [{ status: 'failed', headline: format(messages.invalidField, { label: invalidRow[0].title }) }]
-    : [verdict ?? [], verdict?.other ?? []].flat();
+    ? [
+        {
+          status: 'failed',
+          headline: format(isEvent ? messages.invalidEvent : messages.invalidField, {
+            label: invalidRow[0].title,
+          }),
+        },
+      ]
+    : request
+      ? [{ status: 'unknown', headline: request }]
+      : [verdict ?? [], verdict?.other ?? []].flat();
   const status = verdictLines.map(
     ({ status, headline }) =>
       html`<p>${statusSign(status)}<span>${prose(headline.replace(`${statusMarks[status]} `, ''))}</span></p>`,
   );
-  const body = html`<main><div class="sizing" data-inputs=""${highlightedFields[0] && html` data-focus="${fieldId(highlightedFields[0])}"`}><h1>${title}</h1><p>${format(messages.about)}</p>
+  const focused = isEvent ? fields[0] : highlightedFields[0];
+  const more =
+    rareRows.length === 0
+      ? undefined
+      : html`<details id="more"${isMoreOpen ? html` open` : undefined}><summary>${format(messages.more)}</summary>${rareRows.map(drawRow)}</details>`;
+  const body = html`<main><div class="sizing" data-inputs=""${focused && html` data-focus="${fieldId(focused)}"`}><h1>${title}</h1><p>${format(isEvent ? messages.aboutEvent : messages.about)}</p>
 <div id="fields" data-part="fields">${rows.filter(([first]) => !first.isRare).map(drawRow)}
-<details id="more"${isMoreOpen ? html` open` : undefined}><summary>${format(messages.more)}</summary>${rareRows.map(drawRow)}</details></div>
+${more}</div>
 <div class="foot"><div id="status" role="status" data-part="status"${verdictLines.length === 0 ? html` inert` : undefined}>${status}</div><button type="button" data-ask="save">${format(messages.save)}</button></div></div></main>`;
   return wholePage(title, language, pageStyle + style, body);
 }
@@ -114,9 +144,11 @@ export function planFormPage({ title, fields, highlightedKeys, verdict, language
  * and the memory of a machine, as in `16c 64G`, and its id is the key of the memory.
  */
 function fieldFor(key: string, fields: readonly AnswerField[]): AnswerField | undefined {
-  const fieldKey = sizeKeys.includes(key)
+  const isAmount =
+    sizeKeys.includes(key) || (key === 'observed.storeUsed' && !fields.some(({ id }) => id === key));
+  const fieldKey = isAmount
     ? 'workload.data'
-    : key.replace(/^(hardware\.\w+)\.cpu$/, '$1.memory');
+    : key.replace(/^(workload\.growth)OnDisk$/, '$1').replace(/^(hardware\.\w+)\.cpu$/, '$1.memory');
   return (
     fields.find(({ id }) => id === fieldKey) ??
     fields.find(({ id }) => id.startsWith(`${fieldKey}.`) || fieldKey.startsWith(`${id}.`))
@@ -143,5 +175,5 @@ function rowOf(row: Row, isHighlighted: boolean, language: Language): Markup {
   const sampling =
     commands &&
     html`<details id="sample-rows"><summary>${format(messages.sample)}</summary><small>${format(messages.sampleSteps)}</small><div><code>${commands}</code><button type="button" class="link" data-copied="${format(messages.copied)}">${format(messages.copyCommands)}</button></div><button type="button" class="link" data-act="${JSON.stringify({ kind: 'sample' })}">${format(messages.chooseFiles)}</button></details>`;
-  return html`<div class="field${isHighlighted ? ' asked' : ''}" id="${id}-row"><label${first.kind === 'text' ? html` for="${id}"` : undefined}>${first.title}</label><div><div class="entry">${controls}</div><div><span id="${noteId}">${fieldNotes(row)}</span>${copySqlButton}</div>${sampling}</div></div>`;
+  return html`<div class="field${isHighlighted ? ' asked' : ''}" id="${id}-row"><label${['text', 'switch'].includes(first.kind) ? html` for="${id}"` : undefined}>${first.title}</label><div><div class="entry">${controls}</div><div><span id="${noteId}">${fieldNotes(row)}</span>${copySqlButton}</div>${sampling}</div></div>`;
 }

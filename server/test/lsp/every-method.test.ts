@@ -259,6 +259,12 @@ const methodTests: Record<string, (method: string) => Promise<void>> = {
     assert.match(JSON.stringify(edit), /data: 10 GB, qps: 7k }/);
     assert.deepEqual(refused, ['workload.growth']);
     assert.match((await client.request<PlanForm>(method, { uri })).html, /data-part="status"><p>/);
+    const event = (inputs: object) =>
+      client.request<PlanForm>(method, { uri, keys: ['workload.events[]'], inputs });
+    assert.doesNotMatch((await event({})).html, /aria-invalid="true"|value failed|input-workload/);
+    const sale = await event({ 'event.name': '<i>', 'event.from': '1 March 2199', 'event.qps': '3x' });
+    assert.match(sale.written, /name: "<i>", from: 2199-03-01, qps: 3x.*asOf: 2\d{3}-/s);
+    assert.doesNotMatch(sale.html, /<i>/);
   },
   async 'regionwise/planQuestions'(method) {
     const params = { uri, keys: ['workload.qps'] };

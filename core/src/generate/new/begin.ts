@@ -67,7 +67,7 @@ export function beginCluster(answers: Answers, options: StarterOptions): Beginni
   if (!survive.ok) return ask('survive', survive, machinesAndZones);
   const data = readAnswer(answers.data, readData);
   if (!data.ok) return ask('data', data);
-  const dataKind = readDataKind(answers['data-kind']);
+  const dataKind = readDataKind(answers['data-kind'] ?? dataMeasures.innodbSize.name);
   if (!dataKind.ok) return ask('data', dataKind);
 
   const name = options.name ?? freeName(defaultTopologyNames[platform.result], options.taken ?? []);

@@ -69,9 +69,9 @@ export const questions: Readonly<Record<Exclude<keyof StarterRequirements, 'data
     };
   },
   data: () => ({
-    title: tr('How much data will it hold?'),
+    title: tr('How large is the data in MySQL?'),
     choices: ['100 GB', '500 GB', '2 TB', '10 TB'].map((amount) => choice(amount)),
     suggested: '500 GB',
-    hint: tr('One replica with indexes, before compression. Choose, or type another amount: 750 GB'),
+    hint: tr('Data and indexes of all tables. Choose, or type another amount: 750 GB'),
   }),
 };

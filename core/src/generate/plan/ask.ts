@@ -5,16 +5,19 @@
  * - An *entry* is a plan key with its value.
  */
 
-import { type Language, message, tr } from '../../base/messages/message';
+import { type Language, type Message, message, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
+import type { Day } from '../../base/units/day';
 import { planPath } from '../../input/formats/plan/edit';
 import { type PlanEntry, withPlanEntries } from '../../input/formats/plan/entries';
 import { firstPlanError } from '../../input/formats/plan/read';
 import { describeCluster } from '../../model/description/describe';
 import { type Question, toQuestion } from '../new/question';
+import { shareKey } from './data-fields';
 import { diskSpeedQuestions } from './disk-speed';
 import { estimateQuestions } from './estimates';
 import { hardwareQuestions } from './hardware';
+import { withMeasuredDay } from './measured-day';
 import {
   type Answers,
   acceptWithEntries,
@@ -42,6 +45,8 @@ export interface AskOptions {
    */
   readonly keys?: readonly string[] | undefined;
   readonly language: Language;
+  /** The day on which a newly measured amount of data is true. */
+  readonly today?: Day | undefined;
 }
 
 /** Returns all questions, open or not. An answer may change which of the later questions are open. */
@@ -71,7 +76,7 @@ export function missingSizingKeys(planned: PlannedCluster): SizingKey[] {
 /** Returns the first question whose answer is missing or refused, or else the plan's text with all answers. */
 export function askPlan(
   planned: PlannedCluster,
-  { text, answers, keys, language }: AskOptions,
+  { text, answers, keys, language, today }: AskOptions,
 ): { readonly question: Question } | { readonly text: string } {
   const selected = allQuestions(planned, answers).filter(({ id, isOpen, isOptional }) =>
     keys === undefined
@@ -83,7 +88,12 @@ export function askPlan(
     ...question,
     entries: (answer: string) => chosenEntries(question, answer),
   }));
-  return askInTurn(questions, path, { text, answers, language });
+  const step = askInTurn(questions, path, { text, answers, language });
+  if ('question' in step || today === undefined) return step;
+  const isNewAmount = ['workload.data', shareKey].some(
+    (key) => (answers[key] ?? unknownAnswer) !== unknownAnswer,
+  );
+  return isNewAmount ? { text: withMeasuredDay(planned, { path, text: step.text }, today) } : step;
 }
 
 /** Returns the entries for an answer. "I do not know" writes none. Only a question with a `hint` accepts typed text. */
@@ -118,21 +128,28 @@ export function withEntries(
   entries: Result<readonly PlanEntry[]>,
 ): Result<string> {
   if (!entries.ok) return entries;
-  // First validate the answer alone, in an empty plan, so that a mistake elsewhere in the plan cannot reject it. An
-  // empty plan has no list items, so every list index becomes 0. If two entries then have the same path, the last is
-  // used.
-  const entriesAtIndexZero = entries.result.map(({ path, yaml }) => ({
+  // First validate the answer alone, so that a mistake elsewhere in the plan cannot reject it.
+  const problem = problemInEmptyPlan(path, entries.result);
+  return problem
+    ? { ok: false, problem }
+    : withoutNewError(text, withPlanEntries(path, text, entries.result));
+}
+
+/** Returns the first error of a plan that has only these entries. Of two entries with one path, the last is used. */
+export function problemInEmptyPlan(path: string, entries: readonly PlanEntry[]): Message | undefined {
+  // An empty plan has no list items, so every list index becomes 0.
+  const entriesAtIndexZero = entries.map(({ path, yaml }) => ({
     path: path.map(withIndexZero),
     yaml,
   }));
   const answerOnlyPlan = withPlanEntries(path, '', [
     ...new Map(entriesAtIndexZero.map((entry) => [entry.path.join(), entry])).values(),
   ]);
-  const problem = answerOnlyPlan.ok ? firstPlanError(answerOnlyPlan.result) : answerOnlyPlan.problem;
-  if (problem !== undefined) return { ok: false, problem };
-  const next = withPlanEntries(path, text, entries.result);
-  // An answer may also contradict the rest of the plan, so the whole plan is checked too, unless it already had an
-  // error.
+  return answerOnlyPlan.ok ? firstPlanError(answerOnlyPlan.result) : answerOnlyPlan.problem;
+}
+
+/** Refuses the `next` text of a plan if it has an error and `text` had none. An answer may contradict the other keys. */
+export function withoutNewError(text: string, next: Result<string>): Result<string> {
   const error = next.ok && firstPlanError(text) === undefined ? firstPlanError(next.result) : undefined;
   return error === undefined ? next : { ok: false, problem: error };
 }

@@ -236,6 +236,8 @@ export interface RankedChips {
   readonly decisive: readonly Chip[];
   /** The chips that change only figures. */
   readonly others: readonly Chip[];
+  /** The values on which a purchase plan is based. Only the tab *Capacity* shows them. */
+  readonly basis?: readonly Chip[];
 }
 
 /**

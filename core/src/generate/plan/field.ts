@@ -13,6 +13,8 @@ import {
 } from '../../base/messages/message';
 import { copyInFlow } from '../../base/text/edit/copy-yaml';
 import { asScalar } from '../../base/text/tree/walk';
+import { numberPattern } from '../../base/units/exact';
+import { parseQuantity } from '../../base/units/parse-quantity';
 import { planNodeAt } from '../../input/formats/plan/entries';
 import type { Plan } from '../../input/formats/plan/plan';
 import { type Question, toQuestion } from '../new/question';
@@ -39,6 +41,8 @@ interface Appearance<Text> {
   readonly isRare?: boolean;
   /** True if another file has the value, so the field is read-only. */
   readonly isFixed?: boolean;
+  /** True if the field needs a value. While it is empty, its problem is shown as a request, and not as an error. */
+  readonly isRequired?: boolean;
 }
 
 /**
@@ -62,9 +66,20 @@ export function toField(
   const { step: _, steps: __, ...question } = toQuestion(definition, [], problem, language);
   const { kind = definition.choices.length > 0 ? 'choice' : 'text', example, after, sql } = definition;
   const commands = definition.commands?.map((command) => render(command, language));
-  const { isJoined = false, isRare = false, isFixed = false } = definition;
+  const { isJoined = false, isRare = false, isFixed = false, isRequired = false } = definition;
   const translatedAfter = after && { after: translate(after, language) };
-  return { ...question, ...translatedAfter, kind, example, sql, commands, isJoined, isRare, isFixed };
+  return {
+    ...question,
+    ...translatedAfter,
+    kind,
+    example,
+    sql,
+    commands,
+    isJoined,
+    isRare,
+    isFixed,
+    isRequired,
+  };
 }
 
 /** Returns the value at a key such as `workload.qps` as the plan spells it, or an empty text. */
@@ -96,4 +111,18 @@ export function textField(
     return acceptWithEntries(...presentRemovals, ...removals(id));
   };
   return { id, title, choices: [], entries, ...overrides };
+}
+
+/** Multiplies an amount such as `20 GB/day`, and keeps its unit and its sign. Returns undefined for any other text. */
+export function scaledAmount(
+  text: string,
+  dimension: 'bytes' | 'byteRate',
+  factor: number,
+  digits: number,
+): string | undefined {
+  const figure = parseQuantity(text, dimension, 'calendar');
+  if (!figure.ok) return undefined;
+  const scale = (number: string) =>
+    `${Number((Number(number.replaceAll('_', '')) * factor).toPrecision(digits))}`;
+  return factor === 1 ? text : figure.spelling.replace(numberPattern, scale);
 }

@@ -13,6 +13,7 @@ import { typedEntry } from '../../input/formats/plan/typed';
 import { repairWayOf } from '../../model/capacity/losses/repair-way';
 import { describeCluster } from '../../model/description/describe';
 import { allQuestions } from './ask';
+import { shareKey, statesOnlyShare } from './data-fields';
 import { type FieldDefinition, removals, textField, writtenAt } from './field';
 import { rebuildField, surviveField } from './goal-fields';
 import { hardwareFields } from './hardware';
@@ -25,6 +26,10 @@ const messages = {
   rows: tr('rows'),
   both: tr('Enter both the queries and their rows.'),
   memory: tr('How much memory does the busiest {name} use?'),
+  horizon: tr('Period'),
+  horizonHint: tr('How far to plan, such as 2 years. Empty means 1 year.'),
+  leadTime: tr('Lead time'),
+  leadTimeHint: tr('From an order until the nodes serve, such as 6 weeks. Empty means none.'),
   panel: tr('Grafana: {panel}'),
 };
 
@@ -33,7 +38,7 @@ function hintFor(key: string): { hint?: Template } {
   return panel === undefined ? {} : { hint: filled(messages.panel, { panel }) };
 }
 
-/** Returns the fields for the workload, the two goals and the machines. */
+/** Returns the fields for the workload, the two goals, the machines and the period. */
 export function mainFields(planned: PlannedCluster, answers: Answers): FieldDefinition[] {
   const { plan, cluster } = planned;
   const { locationLabels } = cluster.replication;
@@ -45,6 +50,20 @@ export function mainFields(planned: PlannedCluster, answers: Answers): FieldDefi
     surviveField(plan, ['host', 'zone', ...levels], answers),
     rebuildField(plan, ['host', ...levels], repairWayOf(subject)),
     ...hardwareFields(planned),
+    ...periodFields(planned),
+  ];
+}
+
+/** Returns the fields for how far the plan looks ahead, and for how long an order takes. */
+function periodFields({ plan }: PlannedCluster): FieldDefinition[] {
+  const field = (id: string, title: Template, hint: Template) =>
+    textField(
+      { id, title, choices: [], suggested: '', entries: (answer) => acceptTyped(id, answer) },
+      { suggested: writtenAt(plan, id), hint },
+    );
+  return [
+    field('objectives.horizon', messages.horizon, messages.horizonHint),
+    field('objectives.leadTime', messages.leadTime, messages.leadTimeHint),
   ];
 }
 
@@ -60,7 +79,8 @@ export function rareFields(planned: PlannedCluster, answers: Answers): FieldDefi
     const { id, isOpen, hint, example } = question;
     // These keys hold lists and maps. An answer only adds an entry, so the field starts empty.
     const suggested = /^(?:hosts|sites|hardware)\b/.test(id) ? '' : writtenAt(plan, id);
-    if (keysWithOtherFields.test(id) || !(isOpen || suggested)) return [];
+    const isInDataField = id === shareKey && statesOnlyShare(plan);
+    if (isInDataField || keysWithOtherFields.test(id) || !(isOpen || suggested)) return [];
     const choices = question.choices.filter(({ value }) => value !== unknownAnswer);
     // A question without a hint accepts only its choices.
     if (hint === undefined) return [{ ...question, kind: 'buttons', choices, suggested }];

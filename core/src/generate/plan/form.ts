@@ -3,19 +3,25 @@
  * text.
  */
 
-import { type Language, message, tr } from '../../base/messages/message';
+import { type Language, message, tr, translate } from '../../base/messages/message';
+import type { Day } from '../../base/units/day';
 import type { Cluster } from '../../input/cluster/cluster';
 import { clusterId } from '../../input/cluster/cluster-id';
-import type { SizeKind } from '../../input/formats/plan/other-sizes';
+import { sizeKinds } from '../../input/formats/plan/other-sizes';
+import { describeCluster } from '../../model/description/describe';
 import type { InputFile } from '../../workspace/files';
 import { filesToReopen } from '../../workspace/proposal/proposal';
 import { openWorkspace, type Workspace } from '../../workspace/workspace';
 import { withEntries } from './ask';
-import { type AnswerField, type FieldDefinition, toField } from './field';
+import { dataEntryOf, shareHint, shareKey } from './data-fields';
+import { answerEventForm, eventIndexOf } from './event-form';
+import { type AnswerField, type FieldDefinition, toField, writtenAt } from './field';
 import { mainFields, rareFields } from './form-fields';
+import { withMeasuredDay } from './measured-day';
 import { priceFields } from './prices';
 import type { Answers, PlannedCluster } from './question';
 import { tiflashFields } from './tiflash-data';
+import { dataQuestion } from './workload';
 
 const setByOtherKey = tr('This value comes from another key of the plan file. Remove it there.');
 
@@ -24,8 +30,10 @@ export interface FormOptions {
   readonly plan: InputFile;
   /** The fields that the user has changed, by their ids. */
   readonly answers: Answers;
-  /** The measure of data to start with, if the plan states no amount. */
-  readonly dataKind?: SizeKind | undefined;
+  /** The plan keys for which the form was opened. They may name an event, or the measure of data to start with. */
+  readonly keys?: readonly string[] | undefined;
+  /** The day on which a newly measured amount of data is true. */
+  readonly today: Day;
   readonly language: Language;
 }
 
@@ -37,7 +45,7 @@ export interface FormOptions {
 export function answerForm(
   cluster: Cluster,
   workspace: Workspace,
-  { plan, answers: typed, dataKind, language }: FormOptions,
+  { plan, answers: typed, keys = [], today, language }: FormOptions,
 ): { readonly fields: readonly AnswerField[]; readonly text: string } {
   const otherFiles = filesToReopen(cluster, workspace).filter(({ path }) => path !== plan.path);
   let { text } = plan;
@@ -47,6 +55,11 @@ export function answerForm(
     return { cluster: reopened, plan: plans.get(reopened) };
   };
   const beforeAnswers = readWithCurrentText();
+  const index = eventIndexOf(keys);
+  if (index !== undefined)
+    return answerEventForm(beforeAnswers, { plan, index, answers: typed, today, language });
+  // `workload.data` stands for the field of the amount, in any measure.
+  const dataKind = sizeKinds.find((kind) => kind !== 'data' && keys.includes(`workload.${kind}`));
   const answers: Answers =
     dataKind && beforeAnswers.plan?.workload.data === undefined ? { dataKind, ...typed } : typed;
   // Writes a field's answer into the plan's `text`, and returns the field to display.
@@ -79,5 +92,21 @@ export function answerForm(
     text === plan.text ? beforeAnswers : readWithCurrentText(),
     answers,
   ).map(applyAnswer);
-  return { fields: [...main, ...more, ...prices], text };
+  const { replicas } = describeCluster(beforeAnswers.cluster, beforeAnswers.plan).demand.subject;
+  const { isShare, isNew } = dataEntryOf(beforeAnswers.plan, answers, replicas);
+  // The bytes of a share depend on the size of the disks, which is a later answer.
+  const fields = [...main, ...more, ...prices].map((field) =>
+    isShare && field.id === dataQuestion.id && field.problem === undefined
+      ? { ...field, after: translate(shareHint(afterMainAnswers), language) }
+      : field,
+  );
+  const isWritten = (key: string) => fields.some(({ id, problem }) => id === key && problem === undefined);
+  const usedSpace = answers[shareKey]?.trim();
+  const hasNewAmount =
+    (isNew && isWritten(dataQuestion.id)) ||
+    (usedSpace && usedSpace !== writtenAt(beforeAnswers.plan, shareKey) && isWritten(shareKey));
+  return {
+    fields,
+    text: hasNewAmount ? withMeasuredDay(beforeAnswers, { path: plan.path, text }, today) : text,
+  };
 }

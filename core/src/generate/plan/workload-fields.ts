@@ -3,28 +3,16 @@
  * A field's `suggested` is the plan's present value, and `entries` turns an answer into keys of the plan.
  */
 
-import { sampleCommands } from '../../answers/actions/measuring/sample-commands';
 import { filled, message, tr } from '../../base/messages/message';
-import { numberPattern } from '../../base/units/exact';
-import { parseQuantity } from '../../base/units/parse-quantity';
-import {
-  type DataMeasure,
-  dataMeasures,
-  dataPerByteOf,
-  offeredKinds,
-  type SizeKind,
-  shownPerStatedByte,
-  sizeKinds,
-} from '../../input/formats/plan/other-sizes';
+import { dataMeasures, dataPerByteOf, type SizeKind } from '../../input/formats/plan/other-sizes';
 import type { Plan } from '../../input/formats/plan/plan';
-import { choice } from '../new/question';
-import { type FieldDefinition, removals, textField, writtenAt } from './field';
-import { type Answers, acceptTyped, acceptWithEntries, acceptWithKey } from './question';
-import { dataQuestion, qpsQuestion } from './workload';
+import { typedEntry } from '../../input/formats/plan/typed';
+import { type DataEntry, dataEntryOf, dataFields } from './data-fields';
+import { type FieldDefinition, removals, scaledAmount, textField, writtenAt } from './field';
+import { type Answers, acceptTyped, acceptWithEntries } from './question';
+import { qpsQuestion } from './workload';
 
 const messages = {
-  data: tr('Data'),
-  kind: tr('Kind of size'),
   qps: tr('Peak QPS'),
   growth: tr('Data growth'),
   qpsGrowth: tr('QPS growth'),
@@ -34,101 +22,31 @@ const messages = {
 /** What each figure is, and where to find it. The panel names are from TiDB's `grafana-*-dashboard` pages. */
 const hints = {
   qps: tr('Grafana: TiDB › Query Summary › QPS, at the busiest hour.'),
-  growth: tr('Such as 30 % a year, 3 %/month, or 5 GB/day ({kind}).'),
+  growth: tr('Such as 30 % a year, 3 %/month, or 5 GB/day ({kind}). Empty means none.'),
   qpsGrowth: tr('If this is empty, only the data grows.'),
 };
 
-/** The kind of size that the plan states or the form starts with, and the kind that the user has chosen. */
-interface Kinds {
-  readonly initial: SizeKind;
-  readonly chosen: SizeKind;
-  /** Returns the factor from a size in the plan to the figure in the form. */
-  readonly shown: (kind: SizeKind) => number;
-}
-
-/**
- * Returns the fields for the data, the QPS and their growth. A size on disk is the space that `replicas` take, as in
- * the lenses. Without a cluster, it is that of three.
- */
-export function workloadFields(plan: Plan | undefined, answers: Answers, replicas = 3): FieldDefinition[] {
-  const initial = sizeKinds.find((kind) => writtenAt(plan, `workload.${kind}`) !== '') ?? offeredKinds[0];
-  const kinds: Kinds = {
-    initial,
-    chosen: sizeKinds.find((kind) => kind === answers.dataKind) ?? initial,
-    shown: (kind) => shownPerStatedByte(kind, replicas),
-  };
+/** Returns the fields for the data, the QPS and their growth. `dataEntryOf` explains `replicas`. */
+export function workloadFields(
+  plan: Plan | undefined,
+  answers: Answers,
+  replicas?: number,
+): FieldDefinition[] {
+  const data = dataEntryOf(plan, answers, replicas);
   return [
-    ...dataFields(plan, answers, kinds),
+    ...dataFields(plan, data),
     textField(qpsQuestion, {
       title: messages.qps,
       suggested: writtenAt(plan, qpsQuestion.id),
       example: '40k',
       hint: hints.qps,
     }),
-    dataGrowthField(plan, answers, kinds),
-    {
-      ...growthField('qpsGrowth', writtenAt(plan, 'workload.qpsGrowth'), answers),
-      example: '0 %',
-      hint: hints.qpsGrowth,
-    },
+    dataGrowthField(plan, answers, data),
+    { ...growthField('qpsGrowth', writtenAt(plan, 'workload.qpsGrowth'), answers), hint: hints.qpsGrowth },
   ];
 }
 
-/**
- * Returns the fields for the amount of data and for its kind, such as "in MySQL". They are written together, because
- * the kind is the plan key under which the amount is written.
- */
-function dataFields(
-  plan: Plan | undefined,
-  answers: Answers,
-  { initial, chosen, shown }: Kinds,
-): FieldDefinition[] {
-  const written = writtenAt(plan, `workload.${initial}`);
-  const statedSize = scaledAmount(written, 'bytes', shown(initial), 4) ?? written;
-  const { sql, hint }: DataMeasure = dataMeasures[chosen];
-  const entries = () => {
-    const typed = (answers[dataQuestion.id] ?? statedSize).trim();
-    const otherKindRemovals = removals(
-      ...sizeKinds.flatMap((kind) => (typed && kind === chosen ? [] : `workload.${kind}`)),
-    );
-    if (typed === '') return acceptWithEntries(...otherKindRemovals);
-    // A range cannot be typed, but the plan's own range is kept.
-    const isStatedRange = typed === statedSize && typed.startsWith('{');
-    const sizeEntries = isStatedRange ? acceptWithKey(dataQuestion.id, typed) : dataQuestion.entries(typed);
-    if (!sizeEntries.ok) return sizeEntries;
-    return acceptWithEntries(
-      ...sizeEntries.result.map(({ yaml }) => ({
-        path: ['workload', chosen],
-        yaml: scaledAmount(yaml, 'bytes', 1 / shown(chosen), 5) ?? yaml,
-        insteadOf: initial,
-      })),
-      ...otherKindRemovals,
-    );
-  };
-  return [
-    {
-      id: dataQuestion.id,
-      title: messages.data,
-      choices: [],
-      suggested: statedSize,
-      example: '2 TB',
-      entries,
-    },
-    {
-      id: 'dataKind',
-      title: messages.kind,
-      kind: 'buttons',
-      choices: offeredKinds.map((kind) => choice(kind, dataMeasures[kind].words)),
-      suggested: initial,
-      isJoined: true,
-      sql,
-      commands: chosen === 'sizeOnDisk' ? undefined : sampleCommands(plan),
-      hint,
-      entries,
-    },
-  ];
-}
-
+/** Returns a field for a growth. It has no example, because a grey figure would be taken for a default. */
 function growthField(key: 'growth' | 'qpsGrowth', stated: string, answers: Answers): FieldDefinition {
   const id = `workload.${key}`;
   const suggested = stated.replace(/(?<=%)\s*\/\s*year$/, '');
@@ -137,45 +55,43 @@ function growthField(key: 'growth' | 'qpsGrowth', stated: string, answers: Answe
     title: messages[key],
     choices: [],
     suggested,
-    // "a year" follows the field, unless the value has its own period, as in `5 GB/day`.
-    ...(!/\p{L}/u.test(answers[id] ?? suggested) && { after: messages.year }),
+    // "a year" follows a figure, unless it has its own period, as in `5 GB/day`.
+    ...(/^\P{L}+$/u.test((answers[id] ?? suggested).trim()) && { after: messages.year }),
     entries: (answer) => (answer === '' ? acceptWithEntries(...removals(id)) : acceptTyped(id, answer, ' %')),
   };
 }
 
 /**
  * Returns the field for the growth of the data. An amount such as `20 GB/day` is of the same kind of size as the data.
- * A plan always stores it as logical bytes, so it is converted in both directions.
+ * On disk, it is written as `growthOnDisk`. Any other is written as `growth`, in logical bytes.
  */
-function dataGrowthField(
-  plan: Plan | undefined,
-  answers: Answers,
-  { initial, chosen, shown }: Kinds,
-): FieldDefinition {
-  const stated = writtenAt(plan, 'workload.growth');
+function dataGrowthField(plan: Plan | undefined, answers: Answers, data: DataEntry): FieldDefinition {
+  const { initial, chosen, isNew, shown } = data;
+  const isStatedOnDisk = plan?.workload.growth?.isOnDisk === true;
+  const stated = writtenAt(plan, isStatedOnDisk ? 'workload.growthOnDisk' : 'workload.growth');
+  // Another kind for the same figure corrects what was meant, and so applies to the growth too. A new figure does not.
+  const isCorrected = chosen !== initial && !isNew;
+  const kindAsStated = isCorrected ? initial : chosen;
+  const kind = isStatedOnDisk && !isCorrected ? 'sizeOnDisk' : chosen;
+  const shownPerLogical = (one: SizeKind) => shown(one) / dataPerByteOf(one);
   // The plan gets more digits than the field shows, so that a typed amount comes back as it was typed.
-  const shownAmount = scaledAmount(stated, 'byteRate', shown(initial) / dataPerByteOf(initial), 4);
-  const field = growthField('growth', shownAmount ?? stated, answers);
+  const shownPerStated = isStatedOnDisk ? shown('sizeOnDisk') : shownPerLogical(kindAsStated);
+  const shownAmount = scaledAmount(stated, 'byteRate', shownPerStated, 4);
+  const write = (key: string, insteadOf: string, text: string) =>
+    acceptWithEntries(
+      { ...typedEntry(['workload', key], text, ' %'), insteadOf },
+      ...removals(`workload.${insteadOf}`),
+    );
   return {
-    ...field,
-    example: '30 %',
-    hint: filled(hints.growth, { kind: message(dataMeasures[chosen].words) }),
-    isDerived: shownAmount !== undefined && chosen !== initial,
-    entries: (answer) =>
-      field.entries(scaledAmount(answer, 'byteRate', dataPerByteOf(chosen) / shown(chosen), 5) ?? answer),
+    ...growthField('growth', shownAmount ?? stated, answers),
+    hint: filled(hints.growth, { kind: message(dataMeasures[kind].words) }),
+    isDerived: shownAmount !== undefined && isCorrected,
+    entries: (answer) => {
+      if (answer === '') return acceptWithEntries(...removals('workload.growth', 'workload.growthOnDisk'));
+      const onDisk = kind === 'sizeOnDisk' && scaledAmount(answer, 'byteRate', 1 / shown(kind), 5);
+      if (onDisk) return write('growthOnDisk', 'growth', onDisk);
+      const logical = scaledAmount(answer, 'byteRate', 1 / shownPerLogical(kind), 5);
+      return write('growth', 'growthOnDisk', logical ?? answer);
+    },
   };
-}
-
-/** Multiplies an amount such as `20 GB/day`, and keeps its unit. Returns undefined for a share or any other text. */
-export function scaledAmount(
-  text: string,
-  dimension: 'bytes' | 'byteRate',
-  factor: number,
-  digits: number,
-): string | undefined {
-  const figure = parseQuantity(text, dimension, 'calendar');
-  if (!figure.ok) return undefined;
-  const scale = (number: string) =>
-    `${Number((Number(number.replaceAll('_', '')) * factor).toPrecision(digits))}`;
-  return factor === 1 ? text : figure.spelling.replace(numberPattern, scale);
 }

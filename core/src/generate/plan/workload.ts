@@ -27,14 +27,17 @@ export const platformQuestion: KeyQuestion = {
   },
 };
 
+/** The question about the data of a new cluster, whose size the user knows from MySQL. */
 export const dataQuestion: KeyQuestion = {
   id: 'workload.data',
   ...questions.data({}),
-  entries: (answer) => {
-    const size = readData(answer);
-    return size.ok ? acceptTyped('workload.data', answer) : size;
-  },
+  entries: (answer) => acceptAmount('workload.innodbSize', answer),
 };
+
+function acceptAmount(key: string, answer: string) {
+  const size = readData(answer);
+  return size.ok ? acceptTyped(key, answer) : size;
+}
 
 export const qpsQuestion: KeyQuestion = {
   id: 'workload.qps',
@@ -75,6 +78,8 @@ export function workloadQuestions({ cluster, plan }: PlannedCluster, answers: An
       ...dataQuestion,
       title: tr('How much data does the cluster hold?'),
       choices: [...dataQuestion.choices, unknownChoice()],
+      hint: tr('One replica with indexes, before compression. Choose, or type another amount: 750 GB'),
+      entries: (answer) => acceptAmount(dataQuestion.id, answer),
       isOpen: !filesGiveData,
     },
     {

@@ -57,6 +57,7 @@ describe('answers use the kind of size and the unit of the plan', () => {
     const form = (text: string, answers: Record<string, string>) => {
       const { cluster, workspace } = opened('');
       return answerForm(cluster, workspace, {
+        today: '2027-01-02',
         plan: { path: 'topology.plan.yaml', text },
         answers,
         language,

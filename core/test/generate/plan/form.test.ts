@@ -34,7 +34,7 @@ function filled(text: string, answers: Answers, topology: keyof typeof topologie
   const workspace = openWorkspace(withPlan(text));
   const [cluster] = workspace.clusters;
   assert.ok(cluster);
-  const options = { plan: { path, text }, answers, language: 'en' } as const;
+  const options = { plan: { path, text }, answers, today: '2027-01-02', language: 'en' } as const;
   const form = answerForm(cluster, workspace, options);
   const problems = form.fields.flatMap(({ problem }) => problem ?? []).join(' ');
   const field = (id: string) => form.fields.find((one) => one.id === id);
@@ -46,7 +46,7 @@ const [machine, disk] = ['hardware.tikv.memory', 'hardware.tikv.disk'];
 
 describe('the form for sizing', () => {
   const written: [before: string, answers: Answers, after: string, topology?: keyof typeof topologies][] = [
-    ['', { 'workload.data': '3T' }, 'workload:\n  sizeOnDisk: 3 TB\n'],
+    ['', { 'workload.data': '3T' }, 'workload:\n  sizeOnDisk: 3 TB\nasOf: 2027-01-02\n'],
     ['', { 'workload.data': '500gi', dataKind: 'innodbSize' }, 'workload:\n  innodbSize: 500 GiB\n'],
     ['workload:\n  data: 3 TB # May\n', { dataKind: 'sizeOnDisk' }, 'workload:\n  sizeOnDisk: 3 TB # May\n'],
     ['workload: { data: 1 TB, sizeOnDisk: 2 TB }', { 'workload.data': '4T' }, 'workload: { data: 4 TB }'],

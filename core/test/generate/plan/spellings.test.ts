@@ -174,6 +174,7 @@ const entrances: Record<string, [RegExp, (key: Key, typed: string) => Plan | str
     (key, typed) => {
       const answers = { dataKind: 'data', prices: 'own', [key]: typed };
       const { fields, text } = answerForm(cluster, workspace, {
+        today: '2027-01-02',
         plan: { path, text: '' },
         answers,
         language,
@@ -203,7 +204,7 @@ const entrances: Record<string, [RegExp, (key: Key, typed: string) => Plan | str
     /data$/,
     (_, data) => {
       const step = beginCluster(
-        { platform: 'tiup', machines: '9', zones: '3', survive: 'zone', data },
+        { 'data-kind': 'raw', platform: 'tiup', machines: '9', zones: '3', survive: 'zone', data },
         { language },
       );
       return 'files' in step ? planOf(step.files[1].text) : step.question.problem;

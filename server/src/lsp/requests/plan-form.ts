@@ -1,9 +1,9 @@
 import type { CancellationToken } from 'vscode-languageserver';
 import { changeBetween, formatIn } from '#core/base';
-import { answerForm } from '#core/generate';
-import { clusterId, sizeKinds } from '#core/input';
+import { answerForm, eventIndexOf } from '#core/generate';
+import { clusterId } from '#core/input';
 import type { PlanFormAnswer, PlanFormParams } from '../../protocol/plan-form';
-import { formTitle, planFormPage } from '../../report/plan-form';
+import { eventFormTitle, formTitle, planFormPage } from '../../report/plan-form';
 import { answerWhenIdle } from '../idle-answer';
 import { messages } from '../messages';
 import { languageOf, type Session } from '../session';
@@ -49,9 +49,13 @@ export async function planForm(
   const { cluster, path } = file;
   const base = baseFromClient ?? plan.text;
   const answers = Object.fromEntries(Object.entries(inputs).map(([name, value]) => [name, String(value)]));
-  // `workload.data` stands for the field of the amount, in any measure.
-  const dataKind = sizeKinds.find((kind) => kind !== 'data' && highlightedKeys.includes(`workload.${kind}`));
-  const options = { plan: { path, text: base }, answers, dataKind, language };
+  const options = {
+    plan: { path, text: base },
+    answers,
+    keys: highlightedKeys,
+    today: document.today,
+    language,
+  };
   const { fields, text: textWithInputs } = answerForm(cluster, analysis, options);
   // Do not create a plan until the form has a value.
   const resultingText = currentText === undefined && textWithInputs === base ? '' : textWithInputs;
@@ -67,14 +71,17 @@ export async function planForm(
     edit || onlyForm
       ? undefined
       : await answerWhenIdle(session, document, 'survival', { cluster: clusterIndex }, token);
-  const title = format(formTitle, { name: cluster.name });
+  const isEvent = eventIndexOf(highlightedKeys) !== undefined;
+  const invalid = fields.filter(({ problem }) => problem !== undefined);
+  const title = format(isEvent ? eventFormTitle : formTitle, { name: cluster.name });
   return {
     title,
-    html: planFormPage({ title, fields, highlightedKeys, verdict, language }),
+    html: planFormPage({ title, fields, highlightedKeys, verdict, isEvent, language }),
     plan: { uri: file.uri, text: currentText ?? '' },
     base,
     written: resultingText,
     ...(edit && 'edit' in edit && { edit }),
-    refused: fields.flatMap((field) => (field.problem === undefined ? [] : field.id)),
+    // An event is written as a whole, or not at all.
+    refused: (isEvent && invalid.length > 0 ? fields : invalid).map(({ id }) => id),
   };
 }

@@ -89,7 +89,7 @@ export function nextPlanStep(
   const plan = writablePlan(planFile, reading, language);
   if ('message' in plan) return plan;
   const { file, before, text } = plan;
-  const step = askPlan(file, { text, answers, keys, language });
+  const step = askPlan(file, { text, answers, keys, language, today: reading.analysis.today });
   if ('question' in step) return step;
   if (step.text !== text)
     return {

@@ -3,14 +3,17 @@
  * as a file has no chips, because only an editor can write the value into the plan.
  */
 
-import { tr, translate } from '#core/base';
-import type { RankedChips } from '#core/generate';
+import { formatIn, tr, translate } from '#core/base';
+import { eventIndexOf, eventKey, type RankedChips } from '#core/generate';
 import type { Chip } from '#core/model';
 import { actionButton, type View } from '../links';
 import { html, type Markup } from '../markup';
 
 const messages = {
   assumed: tr('Assumed:'),
+  basedOn: tr('Based on'),
+  addEvent: tr('Add an event…'),
+  laterEvents: tr('Later events: {count}'),
   confirmZones: tr('Confirm the zones by subnet'),
   sample: tr('Measure from sample rows…'),
   addToPlan: tr('Add to the plan file…'),
@@ -19,18 +22,54 @@ const messages = {
 /** The number of chips that fit in one row. */
 const maxChipsInRow = 3;
 
+/** The number of events that are shown before the others are folded. */
+const maxEventChips = 5;
+
 /**
  * Returns two rows of chips. `shown` has the most important ones, and `folded` has the rest, for the collapsed
- * section of assumptions.
+ * section of assumptions. A purchase plan shows the values on which it is based, and of its assumptions only those
+ * that leave the verdict unknown.
  */
 export function chipRows(view: View): Record<'shown' | 'folded', Markup | undefined> {
   // The groups are in order of importance: chips that the verdict needs, chips that could change it, and the rest.
-  const { needed = [], decisive = [], others = [] }: Partial<RankedChips> = view.chips ?? {};
-  const chipsByImportance = [...needed, ...decisive, ...others].filter(({ label }) => label !== '');
+  const { needed = [], decisive = [], others = [], basis }: Partial<RankedChips> = view.chips ?? {};
+  const isDrawn = ({ key, label }: Chip) => label !== '' && !basis?.some((value) => value.key === key);
+  const chipsByImportance = [...needed, ...decisive, ...others].filter(isDrawn);
+  const shownCount = Math.min(maxChipsInRow, basis ? needed.filter(isDrawn).length : Infinity);
+  const assumed = chipRow(chipsByImportance.slice(0, shownCount), view);
+  const values = basis && basisRow(basis, view);
   return {
-    shown: chipRow(chipsByImportance.slice(0, maxChipsInRow), view),
-    folded: chipRow(chipsByImportance.slice(maxChipsInRow), view),
+    shown: values ? html`${values}${assumed}` : assumed,
+    folded: chipRow(chipsByImportance.slice(shownCount), view),
   };
+}
+
+/** Returns the row of the values behind a purchase plan, which ends with the link that adds an event. */
+function basisRow(chips: readonly Chip[], view: View): Markup | undefined {
+  const addition = { kind: 'ask', keys: [eventKey()] } as const;
+  const addEvent = actionButton(addition, translate(messages.addEvent, view.language), view, 'link');
+  if (addEvent === undefined) return undefined;
+  const later = chips.filter(({ key }) => eventIndexOf([key]) !== undefined).slice(maxEventChips);
+  const buttons = (some: readonly Chip[]) => some.map((chip) => chipButton(chip, view, 'assumed stated'));
+  const title = translate(messages.basedOn, view.language);
+  const laterEvents =
+    later.length === 0
+      ? undefined
+      : html`<details id="${view.id}-events"><summary>${formatIn(view.language)(messages.laterEvents, { count: later.length })}</summary><p class="acts">${buttons(later)}</p></details>`;
+  return html`<p class="acts assumptions" role="group" aria-label="${title}"><small>${title}</small>${buttons(chips.filter((chip) => !later.includes(chip)))}${addEvent}</p>${laterEvents}`;
+}
+
+function chipButton(
+  { key, label, question, isGuess }: Chip,
+  view: View,
+  cssClass: string,
+): Markup | undefined {
+  return actionButton(
+    isGuess ? { kind: 'zones' } : { kind: 'ask', keys: [key] },
+    html`<span title="${question}">${label} <span aria-hidden="true">✎</span></span>`,
+    view,
+    cssClass,
+  );
 }
 
 /**
@@ -38,15 +77,7 @@ export function chipRows(view: View): Record<'shown' | 'folded', Markup | undefi
  * subnets (`isGuess`). Then the click confirms the guess.
  */
 function chipRow(chips: readonly Chip[], view: View): Markup | undefined {
-  const buttons = chips.flatMap(
-    ({ key, label, question, isGuess }) =>
-      actionButton(
-        isGuess ? { kind: 'zones' } : { kind: 'ask', keys: [key] },
-        html`<span title="${question}">${label} <span aria-hidden="true">✎</span></span>`,
-        view,
-        'assumed',
-      ) ?? [],
-  );
+  const buttons = chips.flatMap((chip) => chipButton(chip, view, 'assumed') ?? []);
   const sample = chips.some(({ key }) => key === compressionKey) ? sampleButton(view) : undefined;
   const title = translate(messages.assumed, view.language);
   return buttons.length === 0

@@ -1,4 +1,4 @@
-import type { Edit, MapNode, Pair } from '../tree/node';
+import type { Edit, MapNode, Pair, SequenceNode } from '../tree/node';
 import { indentOf, lineEnd, lineStart } from '../yaml/lexical';
 import { localOffset, nextLineStart, removeLines, removePair } from './edit';
 import { type KeyLine, keyAbove, keyLineAbove } from './key-above';
@@ -32,6 +32,26 @@ export function removeBranch(map: MapNode, pair: Pair): readonly Edit[] {
     { at: { block, from: emptiedParent.valueAt, to: emptiedParent.valueAt }, newText: ' {}' },
     ...lineRemoval,
   ];
+}
+
+/** Removes an item of a list that has others. The comments above and below its lines stay. */
+export function removeItem({ block, flow, items }: SequenceNode, index: number): readonly Edit[] {
+  const [previous, item, next] = [items[index - 1], items[index], items[index + 1]];
+  if (item === undefined) return [];
+  const { text } = block;
+  if (flow) {
+    // Only the item and one comma go, because a comment may stand between two items.
+    const comma = next && /^\s*,[ \t]*/.exec(text.slice(item.to));
+    const from = next ? item.from : (previous?.to ?? item.from);
+    if (!next && text.slice(from, item.from).includes('#'))
+      return [{ at: { block, from: item.from, to: item.to }, newText: '' }];
+    return [{ at: { block, from, to: item.to + (comma?.[0].length ?? 0) }, newText: '' }];
+  }
+  // The dash may stand on a line of its own.
+  let from = lineStart(text, item.from);
+  while (from > 0 && !/^ *-(?:\s|$)/.test(text.slice(from, lineEnd(text, from))))
+    from = lineStart(text, from - 1);
+  return removeLines(block, from, item.to);
 }
 
 /** Returns whether a key, whose value ends at `to`, is the only key of its map. */

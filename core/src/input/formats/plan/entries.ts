@@ -4,19 +4,22 @@ import { groupBy } from '../../../base/collections/maps';
 import { message, tr } from '../../../base/messages/message';
 import type { Result } from '../../../base/result';
 import { checkEdits } from '../../../base/text/edit/checked-edits';
-import { lineBreakOf, setPath } from '../../../base/text/edit/edit';
-import { removeBranch } from '../../../base/text/edit/remove-branch';
+import { insertItem, lineBreakOf, setPath } from '../../../base/text/edit/edit';
+import { removeBranch, removeItem } from '../../../base/text/edit/remove-branch';
 import { type EditValue, pairLines } from '../../../base/text/edit/render';
 import { parseFile } from '../../../base/text/parse';
 import type { Edit, MapNode, ParsedFile, YamlNode } from '../../../base/text/tree/node';
 import { absolute } from '../../../base/text/tree/place';
-import { asMap, asSequence, find, mapAt } from '../../../base/text/tree/walk';
+import { asMap, asSequence, find } from '../../../base/text/tree/walk';
+
+/** The list index that adds an item at the end of the list. */
+export const newItem = -1;
 
 /** A value to write into the plan, with the path of its key. */
 export interface PlanEntry {
   /** The path of keys. A number is a list index. A missing list is created with one item. */
   readonly path: readonly (string | number)[];
-  /** The value, as YAML on one line. An empty text removes the key. */
+  /** The value, as YAML on one line. An empty text removes the key or the item. */
   readonly yaml: string;
   /**
    * An existing key that this entry replaces, in the same map. It is renamed to the last key of `path`, so the new
@@ -103,8 +106,14 @@ export function planNodeAt(root: YamlNode | undefined, path: PlanEntry['path']):
 }
 
 /** Returns the edits that remove the key of an entry. A trailing comment stays on its line. */
-function removeKey({ text, documents }: ParsedFile, { path }: PlanEntry): readonly Edit[] {
-  const map = asMap(planNodeAt(documents[0]?.root, path.slice(0, -1)));
+function removeKey(file: ParsedFile, { path }: PlanEntry): readonly Edit[] {
+  const { text, documents } = file;
+  const parent = planNodeAt(documents[0]?.root, path.slice(0, -1));
+  if (parent?.kind === 'sequence' && parent.items[Number(path.at(-1))] !== undefined)
+    return parent.items.length > 1
+      ? removeItem(parent, Number(path.at(-1)))
+      : removeKey(file, { path: path.slice(0, -1), yaml: '' });
+  const map = asMap(parent);
   const pair = find(map, `${path.at(-1)}`);
   if (map === undefined || pair === undefined) return [];
   const { from, to } = absolute(pair);
@@ -120,7 +129,7 @@ function removeKey({ text, documents }: ParsedFile, { path }: PlanEntry): readon
 
 /** Returns the edit that renames the key `insteadOf` to the entry's key, unless the entry's key exists already. */
 function renameKey({ documents }: ParsedFile, { path, insteadOf = '' }: PlanEntry): Edit[] {
-  const map = mapAt(asMap(documents[0]?.root), ...path.slice(0, -1).map(String));
+  const map = asMap(planNodeAt(documents[0]?.root, path.slice(0, -1)));
   const [oldPair, newKey] = [find(map, insteadOf), `${path.at(-1)}`];
   return oldPair === undefined || find(map, newKey) ? [] : [{ at: oldPair.key, newText: newKey }];
 }
@@ -172,9 +181,10 @@ function editsForKey(map: MapNode, key: string, subentries: readonly PlanEntry[]
   // A value that `<<` merges in belongs to another key, which an edit inside it would change too.
   if (!map.pairs.some((own) => own === pair)) return [];
   if (oldValue.kind !== 'sequence') return editsInMap(oldValue, subentries);
-  return byFirstKey(subentries).flatMap(([index, rest]) =>
-    typeof index === 'number' ? editsInMap(oldValue.items[index], rest) : [],
-  );
+  return byFirstKey(subentries).flatMap(([index, rest]) => {
+    if (index === newItem) return insertItem(oldValue, nestedValue(rest));
+    return typeof index === 'number' ? editsInMap(oldValue.items[index], rest) : [];
+  });
 }
 
 /** Returns the edits that write the entries into `node`. Their paths are relative to it. */
