@@ -32,6 +32,8 @@ interface OpenForm {
   readonly topology: Uri;
   readonly host: FormHost;
   panel: WebviewPanel | undefined;
+  /** True if a chip of the report opened the form, so that saving leads back to that chip's tab. */
+  isFromChip: boolean;
 }
 
 /** Shows the form of *Size this cluster…* beside the editor. Only one form is open at a time. */
@@ -41,8 +43,8 @@ export class FormPanel implements WebviewPanelSerializer {
   constructor(
     private readonly session: Session,
     private readonly storage: Memento,
-    /** Opens the report's overview. A new report opens in `column`. */
-    private readonly showOverview: (topology: Uri, column: ViewColumn | undefined) => void,
+    /** Opens the report, at its overview unless it `keepsTab`. A new report opens in `column`. */
+    private readonly showReport: (topology: Uri, column: ViewColumn | undefined, keepsTab: boolean) => void,
   ) {}
 
   /** Registers the serializer with which VS Code restores the form after a reload. */
@@ -62,6 +64,7 @@ export class FormPanel implements WebviewPanelSerializer {
     if (this.form?.formId !== formId) this.form?.panel?.dispose();
     if (this.form?.formId !== formId) this.form = this.createForm(formId);
     const { host, panel } = this.form;
+    this.form.isFromChip = Array.isArray(keys) && window.activeTextEditor === undefined;
     panel?.reveal();
     const problem = await host.show([keys].flat().filter((key) => typeof key === 'string'));
     if (problem !== undefined) void window.showInformationMessage(problem);
@@ -114,15 +117,14 @@ export class FormPanel implements WebviewPanelSerializer {
         },
         measureSample: async () => void editorCommands.executeCommand(commands.measureSample, uri, cluster),
         close: () => {
-          // The report opens first, so that it takes over the form's column. A form that a chip of the report has opened
-          // only closes, which leads back to the chip's tab.
-          if (cluster === undefined) this.showOverview(topology, form.panel?.viewColumn);
+          // The report opens first, so that it takes over the form's column.
+          this.showReport(topology, form.panel?.viewColumn, form.isFromChip);
           form.panel?.dispose();
         },
       },
       this.storage.get<Inputs>(storageKey, {}),
     );
-    const form: OpenForm = { formId, topology, host, panel: undefined };
+    const form: OpenForm = { formId, topology, host, panel: undefined, isFromChip: false };
     return form;
   }
 

@@ -138,6 +138,12 @@ describe('the amount of data, its growth and its day in the form', () => {
       { 'objectives.horizon': '2 years', 'objectives.leadTime': '6 weeks' },
       'objectives:\n  horizon: 2 years\n  leadTime: 6 weeks\n',
     ],
+    [
+      'a period and a lead time in Chinese',
+      '',
+      { 'objectives.horizon': '2 年', 'objectives.leadTime': '6 周' },
+      'objectives:\n  horizon: 2 year\n  leadTime: 6 week\n',
+    ],
   ];
   for (const [name, before, answers, after] of written)
     it(`writes ${name}`, () => {

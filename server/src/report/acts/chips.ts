@@ -37,7 +37,10 @@ export function chipRows(view: View): Record<'shown' | 'folded', Markup | undefi
   const chipsByImportance = [...needed, ...decisive, ...others].filter(isDrawn);
   const shownCount = Math.min(maxChipsInRow, basis ? needed.filter(isDrawn).length : Infinity);
   const assumed = chipRow(chipsByImportance.slice(0, shownCount), view);
-  const values = basis && basisRow(basis, view);
+  // A value that the files lack is shown with what is assumed for it.
+  const orAssumed = (value: Chip) =>
+    [...needed, ...decisive, ...others].find(({ key, label }) => key === value.key && label !== '') ?? value;
+  const values = basis && basisRow(basis.map(orAssumed), view);
   return {
     shown: values ? html`${values}${assumed}` : assumed,
     folded: chipRow(chipsByImportance.slice(shownCount), view),
@@ -50,7 +53,8 @@ function basisRow(chips: readonly Chip[], view: View): Markup | undefined {
   const addEvent = actionButton(addition, translate(messages.addEvent, view.language), view, 'link');
   if (addEvent === undefined) return undefined;
   const later = chips.filter(({ key }) => eventIndexOf([key]) !== undefined).slice(maxEventChips);
-  const buttons = (some: readonly Chip[]) => some.map((chip) => chipButton(chip, view, 'assumed stated'));
+  const buttons = (some: readonly Chip[]) =>
+    some.map((chip) => chipButton(chip, view, chip.settles.length > 0 ? 'assumed' : 'assumed stated'));
   const title = translate(messages.basedOn, view.language);
   const laterEvents =
     later.length === 0
