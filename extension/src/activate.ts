@@ -77,7 +77,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
   const form = new FormPanel(
     session,
     context.workspaceState,
-    (uri, column) => void reports.open(uri, { tab: 'overview' }, column),
+    (uri, column, keepsTab) => void reports.open(uri, keepsTab ? {} : { tab: 'overview' }, column),
   );
   const services = { session, outcomes, reports };
   const finder = new TopologyFinder(

@@ -15,6 +15,7 @@ import { type Analysis, withFindingsOf } from '../check/analyse';
 import { toCheckResult } from '../check/check';
 import { withErrors } from '../check/errors-first';
 import { runnableScenario } from '../check/scenarios';
+import { basisChips } from '../generate/plan/basis';
 import { chipsOf } from '../generate/plan/chips';
 import type { Cluster } from '../input/cluster/cluster';
 import { clusterId } from '../input/cluster/cluster-id';
@@ -205,6 +206,7 @@ function* clusterReport(
     ...(unanswerableReason === undefined ? {} : { unfilled: render(unanswerableReason, language) }),
     ...(sized && { size: sized }),
     ...(described && { chips: chipsOf({ cluster, plan: plans.get(cluster) }, language) }),
+    ...(described && { basis: basisChips({ cluster, plan }, language) }),
     ...(order && { order }),
     ...(noSpareWarning && { noSpare: render(noSpareWarning, language) }),
     survive,

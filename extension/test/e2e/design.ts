@@ -27,6 +27,7 @@ export async function design(workbench: Workbench, editor: Editor, tally: Tally)
     await workbench.runCommand('Regionwise: New Topology…');
     await workbench.webview().getByText('Fill in “Data”').waitFor();
     await workbench.screenshot('design-1-empty');
+    assert.equal(await field('Data').first().getAttribute('aria-invalid'), 'false');
     await field('Peak QPS').fill('40k');
     await field('Data growth').fill('20％');
     await workbench.webview().getByRole('combobox', { name: 'Kind of size' }).selectOption('data');

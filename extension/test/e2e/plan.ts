@@ -78,6 +78,8 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.waitForSuggestion('10.4.');
     await workbench.screenshot('plan-complete');
     await workbench.page.keyboard.press('Escape');
+    // The later steps need a valid plan.
+    await workbench.type('.4.1.11: {}');
     await workbench.save();
   });
 
@@ -88,6 +90,41 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
     const capacity = workbench.webview().locator('.capacity');
     await workbench.clickUntil(workbench.webview().getByRole('tab', { name: 'Capacity' }), capacity);
     await workbench.screenshot('plan-report');
+  });
+
+  const button = (name: string | RegExp) => workbench.webview().getByRole('button', { name });
+  const saveForm = async (chip: RegExp) => {
+    await button('Save plan file').click();
+    await workbench.tab(/^(?:Size|Event of) /).waitFor({ state: 'detached' });
+    await button(chip).waitFor();
+  };
+
+  await tally.step('the values behind the capacity take a share of the disks, and an event', async () => {
+    await workbench.clickUntil(button(/90 TB of data/), field('Data'));
+    await field('Data').fill('55 %');
+    await workbench
+      .webview()
+      .getByText(/as Grafana shows it: .* TB in all/)
+      .waitFor();
+    await field('Lead time').fill('6 weeks');
+    await workbench.screenshot('size-share');
+    await saveForm(/delivery in 6 weeks/);
+    await workbench.clickUntil(button('Add an event…'), field('First day'));
+    await workbench.screenshot('event-empty');
+    await field('Name').fill('Sale <b>');
+    await field('First day').fill('01/03/2199');
+    await field('QPS').fill('3x');
+    await waitForFooter(/Correct “First day”/);
+    await workbench.screenshot('event-refused');
+    await field('First day').fill('1 March 2199');
+    await saveForm(/Sale <b>, 1 March 2199/);
+    await workbench.screenshot('plan-basis');
+    assert.match(readFileSync(planPath, 'utf8'), /from: 2199-03-01.*storeUsed: 55 %.*asOf: /s);
+    await workbench.clickUntil(button(/Sale <b>/), field('First day'));
+    await workbench.webview().getByRole('switch', { name: 'Remove this event' }).check();
+    await workbench.screenshot('event-removed');
+    await saveForm(/Add an event/);
+    assert.doesNotMatch(readFileSync(planPath, 'utf8'), /events/);
     await workbench.closeAll();
   });
 }

@@ -20,7 +20,10 @@ export interface PlanFormParams {
    * to this original text, so a cleared input leaves no trace.
    */
   readonly base?: string | undefined;
-  /** The plan keys whose fields are highlighted. The first receives the focus. */
+  /**
+   * The plan keys whose fields are highlighted. The first receives the focus. `workload.events[2]` gives the form of
+   * that event, and `workload.events[]` that of a new one. The client sends the keys with each request.
+   */
   readonly keys?: readonly string[] | undefined;
   /** True to omit the verdict, so that the page arrives without delay. */
   readonly onlyForm?: boolean;

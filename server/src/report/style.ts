@@ -83,6 +83,7 @@ a, .link { color: var(--link); text-underline-offset: 2px; }
 .act { max-width: 100%; padding: 2px 10px; border: 1px solid var(--link); border-radius: 6px; color: var(--link); font-size: 12.5px; font-weight: 400; line-height: 20px; text-align: left; }
 .assumptions { align-items: center; margin: 12px 0; }
 .assumed { max-width: 100%; padding: 1px 10px; border: 1px dashed var(--yellow); border-radius: 12px; font-size: 12.5px; line-height: 20px; text-align: left; }
+.assumed.stated { border-style: solid; border-color: var(--faint); }
 .assumed:hover { border-color: var(--link); }
 .next .act { margin-left: 6px; background: var(--bg); }
 .act:hover { background: color-mix(in srgb, var(--link) 10%, var(--bg)); }

@@ -7,18 +7,18 @@ describe('the chips and the buttons of a report', () => {
   const plan =
     'workload: { data: 500 GB, qps: 5k, costPerQuery: simple }\nhardware: { default: { cpu: 16, memory: 128 GiB } }\n';
 
-  it('ask for the fact that the verdict lacks, and fold all but three assumptions', () => {
+  it('ask for the fact that the verdict lacks, show the values behind the capacity, and fold the assumptions', () => {
     const page = reportPage(reportData(topologyText(3, 1), { plan }));
     const capacity = page.slice(
       page.indexOf('id="cluster-1-capacity"'),
       page.indexOf('id="cluster-1-findings"'),
     );
     const rows = [...capacity.matchAll(/<p class="acts assumptions.*?<\/p>/g)].map(([row]) => textOf(row));
-    assert.match(rows[0] ?? '', /^Assumed: no growth ✎/);
+    assert.match(rows[0] ?? '', /^Based on 500 GB .* no growth ✎ 5k QPS.* Add an event…$/);
     assert.match(capacity, /data-act="[^"]*hardware\.tikv\.disk&quot;/);
     assert.deepEqual(
       rows.map((row) => row.split('✎').length - 1),
-      [3, 6],
+      [4, 8],
     );
   });
 

@@ -80,10 +80,7 @@ export function answerPlan(
   // As with `--data`, an amount without any measure is one before compression.
   const isRaw = given[dataQuestion.id] !== undefined && plan.workload.data === undefined;
   const load = loadField(plan, given[loadFieldId] ?? '', language);
-  // After a paste, the data is presumably in MySQL too.
-  const isInMysql = Object.keys(load.values).length > 0 && plan.workload.data === undefined;
   const answers: typeof given = {
-    ...(isInMysql && { dataKind: 'innodbSize' }),
     ...(isRaw && { dataKind: 'data' }),
     ...load.values,
     ...given,

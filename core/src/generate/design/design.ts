@@ -15,6 +15,7 @@ import type { DesignResult, ObjectiveCost } from '../../model/results/design-res
 import type { Expected } from '../../model/results/size/deadline';
 import { trouble, verdictOf } from '../../model/results/verdict';
 import { statedAmount } from '../../model/sizing/data-unit';
+import { changesOverTime } from '../../model/sizing/forecast/forecast';
 import { tableBytes } from '../../model/sizing/tables/bytes';
 import type { InputFile } from '../../workspace/files';
 import { alternativesOf } from './alternatives';
@@ -314,6 +315,7 @@ function* resultOf(task: Task, cheapest: FoundDesign, recommended: FoundDesign):
     summary: render(sentenceOf(wish, recommended), language),
     data: render(statedAmount(recommended.cluster.demand), language),
     workload: render(workloadText(recommended.cluster.demand), language),
+    ...(!changesOverTime(recommended.cluster.demand.forecast) && { isSteady: true }),
     horizon,
     designs: [
       yield* designOf('cheapest', task, cheapest, recommended),

@@ -31,6 +31,8 @@ export interface DesignResult extends Warned {
     Pick<DesignResult, 'outcome' | 'doubts' | 'notes' | 'assumptions'>;
   /** Sentences on the data, the queries and their growth. Absent without a design. */
   readonly workload?: string;
+  /** True if the plan has no growth and no upcoming event, so that the horizon asks no more than today. */
+  readonly isSteady?: true;
   /** The amount of data with its measure, such as `6 TB in MySQL`. Absent without a design. */
   readonly data?: string;
   /** The cost that each objective of the plan adds to the cheapest design. */

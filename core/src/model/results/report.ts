@@ -98,6 +98,8 @@ export interface ClusterReport {
   readonly why?: WhyResult;
   /** The assumptions that the plan could settle. Absent for a template or a fragment. */
   readonly chips?: readonly Chip[];
+  /** The values on which `size` is based: the data, the QPS, their growth, the events and the lead time. */
+  readonly basis?: readonly Chip[];
   /** A sentence that warns that there is no spare store for rebuilding lost copies. Absent if there is one. */
   readonly noSpare?: string;
   /** An edit that adds the nodes recommended by `size` to the topology. */

@@ -39,6 +39,7 @@ const messages = {
   now: tr('{name} {resource}, now'),
   never: tr('{name} {resource}, not reached'),
   holds: tr('Lasts {horizon} months'),
+  holdsWithoutGrowth: tr('Enough without growth'),
   likely: tr('{share} likely'),
   disks: tr('Disk use'),
   risk: tr('Main risk'),
@@ -64,6 +65,11 @@ export function designTitle(design: Design, { designs, recommended }: DesignResu
   return format(survives === 'region' ? messages.region : messages.zone);
 }
 
+/** Returns the title of a design's likelihood. Without growth, a number of months would suggest that one was counted. */
+function holdsTitle({ isSteady }: Pick<DesignResult, 'isSteady'>): Template {
+  return isSteady ? messages.holdsWithoutGrowth : messages.holds;
+}
+
 /** Returns one row for each design, in display order. The other rows show how they differ from the first. */
 export function comparisonOf(result: DesignResult, format: Format): Table {
   const designs = shownDesigns(result);
@@ -79,7 +85,7 @@ export function comparisonOf(result: DesignResult, format: Format): Table {
   const titles = [
     messages.design,
     messages[first?.costUnit ?? 'relative'],
-    messages.holds,
+    holdsTitle(result),
     messages.disks,
     messages.risk,
   ];
@@ -139,11 +145,11 @@ function differenceOf(
   ];
 }
 
-/** Returns the figures by which designs are compared, apart from their cost. `horizon` is in months. */
+/** Returns the figures by which designs are compared, apart from their cost. */
 export function designComparisonFigures(
   design: Design,
   format: Format,
-  horizon: number,
+  period: Pick<DesignResult, 'horizon' | 'isSteady'>,
 ): Record<'survives' | 'limit' | 'holds', SummaryFigure> {
   const { survives: level, replicas, holds } = design;
   const survives =
@@ -152,7 +158,7 @@ export function designComparisonFigures(
     survives: { label: format(messages.survives), text: format(survives, { level }) },
     limit: { label: format(messages.limit), text: limitText(design, format) },
     holds: {
-      label: format(messages.holds, { horizon }),
+      label: format(holdsTitle(period), { horizon: period.horizon }),
       text: format(messages.likely, { share: printLikelihood(holds) }),
     },
   };

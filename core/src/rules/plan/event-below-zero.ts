@@ -3,7 +3,7 @@
 import { tr } from '../../base/messages/message';
 import { firstToken } from '../../base/text/tree/walk';
 import { monthDays } from '../../base/units/day';
-import type { WorkloadEvent } from '../../input/formats/plan/events';
+import type { WorkloadEvent } from '../../input/formats/plan/workload-event';
 import { describeCluster } from '../../model/description/describe';
 import type { Series } from '../../model/sizing/forecast/forecast';
 import { partlyScaled, turningDays } from '../../model/sizing/forecast/growing';

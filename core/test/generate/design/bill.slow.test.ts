@@ -143,7 +143,7 @@ describe('buying in steps', () => {
     assert.ok(first && second);
     const stores = (own: typeof first.nodes) => own.find(({ component }) => component === 'tikv')?.count;
     assert.equal(stores(first.nodes), stores(cheapest(growing, { horizon: first.untilMonth }).nodes));
-    assert.match(notesOf(growing), /Buy \d TiKV, .* now\. Add \d TiKV by month \d/);
+    assert.match(notesOf(growing), /Buy \d TiKV, .* now\. Add \d TiKV before month \d/);
   });
 
   it('buys everything at once if there is no growth', () => {

@@ -13,7 +13,7 @@ const ask = (given: Record<string, string>) => askWorkload(given, { language: 'e
 describe('the questions about a workload', () => {
   it('produce a plan', () => {
     const plan =
-      'workload:\n  data: 8 TB\n  qps: 40k\n  growth: 30 %/year\n  qpsGrowth: 30 %/year\nobjectives:\n  survive: zone\n';
+      'workload:\n  innodbSize: 8 TB\n  qps: 40k\n  growth: 30 %/year\n  qpsGrowth: 30 %/year\nobjectives:\n  survive: zone\n';
     assert.deepEqual(ask(answers), { wish: { platform: 'tiup', plan } });
   });
 

@@ -149,7 +149,9 @@ function filesFrom(
       notes?: readonly string[];
     }
   | Refusal {
-  const flagEntries = answerFlags.map(({ name }) => [name, flags.text(name)]);
+  // `--data` means the same as in the other commands. Only the example amount is a size in MySQL.
+  const dataKind = flags.text('data-kind') ?? (flags.text('data') === undefined ? 'mysql' : 'raw');
+  const flagEntries = [...answerFlags.map(({ name }) => [name, flags.text(name)]), ['data-kind', dataKind]];
   // If a workload is given without `--machines`, `startFromDesign` chooses the machines as the `design` command does.
   // Otherwise it returns undefined.
   const designedStart = startFromDesign(Object.fromEntries(flagEntries), options);
@@ -161,8 +163,7 @@ function filesFrom(
     );
   }
   // `beginCluster` returns the next open question, or the files once all questions are answered.
-  const dataKind = flags.text('data-kind');
-  const answers: Record<string, string> = dataKind === undefined ? {} : { 'data-kind': dataKind };
+  const answers: Record<string, string> = { 'data-kind': dataKind };
   for (;;) {
     const step = beginCluster(answers, options);
     if ('files' in step) return step;

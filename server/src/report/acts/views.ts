@@ -23,7 +23,10 @@ export function failuresView({ chips = [], survive }: ClusterReport, view: View,
 }
 
 /** Returns the view of the *Capacity* tab, with its chips and the button that adds the missing nodes to the topology. */
-export function capacityView({ chips = [], size, order: addNodesEdit }: ClusterReport, view: View): View {
+export function capacityView(
+  { chips = [], basis = [], size, order: addNodesEdit }: ClusterReport,
+  view: View,
+): View {
   if (size === undefined) return view;
   const keysToMeasure = size.measureNext.map(({ key }) => key);
   // The headline names only the nodes that are needed first. If more follow later, the remedies list them with their dates.
@@ -31,7 +34,7 @@ export function capacityView({ chips = [], size, order: addNodesEdit }: ClusterR
   const label = formatIn(view.language)(messages.add);
   return {
     ...view,
-    chips: rankChips(chips, size.outcome.conditions, ['capacity'], keysToMeasure),
+    chips: { ...rankChips(chips, size.outcome.conditions, ['capacity'], keysToMeasure), basis },
     button:
       addNodesEdit && isDueAtOnce
         ? actionButton({ kind: 'order', digest: editsDigest(addNodesEdit) }, label, view)

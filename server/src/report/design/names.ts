@@ -18,7 +18,7 @@ export function designWords(
   language: Language,
 ): Record<'name' | 'cost' | 'survives' | 'holds', string> {
   const format = formatIn(language);
-  const { survives, holds } = designComparisonFigures(design, format, result.horizon);
+  const { survives, holds } = designComparisonFigures(design, format, result);
   return {
     name: designTitle(design, result, format),
     cost:

@@ -221,7 +221,7 @@ function designCard(
     (one) =>
       html`<tr><th scope="row">${one.count} ${componentNames[one.component]}</th><td>${one.machines ? `${one.machines} × ` : ''}${prose(machineSize(one, format))}</td></tr>`,
   );
-  const { holds, survives, limit } = designComparisonFigures(design, format, result.horizon);
+  const { holds, survives, limit } = designComparisonFigures(design, format, result);
   const facts = [
     holds,
     survives,

@@ -22,7 +22,7 @@ const messages = {
   nodes: tr('{count} {name}'),
   now: tr('Buy {nodes} now.'),
   nothingNow: tr('Buy nothing now.'),
-  step: tr('{nodes} by month {month}'),
+  step: tr('{nodes} before month {month}'),
   later: tr('{now} Add {steps}.'),
   unmeasured: tr('You can also buy in steps without measuring. {steps}'),
   cache: tr(
