@@ -1,9 +1,10 @@
 /** Judges the orders of `size`, and gives its verdict. */
 
+import { message, tr } from '../../../base/messages/message';
 import { toEnd } from '../../../base/steps';
 import { usesOf } from '../../../model/budgets/uses';
 import type { Description } from '../../../model/description/describe';
-import { type Check, trouble } from '../../../model/results/verdict';
+import { type Check, isWorse, type Trouble, trouble } from '../../../model/results/verdict';
 import { needsSampleOf } from '../../judge/losses';
 import { judgingObjectives } from '../../objectives/objectives';
 import type { Order } from '../order';
@@ -14,6 +15,11 @@ import type { Step } from '../schedule/steps';
 import { ordersOf } from './accepted-orders';
 import { laterOrderOf } from './later-order';
 import { sizeLossChecks } from './losses';
+
+const uncountedEvent = {
+  ...tr('Cannot tell: an event adds QPS, but today’s QPS is unknown'),
+  short: tr('Today’s QPS is unknown'),
+};
 
 type ObjectiveNames = readonly ('survive' | 'rpo' | 'p99' | 'restore')[];
 
@@ -48,21 +54,23 @@ export function judgeOrders(
     objectiveNames,
   );
   const laterOrder = laterOrderOf(described, needs, horizon, dated.today);
-  const dueCheck: Check[] = laterOrder?.isDue
-    ? [{ what: 'nodes', trouble: trouble('warning', laterOrder.headline) }]
-    : [];
-  return {
-    outcome: sizeOutcome(
-      described,
-      dueCheck.length > 0 ? [...dueCheck, ...checks.filter(({ what }) => what !== 'nodes')] : checks,
-      needs,
-      horizon,
-    ),
-    uses,
-    objectives,
-    checks,
-    losses,
-  };
+  const ofTime = laterOrder?.isDue
+    ? trouble('warning', laterOrder.headline)
+    : uncountedEventTrouble(described);
+  const allChecks = checks.map((check) =>
+    ofTime && check.what === 'nodes' && isWorse(ofTime.status, check.trouble?.status ?? 'ok')
+      ? { ...check, trouble: ofTime }
+      : check,
+  );
+  return { outcome: sizeOutcome(described, allChecks, needs, horizon), uses, objectives, checks, losses };
+}
+
+/** Returns a doubt if an event adds a number of QPS, but no file says to how many. A measured CPU cannot be scaled then. */
+function uncountedEventTrouble({ demand: { forecast, subject } }: Description): Trouble | undefined {
+  const addsQps = forecast.queries.events.some(
+    ({ event, lastDay }) => lastDay >= 0 && (event.addedQps ?? 0) > 0,
+  );
+  return addsQps && !subject.workload.knowsQueries ? trouble('unknown', message(uncountedEvent)) : undefined;
 }
 
 /** Turns a failure into a warning if the figures themselves do not show it, but only the amount that is expected today. */
