@@ -28,7 +28,7 @@ const readersOfChinese = [
 
 /** Names that are the same in both languages, alone or in a list; a Region is the same in any number. */
 const names =
-  /^(?:(?:Region|store|leader|peer|bundle|down|pending|LTS|TiDB|TiKV|PD|TiFlash|TiUP|TiSpark|worker|TidbCluster|Kubernetes|Operator|Regionwise|Write|Compute|Node|block|cache|memtable|Raft|S3|Prometheus|Grafana|Alertmanager|CPU|v\d|\S*[.-]\S*)\s*)*$/;
+  /^(?:(?:Region|store|leader|peer|bundle|down|pending|LTS|TiDB|TiKV|PD|TiFlash|TiUP|TiSpark|worker|TidbCluster|Kubernetes|Operator|Regionwise|Write|Compute|Node|block|cache|memtable|Raft|S3|Prometheus|Grafana|Alertmanager|CPU|QPS|v\d|\S*[.-]\S*)\s*)*$/;
 
 /** Words that English messages do not use, with what to write instead. Code in backticks and holes may have them. */
 const replacedWords: readonly (readonly [RegExp, string])[] = [

@@ -23,7 +23,12 @@ export function isWordless(key: string): boolean {
 }
 
 /** A language may say these with other arguments: "and three more" as "eight in all", and a month by its number. */
-const otherHoles = new Set(['{names} and {count} more [with the total]', '{name} {year}']);
+const otherHoles = new Set([
+  '{names} and {count} more [with the total]',
+  '{name} {year}',
+  '{day} {name}',
+  '{day} {name} {year}',
+]);
 
 function holesOf(text: string): string {
   return [...new Set(text.replaceAll(':term}', '}').match(/\{\w+\}/g))].sort().join();

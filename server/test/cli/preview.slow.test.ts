@@ -18,7 +18,7 @@ async function writesOf(line: string): Promise<string[]> {
 describe('the answer comes before its extras', () => {
   for (const [line, first, rest] of partOf(
     [
-      ['design --data 500GB --qps 5k', /^✓ .*Total/s, /Lasts 12 months/],
+      ['design --data 500GB --qps 5k', /^✓ .*Total/s, /Enough without growth/],
       ['design --data 500GB --qps 5k --all', /^✓ .*Total/s, /Rejected/],
       [`simulate ${scenario}`, /Hottest store/, /AUTO_RANDOM/],
     ] as const,
