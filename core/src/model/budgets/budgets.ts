@@ -4,8 +4,9 @@ import { cached, groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import type { Interval } from '../../base/units/quantity';
 import type { Description } from '../description/describe';
-import type { Budget } from '../results/budget';
+import { type Budget, budgetMark } from '../results/budget';
 import { lazyBytes } from '../sizing/disk/part';
+import { dayOfFigures, isExpected } from '../sizing/forecast/forecast';
 import { lazyInterval } from '../sizing/intervals';
 import type { SingleBudget } from '../sizing/own-budget';
 import { spaceBudgetsOf } from './disk/space';
@@ -14,10 +15,19 @@ import { memoryBudgetsOf } from './memory/loaded';
 
 /** Returns the budgets of the present nodes, `month` months from now: memory first, then disks, each in file order. */
 export function budgetsOf(described: Description, month: number): readonly SingleBudget[] {
-  return [
+  const budgets = [
     ...withAdvisedMemory(memoryBudgetsOf(described, month), described.demand),
     ...spaceBudgetsOf(described, month),
   ];
+  if (month !== 0 || !isExpected(described.demand.forecast)) return budgets;
+  // Both lists have the same order.
+  const stated = budgetsOf(described, dayOfFigures);
+  return budgets.map((budget, index) => {
+    const before = stated[index];
+    const isByEstimate =
+      budgetMark(budget) === 'failed' && before !== undefined && budgetMark(before) !== 'failed';
+    return isByEstimate ? { ...budget, isExpected: true } : budget;
+  });
 }
 
 /** Groups the budgets with equal figures. The groups are in the order of their first budget. */
@@ -35,7 +45,7 @@ export function mergedBudgets(budgets: readonly SingleBudget[]): Budget[] {
   return equalBudgets(budgets).map((group) => {
     const [{ resource, scope, components, totalBytes, limitBytes, neededBytes, leastBytes, status, parts }] =
       group;
-    const [{ advisedBytes, isAdvisedByNeed, requestedBytes }] = group;
+    const [{ advisedBytes, isAdvisedByNeed, requestedBytes, isExpected: isByEstimate }] = group;
     // `of` is the id of the instance that a part belongs to. `end` is the low, middle or high estimate.
     const roundedParts = parts.map(({ name, of, bytes }) => ({
       name,
@@ -55,6 +65,7 @@ export function mergedBudgets(budgets: readonly SingleBudget[]): Budget[] {
       ...(advisedBytes && { advisedBytes }),
       ...(isAdvisedByNeed && { isAdvisedByNeed }),
       ...(requestedBytes && { requestedBytes }),
+      ...(isByEstimate && { isExpected: isByEstimate }),
       status,
       parts: roundedParts,
     };

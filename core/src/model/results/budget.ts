@@ -58,6 +58,8 @@ export interface Budget {
   readonly isAdvisedByNeed?: true;
   /** For a Pod without a memory limit: the memory that it requests, and can count on. */
   readonly requestedBytes?: number;
+  /** True if only the amount that is expected today exceeds the budget, and not the figures of `asOf`. */
+  readonly isExpected?: true;
   readonly status: OutcomeStatus;
   readonly parts: readonly BudgetPart[];
 }
@@ -90,12 +92,13 @@ export const storeComponents: readonly Component[] = ['tikv', 'tiflash', 'tiflas
 /**
  * Returns the mark to show for a budget. A full disk that holds no tables is only a warning. The sizes of its logs,
  * sort space and metrics are estimates, and filling such a disk stops no query. A disk that lacks only
- * the room for a repair is a warning too, as in the verdict.
+ * the room for a repair is a warning too, as in the verdict. So is an excess that only an expected amount shows.
  */
 export function budgetMark(
-  budget: Pick<Budget, 'resource' | 'status' | 'components' | 'parts' | 'totalBytes'>,
+  budget: Pick<Budget, 'resource' | 'status' | 'components' | 'parts' | 'totalBytes' | 'isExpected'>,
 ): OutcomeStatus {
   const { resource, status, components, parts, totalBytes } = budget;
+  if (budget.isExpected) return 'warning';
   if (status !== 'failed' || resource !== 'disk') return status;
   const bytesWithoutRepair = sum(parts.map(({ name, bytes }) => (name === 'repair' ? 0 : bytes.mid)));
   const isDiskWithoutTables = !components.some((component) => storeComponents.includes(component));

@@ -7,7 +7,7 @@ import type { Shortage } from '../../../model/results/need';
 import type { Deadline } from '../../../model/results/size/deadline';
 import type { Demand } from '../../../model/sizing/demand';
 import { daysLeftUntil } from '../../../model/sizing/forecast/deadline';
-import { isExpected } from '../../../model/sizing/forecast/forecast';
+import { dayOfFigures, isExpected } from '../../../model/sizing/forecast/forecast';
 
 export interface PeriodOptions {
   /** The number of months to look ahead. The default is `objectives.horizon`, or else 12. */
@@ -44,7 +44,7 @@ export function shortageTime(
   demand: Demand,
 ): Pick<Shortage, 'month' | 'isExpected' | keyof Deadline> {
   const { forecast } = demand;
-  const wasEnough = month === 0 && isExpected(forecast) && !isShort(Number.NEGATIVE_INFINITY);
+  const wasEnough = month === 0 && isExpected(forecast) && !isShort(dayOfFigures);
   return {
     month,
     ...deadlineIn(daysLeftUntil(isShort, month, forecast), demand),

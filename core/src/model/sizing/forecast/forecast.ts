@@ -41,6 +41,9 @@ export interface Forecast {
   readonly rates: Rates;
 }
 
+/** A time before all others. No series begins before its figure, so this time gives the stated amounts. */
+export const dayOfFigures = Number.NEGATIVE_INFINITY;
+
 /** Returns the forecast of a subject. `rates` replace the plan's growth, to try another. */
 export function forecastOf(
   subject: Subject,
@@ -79,9 +82,9 @@ type Dated = Pick<Series, 'firstDay' | 'events'>;
 const monthsSince = ({ firstDay }: Dated, month: number) => Math.max(0, month - firstDay / monthDays);
 
 /** Returns the events that are in force at a time. The tiny amount undoes the rounding of a day to months. */
-function eventsAt({ events }: Dated, month: number): WorkloadEvent[] {
+function eventsAt({ events }: Dated, month: number): DatedEvent[] {
   const day = Math.floor(month * monthDays + 1e-6);
-  return events.flatMap(({ event, firstDay, lastDay }) => (firstDay <= day && day <= lastDay ? event : []));
+  return events.filter(({ firstDay, lastDay }) => firstDay <= day && day <= lastDay);
 }
 
 function dataSeries(dated: Dated, subject: Subject, sheet: Values, growth: Growth | undefined): Series {
@@ -112,7 +115,7 @@ function dataSeries(dated: Dated, subject: Subject, sheet: Values, growth: Growt
       : shareOfData(bytes * dataMeasures[kind].dataPerByte[end], end);
   };
   const at = (month: number, end: End) =>
-    eventsAt(dated, month).reduce((total, event) => total + shareOf(event, end), trend(month, end));
+    eventsAt(dated, month).reduce((total, { event }) => total + shareOf(event, end), trend(month, end));
   return { ...dated, trend, at: dated.events.length === 0 ? trend : at };
 }
 
@@ -121,8 +124,14 @@ function querySeries(dated: Dated, sheet: Values, growth: Rates['qpsGrowth']): S
     growth === undefined ? 1 : (1 + growth.value[end]) ** (monthsSince(dated, month) / 12);
   const at = (month: number, end: End) => {
     const [events, qps] = [eventsAt(dated, month), sheet.value('qps')?.[end]];
-    const multiplied = events.reduce((product, { qpsFactor = 1 }) => product * qpsFactor, trend(month, end));
-    return events.reduce((total, { addedQps = 0 }) => total + (qps ? addedQps / qps : 0), multiplied);
+    const multiplied = events.reduce(
+      (product, { event: { qpsFactor = 1 } }) => product * qpsFactor,
+      trend(month, end),
+    );
+    return events.reduce(
+      (total, { event: { addedQps = 0 } }) => total + (qps ? addedQps / qps : 0),
+      multiplied,
+    );
   };
   return { ...dated, trend, at: dated.events.length === 0 ? trend : at };
 }

@@ -79,19 +79,25 @@ const leastFactor = 1e-6;
  */
 function runningPeak({ at, events }: Series, fromDay: number): GrowthFactors['data'] {
   if (events.length === 0) return at;
-  const turns = [fromDay, ...turningDays(events)].map((day) => day / monthDays);
+  const turns = [...new Set([fromDay, ...turningDays(events)])].map((day) => day / monthDays);
   const start = fromDay / monthDays;
-  const known = {
-    low: new Map<number, number>(),
-    mid: new Map<number, number>(),
-    high: new Map<number, number>(),
-  };
-  const valueAt = (month: number, end: End) => cached(known[end], month, () => at(month, end));
-  return (month, end) => {
+  const valueAt = memoized(at);
+  return memoized((month, end) => {
     const passed = turns.filter((turn) => Math.min(start, month) <= turn && turn <= Math.max(start, month));
     const values = [month, ...passed].map((time) => valueAt(time, end));
     return Math.max(leastFactor, month < start ? Math.min(...values) : Math.max(...values));
-  };
+  });
+}
+
+/** The judge asks about the same few times again and again, and each value goes through all events. */
+function memoized(valueAt: Series['at']): Series['at'] {
+  const known = new Map<End, Map<number, number>>();
+  return (month, end) =>
+    cached(
+      cached(known, end, () => new Map<number, number>()),
+      month,
+      () => valueAt(month, end),
+    );
 }
 
 /**

@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert';
+import { budgetMark } from '#core/model/results/budget';
 import { type Dated, measuredCpu, nodePurchases, sized } from './dated-cluster';
 
 const events = (...list: string[]) => `events: [${list.map((event) => `{ ${event} }`).join(', ')}]`;
@@ -124,6 +125,8 @@ describe('the dated purchases', () => {
         today,
       );
       assert.deepEqual([result.outcome.status, nodePurchases(result)[0]?.neededBy], [status, neededBy]);
+      const marks = result.budgetsToday.map(budgetMark);
+      assert.equal(marks.includes('failed'), status === 'failed');
       assert.equal(result.expected?.advice !== undefined, status === 'warning');
       assert.match(result.expected?.sentence ?? '', new RegExp(`${sizeOnDisk} on disk on 1 January 2027`));
     });
