@@ -37,7 +37,8 @@ import { unanswerable } from '../workspace/unanswerable';
 import { agedTo } from '../workspace/workspace';
 import { orderFix } from './order-fix';
 import { judgingParts, overallVerdict } from './overall';
-import { sizeDescribed, withProportionateHeadline, withRemedies, withSaving } from './size';
+import { savedPlanOf } from './purchase-plan';
+import { sizeDescribed, withProportionateHeadline, withSaving } from './size';
 
 export interface ReportOptions {
   readonly title: string;
@@ -58,11 +59,11 @@ export function report(checked: Analysis, options: ReportOptions): ReportData {
     const cluster = analysis.clusters.find(
       (one) => clusterId(one) === section.id && filesOf(one).includes(section.path),
     );
-    const size =
+    const purchasePlan =
       cluster &&
       section.size &&
-      withRemedies(section.size, proposalOf(analysis, cluster), { language, today });
-    return size ? { ...section, size } : section;
+      savedPlanOf(proposalOf(analysis, cluster), section.size, { language, today });
+    return purchasePlan ? { ...section, size: purchasePlan.size, purchasePlan } : section;
   });
   return { ...data, clusters };
 }

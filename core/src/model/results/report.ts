@@ -10,6 +10,7 @@ import type { AnswerOutcome, Headline } from './outcome';
 import type { Picture } from './picture/picture';
 import type { TopologyNode } from './picture/topology';
 import type { SimulateResult, SurviveResult } from './results';
+import type { PurchasePlan } from './size/purchase-plan';
 import type { SizeResult } from './size-result';
 import type { WhyResult } from './why-result';
 
@@ -86,6 +87,8 @@ export interface ClusterReport {
   readonly survive: SurviveResult | undefined;
   /** What the cluster holds and needs. Absent for a template or a fragment. */
   readonly size?: SizeResult;
+  /** Only a saved report has the plan, because an editor asks for it later. */
+  readonly purchasePlan?: PurchasePlan;
   /** Absent for a template or a fragment. */
   readonly overall?: OverallVerdict;
   /** Absent if the files have errors. */

@@ -1,5 +1,12 @@
 import { message, nearest, toEnd, tr, translate, withFields } from '#core/base';
-import { type DeployedVersion, openToday, openWithFlags, pendingOrder, sizeLazily } from '#core/commands';
+import {
+  type DeployedVersion,
+  metGoalOf,
+  openToday,
+  openWithFlags,
+  pendingOrder,
+  sizeLazily,
+} from '#core/commands';
 import { chosenRemedy, remedyKinds } from '#core/model';
 import { sizeSummary } from '#core/present';
 import { purchaseRequest } from '../../report/purchase-request';
@@ -137,7 +144,8 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     if (kind !== undefined && pending?.remedy.kind !== kind && chosenRemedy(result, kind) === undefined)
       return refuse(message(messages.noRemedy, { kind }));
     printWarnings(result, call);
-    terminal.out(purchaseRequest(pending?.size ?? result, language, pending?.remedy ?? kind));
+    const metGoal = opened.ok ? metGoalOf(pending?.today ?? opened.result, language) : undefined;
+    terminal.out(purchaseRequest(pending?.size ?? result, language, pending?.remedy ?? kind, metGoal));
     return exitCode.clean;
   }
   if (figureName !== undefined) {
