@@ -105,8 +105,8 @@ export class ReportHost {
   private isRefreshDue = false;
   /** Answers the controls of *What if*, and the tab *Design*. */
   private readonly whatIfRequests = new StagedRequests(
-    async ({ inputs: wanted, form, cluster }, stage, signal, isForeseen) => {
-      const params: WhatIfParams = { uri: this.uri, cluster, wanted, form, stage, isForeseen };
+    async ({ inputs: wanted, form, cluster, shown }, stage, signal, isForeseen) => {
+      const params: WhatIfParams = { uri: this.uri, cluster, wanted, form, stage, shown, isForeseen };
       const answer = await this.editor.request<WhatIfAnswer>(whatIfRequest, params, signal);
       return answer ?? { problem: this.editor.explainMissingReport() };
     },

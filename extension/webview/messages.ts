@@ -6,7 +6,7 @@
 import type { LossVerdict } from '../../server/src/protocol/loss-verdict';
 import type { BrokenFile } from '../../server/src/protocol/report-page';
 import { type ReportPlace, type Run, runOperations, type Shown } from '../../server/src/protocol/requests';
-import type { WantedValues } from '../../server/src/protocol/what-if';
+import type { PlanView, WantedValues } from '../../server/src/protocol/what-if';
 import { type ActMessage, readAct } from './acts/message';
 import { type EditFormMessage, type EditFormUpdate, readEditForm } from './design/form-messages';
 import { type Histories, readHistories } from './live/history';
@@ -98,6 +98,10 @@ export interface InputsMessage {
   readonly isDesign?: boolean;
   /** True if the page already shows a foreseen answer for these values. */
   readonly isAnswered?: boolean;
+  /** In the tab *Capacity*: the switches of the purchase plan. */
+  readonly shown?: PlanView | undefined;
+  /** True if only those switches have changed, so that the other parts are up to date. */
+  readonly isPlanOnly?: boolean;
 }
 
 /** The values that the user may choose next in a form of *What if*, the most likely first. */
@@ -238,6 +242,8 @@ export function readMessage(value: unknown): PageMessage | undefined {
       ...formIds,
       ...(value.isDesign === true && { isDesign: true }),
       ...(value.isAnswered === true && { isAnswered: true }),
+      ...(isRecord(value.shown) && { shown: asTexts(value.shown) }),
+      ...(value.isPlanOnly === true && { isPlanOnly: true }),
     };
   }
   if (value.type === 'foreseen' && isNonNegativeInteger(value.serial) && Array.isArray(value.choices)) {

@@ -49,9 +49,10 @@ export type { Directive, Pair, ParsedFile, Place } from './text/tree/node';
 export { absolute } from './text/tree/place';
 export { asMap, asScalar, find } from './text/tree/walk';
 export { findDirectives, isSql, scalarRangeAt } from './text/yaml/directives';
-export { readingsOfDay } from './units/day';
+export { addDays, daysBetween, monthDays, readingsOfDay } from './units/day';
 export { parseQuantity } from './units/parse-quantity';
 export {
+  byteUnitOf,
   monthMs,
   naturalByteFamily,
   printBytes,
@@ -59,3 +60,4 @@ export {
   printNumber,
   printShare,
 } from './units/print';
+export { printDay, printMonth } from './units/print-day';

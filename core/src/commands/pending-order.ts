@@ -6,6 +6,7 @@
 import { lacksCapacity } from '../answers/size/outcome';
 import { boughtIn, isNewCluster } from '../answers/size/prices/purchases';
 import { quickSize } from '../answers/size/quick-size';
+import { withFields } from '../base/collections/lazy-fields';
 import { groupBy } from '../base/collections/maps';
 import { sum } from '../base/collections/sum';
 import { roleName } from '../base/facts/roles';
@@ -35,10 +36,11 @@ import {
   withChanges,
 } from '../workspace/proposal/proposal';
 import { openToday, proposalFor } from './open-proposal';
-import { sizeProposal } from './size';
+import { remedying } from './remedied';
+import { sizeWithoutRemedies } from './size';
 import { effectOf, type RemedyOptions } from './what-if/effect';
 import { leadingRemedyOf } from './what-if/first-remedy';
-import { remediesOf, titleOf } from './what-if/remedies';
+import { remediesOf, type TriedRemedy, titleOf } from './what-if/remedies';
 
 const messages = {
   add: tr('add {nodes}'),
@@ -57,6 +59,10 @@ export interface DeployedVersion {
 export interface PendingOrder {
   readonly size: SizeResult;
   readonly remedy: Remedy;
+  /** The deployed cluster under the present load. */
+  readonly today: OpenedCluster;
+  /** The remedy of the deployed cluster that buys the same, or else the cluster after the order. */
+  readonly outcome: TriedRemedy | OpenedCluster;
 }
 
 /**
@@ -94,18 +100,19 @@ export function* pendingOrder(
   const pending = pendingProposal(files, deployed);
   if (pending === undefined) return undefined;
   const today = underPresentLoad(pending, files);
-  const before = sizeProposal(today, options);
+  const sized = sizeWithoutRemedies(today, options);
+  if (!sized.ok) return undefined;
+  const before = yield* remedying(today, sized.result, options);
   yield;
   const whole = yield* withRemedy(pending, files, kind, options);
   const after = quickSize(describeCluster(whole.cluster, whole.plan), options);
-  if (!before.ok) return undefined;
   const { outcome } = after;
   const isShort = lacksCapacity(outcome);
   const start = deployed?.isFromDumps ? whole.today : today;
   const hasUpgrades = boughtIn(whole).upgrades.length > 0;
   const { listPurchases, ...effect } = effectOf(
     { ...whole, today: start },
-    before.result,
+    before.size,
     after,
     options,
     hasUpgrades ? undefined : start,
@@ -128,10 +135,13 @@ export function* pendingOrder(
     [...groupBy(purchases, ({ item }) => item)]
       .map(([item, lines]) => `${sum(lines.map(({ count }) => count))} ${item}`)
       .join();
-  const same = isShort
-    ? undefined
-    : before.result.remedies.find((remedy) => itemsOf(remedy) === itemsOf(order));
-  return { size: { ...before.result, cluster: files.cluster.name }, remedy: same ?? order };
+  const same = isShort ? undefined : before.tried.find(({ remedy }) => itemsOf(remedy) === itemsOf(order));
+  return {
+    size: withFields(before.size, { cluster: files.cluster.name }),
+    remedy: same?.remedy ?? order,
+    today,
+    outcome: same ?? whole,
+  };
 }
 
 /** Returns what a proposal buys, as clauses such as `add 3 TiKV`. */

@@ -33,7 +33,7 @@ export {
 export { planKeyAt } from './formats/plan/key-paths';
 export { builtInCatalogues, environments } from './formats/plan/keys/catalogue';
 export { dataKindNames, dataMeasures, sizeKeys, sizeKinds } from './formats/plan/other-sizes';
-export { wholeMonths } from './formats/plan/period';
+export { horizonOf, wholeMonths } from './formats/plan/period';
 export type { Plan } from './formats/plan/plan';
 export { currencyOf, type JudgedObjective, judgedObjectives } from './formats/plan/plan';
 export { scenarioTopologyCodes } from './formats/scenario/codes';

@@ -13,7 +13,6 @@ function actionsOnFakeHost(outcomes: readonly Outcome[], rollout?: Rollout) {
   const log: string[] = [];
   const remainingOutcomes = [...outcomes];
   const actions = new Actions({
-    copy: async () => undefined,
     request: async (): Promise<ReportActionAnswer> => ({
       edit: { documentChanges: [] },
       closedTexts: {},

@@ -56,8 +56,6 @@ export interface ActionHost {
     savesAll: boolean,
   ): Promise<'done' | 'outdated' | 'refused' | { readonly message: string }>;
   show(message: string): void;
-  /** Puts a text on the clipboard. */
-  copy(text: string): PromiseLike<void>;
   /** Lets the user save a page. `uri` is that of the report's document. */
   savePage(page: SavedPage, uri: string): Promise<void>;
   /** Sends `regionwise/change`, and shows the page with the steps of the change, or its problem. An `unapplied` change has nothing to undo. */
@@ -117,7 +115,6 @@ export class Actions {
       const refusal = typeof outcome === 'string' ? { message: words.refused } : outcome;
       answer = isWorthRepeating ? await host.request(params) : refusal;
     }
-    if ('copy' in answer) await host.copy(answer.copy);
     if ('message' in answer && answer.message !== '') host.show(answer.message);
     if ('page' in answer) await host.savePage(answer.page, params.uri);
     if ('rollout' in answer)

@@ -69,7 +69,6 @@ export function editorHost(session: Session, changePanels: ChangePanels, onUndon
     showChangePlan: (params, state) =>
       showChangePlan(session, changePanels, params, state ? undefined : latestEdit),
     savePage,
-    copy: (text) => env.clipboard.writeText(text),
     show: (message) => void window.showInformationMessage(message),
   };
 }

@@ -8,7 +8,7 @@
  *   until it has the latest answer.
  */
 import { on } from '../../../server/src/protocol/page-events';
-import { isSameProposal } from '../../../server/src/protocol/what-if';
+import { isSameProposal, type PlanView } from '../../../server/src/protocol/what-if';
 import type { PageMessage, PageUpdate, ProposalUpdate, ReportUpdate } from '../messages';
 import { Controls, type Target, targetOf } from './controls';
 import { keepControlsInPlace, markBusy, replacePart, showStatus } from './parts';
@@ -30,12 +30,16 @@ export class LiveInputs {
   );
   /** The values of the fields that the user has changed, by name. */
   private readonly typed: Record<string, string> = {};
+  /** The switches of the purchase plan, by the id of the cluster. */
+  private readonly planViews = new Map<string | undefined, PlanView>();
   /** The form of the last request. Only one form is visible at a time. */
   private form: HTMLElement | undefined;
   /** The serial number of the last request. */
   private serial = 0;
   /** Answers to requests with a lower serial number are outdated, and are ignored. */
   private minAcceptedSerial = 0;
+  /** True once the plan has come for the present values. It is the last stage of an answer. */
+  private isSettled = false;
   private timer: number | undefined;
   /** The control or remedy that had the pointer, the focus or a key last. An edit clears it, because typing goes first. */
   private target: Target | undefined;
@@ -62,6 +66,13 @@ export class LiveInputs {
       // A paste replaces what was typed before it.
       if (target.type === 'textarea') for (const name of measuredFields) delete this.typed[name];
       this.request(form, target.type === 'text' && form.dataset.inputs !== '' ? debounceMs : 0);
+    });
+    on('click', '[data-inputs] [data-choice]', (button) => {
+      const form = button.closest<HTMLElement>('[data-inputs]');
+      if (form === null) return;
+      const [{ cluster }, { choice = '', value }] = [form.dataset, button.dataset];
+      this.planViews.set(cluster, { ...this.planViews.get(cluster), [choice]: value });
+      this.request(form, 0, this.isSettled);
     });
     on('keydown', '[data-inputs]', (form, { key, isComposing, target }) => {
       if (key === 'Enter' && !isComposing && isField(target)) this.request(form, 0);
@@ -99,7 +110,7 @@ export class LiveInputs {
   private onReportUpdate({ stale }: ReportUpdate): void {
     if (stale === undefined) this.requestAnew(0);
     if (stale !== 'files') return;
-    this.target = undefined;
+    [this.target, this.isSettled] = [undefined, false];
     this.discardAnswers();
     for (const form of document.querySelectorAll('[data-kept]')) {
       form.setAttribute('data-kept', 'outdated');
@@ -120,16 +131,18 @@ export class LiveInputs {
     this.foreseenHtml.clear();
   }
 
-  private request(form: HTMLElement, delayMs: number): void {
+  private request(form: HTMLElement, delayMs: number, isPlanOnly = false): void {
     const { inputs: status = '', cluster, tab } = form.dataset;
     const serial = ++this.serial;
-    if (status === '') markBusy(form, true);
+    this.isSettled = isPlanOnly;
+    if (status === '') markBusy(form, true, isPlanOnly);
     else {
       this.minAcceptedSerial = serial;
       showStatus(form, status);
     }
     const inputs = { ...this.typed, ...this.controls.valuesOf(form) };
-    const html = this.foreseenHtml.get(JSON.stringify(inputs));
+    const html = isPlanOnly ? undefined : this.foreseenHtml.get(JSON.stringify(inputs));
+    const shown = this.planViews.get(cluster);
     const send = () =>
       this.send({
         type: 'inputs',
@@ -138,6 +151,8 @@ export class LiveInputs {
         form: form.id,
         cluster,
         ...(tab === 'design' && { isDesign: true }),
+        ...(shown && { shown }),
+        ...(isPlanOnly && { isPlanOnly }),
         ...(html !== undefined && { isAnswered: true }),
       });
     clearTimeout(this.timer);
@@ -162,6 +177,7 @@ export class LiveInputs {
       this.controls.dropCancelled(form);
       this.controls.show(form);
     });
+    this.isSettled ||= isLatest && 'html' in update && form.querySelector('[aria-busy=true]') === null;
     // Showing the answer may drop a value that the user chose with a control, for example because the files now have
     // that value. The answer was computed with the dropped value, so request a new answer.
     if (!isSameProposal(this.controls.valuesOf(form), valuesBefore)) this.request(form, 0);

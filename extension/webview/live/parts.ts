@@ -41,14 +41,16 @@ export function replacePart(fresh: Element, isLatest: boolean): void {
 const buttonsIn = (element: Element) => [...element.querySelectorAll('button')];
 
 /** Marks the parts whose figures are still pending. A busy part fades after a short delay. */
-export function markBusy(form: Element, isBusy: boolean): void {
-  for (const part of form.querySelectorAll('[data-part=result], [data-part=status]'))
+export function markBusy(form: Element, isBusy: boolean, isPlanOnly = false): void {
+  const others = isPlanOnly ? '' : ', [data-part=result], [data-part=status]';
+  for (const part of form.querySelectorAll(`[data-part=plan]${others}`))
     part.ariaBusy = isBusy ? 'true' : null;
 }
 
 /** Shows a sentence instead of an answer, and marks the displayed results as stale. */
 export function showStatus(form: Element, text: string): void {
-  for (const part of form.querySelectorAll<HTMLElement>('[data-part=result]')) part.inert = true;
+  for (const part of form.querySelectorAll<HTMLElement>('[data-part=result], [data-part=plan]'))
+    part.inert = true;
   const status = form.querySelector('[data-part=status]');
   if (status === null) return;
   appliedHtml.delete(status);

@@ -1,8 +1,9 @@
 /**
- * Computes the results of *What if* in three stages, from quick to slow:
+ * Computes the results of *What if* in four stages, from quick to slow:
  * - `bars`: how full each resource is;
  * - `verdict`: the verdict;
- * - `undefined` (no stage name): the whole page, including the remedies, and the new machines that can replace resized ones.
+ * - `undefined` (no stage name): also the remedies, and the new machines that can replace resized ones;
+ * - `plan`: the purchase plan.
  *
  * The tab *Design* has stages of its own, which begin with the drawing and end with the change plan.
  * While the user pauses, the values that may come next are requested too. The page keeps their answers.
@@ -25,7 +26,7 @@ const debounceMs = 120;
 type Stage = WhatIfStage | DesignStage;
 
 type RequestStage = (
-  message: Pick<InputsMessage, 'inputs' | 'form' | 'cluster'>,
+  message: Pick<InputsMessage, 'inputs' | 'form' | 'cluster' | 'shown'>,
   stage: Stage | undefined,
   signal: AbortSignal,
   isForeseen?: true,
@@ -35,7 +36,7 @@ type RequestStage = (
 export class StagedRequests {
   private runningRequest = new AbortController();
   private foreseenRequests = new AbortController();
-  /** The stage in progress. Undefined during the last stage, and while idle. */
+  /** The stage in progress. Undefined during the stage without a name, and while idle. */
   private stage: Stage | undefined;
   /** The newest values that arrived while the bars were being computed. */
   private waitingMessage: InputsMessage | undefined;
@@ -100,6 +101,7 @@ export class StagedRequests {
       for (const stage of designStages) if (!(await runStage(stage))) break;
       return;
     }
+    if (message.isPlanOnly) return void (await runStage('plan'));
     // Without changed values, the page already has the bars. With them, it keeps the remedies of the files.
     const triesValues = Object.keys(message.inputs).some((name) => name !== 'remedy');
     if (!message.isAnswered) {
@@ -107,7 +109,9 @@ export class StagedRequests {
       if (!(await runStage('verdict', isDrag ? debounceMs : 0))) return;
     }
     const { disk, memory, remedy } = message.inputs;
-    if (!triesValues) await runStage(undefined);
-    else if (disk || memory || remedy === 'machines') await runStage(undefined, debounceMs);
+    const waitMs = triesValues ? debounceMs : 0;
+    if ((!triesValues || disk || memory || remedy === 'machines') && !(await runStage(undefined, waitMs)))
+      return;
+    await runStage('plan', waitMs);
   }
 }

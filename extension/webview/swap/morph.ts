@@ -5,10 +5,17 @@
 
 /**
  * Makes `old` match `fresh`. Reused elements keep their `open` attribute and user input. An element can opt out of
- * updates with the attribute `data-kept`.
+ * updates with the attribute `data-kept`. Inside it, only the elements with `data-of-files` are updated.
  */
 export function morph(old: Element, fresh: Element): void {
-  if (old.hasAttribute('data-kept') || old.isEqualNode(fresh)) return;
+  if (old.hasAttribute('data-kept')) {
+    for (const block of fresh.querySelectorAll('[data-of-files]')) {
+      const twin = document.getElementById(block.id);
+      if (twin !== null) morph(twin, block);
+    }
+    return;
+  }
+  if (old.isEqualNode(fresh)) return;
   for (const name of old.getAttributeNames())
     if (name !== 'open' && !fresh.hasAttribute(name)) old.removeAttribute(name);
   for (const { name, value } of fresh.attributes)

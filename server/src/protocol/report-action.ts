@@ -2,7 +2,7 @@
 
 import type { TextEdit } from 'vscode-languageserver';
 import type { TopologyQuestion, WorkDone } from './requests';
-import type { AlternativeAction, Rollout, WhatIfAction } from './what-if';
+import type { AlternativeAction, PlanView, Rollout, WantedValues, WhatIfAction } from './what-if';
 
 /**
  * Computes the effect of a report's button from the current texts. The server may first return a question. The client
@@ -31,10 +31,11 @@ export type ReportAction =
   | PurchaseRequestAction
   | SaveReportAction;
 
-/** The action that writes the purchase request for a kind of remedy. The default is the first remedy. */
+/** The action that returns the purchase request as a page to save. It names the plan that is on the screen. */
 export interface PurchaseRequestAction {
   readonly kind: 'purchase-request';
-  readonly remedy?: string | undefined;
+  readonly wanted?: WantedValues;
+  readonly shown?: PlanView;
 }
 
 /** The action that returns the report as a page to save. */
@@ -106,10 +107,7 @@ export type ReportActionAnswer =
   | ActionEdit
   | { readonly page: SavedPage }
   | { readonly rollout: Rollout }
-  | {
-      readonly message: string /** A text for the clipboard. The message then says that it is there. */;
-      readonly copy?: string;
-    };
+  | { readonly message: string };
 
 export interface ActionEdit {
   /** A `WorkspaceEdit`, to be applied as one step. */

@@ -10,7 +10,7 @@ export const whatIfRequest = 'regionwise/whatIf';
 
 /**
  * Numbers or decimal strings, by control name. An omitted control keeps its value from the files. Instead of values,
- * `remedy` alone may name the kind of a remedy. Beside either, `edits` has the edits of the tab *Design*, one on each
+ * `remedy` may name the kind of a remedy, and `horizon` the months for which it must last. Beside either, `edits` has the edits of the tab *Design*, one on each
  * line, as `compare --edit` takes them.
  */
 export type WantedValues = Readonly<Record<string, number | string>>;
@@ -28,6 +28,8 @@ export interface WhatIfParams {
   readonly form?: string | undefined;
   /** If set, only a part of the answer is computed, which is faster. */
   readonly stage?: WhatIfStage | DesignStage | undefined;
+  /** What the stage `plan` shows. */
+  readonly shown?: PlanView | undefined;
   /**
    * True if the user may want these values next. The server computes the answer only while it has no other job, and keeps
    * it for the real request.
@@ -37,9 +39,21 @@ export interface WhatIfParams {
 
 /**
  * Selects a partial answer. `bars` has only the budget bars. `verdict` has everything except one slow part: the
- * remedies.
+ * remedies. `plan` has the purchase plan, which no other answer has.
  */
-export type WhatIfStage = 'bars' | 'verdict';
+export type WhatIfStage = 'bars' | 'verdict' | 'plan';
+
+/** The switches of the purchase plan. They change no file, so they are no part of a proposal. */
+export interface PlanView {
+  /** The period. The default is the horizon of the plan file. */
+  readonly months?: string;
+  /** The kind of a remedy. The default is the one that the headline names first. */
+  readonly option?: string;
+  /** A component and a resource, such as `tidb/cpu`. The default is the one that is short first. */
+  readonly chart?: string;
+  /** Not empty while the purchase request is previewed. */
+  readonly request?: string;
+}
 
 /** The stages of the tab *Design*, from quick to slow. Each answers with the whole tab, and fills more rows of its table. */
 export const designStages = ['drawing', 'survival', 'figures', 'change'] as const;

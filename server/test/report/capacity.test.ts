@@ -1,13 +1,8 @@
 import { strict as assert } from 'node:assert';
-import { toEnd } from '#core/base/steps';
-import { WhatIf } from '#core/commands/what-if/what-if';
-import { openWorkspace } from '#core/workspace/workspace';
-import { limitChart } from '#server/report/capacity/curve';
 import { memorySizesBlock } from '#server/report/capacity/memory-sizes';
 import { reportPage } from '#server/report/page';
 import { size } from '../../../core/test/lazy-size/library';
 import { threeZones } from '../../../core/test/three-zones';
-import { partOf } from '../../../tools/mocha/runs';
 import { reportData, textOf, topologyText } from './fixture';
 
 function planOf(workload: string): string {
@@ -19,14 +14,6 @@ function dataOf(workload: string, more = '') {
 }
 
 describe('the capacity in the report', () => {
-  it('draws the curve through its red line in the month of its limit', () => {
-    const { curve } = dataOf('data: 1 TB, growth: 10 GB/day').clusters[0]?.size ?? {};
-    const chart = curve && limitChart(curve, 'en');
-    assert.ok(chart);
-    const over = chart.series.at(-1)?.points.find(({ y }) => y > (chart.limits?.[0]?.y ?? 0));
-    assert.deepEqual(chart.ticks[0], { x: over?.x, label: `month ${curve?.month}` });
-  });
-
   // Half of 2 GiB is less than an idle TiKV needs.
   for (const [memory, isFolded] of [
     ['256 GiB', true],
@@ -39,52 +26,6 @@ describe('the capacity in the report', () => {
       assert.equal(JSON.stringify(block).includes('<details'), isFolded);
     });
 
-  const grown = (workload: string) => {
-    const answer = size([
-      { path: 'topology.yaml', text: topologyText(3, 2) },
-      { path: 'topology.plan.yaml', text: planOf(workload) },
-    ]);
-    return answer.ok ? (answer.result.curve ?? undefined) : assert.fail(answer.problem);
-  };
-  const comparisons = [
-    ['growth: 10 GB/day', 'growth: 3 GB/day', 'hint dashed, information'],
-    ['growth: 3 GB/day', 'growth: 30 GB/day', 'hint dashed, information'],
-    ['growth: 10 GB/day', 'growth: 0 GB/day', 'hint dashed, information'],
-    ['qps: 100', 'growth: 10 GB/day', 'information'],
-  ];
-  for (const [before, after, lines] of partOf(comparisons, 2, { turn: 1 })) {
-    it(`draws a what-if from ${before} to ${after} on one axis of months`, () => {
-      const [old, curve] = [before, after].map((workload) => grown(`data: 1 TB, ${workload}`));
-      const series = curve && limitChart(curve, 'en', { before: old })?.series;
-      const drawn = series?.filter(({ cssClasses }) => !cssClasses.includes('band')) ?? [];
-      assert.equal(drawn.map(({ cssClasses }) => cssClasses).join(', '), lines);
-      assert.equal(Math.max(...drawn.flatMap(({ points }) => points.map(({ x }) => x))), 1);
-    });
-  }
-
-  for (const [growth, data] of [
-    ['10 GB/day', 1e11],
-    ['10 %/year', 2e12],
-    ['0 GB/day', 2e12],
-  ] as const) {
-    it(`draws the files with ${growth} across the whole axis of a what-if`, () => {
-      const plan = `workload: { data: 1 TB, growth: ${growth} }\nhardware: { default: { cpu: 16, memory: 256 GiB, disk: 1 TB } }`;
-      const workspace = openWorkspace([
-        { path: 'topology.yaml', text: topologyText(3, 2) },
-        { path: 'topology.plan.yaml', text: plan },
-      ]);
-      const [cluster] = workspace.clusters;
-      assert.ok(cluster);
-      const tried = toEnd(
-        new WhatIf(workspace, cluster, { language: 'en' }).comparing({ data, growth: 0.2 }),
-      );
-      assert.ok(tried.ok && tried.result.after.size?.curve);
-      const before = tried.result.before.size?.curve ?? undefined;
-      const chart = limitChart(tried.result.after.size.curve, 'en', { before });
-      assert.equal(chart?.series.find(({ cssClasses }) => cssClasses === 'hint dashed')?.points.at(-1)?.x, 1);
-    });
-  }
-
   it('has What if in an editor, and not in a saved page', () => {
     const data = dataOf('data: 1 TB');
     const hasControls = (page: string) => /data-(?:inputs|apply)/.test(page.slice(page.indexOf('<main')));
@@ -92,12 +33,6 @@ describe('the capacity in the report', () => {
       true,
       false,
     ]);
-  });
-
-  it('draws no curve without growth', () => {
-    const { curve } = dataOf('data: 1 TB').clusters[0]?.size ?? {};
-    assert.ok(curve);
-    assert.equal(limitChart(curve, 'en'), undefined);
   });
 
   const bars = [
@@ -111,7 +46,7 @@ describe('the capacity in the report', () => {
   for (const [workload, words, isOutgrown] of bars)
     it(`labels at most five parts on each bar with ${workload}, and has no legend`, () => {
       const page = reportPage(reportData(topologyText(3, 2), { plan: planOf(workload) }));
-      const part = /class="tried-bars".*?class="tried-(curve|folds)"/s.exec(page)?.[0] ?? '';
+      const part = /class="tried-bars".*?data-of-files/s.exec(page)?.[0] ?? '';
       const drawn = part.match(/<svg class="gauge.*?<\/svg>/g) ?? [];
       assert.equal(drawn.length, 2);
       for (const bar of drawn) {

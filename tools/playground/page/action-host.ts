@@ -35,7 +35,6 @@ export function actionHost(
       return 'done';
     },
     show: showNotice,
-    copy: (text) => navigator.clipboard.writeText(text),
     savePage: async ({ name, html }) => {
       const href = URL.createObjectURL(new Blob([html], { type: 'text/html' }));
       Object.assign(document.createElement('a'), { href, download: name }).click();

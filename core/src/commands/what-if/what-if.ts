@@ -47,6 +47,9 @@ const fragmentProblem = tr(
   'This file describes only a part of a cluster. Try other values in its whole topology.',
 );
 
+/** The wanted values. `horizon` has the months for which a wanted remedy must last, if they are not the plan's. */
+export type WantedFor = Wanted & { readonly horizon?: number };
+
 export interface WhatIfResult {
   /** False if every wanted value equals the present one. `after` is then equal to `before`. */
   readonly isChanged: boolean;
@@ -67,7 +70,8 @@ export interface WhatIfResult {
 
 /** The *What if* state of one cluster. Reuse it while the files are unchanged, because it caches their answers. */
 export class WhatIf {
-  private readonly callersProposal: Proposal;
+  /** The cluster in the caller's files, without edits. */
+  readonly callersProposal: Proposal;
   /** The reason why no values can be tried on this cluster. */
   private readonly problem: Message | undefined;
   /**
@@ -80,13 +84,14 @@ export class WhatIf {
   private readonly proposer: Proposer;
   /** The prospects of each proposal, cached because successive requests often use the same proposal. */
   private readonly prospectsCache = new WeakMap<Cluster, Prospects>();
-  private remedyCache: Remedies | undefined;
+  /** The remedies by the months for which they must last. */
+  private readonly remedyCache = new Map<number, Remedies>();
   private savingCache: Saving | null | undefined;
 
   constructor(
     workspace: Workspace,
     cluster: Cluster,
-    private readonly options: ProspectOptions,
+    readonly options: ProspectOptions,
   ) {
     this.callersProposal = proposalOf(workspace, cluster);
     this.proposer = new Proposer(this.uneditedProposal, options.language);
@@ -137,11 +142,14 @@ export class WhatIf {
       : replacement.edits;
   }
 
-  /** Returns the remedies for the files' shortage of capacity. The list is empty if they have none. */
-  *remedying(): Steps<Remedies> {
+  /** Returns the remedies for the files' shortage of capacity within `horizon` months. The list is empty if they have none. */
+  *remedying(horizon = horizonOf(this.callersProposal.plan)): Steps<Remedies> {
     if (this.problem !== undefined) return { tried: [] };
-    this.remedyCache ??= yield* remediesOf(this.proposer.withoutDumps(), this.options);
-    return this.remedyCache;
+    const remedies =
+      this.remedyCache.get(horizon) ??
+      (yield* remediesOf(this.proposer.withoutDumps(), { ...this.options, horizon }));
+    this.remedyCache.set(horizon, remedies);
+    return remedies;
   }
 
   /** Returns the saving of the files, or null if their cluster is not too large. */
@@ -187,8 +195,7 @@ export class WhatIf {
     const proposal = proposed.result;
     const { today } = proposal;
     const isChanged = proposal.cluster !== today.cluster;
-    // `withSequel` extends the growth curve, so that it is at least as long as the curve after the edits.
-    const before = yield* this.cachedProspects(today, { ...options, withSequel: true });
+    const before = yield* this.cachedProspects(today, options);
     const after = yield* this.cachedProspects(proposal, options);
     const findings = isChanged ? newFindings(today, proposal, options) : [];
     const machineNotes = isChanged ? [...addressNotes(proposal), ...removalNotes(proposal)] : [];
@@ -224,8 +231,8 @@ export class WhatIf {
   }
 
   /** Returns undefined for a remedy that the files no longer need, as after *Apply*. */
-  private *chosenRemedy({ remedy: kind }: Wanted): Steps<TriedRemedy | undefined> {
-    return kind && (yield* this.remedying()).tried.find(({ remedy }) => remedy.kind === kind);
+  private *chosenRemedy({ remedy: kind, horizon }: WantedFor): Steps<TriedRemedy | undefined> {
+    return kind && (yield* this.remedying(horizon)).tried.find(({ remedy }) => remedy.kind === kind);
   }
 
   private *proposing(wanted: Wanted): Steps<Result<Proposal>> {

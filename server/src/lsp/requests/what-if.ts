@@ -1,6 +1,7 @@
 import type { CancellationToken } from 'vscode-languageserver';
 import { formatIn, type Language, render, tr } from '#core/base';
-import { type Wanted, whatIfKeys } from '#core/generate';
+import { maxHorizonMonths, type WantedFor } from '#core/commands';
+import { whatIfKeys } from '#core/generate';
 import { type Cluster, clusterId } from '#core/input';
 import { remedyKinds } from '#core/model';
 import { filesAbout, planPath, unanswerable } from '#core/workspace';
@@ -39,7 +40,15 @@ const keptAnswers = new KeptAnswers();
  */
 export async function whatIf(
   session: Session,
-  { uri, cluster: wantedClusterId, wanted: values = {}, form = 'what-if', stage, isForeseen }: WhatIfParams,
+  {
+    uri,
+    cluster: wantedClusterId,
+    wanted: values = {},
+    form = 'what-if',
+    stage,
+    shown,
+    isForeseen,
+  }: WhatIfParams,
   token: CancellationToken,
 ): Promise<WhatIfAnswer | null> {
   const document = session.documents.get(uri);
@@ -63,21 +72,23 @@ export async function whatIf(
     const params = { ...clusterParams, wanted, alternatives, form, stage: designStage };
     return (await session.jobRunner.run({ job: 'designTab', params, ...request })) ?? null;
   }
-  // Only the last stage shows the purchase request.
-  const showsRequest = stage === undefined && whatIfKeys.every((key) => !(key in wanted));
-  const bought = showsRequest ? await readBoughtVersion(session, document) : undefined;
+  if (stage === 'plan') {
+    const bought = await readBoughtVersion(session, document);
+    const params = { ...clusterParams, wanted, values, shown: shown ?? {}, form, bought };
+    const html = await session.jobRunner.run({ job: 'purchasePlan', params, ...request });
+    return html === undefined ? null : { html };
+  }
   const jobParams = {
     ...clusterParams,
     wanted,
     form,
     stage: stage === 'bars' || stage === 'verdict' ? stage : undefined,
-    bought,
   };
   const compute = async () => {
     const html = await session.jobRunner.run({ job: 'whatIf', params: jobParams, ...request });
     return html === undefined ? undefined : { html };
   };
-  return (await (showsRequest ? compute() : keptAnswers.answer(reading, jobParams, compute))) ?? null;
+  return (await keptAnswers.answer(reading, jobParams, compute)) ?? null;
 }
 
 function clusterIn({ clusters, analysis }: Reading, id: string | undefined): Cluster | undefined {
@@ -113,7 +124,7 @@ export function validateWhatIf(
   cluster: Cluster | undefined,
   { edits: editLines = '', ...values }: WantedValues,
   language: Language,
-): { readonly cluster: Cluster; readonly wanted: Wanted } | { readonly problem: string } {
+): { readonly cluster: Cluster; readonly wanted: WantedFor } | { readonly problem: string } {
   const format = formatIn(language);
   const clusterPaths = cluster && [...filesAbout(cluster, analysis), planPath(cluster.path)];
   // Look for a syntax error in the cluster's files. If the cluster no longer exists, look only in the document itself.
@@ -133,8 +144,10 @@ export function validateWhatIf(
     .filter((line) => line.trim() !== '');
   const withEdits = edits.length > 0 && { edits };
   const remedy = remedyKinds.find((kind) => kind === values.remedy);
-  if (remedy !== undefined && Object.keys(values).length === 1)
-    return { cluster, wanted: { remedy, ...withEdits } };
+  const horizon = Number(values.horizon);
+  const period = Number.isInteger(horizon) && horizon >= 0 && horizon <= maxHorizonMonths && { horizon };
+  if (remedy !== undefined && Object.keys(values).length === (period ? 2 : 1))
+    return { cluster, wanted: { remedy, ...period, ...withEdits } };
   const wanted: Record<string, number> = {};
   for (const [name, rawValue] of Object.entries(values)) {
     if (!whatIfKeys.some((key) => key === name))

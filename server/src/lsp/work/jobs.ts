@@ -9,6 +9,7 @@ import { lossVerdict } from './loss-verdict';
 import { plan } from './plan';
 import { proposalChanges } from './proposal/changes';
 import { editForm } from './proposal/edit-form';
+import { purchasePlan, savedRequest } from './proposal/purchase-plan';
 import { report, savedReport } from './report';
 import { buttonChanges } from './sizing/button-changes';
 import { lensEffect, sizeHover, sizeRows } from './sizing/size-rows';
@@ -17,7 +18,7 @@ import { survival } from './survival';
 import { takeDowns } from './take-downs';
 import { tree } from './tree';
 import { verdict } from './verdict';
-import { purchaseRequestText, remedies, whatIf } from './what-if';
+import { remedies, whatIf } from './what-if';
 
 /**
  * The background jobs: all tasks of the language server that may take more than 50 ms. They run on the worker thread
@@ -48,7 +49,8 @@ export const jobs = {
   tree,
   whatIf,
   remedies,
-  purchaseRequestText,
+  purchasePlan,
+  savedRequest,
   designTab,
   // A page that is being saved has a job of its own, so that no answer of the tab replaces it.
   savedComparison: designTab,

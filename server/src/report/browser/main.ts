@@ -1,4 +1,5 @@
 /** The script of every page. It changes classes, attributes and text, never markup. */
+import { connectChart } from './chart';
 import { connectCopy } from './copy';
 import { connectFailures } from './failures';
 import { connectNames } from './names';
@@ -8,5 +9,6 @@ import { connectTimelines } from './timeline';
 connectTabs();
 connectTimelines();
 connectFailures();
+connectChart();
 connectCopy();
 connectNames();

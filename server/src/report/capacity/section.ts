@@ -9,7 +9,7 @@ import type { ClusterReport, SizeResult } from '#core/model';
 import { doubtsOf, queryCostLine, sizeSummary } from '#core/present';
 import { chipRows, missingValuesRow } from '../acts/chips';
 import type { View } from '../links';
-import { html, type Markup } from '../markup';
+import { html, type Markup, prose } from '../markup';
 import { collapsedSection, collapsedSections, nextSteps, tableBlock, valueMarkup } from '../summary';
 import { capacityFrame } from './what-if';
 
@@ -24,12 +24,12 @@ const drawnOf = remembered((_: SizeResult): { tab?: Markup } => ({}));
 /** Returns the tab for a complete cluster. Each simulated failure redraws the page, but not this tab. */
 export function capacitySection(
   size: SizeResult,
-  { input, noSpare, file, otherFiles }: ClusterReport,
+  { input, noSpare, file, otherFiles, purchasePlan }: ClusterReport,
   { down: _, ...view }: View,
 ): Markup {
   const links = view.hrefOf && [file, ...otherFiles].map(({ path }) => view.hrefOf?.(path));
   const drawn = drawnOf(size, JSON.stringify([input, noSpare, view, links]));
-  drawn.tab ??= drawTab(size, { input, noSpare }, view);
+  drawn.tab ??= drawTab(size, { input, noSpare, purchasePlan }, view);
   return drawn.tab;
 }
 
@@ -37,22 +37,21 @@ function drawTab(
   size: SizeResult,
   {
     input: commandArguments,
-    noSpare: noSpareStoreWarning,
-  }: { [Key in 'input' | 'noSpare']: ClusterReport[Key] },
+    noSpare,
+    purchasePlan,
+  }: { [Key in 'input' | 'noSpare' | 'purchasePlan']: ClusterReport[Key] },
   view: View,
 ): Markup {
   const { language, button } = view;
   const { table, notes, next, sections } = sizeSummary(
-    // The tab draws what fills the disks itself, above the remedies.
+    // The tab draws what fills the disks itself, in a fold.
     withFields(size, { diskContents: undefined }),
     { language, input: commandArguments },
   );
   const { status } = size.outcome;
-  // The next steps are visible only if there is a problem, and the chips only if the verdict is unknown. Otherwise
-  // they go into the collapsed section of caveats.
+  // The next steps are visible only if there is a problem. Otherwise they go into the collapsed section of caveats.
   const steps = html`${nextSteps(next, view)}${button && html`<p class="acts">${button}</p>`}`;
-  const chips = chipRows(view).shown;
-  // A date to buy by may rest on an estimate, so the way to measure it stands beside the verdict.
+  // A date to buy by may rest on an estimate, so the way to measure it stays in view.
   const doubt = size.additions.length > 0 ? doubtsOf(size)[0]?.sentence : undefined;
   const { queryCost } = size;
   const leading = [
@@ -65,10 +64,20 @@ function drawTab(
   const noteItems = [...costNotes, ...notes]
     .filter((note) => !leading.includes(note))
     .map((note) => html`<li>${valueMarkup(note, view)}</li>`);
-  const caveats = html`<p class="note of-files">${translate(messages.aboutFilesOnly, language)}</p><ul class="items">${noteItems}</ul>${status === 'unknown' ? undefined : chips}${status === 'ok' ? steps : undefined}${table && tableBlock(table, view)}${collapsedSections(
+  const caveats = html`<p class="note of-files">${translate(messages.aboutFilesOnly, language)}</p><ul class="items">${noteItems}</ul>${status === 'ok' ? steps : undefined}${table && tableBlock(table, view)}${collapsedSections(
     sections.filter(({ id }) => id !== 'memory-sizes' && id !== 'room'),
     view,
   )}`;
-  return html`<div class="capacity">${capacityFrame(filesHeadline({ size, noSpare: noSpareStoreWarning }, language), size, leading, view)}
-${status === 'unknown' ? [missingValuesRow(next[0]?.keys ?? [], view), chips] : undefined}${status === 'ok' ? undefined : html`<div class="files-steps">${steps}</div>`}${collapsedSection(`${view.id}-caveats`, translate(messages.caveats, language), undefined, caveats)}</div>`;
+  // The count in a doubt is that of the plan file's horizon, so another period hides it.
+  const leadingNotes = leading.map(
+    ({ text }) => html`<p class="note of-today${text === doubt ? ' own-period' : ''}">${prose(text)}</p>`,
+  );
+  const missing = status === 'unknown' ? missingValuesRow(next[0]?.keys ?? [], view) : undefined;
+  const basis = html`${missing}${chipRows(view).shown}${leadingNotes}${status === 'ok' ? undefined : html`<div class="files-steps">${steps}</div>`}`;
+  const content = {
+    verdict: filesHeadline({ size, noSpare }, language),
+    basis,
+    plan: purchasePlan,
+  };
+  return html`<div class="capacity">${capacityFrame(size, content, view)}${collapsedSection(`${view.id}-caveats`, translate(messages.caveats, language), undefined, caveats)}</div>`;
 }

@@ -1,3 +1,4 @@
+import { planStyle } from './plan/style';
 import { remedyStyle } from './remedies';
 
 /**
@@ -12,12 +13,14 @@ import { remedyStyle } from './remedies';
  */
 export const whatIfStyle = `${remedyStyle}
 .capacity { display: flow-root; container-type: inline-size; overflow-anchor: none; }
-.what-if > header { display: flow-root; min-height: 82px; padding-bottom: 10px; }
+.what-if > header { display: flow-root; padding-bottom: 10px; background: var(--bg); }
+.what-if:has(.others[open]) > header { min-height: 82px; position: sticky; top: var(--below-header, 44px); z-index: 1; }
 .what-if .buttons { position: relative; z-index: 1; float: right; display: flex; gap: 6px; margin: 18px 0 0 10px; }
 .capacity .verdict { display: block; position: relative; margin: 0; padding: 16px 0 2px 37px; }
 .capacity .verdict .sign { position: absolute; left: 0; }
 .capacity .about { margin-left: 37px; }
 .what-if .buttons:has([data-reset][aria-disabled=true]) { visibility: hidden; }
+.what-if:not(:has(.others[open])) .buttons:has([data-reset][aria-disabled=true]) { display: none; }
 .what-if [role=status] > span { display: block; padding-top: 18px; }
 .what-if .apply, .what-if .apply:hover { background: color-mix(in srgb, var(--link) 88%, var(--fg)); color: var(--bg); font-weight: 600; }
 .what-if .act[aria-disabled=true] { border-color: var(--line); background: none; color: var(--faint); cursor: default; }
@@ -60,27 +63,28 @@ export const whatIfStyle = `${remedyStyle}
 .tried-findings .sign { font-size: 11px; }
 .tried-roles .answer { margin-top: 8px; border-bottom: 0; font-size: 13px; }
 @container (min-width: 441px) { .tried-roles .answer :is(thead, tbody) :is(th, td) { padding: 5px 10px 5px 0; } }
-.tried-curve h4 { margin: 14px 0 0; }
-.tried-curve .chart { margin-bottom: 42px; }
 .capacity:not(:has(.tried)) .of-files, .capacity:has(.tried) :is(.files-steps, .of-today, .memory-sizes) { display: none; }
-.capacity:has(.remedy) .files-steps { display: none; }
+.capacity:has(.option b, .sheet) .files-steps, .planned:has(.purchase-plan:empty[aria-busy]) .files-steps { display: none; }
 .disk-contents > p { margin: 10px 0; }
-.what-if > details { margin: 0; }
+.what-if > details, .plan-folds > details { margin: 0; }
+.plan-folds { margin-top: 12px; }
+.capacity .others[open], .capacity .fills[open] { padding-bottom: 12px; }
+:is(.others, .fills) > div { margin-bottom: 0; overflow: visible; }
 .capacity > details { margin-top: 0; }
 .tried-folds { margin-top: 12px; }
 .what-if [data-part][inert] { opacity: .3; filter: grayscale(1); }
-main:not([data-stale=files]) [data-kept=outdated] :is([data-part=result], [role=status]) { opacity: .35; }
+main:not([data-stale=files]) [data-kept=outdated] :is([data-part=result], [data-part=plan], [role=status]) { opacity: .35; }
 .what-if [aria-busy=true] { animation: late .15s .15s forwards; }
 @keyframes late { to { opacity: .35; } }
 @container (min-width: 900px) { .tried-bars { display: grid; grid-template-columns: 1fr 1fr; gap: 0 24px; } }
-@container (max-width: 760px) { .slider .reading s { display: none; } .what-if > header { min-height: 108px; } }
+@container (max-width: 760px) { .slider .reading s { display: none; } .what-if:has(.others[open]) > header { min-height: 108px; } }
 @container (max-width: 600px) { .controls details .steppers { grid-template-columns: repeat(2, minmax(0, 1fr)); } }
 @container (max-width: 760px) { .sliders { grid-template-columns: minmax(0, 2.2fr) minmax(0, 1fr) minmax(0, 1.7fr); } }
 @container (max-width: 440px) {
   .sliders { grid-template-columns: minmax(0, 1fr); }
   .steppers { grid-template-columns: repeat(2, minmax(0, 1fr)); }
   .controls summary { width: auto; margin: 4px 0 0; }
-  .what-if > header { min-height: 130px; }
+  .what-if:has(.others[open]) > header { min-height: 130px; }
 }
 @container (min-width: 441px) and (max-width: 540px) {
   .tried-roles .answer thead { display: table-header-group; }
@@ -90,4 +94,4 @@ main:not([data-stale=files]) [data-kept=outdated] :is([data-part=result], [role=
   .tried-roles .answer td::before { content: none; }
 }
 @media (forced-colors: active) { .slider input { appearance: auto; } .what-if .apply { background: ButtonFace; color: ButtonText; } }
-@media print { .what-if .buttons { display: none; } }`;
+@media print { .what-if .buttons { display: none; } }${planStyle}`;

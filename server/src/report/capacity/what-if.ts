@@ -4,25 +4,26 @@
  * editor swaps them into the page.
  */
 
-import { lacksCapacity } from '#core/answers';
-import { formatIn, type Language, tr, translate } from '#core/base';
+import { formatIn, type Language, punctuation, type Template, tr, translate } from '#core/base';
 import type { CapacityHeadline, ProposalPart, WhatIfResult } from '#core/commands';
 import type { WhatIfControl } from '#core/generate';
-import type { Budget, QuickSizeResult, SizeResult } from '#core/model';
-import { roomSection, type Value } from '#core/present';
+import type { Budget, PurchasePlan, QuickSizeResult, SizeResult } from '#core/model';
+import { roomSection } from '#core/present';
 import { partChips } from '../compare/tab';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
 import { reasonBlocks, statusSign, verdictHeading } from '../summary';
 import { calculationSection, mainBars } from './budgets';
 import { controlButtons, controlPanel } from './controls';
-import { limitChartBlock } from './curve';
 import { diskContentsBlock } from './disk-contents';
 import { memorySizesBlock } from './memory-sizes';
+import { planPart, reasonsPart } from './plan/part';
 import { remediesPart } from './remedies';
 import { rolesTable } from './roles';
+import { savingPart } from './saving';
 
 const messages = {
+  fills: tr('What fills the disks and the memory'),
   others: tr('Try other values'),
   replace: tr('Replace them instead'),
   refused: tr('These values cannot be tried'),
@@ -34,40 +35,64 @@ const messages = {
 /** The maximum number of new findings shown. More would push the bars of the budgets off the screen. */
 const maxShownFindings = 3;
 
-/**
- * The parts below the controls, from top to bottom. `roles` is the table of components, and `folds` is the collapsed
- * calculation.
- */
-const resultNames = ['hardware', 'findings', 'roles', 'bars', 'curve', 'folds'] as const;
+/** The parts that follow the controls. `roles` is the table of components, and `folds` is the collapsed calculation. */
+const resultNames = ['hardware', 'findings', 'roles', 'bars', 'folds'] as const;
 type Results = Partial<Record<(typeof resultNames)[number], Markup | undefined>>;
 
+/** What the tab says about the files, whatever values are tried. */
+export interface FilesContent {
+  readonly verdict: CapacityHeadline;
+  /** The chips, the main notes and the next steps, which stand below the plan. */
+  readonly basis: Markup;
+  readonly plan: PurchasePlan | undefined;
+}
+
 /**
- * Returns the parts for the values in the files. A report saved to disk has no controls, because controls work only in
- * an editor.
+ * Returns the tab for the values in the files. A report saved to disk has no controls, because controls work only in
+ * an editor. An editor requests the plan and the remedies later.
  */
-export function capacityFrame(
-  verdict: CapacityHeadline,
-  size: SizeResult,
-  notes: readonly Value[],
-  view: View,
-): Markup {
-  const whatIfView = { ...view, id: `${view.id}-what-if` };
-  const parts = resultParts(sizingResults(size, null, [], whatIfView), whatIfView);
-  // The sizes of memory come first if they explain the limit, and otherwise before the collapsed calculation.
-  const at = size.memoryBasis?.readsSetLimit ? 0 : resultNames.indexOf('folds');
+export function capacityFrame(size: SizeResult, { verdict, basis, plan }: FilesContent, tab: View): Markup {
+  const view = { ...tab, id: `${tab.id}-what-if` };
+  const { id, language } = view;
+  const results = sizingResults(size, [], view);
+  const part = (name: keyof Results) => resultPart(name, results[name], view);
+  // The page keeps the answered parts when the report is drawn again, but takes these blocks from the new report.
+  const ofFiles = (name: string, content: Markup) =>
+    html`<div id="${id}-${name}" data-of-files>${content}</div>`;
+  const fold = (name: string, title: Template, isOpen: boolean, body: Markup) =>
+    html`<details class="${name}" id="${id}-${name}"${isOpen ? html` open` : undefined}><summary>${translate(title, language)}</summary>${body}</details>`;
+  // Large other files are a reason not to buy, so they stand before the plan.
+  const contents = diskContentsBlock(size, tab);
+  const hasOtherFiles = size.diskContents?.otherFiles === 'large';
+  const { sentence, advice } = size.expected ?? {};
+  const aged = [advice, sentence].filter(Boolean).join(punctuation(language).sentence);
+  const lead = ofFiles(
+    'lead',
+    html`${aged && html`<p class="note aged of-today">${aged}</p>`}${hasOtherFiles ? contents : undefined}`,
+  );
   // Without a workload, the limits stand below the table of roles, and follow the controls.
-  const limits = size.holdings ? [] : reasonBlocks(roomSection(size, view.language), view);
-  const results = html`${parts.slice(0, at)}${memorySizesBlock(size, view)}${parts.slice(at, -1)}<div class="of-today">${limits}</div>${parts.slice(-1)}`;
-  const status = html`${statusPart(verdict, whatIfView)}${notes.map(({ text }) => html`<p class="note of-today">${prose(text)}</p>`)}`;
-  const contents = diskContentsBlock(size, view);
-  const isSavedPage = view.hrefOf !== undefined;
-  if (isSavedPage) return html`${status}${contents}${remediesPart(size, whatIfView)}${results}`;
-  // With a shortage, the remedies come first and the controls are folded. An editor requests the remedies later.
-  const panel = controlsPart([], whatIfView);
-  const controls = lacksCapacity(size.outcome)
-    ? html`<details id="${whatIfView.id}-others"><summary>${translate(messages.others, view.language)}</summary>${panel}</details>`
-    : panel;
-  return html`<div class="what-if" id="${whatIfView.id}" data-inputs data-cluster="${view.cluster}"><header>${controlButtons(whatIfView)}${status}</header>${contents}${editsPart([], whatIfView)}${remediesPart(size.saving ? size : undefined, whatIfView)}${controls}${results}</div>`;
+  const limits = size.holdings ? [] : reasonBlocks(roomSection(size, language), tab);
+  const more = html`${hasOtherFiles ? undefined : contents}${memorySizesBlock(size, tab)}<div class="of-today">${limits}</div>`;
+  // The folds are open if the plan has nothing to show, or if the verdict is about something else than the nodes.
+  const hasNoPlan = size.curve === null && size.additions.length === 0;
+  const explainsVerdict = size.outcome.status !== 'ok' && size.additions.length === 0;
+  const fills = fold(
+    'fills',
+    messages.fills,
+    hasNoPlan || explainsVerdict,
+    html`${part('roles')}${part('bars')}${ofFiles('more', more)}${part('folds')}`,
+  );
+  const status = statusPart(verdict, view);
+  const planned = html`${planPart(plan, view)}${savingPart(size.saving, view)}${ofFiles('basis', basis)}`;
+  if (tab.hrefOf !== undefined)
+    return html`${status}${lead}${planned}${size.remedies.length > 1 ? remediesPart(size, view) : undefined}${reasonsPart(plan, view)}${fills}`;
+  const others = fold(
+    'others',
+    messages.others,
+    hasNoPlan,
+    html`${controlsPart([], view)}${part('hardware')}${part('findings')}${remediesPart(undefined, view)}`,
+  );
+  return html`<div class="what-if${hasNoPlan ? '' : ' planned'}" id="${id}" data-inputs data-cluster="${tab.cluster}"><header>${controlButtons(view)}${status}</header>${lead}${editsPart([], view)}${planned}${reasonsPart(undefined, view)}${others}${fills}</div>`;
 }
 
 /** Returns the chips of the edits from the tab *Design*, which count here too. */
@@ -102,12 +127,12 @@ export function whatIfParts(
     } as const;
     return html`${statusPart(refusal, view)}${controlsPart(controls, view)}${resultParts(undefined, view)}`;
   }
-  const { isChanged, before, after, budgets, verdict, notes, inPlace } = result;
+  const { isChanged, after, budgets, verdict, notes, inPlace } = result;
   const replaceButton =
     replacement &&
     html`<button type="button" class="act" data-replacement="${JSON.stringify(replacement)}">${translate(messages.replace, language)}</button>`;
   const results = {
-    ...sizingResults(after.size, isChanged ? before.size : null, notes, view),
+    ...sizingResults(after.size, notes, view),
     hardware: inPlace ? html`<p class="acts"><span>${inPlace}</span>${replaceButton}</p>` : undefined,
     findings: newFindings(result, language),
     bars: mainBars(budgets, language),
@@ -115,23 +140,17 @@ export function whatIfParts(
   return html`${statusPart(verdict, view, isChanged)}${controlsPart(controls, view)}${resultParts(results, view)}`;
 }
 
-/** Returns the result parts for a sizing. `filesSize` is the sizing with the values of the files, for comparison. */
-function sizingResults(
-  size: QuickSizeResult,
-  filesSize: QuickSizeResult | null,
-  notes: readonly string[],
-  view: View,
-): Results {
+/** Returns the result parts for a sizing. */
+function sizingResults(size: QuickSizeResult, notes: readonly string[], view: View): Results {
   const folds = calculationSection(size, notes, view);
   return {
     roles: html`${rolesTable(size, view)}${size.holdings && reasonBlocks(roomSection(size, view.language), view)}`,
     bars: mainBars(size.budgetsToday, view.language),
-    curve: limitChartBlock(size, filesSize, view.language),
     folds,
   };
 }
 
-function statusPart(verdict: CapacityHeadline, { id }: View, isTried = false): Markup {
+export function statusPart(verdict: CapacityHeadline, { id }: View, isTried = false): Markup {
   return html`<div id="${id}-status" role="status" data-part="status">${verdictHeading(verdict)}<p class="about${isTried ? ' tried' : ''}">${prose(verdict.about)}</p></div>`;
 }
 

@@ -33,6 +33,7 @@ import {
 } from '#core/present';
 import { actionButton, tabLink, type View } from '../links';
 import { html, type Markup, prose } from '../markup';
+import { periodName } from '../request/bill';
 import { tableBlock } from '../summary';
 import { isVerdictToAddNodes, type TabHeadlines } from './lead';
 
@@ -53,7 +54,9 @@ const messages = {
   size: tr('Size this cluster…'),
   price: tr('{cost} {currency} a month'),
   once: tr('{cost} {currency} once'),
-  priceWithOrder: tr('{price}. With {nodes}: {cost}'),
+  priceWithOrder: tr('{price}. In {period}, with {nodes}: {cost}'),
+  priceLater: tr('{price}. In {period}: {cost}'),
+  billAtEnd: tr('This is the bill at the load in {period}, before any order.'),
   more: tr('{more} more {name}'),
   noPrices: tr('No prices are given yet'),
   prices: tr('Add prices…'),
@@ -213,15 +216,14 @@ function headroomHeadline(
 function costRow(size: SizeResult, view: View): Markup {
   const { id, language } = view;
   const format = formatIn(language);
-  const { currency = 'USD', costPerMonth, oneTimeCost, priceSource } = size;
+  const { currency = 'USD', costPerMonth, billToday, oneTimeCost, priceSource } = size;
+  const today = billToday?.total ?? costPerMonth;
   const price = joinList(
     [
       ...(oneTimeCost === undefined
         ? []
         : [format(messages.once, { cost: printNumber(oneTimeCost), currency })]),
-      ...(costPerMonth === null
-        ? []
-        : [format(messages.price, { cost: printNumber(costPerMonth), currency })]),
+      ...(today === null ? [] : [format(messages.price, { cost: printNumber(today), currency })]),
     ],
     language,
   );
@@ -231,14 +233,14 @@ function costRow(size: SizeResult, view: View): Markup {
       ? []
       : format(messages.more, { more: count.mid - present, name: componentNames[component] }),
   );
+  const period = periodName(size, language);
+  const followsLoad = printNumber(today ?? 0) !== printNumber(costPerMonth ?? 0);
+  const later = costAfterOrder === undefined ? messages.priceLater : messages.priceWithOrder;
+  const cost = printNumber(costAfterOrder ?? costPerMonth ?? 0);
   const text =
-    costAfterOrder === undefined
-      ? price
-      : format(messages.priceWithOrder, {
-          price,
-          nodes: joinList(addedNodes, language),
-          cost: printNumber(costAfterOrder),
-        });
+    costAfterOrder !== undefined || followsLoad
+      ? format(later, { price, period, nodes: joinList(addedNodes, language), cost })
+      : price;
   const machineRows = size.needs.flatMap(({ component, present }) =>
     size.bill
       .filter(({ what, costPerMonth }) => what === component && costPerMonth.mid > 0)
@@ -255,5 +257,5 @@ function costRow(size: SizeResult, view: View): Markup {
     columns: [leftColumn(format(messages.item)), rightColumn(format(messages.perMonth, { currency }))],
     rows: [...machineRows, ...serviceRows],
   };
-  return html`<details id="${id}-bill"><summary class="answer-row"><span>${format(messages.cost)}</span> <span>${prose(text)}</span> <span class="onward">${format(messages.bill)} ›</span></summary><div>${costPerMonth === null ? undefined : tableBlock(bill, view)}<p><small>${priceSource}</small></p></div></details>`;
+  return html`<details id="${id}-bill"><summary class="answer-row"><span>${format(messages.cost)}</span> <span>${prose(text)}</span> <span class="onward">${format(messages.bill)} ›</span></summary><div>${costPerMonth === null ? undefined : tableBlock(bill, view)}<p><small>${followsLoad ? format(messages.billAtEnd, { period }) + punctuation(language).sentence : undefined}${priceSource}</small></p></div></details>`;
 }

@@ -40,7 +40,7 @@ export async function saveReportAction(target: ActionTarget): Promise<ReportActi
   return 'message' in ran ? ran : savedPage(path, 'report', ran.answer);
 }
 
-function savedPage(path: string, kind: string, html: string): ReportActionAnswer {
+export function savedPage(path: string, kind: string, html: string): ReportActionAnswer {
   const stem = path.slice(path.lastIndexOf('/') + 1).replace(/\.[^.]*$/, '');
   // A static page needs no secret nonce.
   return { page: { name: `${stem}-${kind}.html`, html: withNonce(html, 'regionwise') } };

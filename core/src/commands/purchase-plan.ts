@@ -1,0 +1,95 @@
+/** Makes the purchase plan: the orders of one period and one option, with the charts that show why they are due. */
+
+import { judgingObjectives } from '../answers/objectives/objectives';
+import { useChartsOf } from '../answers/size/chart/use-chart';
+import { boughtIn } from '../answers/size/prices/purchases';
+import { lazyFields, withFields } from '../base/collections/lazy-fields';
+import { type Language, render } from '../base/messages/message';
+import type { Result } from '../base/result';
+import { type Steps, toEnd } from '../base/steps';
+import type { Wanted } from '../generate/what-if/control-definition';
+import { horizonOf } from '../input/formats/plan/period';
+import { describeCluster } from '../model/description/describe';
+import { chosenRemedy, type RemedyKind } from '../model/results/remedy';
+import type { PurchasePlan } from '../model/results/size/purchase-plan';
+import type { SizeResult } from '../model/results/size-result';
+import type { OpenedCluster, Proposal } from '../workspace/proposal/proposal';
+import { type DeployedVersion, type PendingOrder, pendingOrder } from './pending-order';
+import { type Remedied, remedying } from './remedied';
+import { sizeDescribed } from './size';
+import type { RemedyOptions } from './what-if/effect';
+import type { WhatIf } from './what-if/what-if';
+
+/** The defaults are the horizon of the plan file, and the option that the headline names first. */
+export interface PlanChoice {
+  readonly months?: number | undefined;
+  readonly option?: RemedyKind | undefined;
+}
+
+/** Returns the plan for the files with the wanted values. A wanted remedy alone only chooses the first option to show. */
+export function* planningPurchases(
+  trial: WhatIf,
+  wanted: Wanted,
+  { months, option = wanted.remedy }: PlanChoice,
+  deployed: DeployedVersion | undefined,
+): Steps<Result<PurchasePlan>> {
+  const triesValues = Object.keys(wanted).some((name) => name !== 'remedy');
+  const listed = triesValues ? yield* trial.listing(wanted) : undefined;
+  if (listed?.ok === false) return listed;
+  const proposal = listed?.result.proposal;
+  const tried = proposal?.cluster === proposal?.today.cluster ? undefined : proposal;
+  const files = tried ?? trial.callersProposal;
+  const horizon = months ?? horizonOf(files.plan);
+  const options = { ...trial.options, horizon };
+  const size = sizeDescribed(files.cluster, files.plan, options.language, options);
+  yield;
+  const remedied = yield* remedying(files, size, options, tried ? undefined : () => trial.remedying(horizon));
+  const kind = (chosenRemedy(remedied.size, option) ?? chosenRemedy(remedied.size))?.kind;
+  // Tried machines must be bought, like those that the files have and the deployed cluster lacks.
+  const buys = tried && boughtIn(tried);
+  const bought = deployed ?? (buys?.ids.size || buys?.upgrades.length ? trial.uneditedProposal() : undefined);
+  const pending = yield* pendingOrder(files, bought, kind, options);
+  return { ok: true, result: planOf(files, remedied, kind, pending, options) };
+}
+
+/** Returns the plan of a saved report, which has no other period or option. `size` has no remedies yet. */
+export function savedPlanOf(files: Proposal, size: SizeResult, options: RemedyOptions): PurchasePlan {
+  const remedied = toEnd(remedying(files, size, options));
+  const horizon = horizonOf(files.plan);
+  return planOf(files, remedied, chosenRemedy(remedied.size)?.kind, undefined, { ...options, horizon });
+}
+
+const described = ({ cluster, plan }: OpenedCluster) => describeCluster(cluster, plan);
+
+function planOf(
+  files: Proposal,
+  { size, tried }: Remedied,
+  option: RemedyKind | undefined,
+  pending: PendingOrder | undefined,
+  { language, horizon }: { readonly language: Language; readonly horizon: number },
+): PurchasePlan {
+  const chosen = tried.find(({ remedy }) => remedy.kind === option);
+  const outcome = pending?.outcome ?? chosen;
+  const existing = pending?.today ?? files;
+  const [today, changed] =
+    outcome && 'remedy' in outcome
+      ? [outcome.withoutNodes.today, outcome.withoutNodes]
+      : [existing, outcome ?? existing];
+  const addsNodes = outcome === undefined || 'remedy' in outcome;
+  const deployed = pending?.size ?? size;
+  return withFields(
+    { months: horizon, size, option, deployed, remedy: pending?.remedy ?? chosen?.remedy },
+    lazyFields({
+      metGoal: () => metGoalOf(existing, language),
+      charts: () =>
+        useChartsOf({ today: described(today), changed: described(changed), addsNodes, horizon }, deployed),
+    }),
+  );
+}
+
+/** Returns the verdict on `objectives.survive`, if the plan states that goal and the cluster meets it today. */
+export function metGoalOf(opened: OpenedCluster, language: Language): string | undefined {
+  if (opened.plan?.objectives.survive === undefined) return undefined;
+  const [goal] = toEnd(judgingObjectives(described(opened), 0, { only: ['survive'], depth: 'sample' }));
+  return goal?.status === 'met' ? render(goal.message, language) : undefined;
+}

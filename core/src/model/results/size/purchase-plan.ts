@@ -1,0 +1,60 @@
+/** Defines what the tab *Capacity* and the purchase request show. Days count from today, which is 0. */
+
+import type { Words } from '../../../base/messages/rendered';
+import type { Interval } from '../../../base/units/quantity';
+import type { ByteFamily } from '../../../base/units/unit';
+import type { Remedy, RemedyKind } from '../remedy';
+import type { Component, Resource } from '../resource';
+import type { SizeResult } from '../size-result';
+
+/** The orders of one period and one option. */
+export interface PurchasePlan {
+  readonly months: number;
+  /** The answer of `size` for the files or the tried values. Its remedies are the options. */
+  readonly size: SizeResult;
+  readonly option: RemedyKind | undefined;
+  /** The answer for the cluster that exists. It differs from `size` if the files have machines that are not bought yet. */
+  readonly deployed: SizeResult;
+  /** All that must be bought or changed, including those machines. */
+  readonly remedy: Remedy | undefined;
+  /** The verdict on `objectives.survive`, if the cluster that exists meets it today. */
+  readonly metGoal: Words | undefined;
+  /** One chart for each resource. The one that runs short first has `isFirst`. */
+  readonly charts: readonly UseChart[];
+}
+
+/** The expected use of one resource by all nodes of a component, and the most that the nodes allow. */
+export interface UseChart {
+  readonly component: Component;
+  readonly resource: Resource;
+  readonly isFirst: boolean;
+  /** True if the amounts are shares of today's disks, because no file gives their size. */
+  readonly isShare: boolean;
+  /** True if the limit rests on assumed hardware. */
+  readonly isAssumed: boolean;
+  readonly family: ByteFamily;
+  readonly today: string | undefined;
+  /** The day of the stated or measured figure. It is 0 or negative. */
+  readonly statedDay: number;
+  /** The use from the day of the figures to the end of the period. It includes each day that a step or an event names. */
+  readonly points: readonly (Interval & { readonly day: number })[];
+  /** The first step has today's nodes, and no `firstDay`. */
+  readonly steps: readonly LimitStep[];
+  /** The events that change this use. `lastDay` is infinite if the change stays. */
+  readonly events: readonly {
+    readonly name: string | undefined;
+    readonly firstDay: number;
+    readonly lastDay: number;
+  }[];
+}
+
+export interface LimitStep {
+  /** The day on which the nodes serve. It is later than the deadline before it if an order of today comes too late. */
+  readonly firstDay?: number;
+  /** The last day on which the use is within this limit. Absent unless it outgrows the limit within the period. */
+  readonly deadline?: number;
+  readonly limit: number;
+  readonly nodes: number;
+  /** The bytes or cores of each node, if the option changes them. */
+  readonly each?: number;
+}

@@ -1,0 +1,81 @@
+/** The background jobs of the purchase plan: its part of the tab *Capacity*, and its request as a page. */
+
+import { type Result, remembered, render } from '#core/base';
+import type { Analysis } from '#core/check';
+import { filesHeadline, maxHorizonMonths, planningPurchases, type WhatIf } from '#core/commands';
+import type { Wanted } from '#core/generate';
+import { horizonOf } from '#core/input';
+import { type PurchasePlan, remedyKinds } from '#core/model';
+import type { PlanView, WantedValues } from '../../../protocol/what-if';
+import { chosenChart } from '../../../report/capacity/plan/chart-words';
+import { planPart, reasonsPart } from '../../../report/capacity/plan/part';
+import { statusPart } from '../../../report/capacity/what-if';
+import { html } from '../../../report/markup';
+import { requestPage } from '../../../report/request/page';
+import { type DeployedFiles, deployedVersionOf } from '../change';
+import type { JobParams } from '../job-params';
+import { LruCache } from '../lru-cache';
+import { trialOf } from '../what-if';
+
+export interface PlanJobParams extends JobParams {
+  /** The id of a cluster in the file at `path`. */
+  readonly cluster: string;
+  readonly wanted: Wanted;
+  readonly shown: PlanView;
+  /** The version whose machines have been bought. The plan orders all others. */
+  readonly bought: DeployedFiles | undefined;
+}
+
+/** Another chart and the preview show the same plan, and a user goes back and forth between a few plans. */
+const plansOf = remembered((_: WhatIf) => new LruCache<Result<PurchasePlan>>(8));
+
+function* planOf(trial: WhatIf, { path, wanted, shown, bought }: PlanJobParams) {
+  const months = /^\d+$/.test(shown.months ?? '')
+    ? Math.min(Number(shown.months), maxHorizonMonths)
+    : undefined;
+  const choice = { months, option: remedyKinds.find((kind) => kind === shown.option) };
+  return yield* plansOf(trial).getOrCompute(JSON.stringify([wanted, choice, bought]), () =>
+    planningPurchases(trial, wanted, choice, bought && deployedVersionOf(path, bought)),
+  );
+}
+
+/** Returns the HTML of the plan, or undefined if the files lack the cluster. `values` are `wanted` as the page sent them. */
+export function* purchasePlan(
+  analysis: Analysis,
+  params: PlanJobParams & { readonly form: string; readonly values: WantedValues },
+): Generator<unknown, string | undefined> {
+  const { language, cluster, form, shown, wanted, values } = params;
+  const trial = trialOf(analysis, params)?.trial;
+  if (trial === undefined) return undefined;
+  const view = { id: form, language, cluster };
+  const planned = yield* planOf(trial, params);
+  // The other stages say why values cannot be tried.
+  const plan = planned.ok ? planned.result : undefined;
+  const ownMonths = horizonOf(trial.callersProposal.plan);
+  // The headline of the files follows the period. That of tried values says how long they last, whatever the period is.
+  const status =
+    plan && Object.keys(wanted).length === 0 ? statusPart(yield* headlineOf(trial, plan), view) : undefined;
+  const parts = html`${status}${planPart(plan, view, { shown, wanted: values, ownMonths })}${reasonsPart(plan, view, shown)}`;
+  return parts.text;
+}
+
+function* headlineOf(trial: WhatIf, { size }: PurchasePlan) {
+  const compared = yield* trial.comparing({});
+  const before = compared.ok ? compared.result.before : undefined;
+  // Errors in the files come first.
+  return compared.ok && before?.size.outcome.decidedBy === 'files'
+    ? compared.result.verdict
+    : filesHeadline({ size, noSpare: before?.noSpare }, trial.options.language);
+}
+
+/** Returns the purchase request as a page, or undefined if the files lack the cluster. */
+export function* savedRequest(
+  analysis: Analysis,
+  params: PlanJobParams,
+): Generator<unknown, { readonly html: string } | { readonly problem: string } | undefined> {
+  const { language, shown } = params;
+  const trial = trialOf(analysis, params)?.trial;
+  const plan = trial && (yield* planOf(trial, params));
+  if (!plan?.ok) return plan && { problem: render(plan.problem, language) };
+  return { html: requestPage(plan.result, chosenChart(plan.result.charts, shown.chart), language) };
+}
