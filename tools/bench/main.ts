@@ -22,6 +22,7 @@ import { measureInputs } from './inputs';
 import { measureAnswers, measureBareLenses, measureKeys, measureOpen, measureStart } from './language-server';
 import { measureLiveImport } from './live-import';
 import { measurePlacement } from './placement';
+import { measurePurchasePlan } from './purchase-plan';
 import { measureRaft } from './raft';
 import { measureReshape } from './reshape';
 import { measureRival } from './rival/rival';
@@ -85,6 +86,7 @@ async function main(words: readonly string[]): Promise<void> {
     { name: 'simulation', run: async () => [...measureScenarios(), ...(await measureFirstFrame())] },
     { name: 'clicks', run: measureClicks },
     { name: 'sliders', run: measureSliders },
+    { name: 'purchase-plan', run: measurePurchasePlan },
     { name: 'reshape', run: measureReshape },
     { name: 'writes', run: async () => measureWrites() },
     { name: 'exactness', run: async () => measureExactness() },

@@ -14,7 +14,7 @@ prices: { node: 1 USD/h }
 /** The time in which a person reads an answer before the next step. */
 const pauseMs = 2000;
 
-/** From a key on a control of *What if* to the new picture. Each press gives a value that was not tried before. */
+/** From a key on a control of *What if* to the new headline. Each press gives a value that was not tried before. */
 export function measureSliders(): Promise<Figure[]> {
   return inPlayground(async (open) => {
     const figures: Figure[] = [];
@@ -29,10 +29,10 @@ export function measureSliders(): Promise<Figure[]> {
       ]);
       await report.getByRole('tab', { name: 'Capacity' }).click();
       const measure = async (what: string, control: Locator, key: string, barsAim?: number) => {
-        // Below remedies, the controls are folded.
         const fold = report.locator('details:not([open]) > summary', { hasText: 'Try other values' });
         await control.or(fold).filter({ visible: true }).first().waitFor();
         if (await fold.isVisible()) await fold.click();
+        await report.locator('.fills').evaluate((bars) => bars.setAttribute('open', ''));
         const times = await pressTimes(report, control, key, waitMs);
         const pace = waitMs > 0 ? ' after a pause' : '';
         const add = (to: string, aim: number, values: number[]) =>
@@ -44,7 +44,7 @@ export function measureSliders(): Promise<Figure[]> {
             times.map(({ barsMs }) => barsMs),
           );
         add(
-          'new picture',
+          'headline',
           aim,
           times.map(({ allMs }) => allMs),
         );
@@ -57,7 +57,7 @@ export function measureSliders(): Promise<Figure[]> {
   });
 }
 
-/** From a key until the bars are painted, and until the headline, the table and the curve are. */
+/** From a key until the bars are painted, and until the headline and the table are. */
 interface Times {
   readonly barsMs: number;
   readonly allMs: number;
@@ -82,7 +82,7 @@ async function pressTimes(
 
 /** Runs in the frame. */
 function timeNextKey(form: Element): { times: Promise<Times> } {
-  const elapsed = ['.tried-bars[aria-busy]', '[aria-busy]'].map(
+  const elapsed = ['.tried-bars[aria-busy]', '[data-part=status][aria-busy]'].map(
     (busy) =>
       new Promise<number>((resolve) =>
         addEventListener(

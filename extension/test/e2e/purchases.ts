@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { audit, everyRule } from '../../../server/test/browser/audit';
 import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
 import type { Workbench } from './workbench';
@@ -17,7 +18,7 @@ tikv_servers:
 ${zones.map((zone) => store(zone, 1) + store(zone, 2)).join('')}`;
 
 /** Six disks of 2 TB hold 6.6 TB, so they have no room for the copies of a lost zone. */
-const plan = `workload: { sizeOnDisk: 6.6 TB, qps: 25000, costPerQuery: simple, growth: 3 %/month }
+const plan = `workload: { sizeOnDisk: 6.6 TB, qps: 25000, costPerQuery: simple, growth: 1 %/month }
 objectives: { survive: zone, rebuild: zone }
 hardware:
   default: { cpu: 16, memory: 64 GiB, disk: 500 GB }
@@ -25,6 +26,21 @@ hardware:
 prices: { list: aws }
 hosts:
 ${zones.flatMap((zone) => [8, 9].map((number) => `  10.8.${zone}.${number}: { labels: { zone: z${zone} } }\n`)).join('')}`;
+
+const inDays = (days: number) => new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10);
+
+/** The data needs stores in each of the next two years, and a sale needs TiDB for two days. */
+const datedPlan = `asOf: ${inDays(0)}
+workload:
+  sizeOnDisk: 6.6 TB
+  growthOnDisk: { low: 8 GB/day, mid: 10 GB/day, high: 13 GB/day }
+  qps: 20000
+  events:
+    - { name: Archive, from: ${inDays(270)}, sizeOnDisk: 2 TB }
+    - { name: Sale, from: ${inDays(310)}, until: ${inDays(311)}, qps: 3x }
+observed: { qps: 20000, tidbCpu: 40 %, tikvCpu: 15 % }
+objectives: { leadTime: 6 weeks }
+${plan.slice(plan.indexOf('hardware:'))}`;
 
 /** The manifest names no zone, and TiDB has a request without a limit. */
 const manifest = `apiVersion: pingcap.com/v1alpha1
@@ -54,12 +70,12 @@ spec:
     config: {}
 `;
 
-/** Tests that *Apply* buys nothing: a remedy gets its change plan, and its purchase request stays the same. */
+/** Tests the purchase plan up to its saved page. Writing an option buys nothing: it gets its change plan, and its purchase request stays the same. */
 export async function purchases(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
   const remedies = [
-    ['machines', /^1\. Grow the 6 disks of TiKV from 2 TB/],
-    ['nodes', /^1\. Add \d+ TiKV/],
+    ['machines', 'Larger disks', /^Write this option/, /^1\. Grow the 6 disks of TiKV from 2 TB/],
+    ['nodes', 'Add nodes', /^Add \d+ TiKV to the file/, /^1\. Add \d+ TiKV/],
   ] as const;
   // All files are created now, because Quick Open caches the file list.
   mkdirSync(join(editor.workspace, 'billing'));
@@ -68,6 +84,8 @@ export async function purchases(workbench: Workbench, editor: Editor, tally: Tal
     writeFileSync(join(editor.workspace, 'billing', kind, `by-${kind}.yaml`), topology);
     writeFileSync(join(editor.workspace, 'billing', kind, `by-${kind}.plan.yaml`), plan);
   }
+  writeFileSync(join(editor.workspace, 'billing', 'prod.yaml'), topology);
+  writeFileSync(join(editor.workspace, 'billing', 'prod.plan.yaml'), datedPlan);
   mkdirSync(join(editor.workspace, 'clicks'));
   writeFileSync(join(editor.workspace, 'clicks', 'clicks.yaml'), manifest);
   writeFileSync(
@@ -76,39 +94,90 @@ export async function purchases(workbench: Workbench, editor: Editor, tally: Tal
   );
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   const button = (name: string) => workbench.webview().getByRole('button', { name, exact: true });
+  const settled = () =>
+    workbench.webview().locator('main:not([data-stale]) .what-if[data-kept=""]:not(:has([aria-busy]))');
+  const choose = async (name: string) => {
+    await workbench.clickUntil(
+      button(name),
+      settled().getByRole('button', { name, exact: true, pressed: true }),
+    );
+  };
   const copiedRequest = async () => {
-    const notice = page.locator('.notification-toast', { hasText: 'is on the clipboard' });
-    await workbench.clickUntil(button('Copy the purchase request'), notice);
-    await notice.hover();
-    await notice.getByRole('button', { name: /Clear Notification/ }).click();
-    return page.evaluate(() => navigator.clipboard.readText());
+    await workbench.clickUntil(
+      settled().getByRole('button', { name: 'Purchase request…' }),
+      button('Back to the plan'),
+    );
+    await workbench.clickUntil(button('Copy as Markdown'), button('Copied'));
+    const text = await page.evaluate(() => navigator.clipboard.readText());
+    await workbench.clickUntil(button('Back to the plan'), button('Purchase request…'));
+    return text;
   };
 
-  for (const [kind, firstStep] of remedies)
-    await tally.step(`the remedy “${kind}” has a change plan, and the same request after Apply`, async () => {
+  await tally.step(
+    'the plan fits on the first screen, and its request for two years prints on one sheet',
+    async () => {
       await workbench.closeAll();
-      await workbench.openFile(`billing/${kind}/by-${kind}.yaml`);
+      await workbench.openFile('billing/prod.yaml');
       await workbench.showReport('Capacity');
-      const remedy = workbench.webview().locator(`[data-remedy=${kind}]`);
-      await workbench.clickUntil(remedy, remedy.and(workbench.webview().locator('[aria-pressed=true]')));
-      await workbench
-        .webview()
-        .getByText(/would last/)
-        .first()
-        .waitFor();
-      const request = await copiedRequest();
-      assert.match(request, /\| Needed by/);
-      await workbench.clickUntil(button('Apply'), workbench.tab('Change plan'));
-      await workbench.webview().getByRole('heading', { name: firstStep }).waitFor();
-      await workbench.screenshot(`bought-${kind}-plan`);
-      await workbench.save();
-      await workbench.focusEditor();
-      await workbench.showReport('Capacity');
-      await workbench.webview().getByText('The deployed cluster lacks these').waitFor();
-      await workbench.screenshot(`bought-${kind}-request`);
-      assert.equal(await copiedRequest(), request);
-      assert.doesNotMatch(editor.log(), /\[error\]/i);
-    });
+      await choose('2 years');
+      await workbench.screenshot('plan-two-years');
+      const orders = settled().locator('.purchase-plan .orders');
+      assert.match(await orders.innerText(), /3 TiKV.*3 TiDB\s+Sale.*3 TiKV.*in 2 years/s);
+      assert.ok(
+        await orders.evaluate(
+          (table) => table.getBoundingClientRect().bottom <= innerHeight && scrollY === 0,
+        ),
+      );
+      const frame = await (await orders.elementHandle())?.ownerFrame();
+      assert.deepEqual(frame && (await audit(frame, everyRule)), []);
+      await settled().locator('.point').first().focus();
+      await page.keyboard.press('ArrowRight');
+      await settled().locator('.pointed', { hasText: 'Last day within the limit' }).waitFor();
+      await workbench.clickUntil(button('Purchase request…'), button('Save as page…'));
+      await workbench.screenshot('plan-request');
+      const dialog = page.locator('.quick-input-widget:visible input');
+      await workbench.clickUntil(button('Save as page…'), dialog);
+      await workbench.repeatUntil(
+        () => page.keyboard.press('Enter'),
+        page.locator('.notification-toast', { hasText: 'prod-request.html' }),
+      );
+      const sheet = await page.context().browser()?.newPage();
+      await sheet?.setContent(readFileSync(join(editor.workspace, 'billing', 'prod-request.html'), 'utf8'));
+      assert.match(
+        (await sheet?.locator('main').innerText()) ?? '',
+        /Add 6 TiKV and 3 TiDB.*in 2 years.*12 TiKV/s,
+      );
+      const pdf = await sheet?.pdf({ format: 'Letter', path: 'out/screenshots/plan-request.pdf' });
+      await sheet?.close();
+      assert.equal(pdf?.toString('latin1').match(/\/Type \/Page\b/g)?.length, 1);
+    },
+  );
+
+  for (const [kind, option, write, firstStep] of remedies)
+    await tally.step(
+      `the remedy “${kind}” has a change plan, and the same request once it is written`,
+      async () => {
+        await workbench.closeAll();
+        await workbench.openFile(`billing/${kind}/by-${kind}.yaml`);
+        await workbench.showReport('Capacity');
+        await choose(option);
+        const request = await copiedRequest();
+        assert.match(request, /\| Order \|/);
+        await workbench.clickUntil(
+          settled().getByRole('button', { name: write }),
+          workbench.tab('Change plan'),
+        );
+        await workbench.webview().getByRole('heading', { name: firstStep }).waitFor();
+        await workbench.screenshot(`bought-${kind}-plan`);
+        await workbench.save();
+        await workbench.focusEditor();
+        await workbench.showReport('Capacity');
+        await workbench.webview().getByText('The deployed cluster lacks these').waitFor();
+        await workbench.screenshot(`bought-${kind}-request`);
+        assert.equal(await copiedRequest(), request);
+        assert.doesNotMatch(editor.log(), /\[error\]/i);
+      },
+    );
 
   await tally.step(
     'an ordinary manifest has zones in its drawing, and a request with its arithmetic',
@@ -121,7 +190,7 @@ export async function purchases(workbench: Workbench, editor: Editor, tally: Tal
       await workbench.closeAll();
       await workbench.openFile('clicks/clicks.yaml');
       await workbench.showReport('Capacity');
-      await workbench.webview().getByText('Why 5 TiDB: CPU').waitFor();
+      await choose('Larger machines');
       await workbench.screenshot('manifest-capacity');
       assert.match(await copiedRequest(), /Why 3 TiDB of 32 cores: CPU.*TiDB of 14 cores/s);
     },

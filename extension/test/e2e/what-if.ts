@@ -13,6 +13,11 @@ export async function whatIf(workbench: Workbench, editor: Editor, tally: Tally)
   // Locates the form once its result is up to date and contains `hasText`.
   const answered = (hasText: RegExp) =>
     workbench.webview().locator('main:not([data-stale]) [data-kept=""]:not(:has([aria-busy]))', { hasText });
+  const openControls = () =>
+    workbench.clickUntil(
+      workbench.webview().locator('.others:not([open]) > summary'),
+      workbench.webview().locator('.others[open]'),
+    );
 
   await tally.step('What if updates when the data slider moves or TiKV nodes are added', async () => {
     cpSync('samples/three-zones/topology.yaml', join(editor.workspace, 'trial/stock.yaml'));
@@ -37,6 +42,7 @@ export async function whatIf(workbench: Workbench, editor: Editor, tally: Tally)
     await workbench.openFile('trial/stock.yaml');
     await workbench.showReport('Capacity');
     await answered(/TiKV−9\+/).waitFor();
+    await openControls();
     const data = workbench.webview().getByRole('slider', { name: 'Data' });
     const unmoved = answered(/TiKV−9\+/)
       .filter({ hasNotText: /2\.4 → / })
@@ -70,6 +76,7 @@ export async function whatIf(workbench: Workbench, editor: Editor, tally: Tally)
     const remedy = workbench
       .webview()
       .locator('[data-remedy=nodes]', { hasText: /Add 3 TiKV.*USD a month/s });
+    await openControls();
     await remedy.waitFor();
     await workbench.screenshot('remedies');
     await workbench.clickUntil(remedy, remedy.and(workbench.webview().locator('[aria-pressed=true]')));
@@ -80,7 +87,7 @@ export async function whatIf(workbench: Workbench, editor: Editor, tally: Tally)
     await workbench.clickUntil(button('Apply'), workbench.tab('Change plan'));
     await workbench.webview().getByRole('heading', { name: '1. Add 3 TiKV' }).waitFor();
     await workbench.clickUntil(button('Undo'), page.locator('body:not(:has(.tab:has-text("Change plan")))'));
-    await remedy.waitFor();
+    await remedy.waitFor({ state: 'attached' });
     await workbench.save();
     assert.doesNotMatch(editor.log(), /\[error\]/i);
   });

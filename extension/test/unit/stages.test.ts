@@ -44,6 +44,19 @@ describe('the stages of a what-if', () => {
     assert.deepEqual(posted, ['1 verdict', '1 all']);
   });
 
+  it('deliver only the plan after a switch, and then ask for the other periods without showing them', async () => {
+    const { requests, answer, posted, waiting } = setUpFakeServer();
+    requests.handleInputs({
+      type: 'inputs',
+      serial: 1,
+      inputs: {},
+      shown: { months: '24' },
+      isPlanOnly: true,
+    });
+    await answer(3);
+    assert.deepEqual([posted, waiting], [['1 plan'], []]);
+  });
+
   it('deliver only the bars during a drag, and the rest for its last value', async () => {
     const { move, answer, posted } = setUpFakeServer();
     move(1, 2, 3);

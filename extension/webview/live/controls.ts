@@ -176,7 +176,7 @@ export class Controls {
         : [direction, -direction, 2 * direction].map((steps) =>
             this.valuesWith(form, moved(control, this.draftOf(form).chosen, steps)),
           );
-    const remedies = [...form.querySelectorAll<HTMLElement>('[data-remedy]')].map(
+    const remedies = [...form.querySelectorAll<HTMLElement>('details[open] [data-remedy]')].map(
       ({ dataset }) => dataset.remedy,
     );
     const previews = [...new Set([target.remedy, ...remedies])].flatMap((remedy) =>

@@ -12,6 +12,7 @@
 import {
   type DesignStage,
   designStages,
+  planPeriods,
   type WhatIfAnswer,
   type WhatIfStage,
 } from '../../../server/src/protocol/what-if';
@@ -71,6 +72,18 @@ export class StagedRequests {
     }
   }
 
+  /** Has the server find the plans of the other periods while the user reads this one. The server keeps them. */
+  private async foreseePeriods(message: InputsMessage): Promise<void> {
+    this.foreseenRequests.abort();
+    this.foreseenRequests = new AbortController();
+    const { signal } = this.foreseenRequests;
+    for (const months of planPeriods.map(String)) {
+      const shown = { ...message.shown, months };
+      if (!signal.aborted && months !== message.shown?.months)
+        await this.requestStage({ ...message, shown }, 'plan', signal, true).catch(() => undefined);
+    }
+  }
+
   /** Cancels the running requests, and discards the waiting values. */
   cancel(): void {
     this.foreseenRequests.abort();
@@ -101,17 +114,20 @@ export class StagedRequests {
       for (const stage of designStages) if (!(await runStage(stage))) break;
       return;
     }
-    if (message.isPlanOnly) return void (await runStage('plan'));
     // Without changed values, the page already has the bars. With them, it keeps the remedies of the files.
     const triesValues = Object.keys(message.inputs).some((name) => name !== 'remedy');
+    const waitMs = triesValues && !message.isPlanOnly ? debounceMs : 0;
+    const runPlan = async () => {
+      if ((await runStage('plan', waitMs)) && !triesValues) await this.foreseePeriods(message);
+    };
+    if (message.isPlanOnly) return runPlan();
     if (!message.isAnswered) {
       if (triesValues && !(await runStage('bars'))) return;
       if (!(await runStage('verdict', isDrag ? debounceMs : 0))) return;
     }
     const { disk, memory, remedy } = message.inputs;
-    const waitMs = triesValues ? debounceMs : 0;
     if ((!triesValues || disk || memory || remedy === 'machines') && !(await runStage(undefined, waitMs)))
       return;
-    await runStage('plan', waitMs);
+    await runPlan();
   }
 }

@@ -43,6 +43,9 @@ export interface WhatIfParams {
  */
 export type WhatIfStage = 'bars' | 'verdict' | 'plan';
 
+/** The periods in months that every plan offers. */
+export const planPeriods = [12, 24, 36];
+
 /** The switches of the purchase plan. They change no file, so they are no part of a proposal. */
 export interface PlanView {
   /** The period. The default is the horizon of the plan file. */

@@ -18,6 +18,8 @@ export async function whatIf(page: Page, tally: Tally): Promise<void> {
   await tally.step('the keys move a slider and add stores, and the pictures follow', async () => {
     await page.locator('#samples').selectOption('three-zones');
     await report.getByRole('tab', { name: 'Capacity' }).click();
+    await report.getByText('Try other values').click();
+    await report.getByText('What fills the disks and the memory').click();
     await data.press('ArrowRight');
     await button('Increase: TiKV').press('Enter');
     await answered(/12 TiKV would last until.*The 9 in the files last until.*9 → 12.*and 11 more/s);
@@ -97,7 +99,7 @@ async function stepWhenForeseen(slider: HTMLInputElement): Promise<string> {
       }
       slider.stepUp();
       slider.dispatchEvent(new Event('input', { bubbles: true }));
-      if (!form?.querySelector('[aria-busy]')) text = form?.textContent ?? '';
+      if (!form?.querySelector('[data-part=result][aria-busy]')) text = form?.textContent ?? '';
     });
   return text;
 }

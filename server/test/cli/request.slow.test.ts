@@ -51,9 +51,9 @@ describe('the purchase request', () => {
     it(`for the remedy “${kind}” is the same before and after Apply, until that is deployed`, () => {
       write('wanted/shop', applied(kind));
       const before = request(`today/shop --choose ${kind}`);
-      assert.match(before, /\| Needed by/);
+      assert.match(before, /\| Order \|/);
       assert.equal(request('wanted/shop --deployed today/shop'), before);
-      assert.doesNotMatch(request('wanted/shop --deployed wanted/shop'), /\| Needed by/);
+      assert.doesNotMatch(request('wanted/shop --deployed wanted/shop'), /\| Order \|/);
     });
 
   /** Returns the request for larger machines, with another workload and no measurement. */
@@ -74,7 +74,7 @@ describe('the purchase request', () => {
     'asks for the nodes of an empty database as its data arrives, and argues for no other count',
     () => {
       const text = requestFor('growth: 50 GB/day');
-      const dates = text.split('\n').flatMap((line) => (line.startsWith('| TiKV') ? line.split('|')[4] : []));
+      const dates = text.split('\n').flatMap((line) => (line.includes('× TiKV') ? line.split('|')[1] : []));
       assert.equal(new Set(dates).size, 3, text);
       assert.match(text, /start empty.*Why 12 TiKV of 4 TB/s);
       assert.doesNotMatch(text, /1 MB|\(today\)|up to \d+ nodes/);
@@ -84,7 +84,7 @@ describe('the purchase request', () => {
   fullRunIt('starts from today’s bill, however the traffic grows', () => {
     const [steady, growing] = ['0 %', '100 %'].map(
       (rate) =>
-        /rises from \S+/.exec(requestFor(`data: 5 TB, qps: 5000, qpsGrowth: ${rate}`, 'list: aws'))?.[0],
+        /goes from \S+/.exec(requestFor(`data: 5 TB, qps: 5000, qpsGrowth: ${rate}`, 'list: aws'))?.[0],
     );
     assert.ok(steady);
     assert.equal(growing, steady);

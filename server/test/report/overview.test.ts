@@ -44,7 +44,7 @@ describe('the overview', () => {
     );
     assert.match(
       text,
-      /Survival ✓ .* Recovery ✓ Recovers within \d+ s\. The goal is 1 min .* Capacity ▲ Takes up to .* Today: 7 TB of data before compression and 5,000 QPS .* Files .* Cost 16,000 USD a month\. With 3 more TiKV: 19,000 /,
+      /Survival ✓ .* Recovery ✓ Recovers within \d+ s\. The goal is 1 min .* Capacity ▲ Takes up to .* Today: 7 TB of data before compression and 5,000 QPS .* Files .* Cost 16,000 USD a month\. In 1 year, with 3 more TiKV: 19,000 /,
     );
   });
 
@@ -98,16 +98,16 @@ describe('the purchase request', () => {
     [
       'an order',
       planOf(growing, prices),
-      /\| TiKV node with 32 cores, 256 GiB and 2 TB \| 3 \| 1 in z1, 1 in z2 and 1 in z3 \| month \d+ \| 3,000 \|.*## Why.*7 TB.*## Alternatives.*from 16,000 to 19,000 USD/s,
+      /\| \*\*by month \d+\*\* \| 3 × TiKV node with 32 cores, 256 GiB and 2 TB: 1 in z1, 1 in z2 and 1 in z3 \| \+3,000 \|.*from 16,000 USD today to 19,000 in 1 year.*## Why.*7 TB.*## Alternatives/s,
     ],
-    ['no price', planOf(growing), /\| month \d+ \|\n.*The cost is unknown/s],
+    ['no price', planOf(growing), /1 in z3 \|\n.*The cost is unknown/s],
     ['a disk speed', planOf('data: 7 TB, qps: 60k, growth: 0'), /Each TiKV disk needs [^`\n]* IOPS\./],
     [
       'nothing to buy',
       planOf(small, prices),
-      /^[^|]*Nothing to buy for 12 months: 9 TiKV and 3 TiDB are.*machines of the cluster.*costs 16,000 USD/s,
+      /^[^|]*costs 16,000 USD[^|]*Nothing to buy for 12 months: 9 TiKV and 3 TiDB are.*machines of the cluster/s,
     ],
-    ['no workload', hardware, /^[^|]*Fill in data and qps(?!.*Needed by)/s],
+    ['no workload', hardware, /^[^|]*Fill in data and qps(?!.*\| Order)/s],
   ] as const)
     it(`says what it knows with ${name}`, () => {
       const size = sized(plan);
@@ -132,7 +132,7 @@ describe('the purchase request', () => {
     const changes = (cluster && orderFix(cluster, analysis)?.changes) ?? [];
     const textAfter = (end: string) => changes.find(({ path }) => path.endsWith(end))?.after;
     const after = sized(textAfter('plan.yaml') ?? plan, 'en', textAfter('topology.yaml'));
-    const rise = `from 16,000 to ${after.costPerMonth?.toLocaleString('en')} USD`;
+    const rise = `from 16,000 USD today to ${after.costPerMonth?.toLocaleString('en')} in 1 year`;
     assert.ok(purchaseRequest(before, 'en', 'nodes').includes(rise), rise);
   });
 });

@@ -64,7 +64,7 @@ export const whatIfStyle = `${remedyStyle}
 .tried-roles .answer { margin-top: 8px; border-bottom: 0; font-size: 13px; }
 @container (min-width: 441px) { .tried-roles .answer :is(thead, tbody) :is(th, td) { padding: 5px 10px 5px 0; } }
 .capacity:not(:has(.tried)) .of-files, .capacity:has(.tried) :is(.files-steps, .of-today, .memory-sizes) { display: none; }
-.capacity:has(.option b, .sheet) .files-steps, .planned:has(.purchase-plan:empty[aria-busy]) .files-steps { display: none; }
+.capacity:has(.option b, .request) .files-steps, .planned:has(.purchase-plan:empty[aria-busy]) .files-steps { display: none; }
 .disk-contents > p { margin: 10px 0; }
 .what-if > details, .plan-folds > details { margin: 0; }
 .plan-folds { margin-top: 12px; }

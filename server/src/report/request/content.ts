@@ -51,9 +51,9 @@ const messages = {
   starting: tr('{order}, starting {due}'),
   ordered: tr('{order}, to be ordered {due}'),
   firstOrdered: tr('{order}, with the first order {due}'),
-  inAll: tr('{cost} {currency} in all'),
+  inAll: tr('{cost} {currency} once for temporary nodes'),
   nodes: tr('{count} {name}'),
-  where: tr('Where'),
+  times: tr('{count} × {item}'),
   disk: tr('The fullest {name} disk is {use} full today.'),
   use: tr('The busiest {name} uses {use} of its {resource} today.'),
   estimatedDisk: tr('Today’s data is estimated to take about {use} of the fullest {name} disk.'),
@@ -68,7 +68,7 @@ const messages = {
   rises: tr('The monthly bill goes from {cost} {currency} today to {after} in {period}.'),
   services: tr('Today’s bill includes an estimated {cost} {currency} for {services}.'),
   byLoad: tr('The later load adds {cost} {currency} to that.'),
-  metGoal: tr('The goal for failures is met today ({goal}). This request is about capacity.'),
+  metGoal: tr('The cluster already meets its goal for failures ({goal}). This request is about capacity.'),
   noPrices: tr('The cost is unknown, because no prices are given.'),
   why: trAs('heading', 'Why'),
   lasts: tr('After this change, the cluster has enough capacity {until}.'),
@@ -178,7 +178,14 @@ export function requestOf(
     sections: [
       ...section(
         messages.why,
-        prose(size.workload, size.expected?.sentence, ...reasons, goal && format(messages.metGoal, { goal })),
+        prose(size.workload, size.expected?.sentence),
+        prose(
+          ...reasons,
+          goal &&
+            format(messages.metGoal, {
+              goal: goal.replace(/^[A-Z](?=[a-z])/, (first) => first.toLowerCase()),
+            }),
+        ),
         ...shortageSections(size.needs, language, remedy),
       ),
       ...section(messages.alternatives, alternatives.length > 0 ? alternatives : undefined),
@@ -320,30 +327,12 @@ function purchaseTable(
   size: SizeResult,
   language: Language,
 ): Table | undefined {
-  const format = formatIn(language);
-  const table = ordersTable(
-    purchases.map((purchase) => ({ ...purchase, what: purchase.item })),
-    size,
-    language,
-  );
-  const hasPlaces = purchases.some(({ places }) => places);
-  const columns = [
-    rightColumn(format(messages.count)),
-    ...(hasPlaces ? [leftColumn(format(messages.where))] : []),
-  ];
-  const cellsOf = ({ count, places = '' }: Purchase) => [printNumber(count), ...(hasPlaces ? [places] : [])];
-  // These columns follow the day to order and the item.
-  const withAdded = <Item>(row: readonly Item[], added: readonly Item[]) => [
-    ...row.slice(0, 2),
-    ...added,
-    ...row.slice(2),
-  ];
-  return (
-    table && {
-      columns: withAdded(table.columns, columns),
-      rows: purchases.map((purchase, index) => withAdded(table.rows[index] ?? [], cellsOf(purchase))),
-    }
-  );
+  const described = purchases.map((purchase) => {
+    const { count, item, places } = purchase;
+    const line = formatIn(language)(messages.times, { count, item });
+    return { ...purchase, what: places ? line + punctuation(language).colon + places : line };
+  });
+  return ordersTable(described, size, language);
 }
 
 /** Returns the table of the machines that the files list. */

@@ -14,10 +14,11 @@ const printStyle = `
 main { max-width: 820px; padding-top: 24px; }
 @media print {
   main { padding: 0; }
-  .sheet { zoom: .82; }
-  .sheet .details { columns: 2; column-gap: 28px; }
-  .sheet .details > :first-child { margin-top: 0; }
-  .sheet .reason { overflow: visible; break-inside: avoid; }
+  .request { zoom: .8; }
+  .request.long { zoom: .62; }
+  .request .details { columns: 2; column-gap: 28px; }
+  .request .details > :first-child { margin-top: 0; }
+  .request .reason { overflow: visible; break-inside: avoid; }
   footer { margin-top: 8px; font-size: 10px; }
 }`;
 

@@ -9,6 +9,9 @@ import { html, type Markup } from '../markup';
 import { reasonBlocks } from '../summary';
 import { type Block, requestOf } from './content';
 
+/** A request with more characters of markup than this is printed smaller, so that it still fits on one sheet. */
+const maxUsualLength = 7000;
+
 /** Returns the request. `level` is that of its first heading. */
 export function requestSheet(
   plan: PurchasePlan,
@@ -17,17 +20,18 @@ export function requestSheet(
   level: number,
 ): Markup {
   const { title, lead, order, sections } = requestOf(plan, language);
-  // The texts are not formatted, because they may quote the name of an event.
+  // The texts are not formatted, because they may quote the name of an event. The sums behind each row would not fit.
   const markupOf = (block: Block) => {
     if (typeof block === 'string') return html`<p>${block}</p>`;
     if ('columns' in block) return planTable(block);
     return 'title' in block
-      ? reasonBlocks([block], { id: 'request', language })
+      ? reasonBlocks([{ ...block, items: [] }], { id: 'request', language })
       : html`<ul class="items">${block.map((item) => html`<li>${item}</li>`)}</ul>`;
   };
   const figure = chart && html`<p><b>${chartTitle(chart, language)}</b></p>${useChart(chart, language)}`;
   const details = sections.map(
     ({ heading, blocks }) => html`<h${level + 1}>${heading}</h${level + 1}>${blocks.map(markupOf)}`,
   );
-  return html`<article class="sheet"><h${level} class="subject">${title}</h${level}><p class="lead">${lead}</p>${order.map(markupOf)}${figure}<div class="details">${details}</div></article>`;
+  const isLong = html`${order.map(markupOf)}${details}`.text.length > maxUsualLength;
+  return html`<article class="request${isLong ? ' long' : ''}"><h${level} class="subject">${title}</h${level}><p class="lead">${lead}</p>${order.map(markupOf)}${figure}<div class="details">${details}</div></article>`;
 }

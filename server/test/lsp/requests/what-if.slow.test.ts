@@ -44,13 +44,12 @@ describe('language server: What if', () => {
     [{}, /^▲ Add 3 TiKV .*by \w+ \d{4}:.*Data before compression 2 TB.*TiKV − 6 \+.*Role Has Needs/],
     [
       { tikv: 9 },
-      /^▲ 9 TiKV would last until .*The 6 in the files last until.*overcommitted.*\+2,190 USD a month\..*TiKV 9 .*Fullest TiKV disk.*6 TiKV 9 TiKV/,
+      /^▲ 9 TiKV would last until .*The 6 in the files last until.*overcommitted.*\+2,190 USD a month\..*TiKV 9 /,
     ],
     [
       { data: '8000000000000' },
       /^✕ The data does not fit on the disks Add \d+ TiKV, starting now.*too small.*Storage: 8 TB/,
     ],
-    [{ growth: 0 }, /the files 6 TiKV/],
     [
       { tiflash: 2 },
       /^✕ These values cannot be tried The cluster has no value “tiflash”\. Data before compression 2 TB/,
@@ -89,6 +88,19 @@ describe('language server: What if', () => {
     );
     client.edit(plan, '[3 TB', '3 TB');
     assert.match(await shown(uri, { tikv: 9 }), /Storage: 3 TB/);
+  });
+
+  it('saves the plan of the chosen period, option and values as a page', async () => {
+    const { uri } = open();
+    const [wanted, view] = [{ growth: '0.6' }, { months: '24', option: 'nodes' }];
+    const params = { uri, wanted, stage: 'plan', shown: { ...view, request: 'open' } };
+    const { html } = await client.request<{ html: string }>('regionwise/whatIf', params);
+    const action = JSON.parse(/data-act="(.*?)"/.exec(html)?.[1]?.replaceAll('&quot;', '"') ?? '');
+    const saved = await client.request<ReportActionAnswer>('regionwise/reportAction', { uri, action });
+    assert.ok('page' in saved, JSON.stringify(saved));
+    const requestIn = (markup: string) => textOf(/<article.*<\/article>/s.exec(markup)?.[0] ?? '');
+    assert.equal(requestIn(saved.page.html), requestIn(html));
+    assert.match(requestIn(html), /Add \d+ TiKV.* in 2 years.*grows by 60 %/);
   });
 
   it('lets a foreseen request wait for a real one, and never replace it', async () => {

@@ -32,7 +32,7 @@ const plansOf = remembered((_: WhatIf) => new LruCache<Result<PurchasePlan>>(8))
 function* planOf(trial: WhatIf, { path, wanted, shown, bought }: PlanJobParams) {
   const months = /^\d+$/.test(shown.months ?? '')
     ? Math.min(Number(shown.months), maxHorizonMonths)
-    : undefined;
+    : horizonOf(trial.callersProposal.plan);
   const choice = { months, option: remedyKinds.find((kind) => kind === shown.option) };
   return yield* plansOf(trial).getOrCompute(JSON.stringify([wanted, choice, bought]), () =>
     planningPurchases(trial, wanted, choice, bought && deployedVersionOf(path, bought)),

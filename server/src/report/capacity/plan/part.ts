@@ -30,7 +30,7 @@ import {
   remedyNote,
   shortageSections,
 } from '#core/present';
-import type { PlanView, WantedValues } from '../../../protocol/what-if';
+import { type PlanView, planPeriods, type WantedValues } from '../../../protocol/what-if';
 import { copyButton } from '../../command';
 import { actionButton, type View } from '../../links';
 import { html, type Markup, prose } from '../../markup';
@@ -52,7 +52,7 @@ const messages = {
   disks: tr('Larger disks'),
   pending: tr('The deployed cluster lacks these, so they must be bought:'),
   nothing: tr('Nothing has to be ordered within {period}.'),
-  lasts: tr('{name} reaches the limit of its {resource} in {when}.'),
+  lasts: tr('{name} has enough {resource} until {when}.'),
   byLoad: tr('More traffic and backups as the load grows'),
   bill: tr('The monthly bill in {currency}, today and in {period}'),
   request: tr('Purchase request…'),
@@ -60,9 +60,9 @@ const messages = {
   nodes: tr('{count} {name}'),
   write: tr('Write this option into the files'),
   copy: tr('Copy as Markdown'),
-  save: tr('Save as a page…'),
+  save: tr('Save as page…'),
   back: tr('Back to the plan'),
-  why: trAs('heading', 'Why'),
+  why: tr('Why these orders'),
   table: tr('The chart as a table'),
 };
 
@@ -147,7 +147,7 @@ function planBlock(plan: PurchasePlan, view: View, asked: PlanRequest | undefine
   const purchases = purchasesIn(plan, language);
   const noRemedy = size.noRemedy && html`<p class="option">${prose(size.noRemedy)}</p>`;
   if (!chart && !remedy && purchases.length === 0 && !size.isNew) return html`${noRemedy}`;
-  const periods = [...new Set([12, 24, 36, asked?.ownMonths ?? months])].sort((a, b) => a - b);
+  const periods = [...new Set([...planPeriods, asked?.ownMonths ?? months])].sort((a, b) => a - b);
   const chartSwitch =
     asked &&
     switchOf(
@@ -282,7 +282,7 @@ function preview(plan: PurchasePlan, view: View, { shown, wanted }: PlanRequest)
   const { id, language } = view;
   const format = formatIn(language);
   // This button has the id of the one that opened the preview, so that it gets the focus.
-  const back = choiceButton(`${id}-request`, 'request', '', `← ${format(messages.back)}`, html`class="act"`);
+  const back = choiceButton(`${id}-request`, 'request', '', format(messages.back), html`class="act"`);
   const copy = copyButton(markdownOf(plan, language), format(messages.copy), language);
   const save = actionButton(
     { kind: 'purchase-request', wanted, shown },

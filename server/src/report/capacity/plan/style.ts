@@ -1,8 +1,9 @@
 /**
  * The styles of the purchase plan. `.switch` is a row of buttons of which one is pressed. `.use` is the chart, whose
- * `.pointed` shows the label of the point that has the focus or the pointer. `.sheet` is the purchase request.
+ * `.pointed` shows the label of the point that has the focus or the pointer. `.request` is the purchase request.
  */
 export const planStyle = `
+.purchase-plan { margin: -4px -4px 0; padding: 4px 4px 3px; overflow: auto hidden; }
 .planned .purchase-plan:empty[aria-busy] { min-height: 400px; }
 .switches { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: center; gap: 6px; font-size: 13px; }
 .capacity:has(.other-period) .own-period { display: none; }
@@ -13,7 +14,7 @@ export const planStyle = `
 .switch [aria-pressed=true] { position: relative; border-color: var(--link); background: color-mix(in srgb, var(--link) 14%, var(--bg)); box-shadow: inset 0 -2px var(--link); }
 .switch :focus-visible { position: relative; z-index: 1; }
 .use { margin-bottom: 8px; --tone: var(--blue); }
-.use .chart { margin: 16px 6px 22px 58px; }
+.use .chart { margin: 16px 6px 22px 62px; }
 .use .chart line { stroke: var(--line); }
 .use .chart .tick { stroke: none; }
 .use .chart .today { stroke: var(--faint); stroke-dasharray: 2 3; }
@@ -34,26 +35,24 @@ export const planStyle = `
 .key.stairs::before { border-top: 2px solid var(--fg); }
 .key.range::before { border-top: 9px solid color-mix(in srgb, var(--blue) 22%, var(--bg)); }
 .option { margin-top: 6px; font-size: 13px; }
-.orders { margin-top: 2px; border-bottom: 1px solid var(--line); overflow-wrap: normal; }
+.orders { margin-top: 2px; border-bottom: 1px solid var(--line); }
 .orders :is(th, td) { min-width: 0; padding: 4px 10px 4px 0; }
 .orders thead th { white-space: normal; vertical-align: bottom; }
-.orders td:not(.right) { overflow-wrap: anywhere; min-width: 4.5em; }
-.orders tbody th { white-space: nowrap; }
 .orders tr > :last-child { padding-right: 0; }
 .orders .total { display: flex; justify-content: space-between; gap: 12px; }
 .purchase-plan > .note { margin-top: 4px; }
 .purchase-plan > .acts { margin: 10px 0 0; }
 .purchase-plan > .acts .act { padding-block: 4px; }
 .act.main, .act.main:hover { background: color-mix(in srgb, var(--link) 88%, var(--fg)); color: var(--bg); font-weight: 600; }
-.purchase-plan > .sheet { margin-top: 10px; padding: 12px 16px; border: 1px solid var(--line); border-radius: 8px; overflow-x: auto; }
-.sheet { font-size: 13px; }
-.sheet .subject { margin: 0; color: var(--faint); font-size: 13px; }
-.sheet .lead { margin: 2px 0 8px; font-size: 18px; font-weight: 650; line-height: 1.35; }
-.sheet > p + p, .sheet > table + p { margin-top: 10px; }
-.sheet .details { margin-top: 12px; }
-.sheet .details > :is(h2, h5) { margin: 12px 0 2px; font-size: 14px; font-weight: 650; }
-.sheet .reason :is(th, td) { padding: 2px 10px 2px 0; white-space: normal; }
-.sheet .reason .right { width: auto; }
+.purchase-plan > .request { margin-top: 10px; padding: 12px 16px; border: 1px solid var(--line); border-radius: 8px; overflow-x: auto; }
+.request { font-size: 13px; }
+.request .subject { margin: 0; color: var(--faint); font-size: 13px; }
+.request .lead { margin: 2px 0 8px; font-size: 18px; font-weight: 650; line-height: 1.35; }
+.request > p + p, .request > table + p { margin-top: 10px; }
+.request .details { margin-top: 12px; }
+.request .details > :is(h2, h5) { margin: 12px 0 2px; font-size: 14px; font-weight: 650; }
+.request .reason :is(th, td) { padding: 2px 10px 2px 0; white-space: normal; }
+.request .reason .right { width: auto; }
 @container (max-width: 600px) {
   .capacity .verdict { padding: 12px 0 2px 32px; font-size: 17px; line-height: 23px; }
   .capacity .verdict .sign { font-size: 13px; }
