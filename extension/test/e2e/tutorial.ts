@@ -98,17 +98,17 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.lenses(quoted('Add 3 TiKV'));
   });
 
-  await tally.step('three more TiKV are previewed, applied and taken back', async () => {
+  await tally.step('three more TiKV are planned, added and taken back', async () => {
     await workbench.showReport('Capacity');
-    const remedy = panel().locator('[data-remedy=nodes]', { hasText: /Add 3 TiKV.*USD a month/s });
-    await remedy.waitFor();
+    const add = button('Add 3 TiKV to the file');
+    await panel()
+      .locator('.purchase-plan:not([aria-busy])', { hasText: /Add 3 TiKV.*USD a month/s })
+      .waitFor();
     await workbench.screenshot('tutorial-remedies');
-    await workbench.clickUntil(remedy, remedy.and(workbench.webview().locator('[aria-pressed=true]')));
-    await panel().getByText('12 TiKV would last until').first().waitFor();
-    await workbench.clickUntil(button('Apply'), workbench.tab('Change plan'));
+    await workbench.clickUntil(add, workbench.tab('Change plan'));
     await workbench.webview().getByRole('heading', { name: '1. Add 3 TiKV' }).waitFor();
     await workbench.clickUntil(button('Undo'), page.locator('body:not(:has(.tab:has-text("Change plan")))'));
-    await remedy.waitFor();
+    await add.waitFor();
     await workbench.save();
   });
 

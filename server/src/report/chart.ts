@@ -15,8 +15,6 @@ export interface Series {
   readonly points: readonly Point[];
   /** True to draw a step function, which keeps each value until the next point. */
   readonly isStepped?: boolean;
-  /** A label that is drawn on the plot instead of in a legend. */
-  readonly label?: string;
 }
 
 /** A labelled position on the x axis, as a fraction of the width. */
@@ -32,8 +30,6 @@ export interface Limit {
   readonly y: number;
   readonly label: string;
   readonly cssClasses: string;
-  /** True to draw the label at the left end. Use it when the right end is crowded with curves. */
-  readonly hasLabelOnLeft?: boolean;
 }
 
 export interface Chart {
@@ -44,10 +40,6 @@ export interface Chart {
   readonly ticks: readonly Tick[];
   /** The highest value to show. The axis ends at the next round number. */
   readonly yMax: number;
-  /** True if lines are clipped at the top of the plot. Otherwise they are clamped to the top edge. */
-  readonly isClipped?: true;
-  /** The height of the plot. A chart with an overlay must use `defaultPlotHeightPx`. */
-  readonly heightPx?: number;
   /** Formats a value of the y axis. */
   readonly yLabel: (y: number) => string;
   readonly limits?: readonly Limit[];
@@ -74,21 +66,11 @@ export function roundTicks(max: number, maxSteps = 4): number[] {
 }
 
 export function lineChart(chart: Chart): Markup {
-  const {
-    label,
-    series,
-    ticks,
-    yMax,
-    isClipped,
-    heightPx = defaultPlotHeightPx,
-    yLabel,
-    limits = [],
-    overlay,
-  } = chart;
+  const { label, series, ticks, yMax, yLabel, limits = [], overlay } = chart;
+  const heightPx = defaultPlotHeightPx;
   const gridValues = roundTicks(yMax);
   const axisMax = gridValues.at(-1) ?? yMax;
-  const toPixelY = (value: number) =>
-    roundToTenth(heightPx * (1 - (isClipped ? value : Math.min(axisMax, value)) / axisMax));
+  const toPixelY = (value: number) => roundToTenth(heightPx * (1 - Math.min(axisMax, value) / axisMax));
   const horizontalLine = (value: number, cssClasses: string) =>
     html`<line class="${cssClasses}" x2="100%" y1="${toPixelY(value)}" y2="${toPixelY(value)}"/>`;
   const grid = gridValues.map(
@@ -114,38 +96,9 @@ export function lineChart(chart: Chart): Markup {
     toPixelY(value) < heightPx - 18;
   const limitLines = limits.map(
     (limit) =>
-      html`<g class="limit ${limit.cssClasses}">${horizontalLine(limit.y, 'dashed')}<text ${limit.hasLabelOnLeft ? html`x="6"` : html`class="end" x="100%"`} y="${toPixelY(limit.y) + (!limit.hasLabelOnLeft && hasLabelBelow(limit.y) ? 14 : -5)}">${limit.label}</text></g>`,
+      html`<g class="limit ${limit.cssClasses}">${horizontalLine(limit.y, 'dashed')}<text class="end" x="100%" y="${toPixelY(limit.y) + (hasLabelBelow(limit.y) ? 14 : -5)}">${limit.label}</text></g>`,
   );
-  return html`<div class="chart"><svg width="100%" height="${heightPx}" role="img" aria-label="${label}">${grid}<svg${
-    isClipped && html` class="cut"`
-  } viewBox="0 0 1000 ${heightPx}" preserveAspectRatio="none">${lines}</svg>${limitLines}${lineLabels(
-    series,
-    toPixelY,
-  )}${xAxisLabels(ticks, heightPx)}</svg>${overlay}</div>`;
-}
-
-/** Returns the labels of the lines, placed where all lines are visible. The lowest line has its label underneath. */
-function lineLabels(series: readonly Series[], toPixelY: (value: number) => number): Markup[] {
-  const lines = series.filter(({ label }) => label !== undefined);
-  // Returns the pixel y of a line at `x`, by interpolation. It is 0 at the top of the plot.
-  const pixelYAt = ({ points }: Series, x: number) => {
-    const nextIndex = Math.max(
-      1,
-      points.findIndex((point) => point.x >= x),
-    );
-    const [from = { x: 0, y: 0 }, to = { ...from, x: 1 }] = points.slice(nextIndex - 1);
-    return toPixelY(from.y + ((to.y - from.y) * (x - from.x)) / (to.x - from.x));
-  };
-  // Take the rightmost of these positions at which every line is more than 8 px below the top.
-  const x =
-    [0.8, 0.65, 0.5, 0.35].find((candidate) => lines.every((line) => pixelYAt(line, candidate) > 8)) ?? 0.3;
-  const pixelYs = lines.map((line) => Math.max(0, pixelYAt(line, x)));
-  return lines.map(({ cssClasses, label }, index) => {
-    const isBelow =
-      index === pixelYs.lastIndexOf(Math.max(...pixelYs)) && (pixelYs[index] ?? 0) < toPixelY(0) - 16;
-    const labelY = roundToTenth((pixelYs[index] ?? 0) + (isBelow ? 14 : -5));
-    return html`<g class="line-label ${cssClasses.split(' ')[0]}"><text class="${isBelow ? 'start' : 'end'}" x="${roundToTenth(100 * x)}%" y="${labelY}">${label}</text></g>`;
-  });
+  return html`<div class="chart"><svg width="100%" height="${heightPx}" role="img" aria-label="${label}">${grid}<svg viewBox="0 0 1000 ${heightPx}" preserveAspectRatio="none">${lines}</svg>${limitLines}${xAxisLabels(ticks, heightPx)}</svg>${overlay}</div>`;
 }
 
 /** Returns the labels of the x axis, as one non-overlapping set for each width in `axisWidthsPx`. */

@@ -105,7 +105,7 @@ h4 + .legend { margin-top: 0; }
 .chart path { fill: none; stroke: var(--tone); stroke-width: 2; stroke-linejoin: round; vector-effect: non-scaling-stroke; }
 .chart .band { fill: var(--tone); stroke: none; opacity: .14; }
 .chart .dashed { stroke-dasharray: 5 4; stroke-width: 1.3; }
-.chart :is(.limit, .line-label) text { fill: color-mix(in srgb, var(--tone) 88%, var(--fg)); stroke: var(--bg); stroke-width: 3; paint-order: stroke; }
+.chart .limit text { fill: color-mix(in srgb, var(--tone) 88%, var(--fg)); stroke: var(--bg); stroke-width: 3; paint-order: stroke; }
 .chart [class^=room-]:where(:not(.room-0)) { display: none; }
 ${axisLabelRules.join('\n')}
 .chart input { position: absolute; top: -6px; left: -12px; width: calc(100% + 24px); height: ${defaultPlotHeightPx + 14}px; margin: 0; background: none; appearance: none; cursor: ew-resize; touch-action: pan-y;

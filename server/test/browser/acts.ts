@@ -52,7 +52,7 @@ export async function acts(page: Page, tally: Tally, report: () => FrameLocator)
       await field('Data').fill('2T');
       await field('TiKV: with a disk of').fill('1T');
       await form.getByRole('button', { name: 'Save plan file' }).click();
-      await report().locator('[data-remedy]').first().waitFor();
+      await report().locator('.purchase-plan .orders').waitFor();
       await report().getByRole('tab', { name: 'Overview' }).click();
       await button('Add to topology').waitFor();
       const frame = await (await page.locator('#frames iframe').elementHandle())?.contentFrame();

@@ -53,13 +53,13 @@ export async function reports(browser: Browser, tally: Tally): Promise<void> {
     await page.goBack();
     assert.equal(await page.getByRole('tab').count(), 0);
   });
-  await tally.step('the bars of the capacity and its red line are on the first screen', async () => {
+  await tally.step('the chart of the capacity and its limit are on the first screen', async () => {
     await open(page, dataOf(filesIn('samples/writes'), 'en'));
     await page.getByRole('tab', { name: 'Capacity' }).click();
     const boxes = await page
-      .locator('.tried-bars .gauge, .capacity .limit')
+      .locator('.use path:is(.expected, .stairs)')
       .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().bottom < 800));
-    assert.deepEqual(boxes, [true, true, true]);
+    assert.deepEqual(boxes, [true, true]);
     assert.deepEqual(await problemsOf(page, true), []);
   });
   await tally.step('the tabs follow the arrow keys', async () => {

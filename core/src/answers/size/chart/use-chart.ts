@@ -37,7 +37,10 @@ export function useChartsOf(course: Course, size: QuickSizeResult): UseChart[] {
       short && because && because !== 'failures' ? { component, resource: because, ...short } : [],
     )
     .sort((a, b) => a.daysLeft - b.daysLeft);
-  const byUrgency = [...(size.curve ? [size.curve] : []), ...short, ...usualCharts];
+  // An order names the resource that decides its last count. The curve has the one that is short first.
+  const curve = size.curve ? [size.curve] : [];
+  const leading = curve.filter(({ component }) => component === (short[0]?.component ?? component));
+  const byUrgency = [...leading, ...short, ...curve, ...usualCharts];
   const charts = [...usualCharts, ...byUrgency].flatMap((charted, index, all) => {
     const { component, resource } = charted;
     const search = countersOf(cluster, demand).find((one) => one.component === component)?.search;
@@ -75,7 +78,7 @@ function linesOf(course: Course, charted: Charted): Pick<UseChart, 'points' | 's
     const { step, judgedDay, isEnded } = stage;
     const factor = headroomFactor(stage, charted);
     const limit = amountOf(demand, judgedDay, 'mid', factor);
-    const isOutgrown = isEnded && limit < amountOf(demand, judgedDay + 1, 'mid');
+    const isOutgrown = isEnded && factor >= 1 && limit < amountOf(demand, judgedDay + 1, 'mid');
     return { ...step, limit, ...(isOutgrown && { deadline: judgedDay }) };
   });
   const turns = turningDays([...forecast.data.events, ...forecast.queries.events]);

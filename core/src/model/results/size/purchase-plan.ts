@@ -51,7 +51,7 @@ export interface UseChart {
 export interface LimitStep {
   /** The day on which the nodes serve. It is later than the deadline before it if an order of today comes too late. */
   readonly firstDay?: number;
-  /** The last day on which the use is within this limit. Absent unless it outgrows the limit within the period. */
+  /** The last day on which the use is within this limit. Absent if it stays within, or was never within. */
   readonly deadline?: number;
   readonly limit: number;
   readonly nodes: number;

@@ -37,8 +37,9 @@ export const planStyle = `
 .option { margin-top: 6px; font-size: 13px; }
 .orders { margin-top: 2px; border-bottom: 1px solid var(--line); }
 .orders :is(th, td) { min-width: 0; padding: 4px 10px 4px 0; }
-.orders thead th { white-space: normal; vertical-align: bottom; }
+.orders thead th:not(.right) { white-space: normal; vertical-align: bottom; }
 .orders tr > :last-child { padding-right: 0; }
+.orders thead .right { vertical-align: bottom; }
 .orders .total { display: flex; justify-content: space-between; gap: 12px; }
 .purchase-plan > .note { margin-top: 4px; }
 .purchase-plan > .acts { margin: 10px 0 0; }
@@ -49,6 +50,7 @@ export const planStyle = `
 .request .subject { margin: 0; color: var(--faint); font-size: 13px; }
 .request .lead { margin: 2px 0 8px; font-size: 18px; font-weight: 650; line-height: 1.35; }
 .request > p + p, .request > table + p { margin-top: 10px; }
+.request .details > p + p { margin-top: 6px; }
 .request .details { margin-top: 12px; }
 .request .details > :is(h2, h5) { margin: 12px 0 2px; font-size: 14px; font-weight: 650; }
 .request .reason :is(th, td) { padding: 2px 10px 2px 0; white-space: normal; }
