@@ -22,7 +22,7 @@ import { measureInputs } from './inputs';
 import { measureAnswers, measureBareLenses, measureKeys, measureOpen, measureStart } from './language-server';
 import { measureLiveImport } from './live-import';
 import { measurePlacement } from './placement';
-import { measurePurchasePlan } from './purchase-plan';
+import { measurePurchasePlan } from './purchase-plan/measure';
 import { measureRaft } from './raft';
 import { measureReshape } from './reshape';
 import { measureRival } from './rival/rival';

@@ -105,11 +105,11 @@ export async function purchases(workbench: Workbench, editor: Editor, tally: Tal
   const copiedRequest = async () => {
     await workbench.clickUntil(
       settled().getByRole('button', { name: 'Purchase request…' }),
-      button('Back to the plan'),
+      button('Close the request'),
     );
     await workbench.clickUntil(button('Copy as Markdown'), button('Copied'));
     const text = await page.evaluate(() => navigator.clipboard.readText());
-    await workbench.clickUntil(button('Back to the plan'), button('Purchase request…'));
+    await workbench.clickUntil(button('Close the request'), button('Purchase request…'));
     return text;
   };
 

@@ -54,6 +54,7 @@ export async function whatIf(workbench: Workbench, editor: Editor, tally: Tally)
     );
     await workbench.screenshot('what-if');
     const frame = await (await data.elementHandle())?.ownerFrame();
+    await frame?.evaluate(() => scrollTo(0, 0));
     assert.deepEqual(frame && (await audit(frame, everyRule)), []);
   });
 
@@ -83,6 +84,7 @@ export async function whatIf(workbench: Workbench, editor: Editor, tally: Tally)
     await answered(/12 TiKV would last until/).waitFor();
     await workbench.screenshot('remedy-chosen');
     const frame = await (await remedy.elementHandle())?.ownerFrame();
+    await frame?.evaluate(() => scrollTo(0, 0));
     assert.deepEqual(frame && (await audit(frame, everyRule)), []);
     await workbench.clickUntil(button('Apply'), workbench.tab('Change plan'));
     await workbench.webview().getByRole('heading', { name: '1. Add 3 TiKV' }).waitFor();

@@ -27,6 +27,8 @@ export async function whatIf(page: Page, tally: Tally): Promise<void> {
     assert.equal(await report.locator(':focus').getAttribute('aria-label'), 'Increase: TiKV');
     const frame = await (await page.locator('#frames iframe').elementHandle())?.contentFrame();
     assert.ok(frame);
+    // The headline stays in view while values are tried, and may cover a switch that has scrolled under it.
+    await frame.evaluate(() => scrollTo(0, 0));
     assert.deepEqual(await audit(frame, everyRule), []);
     await page.emulateMedia({ colorScheme: 'dark' });
     assert.deepEqual(await audit(frame, coloursOnly), []);

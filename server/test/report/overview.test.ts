@@ -98,7 +98,7 @@ describe('the purchase request', () => {
     [
       'an order',
       planOf(growing, prices),
-      /\| \*\*by month \d+\*\* \| 3 × TiKV node with 32 cores, 256 GiB and 2 TB: 1 in z1, 1 in z2 and 1 in z3 \| \+3,000 \|.*from 16,000 USD today to 19,000 in 1 year.*## Why.*7 TB.*## Alternatives/s,
+      /\| \*\*by day \d+\*\* \| 3 × TiKV node with 32 cores, 256 GiB and 2 TB: 1 in z1, 1 in z2 and 1 in z3 \| \+3,000 \|.*from 16,000 USD today to 19,000 in 1 year.*## Why.*7 TB.*## Alternatives/s,
     ],
     ['no price', planOf(growing), /1 in z3 \|\n.*The cost is unknown/s],
     ['a disk speed', planOf('data: 7 TB, qps: 60k, growth: 0'), /Each TiKV disk needs [^`\n]* IOPS\./],

@@ -8,7 +8,7 @@ import { planPart, reasonsPart } from '#server/report/capacity/plan/part';
 import { reportPage } from '#server/report/page';
 import { purchaseRequest } from '#server/report/purchase-request';
 import { requestPage } from '#server/report/request/page';
-import { plannedFiles } from '../../../tools/bench/purchase-files';
+import { plannedFiles } from '../../../tools/bench/purchase-plan/files';
 import { fullRunIt } from '../../../tools/mocha/runs';
 import { reportData, textOf } from './fixture';
 
@@ -68,7 +68,7 @@ describe('the purchase plan in the tab Capacity', () => {
   it('says that the goal is met, and which figures have aged', () =>
     assert.match(
       markdown(),
-      /6\.3 TB on disk on 3 December 2026, which makes about 6\.6 TB.*goal for failures is met/s,
+      /6\.3 TB on disk on 3 December 2026, which makes about 6\.6 TB.*is estimated to take about.*already meets its goal/s,
     ));
 
   it('keeps the name of an event as text', () => {

@@ -49,7 +49,7 @@ const messages = {
   newCluster: tr('Buy a new cluster of {nodes}'),
   due: tr('{order} {due}'),
   starting: tr('{order}, starting {due}'),
-  ordered: tr('{order}, to be ordered {due}'),
+  ordered: tr('{order} (order {due})'),
   firstOrdered: tr('{order}, with the first order {due}'),
   inAll: tr('{cost} {currency} once for temporary nodes'),
   nodes: tr('{count} {name}'),
@@ -242,7 +242,7 @@ function newClusterLead({ needs }: SizeResult, language: Language): string {
 
 /** Says what runs short and from when, if nothing is done. */
 function shortageSentences(
-  { needs, additions: [first], outcome, uses, today }: SizeResult,
+  { needs, additions: [first], outcome, uses, today, expected }: SizeResult,
   language: Language,
 ): string[] {
   if (first === undefined)
@@ -254,14 +254,15 @@ function shortageSentences(
       ({ component, resource, use }) =>
         component === need.component && resource === need.because && use >= minQuotedUse,
     );
-    const [disk, other] = need.isEstimated
+    const isEstimated = need.isEstimated || expected !== undefined;
+    const [disk, other] = isEstimated
       ? [messages.estimatedDisk, messages.estimatedUse]
       : [messages.disk, messages.use];
     const figure =
       deciding &&
       format(deciding.resource === 'disk-space' ? disk : other, {
         name: componentName(need.component, language),
-        use: printShare(deciding.use, need.isEstimated ? 'rough' : 'usual'),
+        use: printShare(deciding.use, isEstimated ? 'rough' : 'usual'),
         resource: format(resourceNames[deciding.resource]),
       });
     return [figure ?? [], orderReasons(need, today).map((reason) => render(reason, language))].flat();

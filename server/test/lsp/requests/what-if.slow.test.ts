@@ -90,9 +90,9 @@ describe('language server: What if', () => {
     assert.match(await shown(uri, { tikv: 9 }), /Storage: 3 TB/);
   });
 
-  it('saves the plan of the chosen period, option and values as a page', async () => {
+  it('saves the plan of the chosen period and values as a page', async () => {
     const { uri } = open();
-    const [wanted, view] = [{ growth: '0.6' }, { months: '24', option: 'nodes' }];
+    const [wanted, view] = [{ growth: '0.6' }, { months: '24' }];
     const params = { uri, wanted, stage: 'plan', shown: { ...view, request: 'open' } };
     const { html } = await client.request<{ html: string }>('regionwise/whatIf', params);
     const action = JSON.parse(/data-act="(.*?)"/.exec(html)?.[1]?.replaceAll('&quot;', '"') ?? '');
@@ -100,7 +100,7 @@ describe('language server: What if', () => {
     assert.ok('page' in saved, JSON.stringify(saved));
     const requestIn = (markup: string) => textOf(/<article.*<\/article>/s.exec(markup)?.[0] ?? '');
     assert.equal(requestIn(saved.page.html), requestIn(html));
-    assert.match(requestIn(html), /Add \d+ TiKV.* in 2 years.*grows by 60 %/);
+    assert.match(requestIn(html), /add 6 TiKV.* in 2 years.*grows by 60 %/);
   });
 
   it('lets a foreseen request wait for a real one, and never replace it', async () => {

@@ -54,9 +54,9 @@ export function stagesOf({ today, changed, addsNodes, horizon }: Course, charted
   const orderIn = (cluster: Description) =>
     ordersOf(cluster, horizon).find((order) => order.component === component);
   const [before, after] = [orderIn(today), orderIn(changed)];
-  const deliveries = (addsNodes && after?.short ? deliveriesOf(changed, horizon) : []).filter(
-    (delivery) => delivery.component === component,
-  );
+  const deliveries = (
+    addsNodes && after?.short ? deliveriesOf(changed, ordersOf(changed, horizon), horizon) : []
+  ).filter((delivery) => delivery.component === component);
   const sizeField = resource === 'disk-space' ? 'diskBytes' : resource === 'cpu' ? 'cores' : undefined;
   const each = sizeField && after?.each[sizeField] !== before?.each[sizeField] && after?.each[sizeField];
   const isChanged =

@@ -51,7 +51,7 @@ const messages = {
   options: tr('Capacity options'),
   disks: tr('Larger disks'),
   pending: tr('The deployed cluster lacks these, so they must be bought:'),
-  nothing: tr('Nothing has to be ordered within {period}.'),
+  nothing: tr('Nothing has to be bought within {period}.'),
   lasts: tr('{name} has enough {resource} until {when}.'),
   byLoad: tr('More traffic and backups as the load grows'),
   bill: tr('The monthly bill in {currency}, today and in {period}'),
@@ -61,7 +61,7 @@ const messages = {
   write: tr('Write this option into the files'),
   copy: tr('Copy as Markdown'),
   save: tr('Save as page…'),
-  back: tr('Back to the plan'),
+  back: tr('Close the request'),
   why: tr('Why these orders'),
   table: tr('The chart as a table'),
 };

@@ -1,7 +1,7 @@
 import type { Locator } from 'playwright-core';
-import type { Figure } from './figures';
-import { inPlayground } from './playground';
-import { plannedFiles } from './purchase-files';
+import type { Figure } from '../figures';
+import { inPlayground } from '../playground';
+import { plannedFiles } from './files';
 
 /** The time in which a person reads the first plan. The server meanwhile finds those of the other periods. */
 const readingMs = 5000;
