@@ -15,7 +15,7 @@ main { max-width: 820px; padding-top: 24px; }
 @media print {
   main { padding: 0; }
   .request { zoom: .8; }
-  .request.long { zoom: .62; }
+  .request.long { zoom: .66; }
   .request .details { columns: 2; column-gap: 28px; }
   .request .details > :first-child { margin-top: 0; }
   .request .reason { overflow: visible; break-inside: avoid; }

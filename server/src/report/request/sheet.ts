@@ -9,8 +9,11 @@ import { html, type Markup } from '../markup';
 import { reasonBlocks } from '../summary';
 import { type Block, requestOf } from './content';
 
-/** A request with more characters of markup than this is printed smaller, so that it still fits on one sheet. */
-const maxUsualLength = 7000;
+/** A request with more characters than this is printed smaller, so that it still fits on one sheet. */
+const maxUsualLength = 3200;
+
+/** Returns the number of characters that some markup shows. A row of a table leaves about half a line empty. */
+const lengthOf = ({ text }: Markup) => text.replaceAll('<tr>', ' '.repeat(60)).replace(/<[^>]*>/g, '').length;
 
 /** Returns the request. `level` is that of its first heading. */
 export function requestSheet(
@@ -32,6 +35,6 @@ export function requestSheet(
   const details = sections.map(
     ({ heading, blocks }) => html`<h${level + 1}>${heading}</h${level + 1}>${blocks.map(markupOf)}`,
   );
-  const isLong = html`${order.map(markupOf)}${details}`.text.length > maxUsualLength;
+  const isLong = lengthOf(html`${order.map(markupOf)}${details}`) > maxUsualLength;
   return html`<article class="request${isLong ? ' long' : ''}"><h${level} class="subject">${title}</h${level}><p class="lead">${lead}</p>${order.map(markupOf)}${figure}<div class="details">${details}</div></article>`;
 }

@@ -60,9 +60,12 @@ export const planStyle = `
   .capacity .verdict .sign { font-size: 13px; }
   .capacity .about { margin-left: 32px; }
   .orders { font-size: 12.5px; }
+  .request .orders { font-size: 11px; }
+  .request .orders thead th { font-size: inherit; }
 }
 @media (forced-colors: active) {
   .use { --fg: CanvasText; --bg: Canvas; --faint: CanvasText; --line: GrayText; --blue: LinkText; --purple: CanvasText; --focus: Highlight; }
+  .act.main, .act.main:hover { background: ButtonFace; color: ButtonText; }
   .switch [aria-pressed=true] { forced-color-adjust: none; background: Highlight; color: HighlightText; box-shadow: none; }
 }
 @media print { .switch, .pointed { display: none; } }`;

@@ -77,7 +77,7 @@ export function useChart(chart: UseChart, language: Language): Markup {
     return place(
       text,
       'nodes',
-      [y - 5, y + linePx].flatMap((top) => sides.map((side) => ({ ...side, y: top }))),
+      [y - 5, y - 5 - linePx, y + linePx].flatMap((top) => sides.map((side) => ({ ...side, y: top }))),
     );
   });
   const eventMarks = events
