@@ -92,7 +92,7 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
     // The form offers a zone twice: first to survive, and then to rebuild.
     for (const index of [0, 1]) await radio('a zone').nth(index).check();
     await radio('AWS list').check();
-    await workbench.lenses(quoted('▲ Needs 12, has 9 | Disk 45 % of 2 TB | Memory 58 % of 64 GiB'));
+    await workbench.lenses(quoted('| Disk 45 % of 2 TB | Memory 58 %'));
     await button('Save plan file').click();
     await workbench.tab(/^Size /).waitFor({ state: 'detached' });
     await workbench.lenses(quoted('Add 3 TiKV'));

@@ -14,7 +14,7 @@ import { remedyStyle } from './remedies';
 export const whatIfStyle = `${remedyStyle}
 .capacity { display: flow-root; container-type: inline-size; overflow-anchor: none; }
 .what-if > header { display: flow-root; padding-bottom: 10px; background: var(--bg); }
-.what-if:has(.others[open]) > header { min-height: 82px; position: sticky; top: var(--below-header, 44px); z-index: 1; }
+.what-if:has(.others[open]) > header { min-height: 82px; position: sticky; top: calc(var(--below-header, 48px) - 8px); z-index: 1; }
 .what-if .buttons { position: relative; z-index: 1; float: right; display: flex; gap: 6px; margin: 18px 0 0 10px; }
 .capacity .verdict { display: block; position: relative; margin: 0; padding: 16px 0 2px 37px; }
 .capacity .verdict .sign { position: absolute; left: 0; }
