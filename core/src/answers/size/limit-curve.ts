@@ -35,10 +35,6 @@ export interface CurveOptions {
   readonly horizon: number;
 
   readonly today?: string | undefined;
-  /**
-   * True to compute extra points past the curve's end (its `sequel`), so that it can share a chart with a longer curve.
-   */
-  readonly withSequel?: boolean;
 }
 
 /** The number of equal steps in a curve. With 12 steps, a curve of n years has steps of n months. */
@@ -52,7 +48,7 @@ export function* limitCurve(
   cluster: Description,
   counters: readonly Counter[],
   orders: readonly Order[],
-  { horizon, today, withSequel }: CurveOptions,
+  { horizon, today }: CurveOptions,
 ): Steps<Unrendered<LimitCurve> | null> {
   const { demand } = cluster;
   const orderOf = ({ component }: Counter) => orders.find((order) => order.component === component);
@@ -108,17 +104,11 @@ export function* limitCurve(
         usage: { ...usage, failure: undefined },
       }
     : deciding;
-  const curve = {
+  return {
     orderMonth: deciding.month,
     ...toDecidingLimit(reached, useToday, demand, today),
     points,
   };
-  if (!withSequel) return curve;
-  const sequel = halfYearsAfter(points.at(-1)?.month ?? 0).map((month) => ({
-    month,
-    use: presentUse({ month, end: 'mid' }),
-  }));
-  return { ...curve, sequel };
 }
 
 /** Returns the share of its disk that a repair adds to a store that compresses worse. The judge knows all other stores. */
@@ -128,11 +118,6 @@ function repairShareOf(cluster: Description, id: string): number {
   if (!disk?.compressesWorse || store === undefined) return 0;
   const repair = diskPartsReader(repairingInPlace(cluster), 0)(store).find(({ name }) => name === 'repair');
   return (repair?.bytes.mid ?? 0) / disk.sizeBytes;
-}
-
-/** Returns every sixth month after `last`, up to the end of the longest curve. */
-function halfYearsAfter(last: number): number[] {
-  return Array.from({ length: (maxLimitSearchMonths - last) / 6 }, (_, index) => last + 6 * (index + 1));
 }
 
 /** Returns a counter together with a function that gives the usages for these machine counts, by default today's. */

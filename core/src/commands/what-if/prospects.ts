@@ -53,8 +53,6 @@ export interface ProspectOptions {
   readonly language: Language;
   /** Today's date, such as `2027-06-30`. Without it, months are counted from now instead of named. */
   readonly today?: string | undefined;
-  /** True to extend the growth curve beyond its last point. The curve's field `sequel` then has the further points. */
-  readonly withSequel?: boolean;
 }
 
 /** Returns the answers of `survive` and `size`, and the overall verdict, for one cluster of a workspace. */

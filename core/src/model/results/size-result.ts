@@ -309,10 +309,7 @@ export interface LimitCurve extends DecidingLimit {
     /** What `use.mid` would be after the missing nodes are added. */
     readonly ordered?: number;
   }[];
-  /**
-   * Further values of `use.mid`, for the months after `points`. Set only on the baseline curve of *What if*, so that
-   * the baseline can be compared with a longer curve.
-   */
+  /** This key is never set. It stays for programs that were written against its type. */
   readonly sequel?: readonly { readonly month: number; readonly use: number }[];
 }
 
