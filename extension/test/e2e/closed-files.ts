@@ -41,6 +41,7 @@ export async function closedFiles(workbench: Workbench, editor: Editor, tally: T
 
   await tally.step('Apply leaves a closed plan in GBK as it is', async () => {
     await workbench.showReport('Capacity');
+    await workbench.openSliders();
     await applyMoreData('not in UTF-8');
     assert.deepEqual(readFileSync(plan), encoded('GBK'));
   });

@@ -13,13 +13,13 @@ export async function lenses(workbench: Workbench, editor: Editor, tally: Tally)
     const sample = (name: string) => readFileSync(`samples/three-zones/${name}`, 'utf8');
     const cache = 'server_configs:\n  tikv:\n    storage.block-cache.capacity: 28GB\n';
     const plan = `${sample('topology.plan.yaml').replace('2.4 TB', '6 TB')}prices: { node: 1 USD/h }\n`;
-    const folder = join(editor.workspace, 'growing');
+    const folder = join(editor.workspace, 'short');
     mkdirSync(folder);
     writeFileSync(join(folder, 'shop.yaml'), sample('topology.yaml').replace('server_configs:\n', cache));
     writeFileSync(join(folder, 'shop.plan.yaml'), plan);
     await workbench.closeAll();
-    await workbench.openFile('growing/shop.yaml');
-    const rows = await workbench.lenses(/▲\sAdd\s\d+\sTiKV\sby.*Survives.*Simulate….*Report.*USD/);
+    await workbench.openFile('short/shop.yaml');
+    const rows = await workbench.lenses(/▲\sAdd\s\d+\sTiKV\s(?:by|before).*Survives.*Simulate….*Report.*USD/);
     assert.equal(rows.length, 3, 'the first line, TiDB and TiKV');
     await page.locator('.view-line', { hasText: /28GB.*·\s44\s%\sof\smemory/ }).waitFor();
     await page.waitForFunction(() =>

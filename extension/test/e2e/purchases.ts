@@ -86,6 +86,8 @@ export async function purchases(workbench: Workbench, editor: Editor, tally: Tal
   }
   writeFileSync(join(editor.workspace, 'billing', 'prod.yaml'), topology);
   writeFileSync(join(editor.workspace, 'billing', 'prod.plan.yaml'), datedPlan);
+  mkdirSync(join(editor.workspace, 'fresh'));
+  writeFileSync(join(editor.workspace, 'fresh', 'six.yaml'), topology);
   mkdirSync(join(editor.workspace, 'clicks'));
   writeFileSync(join(editor.workspace, 'clicks', 'clicks.yaml'), manifest);
   writeFileSync(
@@ -112,6 +114,51 @@ export async function purchases(workbench: Workbench, editor: Editor, tally: Tal
     await workbench.clickUntil(button('Close the request'), button('Purchase request…'));
     return text;
   };
+  /** Saves the previewed request, checks that it prints on one sheet, and returns its text. */
+  const printedRequest = async (folder: string, name: string) => {
+    await workbench.clickUntil(button('Save as page…'), page.locator('.quick-input-widget:visible input'));
+    await workbench.repeatUntil(
+      () => page.keyboard.press('Enter'),
+      page.locator('.notification-toast', { hasText: `${name}-request.html` }),
+    );
+    const sheet = await page.context().browser()?.newPage();
+    await sheet?.setContent(readFileSync(join(editor.workspace, folder, `${name}-request.html`), 'utf8'));
+    const text = (await sheet?.locator('main').innerText()) ?? '';
+    const pdf = await sheet?.pdf({ format: 'Letter', path: `out/screenshots/${name}-request.pdf` });
+    await sheet?.close();
+    assert.equal(pdf?.toString('latin1').match(/\/Type \/Page\b/g)?.length, 1);
+    return text;
+  };
+
+  await tally.step('a bare file, a share of the disks and a growth lead to a saved page', async () => {
+    const field = (name: string) => workbench.webview().getByRole('textbox', { name, exact: true });
+    await workbench.closeAll();
+    await workbench.openFile('fresh/six.yaml');
+    await workbench.clickUntil(page.locator('.codelens-decoration a', { hasText: /^Size/ }), field('Data'));
+    await field('Data').fill('55 %');
+    await field('Data growth').fill('40 %');
+    await workbench.lenses(/Add\s3\sTiKV\sbefore/);
+    await workbench.screenshot('fresh-form');
+    await button('Save plan file').click();
+    await workbench.tab(/^Size /).waitFor({ state: 'detached' });
+    const capacity = (selected?: true) =>
+      workbench.webview().getByRole('tab', { name: 'Capacity', ...(selected && { selected }) });
+    await workbench.clickUntil(capacity(), capacity(true));
+    await choose('2 years');
+    await workbench.screenshot('fresh-plan');
+    await workbench.clickUntil(button('Purchase request…'), button('Save as page…'));
+    // 55 % × 1.4² is 108 % of six disks. Nine would need 81 % for a repair, so it takes twelve.
+    assert.match(await printedRequest('fresh', 'six'), /Add 6 TiKV.*12 TiKV/s);
+    assert.match(readFileSync(join(editor.workspace, 'fresh', 'six.plan.yaml'), 'utf8'), /asOf: \d{4}-/);
+  });
+
+  await tally.step('the sample that grows opens on its own period', async () => {
+    await workbench.closeAll();
+    await workbench.openFile('growing/topology.yaml');
+    await workbench.showReport('Capacity');
+    await settled().getByRole('button', { name: '2 years', pressed: true }).waitFor();
+    await workbench.screenshot('plan-growing');
+  });
 
   await tally.step(
     'the plan fits on the first screen, and its request for two years prints on one sheet',
@@ -135,21 +182,7 @@ export async function purchases(workbench: Workbench, editor: Editor, tally: Tal
       await settled().locator('.pointed', { hasText: 'Last day within the limit' }).waitFor();
       await workbench.clickUntil(button('Purchase request…'), button('Save as page…'));
       await workbench.screenshot('plan-request');
-      const dialog = page.locator('.quick-input-widget:visible input');
-      await workbench.clickUntil(button('Save as page…'), dialog);
-      await workbench.repeatUntil(
-        () => page.keyboard.press('Enter'),
-        page.locator('.notification-toast', { hasText: 'prod-request.html' }),
-      );
-      const sheet = await page.context().browser()?.newPage();
-      await sheet?.setContent(readFileSync(join(editor.workspace, 'billing', 'prod-request.html'), 'utf8'));
-      assert.match(
-        (await sheet?.locator('main').innerText()) ?? '',
-        /Add 6 TiKV and 3 TiDB.*in 2 years.*12 TiKV/s,
-      );
-      const pdf = await sheet?.pdf({ format: 'Letter', path: 'out/screenshots/plan-request.pdf' });
-      await sheet?.close();
-      assert.equal(pdf?.toString('latin1').match(/\/Type \/Page\b/g)?.length, 1);
+      assert.match(await printedRequest('billing', 'prod'), /Add 6 TiKV and 3 TiDB.*in 2 years.*12 TiKV/s);
     },
   );
 

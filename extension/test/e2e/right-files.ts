@@ -26,6 +26,7 @@ export async function rightFiles(workbench: Workbench, editor: Editor, tally: Ta
   // The stores are in the topology, and the data is in the plan file.
   const proposeForBothFiles = async () => {
     await workbench.showReport('Capacity');
+    await workbench.openSliders();
     const slider = (name: string) => workbench.webview().getByRole('slider', { name });
     await slider('Data').press('PageUp');
     await button('Increase: TiKV').click();

@@ -13,11 +13,6 @@ export async function whatIf(workbench: Workbench, editor: Editor, tally: Tally)
   // Locates the form once its result is up to date and contains `hasText`.
   const answered = (hasText: RegExp) =>
     workbench.webview().locator('main:not([data-stale]) [data-kept=""]:not(:has([aria-busy]))', { hasText });
-  const openControls = () =>
-    workbench.clickUntil(
-      workbench.webview().locator('.others:not([open]) > summary'),
-      workbench.webview().locator('.others[open]'),
-    );
 
   await tally.step('What if updates when the data slider moves or TiKV nodes are added', async () => {
     cpSync('samples/three-zones/topology.yaml', join(editor.workspace, 'trial/stock.yaml'));
@@ -42,7 +37,7 @@ export async function whatIf(workbench: Workbench, editor: Editor, tally: Tally)
     await workbench.openFile('trial/stock.yaml');
     await workbench.showReport('Capacity');
     await answered(/TiKV−9\+/).waitFor();
-    await openControls();
+    await workbench.openSliders();
     const data = workbench.webview().getByRole('slider', { name: 'Data' });
     const unmoved = answered(/TiKV−9\+/)
       .filter({ hasNotText: /2\.4 → / })
@@ -77,7 +72,7 @@ export async function whatIf(workbench: Workbench, editor: Editor, tally: Tally)
     const remedy = workbench
       .webview()
       .locator('[data-remedy=nodes]', { hasText: /Add 3 TiKV.*USD a month/s });
-    await openControls();
+    await workbench.openSliders();
     await remedy.waitFor();
     await workbench.screenshot('remedies');
     await workbench.clickUntil(remedy, remedy.and(workbench.webview().locator('[aria-pressed=true]')));

@@ -91,6 +91,14 @@ export class Workbench {
     await this.clickUntil(named(), named(true));
   }
 
+  /** Opens the fold of the tab *Capacity* that has the sliders. */
+  async openSliders(): Promise<void> {
+    await this.clickUntil(
+      this.webview().locator('.others:not([open]) > summary'),
+      this.webview().locator('.others[open]'),
+    );
+  }
+
   /** Returns the titles in the palette that contain `filter`. */
   async offeredCommands(filter: string): Promise<string[]> {
     await this.typeInto('F1', `>${filter}`);

@@ -28,6 +28,6 @@ describe('an odd store in the editor', () => {
       const shown = hints.map(({ position, label }) => `${text.split('\n')[position.line]?.trim()} ${label}`);
       assert.match(shown.join('\n'), expected);
       assert.equal(html.includes('class="odd-stores"'), hints.length > 0);
-      assert.equal(html.includes('What fills the disk'), drawsDisk);
+      assert.equal(html.includes('What fills the disk of'), drawsDisk);
     });
 });

@@ -14,8 +14,7 @@ import { sum } from '../../base/collections/sum';
 import type { Resource } from '../results/resource';
 import type { Component } from '../results/size-result';
 import { roleOf } from '../sizing/components';
-import { dayOfFigures } from '../sizing/forecast/forecast';
-import type { Outlook, Work } from '../sizing/work';
+import { earlierAmount, type Outlook, type Work } from '../sizing/work';
 import { isAssumedDomain } from './assumed-domains';
 import { type Group, nodeCount, pathOf } from './fleet';
 import { capacitiesOf, type PoolInUse, rowsOf } from './pool-rows';
@@ -79,12 +78,6 @@ export function loadsOf(works: readonly Work[], groups: readonly Group[], outloo
     growth: work.growth?.(outlook.month, outlook.end),
     today: work.resource === 'disk-space' ? earlierAmount(work, outlook, stores) : undefined,
   }));
-}
-
-/** Returns the amount on the day of the figures, unless the outlook is for that day. A deadline must not depend on today. */
-function earlierAmount({ amount }: Work, outlook: Outlook, stores: number): number | undefined {
-  const stated = amount({ month: dayOfFigures, end: outlook.end }, stores);
-  return outlook.month > 0 || stated < amount(outlook, stores) ? stated : undefined;
 }
 
 /** Returns the usage of each load. A load is skipped if it has no serving node of known capacity. */

@@ -5,7 +5,7 @@ import type { Interval } from '../../base/units/quantity';
 import type { Sheet, Values } from '../../engines/formula/sheet';
 import { busyShare } from '../results/overload';
 import type { Component, Resource } from '../results/resource';
-import type { Forecast } from './forecast/forecast';
+import { dayOfFigures, type Forecast } from './forecast/forecast';
 import { amountAfterGrowth, type GrowingQuantity, type GrowthFactors } from './forecast/growing';
 import type { End } from './intervals';
 import type { Subject } from './subject';
@@ -145,4 +145,10 @@ export function workOfParts(parts: readonly Work[], { stores }: Subject): Work[]
         sum(parts.map((part) => part.shareByCopies * amountToday(part))) / sum(parts.map(amountToday)),
     },
   ];
+}
+
+/** Returns the amount on the day of the figures, unless the outlook is for that day. A deadline must not depend on today. */
+export function earlierAmount({ amount }: Work, outlook: Outlook, stores: number): number | undefined {
+  const stated = amount({ month: dayOfFigures, end: outlook.end }, stores);
+  return outlook.month > 0 || stated < amount(outlook, stores) ? stated : undefined;
 }

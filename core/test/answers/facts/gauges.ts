@@ -57,6 +57,8 @@ const gauges = {
     size().budgets.find(({ resource, components }) => resource === 'memory' && components[0] === name)
       ?.neededBytes.mid ?? 0,
   'size.cost': ({ size }) => sum(size().bill.map(({ costPerMonth }) => costPerMonth.mid)),
+  'size.daysToOrder': ({ size }) => size().additions[0]?.daysToOrder ?? Infinity,
+  'size.mentions': ({ size }, name) => Number(size().workload.includes(name)),
   'size.trouble': ({ size }) => troubleOf(size()),
   'survive.trouble': ({ survive }) => troubleOf(survive()),
   'survive.outage': ({ survive }) => survive().yearly?.outageMs ?? 0,

@@ -266,7 +266,33 @@ function under(parent: string, children: Rows): Rows {
   return Object.fromEntries(Object.entries(children).map(([key, row]) => [`${parent}.${key}`, row]));
 }
 
+const event = { asOf: '2027-01-01', 'workload.events[].from': '2027-06-01' };
+const sale = { ...event, 'workload.events[].qps': 600_000 };
+const laterSale = { ...sale, 'workload.events[].from': '2028-06-01' };
+const load: Row = {
+  from: '1 GB',
+  to: '40 TB',
+  beside: event,
+  up: ['size.nodes:tikv', 'size.trouble', 'design.cost'],
+};
+const moreTidb: Gauge[] = ['size.nodes:tidb', 'size.trouble', 'design.cost'];
+
+// biome-ignore format: One row a line is easier to check.
+const time: Rows = {
+  asOf: { to: '2028-01-01', beside: laterSale, up: moreTidb },
+  'workload.growthOnDisk': { to: '100 GB/day', up: ['size.nodes:tikv', 'size.trouble', 'design.cost', 'check.findings'] },
+  'workload.events[].name': { to: 'Harvest', beside: sale, up: ['size.mentions:Harvest'] },
+  'workload.events[].from': { to: '2027-06-01', beside: laterSale, up: moreTidb },
+  // The bill is that of the last month, so it has the traffic of a sale only if that lasts.
+  'workload.events[].until': { to: '2027-06-02', beside: { ...sale, 'prices.list': 'aws' }, down: ['size.cost'] },
+  'workload.events[].qps': { from: 10, to: 600_000, beside: event, up: moreTidb },
+  ...under('workload.events[]', { data: load, innodbSize: load, exportSize: load, sizeOnDisk: load }),
+  'objectives.horizon': { to: '2 years', beside: laterSale, up: moreTidb },
+  'objectives.leadTime': { to: '6 weeks', beside: sale, down: ['size.daysToOrder'] },
+};
+
 export const rows: Rows = {
+  ...time,
   ...under('workload', workload),
   ...under('observed', observed),
   ...goals,

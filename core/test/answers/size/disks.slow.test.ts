@@ -43,12 +43,12 @@ describe('the headline of size on disks', () => {
     [
       'data: 2 TB, growth: 50 %/year',
       disks('1 TB'),
-      'warning: Add 3 TiKV (12 in all) by September 2030: no disk space to repair a lost store',
+      'warning: Add 3 TiKV before September 2030: no disk space to repair a lost store',
     ],
     [
       'data: 3 TB, growth: 50 %/year',
       disks('1 TB'),
-      'failed: Add 6 TiKV (15 in all), starting now: no disk space to repair a lost store',
+      'failed: Add 3 TiKV (12 in all) now: no disk space to repair a lost store',
     ],
     [
       'data: 2 TB',

@@ -62,7 +62,7 @@ describe('memory in the verdict of size', () => {
 
   it('warns of a machine that becomes too small later', () => {
     const { outcome } = sized('growth: 1000 %/year', '28GB', '1530 MiB');
-    assert.match(outcome.headline, /^p1 runs out of memory in month [1-9]\d?$/);
+    assert.match(outcome.headline, /^p1 lacks memory from month [1-9]\d?$/);
     assert.equal(outcome.status, 'warning');
   });
 

@@ -66,7 +66,7 @@ describe('language server: the overall verdict', () => {
   ] as const;
   const pairs = [
     ['data: 1 TB', /^✓ Survives any one zone$/, /^Enough capacity$/, 'capacity'],
-    ['data: 6 TB', /^▲ Add \d+ TiKV by /, /^Survives any one zone$/, 'failures'],
+    ['data: 6 TB', /^▲ Add \d+ TiKV (?:by|before) /, /^Survives any one zone$/, 'failures'],
   ] as const;
   for (const [data, worst, other, tab] of pairs)
     it(`${data}: the second lens and the side bar show survival or capacity, whichever the verdict does not`, async () => {

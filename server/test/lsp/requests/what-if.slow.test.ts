@@ -41,14 +41,17 @@ describe('language server: What if', () => {
 
   const rows: readonly [wanted: object, expected: RegExp][] = [
     // The disks are 55 % full, and pass the 65 % that a repair allows within the year.
-    [{}, /^▲ Add 3 TiKV .*by \w+ \d{4}:.*Data before compression 2 TB.*TiKV − 6 \+.*Role Has Needs/],
+    [
+      {},
+      /^▲ Add 3 TiKV .*(?:by \d+|before) \w+ \d{4}:.*Data before compression 2 TB.*TiKV − 6 \+.*Role Has Needs/,
+    ],
     [
       { tikv: 9 },
       /^▲ 9 TiKV would last until .*The 6 in the files last until.*overcommitted.*\+2,190 USD a month\..*TiKV 9 /,
     ],
     [
       { data: '8000000000000' },
-      /^✕ The data does not fit on the disks Add \d+ TiKV, starting now.*too small.*Storage: 8 TB/,
+      /^✕ The data does not fit on the disks Add \d+ TiKV now.*too small.*Storage: 8 TB/,
     ],
     [
       { tiflash: 2 },

@@ -41,6 +41,7 @@ const messages = {
   name: tr('{name} node'),
   disk: tr('Disk of {size} for a further TiKV on a present machine'),
   nodes: tr('{more} {name}'),
+  again: tr('{more} {name} again'),
   times: tr('{count} × {item}'),
   place: tr('{count} in {labels}'),
 };
@@ -176,17 +177,22 @@ export function purchasesOf(
   const nodeLines = needs.proposed.flatMap((need) =>
     newNodesOf(need, ids, subject, oldMachines).flatMap(({ item, nodes }) => {
       const steps = schedule().filter(({ component }) => component === need.component);
-      const isScheduled = sum(steps.map(({ more }) => more)) === nodes.length;
-      const waiting = inTurn(nodes, zoneOf);
+      const isScheduled = sum(steps.map(({ more, isRepeat }) => (isRepeat ? 0 : more))) === nodes.length;
+      const inOrder = inTurn(nodes, zoneOf);
+      const waiting = [...inOrder];
       return (isScheduled ? steps : [dueFor(nodes[0], nodes.length)]).map((delivery) => {
-        const { more, daysLeft, lastDay } = delivery;
-        const bought = waiting.splice(0, more);
+        const { more, daysLeft, lastDay, isRepeat } = delivery;
+        const bought = isRepeat ? inOrder.slice(0, more) : waiting.splice(0, more);
+        if (isRepeat) for (const { id } of bought) owned.delete(id);
         const cost = addedCost(() => {
           for (const node of bought) owned.set(node.id, node);
         });
         const costPerMonth = isPaidOnce(subject.plan, need.component) ? null : cost;
         return {
-          what: message(messages.nodes, { more, name: countedName(need.component, more) }),
+          what: message(isRepeat ? messages.again : messages.nodes, {
+            more,
+            name: countedName(need.component, more),
+          }),
           item,
           count: more,
           ...placesOf(bought.map(zoneOf)),

@@ -10,7 +10,7 @@ import type { Order } from '../order';
 import { deadlineIn } from './period';
 
 /** Each addition must be enough for at least this many months, because nobody orders every month. */
-const minMonthsApart = 3;
+export const minMonthsApart = 3;
 
 /** The nodes of one component to add at one time. */
 export type Step = Omit<Addition, 'date' | 'sentence' | 'costPerMonth'>;

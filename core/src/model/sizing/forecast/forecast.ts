@@ -11,7 +11,7 @@ import type { WorkloadEvent } from '../../../input/formats/plan/workload-event';
 import type { End } from '../intervals';
 import { copiesInStoredSize } from '../stored-copies';
 import type { Subject } from '../subject';
-import { grownBytes, type Rates } from './rates';
+import { fastRates, grownBytes, type Rates } from './rates';
 
 /** How one quantity changes over time. Its values are multiples of the stated or measured figure. */
 export interface Series {
@@ -71,6 +71,20 @@ export function forecastOf(
     data: dataSeries(datedSince(dataDay, changesData), subject, sheet, rates.growth),
     queries: querySeries(datedSince(asOf, changesQueries), sheet, rates.qpsGrowth),
   };
+}
+
+/** Returns the forecast at the high end of the growth, or undefined if the growth has no range. */
+export function fastForecastOf({
+  subject,
+  sheet,
+  forecast,
+}: {
+  readonly subject: Subject;
+  readonly sheet: Values;
+  readonly forecast: Forecast;
+}): Forecast | undefined {
+  const rates = fastRates(forecast.rates);
+  return rates && forecastOf(subject, sheet, rates);
 }
 
 const changesData = ({ amount }: WorkloadEvent) => Boolean(amount?.bytes);

@@ -1,10 +1,13 @@
 /** Builds the small cluster of the tests on dates: TiKV of 2 TB in three zones, with 3 TiDB of 16 cores and 3 PD. */
 
 import { strict as assert } from 'node:assert';
+import { addDays } from '#core/base/units/day';
 import { size } from '#core/commands/size';
+import { type Description, describeCluster } from '#core/model/description/describe';
 import type { Purchase } from '#core/model/results/remedy';
 import type { SizeResult } from '#core/model/results/size-result';
 import type { InputFile } from '#core/workspace/files';
+import { openWorkspace } from '#core/workspace/workspace';
 
 export const asOf = '2027-01-01';
 
@@ -62,4 +65,12 @@ export function sized(cluster: Dated, today?: string, horizon?: number): SizeRes
 
 export function nodePurchases({ remedies }: SizeResult): readonly Purchase[] {
   return remedies.find(({ kind }) => kind === 'nodes')?.purchases ?? [];
+}
+
+/** Returns the cluster as it is expected some days after its figures. */
+export function onDay(dated: Dated, day: number): Description {
+  const { clusters, plans } = openWorkspace(filesOf(dated), { today: addDays(asOf, day) });
+  const [cluster] = clusters;
+  assert.ok(cluster);
+  return describeCluster(cluster, plans.get(cluster));
 }

@@ -2,20 +2,10 @@ import { strict as assert } from 'node:assert';
 import { deliveriesOf } from '#core/answers/size/schedule/deliveries';
 import { firstStepsOf } from '#core/answers/size/schedule/steps';
 import { ordersOf } from '#core/answers/size/verdict/accepted-orders';
-import { addDays } from '#core/base/units/day';
-import { type Description, describeCluster } from '#core/model/description/describe';
-import { openWorkspace } from '#core/workspace/workspace';
-import { asOf, type Dated, filesOf, measuredCpu } from './dated-cluster';
+import { partOf } from '../../../../../tools/mocha/runs';
+import { type Dated, measuredCpu, onDay } from './dated-cluster';
 
 const horizon = 24;
-
-/** Returns the cluster as it is expected some days after its figures. */
-function onDay(dated: Dated, day: number): Description {
-  const { clusters, plans } = openWorkspace(filesOf(dated), { today: addDays(asOf, day) });
-  const [cluster] = clusters;
-  assert.ok(cluster);
-  return describeCluster(cluster, plans.get(cluster));
-}
 
 /** Returns the nodes of a component that are missing on one day, judged without any look ahead. */
 function missingOn(dated: Dated, day: number, component: string): number {
@@ -52,14 +42,14 @@ const clusters: readonly (Dated & { readonly growth: number })[] = [
   },
   {
     workload:
-      'sizeOnDisk: 1 TB, qps: 20k, qpsGrowth: {growth} %, events: [{ from: 2027-11-11, until: 2027-11-20, qps: 3x }, {events}]',
+      'sizeOnDisk: 1 TB, qps: 20k, qpsGrowth: {growth} %, events: [{ from: 2027-11-11, until: 2027-11-20, qps: 3x }, { from: 2028-11-11, until: 2028-11-12, qps: 2x }, {events}]',
     growth: 30,
     more: measuredCpu,
   },
 ];
 
 describe('the laws of dates', () => {
-  for (const row of clusters) {
+  for (const row of partOf(clusters, 3, { keeps: ({ stores }) => stores === 9 })) {
     const variant = ({ growth = row.growth, events = '', more = '' }): Dated => ({
       ...row,
       workload: row.workload.replace('{growth}', `${growth}`).replace('{events}', events),

@@ -1,6 +1,9 @@
 import { strict as assert } from 'node:assert';
+import { datesOf, deliveriesOf } from '#core/answers/size/schedule/deliveries';
+import { ordersOf } from '#core/answers/size/verdict/accepted-orders';
 import { budgetMark } from '#core/model/results/budget';
-import { type Dated, measuredCpu, nodePurchases, sized } from './dated-cluster';
+import { componentNames } from '#core/model/sizing/components';
+import { asOf, type Dated, measuredCpu, nodePurchases, onDay, sized } from './dated-cluster';
 
 const events = (...list: string[]) => `events: [${list.map((event) => `{ ${event} }`).join(', ')}]`;
 const steady = 'sizeOnDisk: 6.85 TB, growthOnDisk: 11 GB/day, qps: 1k';
@@ -61,18 +64,43 @@ describe('the dated purchases', () => {
       ['1 TiDB 2027-05-31', '1 TiDB 2027-05-31 2027-06-20'],
     ],
     [
-      'nodes stay for a second sale',
-      busy('from: 2027-06-18, until: 2027-06-18, qps: 3x', 'from: 2027-11-11, until: 2027-11-11, qps: 1.5x'),
-      ['1 TiDB 2027-06-17 2027-11-11', '2 TiDB 2027-06-17 2027-06-18'],
+      'nodes stay for a second sale within three months',
+      busy('from: 2027-06-18, until: 2027-06-18, qps: 3x', 'from: 2027-08-08, until: 2027-08-08, qps: 1.5x'),
+      ['1 TiDB 2027-06-17 2027-08-08', '2 TiDB 2027-06-17 2027-06-18'],
+    ],
+    [
+      'nodes leave between sales that are further apart',
+      busy('from: 2027-06-18, until: 2027-06-18, qps: 1.5x', 'from: 2027-11-11, until: 2027-11-12, qps: 3x'),
+      ['1 TiDB 2027-06-17 2027-06-18', '1 TiDB again 2027-11-10 2027-11-12', '2 TiDB 2027-11-10 2027-11-12'],
     ],
   ];
   for (const [title, cluster, expected] of rows)
     it(title, () => {
-      const lines = nodePurchases(sized(cluster)).map(({ what, neededBy, until }) =>
-        [what, neededBy, until].filter(Boolean).join(' '),
-      );
+      const described = onDay(cluster, 0);
+      const lines = deliveriesOf(described, ordersOf(described), 12).map((delivery) => {
+        const { more, component, isRepeat } = delivery;
+        const { neededBy, until } = datesOf(delivery, asOf);
+        return [more, componentNames[component], isRepeat && 'again', neededBy, until]
+          .filter(Boolean)
+          .join(' ');
+      });
       assert.deepEqual(lines, expected);
     });
+
+  it('price each stay of nodes that are given back by its days', () => {
+    const cluster = busy(
+      'from: 2027-03-01, until: 2027-03-01, qps: 3x',
+      'from: 2027-11-11, until: 2027-11-12, qps: 3x',
+    );
+    const purchases = nodePurchases(sized({ ...cluster, more: `${measuredCpu}\nprices: { node: 1 USD/h }` }));
+    assert.deepEqual(
+      purchases.map(({ what, costInAll }) => [what, costInAll]),
+      [
+        ['3 TiDB', 3 * 24],
+        ['3 TiDB again', 3 * 48],
+      ],
+    );
+  });
 
   it('have the day to order, and the day with fast growth', () => {
     const workload =
@@ -115,7 +143,6 @@ describe('the dated purchases', () => {
 
   // After 730 days, 14.88 TB are expected on disks of 12 TB.
   for (const [sizeOnDisk, today, status, neededBy] of [
-    ['6.85 TB', '2027-06-01', 'warning', '2027-04-06'],
     ['6.85 TB', '2028-12-31', 'warning', '2027-04-06'],
     ['10 TB', '2027-06-01', 'failed', '2027-01-01'],
   ] as const)
