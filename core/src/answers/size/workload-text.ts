@@ -18,12 +18,14 @@ import { type Demand, withForecast } from '../../model/sizing/demand';
 import { daysLeftUntil } from '../../model/sizing/forecast/deadline';
 import { forecastOf, upcomingEvents } from '../../model/sizing/forecast/forecast';
 import { growsByBytes, withRate } from '../../model/sizing/forecast/rates';
+import { statedFillOf } from '../../model/sizing/measured/stated-fill';
 
 const messages = {
   data: tr('The database has {data}, and is taken not to grow.'),
   dataByShare: tr('The database has {data} and grows by {share} a year.'),
   dataByAmount: tr('The database has {data} and grows by {bytes} a day.'),
   empty: tr('The database is taken to start empty, and grows by {bytes} a day.'),
+  fillByShare: tr('The data grows by {share} a year.'),
   queries: tr('It serves up to {qps} queries per second.'),
   queriesByShare: tr('It serves up to {qps} queries per second, and {share} more each year.'),
   event: tr('{event}.'),
@@ -52,6 +54,11 @@ export function workloadText(demand: Demand): Message {
         share: printShare(dataRate),
         bytes: printedGrowth(dataRate, demand),
       }),
+    !data &&
+      statedFillOf(subject) &&
+      dataRate > 0 &&
+      !growsByBytes(subject.plan) &&
+      message(messages.fillByShare, { share: printShare(dataRate) }),
     qps &&
       message(qpsRate > 0 ? messages.queriesByShare : messages.queries, {
         qps: printNumber(qps),

@@ -104,7 +104,7 @@ describe('the headline of size on disks', () => {
     3,
   ))
     it(`names a lost ${lost} where that decides`, () => {
-      const more = `${disks('1 TB')}\nobjectives: { survive: ${survive} }`;
+      const more = `${disks('1 TB')}\nobjectives: { rebuild: ${survive} }`;
       const { outcome, answer } = sized(`data: ${data}`, more, exampleTopology(parts));
       assert.match(outcome.headline, new RegExp(`no disk space to repair a lost ${lost}$`));
       assert.match(answer, new RegExp(`If a ${lost} fails, the other disks have no room`));

@@ -94,7 +94,12 @@ function fromStatedFill({ cluster, worst }: FleetUse, month: number): Message | 
   const { subject } = cluster.demand;
   const stated = worst.resource === 'disk-space' && worst.component === 'tikv' && statedFillOf(subject);
   if (!stated) return undefined;
-  const left = message(terms.filled, { count: subject.stores, share: printShare(stated.share.mid) });
+  // The reader knows the share on the disks that were measured, which a remedy may have added to.
+  const count = subject.measuredOn.tikv.count || subject.stores;
+  const left = message(terms.filled, {
+    count,
+    share: printShare((stated.share.mid * subject.stores) / count),
+  });
   return grown(left, fillGrowthOf(cluster.demand)(month, 'mid'));
 }
 

@@ -102,6 +102,16 @@ describe('the dated purchases', () => {
     );
   });
 
+  it('are explained with the share and the growth that the user stated', () => {
+    const result = sized({
+      workload: 'growth: 40 %, qps: 1k',
+      more: 'observed: { storeUsed: 55 % }',
+      hasDisks: false,
+    });
+    assert.match(result.workload, /grows by 40\s% a year/);
+    assert.match(result.remedies[0]?.reasons?.[0]?.sum ?? '', /^6 equal disks × 55\s% full × 1\.4 /);
+  });
+
   it('have the day to order, and the day with fast growth', () => {
     const workload =
       'sizeOnDisk: 6.85 TB, growthOnDisk: { low: 8 GB/day, mid: 11 GB/day, high: 20 GB/day }, qps: 1k';
