@@ -9,6 +9,8 @@ export const usualFacts: Facts = {
   version: 'v8.5.0',
   'workload.data': '2 TB',
   'workload.qps': 20_000,
+  // With the cost of an application, the usual cluster would already miss its objective.
+  'workload.costPerQuery': 'simple',
   'objectives.survive': 'host',
   'hardware.default.cpu': 16,
   'hardware.default.memory': '64 GiB',

@@ -292,7 +292,6 @@ const time: Rows = {
 };
 
 export const rows: Rows = {
-  ...time,
   ...under('workload', workload),
   ...under('observed', observed),
   ...goals,
@@ -301,4 +300,5 @@ export const rows: Rows = {
   ...machineRows('hardware.default', 'tikv'),
   ...machineRows('hosts.*', 'tikv'),
   ...Object.fromEntries(sizedRoles.flatMap((role) => Object.entries(machineRows(`hardware.${role}`, role)))),
+  ...time,
 };
