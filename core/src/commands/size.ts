@@ -3,9 +3,10 @@
 import { lacksCapacity } from '../answers/size/outcome';
 import { type SizeOptions, sizeCluster } from '../answers/size/size';
 import { lazyFields, withFields } from '../base/collections/lazy-fields';
-import { type Language, render } from '../base/messages/message';
+import { type Language, message, render, tr } from '../base/messages/message';
 import type { Result } from '../base/result';
 import { type Steps, toEnd } from '../base/steps';
+import { printDay } from '../base/units/print-day';
 import type { PlanFlags } from '../generate/plan/flags';
 import { withFlags } from '../generate/what-if/flags';
 import { withoutDumps, withoutDumpsCaveat } from '../generate/what-if/without-dumps';
@@ -26,6 +27,8 @@ import {
 import { type Remedies, remediesOf } from './what-if/remedies';
 import { savingOf } from './what-if/saving';
 import { WhatIf } from './what-if/what-if';
+
+const laterFigures = tr('asOf is after today, so this answer begins on {day} and leaves out earlier events.');
 
 type TimeOptions = Pick<SizeOptions, 'horizon' | 'today'>;
 
@@ -73,7 +76,14 @@ export function sizeProposal(
 /** Returns the answer of `size` for the proposed cluster as it is before any remedy is tried. */
 export function sizeWithoutRemedies(proposal: Proposal, options: SizeOptions): Result<SizeResult> {
   const { workspace, cluster, plan } = proposal;
-  const notes = [...(proposal.lacksDumps ? [withoutDumpsCaveat] : []), ...proposal.notes];
+  const asOf = plan?.asOf?.value;
+  // A slip in the year would otherwise move every deadline without a word.
+  const isAhead = asOf !== undefined && options.today !== undefined && asOf > options.today;
+  const notes = [
+    ...(isAhead ? [message(laterFigures, { day: printDay(asOf) })] : []),
+    ...(proposal.lacksDumps ? [withoutDumpsCaveat] : []),
+    ...proposal.notes,
+  ];
   const { language } = options;
   const sized = () => ({ ok: true, result: sizeDescribed(cluster, plan, language, options) }) as const;
   const answer = answerOn(workspace, cluster, language, sized, { showsAmount: true });

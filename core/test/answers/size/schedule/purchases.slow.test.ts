@@ -112,6 +112,19 @@ describe('the dated purchases', () => {
     assert.match(result.remedies[0]?.reasons?.[0]?.sum ?? '', /^6 equal disks × 55\s% full × 1\.4 /);
   });
 
+  for (const [today, warns] of [
+    ['2026-12-31', true],
+    [asOf, false],
+    ['2027-01-02', false],
+  ] as const)
+    it(`${warns ? 'warn' : 'do not warn'} on ${today} that the figures are from a later day`, () => {
+      const { warnings = [] } = sized({ workload: 'sizeOnDisk: 1 TB, qps: 1k' }, today);
+      assert.equal(
+        warnings.some((text) => text.includes('begins on 1 January 2027')),
+        warns,
+      );
+    });
+
   it('have the day to order, and the day with fast growth', () => {
     const workload =
       'sizeOnDisk: 6.85 TB, growthOnDisk: { low: 8 GB/day, mid: 11 GB/day, high: 20 GB/day }, qps: 1k';
