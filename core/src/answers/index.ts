@@ -14,7 +14,7 @@ export { isEnough, orderReasons } from './size/order';
 export { capacityConditions, lacksCapacity } from './size/outcome';
 export { priceAfterOrder } from './size/prices/bill';
 export { quickSizing } from './size/quick-size';
-export { asStated } from './size/schedule/expected';
+export { provenOf } from './size/schedule/expected';
 export { sizeFigures } from './size/size';
 export { survivalOutcome, surviving } from './survive/survive';
 export { judgingTakeDowns, type TakeDown, takeDownLines } from './survive/take-down';

@@ -8,7 +8,7 @@ import { judgedOutcome } from '../answers/objectives/judgement';
 import { judgingObjectives, type NamedObjectiveJudgement } from '../answers/objectives/objectives';
 import { lacksCapacity } from '../answers/size/outcome';
 import { quickSizing } from '../answers/size/quick-size';
-import { asStated } from '../answers/size/schedule/expected';
+import { asStated, provenOf } from '../answers/size/schedule/expected';
 import { survivalOutcome } from '../answers/survive/survive';
 import { type Language, message, tr } from '../base/messages/message';
 import { rendered } from '../base/messages/rendered';
@@ -102,7 +102,7 @@ export function* judgingParts(
 ): Generator<unknown, VerdictParts> {
   const { language } = options;
   // An expected amount proves no failure, so only the verdict on capacity uses it.
-  const stated = asStated(cluster) ?? cluster;
+  const stated = provenOf(cluster);
   const survival = yield* survivalOutcome(stated, language);
   const { outcome } = size ?? (yield* quickSizing(cluster, options));
   const currentMonth = 0;

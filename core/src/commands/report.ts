@@ -4,7 +4,7 @@ import { figureDaysOf } from '../answers/conditions/figure-days';
 import { restartSteps } from '../answers/judge/outage-first';
 import { usualDowntime } from '../answers/objectives/failures';
 import { noSpareStore } from '../answers/size/listed';
-import { asStated } from '../answers/size/schedule/expected';
+import { provenOf } from '../answers/size/schedule/expected';
 import { surviving } from '../answers/survive/survive';
 import { nodesNotUp } from '../answers/why/node-states';
 import { symptomsOf, whyCluster } from '../answers/why/why';
@@ -163,8 +163,7 @@ function* clusterReport(
   const withFileErrors = <Result extends Warned>(result: Result) =>
     withErrors(result, cluster, analysis, language);
   const sharesFile = analysis.clusters.some((other) => other !== cluster && other.path === cluster.path);
-  // An expected amount proves no failure, so failures are judged with the figures themselves.
-  const stated = described && (asStated(described) ?? described);
+  const stated = described && provenOf(described);
   const survive =
     stated &&
     withFileErrors({

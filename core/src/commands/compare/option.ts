@@ -5,7 +5,7 @@ import { modelsToJudge, storeRepairPrice, survivalWanted } from '../../answers/j
 import { judgingSelfRepair } from '../../answers/judge/self-repair';
 import { timingCrash } from '../../answers/simulate/crash-times';
 import { quickSizing } from '../../answers/size/quick-size';
-import { asStated } from '../../answers/size/schedule/expected';
+import { asStated, provenOf } from '../../answers/size/schedule/expected';
 import { judgingEffects } from '../../answers/survive/effects';
 import { safetyQuestion } from '../../answers/survive/question';
 import { answeringSafetyWithReasons } from '../../answers/survive/survive';
@@ -68,9 +68,6 @@ const knownOf = remembered((opened: OpenedCluster, _languageAndDate: string): Kn
     },
   };
 });
-
-/** An expected amount proves no failure, so failures are judged with the figures themselves. */
-const provenOf = (described: Description) => asStated(described) ?? described;
 
 const keyOf = ({ language, today }: ProspectOptions) => `${language} ${today}`;
 

@@ -1,6 +1,6 @@
 /** Defines the background job that computes the lenses of a plan. */
 
-import { asStated, judgingObjectives, type NamedObjectiveJudgement, survivalOutcome } from '#core/answers';
+import { judgingObjectives, type NamedObjectiveJudgement, provenOf, survivalOutcome } from '#core/answers';
 import { type Analysis, errorsFirst, withErrors } from '#core/check';
 import { objectiveVerdict, sizeDescribed, withProportionateHeadline, withSaving } from '#core/commands';
 import type { JudgedObjective } from '#core/input';
@@ -90,7 +90,7 @@ export function* plan(
   }
   const description = describeCluster(cluster, clusterPlan);
   // An expected amount proves no failure. `objectiveVerdict` warns of what only that amount shows.
-  const stated = asStated(description) ?? description;
+  const stated = provenOf(description);
   const [judgement] = yield* judgementCache.getOrCompute(
     answerCacheKey(cluster, clusterPlan, { question }),
     () => judgingObjectives(stated, 0, { only: [question] }),

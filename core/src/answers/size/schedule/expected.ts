@@ -33,6 +33,11 @@ export function asStated({ source: { cluster, plan }, demand }: Description): De
     : undefined;
 }
 
+/** Returns the cluster by which failures are judged. An expected amount proves no failure, so it has the stated figures. */
+export function provenOf(described: Description): Description {
+  return asStated(described) ?? described;
+}
+
 /** Returns the stated and the expected amounts, or undefined if they are equal. */
 export function expectedOf(demand: Demand, orders: readonly Order[]): Unrendered<Expected> | undefined {
   const { today, data, queries } = demand.forecast;
