@@ -1,7 +1,8 @@
 /** Writes the plan of an imported cluster: its version, workload, measurements and machines. */
 
 import { groupBy } from '../../base/collections/maps';
-import { type Language, render, tr, translate } from '../../base/messages/message';
+import { type Language, message, render, tr, translate } from '../../base/messages/message';
+import { paragraph } from '../../base/messages/punctuation';
 import { commentLine, type EditValue, flowText, stringText } from '../../base/text/edit/render';
 import { sizeKeys } from '../../input/formats/plan/other-sizes';
 import type { ImportedNode, Measurement } from '../../input/import/inventory';
@@ -12,11 +13,14 @@ import { workloadLines } from './workload';
 const messages = {
   about: tr('Imported by Regionwise. Add what is missing, such as objectives: { survive: zone }.'),
   source: tr('From {sources}'),
+  doubted: tr('{source}. {doubts}'),
 };
 
-/** Returns a measured value, followed by a comment that names its source. */
-function measuredText({ value, source }: Measurement, language: Language): string {
-  return `${value} ${commentLine(render(source, language))}`;
+/** Returns a measured value, followed by a comment that names its source and its doubts. */
+function measuredText({ value, source, doubts = [] }: Measurement, language: Language): string {
+  const comment =
+    doubts.length > 0 ? message(messages.doubted, { source, doubts: paragraph(doubts) }) : source;
+  return `${value} ${commentLine(render(comment, language))}`;
 }
 
 /** Returns the text of the plan. `sources` names the files or addresses that were read, and the date. */

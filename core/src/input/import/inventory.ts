@@ -158,6 +158,8 @@ export interface Measurement {
   readonly value: string;
   /** The source and time of the measurement, for the comment beside the value. */
   readonly source: Message;
+  /** The reasons why the value may be wrong, as whole sentences. They follow the source in the comment. */
+  readonly doubts?: readonly Message[];
 }
 
 /**
