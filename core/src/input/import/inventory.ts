@@ -9,6 +9,7 @@ import type { Interval } from '../../base/units/quantity';
 import type { Role } from '../cluster/cluster';
 import type { RunningStoreState } from '../cluster/running';
 import type { DumpKind } from '../formats/pd/kind';
+import type { MeasuredHistory } from './history/history';
 import type { KubectlNode, Listing } from './kubectl/listing';
 import type { ServerStatus } from './mysql/counters';
 import type { Script } from './schema/script';
@@ -43,6 +44,7 @@ export interface Inventory {
   /** Outputs of MySQL's `SHOW GLOBAL STATUS`. A load follows only from those of all sources together. */
   readonly statuses?: readonly ServerStatus[];
   readonly measured?: readonly Measurement[];
+  readonly history?: MeasuredHistory;
   /** A sentence on a part of the text that was not read, and that may show a node that is down. */
   readonly gap?: Message;
   readonly warnings?: readonly Message[];

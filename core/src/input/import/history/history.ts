@@ -1,10 +1,18 @@
 /** Defines the history of a cluster's used space. All bytes are those of all TiKV on disk, as Grafana shows them. */
 
+import type { Message } from '../../../base/messages/message';
 import type { Day } from '../../../base/units/day';
 import type { Interval } from '../../../base/units/quantity';
 
 /** The file in which `import` keeps the history, relative to the folder of the topology. */
 export const historyPath = 'state/history.csv';
+
+/** The size limit of a CSV file. A year of one value a minute takes about 18 MB, or twice that in UTF-16. */
+export const maxHistoryBytes = 64 * 2 ** 20;
+
+/** Whether the day or the month comes first in a date such as `03/04/2027`. */
+export const dateOrders = ['dmy', 'mdy'] as const;
+export type DateOrder = (typeof dateOrders)[number];
 
 export interface HistoryDay {
   readonly date: Day;
@@ -16,6 +24,28 @@ export interface HistoryDay {
   readonly roundingBytes?: number | undefined;
   /** True if only a part of the day was measured, so that compactions may distort its mean. */
   readonly isPartial?: boolean | undefined;
+}
+
+/** What one source says about the past. */
+export interface MeasuredHistory {
+  /** At least one day, in order. */
+  readonly days: readonly HistoryDay[];
+  /** The newest total. */
+  readonly lastBytes: number;
+  /** The mean number of replicas of a Region, if the source shows it. */
+  readonly replicas?: number | undefined;
+  /** Absent if the source is Prometheus. */
+  readonly file?: HistoryFile;
+  /** The reasons why the values may be wrong. The import warns of them, and writes them beside the values. */
+  readonly doubts?: readonly Message[];
+}
+
+export interface HistoryFile {
+  readonly path: string;
+  /** The columns that make the newest total. Empty if the file states the total itself. */
+  readonly added: readonly string[];
+  /** The columns with other figures. */
+  readonly leftOut: readonly string[];
 }
 
 /** A jump of the used space, such as a bulk load. A drop has negative bytes. */

@@ -1,0 +1,70 @@
+/** Reads the column of times of a history, as Grafana and spreadsheets write it. */
+
+import { cached } from '../../../../base/collections/maps';
+import { type Day, firstYear, lastYear, readingsOfDay } from '../../../../base/units/day';
+import { daySeconds } from '../../../../base/units/factors';
+import type { DateOrder } from '../history';
+
+/** Matches a time of day. Its zone is ignored, so the days are those that the user sees. */
+export const clockPattern =
+  /(?:^|[T\s])(上午|下午)?(\d\d?):(\d\d)(?::(\d\d)(?:[.,]\d+)?)?(?:\s?([AP])M)?(?:\s?(?:[A-Z]{1,4}|[+-]\d\d:?(?:\d\d)?)){0,2}$/i;
+const weekday = /^(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*\.?,? /i;
+/** Spreadsheets count days from 30 December 1899. This is their number of 1 January 1970. */
+const spreadsheetEpoch = 25_569;
+const [earliest, latest] = [Date.UTC(firstYear, 0) / 1000, Date.UTC(lastYear, 0) / 1000];
+
+function readingsOf(date: string): Day[] {
+  const withCentury = date.replace(/^(\d\d?[-/. ](?:\d\d?|[a-z]{3})[-/. ])(\d\d),?$/i, '$120$2');
+  return date.length > 40 ? [] : readingsOfDay(withCentury.replace(weekday, ''));
+}
+
+/** Returns the seconds since 1970 for a number of seconds, of milliseconds or of a spreadsheet's days, or else NaN. */
+function secondsOfNumber(text: string): number {
+  const number = /^\d+(?:[.,]\d+)?$/.test(text) ? Number(text.replace(',', '.')) : Number.NaN;
+  const readings = [number, number / 1000, Math.round((number - spreadsheetEpoch) * daySeconds)];
+  return readings.find((seconds) => seconds >= earliest && seconds < latest) ?? Number.NaN;
+}
+
+/** Returns whether a cell is a date, with or without a time of day. */
+export function isDate(cell: string): boolean {
+  return cell.length < 60 && readingsOf(cell.replace(clockPattern, '').trim()).length > 0;
+}
+
+/**
+ * Returns the seconds since 1970 of each cell, or NaN if it is no time. A date such as `26/02/2027` decides how
+ * `03/04/2027` is read, and `order` decides if none does. Otherwise the result is the first ambiguous cell.
+ */
+export function readTimes(
+  cells: readonly string[],
+  order: DateOrder | undefined,
+): number[] | { readonly index: number; readonly readings: readonly Day[] } {
+  const readingsByDate = new Map<string, Day[]>();
+  const clockSeconds = new Float64Array(cells.length);
+  const readings = cells.map((cell, index) => {
+    const clock = clockPattern.exec(cell);
+    const [, chineseHalf, hour = 0, minute = 0, second = 0, half = chineseHalf] = clock ?? [];
+    const hours = half ? (Number(hour) % 12) + (/p|下/i.test(half) ? 12 : 0) : Number(hour);
+    clockSeconds[index] = hours * 3600 + Number(minute) * 60 + Number(second);
+    const date = cell.slice(0, clock?.index).trim();
+    return /^(?!\d{8}$)\d*(?:[.,]\d+)?$/.test(date)
+      ? undefined
+      : cached(readingsByDate, date, () => readingsOf(date));
+  });
+  const shownOrders = new Set(
+    [...readingsByDate].flatMap(([date, days]) => (days.length === 1 && orderShownBy(date)) || []),
+  );
+  const chosen = shownOrders.size === 1 ? [...shownOrders][0] : order;
+  const index = chosen ? -1 : readings.findIndex((days) => days?.length === 2);
+  if (index >= 0) return { index, readings: readings[index] ?? [] };
+  return readings.map((days, row) =>
+    days
+      ? Date.parse(days.at(chosen === 'mdy' ? -1 : 0) ?? '') / 1000 + (clockSeconds[row] ?? 0)
+      : secondsOfNumber(cells[row] ?? ''),
+  );
+}
+
+function orderShownBy(date: string): DateOrder | undefined {
+  const [, first, second] = /^\D*(\d\d?)[-/. ]+(\d\d?)[-/. ]/.exec(date) ?? [];
+  if (Number(first) > 12) return 'dmy';
+  return Number(second) > 12 ? 'mdy' : undefined;
+}

@@ -1,0 +1,61 @@
+/** Adds up the stores of a history, and reduces it to one mean a day. Means hide the saw-teeth of compactions. */
+
+import { cached } from '../../../base/collections/maps';
+import { sum } from '../../../base/collections/sum';
+import { dayAt } from '../../../base/units/day';
+import { daySeconds } from '../../../base/units/factors';
+import type { TimeSample } from '../prometheus/query';
+import type { HistoryDay } from './history';
+
+/** A store that lacks values on more days in a row has gone, and PD has rebuilt its data. */
+const maxMissingDays = 3;
+
+interface Totals {
+  bytes: number;
+  count: number;
+}
+
+/**
+ * Returns the days, in UTC, of one list of samples for each store. The samples may be in any order. Each store has its
+ * own mean, so a restart does not lower the total. A day on which a store was not noted at all is left out.
+ */
+export function dailyHistory(series: readonly Iterable<TimeSample>[]): HistoryDay[] {
+  const stores = series.map(totalsByDay).filter(({ size }) => size > 0);
+  const days = [...new Set(stores.flatMap((store) => [...store.keys()]))].sort((a, b) => a - b);
+  const counts = days.map((day) =>
+    stores.reduce((most, store) => Math.max(most, store.get(day)?.count ?? 0), 0),
+  );
+  return days.flatMap((day, index) => {
+    const isAmong = (store: Map<number, Totals>, from: number, to: number) =>
+      days.slice(Math.max(0, index + from), index + to + 1).some((other) => store.has(other));
+    const wasThere = (store: Map<number, Totals>) => index === 0 || isAmong(store, -maxMissingDays, -1);
+    const stays = (store: Map<number, Totals>) =>
+      index === days.length - 1 || isAmong(store, 1, maxMissingDays);
+    if (stores.some((store) => !store.has(day) && wasThere(store) && stays(store))) return [];
+    const count = counts[index] ?? 1;
+    // A store that comes or goes counts only for its part of the day.
+    const means = stores.flatMap((store) => {
+      const totals = store.get(day);
+      return totals ? totals.bytes / (wasThere(store) && stays(store) ? totals.count : count) : [];
+    });
+    const usualCount = Math.max(counts[index - 1] ?? 0, counts[index + 1] ?? 0);
+    return {
+      date: dayAt(day * daySeconds * 1000),
+      bytes: Math.round(sum(means)),
+      ...(stores.length > 1 && { stores: means.length }),
+      ...(usualCount >= 4 && count < 0.8 * usualCount && { isPartial: true }),
+    };
+  });
+}
+
+function totalsByDay(samples: Iterable<TimeSample>): Map<number, Totals> {
+  const byDay = new Map<number, Totals>();
+  for (const [seconds, bytes] of samples) {
+    // A store reports 0 while it starts, and Grafana can show a missing value as 0.
+    if (!(bytes > 0)) continue;
+    const totals = cached(byDay, Math.floor(seconds / daySeconds), () => ({ bytes: 0, count: 0 }));
+    totals.bytes += bytes;
+    totals.count++;
+  }
+  return byDay;
+}
