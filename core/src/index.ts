@@ -8,6 +8,7 @@
 
 import { toEnd } from './base/steps';
 import { check as checkFiles } from './check/check';
+import { alerts as alertRules } from './commands/alerts';
 import { change as planChange } from './commands/change';
 import { comparing, plainComparison } from './commands/compare/compare';
 import { call } from './commands/library/call';
@@ -19,6 +20,7 @@ import { withSetKeys } from './commands/library/set-keys';
 import { plainSize, sizeLazily } from './commands/library/size';
 import { surviveFor } from './commands/library/survive';
 import type {
+  AlertsOptions,
   ChangeOptions,
   CheckOptions,
   CompareOptions,
@@ -32,6 +34,7 @@ import type {
 import { simulate as simulateFailure, simulateScenario } from './commands/simulate';
 import { why as explain } from './commands/why';
 import { designing } from './generate/design/design';
+import type { AlertsResult } from './model/results/alerts-result';
 import type { CheckResult } from './model/results/check-result';
 import type { DesignResult } from './model/results/design-result';
 import type { ChangeResult } from './model/results/proposal/change-result';
@@ -43,6 +46,7 @@ import type { InputFile } from './workspace/files';
 
 export type * from './commands/library/types';
 export type {
+  AlertsResult,
   ChangeResult,
   CheckResult,
   CompareResult,
@@ -106,6 +110,15 @@ export function simulate(files: readonly InputFile[], options: SimulateOptions):
 /** Calculates how many machines the workload in the cluster's plan needs. */
 export function size(files: readonly InputFile[], options: SizeOptions = {}): Outcome<SizeResult> {
   return sizeLazily(files, options, (result) => plainSize(result, options));
+}
+
+/** Makes alerting rules for Prometheus from the limits that `size` finds. */
+export function alerts(files: readonly InputFile[], options: AlertsOptions = {}): Outcome<AlertsResult> {
+  return call('alerts', [files], options, (validOptions) =>
+    withPasted(files, validOptions, (preparedFiles) =>
+      withSetKeys(preparedFiles, validOptions, (edited) => alertRules(edited, validOptions)),
+    ),
+  );
 }
 
 /** Explains what PD does with a cluster, a store or a Region. */

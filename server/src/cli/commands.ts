@@ -1,4 +1,5 @@
 import type { Command } from './command';
+import { alerts } from './commands/alerts';
 import { change } from './commands/change';
 import { check } from './commands/check';
 import { collect } from './commands/collect';
@@ -26,6 +27,7 @@ export const commands: readonly Command[] = [
   why,
   compare,
   change,
+  alerts,
   collect,
   explain,
   lsp,

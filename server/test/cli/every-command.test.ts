@@ -108,6 +108,9 @@ describe('every command', () => {
       desk.write({ 'more.yaml': 'tidb_servers: [{ host: 10.1.9.1 }]\n' });
       assert.match(await output('compare shop more.yaml'), /TiKV, TiDB, PD 6, 2, 3 6, 3, 3 .* Getting there/);
     },
+    async alerts() {
+      assert.match(await output('alerts shop'), /^groups:.*alert: RegionwiseDiskLimit$/ms);
+    },
     async collect() {
       assert.match(await output('collect shop'), /store\.json.*10\.1\.1\.1:2379/);
     },

@@ -17,9 +17,13 @@ const onOneFile = (path: string) => [
   ...inFormats(`check ${path}`, 'text', 'json', 'github', 'markdown', 'sarif'),
   `check ${path} --fix --dry-run`,
   `check ${path} --baseline written --write-baseline`,
-  ...[`survive ${path} --all`, `size ${path} --all`, `why ${path} --all`, `collect ${path}`].flatMap(
-    (line) => [line, `${line} --format json`],
-  ),
+  ...[
+    `survive ${path} --all`,
+    `size ${path} --all`,
+    `why ${path} --all`,
+    `collect ${path}`,
+    `alerts ${path}`,
+  ].flatMap((line) => [line, `${line} --format json`]),
 ];
 
 const invocations = [

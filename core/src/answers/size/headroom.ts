@@ -5,6 +5,7 @@ import { cached } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import type { RepairWay } from '../../input/formats/plan/plan';
 import { repairWayOf } from '../../model/capacity/losses/repair-way';
+import type { Usage } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
 import { componentsWithUnknownDisks } from '../../model/disks/account/stated-disks';
 import type { Headroom } from '../../model/results/size-result';
@@ -71,7 +72,11 @@ function hasOnlyGuessedFactors({ plan, measured }: Subject): boolean {
   );
 }
 
-function qpsLimitOf(cluster: Description): FoundLimit | null {
+/** Writes leave old versions on the disks, but a disk that is past its headroom still serves queries. */
+const limitsQueries = ({ resource }: Usage) => resource !== 'disk-space';
+
+/** Returns the most QPS that the uses allow for which `counts` is true. It is null if the load cannot be scaled. */
+export function qpsLimitOf(cluster: Description, counts = limitsQueries): FoundLimit | null {
   const { subject } = cluster.demand;
   const { plan, shapes } = subject;
   if (plan === undefined || unreadForCounts(plan) !== undefined) return null;
@@ -89,7 +94,6 @@ function qpsLimitOf(cluster: Description): FoundLimit | null {
     way: repairWayOf(subject),
     demandAt: (qps) =>
       qps === today ? cluster.demand : asTodays('queries', demandOf(withQps(subject, plan, qps))),
-    // Writes leave old versions on the disks, but a disk that is past its headroom still serves queries.
-    counts: ({ resource }) => resource !== 'disk-space',
+    counts,
   });
 }

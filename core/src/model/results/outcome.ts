@@ -86,6 +86,7 @@ export type ConditionName =
   | 'risks'
   | 'scheduling'
   | 'symptoms'
+  | 'limits'
   | 'sources';
 
 /** One thing that must hold for a tick. */

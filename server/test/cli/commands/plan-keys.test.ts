@@ -31,6 +31,7 @@ describe('the keys of a plan file on the command line', () => {
     'simulate --fail machine=10.0.1.1',
     'why',
     'collect',
+    'alerts',
     'size',
     'compare',
     'change own.yaml',

@@ -1,0 +1,70 @@
+/** Implements the `alerts` command: rules for Prometheus with a cluster's own limits. */
+
+import { shellWord } from '../answers/actions/shell';
+import { type AlertOptions, alertsOf } from '../answers/alerts/alerts';
+import { readMatchers } from '../answers/alerts/matchers';
+import { groupBy } from '../base/collections/maps';
+import { message, render, tr } from '../base/messages/message';
+import { listOf } from '../base/messages/punctuation';
+import type { Result } from '../base/result';
+import type { Cluster } from '../input/cluster/cluster';
+import { describeCluster } from '../model/description/describe';
+import type { AlertsResult } from '../model/results/alerts-result';
+import { chooseCluster } from '../workspace/choose-cluster';
+import type { InputFile } from '../workspace/files';
+import { folderOf } from '../workspace/paths';
+import type { Workspace } from '../workspace/workspace';
+import { type AnswerOptions, answerOn, openCluster } from './answer';
+import type { AlertsOptions } from './library/types';
+
+const noRule = tr('There is no rule for {alerts}. {reason}');
+
+interface Options extends AnswerOptions, Pick<AlertsOptions, 'selector' | 'set'> {
+  /** The cluster's folder, as the commands in the alerts name it. Default: the folder in the topology's path. */
+  readonly folder?: string | undefined;
+}
+
+/** Runs the library's `alerts` on the only cluster of the files, or on the one that the options name. */
+export function alerts(files: readonly InputFile[], options: Options): Result<AlertsResult> {
+  const opened = openCluster(files, options);
+  return opened.ok ? alertsOn(opened.result.workspace, opened.result.cluster, options) : opened;
+}
+
+/** Returns the alerts of a cluster that was chosen already. `printRuleFile` turns them into the file. */
+export function alertsOn(workspace: Workspace, cluster: Cluster, options: Options): Result<AlertsResult> {
+  const { language, selector = [] } = options;
+  const matchers = readMatchers(selector);
+  if (!matchers.ok) return matchers;
+  const commands = commandsFor(workspace, cluster, options);
+  const answer = answerOn(
+    workspace,
+    cluster,
+    language,
+    (_, plan) => alertsOf(describeCluster(cluster, plan), { language, commands, matchers: matchers.result }),
+    { showsAmount: true },
+  );
+  if (!answer.ok) return answer;
+  const { outcome, omitted, warnings: ofFiles = [] } = answer.result;
+  // A rule file has no headline, so all that is wrong becomes a warning.
+  const warnings = [
+    ...outcome.conditions.flatMap(({ what, reason }) => (what !== 'limits' && reason) || []),
+    ...[...groupBy(omitted, ({ reason }) => reason)].map(([reason, alike]) =>
+      render(message(noRule, { alerts: listOf(alike.map(({ alert }) => alert)), reason }), language),
+    ),
+    ...ofFiles,
+  ];
+  return { ok: true, result: { ...answer.result, ...(warnings.length > 0 && { warnings }) } };
+}
+
+function commandsFor(workspace: Workspace, cluster: Cluster, options: Options): AlertOptions['commands'] {
+  const { folder = folderOf(cluster.path), selector = [], set = [] } = options;
+  const flags = (name: string, values: readonly string[]) => values.flatMap((value) => [name, value]);
+  const line = (...words: string[]) => ['regionwise', ...words].map(shellWord).join(' ');
+  const chosen = chooseCluster(workspace, undefined).ok ? [] : [options.cluster ?? cluster.name];
+  const input = [folder || '.', ...flags('--cluster', chosen), ...flags('--set', set)];
+  return {
+    measure: line('import', '--prometheus', 'URL', '--output', folder || '.', '--update'),
+    size: line('size', ...input),
+    alerts: line('alerts', ...input, ...flags('--selector', selector)),
+  };
+}
