@@ -35,10 +35,13 @@ export const workspaceDisk: Disk<Uri> = {
 
 /**
  * Reads a file that is not open in the editor, such as the plan of an open topology. Returns null unless it is YAML,
- * JSON, SQL, TOML or a saved table of kubectl.
+ * JSON, SQL, TOML, a saved table of kubectl or the kept history.
  */
 export async function readFile({ uri, bytesMost }: ReadFileParams): Promise<ReadFileAnswer> {
-  if (!/\.(?:ya?ml|json|sql|toml)$|\/state\/[^/]*(?:pods|nodes|kubectl)[^/]*\.txt$/i.test(uri)) return null;
+  if (
+    !/\.(?:ya?ml|json|sql|toml)$|\/state\/(?:[^/]*(?:pods|nodes|kubectl)[^/]*\.txt|history\.csv)$/i.test(uri)
+  )
+    return null;
   return (await readText(workspaceDisk, Uri.parse(uri, true), bytesMost)) ?? null;
 }
 

@@ -13,6 +13,7 @@ import { describeCluster } from '../model/description/describe';
 import { chosenRemedy, type RemedyKind } from '../model/results/remedy';
 import type { PurchasePlan } from '../model/results/size/purchase-plan';
 import type { SizeResult } from '../model/results/size-result';
+import { keptHistoryOf } from '../workspace/history';
 import type { OpenedCluster, Proposal } from '../workspace/proposal/proposal';
 import { type DeployedVersion, type PendingOrder, pendingOrder } from './pending-order';
 import { type Remedied, remedying } from './remedied';
@@ -49,7 +50,7 @@ export function* planningPurchases(
   const buys = tried && boughtIn(tried);
   const bought = deployed ?? (buys?.ids.size || buys?.upgrades.length ? trial.uneditedProposal() : undefined);
   const pending = yield* pendingOrder(files, bought, kind, options);
-  return { ok: true, result: planOf(files, remedied, kind, pending, options) };
+  return { ok: true, result: planOf(files, remedied, kind, pending, options, trial.callersProposal) };
 }
 
 /** Returns the plan of a saved report, which has no other period or option. `size` has no remedies yet. */
@@ -67,6 +68,8 @@ function planOf(
   option: RemedyKind | undefined,
   pending: PendingOrder | undefined,
   { language, horizon }: { readonly language: Language; readonly horizon: number },
+  // The copies of the files in which values are tried have no history.
+  { cluster, workspace }: OpenedCluster = files,
 ): PurchasePlan {
   const chosen = tried.find(({ remedy }) => remedy.kind === option);
   const outcome = pending?.outcome ?? chosen;
@@ -82,7 +85,11 @@ function planOf(
     lazyFields({
       metGoal: () => metGoalOf(existing, language),
       charts: () =>
-        useChartsOf({ today: described(today), changed: described(changed), addsNodes, horizon }, deployed),
+        useChartsOf(
+          { today: described(today), changed: described(changed), addsNodes, horizon },
+          deployed,
+          keptHistoryOf(cluster, workspace),
+        ),
     }),
   );
 }

@@ -31,6 +31,8 @@ export interface InputFile {
   readonly isAmbiguous?: true;
   /** Set if the file is a dump, from the folder that `--state` names or from a folder named `state`. */
   readonly state?: true;
+  /** Set for the history in the folder that `--state` names. One in a folder named `state` needs no flag. */
+  readonly history?: true;
   /**
    * The nodes that the file lists. Set only for pasted output beside a topology, such as `tiup cluster display` output.
    */
@@ -41,7 +43,7 @@ export interface InputFile {
   readonly isFiltered?: true;
   /** The encoding of the file, if it is not UTF-8. */
   readonly encoding?: string;
-  /** Why an existing plan or dump could not be read, as a sentence with its path. `text` is then empty. */
+  /** Why an existing plan, dump or history could not be read, as a sentence with its path. `text` is then empty. */
   readonly unreadable?: Message;
   /** The settings files that apply to this file, nearest first. */
   readonly governed?: readonly Governed[];

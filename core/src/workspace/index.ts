@@ -8,6 +8,7 @@ export { withScenarioInstances } from './joining';
 export { type NameUse, namesAround, nameWithin, sameName } from './names';
 export {
   isDumpName,
+  isHistoryName,
   isLocalYaml,
   isPlanName,
   isScenarioName,

@@ -16,6 +16,7 @@ import { storageClassesIn } from '../input/formats/operator/volume-kind';
 import type { Scenario } from '../input/formats/scenario/scenario';
 import { isSettings } from '../input/formats/settings/read';
 import { hasOurKeys, mayBeOurs, serverOfFile } from '../input/formats/sniff';
+import { historyPath } from '../input/import/history/history';
 import { isKubectlName, kubectlFileNames } from '../input/import/kubectl/file-names';
 import type { ReadFile } from './files';
 import { baseDirective } from './files';
@@ -52,6 +53,8 @@ const dumpNames = [
   .concat(kubectlFileNames)
   .map((name) => `state/${name}`);
 
+const stateNames = [...dumpNames, historyPath];
+
 /** The most files of a folder that are searched for neighbours by their content. */
 export const maxRelatedFiles = 100;
 
@@ -74,10 +77,15 @@ export function isDumpName(path: string): boolean {
   return name !== undefined && (dumpNames.includes(name) || isKubectlName(nameOf(name)));
 }
 
+/** Returns true if the path is that of the history which `import` keeps in a `state` folder. */
+export function isHistoryName(path: string): boolean {
+  return `/${path}`.endsWith(`/${historyPath}`);
+}
+
 /**
  * Returns the files that belong to a file by name:
- * - to a plan: its topology, and the dumps in the folder `state`;
- * - to a topology: its plan, its scenario, its named base, and the dumps beside that base or else beside itself;
+ * - to a plan: its topology, and the dumps and the history in the folder `state`;
+ * - to a topology: its plan, its scenario, its named base, and that folder beside the base or else beside itself;
  * - to a file of rules or policies: its named base, or else `topology.yaml` and `topology.yml`.
  *
  * A base always comes with its plan. `listing` has the names in the file's folder.
@@ -90,7 +98,7 @@ export function neighboursOf(
   const fileName = nameOf(path);
   const implied = (names: readonly string[]) => names.map((name) => ({ name, named: false }));
   if (isPlanName(fileName))
-    return implied([...['.yaml', '.yml'].map((end) => fileName.replace(planName, end)), ...dumpNames]);
+    return implied([...['.yaml', '.yml'].map((end) => fileName.replace(planName, end)), ...stateNames]);
   // PD's file says which labels a store needs.
   if (isToml(fileName))
     return serverOfFile(fileName) === 'tikv'
@@ -109,7 +117,7 @@ export function neighboursOf(
     ...bases,
     // A file in a folder such as `patches` is listed by the kustomization above it.
     ...implied(/patch[^/]*\/[^/]+$/i.test(path) ? ['../kustomization.yaml', '../kustomization.yml'] : []),
-    ...implied(dumpFolders.flatMap((folder) => dumpNames.map((name) => folder + name))),
+    ...implied(dumpFolders.flatMap((folder) => stateNames.map((name) => folder + name))),
   ];
 }
 

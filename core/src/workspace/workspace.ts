@@ -27,6 +27,7 @@ import { withKubectlOutput } from './kubectl/apply';
 import { kubectlFilesOf } from './kubectl/choose';
 import { type KubectlOutput, kubectlOutputOf } from './kubectl/output';
 import { kubernetesUpdates } from './kubernetes-updates';
+import { isHistoryName } from './neighbours';
 import { folderOf } from './paths';
 import { applyPlacement } from './placement';
 import { applyPlans } from './plans';
@@ -55,6 +56,8 @@ export interface AnalysedFile extends ReadFile {
   readonly dump?: Dump;
   /** The Pods and Nodes, if the file is output of kubectl. */
   readonly kubectl?: KubectlOutput | undefined;
+  /** Set for a history of the used space, which only the chart reads. `named` means that `--state` led to it. */
+  readonly history?: 'named' | 'found';
 }
 
 export interface Workspace {
@@ -140,6 +143,10 @@ function analyseDump({ path, text, whole }: InputFile, previous?: AnalysedFile):
 }
 
 function readInput(file: InputFile, previous?: AnalysedFile): AnalysedFile {
+  if (file.history || isHistoryName(file.path)) {
+    const unparsed = previous?.parsed.text === file.text ? previous : unparsedFile(file.path, file.text);
+    return { ...unparsed, history: file.history ? 'named' : 'found' };
+  }
   if (previous?.kubectl !== undefined && previous.parsed.text === file.text) return previous;
   const kubectl = kubectlOutputOf(file);
   if (kubectl?.isMixed) return { ...analyseFile(file.path, file.text, previous), kubectl };
@@ -163,7 +170,7 @@ export function openWorkspace(
     const read = stopwatch.time(file.path, () => readInput(file, previousByPath.get(file.path)));
     return {
       ...read,
-      companion: file.companion === true,
+      companion: file.companion === true || read.history !== undefined,
       governed: file.governed ?? [],
       inFolder: file.inFolder,
       inSubfolder: file.inSubfolder,

@@ -4,7 +4,7 @@
  */
 
 import { limits, type Message, message, tr } from '#core/base';
-import { type InputFile, isDumpName, isPlanName } from '#core/workspace';
+import { type InputFile, isDumpName, isHistoryName, isPlanName } from '#core/workspace';
 import type { FileRead, Unreadable } from './read-text';
 
 const mebibyte = 1024 * 1024;
@@ -25,12 +25,13 @@ export function maxBytesOf(path: string): number {
 
 /**
  * Converts a related file, such as the plan beside a topology, into an input file. An unreadable plan or dump is kept,
- * along with the error, because ignoring it would give a wrong answer. Any other unreadable file is left out.
+ * along with the error, because ignoring it would give a wrong answer. So is a history, which the chart then names.
+ * Any other unreadable file is left out.
  */
 export function toRelatedFile(path: string, read: FileRead | undefined): InputFile | undefined {
   if (read === undefined) return undefined;
   if ('text' in read) return { path, ...read };
-  if (!isPlanName(path) && !isDumpName(path)) return undefined;
+  if (!isPlanName(path) && !isDumpName(path) && !isHistoryName(path)) return undefined;
   return { path, text: '', unreadable: whyUnreadable(path, read, maxBytesOf(path)) };
 }
 

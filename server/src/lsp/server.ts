@@ -307,7 +307,10 @@ function registerForChanges({ client, connection }: Session): void {
     void connection.client.register(DidChangeConfigurationNotification.type, section);
   }
   if (client.watchesFiles) {
-    const watchers = [{ globPattern: '**/*.{yaml,yml,json,sql,toml}' }, { globPattern: '**/state/*.txt' }];
+    const watchers = [
+      { globPattern: '**/*.{yaml,yml,json,sql,toml}' },
+      { globPattern: '**/state/*.{txt,csv}' },
+    ];
     void connection.client.register(DidChangeWatchedFilesNotification.type, { watchers });
   }
 }

@@ -133,7 +133,7 @@ export function asToday(proposal: Proposal): Proposal {
 
 /** Returns the files that must be read again after an edit. They include the cluster's plan, even if it is still empty. */
 export function filesToReopen(cluster: Cluster, workspace: Workspace): readonly InputFile[] {
-  const files = workspace.files.map(toInputFile);
+  const files = workspace.files.filter(({ history }) => !history).map(toInputFile);
   // A cluster has `tenants` if other clusters share its machines. Those clusters and a base have files of their own.
   if (cluster.tenants !== undefined || cluster.base !== undefined) return files;
   const paths = new Set([

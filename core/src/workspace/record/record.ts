@@ -13,6 +13,7 @@ import type { Cluster } from '../../input/cluster/cluster';
 import { baseOf, filesOf, filesWithNodesOf } from '../../input/cluster/described-in';
 import type { InputFileResult } from '../../model/results/results';
 import { filesAbout, supportingFiles } from '../files-about';
+import { keptHistoryOf } from '../history';
 import { kubectlFilesOf } from '../kubectl/choose';
 import { isPlanName } from '../neighbours';
 import { folderOf } from '../paths';
@@ -73,7 +74,7 @@ function strayLists(lists: readonly AnalysedFile[], clusters: readonly Cluster[]
 
 /** Returns the entries that are the same for every cluster. */
 const sortedFiles = remembered((files: readonly AnalysedFile[]) => {
-  const others = files.filter(({ path, kubectl }) => !isPlanName(path) && kubectl === undefined);
+  const others = files.filter(({ path, kubectl, history }) => !isPlanName(path) && !kubectl && !history);
   return {
     unknown: others.filter(isUnknownFile).map(unknownFile),
     ofPlans: files.filter(({ path }) => isPlanName(path)).flatMap(unreadPlan),
@@ -103,10 +104,22 @@ export function blockingUnreadFile(cluster: Cluster, workspace: Workspace): Unre
   return unreadFiles(cluster, workspace).find(({ doubt }) => doubt.refuses === 'all');
 }
 
+/** No answer rests on the history, so a damaged one raises no doubt. */
+function historyEntries(cluster: Cluster, workspace: Workspace): FileEntry[] {
+  const history = keptHistoryOf(cluster, workspace);
+  if (history === undefined) return [];
+  const { path, days } = history;
+  return [days.ok ? { path, use: 'used' } : { path, use: 'not-understood', reason: days.problem }];
+}
+
 /** Returns the whole record, with one item for each file. It leaves out found files that concern other clusters. */
 export function inputFilesOf(cluster: Cluster, workspace: Workspace): Unrendered<InputFileResult>[] {
   const entries = groupBy(
-    [...recordOf(cluster, workspace), ...leftOutPatches(cluster, workspace)],
+    [
+      ...recordOf(cluster, workspace),
+      ...leftOutPatches(cluster, workspace),
+      ...historyEntries(cluster, workspace),
+    ],
     ({ path }) => path,
   );
   const own = new Set([

@@ -1,8 +1,8 @@
 import { isAbsolute, join } from 'node:path';
 import { type Message, message } from '#core/base';
 import { dumpKindByContent, hasKnownOutput, jsonStart, kindByName } from '#core/input';
-import { type InputFile, isDumpName } from '#core/workspace';
-import { maxDumpBytes, whyUnreadable } from '../../files/input-file';
+import { type InputFile, isDumpName, isHistoryName } from '#core/workspace';
+import { maxBytesOf, maxDumpBytes, whyUnreadable } from '../../files/input-file';
 import { nodeDisk } from '../../files/node-disk';
 import { errorCodeOrMessage, readText } from '../../files/read-text';
 import { cliMessages } from '../messages';
@@ -20,9 +20,8 @@ export interface StateFiles {
 }
 
 /**
- * Reads the dumps of `--state`: every `*.json` directly in the folder, kubectl's lists and other known output.
- * Each unreadable file adds an error to
- * `refusals`.
+ * Reads the dumps of `--state`: every `*.json` directly in the folder, kubectl's lists, other known output and the
+ * history. Each unreadable dump adds an error to `refusals`.
  */
 export async function readStateFiles(folder: string, terminal: Terminal): Promise<StateFiles> {
   const { cwd } = terminal;
@@ -34,6 +33,10 @@ export async function readStateFiles(folder: string, terminal: Terminal): Promis
   for (const name of namesOrError) {
     const absolute = join(absoluteFolder, name);
     const path = displayPath(absolute, cwd, isAbsolute(folder));
+    if (isHistoryName(`state/${name}`)) {
+      files.push({ file: await readHistory(absolute, path), absolute });
+      continue;
+    }
     const fileOrError = await readDump(absolute, path, terminal);
     if (!('text' in fileOrError)) refusals.push(fileOrError);
     else if (!isLog(name)) files.push({ file: { ...fileOrError, state: true }, absolute });
@@ -41,6 +44,13 @@ export async function readStateFiles(folder: string, terminal: Terminal): Promis
     else if (hasKnownOutput(fileOrError.text)) files.push({ file: fileOrError, absolute });
   }
   return { files, refusals };
+}
+
+async function readHistory(absolute: string, path: string): Promise<InputFile> {
+  const maxBytes = maxBytesOf(path);
+  const read = (await readText(nodeDisk, absolute, maxBytes)) ?? { unreadable: 'ENOENT' };
+  const content = 'text' in read ? read : { text: '', unreadable: whyUnreadable(path, read, maxBytes) };
+  return { path, history: true, companion: true, ...content };
 }
 
 function isLog(name: string): boolean {
@@ -66,7 +76,9 @@ async function jsonFilesOf(absoluteFolder: string, folder: string): Promise<stri
     const names = entries
       .filter(
         ({ name, isFolder }) =>
-          isDumpName(`state/${name}`) || (/\.(?:json|txt|log)$/i.test(name) && !isFolder),
+          isDumpName(`state/${name}`) ||
+          isHistoryName(`state/${name}`) ||
+          (/\.(?:json|txt|log)$/i.test(name) && !isFolder),
       )
       .map(({ name }) => name);
     return names.length === 0 ? message(cliMessages.emptyState, { path: folder }) : names;

@@ -13,12 +13,16 @@ import { type Demand, withForecast } from '../../../model/sizing/demand';
 import { turningDays } from '../../../model/sizing/forecast/growing';
 import { atEachEnd, type End } from '../../../model/sizing/intervals';
 import { statedFillOf } from '../../../model/sizing/measured/stated-fill';
+import type { KeptHistory } from '../../../workspace/history';
 import { countersOf } from '../count-nodes';
+import { pastOf } from './past';
 import { type Charted, type Course, headroomFactor, stagesOf } from './stages';
+
+const tikvDisks: Charted = { component: 'tikv', resource: 'disk-space' };
 
 /** These get a chart even if they have room. */
 const usualCharts: readonly Charted[] = [
-  { component: 'tikv', resource: 'disk-space' },
+  tikvDisks,
   { component: 'tidb', resource: 'cpu' },
   { component: 'tikv', resource: 'cpu' },
 ];
@@ -29,7 +33,7 @@ const stepCount = 24;
 const isSame = (a: Charted) => (b: Charted) => a.component === b.component && a.resource === b.resource;
 
 /** Returns the charts of the resources whose load and limit are known. Their lines are computed when they are read. */
-export function useChartsOf(course: Course, size: QuickSizeResult): UseChart[] {
+export function useChartsOf(course: Course, size: QuickSizeResult, history?: KeptHistory): UseChart[] {
   const { today: cluster } = course;
   const { demand } = cluster;
   const short = size.needs
@@ -53,15 +57,23 @@ export function useChartsOf(course: Course, size: QuickSizeResult): UseChart[] {
   const first = byUrgency.find((charted) => charts.some(isSame(charted)));
   return charts.map((chart) => {
     const lines = once(() => linesOf(course, chart));
+    const fields = {
+      ...chart,
+      isFirst: first !== undefined && isSame(first)(chart),
+      family: dataUnitOf(demand).family,
+      today: size.today,
+      statedDay: seriesOf(demand, chart).firstDay,
+    };
+    const past = () =>
+      history && isSame(tikvDisks)(chart) ? pastOf(history, { ...fields, ...lines() }) : undefined;
     return withFields(
-      {
-        ...chart,
-        isFirst: first !== undefined && isSame(first)(chart),
-        family: dataUnitOf(demand).family,
-        today: size.today,
-        statedDay: seriesOf(demand, chart).firstDay,
-      },
-      lazyFields({ points: () => lines().points, steps: () => lines().steps, events: () => lines().events }),
+      fields,
+      lazyFields({
+        past,
+        points: () => lines().points,
+        steps: () => lines().steps,
+        events: () => lines().events,
+      }),
     );
   });
 }

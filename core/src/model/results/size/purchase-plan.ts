@@ -1,5 +1,6 @@
 /** Defines what the tab *Capacity* and the purchase request show. Days count from today, which is 0. */
 
+import type { Message } from '../../../base/messages/message';
 import type { Words } from '../../../base/messages/rendered';
 import type { Interval } from '../../../base/units/quantity';
 import type { ByteFamily } from '../../../base/units/unit';
@@ -46,6 +47,18 @@ export interface UseChart {
     readonly firstDay: number;
     readonly lastDay: number;
   }[];
+  /** Only the chart of TiKV's disks has a past, and only if a history is kept. */
+  readonly past: ChartPast | undefined;
+}
+
+/** The part of a history that a chart shows. */
+export interface ChartPast {
+  /** The mean bytes of each measured day, the earliest first. */
+  readonly points: readonly { readonly day: number; readonly bytes: number }[];
+  /** The jumps that do not count as growth, each on the day of a point. A drop has negative bytes. */
+  readonly jumps: readonly { readonly day: number; readonly bytes: number }[];
+  /** Why the history is not drawn, or that it does not meet the forecast. */
+  readonly note?: Message;
 }
 
 export interface LimitStep {

@@ -39,6 +39,14 @@ const messages = {
   limit: trAs('column', 'Limit'),
   with: trAs('nodes', 'With'),
   range: tr('{low} to {high}'),
+  measured: trAs('on a chart', 'measured'),
+  measuredAmount: tr('{amount}, measured'),
+  firstMeasured: tr('First measured day on the chart'),
+  lastMeasured: tr('Last measured day'),
+  drop: tr('A drop of {bytes}, not counted as growth'),
+  rise: tr('A rise of {bytes}, not counted as growth'),
+  pastReading: tr('{when}: {use}.'),
+  jump: tr('{amount}, {day}'),
   reading: tr('{when}: {use}, and the limit is {limit} with {nodes}.'),
 };
 
@@ -91,6 +99,7 @@ export function stepName(chart: UseChart, { nodes: count, each }: LimitStep, lan
 }
 
 export const todayLabel = messages.today;
+export const measuredLabel = messages.measured;
 export const unnamedEvent = tr('Event');
 
 /** A day on which something happens. The chart has a point for it, and its table has a row. */
@@ -98,12 +107,48 @@ export interface Moment {
   readonly day: number;
   readonly use: number;
   readonly isDeadline: boolean;
+  /** For a jump of the history, its size and date in a few characters. */
+  readonly jump?: string;
   readonly cells: readonly [when: string, what: string, use: string, limit: string, nodes: string];
   readonly sentence: string;
 }
 
 /** Returns the moments of a chart, the earliest first. */
 export function momentsOf(chart: UseChart, language: Language): Moment[] {
+  return [...pastMoments(chart, language), ...expectedMoments(chart, language)].sort((a, b) => a.day - b.day);
+}
+
+/** Returns both ends of the history, and its jumps. They have no limit, because the nodes of that time are not known. */
+function pastMoments(chart: UseChart, language: Language): Moment[] {
+  const { past, today } = chart;
+  if (!past || !today) return [];
+  const format = formatIn(language);
+  const { stop, sentence } = punctuation(language);
+  return past.points.flatMap(({ day, bytes }, index): Moment | [] => {
+    const jump = past.jumps.find((one) => one.day === day)?.bytes;
+    const isLast = index === past.points.length - 1;
+    // The forecast has its own point on the day of its figure.
+    if (!jump && (isLast ? day === chart.statedDay : index > 0)) return [];
+    const date = addDays(today, day);
+    const size = printAmount(chart, Math.abs(jump ?? 0), language);
+    const ofEnd = isLast ? messages.lastMeasured : messages.firstMeasured;
+    const what = format(jump ? (jump < 0 ? messages.drop : messages.rise) : ofEnd, { bytes: size });
+    const when = render(printDay(date), language);
+    const use = format(messages.measuredAmount, { amount: printAmount(chart, bytes, language) });
+    return {
+      day,
+      use: bytes,
+      isDeadline: false,
+      ...(jump && {
+        jump: format(messages.jump, { amount: (jump < 0 ? '−' : '+') + size, day: printDay(date, date) }),
+      }),
+      cells: [when, what, use, '', ''],
+      sentence: what + stop + sentence + format(messages.pastReading, { when, use }),
+    };
+  });
+}
+
+function expectedMoments(chart: UseChart, language: Language): Moment[] {
   const format = formatIn(language);
   const { points, steps, events, today } = chart;
   const { remark, stop, sentence } = punctuation(language);
@@ -136,26 +181,24 @@ export function momentsOf(chart: UseChart, language: Language): Moment[] {
     }),
     { day: lastDay, when: rounded(lastDay), what: format(messages.end) },
   ];
-  return moments
-    .sort((a, b) => a.day - b.day)
-    .flatMap((moment): Moment | [] => {
-      const { day, what } = moment;
-      const when = day === 0 ? format(messages.today) : moment.when;
-      const point = points.find((one) => one.day === day);
-      const step =
-        ('step' in moment && moment.step) || steps.findLast(({ firstDay: from = day }) => from <= day);
-      if (point === undefined || step === undefined) return [];
-      const [low, high] = [amount(point.low), amount(point.high)];
-      const use = amount(point.mid) + (low === high ? '' : remark(format(messages.range, { low, high })));
-      const [limit, nodes] = [amount(step.limit), stepName(chart, step, language)];
-      return {
-        day,
-        use: point.mid,
-        isDeadline: step.deadline === day && what === format(messages.reached),
-        cells: [when, what, use, limit, nodes],
-        sentence: (what && what + stop + sentence) + format(messages.reading, { when, use, limit, nodes }),
-      };
-    });
+  return moments.flatMap((moment): Moment | [] => {
+    const { day, what } = moment;
+    const when = day === 0 ? format(messages.today) : moment.when;
+    const point = points.find((one) => one.day === day);
+    const step =
+      ('step' in moment && moment.step) || steps.findLast(({ firstDay: from = day }) => from <= day);
+    if (point === undefined || step === undefined) return [];
+    const [low, high] = [amount(point.low), amount(point.high)];
+    const use = amount(point.mid) + (low === high ? '' : remark(format(messages.range, { low, high })));
+    const [limit, nodes] = [amount(step.limit), stepName(chart, step, language)];
+    return {
+      day,
+      use: point.mid,
+      isDeadline: step.deadline === day && what === format(messages.reached),
+      cells: [when, what, use, limit, nodes],
+      sentence: (what && what + stop + sentence) + format(messages.reading, { when, use, limit, nodes }),
+    };
+  });
 }
 
 /** Returns the table that says all that a chart says. */

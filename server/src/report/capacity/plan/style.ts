@@ -26,12 +26,16 @@ export const planStyle = `
 .use .chart .happening line { stroke: var(--purple); opacity: .6; }
 .use .chart .happening rect { fill: var(--purple); opacity: .1; }
 .use .point { fill: var(--tone); stroke: transparent; stroke-width: 14; outline: none; }
+.use .chart .leader { stroke: var(--faint); }
+.use .jump { fill: var(--purple); }
 .use .due { fill: var(--fg); }
 .use .point:is(:hover, :focus) { stroke: var(--focus); stroke-width: 9; stroke-opacity: .6; paint-order: stroke; }
 .use figcaption { position: relative; min-height: 20px; font-size: 12px; }
 .use .pointed:not(:empty) { position: absolute; inset: 0 0 auto; z-index: 1; padding: 0 6px; border: 1px solid var(--line); border-radius: 4px; background: var(--raised); color: var(--fg); pointer-events: none; }
-.key { margin-right: 10px; }
+.key { display: inline-block; margin-right: 10px; }
 .key::before { content: ""; display: inline-block; width: 18px; margin-right: 5px; vertical-align: middle; border-top: 2px dashed var(--blue); forced-color-adjust: none; }
+.key.measured::before { border-top-style: solid; }
+.key.jump::before { width: 9px; border-top: 9px solid var(--purple); border-radius: 50%; }
 .key.stairs::before { border-top: 2px solid var(--fg); }
 .key.range::before { border-top: 9px solid color-mix(in srgb, var(--blue) 22%, var(--bg)); }
 .option { margin-top: 6px; font-size: 13px; }

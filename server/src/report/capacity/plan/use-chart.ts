@@ -1,6 +1,6 @@
 /**
- * Draws a chart of the purchase plan: the expected use with its range, the limit as a staircase, today and the events.
- * It scales to the available width while its text keeps its size.
+ * Draws a chart of the purchase plan: the measured use, the expected use with its range, the limit as a staircase, today
+ * and the events. It scales to the available width while its text keeps its size.
  */
 
 import {
@@ -16,10 +16,11 @@ import {
 } from '#core/base';
 import { width as columnsOf, monthName, shortened, type UseChart } from '#core/model';
 import { roundTicks, type Tick, xAxisLabels } from '../../chart';
-import { html, type Markup } from '../../markup';
+import { html, type Markup, prose } from '../../markup';
 import {
   chartTitle,
   countsBytes,
+  measuredLabel,
   momentsOf,
   printAmount,
   stepName,
@@ -29,6 +30,7 @@ import {
 
 const messages = {
   expected: tr('expected use'),
+  jump: tr('not counted as growth'),
   range: tr('its range'),
   limit: tr('the most that the nodes allow'),
   assumedLimit: tr('the most that the nodes allow, on assumed hardware'),
@@ -44,10 +46,11 @@ const tenth = (value: number) => Math.round(value * 10) / 10;
 
 export function useChart(chart: UseChart, language: Language): Markup {
   const format = formatIn(language);
-  const { points, steps, events } = chart;
+  const { points, steps, events, past } = chart;
+  const measured = past?.points.map(({ day, bytes }) => [day, bytes] as const) ?? [];
   const lastDay = Math.max(1, points.at(-1)?.day ?? 0);
   // The axis starts before today, so that today's nodes have a step even if they are too few already.
-  const firstDay = Math.min(points[0]?.day ?? 0, -lastDay / 7);
+  const firstDay = Math.min(points[0]?.day ?? 0, measured[0]?.[0] ?? 0, -lastDay / 7);
   const xOf = (day: number) => Math.max(0, Math.min(1, (day - firstDay) / (lastDay - firstDay)));
   const percentOf = (day: number) => `${tenth(100 * xOf(day))}%`;
   const gridValues = gridOf(chart);
@@ -93,27 +96,52 @@ export function useChart(chart: UseChart, language: Language): Markup {
           : undefined;
       return html`<g class="happening">${shade}<line x1="${percentOf(day)}" x2="${percentOf(day)}" y2="${heightPx}"/>${place(shortened(name, maxNameColumns), 'name', places)}</g>`;
     });
+  const moments = momentsOf(chart, language);
+  // A label stands below the lowest measured day, or else above the highest, so that it does not cover the line.
+  const measuredYs = measured.map(([, bytes]) => yOf(bytes));
+  const jumpRows = [
+    ...[0, 1, 2].map((row) => Math.max(...measuredYs) + (row + 1.6) * linePx),
+    ...[0, 1, 2].map((row) => Math.min(...measuredYs) - (row + 1) * linePx),
+  ].filter((y) => y > linePx && y < heightPx - 2);
+  const jumpMarks = moments.flatMap(({ day, use, jump }) => {
+    if (jump === undefined) return [];
+    for (const y of jumpRows) {
+      const label = place(jump, 'nodes', [
+        { x: xOf(day), y, anchor: 'end' },
+        { x: xOf(day), y, anchor: 'start' },
+      ]);
+      if (label)
+        return html`<line class="leader" x1="${percentOf(day)}" x2="${percentOf(day)}" y1="${yOf(use)}" y2="${tenth(y)}"/>${label}`;
+    }
+    return [];
+  });
   const grid = gridValues.map(
     (value) =>
       html`<line class="grid" x2="100%" y1="${yOf(value)}" y2="${yOf(value)}"/><text class="end" x="-6" y="${yOf(value) + 4}">${value === 0 ? 0 : printAmount(chart, value, language)}</text>`,
   );
   // The points are one tab stop, and the arrow keys move among them. The page's script shows a point's label below.
-  const moments = momentsOf(chart, language).map(
-    ({ day, use, isDeadline, sentence }, index) =>
-      html`<circle class="point${isDeadline ? ' due' : ''}" cx="${percentOf(day)}" cy="${yOf(use)}" r="${isDeadline ? 4.5 : 3}" role="img" aria-label="${sentence}" tabindex="${index === 0 ? 0 : -1}"/>`,
+  const circles = moments.map(
+    ({ day, use, isDeadline, jump, sentence }, index) =>
+      html`<circle class="point${isDeadline ? ' due' : jump ? ' jump' : ''}" cx="${percentOf(day)}" cy="${yOf(use)}" r="${isDeadline || jump ? 4.5 : 3}" role="img" aria-label="${sentence}" tabindex="${index === 0 ? 0 : -1}"/>`,
   );
   const band = hasRange
     ? html`<path class="band" d="${pathOf([...lineOf('low'), ...lineOf('high').reverse()])}Z"/>`
     : undefined;
   const ticks = ticksOf(chart, firstDay, lastDay, language).map((tick) => ({ ...tick, x: xOf(tick.x) }));
   const key = (name: string, label: string) => html`<span class="key ${name}">${label}</span> `;
-  return html`<figure class="use"><div class="chart"><svg width="100%" height="${heightPx}" role="group" aria-label="${chartTitle(chart, language)}"><g aria-hidden="true">${grid}<line class="today" x1="${percentOf(0)}" x2="${percentOf(0)}" y2="${heightPx}"/><svg class="cut" viewBox="0 0 1000 ${heightPx}" preserveAspectRatio="none">${band}<path class="stairs" d="${pathOf(stairs)}"/><path class="expected" d="${pathOf(lineOf('mid'))}"/></svg>${eventMarks}${stepLabels}${xAxisLabels(ticks, heightPx - 6)}</g>${moments}</svg></div><figcaption><span class="keys">${key('expected', format(messages.expected))}${hasRange ? key('range', format(messages.range)) : undefined}${key('stairs', format(chart.isAssumed ? messages.assumedLimit : messages.limit))}</span><span class="pointed" aria-hidden="true"></span></figcaption></figure>`;
+  const measuredLine =
+    measured.length > 0 ? html`<path class="measured" d="${pathOf(measured)}"/>` : undefined;
+  const pastKeys = html`${measuredLine && key('measured', format(measuredLabel))}${past?.jumps[0] && key('jump', format(messages.jump))}`;
+  const note = past?.note && html`<p class="note">${prose(render(past.note, language))}</p>`;
+  return html`<figure class="use"><div class="chart"><svg width="100%" height="${heightPx}" role="group" aria-label="${chartTitle(chart, language)}"><g aria-hidden="true">${grid}<line class="today" x1="${percentOf(0)}" x2="${percentOf(0)}" y2="${heightPx}"/><svg class="cut" viewBox="0 0 1000 ${heightPx}" preserveAspectRatio="none">${band}<path class="stairs" d="${pathOf(stairs)}"/><path class="expected" d="${pathOf(lineOf('mid'))}"/>${measuredLine}</svg>${jumpMarks}${eventMarks}${stepLabels}${xAxisLabels(ticks, heightPx - 6)}</g>${circles}</svg></div><figcaption><span class="keys">${pastKeys}${key('expected', format(messages.expected))}${hasRange ? key('range', format(messages.range)) : undefined}${key('stairs', format(chart.isAssumed ? messages.assumedLimit : messages.limit))}</span><span class="pointed" aria-hidden="true"></span></figcaption></figure>${note}`;
 }
 
 /** Returns the values of the grid lines. A wide range is cut off, because it would flatten the line and the limit. */
 function gridOf(chart: UseChart): number[] {
-  const { points, steps, family } = chart;
-  const needed = 1.08 * Math.max(...points.map(({ mid }) => mid), ...steps.map(({ limit }) => limit));
+  const { points, steps, family, past } = chart;
+  const measured = past?.points.map(({ bytes }) => bytes) ?? [];
+  const needed =
+    1.08 * Math.max(...measured, ...points.map(({ mid }) => mid), ...steps.map(({ limit }) => limit));
   const highest = Math.max(needed, Math.min(1.25 * needed, Math.max(...points.map(({ high }) => high))));
   const unit = countsBytes(chart) ? byteUnitOf(highest, family).size : 1;
   return roundTicks(highest / unit, 6).map((value) => value * unit);
