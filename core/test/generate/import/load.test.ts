@@ -146,8 +146,12 @@ describe('the import of SHOW GLOBAL STATUS', () => {
     ['stored programs', { Com_select: 5_850_000 }, /ran 4 statements for each query/],
     ['an idle server', { Questions: 2 }, /less than one query a second/],
   ] as const)
-    it(`has the right warning for ${name}`, () =>
-      assert.match(between({ ...peak, ...growth }).result.warnings.join(), warning));
+    it(`has the right warning for ${name}, also in the plan file`, () => {
+      const answer = between({ ...peak, ...growth });
+      const { warnings, measured } = answer.result;
+      assert.match(warnings.join(), warning);
+      if (measured.length > 0) for (const text of warnings) assert.ok(planOf(answer).includes(text), text);
+    });
 
   it('leaves out what the output has no counters for', () => {
     const answer = imported(...[before, after].map((one) => printed(without(one, /^Com_|rows|Threads/))));

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { busiestOf } from '#core/input/import/prometheus/load';
+import { busiestOf } from '#core/input/import/prometheus/cpu';
 
 describe('the busiest instance in Prometheus', () => {
   for (const [what, used, cores, expected] of [

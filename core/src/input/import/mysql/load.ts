@@ -5,6 +5,7 @@ import { sum } from '../../../base/collections/sum';
 import { type Message, message, type Template, tr } from '../../../base/messages/message';
 import { type Result, refused } from '../../../base/result';
 import { printDuration, printNumber, printShare } from '../../../base/units/print';
+import { type Doubt, withDoubts } from '../doubts';
 import type { Measurement } from '../inventory';
 import { readShare } from '../prometheus/load';
 import { type Counter, type Counters, risingCounters, type ServerStatus } from './counters';
@@ -196,25 +197,35 @@ function described(load: ServerLoad, growth: Counters, connections = 0): Measure
   const isPrepared = (reusedIn(growth) ?? 0) / (growth.Questions ?? 1) >= minPreparedShare;
   const statements = totalOf(growth, ['Com_select', ...Object.values(rowChanges).flat()]);
   const statementsPerQuery = statements / (growth.Questions ?? 1);
+  const measured = [
+    !sinceStart && measurement('qps', Math.round(load.qps), messages.qps),
+    reads !== undefined && measurement('reads', printShare(reads, 'exact').text, messages.reads),
+    connections > 0 &&
+      measurement('connections', connections, sinceStart ? messages.mostConnected : messages.connected),
+    prepared !== undefined &&
+      measurement('costPerQuery', isPrepared ? 'typical' : 'heavy', messages.prepared, {
+        share: printShare(prepared, 'exact'),
+      }),
+  ].filter((one) => one !== false);
+  // The output may lack the counters for a key. Its doubt then stands beside the first value.
+  const doubt = (name: string, template: Template, args = {}): Doubt => {
+    const value = measured.find(({ key }) => key === `workload.${name}`) ?? measured[0];
+    return { keys: value === undefined ? [] : [value.key], text: message(template, args) };
+  };
+  const doubts = [
+    !sinceStart && seconds > 2 * hourSeconds && doubt('qps', messages.long, { duration, qps }),
+    rowsRead > maxRowsRead &&
+      doubt('costPerQuery', messages.manyRows, {
+        rows: printNumber(rowsRead),
+        limit: printNumber(maxRowsRead),
+      }),
+    statementsPerQuery > 1.5 &&
+      doubt('qps', messages.innerStatements, { count: printNumber(statementsPerQuery) }),
+  ].filter((one) => one !== false);
   return {
     load,
-    measured: [
-      !sinceStart && measurement('qps', Math.round(load.qps), messages.qps),
-      reads !== undefined && measurement('reads', printShare(reads, 'exact').text, messages.reads),
-      connections > 0 &&
-        measurement('connections', connections, sinceStart ? messages.mostConnected : messages.connected),
-      prepared !== undefined &&
-        measurement('costPerQuery', isPrepared ? 'typical' : 'heavy', messages.prepared, {
-          share: printShare(prepared, 'exact'),
-        }),
-    ].filter((one) => one !== false),
+    measured: withDoubts(measured, doubts),
     notes: sinceStart ? [message(messages.mean, { qps }), ...notes] : notes,
-    warnings: [
-      !sinceStart && seconds > 2 * hourSeconds && message(messages.long, { duration, qps }),
-      rowsRead > maxRowsRead &&
-        message(messages.manyRows, { rows: printNumber(rowsRead), limit: printNumber(maxRowsRead) }),
-      statementsPerQuery > 1.5 &&
-        message(messages.innerStatements, { count: printNumber(statementsPerQuery) }),
-    ].filter((one) => one !== false),
+    warnings: doubts.map(({ text }) => text),
   };
 }

@@ -1,46 +1,68 @@
 /**
- * Measures how much data a cluster holds, and how fast the data grows. Each `yield` sends a query to Prometheus and
+ * Measures how much data a cluster holds, and how much it held before. Each `yield` sends a query to Prometheus and
  * receives its series. The `survey` builds the selectors and collects the results.
  */
 
 import { sum } from '../../../base/collections/sum';
-import { daySeconds } from '../../../base/units/factors';
-import { printBytes, printDuration } from '../../../base/units/print';
-import { dataPerByteOf, shownPerStatedByte } from '../../formats/plan/other-sizes';
+import { printBytes } from '../../../base/units/print';
+import { shownPerStatedByte } from '../../formats/plan/other-sizes';
+import { dailyHistory } from '../history/daily';
+import type { MeasuredHistory } from '../history/history';
 import { byHost, type Machines } from './machines';
 import { messages } from './messages';
 import { lastValue, type QuerySteps, type TimeSample, valuesBy } from './query';
 import { dateOf, type Survey } from './survey';
 
-/** The number of steps into which a query of the history is divided. */
-const maxSteps = 240;
+const hourSeconds = 3600;
 const storeSizeMetric = 'tikv_store_size_bytes';
 
-/** Measures `workload.sizeOnDisk`, `workload.growth`, `observed.regions`, `observed.storeUsed` and `observed.otherFiles`. */
-export function* measureData(survey: Survey, machines?: Machines): QuerySteps<void> {
+/**
+ * Measures `workload.sizeOnDisk`, `observed.regions`, `observed.storeUsed` and `observed.otherFiles`. Returns the history
+ * of the used space, if any store reports it now.
+ */
+export function* measureData(survey: Survey, machines?: Machines): QuerySteps<MeasuredHistory | undefined> {
   const usedBytesQuery = survey.deduplicated(survey.select(storeSizeMetric, { type: 'used' }));
   // Since v8.5.5, PD reports the leaders of each store. Before, it reported their total without the label `store`
   // (tikv/pd, pkg/statistics/store_collection.go). Each PD is summed alone, because during an upgrade a former leader
   // may still show the other form.
   const leaders = survey.select('pd_cluster_status', { type: 'leader_count' });
   const regionCountQuery = `max(sum by (instance) (max by (instance, store) (${leaders})))`;
-  const usedPerStatedByte = shownPerStatedByte('sizeOnDisk', yield* replicasOf(survey));
-  const sizeQuery = `sum(${usedBytesQuery}) / ${usedPerStatedByte} > 0`;
+  function* current(query: string): QuerySteps<number> {
+    return lastValue((yield { query, time: survey.now })[0]) ?? 0;
+  }
+  // The rounding hides the replicas that are just moving.
+  const replicas = yield* current(
+    `round(${countQuery(survey, 'region')} / (${countQuery(survey, 'leader')} > 0), 0.1)`,
+  );
+  const lastBytes = yield* current(`sum(${usedBytesQuery})`);
+  const meanBytes = yield* current(meanUsedQuery(survey, usedBytesQuery, machines));
   const measurements = [
-    ['workload.sizeOnDisk', sizeQuery, storeSizeMetric, printBytes],
-    ['observed.regions', regionCountQuery, 'pd_cluster_status', String],
-    ['observed.storeUsed', meanUsedQuery(survey, usedBytesQuery, machines), storeSizeMetric, printBytes],
+    [
+      'workload.sizeOnDisk',
+      lastBytes / shownPerStatedByte('sizeOnDisk', replicas),
+      storeSizeMetric,
+      printBytes,
+    ],
+    ['observed.regions', yield* current(regionCountQuery), 'pd_cluster_status', String],
+    ['observed.storeUsed', meanBytes, storeSizeMetric, printBytes],
   ] as const;
-  for (const [key, query, metric, print] of measurements) {
-    const value = lastValue((yield { query, time: survey.now })[0]) ?? 0;
+  for (const [key, value, metric, print] of measurements) {
     if (value > 0) survey.add(key, print(value), messages.metric, { metric });
     else survey.warn(messages.noMetric, { metric, key });
   }
   yield* measureOtherFiles(survey);
-  const history = yield* historyOf(sizeQuery, survey);
-  if (history === undefined)
-    survey.warn(messages.noMetric, { metric: storeSizeMetric, key: 'workload.growth' });
-  else addGrowth(survey, history);
+  if (lastBytes <= 0) return undefined;
+  const days = dailyHistory(yield* hourlyUsedBytes(survey));
+  // A Prometheus that has just started has no hourly mean yet.
+  if (days.length === 0) days.push({ date: dateOf(survey.now), bytes: lastBytes, isPartial: true });
+  return { days, lastBytes, replicas: replicas || undefined };
+}
+
+/** Returns the hourly means of each store's used bytes, each dated at the middle of its hour. */
+function* hourlyUsedBytes(survey: Survey): QuerySteps<TimeSample[][]> {
+  const means = `avg_over_time(${survey.select(storeSizeMetric, { type: 'used' })}[${hourSeconds}s])`;
+  const stores = yield* survey.histories(`max by (instance) (${means})`, hourSeconds);
+  return stores.map((samples) => samples.map(([end, bytes]) => [end - hourSeconds / 2, bytes]));
 }
 
 /** The mean of the other files hides a disk on which they take more by this share of its size. */
@@ -63,7 +85,7 @@ function* measureOtherFiles(survey: Survey): QuerySteps<void> {
   const [[instance, most] = ['', 0]] = [...others].sort(([, a], [, b]) => b - a);
   const capacities = valuesBy('instance', yield { query: sizeOf('capacity'), time: survey.now });
   if (most - mean > notableExcess * (capacities.get(instance) ?? most))
-    survey.warn(messages.unevenFiles, { instance, most: printBytes(most), mean: printBytes(mean) });
+    survey.doubt([key], messages.unevenFiles, { instance, most: printBytes(most), mean: printBytes(mean) });
 }
 
 /**
@@ -83,97 +105,4 @@ function meanUsedQuery(survey: Survey, usedBytesQuery: string, machines: Machine
 /** Returns the query for the replicas or the leaders on all running stores. */
 function countQuery(survey: Survey, type: 'region' | 'leader'): string {
   return `sum(${survey.deduplicated(survey.select('tikv_raftstore_region_count', { type }))})`;
-}
-
-/** Returns the mean number of replicas that a Region has on TiKV, or 0 if that is unknown. */
-function* replicasOf(survey: Survey): QuerySteps<number> {
-  // The rounding hides the replicas that are just moving.
-  const query = `round(${countQuery(survey, 'region')} / (${countQuery(survey, 'leader')} > 0), 0.1)`;
-  return lastValue((yield { query, time: survey.now })[0]) ?? 0;
-}
-
-interface History {
-  /** Pairs of a time in seconds and a value. */
-  readonly samples: readonly TimeSample[];
-  /** Seconds between two samples. */
-  readonly step: number;
-}
-
-/**
- * Queries the history of a value. If data exists for less than half of the period, queries the part with data again
- * with a finer step.
- */
-function* historyOf(query: string, { start, now }: Survey): QuerySteps<History | undefined> {
-  function* querySince(from: number): QuerySteps<History | undefined> {
-    const step = Math.max(1, Math.ceil((now - from) / maxSteps));
-    const [series] = yield { query, range: { start: now - step * maxSteps, end: now, step } };
-    return series && { samples: series.samples, step };
-  }
-  for (let from = start; ; ) {
-    const history = yield* querySince(from);
-    const firstTime = history?.samples[0]?.[0] ?? from;
-    if (history === undefined || history.step === 1 || firstTime - history.step <= (from + now) / 2)
-      return history;
-    from = firstTime - history.step;
-  }
-}
-
-/** Records `workload.growth` from a history of the size on disk. A plan states a growth in bytes before compression. */
-function addGrowth(survey: Survey, { samples, step }: History): void {
-  // Count the time from the first to the last sample, plus one step. That extra step is capped at an hour, so that a
-  // single sample with a long step does not pass as a long history.
-  const coveredSeconds = (samples.length - 1) * step + Math.min(step, 3600);
-  if (coveredSeconds < 7 * daySeconds) {
-    survey.warn(messages.shortGrowth, { duration: printDuration(coveredSeconds * 1000, 'exact') });
-    return;
-  }
-  const { slope, last } = fitLine(samples);
-  const since = dateOf(samples[0]?.[0] ?? survey.start);
-  if (slope < 0) {
-    survey.warn(messages.shrinks, { since });
-    return;
-  }
-  const growthText =
-    slope > 0 ? `${printBytes(slope * daySeconds * dataPerByteOf('sizeOnDisk'))}/day` : '0 %/year';
-  survey.add('workload.growth', growthText, messages.fitted, {
-    metric: storeSizeMetric,
-    since,
-  });
-  // Warn if the growth is uneven, as after a bulk load. The fitted slope is compared with three other slopes: those of
-  // the two halves of the history, and that from the first to the last sample. The growth is uneven if any of them
-  // differs by more than 50 %. A change of 1 % of the size is tolerated as noise.
-  const middle = samples.length >> 1;
-  const halves = [samples.slice(0, middle), samples.slice(middle)];
-  const noiseSlope = (0.01 * last) / coveredSeconds;
-  const halfDeviations = halves.map((half) => Math.abs(fitLine(half).slope - slope));
-  const [first = [0, 0], latest = first] = [samples[0], samples.at(-1)];
-  const endToEndSlope = (latest[1] - first[1]) / (latest[0] - first[0]);
-  if (Math.max(...halfDeviations, Math.abs(endToEndSlope - slope)) > slope / 2 + noiseSlope)
-    survey.warn(messages.uneven, { since });
-}
-
-interface FittedLine {
-  /** The change of the value per second. */
-  readonly slope: number;
-  /** The line's value at the last sample. */
-  readonly last: number;
-}
-
-/**
- * Fits a Theil-Sen line, whose slope is the median of the slopes between all pairs of samples. It is robust to gaps
- * and outliers. It needs two samples at different times, and takes quadratic time.
- */
-function fitLine(samples: readonly TimeSample[]): FittedLine {
-  const slope = median(
-    samples.flatMap(([time, value], index) =>
-      samples.slice(index + 1).map(([laterTime, laterValue]) => (laterValue - value) / (laterTime - time)),
-    ),
-  );
-  const end = samples.at(-1)?.[0] ?? 0;
-  return { slope, last: median(samples.map(([time, value]) => value + slope * (end - time))) };
-}
-
-function median(values: readonly number[]): number {
-  const sorted = Float64Array.from(values).sort();
-  return ((sorted[(sorted.length - 1) >> 1] ?? 0) + (sorted[sorted.length >> 1] ?? 0)) / 2;
 }

@@ -4,47 +4,45 @@
  */
 
 import { sum } from '../../../base/collections/sum';
-import { roleName } from '../../../base/facts/roles';
+import { message } from '../../../base/messages/message';
 import { daySeconds } from '../../../base/units/factors';
-import { printDuration, printNumber, printShare } from '../../../base/units/print';
-import { coresMetric, type Machines } from './machines';
+import { printDuration, printShare, printThousands } from '../../../base/units/print';
+import { printDay } from '../../../base/units/print-day';
+import { measureCpu } from './cpu';
+import type { Machines } from './machines';
 import { messages } from './messages';
+import { peakSource, spikeArguments } from './peak-texts';
+import { loadStep, peakOf, riseOf } from './peaks';
 import { lastValue, type QuerySteps, type TimeSample, valuesBy } from './query';
 import { dateOf, type Survey, timeOf } from './survey';
 
 const statementsMetric = 'tidb_executor_statement_total';
-/** The seconds between two samples, which is also the window of each rate. */
-const step = 300;
-/**
- * The time span of one range query. The history is queried in parts, to stay far below Prometheus's limits on steps,
- * samples and time.
- */
-const partSeconds = 3 * daySeconds;
+const qpsKey = 'workload.qps';
+/** The values that are too low if the history lacks the real peak. */
+const peakKeys = [qpsKey, 'observed.tidbCpu', 'observed.tikvCpu'];
 
-/** Measures `qps`, `reads` and `connections` of the workload, and the CPU use and the cache hits at the peak. */
-export function* measureLoad(survey: Survey, { cores, coresByInstance, counts }: Machines): QuerySteps<void> {
-  const ratesOf = (metric: string) => survey.deduplicated(`rate(${survey.select(metric)}[${step}s])`);
-  const rates = ratesOf(statementsMetric);
-  const history: TimeSample[] = [];
-  for (let start = Math.ceil(survey.start / step) * step; start <= survey.now; start += partSeconds) {
-    const range = { start, end: Math.min(start + partSeconds - step, survey.now), step };
-    history.push(...((yield { query: `sum(${rates})`, range })[0]?.samples ?? []));
-  }
-  const [first] = history;
-  if (first === undefined) {
-    survey.warn(messages.noMetric, { metric: statementsMetric, key: 'workload.qps' });
-    return;
-  }
-  const since = dateOf(first[0]);
-  // A sample is a pair of a time and a value. Find the sample with the highest value.
-  const [time, qps] = history.reduce((peak, sample) => (sample[1] >= peak[1] ? sample : peak));
+/** Measures `qps`, `reads`, `connections` and the cache hits at the peak of the QPS, and then the CPU of each role. */
+export function* measureLoad(survey: Survey, machines: Machines): QuerySteps<void> {
+  const rates = survey.rates(statementsMetric);
+  const history = yield* survey.loadHistory(rates);
+  const peak = peakOf(history);
+  if (peak === undefined) return survey.warn(messages.noMetric, { metric: statementsMetric, key: qpsKey });
+  const { time, value: qps, spike } = peak;
+  const leftOut = spike !== undefined &&
+    spike.value >= 1 && {
+      load: message(messages.qps, { qps: printThousands(spike.value) }),
+      ...spikeArguments(spike, survey.now),
+    };
   if (qps < 1) {
-    survey.warn(messages.idle, { since });
-    return;
+    const since = dateOf(history[0]?.[0] ?? time);
+    return survey.warn(leftOut ? messages.idleButOnce : messages.idle, { since, ...leftOut });
   }
+  const { template, args } = peakSource(peak, history);
+  survey.add(qpsKey, String(Math.round(qps)), template, args);
+  if (leftOut) survey.doubt([qpsKey], messages.leftOut, { next: printThousands(qps), ...leftOut });
+  warnOfRise(survey, history);
   warnOfGaps(survey, history);
   const peakTimeArgs = { time: timeOf(time) };
-  survey.add('workload.qps', String(Math.round(qps)), messages.peak, { since, ...peakTimeArgs });
   const ratesByType = valuesBy('type', yield { query: `sum by (type) (${rates})`, time });
   if (ratesByType.size > 0)
     survey.add(
@@ -59,69 +57,22 @@ export function* measureLoad(survey: Survey, { cores, coresByInstance, counts }:
   };
   const connections = Math.round(lastValue(connectionSeries) ?? 0);
   if (connections > 0) survey.add('workload.connections', String(connections), messages.atPeak, peakTimeArgs);
+  // Sizing multiplies the CPU use by `workload.qps` ÷ `observed.qps`. So this is the peak of the QPS even if a CPU peaks
+  // at another time: with the few statements of a nightly job, that job would count many times over.
   survey.add('observed.qps', String(Math.round(qps)), messages.atPeak, peakTimeArgs);
   yield* measureHitRate(survey, time);
-  for (const [role, totalCores] of cores) {
-    const [key, metric] = [`observed.${role}Cpu`, 'process_cpu_seconds_total'];
-    const query = `sum by (instance) (${ratesOf(metric)} and on (instance) ${survey.select(coresMetric[role])})`;
-    const usedCoresByInstance = valuesBy('instance', yield { query, time });
-    const usedCores = sum([...usedCoresByInstance.values()]);
-    const instancesToday = counts.get(role) ?? 0;
-    if (usedCoresByInstance.size > instancesToday)
-      survey.warn(messages.fewerNodes, {
-        name: roleName(role),
-        before: usedCoresByInstance.size,
-        count: instancesToday,
-        key,
-      });
-    // The plan gives the CPU use as a share of today's machines, so divide by today's cores even if the cluster was
-    // resized since the peak.
-    const args = { used: printNumber(usedCores), cores: totalCores };
-    if (usedCores > 0)
-      survey.add(
-        key,
-        printShare(Math.min(1, usedCores / totalCores), 'exact').text,
-        messages.cpuAtPeak,
-        args,
-      );
-    else survey.warn(messages.noMetric, { metric, key });
-    const busiest = busiestOf(usedCoresByInstance, coresByInstance);
-    if (busiest !== undefined)
-      survey.add(`observed.cpuSkew.${role}`, busiest.skew.toFixed(2), messages.busiestAtPeak, {
-        instance: busiest.instance,
-        use: printShare(busiest.use),
-      });
-  }
+  for (const role of machines.cores.keys()) yield* measureCpu(survey, role, machines, { history, peak });
 }
 
 /** Measures `observed.cacheHitRate` at `time`. Source: the series `data` of the panel Block cache hit in TiKV-Details. */
 function* measureHitRate(survey: Survey, time: number): QuerySteps<void> {
-  const blocks = survey.select('tikv_engine_cache_efficiency', { db: 'kv' });
-  const query = `sum by (type) (${survey.deduplicated(`rate(${blocks}[${step}s])`)})`;
+  const query = `sum by (type) (${survey.rates('tikv_engine_cache_efficiency', { db: 'kv' })})`;
   const rates = valuesBy('type', yield { query, time });
   const [hits, misses] = [rates.get('block_cache_data_hit'), rates.get('block_cache_data_miss')];
   if (hits === undefined || misses === undefined || hits + misses < 1) return;
   // The disks serve the misses, so rounding must not lose any of them.
   const percent = Math.floor((10_000 * hits) / (hits + misses) + 1e-6) / 100;
   survey.add('observed.cacheHitRate', `${percent} %`, messages.atPeak, { time: timeOf(time) });
-}
-
-/**
- * Returns the instance that uses the largest share of its cores, and that share divided by the mean. Instances that have
- * been removed since do not count. Returns undefined unless several instances have used their CPU.
- */
-export function busiestOf(
-  usedCoresByInstance: ReadonlyMap<string, number>,
-  coresByInstance: ReadonlyMap<string, number>,
-): { instance: string; use: number; skew: number } | undefined {
-  const instances = [...usedCoresByInstance].flatMap(([instance, used]) => {
-    const cores = coresByInstance.get(instance);
-    return cores && used > 0 ? { instance, used, cores, use: used / cores } : [];
-  });
-  const [busiest, second] = instances.toSorted((a, b) => b.use - a.use);
-  if (busiest === undefined || second === undefined) return undefined;
-  const meanUse = sum(instances.map(({ used }) => used)) / sum(instances.map(({ cores }) => cores));
-  return { instance: busiest.instance, use: busiest.use, skew: busiest.use / meanUse };
 }
 
 /**
@@ -136,18 +87,30 @@ export function readShare(rates: ReadonlyMap<string, number>): number {
   return Math.max(0, Number((1 - writes / rateOf(rates.keys())).toFixed(3)));
 }
 
+/** Warns if the weekly peaks rise. The rate is not written, because a few weeks cannot tell a trend from a season. */
+function warnOfRise(survey: Survey, history: readonly TimeSample[]): void {
+  const rise = riseOf(history);
+  if (rise === undefined) return;
+  survey.doubt([qpsKey], messages.rises, {
+    first: printThousands(rise.first.value),
+    last: printThousands(rise.last.value),
+    since: printDay(dateOf(rise.first.time), dateOf(survey.now)),
+    growth: `${Number((100 * rise.perMonth).toPrecision(2))} %/month`,
+  });
+}
+
 /** Warns if samples are missing from the history, and if it is shorter than a week. */
 function warnOfGaps(survey: Survey, history: readonly TimeSample[]): void {
   const gaps = history
-    .map(([time], index) => ({ time, seconds: (history[index + 1]?.[0] ?? survey.now) - time - step }))
+    .map(([time], index) => ({ time, seconds: (history[index + 1]?.[0] ?? survey.now) - time - loadStep }))
     .filter(({ seconds }) => seconds > 0);
   const missingSeconds = gaps.reduce((total, { seconds }) => total + seconds, 0);
   if (gaps[0] !== undefined)
-    survey.warn(messages.gaps, {
+    survey.doubt(peakKeys, messages.gaps, {
       duration: printDuration(missingSeconds * 1000, 'exact'),
-      time: timeOf(gaps[0].time + step),
+      time: timeOf(gaps[0].time + loadStep),
     });
-  const coveredSeconds = history.length * step;
-  if (coveredSeconds + missingSeconds < 7 * daySeconds - step)
-    survey.warn(messages.shortPeak, { duration: printDuration(coveredSeconds * 1000, 'exact') });
+  const coveredSeconds = history.length * loadStep;
+  if (coveredSeconds + missingSeconds < 7 * daySeconds - loadStep)
+    survey.doubt(peakKeys, messages.shortPeak, { duration: printDuration(coveredSeconds * 1000, 'exact') });
 }

@@ -65,11 +65,13 @@ export function* measureMachines(survey: Survey): QuerySteps<Machines> {
   const counts = new Map<MeasuredRole, number>();
   const coresByInstance = new Map<string, number>();
   const down = new Set<string>();
+  const keysWithDown: string[] = [];
   let tidbInstances: string[] = [];
   for (const role of measuredRoles) {
     const running = yield* byInstance(coresMetric[role]);
     const stopped = [...(yield* coresOfDown(survey, role))].filter(([instance]) => !running.has(instance));
     for (const [instance] of stopped) down.add(instance);
+    if (stopped.length > 0) keysWithDown.push(`observed.${role}Cpu`, `observed.nodes.${role}`);
     const instances = new Map([...running, ...stopped]);
     counts.set(role, instances.size);
     for (const [instance, quota] of instances) coresByInstance.set(instance, quota);
@@ -91,7 +93,7 @@ export function* measureMachines(survey: Survey): QuerySteps<Machines> {
   // machine has one store.
   if (disks.every(({ length }) => length === 1))
     addSmallest(survey, 'hardware.tikv.disk', disks.flat(), 'tikv_store_size_bytes', printBinary);
-  if (down.size > 0) survey.warn(messages.down, { instances: [...down].sort().join(', ') });
+  if (down.size > 0) survey.doubt(keysWithDown, messages.down, { instances: [...down].sort().join(', ') });
   return { cores, coresByInstance, counts, tidbInstances, down };
 }
 
@@ -170,6 +172,6 @@ function addSmallest(
   const [least, most] = [Math.min(...positiveValues), Math.max(...positiveValues)];
   survey.add(key, print(least), messages.smallestMachine, { count: positiveValues.length });
   if (most > least * 1.05)
-    survey.warn(messages.machinesDiffer, { key, least: print(least), most: print(most) });
+    survey.doubt([key], messages.machinesDiffer, { key, least: print(least), most: print(most) });
   return least;
 }

@@ -6,6 +6,7 @@
 import { groupBy } from '../../../base/collections/maps';
 import { message } from '../../../base/messages/message';
 import { daySeconds } from '../../../base/units/factors';
+import { withDoubts } from '../doubts';
 import type { ImportResult, Inventory } from '../inventory';
 import { chooseCluster } from './clusters';
 import { measureData } from './data';
@@ -55,7 +56,7 @@ export function* measureCluster({
   }
   yield* findReplicaLabels(survey);
   const machines = yield* measureMachines(survey);
-  yield* measureData(survey, machines);
+  const history = yield* measureData(survey, machines);
   yield* measureLoad(survey, machines);
   addMeasuredNodes(survey, machines);
   yield* measureMemory(survey);
@@ -66,21 +67,25 @@ export function* measureCluster({
     ...(cluster.name === undefined ? {} : { name: cluster.name }),
     ...(namespace === undefined ? {} : { namespace }),
   };
-  return { ok: true, result: [{ measured, warnings, ...(nodes.length === 0 ? {} : { nodes, ...names }) }] };
+  return {
+    ok: true,
+    result: [
+      { measured, warnings, ...(history && { history }), ...(nodes.length === 0 ? {} : { nodes, ...names }) },
+    ],
+  };
 }
 
 /**
  * Flags all measurements as possibly too low, because Prometheus answered with only a part of its data. Besides a
- * warning, each value gets a note, which stays in the plan as a comment.
+ * warning, each value gets a doubt. That leaves out the server's reason, which would fill every line of the plan.
  */
 export function asPartial(inventory: Inventory, reason: string): Inventory {
   const { measured = [], warnings = [] } = inventory;
   return {
     ...inventory,
-    measured: measured.map((measurement) => ({
-      ...measurement,
-      source: message(messages.partialSource, { source: measurement.source }),
-    })),
+    measured: withDoubts(measured, [
+      { keys: measured.map(({ key }) => key), text: message(messages.partialValue) },
+    ]),
     warnings: [message(messages.partial, { reason }), ...warnings],
   };
 }

@@ -7,15 +7,13 @@ import { tr } from '../../../base/messages/message';
 
 export const messages = {
   source: tr('Prometheus, {date}: {what}'),
-  peak: tr('the busiest 5 minutes since {since}, at {time}'),
-  atPeak: tr('at the peak, {time}'),
-  cpuAtPeak: tr('{used} cores in use at the peak, of {cores} today'),
-  busiestAtPeak: tr('{instance} used {use} of its cores at the peak'),
+  atPeak: tr('at the peak of the QPS, {time}'),
+  cpuAtPeak: tr('{used} cores in use, of {cores} today; {peak}'),
+  busiest: tr('{instance} used {use} of its cores at {time}'),
   dailyMaximum: tr('the most that one process has used in the last day'),
   metric: tr('from {metric}'),
   otherFiles: tr('capacity − available − used of {metric}'),
   smallestMachine: tr('the smallest of the machines ({count})'),
-  fitted: tr('a straight line through {metric} since {since}'),
   noData: tr(
     'Prometheus has no current metrics of TiDB or TiKV. Check that it monitors this cluster and that its targets are up.',
   ),
@@ -27,17 +25,22 @@ export const messages = {
   ),
   noMetric: tr('Prometheus has no data for {metric}, so {key} was not measured.'),
   idle: tr('The cluster ran less than one query a second since {since}, so workload.qps was not measured.'),
+  idleButOnce: tr(
+    'Apart from {load} for {duration} on {date}, the cluster was idle since {since}. So workload.qps was not measured.',
+  ),
+  qps: tr('{qps} QPS'),
+  cpuUse: tr('{use} of {name}’s CPU'),
+  leftOut: tr('Left out: {load} for {duration} on {date}. The plan file has the next peak, {next}.'),
+  ownPeak: tr(
+    '{name}’s CPU peaks at {use} with {qps} QPS, but is at {other} at the peak of the QPS. Sizing assumes that all of it grows with the QPS, which a batch job may not.',
+  ),
+  rises: tr(
+    'The weekly peak rose from {first} to {last} QPS since {since}. To plan for such a rise, set workload.qpsGrowth to `{growth}`.',
+  ),
   gaps: tr(
     'Prometheus has no data on queries for {duration} in all, first at {time}. The real peak may be higher.',
   ),
   shortPeak: tr('The history of queries covers only {duration}. The peak of a whole week may be higher.'),
-  shortGrowth: tr(
-    'The history of the data size covers only {duration}. It takes a week to fit workload.growth.',
-  ),
-  shrinks: tr('The data has shrunk since {since}, so workload.growth was not measured.'),
-  uneven: tr(
-    'The data grew unevenly since {since}, as after a bulk load or a cleanup. Check workload.growth.',
-  ),
   machinesDiffer: tr('The machines differ in {key}: from {least} to {most}. The plan file has the smallest.'),
   sharedMachines: tr(
     'Some machines have several stores, and the metrics do not show whether they share a disk. So {key} was not measured.',
@@ -48,7 +51,7 @@ export const messages = {
   partial: tr(
     'Prometheus answered with only a part of its data ({reason}). The measured values may be too low. Import again when all its sources are up.',
   ),
-  partialSource: tr('{source}; the replies were partial, so it may be too low'),
+  partialValue: tr('The replies were partial, so this value may be too low.'),
   duplicateSeries: tr(
     'Prometheus has several series of one instance, which differ in {labels}. Each instance is counted once.',
   ),

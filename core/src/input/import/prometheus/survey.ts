@@ -1,12 +1,22 @@
 /** Builds the queries for one of the clusters that a Prometheus monitors, and collects its measurements and warnings. */
 
 import { type Arguments, type Message, message, type Template } from '../../../base/messages/message';
+import { daySeconds } from '../../../base/units/factors';
+import { type Doubt, withDoubts } from '../doubts';
 import type { Measurement } from '../inventory';
 import { messages } from './messages';
-import { selector } from './query';
+import { loadStep } from './peaks';
+import { type QuerySteps, selector, type TimeSample } from './query';
+
+/**
+ * The time span of one range query. With 100 stores that are scraped every 15 s, it reads 1.7 million samples, and
+ * has at most 864 steps. Prometheus allows 50 million and 11,000.
+ */
+const partSeconds = 3 * daySeconds;
 
 export class Survey {
-  readonly measured: Measurement[] = [];
+  private readonly values: Measurement[] = [];
+  private readonly doubts: Doubt[] = [];
   readonly warnings: Message[] = [];
   /**
    * Several Prometheus replicas may scrape the same instance, and these labels tell their series apart. The set is
@@ -34,12 +44,50 @@ export class Survey {
     return `max without (${[...this.replicaLabels].join(', ')}) (${expression})`;
   }
 
+  /** Returns the expression for the rates of a counter, without duplicates. */
+  rates(metric: string, labels: Readonly<Record<string, string>> = {}): string {
+    return this.deduplicated(`rate(${this.select(metric, labels)}[${loadStep}s])`);
+  }
+
+  /** Queries the time since `from` in parts, at each multiple of `step` seconds. Returns the samples of each instance. */
+  *histories(query: string, step: number, from = this.start): QuerySteps<TimeSample[][]> {
+    const byInstance = new Map<string | undefined, TimeSample[]>();
+    for (let start = Math.ceil(from / step) * step; start <= this.now; start += partSeconds) {
+      const range = { start, end: Math.min(start + partSeconds - step, this.now), step };
+      for (const { labels, samples } of yield { query, range }) {
+        const history = byInstance.get(labels.instance) ?? [];
+        // A cache in front of Prometheus may round the ends of a part, so that two parts overlap.
+        const lastTime = history.at(-1)?.[0] ?? -Infinity;
+        history.push(...samples.filter(([time]) => time > lastTime));
+        byInstance.set(labels.instance, history);
+      }
+    }
+    return [...byInstance.values()];
+  }
+
+  /** Queries the history of the sum of some rates. */
+  *loadHistory(rates: string, from = this.start): QuerySteps<TimeSample[]> {
+    return (yield* this.histories(`sum(${rates})`, loadStep, from))[0] ?? [];
+  }
+
+  /** The recorded values, each with its doubts. */
+  get measured(): Measurement[] {
+    return withDoubts(this.values, this.doubts);
+  }
+
   /** Records a value for the plan's `key`. `sourceTemplate` says how it was measured. */
   add(key: string, value: string, sourceTemplate: Template, args: Arguments = {}): void {
     const source = message(messages.source, { date: dateOf(this.now), what: message(sourceTemplate, args) });
-    this.measured.push({ key, value, source });
+    this.values.push({ key, value, source });
   }
 
+  /** Warns, and puts the same words beside the values of `keys` in the plan file. Those may be recorded later. */
+  doubt(keys: readonly string[], template: Template, args: Arguments = {}): void {
+    this.warn(template, args);
+    this.doubts.push({ keys, text: message(template, args) });
+  }
+
+  /** Warns of something that concerns no value in the plan file, such as a missing metric. */
   warn(template: Template, args: Arguments = {}): void {
     this.warnings.push(message(template, args));
   }
