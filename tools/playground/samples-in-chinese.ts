@@ -12,6 +12,7 @@ export const inChinese: Readonly<Record<string, string>> = {
   'full-disk': '副本为什么没有补齐：PD 的状态显示，唯一能接收副本的 TiKV 磁盘已满',
   'one-story': '坏了一台机器，其余磁盘又放不下它的副本：五个命令，同一个答案',
   growing: '六个 store 已用 55%，数据还在增长：未来两年该买什么，何时下单',
+  quarterly: '上季度的预测和一份 Grafana 导出：预测是否准确，该配置哪些告警',
   isolation: '为什么什么都不补：可用区故障期间，isolation-level 不允许补副本',
   'rule-nowhere': '没有任何 TiKV 满足的放置规则',
   scenarios: '十个常见问题的场景：故障、维护、扩缩容与滚动重启',

@@ -35,7 +35,7 @@ export {
 export { commaList, joinList, listOf, punctuation } from './messages/punctuation';
 export { rendered, type Unrendered } from './messages/rendered';
 export { sanitize, sanitizeLine } from './messages/sanitize';
-export type { Result } from './result';
+export { type Result, refused } from './result';
 export { coveredText } from './secrets/in-file';
 export { withoutUrlSecrets } from './secrets/patterns/addresses';
 export { mapProgress, type OnStep, Preview, toEnd } from './steps';

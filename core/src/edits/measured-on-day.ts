@@ -12,7 +12,8 @@ import { openWorkspace } from '../workspace/workspace';
 type Planned = Pick<PlannedCluster, 'plan'> & Partial<PlannedCluster>;
 
 /** The growth of the QPS does not depend on the nodes, so any cluster can stand in. */
-const anyCluster = () => openWorkspace([{ path: 'a.yaml', text: 'tikv_servers: [{ host: a }]' }]).clusters[0];
+export const anyCluster = () =>
+  openWorkspace([{ path: 'a.yaml', text: 'tikv_servers: [{ host: a }]' }]).clusters[0];
 
 /**
  * Returns the entries that go with an amount of data that was measured on `day`: `asOf`, and the QPS that the growth and

@@ -19,7 +19,6 @@ export { dumpPath } from './import/from-dumps';
 export { type Imported, importFiles } from './import/import';
 export { sampledPlan } from './import/sampled-plan';
 export { withoutPasswords } from './import/secrets';
-export { updatePlan } from './import/update';
 export { beginCluster, type NewFiles, type StarterOptions } from './new/begin';
 export { failureDraft } from './new/failure-draft';
 export { type LayoutName, namedLayouts } from './new/named-layouts';

@@ -7,7 +7,6 @@
  */
 
 import { type Message, message, render, type Template, tr } from '../../base/messages/message';
-import type { Result } from '../../base/result';
 import { lineBreakOf } from '../../base/text/edit/edit';
 import { type MergeRules, mergeThreeWay } from '../../base/text/edit/three-way';
 import { parseFile } from '../../base/text/parse';
@@ -24,7 +23,7 @@ import type { InputFile } from '../../workspace/files';
 import { planPath } from '../../workspace/plans';
 import { type EarlierFacts, type EarlierImport, readEarlier } from './earlier';
 import { dumpPath, fromDump } from './from-dumps';
-import { type Imported, type ImportOptions, importFiles } from './import';
+import { type ImportAnswer, type Imported, type ImportOptions, importFiles } from './import';
 import { changedFigures, withMeasurementDay } from './measurement-day';
 import { withoutOutdatedNotes, withRenewedDirectives } from './renewed-comments';
 import { updatePlan } from './update';
@@ -55,7 +54,7 @@ const importHeading = /^# (?:Imported by Regionwise|由 Regionwise 导入)/m;
  * The result of an addition. `isUnrelated` means that the output does not belong to the earlier files, and may be
  * imported alone.
  */
-export type Addition = Result<Imported> & { readonly isUnrelated?: true };
+export type Addition = ImportAnswer & { readonly isUnrelated?: true };
 
 /**
  * Returns the files that change when `files` are added to an earlier import. New nodes, labels, settings and tables
@@ -165,6 +164,7 @@ export function addToImport(
     ok: true,
     result: {
       files: changedFiles,
+      historyFiles: after.result.historyFiles,
       result: {
         ...result,
         outcome: {

@@ -7,6 +7,7 @@ import { tr } from '../../base/messages/message';
 import { asMap, textAt } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { Plan, Table } from '../../input/formats/plan/plan';
+import { historyPath } from '../../input/import/history/history';
 import type { ImportedDump, ImportedNode, Inventory, Labels } from '../../input/import/inventory';
 import { kubectlFileNames } from '../../input/import/kubectl/file-names';
 import type { KubectlNode } from '../../input/import/kubectl/listing';
@@ -41,7 +42,7 @@ export function importedPaths(topology: string): string[] {
   const dumps = neighboursOf(topology, []).flatMap(({ name }) =>
     isDumpName(name) && !kubectlFileNames.some((one) => name.endsWith(one)) ? name : [],
   );
-  return [topology, planPath(topology), policiesPath, dumpPath('regions'), ...dumps];
+  return [topology, planPath(topology), policiesPath, historyPath, dumpPath('regions'), ...dumps];
 }
 
 /** Returns the cluster in a topology's text, without a plan or dumps. */

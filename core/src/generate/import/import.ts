@@ -8,15 +8,19 @@ import { type Language, type Message, message, render, tr, translate } from '../
 import { listOf, paragraph } from '../../base/messages/punctuation';
 import { rendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
+import { daysBetween } from '../../base/units/day';
 import { printNumber } from '../../base/units/print';
 import { holdsClusters } from '../../input/cluster/described-in';
 import { isDownState, stateOfWord } from '../../input/cluster/shown';
+import { readHistoryFile } from '../../input/import/history/csv/read';
+import { type DateOrder, historyPath } from '../../input/import/history/history';
+import { keptHistoryText } from '../../input/import/history/kept';
 import { adviceForUnreadableFile } from '../../input/import/instead';
 import type { ImportedDump, ImportedTable, Inventory } from '../../input/import/inventory';
 import { type MeasuredLoad, measureServerLoad } from '../../input/import/mysql/load';
 import { readOtherSql, readPasted } from '../../input/import/read';
 import { type SplitFile, splitRows } from '../../input/import/rows/excerpts';
-import { withSamples } from '../../input/import/rows/samples';
+import { isSampleOf, withSamples } from '../../input/import/rows/samples';
 import { schemaOf } from '../../input/import/schema/schema';
 import { importedResult } from '../../input/import/terminal/block';
 import type { ImportResult } from '../../model/results/import-result';
@@ -24,6 +28,7 @@ import { trouble, verdictOf } from '../../model/results/verdict';
 import type { InputFile } from '../../workspace/files';
 import { analyseFile } from '../../workspace/workspace';
 import { type DumpFacts, dumpPath, fromDump } from './from-dumps';
+import { type HistoryImport, importHistory, type KnownPast } from './history';
 import { kubernetesFile } from './kubernetes-file';
 import { importedDay } from './measurement-day';
 import { isTombstoneNode, type MergedImport, merge } from './merge';
@@ -40,7 +45,7 @@ import { hotKeyWarnings } from './workload';
 
 const messages = {
   unknown: tr(
-    '{path} is in no known format. `import` reads tiup cluster display, pd-ctl, kubectl get of Pods and Nodes, the tables of information_schema, SHOW GLOBAL STATUS, and CREATE TABLE.',
+    '{path} is in no known format. `import` reads tiup cluster display, pd-ctl, kubectl get of Pods and Nodes, the tables of information_schema, SHOW GLOBAL STATUS, CREATE TABLE, and a CSV of times and sizes.',
   ),
   located: tr('{where}: {problem}'),
   nothing: tr(
@@ -57,6 +62,8 @@ const messages = {
   tables: tr('{count} tables'),
   load: tr('a load of {qps} QPS'),
   meanLoad: tr('only the mean load'),
+  history: tr('{count} days of history'),
+  oneDay: tr('1 day of history'),
   found: tr('Imported {what}'),
   nodes: tr('Imported {count} nodes'),
   measured: tr('Imported {count} measured values'),
@@ -83,6 +90,8 @@ export interface ImportOptions {
   readonly today?: string | undefined;
   /** True if a filtered list of stores is enough. The topology then records that the other stores are unknown. */
   readonly allowsSomeStores?: boolean | undefined;
+  readonly dateOrder?: DateOrder | undefined;
+  readonly past?: KnownPast;
 }
 
 export interface Imported {
@@ -91,6 +100,18 @@ export interface Imported {
   readonly tables?: readonly ImportedTable[];
   /** The written files, with paths relative to one folder. */
   readonly files: readonly { readonly path: string; readonly text: ImportedDump['text'] }[];
+  /** The day of the amount of data. */
+  readonly asOf?: string | undefined;
+  /** The given files that are histories. With `earlier`, they are not read. */
+  readonly historyFiles?: readonly SplitFile[] | undefined;
+}
+
+/** A refusal with `asks` names the option that would settle it. */
+export type ImportAnswer = Result<Imported> & { readonly asks?: 'dateOrder' | undefined };
+
+function refusalAt(path: string, problem: Message, line?: number) {
+  const where = line === undefined ? path : `${path}:${line}`;
+  return { ok: false, problem: message(messages.located, { where, problem }) } as const;
 }
 
 /**
@@ -100,7 +121,7 @@ export interface Imported {
 export function importFiles(
   givenFiles: readonly (InputFile | SplitFile)[],
   options: ImportOptions,
-): Result<Imported> {
+): ImportAnswer {
   const files = givenFiles.map(splitRows);
   const { language, today } = options;
   const parts: DumpFacts[] = [];
@@ -125,23 +146,18 @@ export function importFiles(
   const isBestOfKind = ({ kind, isDerived }: ImportedDump) =>
     !isDerived || allDumps.every((other) => other.kind !== kind || other.isDerived);
   for (const { path, read } of sources) {
-    const refuse = (problem: Message, line?: number) =>
-      ({
-        ok: false,
-        problem: message(messages.located, { where: line === undefined ? path : `${path}:${line}`, problem }),
-      }) as const;
     if (read === undefined) {
       const file = files.find((candidate) => candidate.path === path);
       return { ok: false, problem: (file && whyNotImported(file)) ?? message(messages.unknown, { path }) };
     }
-    if (!read.ok) return refuse(read.problem, read.line);
+    if (!read.ok) return refusalAt(path, read.problem, read.line);
     const sourceParts = read.result.map(withOneStoreList).map((part) => ({
       ...part,
       dumps: (part.dumps ?? []).filter(isBestOfKind).map(withoutPasswords),
     }));
     const dumpFacts = sourceParts.flatMap(({ dumps = [] }) => dumps.map(fromDump));
     const problem = dumpFacts.find((facts) => facts.problem !== undefined)?.problem;
-    if (problem !== undefined) return refuse(problem);
+    if (problem !== undefined) return refusalAt(path, problem);
     parts.push(...sourceParts, ...dumpFacts);
   }
   // Give all records of one Pod the same id, so that they can be merged.
@@ -155,9 +171,11 @@ export function importFiles(
   );
   if (clusterNames.size > 1)
     return { ok: false, problem: message(messages.several, { names: [...clusterNames].join(', ') }) };
+  const tables = schemaOf(sources.map(({ path, read }) => ({ path, parts: read?.ok ? read.result : [] })));
+  const historyFiles = files.filter((file) => file.history !== undefined && !isSampleOf(tables, file));
   const sampled = withSamples(
-    schemaOf(sources.map(({ path, read }) => ({ path, parts: read?.ok ? read.result : [] }))),
-    files,
+    tables,
+    files.filter((file) => !historyFiles.includes(file)),
   );
   if (!sampled.ok) return sampled;
   const schema = sampled.result;
@@ -165,9 +183,20 @@ export function importFiles(
   if (measuredLoad?.ok === false) return measuredLoad;
   const load = measuredLoad?.result;
   if (load !== undefined) parts.push({ measured: load.measured, warnings: load.warnings });
-  const merged = merge(parts, schema);
+  const histories = parts.flatMap(({ history }) => history ?? []);
+  for (const { path, history = '' } of options.earlier ? [] : historyFiles) {
+    const read = readHistoryFile(path, history, options.dateOrder);
+    if (!read.ok) return { ...refusalAt(path, read.problem, read.line), asks: read.asks };
+    histories.push(read.result);
+  }
+  const cluster = merge(parts, schema);
+  const joined = importHistory(histories, options.past ?? pastOf(cluster), today);
+  if (!joined.ok) return joined;
+  const history = joined.result;
+  if (history !== undefined) parts.push({ measured: history.measured, warnings: history.warnings });
+  const merged = history ? merge(parts, schema) : cluster;
   const sourceNames = sources.map(({ path }) => path.split('/').at(-1) || path).filter(Boolean);
-  if (merged.nodes.length + merged.tables.length + merged.measured.length === 0 && load === undefined) {
+  if (merged.nodes.length + merged.tables.length + merged.measured.length === 0 && !load && !history) {
     const nothing = message(messages.nothing, { sources: sourceNames.join(', ') });
     const [reason] = parts.flatMap(({ warnings = [] }) => warnings);
     return { ok: false, problem: reason === undefined ? nothing : paragraph([reason, nothing]) };
@@ -176,7 +205,7 @@ export function importFiles(
     return { ok: false, problem: message(messages.someStores, { sources: sourceNames.join(', ') }) };
   const hasNodes = merged.nodes.some((node) => !isTombstoneNode(node));
   // An addition decides itself whether the day of the earlier import moves.
-  const asOf = today && !options.earlier ? importedDay(merged, today) : undefined;
+  const asOf = history?.asOf ?? (today && !options.earlier ? importedDay(merged, today) : undefined);
   const written = [
     ...(hasNodes
       ? [
@@ -197,16 +226,26 @@ export function importFiles(
     },
     ...policiesFiles(schema, language),
     ...merged.dumps.map(({ kind, text }) => ({ path: dumpPath(kind), text })),
+    ...(history ? [{ path: historyPath, text: keptHistoryText(history.days) }] : []),
   ];
-  const result = resultOf(merged, load, [...pods.warnings, ...warningsOf(parts, merged)], language);
+  const result = resultOf(merged, load, history, [...pods.warnings, ...warningsOf(parts, merged)], language);
   return {
     ok: true,
     result: {
       result: { ...result, files: written.map(({ path }) => path) },
       files: written,
       tables: merged.tables,
+      asOf,
+      historyFiles,
     },
   };
+}
+
+function pastOf({ nodes, dumps }: MergedImport): KnownPast {
+  const { length: stores } = nodes.filter((node) => node.component === 'tikv' && !isTombstoneNode(node));
+  const config = dumps.find(({ kind }) => kind === 'config')?.text;
+  const replicas = Number(/"max-replicas":\s*(\d+)/.exec(String(config))?.[1]);
+  return { stores: stores > 0 ? [stores] : [], replicas: replicas || undefined };
 }
 
 function warningsOf(parts: readonly Inventory[], { nodes, tables, schema }: MergedImport): Message[] {
@@ -231,11 +270,14 @@ function warningsOf(parts: readonly Inventory[], { nodes, tables, schema }: Merg
 function resultOf(
   merged: MergedImport,
   mysql: MeasuredLoad | undefined,
+  history: HistoryImport | undefined,
   warnings: readonly Message[],
   language: Language,
 ): Omit<ImportResult, 'files'> {
   const { nodes, tables, version, measured } = merged;
   const load = mysql?.load;
+  const days = history ? daysBetween(history.result.from, history.result.to) + 1 : 0;
+  const notes = [...(mysql?.notes ?? []), ...(history?.notes ?? [])];
   const counts = [
     ...['tikv', 'tiflash', 'tidb', 'pd'].flatMap((role) => {
       const { length: count } = nodes.filter((node) => node.component === role && !isTombstoneNode(node));
@@ -247,6 +289,7 @@ function resultOf(
     ...(load
       ? [message(load.sinceStart ? messages.meanLoad : messages.load, { qps: printNumber(load.qps) })]
       : []),
+    ...(days > 0 ? [message(days === 1 ? messages.oneDay : messages.history, { count: days })] : []),
   ];
   const hasDoubt = warnings.length > 0 || load?.sinceStart;
   const countList = listOf(counts);
@@ -275,7 +318,9 @@ function resultOf(
     })),
     tables: tables.map(({ countedBy: _, typicalRow: __, keyType: ___, ...table }) => table),
     measured: measured.map(({ key, value, source }) => ({ key, value, source: render(source, language) })),
-    ...(mysql && { load: mysql.load, notes: mysql.notes.map((note) => render(note, language)) }),
+    ...(mysql && { load: mysql.load }),
+    ...(history && { history: history.result }),
+    ...((mysql ?? history) && { notes: notes.map((note) => render(note, language)) }),
     missing: missingIn(merged, load !== undefined).map(({ what, how, command }) => ({
       what: translate(what, language),
       how: translate(how, language),

@@ -17,13 +17,15 @@ export interface PlanUpdate {
   /** The changed keys. `before` is absent if the key is new. */
   readonly changes: readonly { readonly key: string; readonly before?: string; readonly after: string }[];
   readonly warnings: readonly Message[];
+  /** The keys that the user wrote, and that stand in the way of a measured amount or growth. */
+  readonly ownKeys?: readonly string[];
 }
 
 const passedEvent = tr(
   'The event “{name}” began on {day}, so it now counts as a part of the figures. If it has not happened yet, move its date.',
 );
 
-const amountKeys = [...sizeKeys, 'observed.storeUsed'];
+export const amountKeys = [...sizeKeys, 'observed.storeUsed'];
 
 /** Returns the day of a first import's amount of data, or undefined if it has none. */
 export function importedDay({ measured, dumps, tables }: MergedImport, today: Day): Day | undefined {
@@ -63,12 +65,13 @@ export function withMeasurementDay(path: string, update: PlanUpdate, today: Day)
     .filter(({ from }) => (plan.asOf?.value ?? from) <= from && from < today)
     .map(({ name, from }) => message(passedEvent, { name: name ?? from, day: printDay(from) }));
   return {
+    ...update,
     text: text.result,
     changes: [...changes, ...update.changes],
     warnings: [...update.warnings, ...passed],
   };
 }
 
-function planOf(path: string, text: string) {
+export function planOf(path: string, text: string) {
   return readPlan(parseFile(path, text)).plan;
 }

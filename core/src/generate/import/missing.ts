@@ -23,6 +23,8 @@ const adviceToImport = (command: string): Omit<Missing, 'what'> => ({
 });
 const adviceToImportView = (name: string) => adviceToImport(`SELECT * FROM information_schema.${name}`);
 
+const prometheusCommand = 'regionwise import --prometheus http://PROMETHEUS:9090 --output . --update';
+
 const factsToReport = {
   nodes: {
     what: tr('The nodes of a cluster'),
@@ -71,7 +73,12 @@ const factsToReport = {
   queries: {
     what: tr('The QPS and the growth'),
     how: tr('Set workload.qps and workload.growth in the plan file.'),
-    command: 'regionwise import --prometheus http://PROMETHEUS:9090 --output . --update',
+    command: prometheusCommand,
+  },
+  qps: {
+    what: tr('The QPS'),
+    how: tr('Set workload.qps in the plan file.'),
+    command: prometheusCommand,
   },
   settings: {
     what: tr('TiKV’s settings, such as the size of its block cache'),
@@ -113,7 +120,8 @@ export function missingIn(merged: MergedImport, hasStatus: boolean): Missing[] {
       tables.every(({ rows, dataBytes }) => (rows ?? dataBytes) === undefined),
     keys: tables.length > 0 && tables.every(({ indexes }) => indexes === undefined),
     load: isMigration && !isMeasured(/qps$/),
-    queries: !isMigration && !isMeasured(/qps$/),
+    queries: !isMigration && !isMeasured(/qps$|growth/),
+    qps: !isMigration && !isMeasured(/qps$/) && isMeasured(/growth/),
     settings: hasRole('tikv'),
   };
   const missingKeys = new Set(

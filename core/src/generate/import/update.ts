@@ -1,18 +1,30 @@
 /** Implements `import --update`: writes new measurements into an existing plan. */
 
 import { type Message, message, tr } from '../../base/messages/message';
+import type { Result } from '../../base/result';
 import { checkedText } from '../../base/text/edit/checked-edits';
-import { applyEdits, replaceScalar, setPath } from '../../base/text/edit/edit';
+import { applyEdits, setPath } from '../../base/text/edit/edit';
 import { isJson } from '../../base/text/edit/keep-json';
 import { parseFile } from '../../base/text/parse';
-import type { Edit, Pair, ParsedFile, YamlNode } from '../../base/text/tree/node';
-import { absolute } from '../../base/text/tree/place';
+import type { Edit, ParsedFile, YamlNode } from '../../base/text/tree/node';
 import { asMap } from '../../base/text/tree/walk';
 import type { Day } from '../../base/units/day';
+import { withPlanEntries } from '../../input/formats/plan/entries';
 import { keysOutranking } from '../../input/formats/plan/key-facts';
 import { planKeyAt } from '../../input/formats/plan/key-paths';
 import { sizeKeys } from '../../input/formats/plan/other-sizes';
-import { type PlanUpdate, withMeasurementDay } from './measurement-day';
+import { writtenAt } from '../plan/field';
+import {
+  growthKeys,
+  isUserWritten,
+  measuredAt,
+  userWrittenKey,
+  valueAt,
+  withComment,
+  withoutKeys,
+  withWorkloadLines,
+} from './measured-values';
+import { amountKeys, type PlanUpdate, planOf, withMeasurementDay } from './measurement-day';
 
 const messages = {
   notYaml: tr('{path} is not a plan file in valid YAML, so it was not updated. Run regionwise check on it.'),
@@ -21,9 +33,7 @@ const messages = {
   ),
 };
 
-/** Matches the comment that marks a value as measured, in English or Chinese. */
-const measurementComment =
-  /^([ \t]+)(# (?:From |来源：)?(?:(?:PD|Prometheus)[,，][^\r\n]*\d{4}-\d\d-\d\d|SHOW GLOBAL STATUS[,，])[^\r\n]*)/;
+const [amountKey, meanKey] = ['workload.sizeOnDisk', 'observed.storeUsed'];
 
 const keysTiedTo = (key: string) => planKeyAt(key.split('.'))?.spec?.tiedTo ?? [];
 
@@ -31,7 +41,7 @@ const keysTiedTo = (key: string) => planKeyAt(key.split('.'))?.spec?.tiedTo ?? [
  * Copies the measured values from a new import's plan into the old plan. Replaces values that have a measurement
  * comment, and adds missing ones; all other bytes are unchanged. A value without that comment is the user's, and is
  * kept with a warning. Returns a message if the old text is not a valid YAML map, or if an edit would damage it.
- * With `today`, a new amount of data also moves `asOf`.
+ * In a plan with `asOf`, the amount of data is always replaced. With `today`, a new amount of data also moves `asOf`.
  */
 export function updatePlan(
   path: string,
@@ -40,26 +50,53 @@ export function updatePlan(
   today?: Day,
 ): PlanUpdate | Message {
   const { documents, problems } = parseFile(path, oldText);
-  if (problems.length > 0 || documents.length !== 1 || asMap(documents[0]?.root) === undefined)
+  const root = documents[0]?.root;
+  if (problems.length > 0 || documents.length > 1 || (root !== undefined && asMap(root) === undefined))
     return message(messages.notYaml, { path });
+  const measurements = keysOf(parseFile(path, newText).documents[0]?.root).flatMap((key) => {
+    const measured = measuredAt(newText, key);
+    return measured ? { key, ...measured } : [];
+  });
+  if (root === undefined) {
+    const added = measurements.map(({ key, value }) => ({ key, after: value }));
+    return { text: `${oldText.trimEnd()}\n${newText}`.trimStart(), changes: added, warnings: [] };
+  }
   const changes: PlanUpdate['changes'][number][] = [];
   const warnings: Message[] = [];
-  let text = withSizeOnDisk(oldText, newText);
-  const renamedText = text;
-  for (const key of keysOf(parseFile(path, newText).documents[0]?.root)) {
-    const measured = measuredAt(newText, key);
-    if (measured === undefined) continue;
-    const { value, comment } = measured;
+  const ownKeys: string[] = [];
+  const oldPlan = planOf(path, oldText);
+  const record = (key: string, after: string) => {
+    const before = writtenAt(oldPlan, key);
+    if (before || after) changes.push({ key, ...(before && { before }), after });
+  };
+  // An amount with a date is a measurement, whoever has written it.
+  const isOwn = (key: string) => isUserWritten(oldText, key) && !(oldPlan.asOf && amountKeys.includes(key));
+  let text = oldText;
+  // A value must not change without the keys that it is tied to.
+  const isStale = (key: string) =>
+    measuredAt(text, key) !== undefined && measuredAt(newText, key) === undefined;
+  for (const { key, value, comment } of measurements) {
+    const rivals = [sizeKeys, growthKeys, [meanKey]].find((keys) => keys.includes(key));
+    if (rivals !== undefined) {
+      const tied = key === amountKey ? [meanKey] : keysTiedTo(key);
+      const own = [...rivals, ...tied].find(isOwn) ?? keysTiedTo(key).find(isStale);
+      if (key !== meanKey) ownKeys.push(...[...rivals, ...tied].filter(isOwn));
+      // The caller compares the user's growth with the history, and warns only if they differ.
+      if (own !== undefined && !growthKeys.includes(own))
+        warnings.push(message(messages.kept, { key, value, own }));
+      if (own !== undefined) continue;
+      const written = withValueInstead(path, text, key, rivals, value);
+      if (!written.ok) return written.problem;
+      text = withComment(written.result, key, comment);
+      for (const one of rivals) record(one, one === key ? value : '');
+      continue;
+    }
     // A number of nodes changes only together with a mean over those nodes.
     const isNumberOfNodes = key.startsWith('observed.nodes.');
     if (isNumberOfNodes && !changes.some((change) => keysTiedTo(change.key).includes(key))) continue;
     const tied = [key, ...keysOutranking(key), ...keysTiedTo(key)];
-    // Do not update the key if it or a tied key is user-written or stale. Stale means that the old plan has a
-    // measurement of it but the new import has none.
-    const isStale = (tiedKey: string) =>
-      measuredAt(text, tiedKey) !== undefined && measuredAt(newText, tiedKey) === undefined;
     const blockingKey =
-      tied.map((tiedKey) => userWrittenKey(renamedText, tiedKey)).find(Boolean) ?? tied.find(isStale);
+      tied.map((tiedKey) => userWrittenKey(oldText, tiedKey)).find(Boolean) ?? tied.find(isStale);
     const old = measuredAt(text, key);
     const file = parseFile(path, text);
     const block = { path, text, start: 0 };
@@ -73,77 +110,52 @@ export function updatePlan(
     }
     const updated = checkedText(file, edits);
     if (!updated.ok) return updated.problem;
-    changes.push({ key, ...(old === undefined ? {} : { before: old.value }), after: value });
+    record(key, value);
     text = updated.result;
   }
-  const update = { text, changes, warnings };
+  const isWritten = (key: string) => changes.some((change) => change.key === key);
+  if (isWritten(amountKey) && !isWritten(meanKey)) {
+    // The older used space of a store would outrank the new amount.
+    const removed = withoutKeys(path, text, [meanKey]);
+    if (!removed.ok) return removed.problem;
+    text = removed.result;
+    record(meanKey, '');
+  }
+  const update = { text, changes, warnings, ownKeys };
   return today === undefined ? update : withMeasurementDay(path, update, today);
 }
 
 /**
- * Renames a measured `workload.data` if the new import has a size on disk to put there. Releases up to 0.5.0 wrote
- * PD's size of the Regions under that key.
+ * Writes the amount or the growth in place of the other keys that can state it. Releases up to 0.5.0 wrote a measured
+ * `workload.data`, and those up to 0.7.0 a measured `workload.growth`.
  */
-function withSizeOnDisk(oldText: string, newText: string): string {
-  const key = pairsTo(oldText, 'workload.data')[1]?.key;
-  const isOnlySize = sizeKeys.filter((one) => pairsTo(oldText, one).length === 2).length === 1;
-  return key &&
-    isOnlySize &&
-    measuredAt(oldText, 'workload.data') &&
-    measuredAt(newText, 'workload.sizeOnDisk')
-    ? applyEdits(oldText, replaceScalar(key, 'sizeOnDisk'))
-    : oldText;
+function withValueInstead(
+  path: string,
+  text: string,
+  key: string,
+  rivals: readonly string[],
+  value: string,
+): Result<string> {
+  const stated = [key, ...rivals].find((one) => valueAt(text, one)) ?? key;
+  const entry = { path: key.split('.'), yaml: value, insteadOf: stated.replace(/.*\./, '') };
+  const written = withPlanEntries(path, withWorkloadLines(text), [entry]);
+  return written.ok
+    ? withoutKeys(
+        path,
+        written.result,
+        rivals.filter((one) => one !== key),
+      )
+    : written;
 }
 
-/** Returns the dotted keys of all scalars in block maps, such as `workload.qps`. */
+/** Returns the dotted keys of all scalars and ranges in block maps, such as `workload.qps`. */
 function keysOf(node: YamlNode | undefined): string[] {
   if (node?.kind !== 'map' || node.flow) return [];
   return node.pairs.flatMap(({ key, value }) =>
-    value?.kind === 'scalar' ? key.text : keysOf(value).map((innerKey) => `${key.text}.${innerKey}`),
+    value?.kind === 'scalar' || asMap(value)?.flow
+      ? key.text
+      : keysOf(value).map((innerKey) => `${key.text}.${innerKey}`),
   );
-}
-
-/** Returns the pairs on the path to a key, as far as the plan has them. Aliases and merges are not followed. */
-function pairsTo(text: string, key: string): Pair[] {
-  const pairs: Pair[] = [];
-  let node = parseFile('plan.yaml', text).documents[0]?.root;
-  for (const name of key.split('.')) {
-    const pair =
-      node?.kind === 'map' ? node.pairs.findLast((candidate) => candidate.key.text === name) : undefined;
-    if (pair === undefined) break;
-    pairs.push(pair);
-    node = pair.value;
-  }
-  return pairs;
-}
-
-/** Returns a measured value with its comment and their range, or undefined if the key has no measured value. */
-function measuredAt(text: string, key: string) {
-  const node = pairsTo(text, key)[key.split('.').length - 1]?.value;
-  if (node?.kind !== 'scalar') return undefined;
-  const { from, to } = absolute(node);
-  const [, space = '', comment] = measurementComment.exec(text.slice(to)) ?? [];
-  if (comment === undefined) return undefined;
-  return { from, to: to + space.length + comment.length, value: text.slice(from, to), space, comment };
-}
-
-/**
- * Returns the user-written key that prevents an update of `key`, or undefined if there is none. This is either `key`
- * itself, or an ancestor that cannot be edited line by line, such as a flow map.
- */
-function userWrittenKey(text: string, key: string): string | undefined {
-  if (measuredAt(text, key) !== undefined) return undefined;
-  const names = key.split('.');
-  const index = pairsTo(text, key).findIndex(
-    ({ value }, depth) =>
-      value !== undefined &&
-      (depth === names.length - 1 ||
-        value.kind !== 'map' ||
-        (value.flow && !isJson(text)) ||
-        value.merges ||
-        value.anchor),
-  );
-  return index < 0 ? undefined : names.slice(0, index + 1).join('.');
 }
 
 /**

@@ -4,6 +4,8 @@
  */
 
 import type { Role } from '../../base/facts/roles';
+import type { Interval } from '../../base/units/quantity';
+import type { HistoryStep } from '../../input/import/history/history';
 import type { ImportedTable } from '../../input/import/inventory';
 import type { ServerLoad } from '../../input/import/mysql/load';
 import type { Warned } from './results';
@@ -30,7 +32,10 @@ export interface ImportResult extends Warned {
   readonly measured: readonly { readonly key: string; readonly value: string; readonly source: string }[];
   /** The load of a MySQL or MariaDB, from `SHOW GLOBAL STATUS`. */
   readonly load?: ServerLoad;
-  /** What `load` leaves out. */
+  readonly history?: ImportedHistory;
+  /** The values of the plan that an update has measured anew. `after` is empty if the key was removed. */
+  readonly changes?: readonly { readonly key: string; readonly before?: string; readonly after: string }[];
+  /** What `load` and `history` leave out. */
   readonly notes?: readonly string[];
   /**
    * The facts that the input lacks. `what` names a fact, and `how` says how to supply it. `command` is a line for a
@@ -38,4 +43,25 @@ export interface ImportResult extends Warned {
    */
   readonly missing: readonly { readonly what: string; readonly how: string; readonly command: string }[];
   readonly warnings: readonly string[];
+}
+
+/** The used space of all TiKV on disk, including the days that earlier imports have kept. */
+export interface ImportedHistory {
+  readonly from: string;
+  readonly to: string;
+  readonly lastBytes: number;
+  /** Bytes a day. Null if the history has less than a week. */
+  readonly growth: Interval | null;
+  readonly steps: readonly HistoryStep[];
+  /** When the TiKV become too few, in words. Only an update beside a topology has it. */
+  readonly limit?: string;
+  /** What the plan expected for the last day before it was updated. Null unless it had `asOf` and a growth. */
+  readonly expected: {
+    readonly bytes: Interval;
+    readonly found: number;
+    readonly growth: Interval;
+    /** Absent if the plan's figures were of that same day. */
+    readonly course?: 'held' | 'faster' | 'slower';
+    readonly limit?: string;
+  } | null;
 }

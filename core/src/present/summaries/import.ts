@@ -12,6 +12,7 @@ import { printBytes, printDuration, printNumber, printShare } from '../../base/u
 import { sizeKeys } from '../../input/formats/plan/other-sizes';
 import type { ImportResult } from '../../model/results/import-result';
 import type { Summary, SummaryFigure } from '../summary';
+import { historySummary } from './import-history';
 import { leftColumn, rightColumn } from './parts';
 
 const messages = {
@@ -42,6 +43,8 @@ const messages = {
   preparedShare: tr('reused by {share} of the queries'),
   rowsRead: tr('Rows read'),
   rowsPerQuery: tr('{rows} for each query'),
+  order: tr('See what to order, and when.'),
+  removed: tr('deleted'),
   write: tr('Nothing was written. Add --output DIR for the files.'),
 };
 
@@ -50,7 +53,7 @@ const maxTablesShown = 5;
 
 /** Returns the summary of an import. `isWritten` is true if the result's files were written to disk. */
 export function importSummary(result: ImportResult, language: Language, isWritten: boolean): Summary {
-  const { outcome, nodes, measured, missing, files, version } = result;
+  const { outcome, nodes, measured, missing, files, version, changes } = result;
   const format = formatIn(language);
   const databaseTables = result.tables.toSorted((a, b) => (b.dataBytes ?? 0) - (a.dataBytes ?? 0));
   const hasSamples = databaseTables.some(({ diskPerRow }) => diskPerRow);
@@ -135,23 +138,38 @@ export function importSummary(result: ImportResult, language: Language, isWritte
         : []),
     ],
   };
+  const history = result.history && historySummary(result.history, language);
+  const sizeStep = { title: format(messages.order), commands: [`regionwise size ${shellWord(folder)}`] };
+  // An update without a topology has no limit, and so nothing to size.
+  const isSized = changes !== undefined && (result.history?.limit !== undefined || !history);
+  const changeLines = (changes ?? [])
+    // The table has these values already.
+    .filter(({ key }) => !(history && /^asOf$|OnDisk$/.test(key)))
+    .map(({ key, before, after }) => ({
+      text: `${key}: ${before ? `${before} → ` : ''}${after || format(messages.removed)}`,
+    }));
   return {
     outcome,
     subject: [...(version === undefined ? [] : [version]), ...(isWritten ? files.slice(0, 1) : [])],
-    figures: result.load ? loadFigures(result.load, language) : [],
+    figures: [...(history?.figures ?? []), ...(result.load ? loadFigures(result.load, language) : [])],
     ...(nodes.length > 0
       ? { table: componentTable }
       : databaseTables.length > 0 && { table: overviewOf(databaseTables.slice(0, maxTablesShown)) }),
+    ...(history?.table && { table: history.table }),
     notes: [
       ...(result.notes ?? []).map((text) => ({ text, isEssential: true })),
+      ...changeLines,
       ...missing
-        .filter((one) => one !== missingLoad)
+        .filter((one) => one !== missingLoad && changes === undefined)
         .map(({ what, how }) => ({
           text: format(messages.missing, { what: what.replace(/^The /, 'the '), how }),
         })),
       ...(isWritten ? [] : [{ text: format(messages.write) }]),
     ],
-    next: [...(measureLoad ? [measureLoad] : []), ...(isWritten && files.length > 0 ? [next] : [])],
+    next: [
+      ...(measureLoad ? [measureLoad] : []),
+      ...(isWritten && files.length > 0 ? [isSized ? sizeStep : next] : []),
+    ],
     sections: [
       { id: 'nodes', title: format(messages.nodes), contents: format(messages.allNodes), table: nodeTable },
       {

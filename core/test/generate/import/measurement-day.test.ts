@@ -51,7 +51,7 @@ describe('the day of an import', () => {
   for (const [name, own, measured, day, passed] of [
     ['a new size', `sizeOnDisk: 1 TB ${source}`, 'sizeOnDisk: 2 TB', today, ['load']],
     ['the same size', `sizeOnDisk: 1 TB ${source}`, 'sizeOnDisk: 1 TB', today, ['load']],
-    ['a size that the user wrote', 'sizeOnDisk: 1 TB', 'sizeOnDisk: 2 TB', '2026-03-01', []],
+    ['a size that the user wrote', 'sizeOnDisk: 1 TB', 'sizeOnDisk: 2 TB', today, ['load']],
     ['only a QPS', `sizeOnDisk: 1 TB ${source}`, 'qps: 5', '2026-03-01', []],
   ] as const)
     it(`is ${day} after an update with ${name}`, () => {

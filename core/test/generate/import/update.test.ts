@@ -47,11 +47,6 @@ const cases: readonly (readonly [string, string, string, string?])[] = [
     `workload:\n  sizeOnDisk: 3 TB ${now}\n  growth: 5 GB/day ${now}\n`,
     `workload:\n  sizeOnDisk: 3 TB ${now}\n  growth: 5 GB/day ${now}\n`,
   ],
-  [
-    'keeps the growth beside another measure',
-    `workload:\n  data: 4 TB\n  growth: 9 GB/day ${old}\n`,
-    `workload:\n  growth: 5 GB/day ${now}\n`,
-  ],
   ['keeps a value without a comment', 'workload:\n  qps: 5\n', qps],
   ['keeps a value with another comment', 'workload:\n  qps: 5 # From sales, 2026-01-01\n', qps],
   ['keeps an interval', `workload:\n  qps: { low: 1, mid: 2, high: 3 } ${old}\n`, qps],

@@ -1,16 +1,17 @@
 import { message, render, tr } from '#core/base';
+import { updateImport } from '#core/commands';
 import { importFiles } from '#core/generate';
+import { dateOrders } from '#core/input';
 import { importSummary } from '#core/present';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
-import { addToFolder } from '../files/add-import';
 import { readNamedFiles } from '../files/read-named';
 import { pathIn } from '../files/spelling';
+import { readFolder, writeFolder } from '../files/update-folder';
 import { writeNewFiles } from '../files/write-new';
 import { allFlag, formatFlag } from '../flags';
 import { liveFlags } from '../live/flags';
 import { readLive } from '../live/read-live';
-import { updateFolder } from '../live/update';
 import { cliMessages } from '../messages';
 import { printAnswer } from '../output/print-answer';
 import { readTodayFlag, todayFlag } from '../time-flag';
@@ -39,6 +40,10 @@ export const importCluster: Command = {
       line: 'regionwise import --pd http://pd:2379 --prometheus http://monitor:9090 --output prod',
       about: tr('a running cluster and its load'),
     },
+    {
+      line: 'regionwise import store-size.csv --output prod --update',
+      about: tr('the growth, from a Grafana export or a spreadsheet'),
+    },
   ],
   flags: [
     {
@@ -49,6 +54,13 @@ export const importCluster: Command = {
       about: tr('write the files into this folder; nothing is overwritten'),
     },
     ...liveFlags,
+    {
+      name: 'date-order',
+      type: 'text',
+      values: dateOrders,
+      placeholder: 'ORDER',
+      about: tr('dmy or mdy, if the dates of a history can be read in two ways'),
+    },
     { ...todayFlag, about: tr('the day of the measurements, which becomes asOf (default: today)') },
     allFlag,
     formatFlag('text', 'json'),
@@ -71,20 +83,25 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const liveSources = ['PD', 'Prometheus'].filter((name) => flags.has(name.toLowerCase()));
   if (paths.length + liveSources.length === 0) return refuse(message(messages.noFiles));
   const outputFolder = flags.text('output');
-  // `--update` without a server only adds the files to the earlier import. `--update` with a server is handled below.
-  if (outputFolder !== undefined && flags.has('update') && liveSources.length === 0)
-    return addToFolder(call, outputFolder, files, today);
-  const liveOptions = liveSources.length > 0 && { parts: liveAnswer.result, sources: liveSources };
-  const answer = importFiles(files, { language, today, ...liveOptions });
+  const earlier =
+    outputFolder !== undefined && flags.has('update') ? await readFolder(outputFolder, terminal) : undefined;
+  if (earlier?.ok === false) return refuse(earlier.problem);
+  const options = {
+    language,
+    today,
+    dateOrder: dateOrders.find((order) => order === flags.text('date-order')),
+    ...(liveSources.length > 0 && { parts: liveAnswer.result, sources: liveSources }),
+  };
+  const answer = earlier ? updateImport(earlier.result, files, options) : importFiles(files, options);
   if (!answer.ok) return refuse(answer.problem);
   const imported = answer.result;
-  if (outputFolder !== undefined && flags.has('update'))
-    return updateFolder(call, outputFolder, imported, today);
   const newFiles =
     outputFolder === undefined
       ? []
       : imported.files.map(({ path, text }) => ({ path: pathIn(outputFolder, path), text }));
-  const problem = await writeNewFiles(newFiles, terminal.cwd);
+  const problem = await (earlier && outputFolder !== undefined
+    ? writeFolder(call, outputFolder, earlier.result, imported.files)
+    : writeNewFiles(newFiles, terminal.cwd));
   if (problem !== undefined) return refuse(problem);
   for (const { path } of newFiles)
     terminal.err(`${render(message(cliMessages.written, { path }), language)}\n`);

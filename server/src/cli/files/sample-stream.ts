@@ -7,6 +7,8 @@ import {
   excerptLimits,
   InsertSplitter,
   isDelimitedRows,
+  looksLikeHistory,
+  maxHistoryBytes,
   recoded,
   type SplitFile,
 } from '#core/input';
@@ -45,14 +47,21 @@ export async function sampleStream(
     ));
   const maxBytes = isGzip ? maxUnpackedTextBytes : maxTextBytes;
   const texts = byteStrings(chunks, utf16Of(head));
-  if (isDelimitedRows(path, decode(head.subarray(0, headBytes)))) {
+  const headText = decode(head.subarray(0, headBytes));
+  if (isDelimitedRows(path, headText)) {
     const maxLength = Math.min(excerptLimits.table, maxRowBytes);
+    // Dumpling's files are rows, and an export may have hundreds of them.
+    const mayBeHistory = !/\.\d{9,}\.csv/.test(path) && looksLikeHistory(headText);
     let start = '';
     for await (const text of texts) {
       start += text;
-      if (start.length > maxLength) break;
+      if (start.length > (mayBeHistory ? maxHistoryBytes : maxLength)) break;
     }
-    return decoded(delimitedFile(path, start, maxLength));
+    const rows = decoded(delimitedFile(path, start, maxLength));
+    // A cut text stays undecoded, so that the reader sees that it is too long.
+    return mayBeHistory
+      ? { ...rows, history: start.length > maxHistoryBytes ? start : decode(bytesOf(start)) }
+      : rows;
   }
   const splitter = new InsertSplitter(path, maxRowBytes);
   let readBytes = 0;

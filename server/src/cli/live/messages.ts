@@ -36,9 +36,6 @@ export const messages = {
   notBootstrapped: tr(
     'The cluster at {address} is not bootstrapped: no TiKV has joined it yet. Start TiKV first.',
   ),
-  noPlan: tr('Cannot read {path} ({reason}). --update needs the plan file of an earlier import.'),
-  otherCluster: tr('{path} belongs to a different cluster than this PD. Import into a new folder.'),
-  updated: tr('Updated {path}'),
   repeatedRegions: tr(
     '{address} sent the same Regions again. A proxy in front of PD may have changed the key in the request.',
   ),

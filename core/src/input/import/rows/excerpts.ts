@@ -1,6 +1,7 @@
 /** Takes the rows out of a file, so that no other reader sees or quotes them, and keeps the first rows of each table. */
 
 import type { SqlTableName } from '../../cluster/tiflash-statements';
+import { looksLikeHistory } from '../history/csv/table';
 import { hasKnownOutput } from '../read';
 import { isMigration } from '../schema/order';
 import { type Bytes, utf8Of } from './bytes';
@@ -20,6 +21,8 @@ export interface SplitFile {
   /** The text without its rows. */
   readonly text: string;
   readonly excerpts: readonly Excerpt[];
+  /** The whole text, if it may be a history. It is one unless its rows belong to a table of the schema. */
+  readonly history?: string;
   /** The line from which the file was not read, because it is too long or a quote is never closed. */
   readonly unreadFrom?: number | undefined;
 }
@@ -34,7 +37,7 @@ const header =
 export function isDelimitedRows(path: string, head: string): boolean {
   const start = head.slice(0, 65_536);
   const isNamedSo = /\.[ct]sv(?:\.gz)?$/i.test(path) && !/^.*CREATE TABLE/.test(start);
-  return (isNamedSo || header.test(start)) && !hasKnownOutput(start);
+  return (isNamedSo || header.test(start) || looksLikeHistory(start)) && !hasKnownOutput(start);
 }
 
 export function delimitedFile(path: string, text: string, maxLength = excerptLimits.table): SplitFile {
@@ -53,7 +56,8 @@ export function splitRows(file: Pick<SplitFile, 'path' | 'text'> | SplitFile): S
   const { path, text } = file;
   const isDelimited = isDelimitedRows(path, text);
   if (!isDelimited && !/\bVALUES?\s*\(/i.test(text)) return { path, text, excerpts: [] };
-  return recoded(isDelimited ? delimitedFile(path, text) : new InsertSplitter(path).end(text), utf8Of);
+  const split = recoded(isDelimited ? delimitedFile(path, text) : new InsertSplitter(path).end(text), utf8Of);
+  return isDelimited && looksLikeHistory(text) ? { ...split, history: text } : split;
 }
 
 /** Returns the file with its excerpts in another encoding. */

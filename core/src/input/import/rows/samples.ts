@@ -68,6 +68,11 @@ export function withSamples(schema: Schema, files: readonly SplitFile[]): Result
   return { ok: true, result: { ...schema, tables, warnings } };
 }
 
+/** Returns whether a file has rows of a table of the schema. */
+export function isSampleOf({ catalogue }: Schema, { path, excerpts }: SplitFile): boolean {
+  return excerpts.some((excerpt) => tableOf(catalogue, { path, excerpt })?.definition);
+}
+
 /** Returns the table that an INSERT or the file's name names, or else the only table with the columns of the header. */
 function tableOf(catalogue: Catalogue, { path, excerpt }: TableExcerpt): Entry | undefined {
   // Dumpling names a file `shop.orders.000000000.csv`.

@@ -119,13 +119,11 @@ export function looksLikeHistory(head: string): boolean {
 
 /** Splits a history into columns. It skips blank rows, comments, repeated headers and rows such as `Average`. */
 export function readTimeTable(text: string, order: DateOrder | undefined): TimeTable | HistoryProblem {
+  if (text.length > maxHistoryBytes) return tooLarge();
   const layout = layoutOf(text);
   if (layout === undefined) return problemAt(undefined, messages.noTable);
   const { delimiter, timeColumn, headerRow, firstRow } = layout;
-  if (
-    text.length > maxHistoryBytes ||
-    countOf(text, delimiter) + Math.max(countOf(text, '\n'), countOf(text, '\r')) > maxCells
-  )
+  if (countOf(text, delimiter) + Math.max(countOf(text, '\n'), countOf(text, '\r')) > maxCells)
     return tooLarge();
   const all = rowsOf(text, delimiter);
   const header = all[headerRow] ?? all[firstRow]?.map(() => '') ?? [];

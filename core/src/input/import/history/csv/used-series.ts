@@ -38,7 +38,7 @@ export const namesStore = (name: string) =>
 const minBytes = 1e7;
 const maxBytes = 1e17;
 
-const mostOf = ({ bytes }: SizeSeries) => bytes.reduce((most, value) => (value > most ? value : most), 0);
+const mostOf = ({ bytes }: SizeSeries) => bytes.reduce((most, value) => Math.max(most, value || 0), 0);
 const countOf = ({ bytes }: SizeSeries) => bytes.reduce((count, value) => count + Number(value > 0), 0);
 const distinctOf = ({ bytes }: SizeSeries) => new Set(bytes.filter((value) => value > 0)).size;
 

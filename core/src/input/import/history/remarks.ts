@@ -1,0 +1,74 @@
+/** Says in words what a growth leaves out, and why it may be wrong. */
+
+import { meanOf } from '../../../base/collections/statistics';
+import { type Message, message, tr } from '../../../base/messages/message';
+import { listOf } from '../../../base/messages/punctuation';
+import { daysBetween } from '../../../base/units/day';
+import { printBytes } from '../../../base/units/print';
+import { printDay } from '../../../base/units/print-day';
+import type { HistoryDay, Trend } from './history';
+import { movingDays } from './trend';
+
+const messages = {
+  short: tr('The history covers less than a week, so the growth was not measured.'),
+  onlyMoves: tr(
+    'The growth was not measured, because the history has less than a week in which PD moved no data to or from stores.',
+  ),
+  shrinks: tr('The data shrinks by about {bytes} a day. That is planned as no growth.'),
+  coarse: tr(
+    'The values are too coarse for this growth, because they are rounded to {bytes} in all. Give more digits: in Grafana, turn off “Formatted data”.',
+  ),
+  turn: tr('The growth changed around {day}, from {bytes} a day. The forecast follows the new rate.'),
+  lone: tr('Not counted as growth: {steps}.'),
+  load: tr('a rise of {bytes} on {day}'),
+  drop: tr('a drop of {bytes} on {day}'),
+  more: tr('{count} smaller steps'),
+  loads: tr('{count} rises of about {bytes} recur, so they count as growth.'),
+  drops: tr('{count} drops of about {bytes} recur, so they lower the growth.'),
+  moves: tr('Stores came or went on {days}. The next {count} days are left out, because PD moved data.'),
+};
+
+const maxNamed = 3;
+
+/** Returns the remarks on the trend of `days`. A note needs no action. */
+export function trendRemarks(
+  { since, growth, steps, moves, turn }: Trend,
+  days: readonly HistoryDay[],
+): { warnings: Message[]; notes: Message[] } {
+  const { date: to = since, bytes: size = 0, roundingBytes = 0 } = days.at(-1) ?? {};
+  const length = daysBetween(since, to);
+  if (growth === undefined)
+    return {
+      warnings: [message(moves.length > 0 && length >= 7 ? messages.onlyMoves : messages.short)],
+      notes: [],
+    };
+  const dayOf = (date: string) => printDay(date, to);
+  const lone = steps.filter(({ counted }) => !counted).sort((a, b) => Math.abs(b.bytes) - Math.abs(a.bytes));
+  const named = (lone.length > maxNamed + 1 ? lone.slice(0, maxNamed) : lone).map(({ date, bytes }) =>
+    message(bytes > 0 ? messages.load : messages.drop, {
+      bytes: printBytes(Math.abs(bytes)),
+      day: dayOf(date),
+    }),
+  );
+  if (named.length < lone.length) named.push(message(messages.more, { count: lone.length - named.length }));
+  const recurring = [1, -1].map((sign) => {
+    const sizes = steps.flatMap(({ bytes, counted }) => (counted && sign * bytes > 0 ? sign * bytes : []));
+    const args = { count: sizes.length, bytes: printBytes(meanOf(sizes)) };
+    return sizes.length > 0 && message(sign > 0 ? messages.loads : messages.drops, args);
+  });
+  // The rounding matters if it can hide a quarter of the growth, and that is over 2 % of the size in a year.
+  const isCoarse = roundingBytes / length > Math.max(Math.abs(growth.mid) / 4, (0.02 * size) / 365);
+  return {
+    warnings: [
+      isCoarse && message(messages.coarse, { bytes: printBytes(roundingBytes) }),
+      growth.mid < 0 && message(messages.shrinks, { bytes: printBytes(-growth.mid) }),
+      turn && message(messages.turn, { day: dayOf(turn.date), bytes: printBytes(turn.before) }),
+    ].flatMap((remark) => remark || []),
+    notes: [
+      named.length > 0 && message(messages.lone, { steps: listOf(named) }),
+      ...recurring,
+      moves.length > 0 &&
+        message(messages.moves, { days: listOf(moves.slice(-maxNamed).map(dayOf)), count: movingDays - 1 }),
+    ].flatMap((remark) => remark || []),
+  };
+}
