@@ -9,6 +9,7 @@ const readSample = (path: string) => readFileSync(`samples/three-zones/${path}`,
 describe('the library', () => {
   it('exports eight functions', () => {
     assert.deepEqual(Object.keys(library).sort(), [
+      'alerts',
       'change',
       'check',
       'compare',

@@ -12,7 +12,7 @@ import { describeCluster } from '../model/description/describe';
 import type { AlertsResult } from '../model/results/alerts-result';
 import { chooseCluster } from '../workspace/choose-cluster';
 import type { InputFile } from '../workspace/files';
-import { folderOf } from '../workspace/paths';
+import { folderOf, nameOf } from '../workspace/paths';
 import type { Workspace } from '../workspace/workspace';
 import { type AnswerOptions, answerOn, openCluster } from './answer';
 import type { AlertsOptions } from './library/types';
@@ -61,7 +61,11 @@ function commandsFor(workspace: Workspace, cluster: Cluster, options: Options): 
   const flags = (name: string, values: readonly string[]) => values.flatMap((value) => [name, value]);
   const line = (...words: string[]) => ['regionwise', ...words].map(shellWord).join(' ');
   const chosen = chooseCluster(workspace, undefined).ok ? [] : [options.cluster ?? cluster.name];
-  const input = [folder || '.', ...flags('--cluster', chosen), ...flags('--set', set)];
+  // A topology with a name of its own often has others beside it, of which this run may know nothing.
+  const name = nameOf(cluster.path);
+  const isOneOfMany = !cluster.kubernetes && /(?<!^topology)\.ya?ml$/.test(name) && chosen.length === 0;
+  const path = [folder, isOneOfMany ? name : ''].filter(Boolean).join('/') || '.';
+  const input = [path, ...flags('--cluster', chosen), ...flags('--set', set)];
   return {
     measure: line('import', '--prometheus', 'URL', '--output', folder || '.', '--update'),
     size: line('size', ...input),

@@ -39,6 +39,7 @@ const runs = [
   'size samples/three-zones --horizon 3y',
   'change samples/changes/today.yaml samples/changes/replace-machine.yaml',
   'change samples/changes/today.yaml samples/changes/two-zones.yaml',
+  'alerts samples/three-zones',
   'collect samples/three-zones',
   'new',
   'design --data 500GB --qps 10k --survive zone --catalogue aws',

@@ -22,7 +22,7 @@ import { cpuLimitOf, diskLimitOf, type Limit } from './limits';
 import type { Matcher } from './matchers';
 
 const texts = {
-  disk: tr('TiKV’s disks in {cluster} are more than {limit} full'),
+  disk: tr('TiKV’s disks in {cluster} are more than {limit} full on average'),
   soon: tr('At last week’s growth, TiKV’s disks in {cluster} will be more than {limit} full in {days} days'),
   cpu: tr('{name} in {cluster} uses more than {limit} of its cores'),
   outdated: tr('The alerts of {cluster} were made for {count} TiKV, but Prometheus sees another number'),
@@ -40,7 +40,7 @@ const messages = {
   absent: tr(
     'The limits leave out the nodes that are down or leaving: {names}. While such a node still runs, Prometheus counts it, and the alerts can come late.',
   ),
-  known: tr('The limits of all alerts are known'),
+  known: tr('Each alert has a rule'),
   unknown: tr('Some alerts have no rule, because their limits are unknown'),
 };
 

@@ -30,7 +30,8 @@ export class Expressions {
    */
   fillAfter(days: number): string {
     const [capacity, available] = [this.size('capacity'), this.size('available')];
-    const taken = (offset: string) => `sum(${this.each(`${capacity}${offset} - ${available}${offset}`)})`;
+    const taken = (offset: string) =>
+      `sum(${this.each(capacity + offset)} - ${this.each(available + offset)})`;
     return [
       `(${this.fill()}`,
       `+ ${days} * quantile_over_time(0.5, (`,

@@ -6,7 +6,7 @@ import { type Message, message, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
 import { type Result, refused } from '../../base/result';
 import { printShare } from '../../base/units/print';
-import type { Instance } from '../../input/cluster/cluster';
+import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { MeasuredRole } from '../../input/import/prometheus/machines';
 import { fleetInService } from '../../model/capacity/in-service';
 import { tooFewOf } from '../../model/capacity/judge';
@@ -30,6 +30,7 @@ import { lostLevelOf } from '../size/needs';
 const reasons = {
   disks: tr('The limit depends on the size of the disks. State hardware.tikv.disk in the plan file.'),
   cores: tr('The limit depends on the cores. State hardware.{role}.cpu in the plan file.'),
+  textbook: tr('The profile textbook does not size TiKV’s CPU. Run this with --set profile=physical.'),
   noRoom: tr('These nodes have no capacity to watch. `regionwise size` says why.'),
 };
 
@@ -39,17 +40,17 @@ const risks = {
   afterLoss: tr(
     'If one {lost} fails at this load, the CPU of a remaining {name} goes above {limit}, and queries may slow down.',
   ),
+  shared: tr('TiDB and TiKV share machines, so this assumes that their loads rise together.'),
   allUp: tr(
     'At this load, the CPU of a {name} is above {limit} even without a failure, and queries may slow down.',
   ),
 };
 
 const notes = {
-  equalDisks: tr('No file gives the size of TiKV’s disks, so the limit assumes that they are equal.'),
-  equalCores: tr('No file gives the cores of {name}, so the limit assumes that its nodes are equal.'),
-  shared: tr(
-    'TiDB and TiKV share machines. Their CPU limits divide the cores by an estimate, until both loads are measured.',
+  equalDisks: tr(
+    'No file gives the size of TiKV’s disks, so the limit assumes that they are equal and of the recommended size.',
   ),
+  equalCores: tr('No file gives the cores of {name}, so the limit assumes that its nodes are equal.'),
   lastTidb: tr('One failure can stop every TiDB, whatever the load. No alert warns of that.'),
 };
 
@@ -80,10 +81,10 @@ export function diskLimitOf(cluster: Description): Result<Limit> {
   if (guessed > 0 && (guessed < subject.shapes.tikv.count || !room?.fullest.length))
     return refused(reasons.disks);
   if (!room?.usedBytes || reserveShortageOf(cluster)) return refused(reasons.noRoom);
-  // `usedBytes` is what is left beside these files, but the metric counts them.
-  const otherBytes = sum(
-    room.allUp.map((one) => one.count * (one.otherBytes + placeholderBytesOn(subject.cluster, one.bytes))),
-  );
+  // The metric also counts the files beside `usedBytes`. With saved output of pd-ctl, those bytes include the placeholders.
+  const hasPlaceholders = room.found.demand.sheet.value('placeholder_share')?.mid === 0;
+  const placeholderOn = (bytes: number) => (hasPlaceholders ? 0 : placeholderBytesOn(subject.cluster, bytes));
+  const otherBytes = sum(room.allUp.map((one) => one.count * (one.otherBytes + placeholderOn(one.bytes))));
   const effect = room.found.usage.failure === undefined ? risks.full : risks.repair;
   const result = {
     share: rounded((room.usedBytes + otherBytes) / room.diskBytes),
@@ -103,6 +104,7 @@ export function cpuLimitOf(cluster: Description, role: MeasuredRole): Result<Cpu
   const demand = found?.demand ?? withSomeQueries(equipped.demand);
   const usages = [...usagesOf(equipped, demand, 'mid', repairWayOf(subject)).values()].filter(isCpu);
   const [allUp] = usages;
+  if (!allUp && role === 'tikv' && subject.profile === 'textbook') return refused(reasons.textbook);
   if (guessed > 0 && (guessed < subject.shapes[role].count || !allUp))
     return refused(reasons.cores, { role });
   if (!allUp?.mean || found?.scale === 0) return refused(reasons.noRoom);
@@ -113,14 +115,15 @@ export function cpuLimitOf(cluster: Description, role: MeasuredRole): Result<Cpu
   );
   const result = {
     share: rounded((allUp.mean * limit) / scalable),
-    risk:
+    risk: paragraph([
       failure === undefined
         ? message(risks.allUp, args)
         : message(risks.afterLoss, { ...args, lost: lostLevelOf(equipped, role, failure) ?? args.name }),
+      ...(tidbSharesMachines(subject.cluster) ? [message(risks.shared)] : []),
+    ]),
     assumptions: [
       ...(losesAll ? [message(notes.lastTidb)] : []),
       ...(guessed > 1 ? [message(notes.equalCores, args)] : []),
-      ...(sharesCoresByEstimate(cluster) ? [message(notes.shared)] : []),
     ],
     ...reportedCoresOf(instancesOf(equipped.demand.subject.cluster, role)),
   };
@@ -135,9 +138,7 @@ function withSomeQueries(demand: Demand): Demand {
     : demand;
 }
 
-function sharesCoresByEstimate({ demand: { subject } }: Description): boolean {
-  const { cluster, plan } = subject;
-  if (plan?.observed.tidbCpu && plan.observed.tikvCpu) return false;
+function tidbSharesMachines(cluster: Cluster): boolean {
   const machines = new Set(instancesOf(cluster, 'tikv').map(machineOf));
   return instancesOf(cluster, 'tidb').some((node) => machines.has(machineOf(node)));
 }
