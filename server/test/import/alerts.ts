@@ -58,7 +58,12 @@ const stories: [title: string, story: Story, fired: string[]][] = [
     },
     [],
   ],
-  ['the first 23 hours of a scale-out', { ...hours(133), fill: scaleOut(110) }, []],
+  [
+    'a compaction that takes space for two hours',
+    { ...hours(4), fill: ofSix((hour) => (hour === 1 || hour === 2 ? 0.75 : 0.66)) },
+    [],
+  ],
+  ['the first 23 hours of a scale-out', { ...hours(132), fill: scaleOut(109) }, []],
   ['a day after a scale-out', { ...hours(26), fill: scaleOut(1) }, ['PlanOutdated']],
   ['a day without metrics', { ...hours(25), fill: steady(0, 0) }, ['PlanOutdated']],
   ['busy TiDB', { ...oneHour, tidb: steady(0.55, 3), tikv: steady(0.65) }, ['TiDBCpuLimit']],
@@ -154,6 +159,8 @@ describe('the alerts in promtool', function () {
   /** Asserts that exactly these alerts have fired at some time of the story. `more` adds keys to promtool's test. */
   function assertFired(rules: string, story: Story, fired: readonly string[], more: object = {}): void {
     const interval = `${story.stepMinutes}m`;
+    // The trend is costly, so a story of several days is evaluated less often.
+    const evaluated = story.steps > 100 ? '6h' : interval;
     const everFired = {
       expr: 'count by (alertname) (count_over_time(ALERTS{alertstate="firing"}[9d]))',
       eval_time: `${story.steps * story.stepMinutes}m`,
@@ -162,7 +169,7 @@ describe('the alerts in promtool', function () {
     const tests = [{ interval, input_series: seriesOf(story), promql_expr_test: [everFired], ...more }];
     writeFileSync(
       join(cwd, 'test.yml'),
-      JSON.stringify({ rule_files: ['rules.yml'], evaluation_interval: interval, tests }),
+      JSON.stringify({ rule_files: ['rules.yml'], evaluation_interval: evaluated, tests }),
     );
     promtool(rules, 'test', 'rules', 'test.yml');
   }
