@@ -17,6 +17,7 @@ import { type Figure, print } from './figures';
 import { caseFiles, ownFiles } from './files';
 import { measureFirstFrame } from './first-frame';
 import { measureFolder, measureNodes, measureTree } from './folder';
+import { measureHistoryImport } from './history';
 import { measureSamples, measureSchemaImport } from './import';
 import { measureInputs } from './inputs';
 import { measureAnswers, measureBareLenses, measureKeys, measureOpen, measureStart } from './language-server';
@@ -79,6 +80,7 @@ async function main(words: readonly string[]): Promise<void> {
     { name: 'change', run: async () => measureChange() },
     { name: 'design', run: async () => measureDesign() },
     { name: 'import schema', run: async () => measureSchemaImport() },
+    { name: 'import history', run: async () => measureHistoryImport() },
     { name: 'import rows', run: async () => measureSamples() },
     { name: 'simulation warm', run: async () => measureWarmFailures() },
     { name: 'simulation zone', run: async () => measureZoneFailure() },

@@ -20,7 +20,7 @@ import { type OpenedFolder, openFolder } from './folder';
 
 const messages = {
   order: tr('{order}: {news}'),
-  noOrder: tr('Nothing needs to be ordered any more'),
+  noOrder: tr('The planned order can wait'),
   tooLow: tr('the plan file expects too little data'),
   twoLimits: tr('{limit} (by the plan file: {plannedLimit})'),
   noDisks: tr('unknown without hardware.tikv.disk'),
@@ -76,7 +76,7 @@ export function withReview(result: ImportResult, versions: Versions, options: An
   );
   const leading = daysLeftOf(found) < daysLeftOf(planned) ? found : planned;
   const short = leading && lacksCapacity(leading.outcome) ? leading.outcome : undefined;
-  const isRelieved = oldSize && lacksCapacity(oldSize.outcome) && leading?.outcome.status === 'ok';
+  const isRelieved = oldSize && lacksCapacity(oldSize.outcome) && leading && !leading.unread;
   const order = short ? (short.short ?? short.headline) : isRelieved && message(messages.noOrder);
   const reason = leading === planned ? course && news[course][1] : messages.tooLow;
   const headlines = [

@@ -180,7 +180,7 @@ function headBlocks(
     [
       outcomeLine(outcome, style),
       ...[...explanationLines, ...leadLines].map((line) => `  ${line}`),
-      ...subjectLines,
+      ...(subject.length > 0 ? subjectLines : []),
     ],
     diffLines,
     choices === undefined ? [] : choiceLines(choices, print),

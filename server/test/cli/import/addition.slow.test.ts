@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { display, stores } from '../../pasted';
 import { Desk } from '../command';
@@ -24,5 +24,36 @@ describe('import FILE --update', () => {
     assert.doesNotMatch(read('topology.yaml'), /store-labels/);
     assert.match(add('other.json').err, /of another cluster/);
     assert.equal(read('state/store.json').trim(), stores);
+  });
+
+  it('reads a history in UTF-16 beside a topology of any name, and keeps all files if the next one fails', () => {
+    const sample = (name: string) => readFileSync(`samples/quarterly/${name}`, 'utf8');
+    const texts = () =>
+      ['shop.yaml', 'shop.plan.yaml', 'state/history.csv'].map((path) =>
+        readFileSync(join(desk.folder, 'own', path), 'utf8'),
+      );
+    const add = (file: string) =>
+      desk.run(['import', file, '--output', 'own', '--update', '--today', '2027-01-01']);
+    desk.write({
+      'own/shop.yaml': sample('topology.yaml'),
+      'own/shop.plan.yaml': sample('topology.plan.yaml'),
+      'cut.csv': sample('store-size.csv').slice(0, -5),
+    });
+    writeFileSync(
+      join(desk.folder, 'excel.csv'),
+      `\ufeff${sample('store-size.csv').replaceAll(',', '\t')}`,
+      'utf16le',
+    );
+    // The guide shows this screen.
+    const guide = readFileSync('docs/guide/quarterly-review.md', 'utf8');
+    const lines = add('excel.csv').out.split('\n').slice(0, 9);
+    assert.match(lines[0] ?? '', /Order 3 TiKV .* faster than expected/);
+    assert.deepEqual(
+      lines.filter((line) => !guide.includes(line)),
+      ['  own/shop.plan.yaml'],
+    );
+    const before = texts();
+    assert.equal(before[0], sample('topology.yaml'));
+    assert.deepEqual([add('cut.csv').code, texts()], [2, before]);
   });
 });

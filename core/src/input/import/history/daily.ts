@@ -15,12 +15,20 @@ interface Totals {
   count: number;
 }
 
+interface Store {
+  readonly byDay: Map<number, Totals>;
+  first: TimeSample;
+  last: TimeSample;
+}
+
 /**
  * Returns the days, in UTC, of one list of samples for each store. The samples may be in any order. Each store has its
  * own mean, so a restart does not lower the total. A day on which a store was not noted at all is left out.
  */
 export function dailyHistory(series: readonly Iterable<TimeSample>[]): HistoryDay[] {
-  const stores = series.map(totalsByDay).filter(({ size }) => size > 0);
+  const stores = withoutRenamed(series.map(storeOf).filter(({ byDay }) => byDay.size > 0)).map(
+    ({ byDay }) => byDay,
+  );
   const days = [...new Set(stores.flatMap((store) => [...store.keys()]))].sort((a, b) => a - b);
   const counts = days.map((day) =>
     stores.reduce((most, store) => Math.max(most, store.get(day)?.count ?? 0), 0),
@@ -42,20 +50,49 @@ export function dailyHistory(series: readonly Iterable<TimeSample>[]): HistoryDa
     return {
       date: dayAt(day * daySeconds * 1000),
       bytes: Math.round(sum(means)),
-      ...(stores.length > 1 && { stores: means.length }),
+      ...(series.length > 1 && { stores: means.length }),
       ...(usualCount >= 4 && count < 0.8 * usualCount && { isPartial: true }),
     };
   });
 }
 
-function totalsByDay(samples: Iterable<TimeSample>): Map<number, Totals> {
-  const byDay = new Map<number, Totals>();
-  for (const [seconds, bytes] of samples) {
+function storeOf(samples: Iterable<TimeSample>): Store {
+  const store: Store = { byDay: new Map(), first: [Infinity, 0], last: [-Infinity, 0] };
+  for (const sample of samples) {
+    const [seconds, bytes] = sample;
     // A store reports 0 while it starts, and Grafana can show a missing value as 0.
     if (!(bytes > 0)) continue;
-    const totals = cached(byDay, Math.floor(seconds / daySeconds), () => ({ bytes: 0, count: 0 }));
-    totals.bytes += bytes;
-    totals.count++;
+    addTo(store, Math.floor(seconds / daySeconds), { bytes, count: 1 });
+    if (seconds < store.first[0]) store.first = sample;
+    if (seconds > store.last[0]) store.last = sample;
   }
-  return byDay;
+  return store;
+}
+
+function addTo({ byDay }: Store, day: number, { bytes, count }: Totals): void {
+  const totals = cached(byDay, day, () => ({ bytes: 0, count: 0 }));
+  totals.bytes += bytes;
+  totals.count += count;
+}
+
+/** Joins a series that ends with one that begins within a day at the same size. That is one store with a new address. */
+function withoutRenamed(stores: readonly Store[]): Store[] {
+  const joined: Store[] = [];
+  for (const store of stores.toSorted((a, b) => a.first[0] - b.first[0])) {
+    const [start, bytes] = store.first;
+    const earlier = joined.find(
+      ({ first, last: [end, lastBytes] }) =>
+        first[0] < start &&
+        end <= start &&
+        start <= end + daySeconds &&
+        end < store.last[0] &&
+        Math.abs(bytes / lastBytes - 1) < 0.1,
+    );
+    if (earlier === undefined) joined.push(store);
+    else {
+      for (const [day, totals] of store.byDay) addTo(earlier, day, totals);
+      earlier.last = store.last;
+    }
+  }
+  return joined;
 }

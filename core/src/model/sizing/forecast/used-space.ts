@@ -24,7 +24,7 @@ export function usedSpaceOn({ sheet, forecast }: Demand, day: Day): ExpectedSpac
     stored[end] *
     partlyScaled(sheet, 'stored', series((Math.max(days, firstDay) + later) / monthDays, end), end);
   return {
-    bytes: atEachEnd((end) => Math.round(bytesOf(at, 0, end))),
+    bytes: atEachEnd((end) => Number(bytesOf(at, 0, end).toPrecision(9))),
     growth: atEachEnd((end) => Math.round(bytesOf(trend, 1, end) - bytesOf(trend, 0, end))),
     age: days - firstDay,
   };

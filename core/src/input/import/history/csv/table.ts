@@ -70,7 +70,10 @@ interface Layout {
 function rowsOf(text: string, delimiter: string): string[][] {
   // The parser takes quotes after a space as text.
   const cleaned = (cell: string) => (cell.includes('"') ? cell.replaceAll('"', '') : cell).trim();
-  return dsvFormat(delimiter).parseRows(text.replace(/^\ufeff/, ''), (row) => row.map(cleaned));
+  return dsvFormat(delimiter).parseRows(
+    text.replace(/^\ufeff/, '').replace(/[０-９．]/g, (wide) => wide.normalize('NFKC')),
+    (row) => row.map(cleaned),
+  );
 }
 
 /** Finds the header of a column of times, or else the first row that begins with a date and has a size. */
@@ -134,7 +137,8 @@ export function readTimeTable(text: string, order: DateOrder | undefined): TimeT
     if (row.some((cell) => cell.length > 20 && /[\r\n]"?\d[\d/.-]{7}/.test(cell)))
       return problemAt(index + 1, messages.openQuote);
     const time = row[timeColumn] ?? '';
-    const hasSize = row.some((cell, column) => column !== timeColumn && /^\d/.test(cell));
+    const figure = time === '' ? /^\d/ : /\d/;
+    const hasSize = row.some((cell, column) => column !== timeColumn && figure.test(cell));
     if (!hasSize || /^#|^\D+$/.test(time)) continue;
     if (row.slice(header.length).some(isSize)) return problemAt(index + 1, messages.extraCells);
     rows.push(row);
