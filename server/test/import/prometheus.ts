@@ -2,9 +2,11 @@ import { strict as assert } from 'node:assert';
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { Desk } from '../cli/command';
+import { runInProcess } from '../cli/in-process';
 import { historyOf } from './servers/history';
 import { serve, type TestServer } from './servers/http';
 import { madeUpPd } from './servers/made-up-pd';
+import { plantedHistory, plantedTopology, withStep } from './servers/planted';
 import { type History, type Prometheus, startPrometheus } from './servers/prometheus';
 import { run } from './servers/run';
 
@@ -50,6 +52,17 @@ const disksOf = (cluster: string, otherFiles: (zone: number) => number) =>
     .filter(({ metric }) => /^tikv_(store_size|server_cpu|raftstore)/.test(metric))
     .map((history) => ({ ...history, samples: history.samples.slice(-36) }));
 
+/** Each of these clusters grows by 10 GB a day. The last column has the step of 15 days ago, in GB. */
+const jumps = [
+  ['dropped-table', { gigabytes: withStep(-600) }, [-600]],
+  ['bulk-load', { gigabytes: withStep(600) }, [600]],
+  ['scale-out', { scaleOutAge: 15 }, []],
+] as const;
+
+function assertNear(value: number | undefined, expected: number, tolerance: number): void {
+  assert.ok(Math.abs(Number(value) / expected - 1) <= tolerance, `${value} is not near ${expected}`);
+}
+
 describe('import --prometheus', () => {
   let prometheus: Prometheus;
   let pd: TestServer;
@@ -65,6 +78,8 @@ describe('import --prometheus', () => {
       ...historyOf({ days: 1, labels: { cluster: 'upgrading' }, hasOldPd: true }).filter(
         ({ metric }) => metric === 'pd_cluster_status',
       ),
+      ...jumps.flatMap(([cluster, planted]) => plantedHistory(cluster, planted)),
+      ...plantedHistory('nightly-job', { loadDays: 3, hasNightlyJob: true, stormAge: 1.5 }),
       ...scrapedTwice('replicas', 'prometheus_replica'),
       ...scrapedTwice('scrapers', 'scraper'),
       ...withStopped('down', true),
@@ -87,19 +102,72 @@ describe('import --prometheus', () => {
     desk = new Desk();
   });
   afterEach(() => desk.clear());
+  const command = (args: readonly string[]) => runInProcess({ args, cwd: desk.folder, env: { LC_ALL: 'C' } });
   const importWith = (...flags: string[]) =>
-    run(desk, ['import', '--prometheus', prometheus.url, '--output', 'prod', ...flags]);
+    command(['import', '--prometheus', prometheus.url, '--output', 'prod', ...flags]);
   const measure = async (cluster: string, ...flags: string[]) => {
     const { code, out, err } = await importWith('--cluster', cluster, '--format', 'json', ...flags);
     assert.equal(code, 0, err);
     const result: {
       measured: Record<string, string>[];
       warnings: string[];
+      history: { growth: { mid: number } | null; steps: { bytes: number; counted: boolean }[] };
       nodes: Record<string, string>[];
     } = JSON.parse(out);
     return { ...result, values: Object.fromEntries(result.measured.map(({ key, value }) => [key, value])) };
   };
   const plan = () => readFileSync(join(desk.folder, 'prod/topology.plan.yaml'), 'utf8');
+  const sizePlanted = async () => {
+    desk.write({ 'prod/topology.yaml': plantedTopology });
+    return (await command(['size', 'prod'])).out;
+  };
+  const commentOf = (key: string) => new RegExp(` ${key}: .* # (.*)`).exec(plan())?.[1] ?? '';
+
+  for (const [cluster, , steps] of jumps) {
+    it(`finds the growth in spite of a ${cluster}, and size orders three stores`, async () => {
+      const { history } = await measure(cluster);
+      assertNear(history.growth?.mid, 10e9, 0.1);
+      assert.deepEqual(
+        history.steps.map(({ bytes, counted }) => [100 * Math.round(bytes / 100e9), counted]),
+        steps.map((gigabytes) => [gigabytes, false]),
+      );
+      // Six stores can repair the loss of one up to 8 TB. In a year there are 10.65 TB, and nine hold 12.8 TB.
+      assert.match(await sizePlanted(), /^▲ Add 3 TiKV/);
+    });
+  }
+
+  it('sizes for a nightly job, and leaves out a retry storm', async () => {
+    const { values } = await measure('nightly-job');
+    assert.deepEqual(
+      ['workload.qps', 'observed.qps', 'observed.tidbCpu', 'observed.tikvCpu'].map((key) => values[key]),
+      ['20000', '20000', '40 %', '85 %'],
+    );
+    assert.match(commentOf('qps'), /Left out: 80k QPS for 10 min on \d+ \w+.* the next peak, 20k/);
+    assert.match(commentOf('tikvCpu'), /TiKV’s CPU peaks at 85 % with .* QPS, but is at 35 %/);
+    // Five stores would need 85 % × 6 ÷ 5 of their cores.
+    assert.match(await sizePlanted(), /^✕ Add 3 TiKV .*now: limited by CPU.*✕ 102 %/s);
+  });
+
+  it('checks the last forecast with --update, and keeps the days that Prometheus has dropped', async () => {
+    await measure('bulk-load');
+    const kept = () => readFileSync(join(desk.folder, 'prod/state/history.csv'), 'utf8').split('\n');
+    const oldDays = kept().slice(0, 9);
+    const asOf = new Date(Date.now() - 20 * 86_400_000).toISOString().slice(0, 10);
+    desk.write({
+      'prod/topology.yaml': plantedTopology,
+      'prod/topology.plan.yaml': plan()
+        .replace(/asOf: \S+/, `asOf: ${asOf}`)
+        .replace(/sizeOnDisk: \S+ TB/, 'sizeOnDisk: 6.2 TB'),
+    });
+    const flags = ['--cluster', 'bulk-load', '--days', '10', '--update', '--format', 'json'];
+    const { code, out, err } = await importWith(...flags);
+    assert.equal(code, 0, err);
+    const { expected, steps } = JSON.parse(out).history;
+    // The forecast has 20 days of 10 GB, and lacks the load of 600 GB.
+    assertNear(expected.bytes.mid, 6.4e12, 0.01);
+    assertNear(expected.found, 7e12, 0.015);
+    assert.deepEqual([kept().slice(0, 9), steps.length], [oldDays, 1]);
+  });
 
   it('does not count the replicas of a dead store that PD has rebuilt', async () => {
     // Two stores use 500 GB each. Half of the third's replicas are still down, which makes 1,250 GB on three stores.
@@ -117,10 +185,10 @@ describe('import --prometheus', () => {
 
   it('finds the peak, its mix, the machines and the growth, and size accepts the plan', async () => {
     const { values, warnings, nodes } = await measure('prod', '--pd', pd.url);
-    assert.deepEqual(values, {
+    const { 'workload.growthOnDisk': growth = '', ...others } = values;
+    assert.match(growth, /\b7\.5 GB\/day/);
+    assert.deepEqual(others, {
       'workload.sizeOnDisk': '1.5 TB',
-      // 7.5 GB on disk are 7.5 / 3 replicas / (0.4 × 1.11) = 5.63 GB before compression.
-      'workload.growth': '5.63 GB/day',
       'workload.qps': '12000',
       'workload.reads': '70 %',
       'workload.connections': '900',
@@ -149,12 +217,12 @@ describe('import --prometheus', () => {
       ['10.0.1.5:4000', '10.0.2.5:4000'],
     );
     assert.equal(plan().match(/ # Prometheus, \d{4}-\d\d-\d\d: /g)?.length, 23);
-    const check = await run(desk, ['check', 'prod/topology.yaml', '--format', 'json']);
+    const check = await command(['check', 'prod/topology.yaml', '--format', 'json']);
     const { summary } = JSON.parse(check.out);
     // Two TiDB servers at 50 % CPU have no reserve for the loss of one.
     assert.deepEqual([summary.files, summary.errors, summary.warnings], [2, 0, 1]);
     assert.match(check.out, /Add 1 TiDB \(3 in all\) now: limited by CPU/);
-    const size = await run(desk, ['size', 'prod/topology.yaml']);
+    const size = await command(['size', 'prod/topology.yaml']);
     assert.notEqual(size.code, 2, size.err);
   });
 
@@ -163,7 +231,7 @@ describe('import --prometheus', () => {
     // The saved list of stores would outrank the plan file.
     rmSync(join(desk.folder, 'prod/state'), { recursive: true });
     // Of 2 TiB, or 2,199 GB, the data takes 500 GB and the other files 1,370 GB.
-    const { out } = await run(desk, ['size', 'prod/topology.yaml']);
+    const { out } = await command(['size', 'prod/topology.yaml']);
     assert.match(out, /^✕ The disks are 85 % full, but TiKV’s data takes only 23 %/);
   });
 
@@ -176,22 +244,24 @@ describe('import --prometheus', () => {
       const { values, warnings } = await measure(cluster);
       assert.equal(values['observed.otherFiles'], value);
       assert.match(warnings.join('\n'), warning);
+      if (value !== undefined) assert.match(commentOf('otherFiles'), warning);
     });
   }
 
   it('names a gap, fits across it, and measures the data without PD’s metrics', async () => {
     const { values, warnings } = await measure('gaps');
     // This cluster has two replicas, and a plan states the size of three.
-    assert.equal(values['workload.growth'], '8.45 GB/day');
+    assert.match(values['workload.growthOnDisk'] ?? '', /\b11\.\d GB\/day/);
     assert.equal(values['workload.qps'], '12000');
     assert.equal(values['workload.sizeOnDisk'], '2.25 TB');
-    assert.match(warnings.join('\n'), /no data on queries for 12(\.\d)? h/);
+    for (const text of [warnings.join('\n'), commentOf('qps'), commentOf('tikvCpu')])
+      assert.match(text, /no data on queries for 12(\.\d)? h/);
   });
 
   it('escapes a name in PromQL, and fits no growth to a single day', async () => {
     const { values, warnings } = await measure(oddName);
-    assert.deepEqual([values['workload.qps'], values['workload.growth']], ['12000', undefined]);
-    assert.match(warnings.join('\n'), /It takes a week to fit/);
+    assert.deepEqual([values['workload.qps'], values['workload.growthOnDisk']], ['12000', undefined]);
+    assert.match(warnings.join('\n'), /a week/);
   });
 
   for (const [cluster, tidbCpu, tikvCpu, warning] of [
@@ -213,16 +283,16 @@ describe('import --prometheus', () => {
     });
   }
 
-  for (const [cluster, growth, warning] of [
-    ['replicas', undefined, /data size covers only 2\d.* h.*It takes a week/],
-    ['prod', '5.63 GB/day', /^$/],
-  ] as const) {
-    it(`fits ${growth ?? 'no growth'} to what “${cluster}” has of ten years`, async () => {
-      const { values, warnings } = await measure(cluster, '--days', '3650');
-      assert.equal(values['workload.growth'], growth);
-      assert.match(warnings.join('\n'), warning);
-    });
-  }
+  it('finds the growth and the peak in the eight days that Prometheus has of a year', async () => {
+    const { values, history, warnings } = await measure('prod', '--days', '365');
+    assertNear(history.growth?.mid, 7.5e9, 0.01);
+    assert.deepEqual([values['workload.qps'], warnings], ['12000', []]);
+  });
+
+  it('names the nodes that are down beside the CPU use', async () => {
+    await measure('down');
+    for (const key of ['tidbCpu', 'tikvCpu']) assert.match(commentOf(key), /cannot reach 10.0.2.1:20180/);
+  });
 
   it('warns of a partial reply, also in the plan, and masks its reason', async () => {
     const proxy = await serve(({ url }, response) => {
@@ -236,7 +306,7 @@ describe('import --prometheus', () => {
     const { code, err } = await run(desk, args).finally(proxy.close);
     assert.equal(code, 0, err);
     assert.match(err, /only a part of its data \(no answer from http:\/\/•••@eu\)/);
-    assert.match(plan(), /qps: 12000 # Prometheus, .*the replies were partial/);
+    assert.match(plan(), /qps: 12000 # Prometheus, .*The replies were partial/);
   });
 
   it('puts back the measured values with --update, and keeps every other byte', async () => {
@@ -278,7 +348,7 @@ describe('import --prometheus', () => {
 
   it('refuses a Prometheus without data', async () => {
     const empty = await startPrometheus([]);
-    const { code, err } = await run(desk, ['import', '--prometheus', empty.url]).finally(empty.stop);
+    const { code, err } = await command(['import', '--prometheus', empty.url]).finally(empty.stop);
     assert.match(err, /no current metrics of TiDB or TiKV/);
     assert.equal(code, 2);
   });

@@ -3,6 +3,8 @@ import type { History } from './prometheus';
 
 const [hour, day, gib] = [3600, 86_400, 1024 ** 3];
 const interval = 120;
+/** Most metrics begin just before the peak, because each sample takes time to load. */
+const sincePeak = 11 * hour;
 const leaderCount = { instance: '10.0.1.9:2379', type: 'leader_count' };
 
 export interface Past {
@@ -36,10 +38,13 @@ export function historyOf({
     labels: History['labels'],
     value: (age: number) => number,
     span = days * day,
+    pastInterval = interval,
   ) => {
     // The history goes on for ten minutes, for as long as the tests may run.
     const ages = Array.from({ length: span / interval + 6 }, (_, index) => span - index * interval);
-    const kept = ages.filter((age) => gap === undefined || age > gap[0] * hour || age < gap[1] * hour);
+    const kept = ages
+      .filter((age) => age < hour || age % pastInterval === 0)
+      .filter((age) => gap === undefined || age > gap[0] * hour || age < gap[1] * hour);
     all.push({
       metric,
       labels: { ...shared, ...labels },
@@ -59,25 +64,30 @@ export function historyOf({
     const counted = (age: number) => queries(age) - (zone === 1 && age < 5 * hour ? queries(5 * hour) : 0);
     for (const [type, share] of Object.entries({ Select: 0.7, Update: 0.2, Commit: 0.1 }))
       add('tidb_executor_statement_total', { instance, type }, (age) => (counted(age) * share) / 2);
-    add('process_cpu_seconds_total', { instance }, (age) => counted(age) / 3000, day);
-    add('process_resident_memory_bytes', { instance }, (age) => (age > hour ? zone : 0.5) * gib, day);
-    add('tidb_server_maxprocs', { instance }, () => 8, day);
-    add('tidb_server_connections', { instance }, () => 450, day);
+    add('process_cpu_seconds_total', { instance }, (age) => counted(age) / 3000, sincePeak);
+    add('process_resident_memory_bytes', { instance }, (age) => (age > hour ? zone : 0.5) * gib, day, hour);
+    add('tidb_server_maxprocs', { instance }, () => 8, sincePeak, 2 * interval);
+    add('tidb_server_connections', { instance }, () => 450, sincePeak, 2 * interval);
     machine(`10.0.${zone}.5`, 8);
   }
   for (const zone of [1, 2, 3]) {
     const instance = `10.0.${zone}.1:20180`;
     const bytes = (age: number) => 2e12 - (1e10 * age) / day;
-    add('process_cpu_seconds_total', { instance }, (age) => queries(age) / 3000, day);
-    add('process_resident_memory_bytes', { instance }, () => (35 + zone) * gib, day);
+    add('process_cpu_seconds_total', { instance }, (age) => queries(age) / 3000, sincePeak);
+    add('process_resident_memory_bytes', { instance }, () => (35 + zone) * gib, day, hour);
     for (const [type, blocks] of Object.entries({
       block_cache_data_hit: 97,
       block_cache_data_miss: 3,
       block_cache_index_hit: 50,
     }))
-      add('tikv_engine_cache_efficiency', { instance, db: 'kv', type }, (age) => blocks * queries(age), day);
-    add('tikv_server_cpu_cores_quota', { instance }, () => 16, day);
-    add('tikv_store_size_bytes', { instance, type: 'used' }, (age) => bytes(age) / 4);
+      add(
+        'tikv_engine_cache_efficiency',
+        { instance, db: 'kv', type },
+        (age) => blocks * queries(age),
+        sincePeak,
+      );
+    add('tikv_server_cpu_cores_quota', { instance }, () => 16, sincePeak, 2 * interval);
+    add('tikv_store_size_bytes', { instance, type: 'used' }, (age) => bytes(age) / 4, days * day, hour);
     current('tikv_store_size_bytes', { instance, type: 'capacity' }, 2048 * gib);
     current(
       'tikv_store_size_bytes',
@@ -89,7 +99,7 @@ export function historyOf({
     machine(`10.0.${zone}.1`, 16);
     const store = { instance: '10.0.1.9:2379', address: `10.0.${zone}.1:20160`, store: String(zone) };
     if (hasPd)
-      add('pd_scheduler_store_status', { ...store, type: 'leader_size' }, (age) => bytes(age) / 3 / 2 ** 20);
+      current('pd_scheduler_store_status', { ...store, type: 'leader_size' }, bytes(0) / 3 / 2 ** 20);
     if (hasPd && !hasOldPd)
       current(
         'pd_cluster_status',
