@@ -80,13 +80,15 @@ export function* measureCluster({
  * warning, each value gets a doubt. That leaves out the server's reason, which would fill every line of the plan.
  */
 export function asPartial(inventory: Inventory, reason: string): Inventory {
-  const { measured = [], warnings = [] } = inventory;
+  const { measured = [], warnings = [], history } = inventory;
+  const warning = message(messages.partial, { reason });
   return {
     ...inventory,
     measured: withDoubts(measured, [
       { keys: measured.map(({ key }) => key), text: message(messages.partialValue) },
     ]),
-    warnings: [message(messages.partial, { reason }), ...warnings],
+    // The import warns of a history's doubts, and also writes them beside the growth.
+    ...(history ? { history: { ...history, doubts: [warning] } } : { warnings: [warning, ...warnings] }),
   };
 }
 
