@@ -109,7 +109,7 @@ describe('every command', () => {
       assert.match(await output('compare shop more.yaml'), /TiKV, TiDB, PD 6, 2, 3 6, 3, 3 .* Getting there/);
     },
     async alerts() {
-      assert.match(await output('alerts shop'), /^groups:.*alert: RegionwiseDiskLimit$/ms);
+      assert.match(await output('alerts shop'), /groups: .*alert: RegionwiseDiskLimit /);
     },
     async collect() {
       assert.match(await output('collect shop'), /store\.json.*10\.1\.1\.1:2379/);
