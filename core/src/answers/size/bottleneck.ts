@@ -9,7 +9,7 @@ import { resourceNames } from '../../model/results/resource';
 import { dateAfter, deadlineName } from '../../model/results/size/dates';
 import type { Bottleneck, Use } from '../../model/results/size-result';
 import { roleOf, scopeName } from '../../model/sizing/components';
-import { type Order, orderReasons } from './order';
+import { firstReasonOf, type Order, orderReasons } from './order';
 
 const messages = {
   never: tr('Nearest to its limit: {resource} of {scope}, with {use} used.'),
@@ -50,7 +50,8 @@ export function bottleneckOf(
   const { scope, component, resource, use, limit, month } = tightest;
   // Look for an order of nodes that are needed only because this resource would run short after a failure.
   const orderDueToFailure = orders.find(
-    (order) => order.component === component && order.because === resource && order.short?.allUp === false,
+    (order) =>
+      order.component === component && firstReasonOf(order) === resource && order.short?.allUp === false,
   );
   const template = month === null ? messages.never : month === 0 ? messages.now : messages.later;
   const date = dateAfter(today, month);

@@ -116,13 +116,18 @@ function orderOf(cluster: Description, demand: Demand, counter: Counter, horizon
   const add = newNodesOf(cluster, counts, component);
   const firstLacks = firstShortMonth === undefined ? [] : lacksBy(firstShortMonth);
   const onlyFillsDisk = firstLacks.length > 0 && firstLacks.every((lack) => 'isFirstTarget' in lack);
-  // The failures under which the deciding resource is lacking, the worst first. An undefined entry means that it is
+  // The resource that decides the last count may have room on the first day, as the disks do beside a nightly job.
+  const lacking = firstLacks.flatMap((lack) => ('resource' in lack ? lack.resource : []));
+  const firstResource =
+    because === 'failures' || lacking.some((one) => one === because) ? undefined : lacking[0];
+  const firstReason = firstResource ?? because;
+  // The failures under which that resource is lacking, the worst first. An undefined entry means that it is
   // lacking even with all nodes up.
   const failures = firstLacks.flatMap((lack) =>
-    'resource' in lack && lack.resource === because ? [lack.failure] : [],
+    'resource' in lack && lack.resource === firstReason ? [lack.failure] : [],
   );
   const allUp = failures.includes(undefined);
-  const [worstFailure] = because === 'disk-space' && !allUp ? failures : [];
+  const [worstFailure] = firstReason === 'disk-space' && !allUp ? failures : [];
   const lostLevel = worstFailure === undefined ? undefined : lostLevelOf(cluster, component, worstFailure);
   const fewerFillDisk =
     component === 'tikv' &&
@@ -144,6 +149,7 @@ function orderOf(cluster: Description, demand: Demand, counter: Counter, horizon
         : {
             ...shortageTime(isShortAt, firstShortMonth, demand),
             allUp,
+            ...(firstResource && { resource: firstResource }),
             ...(onlyFillsDisk && { only: 'fills-disk' }),
             ...(lostLevel && { lost: lostLevel }),
             ...(component === 'tikv' && writeStopOf(cluster) && { refusesWrites: true }),

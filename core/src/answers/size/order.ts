@@ -83,9 +83,14 @@ export function shownCount({
   return isEstimated || holdsReplicas ? Math.max(mid, present - (outOfService?.count ?? 0)) : mid;
 }
 
+/** Returns why the present nodes become too few. `because` explains the count at the horizon, and may differ. */
+export function firstReasonOf({ because, short }: Pick<Order, 'because' | 'short'>): Order['because'] {
+  return short?.resource ?? because;
+}
+
 /** Returns true if the data fits with all nodes up, but the copies to rebuild after a failure do not. */
-export function lacksRepairRoom({ because, short }: Pick<Order, 'component' | 'because' | 'short'>): boolean {
-  return because === 'disk-space' && short?.allUp === false;
+export function lacksRepairRoom(order: Pick<Order, 'component' | 'because' | 'short'>): boolean {
+  return firstReasonOf(order) === 'disk-space' && order.short?.allUp === false;
 }
 
 /** Returns what is lost in the failure that decides the order: `store`, `machine`, or a level such as `zone`. */
@@ -203,7 +208,7 @@ export function orderReasons(
   order: Pick<Order, 'component' | 'because' | 'short'>,
   today: string | undefined,
 ): Message[] {
-  const { component, because, short } = order;
+  const [{ component, short }, because] = [order, firstReasonOf(order)];
   if (because === null) return [message(messages.fromFormula)];
   if (because === 'failures' || short === null) return [message(messages.failures)];
   const { month, allUp } = short;

@@ -124,7 +124,9 @@ export function importHistory(
   const growthOf = (growth: Interval) => ({
     key: 'workload.growthOnDisk',
     value: rangeYaml(growth, rateOf),
-    source: sourceOf(message(messages.growth, { rate: rateOf(growth.mid), since: trend.since })),
+    source: sourceOf(
+      message(messages.growth, { rate: rateOf(growth.mid), since: trend.turn?.date ?? trend.since }),
+    ),
     doubts: [...doubts, ...remarks.warnings, ...remarks.notes],
   });
   const leftOut = histories.flatMap(({ file }) => file?.leftOut ?? []);

@@ -83,6 +83,8 @@ export interface Need {
 export interface Shortage extends Deadline {
   readonly month: number;
   readonly allUp: boolean;
+  /** The resource that runs short first, if another one decides the count. */
+  readonly resource?: Resource;
   /**
    * Set if a repair only fills one disk to its limit, and goes on elsewhere. The service is safe then, so even an order
    * for today is a warning.

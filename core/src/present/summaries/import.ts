@@ -43,7 +43,7 @@ const messages = {
   preparedShare: tr('reused by {share} of the queries'),
   rowsRead: tr('Rows read'),
   rowsPerQuery: tr('{rows} for each query'),
-  order: tr('See what to order, and when.'),
+  order: tr('See what to buy, and when.'),
   removed: tr('deleted'),
   write: tr('Nothing was written. Add --output DIR for the files.'),
 };

@@ -8,7 +8,7 @@ import { resourceNames } from '../../../model/results/resource';
 import { dueText } from '../../../model/results/size/dates';
 import type { Deadline } from '../../../model/results/size/deadline';
 import { countedName } from '../../../model/sizing/components';
-import { decidingLossOf, lacksRepairRoom, type Order } from '../order';
+import { decidingLossOf, firstReasonOf, lacksRepairRoom, type Order } from '../order';
 import type { Step } from '../schedule/steps';
 
 const messages = {
@@ -115,7 +115,8 @@ export function orderHeadlines(
   return [...withReason, withoutReason];
 }
 
-function reasonOf({ because }: Order): Template {
+function reasonOf(order: Order): Template {
+  const because = firstReasonOf(order);
   if (because === null) return messages.formula;
   return because === 'failures' ? messages.redundancy : resourceNames[because];
 }

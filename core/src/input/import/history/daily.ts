@@ -4,8 +4,7 @@ import { cached } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
 import { dayAt } from '../../../base/units/day';
 import { daySeconds } from '../../../base/units/factors';
-import type { TimeSample } from '../prometheus/query';
-import type { HistoryDay } from './history';
+import type { HistoryDay, TimeSample } from './history';
 
 /** A store that lacks values on more days in a row has gone, and PD has rebuilt its data. */
 const maxMissingDays = 3;

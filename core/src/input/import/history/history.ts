@@ -14,6 +14,9 @@ export const maxHistoryBytes = 64 * 2 ** 20;
 export const dateOrders = ['dmy', 'mdy'] as const;
 export type DateOrder = (typeof dateOrders)[number];
 
+/** One point of a time series. */
+export type TimeSample = readonly [seconds: number, value: number];
+
 export interface HistoryDay {
   readonly date: Day;
   /** The mean of that day. */

@@ -43,10 +43,27 @@ export function withoutJumps(
     const days = sum(group.map((change) => change.days));
     const hasEnded = (group.at(-1)?.day ?? 0) + 2 < (changes.at(-1)?.day ?? 0);
     if (!largest || (group.length > maxStepChanges && !(hasEnded && days <= maxEndedStepDays))) continue;
-    const bytes = sum(group.map(excessOf));
-    const isJump = Math.abs(bytes) > limit * Math.sqrt(largest.days);
-    if (isJump) jumps.push({ day: largest.day, bytes });
-    for (const change of group) evened.set(change, change.days * (isJump ? rate : rate + bytes / days));
+    const excess = sum(group.map(excessOf));
+    if (Math.abs(excess) <= limit * Math.sqrt(largest.days)) {
+      for (const change of group) evened.set(change, change.days * (rate + excess / days));
+      continue;
+    }
+    const sign = Math.sign(excess);
+    const sides = [
+      changes.filter(({ day }) => day < (group[0]?.day ?? 0)).reverse(),
+      changes.filter(({ day }) => day > (group.at(-1)?.day ?? 0)),
+    ].map((side) => side.slice(0, 3));
+    // If the days on one side grow nearly as fast, the rate has changed.
+    const goesOn = (side: Change[]) =>
+      side.length > 0 && side.every((one) => excessOf(one) / one.days / (excess / days) > 1 / 3);
+    if (sides.some(goesOn)) continue;
+    // A jump in the middle of a day changes two daily means, and the smaller part may be below the limit.
+    const whole = [
+      ...group,
+      ...sides.flatMap(([next]) => (next && sign * excessOf(next) > 2 * noiseBytes ? next : [])),
+    ];
+    jumps.push({ day: largest.day, bytes: sum(whole.map(excessOf)) });
+    for (const change of whole) evened.set(change, change.days * rate);
   }
   const usual = changes.map((change) => ({ ...change, bytes: evened.get(change) ?? change.bytes }));
   return { jumps, usual, noiseBytes };

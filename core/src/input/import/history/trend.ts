@@ -55,7 +55,7 @@ export function trendOf(history: readonly HistoryDay[]): Trend {
   const margin =
     0.15 * Math.abs(mid) +
     sum(recurrences.map(({ rate }) => Math.abs(rate))) / 2 +
-    2 * deviationOf(weeklyRates(rates)) * Math.sqrt(weekDays / Math.min(days, 60)) +
+    2 * deviationOf(weeklyRates(rates.slice(turn))) * Math.sqrt(weekDays / Math.min(days, 60)) +
     // A short history has too few weeks to show how they scatter.
     ((days < 20 ? 2.8 * noiseBytes : 0) + roundingBytes) / days;
   const lone = steps.flatMap(({ bytes, counted }) => (counted ? [] : bytes / loneStepDays));

@@ -1,5 +1,7 @@
 /** Defines Prometheus queries and replies as plain values. The caller does the network I/O. */
 
+import type { TimeSample } from '../history/history';
+
 /** A query. Times are seconds since 1970. Without a time, Prometheus evaluates the query for the present. */
 export interface Query {
   readonly query: string;
@@ -7,8 +9,7 @@ export interface Query {
   readonly range?: { readonly start: number; readonly end: number; readonly step: number };
 }
 
-/** One point of a time series. */
-export type TimeSample = readonly [seconds: number, value: number];
+export type { TimeSample };
 
 export interface Series {
   readonly labels: Readonly<Record<string, string | undefined>>;

@@ -34,7 +34,7 @@ const openToEnd = new RegExp(`^${inQuotes}$`);
 const sqlLiteral = /'((?:[^'\\]|\\.)*)'(?:, |$)|NULL(?:, |$)/gy;
 
 /** The delimiters of the formats that may put a cell in quotes. */
-type CsvDelimiter = Exclude<Delimiter, '|'>;
+export type CsvDelimiter = Exclude<Delimiter, '|'>;
 
 function syntaxOf(delimiter: CsvDelimiter) {
   return {
@@ -54,6 +54,11 @@ export function splitCells(text: string, delimiter: Delimiter): string[] {
   // `mysql -B` uses backslash escapes instead of quoting, so its quotes are plain text.
   if (delimiter === '\t' && quotingOf(text, delimiter) !== 'closed') return text.split('\t').map(unescaped);
   return (parser.parseRows(text.replace(quotedCell, '$1$2'))[0] ?? []).map((cell) => cell.trim());
+}
+
+/** Returns the rows of a whole CSV file. `clean` is applied to each cell. */
+export function splitCsv(text: string, delimiter: CsvDelimiter, clean: (cell: string) => string): string[][] {
+  return syntaxes[delimiter].parser.parseRows(text, (row) => row.map(clean));
 }
 
 /** Returns the record that begins at a line, or undefined if a CSV quote does not close at the end of a cell. */

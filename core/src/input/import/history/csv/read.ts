@@ -3,10 +3,9 @@
 import { sum } from '../../../../base/collections/sum';
 import { message, tr } from '../../../../base/messages/message';
 import { daySeconds } from '../../../../base/units/factors';
-import type { TimeSample } from '../../prometheus/query';
 import { fileName } from '../../schema/order';
 import { dailyHistory } from '../daily';
-import type { DateOrder, MeasuredHistory } from '../history';
+import type { DateOrder, MeasuredHistory, TimeSample } from '../history';
 import { keptNotesOf } from './kept-notes';
 import { seriesOf } from './series';
 import { type HistoryProblem, problemAt, readTimeTable } from './table';

@@ -1,9 +1,9 @@
 /** Recognises a CSV file with a column of times, and splits it into columns. */
 
-import { dsvFormat } from 'd3-dsv';
 import { type Message, message, type Template, tr } from '../../../../base/messages/message';
 import { printBytes } from '../../../../base/units/print';
 import { printDay } from '../../../../base/units/print-day';
+import { type CsvDelimiter, splitCsv } from '../../tables/records';
 import { type DateOrder, maxHistoryBytes } from '../history';
 import { isSize } from './sizes';
 import { clockPattern, isDate, readTimes } from './times';
@@ -60,20 +60,18 @@ export interface TimeTable {
 }
 
 interface Layout {
-  readonly delimiter: string;
+  readonly delimiter: CsvDelimiter;
   readonly timeColumn: number;
   /** -1 if the file has no header. */
   readonly headerRow: number;
   readonly firstRow: number;
 }
 
-function rowsOf(text: string, delimiter: string): string[][] {
+function rowsOf(text: string, delimiter: CsvDelimiter): string[][] {
   // The parser takes quotes after a space as text.
   const cleaned = (cell: string) => (cell.includes('"') ? cell.replaceAll('"', '') : cell).trim();
-  return dsvFormat(delimiter).parseRows(
-    text.replace(/^\ufeff/, '').replace(/[０-９．]/g, (wide) => wide.normalize('NFKC')),
-    (row) => row.map(cleaned),
-  );
+  const plain = text.replace(/^\ufeff/, '').replace(/[０-９．]/g, (wide) => wide.normalize('NFKC'));
+  return splitCsv(plain, delimiter, cleaned);
 }
 
 /** Finds the header of a column of times, or else the first row that begins with a date and has a size. */
@@ -82,7 +80,7 @@ function layoutOf(text: string): Layout | undefined {
     .slice(0, 65_536)
     .split(/\r\n?|\n/, 20)
     .join('\n');
-  for (const delimiter of ['\t', ';', ',']) {
+  for (const delimiter of ['\t', ';', ','] as const) {
     const rows = head.includes(delimiter) ? rowsOf(head, delimiter) : [];
     const isHeader = (row: readonly string[]) =>
       row.length > 1 && row.slice(1).some(Boolean) && !row.some(isDate);
