@@ -1,7 +1,7 @@
 import { type ExtensionContext, commands as editorCommands, l10n, type Uri, workspace } from 'vscode';
 import { askEditCommand, type EditQuestion } from '../../server/src/protocol/report-action';
 import { commands, readTab } from '../../server/src/protocol/requests';
-import { editorHost } from '../webview/acts/editor-host';
+import { editorHost, readHistoryCommand } from '../webview/acts/editor-host';
 import { ChangePanels } from '../webview/change-panels';
 import { FormPanel } from '../webview/form/panel';
 import { ImportPanel } from '../webview/import-panel';
@@ -26,6 +26,7 @@ import { measureSample } from './commands/measure-sample';
 import { newScenario } from './commands/new-scenario';
 import { design, newTopology } from './commands/new-topology';
 import { openSample } from './commands/open-sample';
+import { readHistory } from './commands/read-history';
 import { restartServer } from './commands/restart-server';
 import { runScenario } from './commands/run-scenario';
 import { simulateFailure } from './commands/simulate-failure';
@@ -73,6 +74,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
   const reports = new ReportPanel(context.extensionUri, session, outcomes, changes, context.workspaceState);
   const imports: ImportPanel = new ImportPanel(
     (clusterUri) => void importClipboard(session, imports, clusterUri),
+    (uri, column) => void reports.open(uri, { tab: 'capacity' }, column),
   );
   const form = new FormPanel(
     session,
@@ -140,6 +142,9 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     ),
     registerForCluster(commands.measureSample, (uri, cluster) =>
       measureSample(editorHost(session, changes), uri, cluster),
+    ),
+    registerForCluster(readHistoryCommand, (uri, maxBytes) =>
+      readHistory(session, imports, uri, Number(maxBytes)),
     ),
     registerForCluster(whatIfCommand, (uri) => reports.open(uri, { tab: 'capacity' })),
     registerForCluster('regionwise.openDesign', (uri) => reports.open(uri, { tab: 'design' })),

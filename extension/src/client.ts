@@ -213,6 +213,7 @@ export class Session implements Disposable {
       listsFolders: true,
       runsCommands: true,
       asksEdits: true,
+      readsHistories: true,
       showsVerdict: true,
       untrusted: !workspace.isTrusted,
       // Only the user's own settings can have `git.path`, so a workspace cannot choose the program.

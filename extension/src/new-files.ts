@@ -1,5 +1,14 @@
 /** Creates files without overwriting any. */
-import { type TextDocument, Uri, WorkspaceEdit, workspace } from 'vscode';
+import {
+  Position,
+  Selection,
+  type TextDocument,
+  Uri,
+  ViewColumn,
+  WorkspaceEdit,
+  window,
+  workspace,
+} from 'vscode';
 import type { NewFile } from '../../server/src/protocol/requests';
 
 /** Returns the document's folder if the document is in the workspace, or else the first workspace folder. */
@@ -24,4 +33,22 @@ export async function createFile({ name, text }: NewFile, folder: Uri | undefine
     if (await workspace.applyEdit(edit)) return workspace.openTextDocument(uri);
   }
   return workspace.openTextDocument({ language: name.slice(name.lastIndexOf('.') + 1), content: text });
+}
+
+/** Opens a YAML file that *Save* puts beside a document. If its name is taken there, *Save* asks for one. */
+export async function openUnsaved({ name, text }: NewFile, beside: Uri): Promise<void> {
+  const folder = Uri.joinPath(beside, '..');
+  const uri = Uri.joinPath(folder, name).with({ scheme: 'untitled' });
+  const isOpen = workspace.textDocuments.some(
+    (one) => one.isUntitled && one.uri.path === uri.path && one.getText() !== '',
+  );
+  const isFree = beside.scheme === 'file' && !isOpen && !(await exists(folder, name));
+  const document = await (isFree
+    ? workspace.openTextDocument(uri)
+    : workspace.openTextDocument({ language: 'yaml' }));
+  const editor = await window.showTextDocument(document, { viewColumn: ViewColumn.One, preview: false });
+  const start = new Position(0, 0);
+  await editor.edit((edit) => edit.insert(start, text));
+  editor.selection = new Selection(start, start);
+  editor.revealRange(editor.selection);
 }

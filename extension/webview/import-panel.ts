@@ -13,16 +13,20 @@ export class ImportPanel {
   private clusterFile: Uri | undefined;
 
   /** `importClipboard` imports the clipboard's text into the cluster that `clusterFile` belongs to. */
-  constructor(private readonly importClipboard: (clusterFile: Uri) => void) {}
+  constructor(
+    private readonly importClipboard: (clusterFile: Uri) => void,
+    /** Opens the tab *Capacity*. A new report opens in `column`. */
+    private readonly showCapacity: (clusterFile: Uri, column: ViewColumn | undefined) => void,
+  ) {}
 
   /** A file of the imported cluster, or undefined if the page does not have the focus. */
   get activeCluster(): Uri | undefined {
     return this.panel?.active === true ? this.clusterFile : undefined;
   }
 
-  show({ title, html }: ImportPage, cluster: Uri): void {
+  show({ title, html }: ImportPage, cluster: Uri, column = ViewColumn.Beside): void {
     this.clusterFile = cluster;
-    this.panel ??= this.create(title);
+    this.panel ??= this.create(title, column);
     this.panel.reveal(undefined, true);
     showPage(this.panel.webview, html, 'regionwise.import');
   }
@@ -31,11 +35,11 @@ export class ImportPanel {
     this.panel?.dispose();
   }
 
-  private create(title: string): WebviewPanel {
+  private create(title: string, viewColumn: ViewColumn): WebviewPanel {
     const panel = window.createWebviewPanel(
       'regionwise.import',
       title,
-      { viewColumn: ViewColumn.Beside, preserveFocus: true },
+      { viewColumn, preserveFocus: true },
       { enableScripts: true, localResourceRoots: [] },
     );
     panel.onDidDispose(() => {
@@ -46,6 +50,7 @@ export class ImportPanel {
       const { clusterFile: cluster } = this;
       if (cluster === undefined) return;
       if (type === 'paste') this.importClipboard(cluster);
+      if (type === 'capacity') this.showCapacity(cluster, panel.viewColumn);
       if (type === 'size') void editorCommands.executeCommand(commands.sizeCluster, cluster);
       if (type === 'designs') void editorCommands.executeCommand(commands.design, cluster);
     });

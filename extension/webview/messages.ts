@@ -48,7 +48,7 @@ export interface PlainButtonMessage {
  * The buttons without parameters, by page:
  * - Simulation: `another`, `scenarios`, `compare`, `save`, `clear`.
  * - Steps of a change: `markdown`, `undo`.
- * - Import: `paste`, `size`, `designs`.
+ * - Import: `paste`, `size`, `designs`, `capacity`.
  * - Sizing form: `save`.
  * - A report that failed: `retry`.
  */
@@ -63,6 +63,7 @@ export const plainButtonTypes = [
   'paste',
   'size',
   'designs',
+  'capacity',
   'retry',
 ] as const;
 

@@ -191,7 +191,7 @@ function* withRemedy(
  * Returns the deployed topology with the plan of `files`, whose workload and prices may be newer. That plan gets the
  * deployed machines back.
  */
-function underPresentLoad(pending: Proposal, files: Proposal): Proposal {
+export function underPresentLoad(pending: Proposal, files: Proposal): Proposal {
   const { workspace, cluster, plan } = pending.today;
   const deployed = proposalOf(
     workspace,

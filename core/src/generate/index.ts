@@ -13,7 +13,6 @@ export { costingObjectives, type Designed, designing } from './design/design';
 export { askWorkload } from './design/wizard';
 export type { EditFormKind } from './edit-forms/all';
 export type { EditField, EditForm } from './edit-forms/edit-form';
-export { addToImport } from './import/addition';
 export { type EarlierImport, importedPaths } from './import/earlier';
 export { dumpPath } from './import/from-dumps';
 export { type Imported, importFiles } from './import/import';

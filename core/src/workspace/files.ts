@@ -32,7 +32,7 @@ export interface InputFile {
   /** Set if the file is a dump, from the folder that `--state` names or from a folder named `state`. */
   readonly state?: true;
   /** Set for the history in the folder that `--state` names. One in a folder named `state` needs no flag. */
-  readonly history?: true;
+  readonly isKeptHistory?: true;
   /**
    * The nodes that the file lists. Set only for pasted output beside a topology, such as `tiup cluster display` output.
    */

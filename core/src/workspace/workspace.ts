@@ -143,9 +143,9 @@ function analyseDump({ path, text, whole }: InputFile, previous?: AnalysedFile):
 }
 
 function readInput(file: InputFile, previous?: AnalysedFile): AnalysedFile {
-  if (file.history || isHistoryName(file.path)) {
+  if (file.isKeptHistory || isHistoryName(file.path)) {
     const unparsed = previous?.parsed.text === file.text ? previous : unparsedFile(file.path, file.text);
-    return { ...unparsed, history: file.history ? 'named' : 'found' };
+    return { ...unparsed, history: file.isKeptHistory ? 'named' : 'found' };
   }
   if (previous?.kubectl !== undefined && previous.parsed.text === file.text) return previous;
   const kubectl = kubectlOutputOf(file);

@@ -1,15 +1,10 @@
-import { env, l10n, Range, Uri, WorkspaceEdit, window, workspace } from 'vscode';
+import { env, l10n, type Uri, window } from 'vscode';
 import { withFreePaths } from '../../../server/src/protocol/design';
-import {
-  type ChangedFile,
-  type ImportAnswer,
-  type ImportParams,
-  importRequest,
-} from '../../../server/src/protocol/import';
 import type { NewFile } from '../../../server/src/protocol/requests';
 import type { ImportPanel } from '../../webview/import-panel';
 import type { Session } from '../client';
 import { uriArgument } from '../documents';
+import { addToCluster, requestImport } from '../importing';
 import { createFile, exists, folderOf } from '../new-files';
 
 /**
@@ -28,17 +23,11 @@ export async function importClipboard(
     return;
   }
   const openUri = uriArgument(argument) ?? window.activeTextEditor?.document.uri;
-  const params: ImportParams = { text, ...(openUri && { into: openUri.toString() }) };
-  const answer = await session.request<ImportAnswer | null>(importRequest, params);
-  if (answer === null || 'problem' in answer) {
-    void window.showErrorMessage(
-      answer?.problem ?? l10n.t('The import failed. The log of Regionwise has the cause.'),
-    );
-    return;
-  }
+  const answer = await requestImport(session, { text, ...(openUri && { into: openUri.toString() }) });
+  if (answer === undefined) return;
   const isAddition = answer.isAddition === true && openUri !== undefined;
   const clusterUri = isAddition
-    ? await addToCluster(openUri, answer.files)
+    ? await addToCluster(openUri, answer.files, 'clean')
     : await createCluster(answer.files, answer.name);
   if (clusterUri !== undefined) panel.show(answer.page, clusterUri);
 }
@@ -69,34 +58,4 @@ async function createCluster(newFiles: readonly NewFile[], name = ''): Promise<U
     mainFileUri = document.uri;
   }
   return mainFileUri;
-}
-
-/**
- * Changes the files beside `openUri` in one undoable edit, and saves each file unless the user had unsaved edits in it.
- * Fails if a file has changed since the server read it.
- */
-async function addToCluster(openUri: Uri, files: readonly ChangedFile[]): Promise<Uri | undefined> {
-  const edit = new WorkspaceEdit();
-  const toSave = [];
-  for (const { name, text, before } of files) {
-    const uri = Uri.joinPath(openUri, '..', name);
-    if (before === undefined) {
-      edit.createFile(uri, { overwrite: false, contents: new TextEncoder().encode(text) });
-      continue;
-    }
-    const document = await workspace.openTextDocument(uri);
-    if (document.getText() !== before) return showWriteError();
-    edit.replace(uri, new Range(0, 0, document.lineCount, 0), text);
-    if (!document.isDirty) toSave.push(document);
-  }
-  if (files.length > 0 && !(await workspace.applyEdit(edit))) return showWriteError();
-  for (const document of toSave) await document.save();
-  return openUri;
-}
-
-function showWriteError(): undefined {
-  void window.showErrorMessage(
-    l10n.t('A file of the cluster has changed or cannot be written. Import again.'),
-  );
-  return undefined;
 }

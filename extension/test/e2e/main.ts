@@ -27,6 +27,7 @@ import { ownMachines } from './own-machines';
 import { palette } from './palette';
 import { planning } from './plan';
 import { purchases } from './purchases';
+import { quarterly } from './quarterly';
 import { reshape } from './reshape';
 import { rightFiles } from './right-files';
 import { sampleRows } from './sample-rows';
@@ -53,6 +54,7 @@ const walks = {
   whatFails,
   whatIf,
   purchases,
+  quarterly,
   reshape,
   ownMachines,
   keptWork,

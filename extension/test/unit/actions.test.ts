@@ -25,6 +25,7 @@ function actionsOnFakeHost(outcomes: readonly Outcome[], rollout?: Rollout) {
       return remainingOutcomes.shift() ?? 'refused';
     },
     show: (message) => log.push(message),
+    openFile: async ({ name }) => void log.push(`open ${name}`),
     savePage: async ({ name }) => void log.push(`save ${name}`),
     showChangePlan: async () => void log.push('change plan'),
   });

@@ -26,6 +26,7 @@ function createForm(kept: Inputs = {}) {
       },
       load: () => void state.pageLoads++,
       post: () => undefined,
+      readHistory: async () => void Object.assign(state, { plan: `${state.plan} history` }),
       measureSample: async () => undefined,
       storeUnwritten: (inputs) => Object.assign(state, { kept: inputs }),
       save: async () => Boolean(Object.assign(state, { saved: state.plan })),
@@ -51,6 +52,14 @@ describe('the host of the form', () => {
     assert.deepEqual([state.plan, state.saved, state.kept], ['plan a=1 b=2', 'plan', {}]);
     await type({ a: '1x' });
     assert.deepEqual([state.plan, state.kept], ['plan b=2', { a: '1x' }]);
+  });
+
+  it('writes the typed values before a history is read, and then shows the new plan', async () => {
+    const { host, state } = createForm();
+    host.handleMessage({ type: 'inputs', serial: 1, inputs: { a: '1', b: '2x' } });
+    host.handleMessage({ type: 'act', action: { kind: 'history', maxBytes: 1 } });
+    await new Promise((resolve) => setImmediate(resolve));
+    assert.deepEqual([state.plan, state.kept, state.pageLoads], ['plan a=1 history', { b: '2x' }, 1]);
   });
 
   it('keeps each keystroke at once, and writes it when the form opens again', async () => {

@@ -3,10 +3,12 @@
 import type {
   ActionEdit,
   DocumentEdit,
+  HistoryAction,
   ReportActionAnswer,
   ReportActionParams,
   SavedPage,
 } from '../../../server/src/protocol/report-action';
+import type { NewFile } from '../../../server/src/protocol/requests';
 import type { RolloutParams } from '../../../server/src/protocol/what-if';
 import type { ActMessage } from './message';
 
@@ -45,6 +47,8 @@ export interface ActionHost {
   openForm(uri: string, cluster: string | undefined, keys: readonly string[] | undefined): void;
   /** Asks for a sample of rows and measures it. Absent if the host has no file dialog. */
   measureSample?(uri: string, cluster: string | undefined): void;
+  /** Asks for a history and imports it. The pages offer that only to a host that has this. */
+  readHistory?(uri: string, action: HistoryAction): void;
   /**
    * Applies all changes as one undoable step, or none of them. Returns `outdated` if a text has changed meanwhile.
    * `words` has the texts for notifying the user. A host that knows why it must refuse returns a `message`. With
@@ -58,6 +62,8 @@ export interface ActionHost {
   show(message: string): void;
   /** Lets the user save a page. `uri` is that of the report's document. */
   savePage(page: SavedPage, uri: string): Promise<void>;
+  /** Hands the user a file that is not saved yet. `uri` is that of the report's document. */
+  openFile(file: NewFile, uri: string): Promise<void>;
   /** Sends `regionwise/change`, and shows the page with the steps of the change, or its problem. An `unapplied` change has nothing to undo. */
   showChangePlan(params: RolloutParams, state?: 'unapplied'): Promise<void>;
 }
@@ -82,6 +88,10 @@ export class Actions {
     }
     if (action.kind === 'sample' && this.host.measureSample) {
       this.host.measureSample(uri, cluster);
+      return false;
+    }
+    if (action.kind === 'history') {
+      this.host.readHistory?.(uri, action);
       return false;
     }
     const params = { uri, action, ...(cluster !== undefined && { cluster }) };
@@ -117,6 +127,7 @@ export class Actions {
     }
     if ('message' in answer && answer.message !== '') host.show(answer.message);
     if ('page' in answer) await host.savePage(answer.page, params.uri);
+    if ('file' in answer) await host.openFile(answer.file, params.uri);
     if ('rollout' in answer)
       await host.showChangePlan({ uri: params.uri, rollout: answer.rollout }, 'unapplied');
     return false;

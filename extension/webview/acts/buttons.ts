@@ -17,6 +17,10 @@ export function connectActs(post: (message: ActMessage) => void): void {
     const { act = 'null', cluster } = button.dataset;
     const message = readAct({ action: JSON.parse(act), cluster });
     if (message !== undefined) post(message);
+    // The steps of the export are done once the user asks for its file.
+    const steps = button.closest('.read-history');
+    steps?.querySelector('summary')?.focus();
+    steps?.removeAttribute('open');
   });
   // A click on a chip opens a question outside the page, which takes the focus. When the page is focused again, give
   // the focus back to the chip.

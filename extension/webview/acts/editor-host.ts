@@ -21,9 +21,13 @@ import { commands } from '../../../server/src/protocol/requests';
 import type { Session } from '../../src/client';
 import { showChangePlan } from '../../src/commands/compare-deployed';
 import { reopen } from '../../src/documents';
+import { openUnsaved } from '../../src/new-files';
 import type { ChangePanels } from '../change-panels';
 import { type ActionHost, type FileChange, isMadeFor } from './actions';
 import { AppliedEdit, type EditedFile, restore, save } from './applied-edit';
+
+/** The command behind *Read a history…*. It takes the cluster's URI and the size limit, and is not in the palette. */
+export const readHistoryCommand = '_regionwise.readHistory';
 
 /** `onUndone` is called after the user has taken an edit back. */
 export function editorHost(session: Session, changePanels: ChangePanels, onUndone?: () => void): ActionHost {
@@ -46,6 +50,7 @@ export function editorHost(session: Session, changePanels: ChangePanels, onUndon
     openForm: (uri, cluster, keys) =>
       void editorCommands.executeCommand(commands.sizeCluster, uri, keys, cluster),
     measureSample: (uri, cluster) => void editorCommands.executeCommand(commands.measureSample, uri, cluster),
+    readHistory: (uri, { maxBytes }) => void editorCommands.executeCommand(readHistoryCommand, uri, maxBytes),
     apply: async (files, words, savesAll) => {
       const [taken] = await existingNewFiles(files);
       if (taken !== undefined) {
@@ -69,6 +74,7 @@ export function editorHost(session: Session, changePanels: ChangePanels, onUndon
     showChangePlan: (params, state) =>
       showChangePlan(session, changePanels, params, state ? undefined : latestEdit),
     savePage,
+    openFile: (file, uri) => openUnsaved(file, Uri.parse(uri)),
     show: (message) => void window.showInformationMessage(message),
   };
 }
@@ -119,13 +125,13 @@ async function openPage(uri: Uri): Promise<void> {
 }
 
 /**
- * Applies all changes as one step, or none of them. `saves` says which files are then saved: `hidden` means those that
- * no editor shows and that had no unsaved edits. If one cannot be saved, all are changed back. Returns `outdated` if a
- * file has changed since the edits were computed.
+ * Applies all changes as one step, or none of them. `saves` says which files are then saved: `clean` means those that
+ * had no unsaved edits, and `hidden` those of them that no editor shows. If one cannot be saved, all are changed back.
+ * Returns `outdated` if a file has changed since the edits were computed.
  */
 export async function applyChanges(
   changes: readonly FileChange[],
-  saves: 'all' | 'hidden' | 'none',
+  saves: 'all' | 'clean' | 'hidden' | 'none',
 ): Promise<EditedFile[] | 'outdated' | 'refused'> {
   const files = await Promise.all(
     changes.map(async (change) => {
@@ -137,7 +143,9 @@ export async function applyChanges(
         oldDocument,
         before: oldDocument?.getText(),
         wasDirty: oldDocument?.isDirty === true,
-        isSaved: saves === 'all' || (saves === 'hidden' && oldDocument?.isDirty === false && !editorOf(uri)),
+        isSaved:
+          saves === 'all' ||
+          (oldDocument?.isDirty === false && (saves === 'clean' || (saves === 'hidden' && !editorOf(uri)))),
       };
     }),
   );

@@ -4,6 +4,7 @@
  */
 
 import type { PlanForm, PlanFormAnswer, PlanFormParams } from '../../../server/src/protocol/plan-form';
+import type { HistoryAction, ReportAction } from '../../../server/src/protocol/report-action';
 import { changesOf, type FileChange } from '../acts/actions';
 import type { PageMessage, PageUpdate } from '../messages';
 
@@ -30,6 +31,8 @@ export interface FormEditor {
   close(): void;
   /** Asks for a sample of rows and measures it. A host without a file dialog returns a message for the form. */
   measureSample(): Promise<string | undefined>;
+  /** Asks for a history and imports it. The form offers that only to a host that has this. */
+  readHistory?(action: HistoryAction): Promise<void>;
 }
 
 /** The debounce delay between typing and editing the plan. */
@@ -76,7 +79,7 @@ export class FormHost {
 
   handleMessage(message: PageMessage): void {
     if (message.type === 'save') void this.save();
-    if (message.type === 'act') void this.measureSample();
+    if (message.type === 'act') void this.readFiles(message.action);
     if (message.type !== 'inputs') return;
     this.serial = message.serial;
     this.inputs = { ...this.inputs, ...message.inputs };
@@ -113,9 +116,14 @@ export class FormHost {
     if (serial === this.serial && inputs === this.inputs) this.post(serial, formWithVerdict);
   }
 
-  /** The sample is fitted to the size in the plan, so the typed inputs are written first. */
-  private async measureSample(): Promise<void> {
+  /** A sample or a history is merged with the plan, so the typed inputs are written first. */
+  private async readFiles(action: ReportAction): Promise<void> {
     await this.flush();
+    if (action.kind === 'history') {
+      await this.editor.readHistory?.(action);
+      // An editor reports no change for a plan that has just been created.
+      return this.refresh();
+    }
     const message = await this.editor.measureSample();
     if (message !== undefined) this.post(this.serial, { message });
   }

@@ -14,7 +14,7 @@ import { type PlanFormAnswer, planFormRequest } from '../../../server/src/protoc
 import { commands } from '../../../server/src/protocol/requests';
 import type { Session } from '../../src/client';
 import { isSupportedDocument, reopen } from '../../src/documents';
-import { applyChanges } from '../acts/editor-host';
+import { applyChanges, readHistoryCommand } from '../acts/editor-host';
 import { readMessage, readState } from '../messages';
 import { showPage } from '../show-page';
 import { FormHost, type Inputs } from './host';
@@ -116,6 +116,7 @@ export class FormPanel implements WebviewPanelSerializer {
           return !document.isDirty || document.save();
         },
         measureSample: async () => void editorCommands.executeCommand(commands.measureSample, uri, cluster),
+        readHistory: async ({ maxBytes }) => editorCommands.executeCommand(readHistoryCommand, uri, maxBytes),
         close: () => {
           // The report opens first, so that it takes over the form's column.
           this.showReport(topology, form.panel?.viewColumn, form.isFromChip);

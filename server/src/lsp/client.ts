@@ -28,6 +28,8 @@ export interface Client {
   readonly runsCommands: boolean;
   /** True if the client can ask for the values of an edit. */
   readonly asksEdits: boolean;
+  /** True if the client can ask for a history, and import it. */
+  readonly readsHistories: boolean;
   /** True if the client shows the verdict of the status, also without lenses. */
   readonly showsVerdict: boolean;
   /** True if the workspace was not trusted when the server started. */
@@ -94,6 +96,7 @@ export function readClient(params: InitializeParams): Client {
     readsFiles: options.readsFiles === true,
     listsFolders: options.listsFolders === true,
     showsVerdict: options.showsVerdict === true,
+    readsHistories: options.readsHistories === true,
     asksEdits: options.asksEdits === true,
     runsCommands: options.runsCommands === true,
     isUntrusted: options.untrusted === true,
@@ -144,6 +147,7 @@ function readOptions(rawOptions: unknown): InitializationOptions {
     readsFiles: Reflect.get(rawOptions, 'readsFiles') === true,
     listsFolders: Reflect.get(rawOptions, 'listsFolders') === true,
     showsVerdict: Reflect.get(rawOptions, 'showsVerdict') === true,
+    readsHistories: Reflect.get(rawOptions, 'readsHistories') === true,
     asksEdits: Reflect.get(rawOptions, 'asksEdits') === true,
     runsCommands: Reflect.get(rawOptions, 'runsCommands') === true,
     untrusted: Reflect.get(rawOptions, 'untrusted') === true,

@@ -101,6 +101,8 @@ export const jobTexts = {
   remedies: tr('the capacity options'),
   designTab: tr('the proposal'),
   purchasePlan: tr('the proposal'),
+  importInto: tr('the import'),
+  alertRules: tr('the alert rules'),
   savedRequest: tr('the proposal'),
   storeHints: tr('the comparison of the stores'),
   editHint: tr('the effect of the edit'),

@@ -1,16 +1,20 @@
 /** This module defines the request that turns pasted output into files. */
 import type { NewFile } from './requests';
 
-/** Parses a database schema, or the output of TiUP, pd-ctl, kubectl or a SQL client. The server writes no files. */
+/** Parses a database schema, a history, or the output of TiUP, pd-ctl, kubectl or a SQL client. The server writes no files. */
 export const importRequest = 'regionwise/import';
 
 export interface ImportParams {
   readonly text: string;
+  /** The name of the file that the text is from. With `into`, such a text is added there or refused. */
+  readonly name?: string;
+  /** The user's answer to `asks: 'dateOrder'`: the day comes first, or the month. */
+  readonly dateOrder?: 'dmy' | 'mdy';
   /** True to receive null instead of a problem for unrecognised text. This suits a client that asks after every paste. */
   readonly quiet?: boolean;
   /**
-   * The URI of an existing topology or plan to add the text to. It takes effect only if the file came from an earlier
-   * import of the same cluster.
+   * The URI of an existing topology or plan to add the text to. A history is added to any cluster. Other text is added
+   * only if the file came from an earlier import of the same cluster.
    */
   readonly into?: string;
 }
@@ -30,7 +34,11 @@ export interface ImportPage {
 }
 
 export type ImportAnswer =
-  | { readonly problem: string }
+  | {
+      readonly problem: string;
+      /** The parameter that the client should ask the user for, and then send with the same text. */
+      readonly asks?: 'dateOrder';
+    }
   | {
       /**
        * The files to write. The first is the topology, or the plan if the text has no nodes. If the text was added to

@@ -12,6 +12,8 @@ export interface InitializationOptions {
   readonly runsCommands?: boolean;
   /** True if the client has `askEditCommand`. */
   readonly asksEdits?: boolean;
+  /** True if the client handles the action `history`. The pages offer *Read a history…* only then. */
+  readonly readsHistories?: boolean;
   /** True if the client shows the verdict of `regionwise/status`. The server then computes it even if no lens asks. */
   readonly showsVerdict?: boolean;
   /** True if the workspace is not trusted. The server then does not run git until it receives `regionwise/trust`. */

@@ -1,7 +1,7 @@
 /** This module defines the request behind the report's buttons that change files. */
 
 import type { TextEdit } from 'vscode-languageserver';
-import type { TopologyQuestion, WorkDone } from './requests';
+import type { NewFile, TopologyQuestion, WorkDone } from './requests';
 import type { AlternativeAction, PlanView, Rollout, WantedValues, WhatIfAction } from './what-if';
 
 /**
@@ -26,6 +26,8 @@ export type ReportAction =
   | ZonesAction
   | AskAction
   | SampleAction
+  | HistoryAction
+  | AlertsAction
   | WhatIfAction
   | AlternativeAction
   | PurchaseRequestAction
@@ -84,6 +86,18 @@ export interface SampleAction {
   readonly files?: readonly { readonly path: string; readonly text: string }[];
 }
 
+/** The action of *Read a history…*. The client asks for a file, and sends it with `regionwise/import`. */
+export interface HistoryAction {
+  readonly kind: 'history';
+  /** The size of the largest file that the server reads. */
+  readonly maxBytes: number;
+}
+
+/** The action that returns the alert rules of the deployed cluster, as a file to open. */
+interface AlertsAction {
+  readonly kind: 'alerts';
+}
+
 /** The client's command that asks for the values of an edit of the cluster. It takes `[question: EditQuestion]`. */
 export const askEditCommand = '_regionwise.askEdit';
 
@@ -101,11 +115,12 @@ export interface SavedPage {
   readonly html: string;
 }
 
-/** A question, an edit, a page, a change to plan, or a message that says why there is none of these. */
+/** A question, an edit, a page, an unsaved file, a change to plan, or a message that says why there is none of these. */
 export type ReportActionAnswer =
   | { readonly question: TopologyQuestion }
   | ActionEdit
   | { readonly page: SavedPage }
+  | { readonly file: NewFile }
   | { readonly rollout: Rollout }
   | { readonly message: string };
 

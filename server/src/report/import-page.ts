@@ -3,11 +3,13 @@
 import { statusAdvice, statusFile } from '#core/answers';
 import { formatIn, type Language, tr, translate } from '#core/base';
 import type { ImportResult } from '#core/model';
+import { importSummary } from '#core/present';
 import { commandBlock } from './command';
 import { html, type Markup, prose } from './markup';
 import { wholePage } from './page';
+import { withoutCommandLineAdvice } from './sentences';
 import { pageStyle } from './style';
-import { statusSign, verdictHeading } from './summary';
+import { statusSign, summaryBlock, verdictHeading } from './summary';
 
 export const importTitle = tr('Import');
 
@@ -21,10 +23,13 @@ const messages = {
   copy: tr('Copy command'),
   paste: tr('Paste'),
   size: tr('Size this cluster…'),
+  capacity: tr('Show the chart and the orders'),
   designs: tr('Design…'),
 };
 
 const style = `
+.tiles { grid-template-columns: repeat(auto-fit, minmax(150px, 1fr)); }
+main > .import-step { margin-top: 14px; }
 .import-list { margin: 12px 0; padding: 0; list-style: none; }
 .import-list li { margin: 0 0 14px; }
 .import-step { display: flex; gap: 8px; align-items: center; margin-top: 6px; }
@@ -38,11 +43,9 @@ export function importPage(result: ImportResult, isAddition: boolean, language: 
   const { outcome, files, warnings, missing } = result;
   const filesMessage =
     files.length === 0 ? messages.nothingNew : isAddition ? messages.added : messages.written;
-  const list = (items: readonly Markup[]) =>
-    items.length === 0 ? undefined : html`<ul class="import-list">${items}</ul>`;
   const commandWithPasteButton = (command: string) =>
     html`<div class="import-step">${commandBlock(command, language, messages.copy)}<button type="button" class="again" data-ask="paste" hidden>${translate(messages.paste, language)}</button></div>`;
-  const editorButton = (ask: 'size' | 'designs') =>
+  const editorButton = (ask: 'size' | 'designs' | 'capacity') =>
     html`<div class="import-step"><button type="button" class="again" data-ask="${ask}" hidden>${translate(messages[ask], language)}</button></div>`;
   // The user runs a command and pastes its output. A `regionwise` command is the exception: the page shows a button
   // in its place.
@@ -52,10 +55,39 @@ export function importPage(result: ImportResult, isAddition: boolean, language: 
       html`<li><b>${what}</b>${command.includes(statusFile) ? html`<p>${translate(statusAdvice, language)} ${formatIn(language)(messages.pasteFile, { file: statusFile })}</p>` : undefined}${needsPastedOutput(command) ? commandWithPasteButton(command) : editorButton(command.startsWith('regionwise design') ? 'designs' : 'size')}</li>`,
   );
   const hasCommands = missing.some(({ command }) => needsPastedOutput(command));
-  const body = html`<main><h1 class="unseen">${translate(importTitle, language)}</h1>${verdictHeading(outcome)}
-<p><small>${translate(filesMessage, language).replace('{files}', () => files.join(', '))}</small></p>
-${list(warnings.map((text) => html`<li>${statusSign('warning')} ${prose(text)}</li>`))}
-${result.notes?.map((text) => html`<p>${prose(text)}</p>`)}
+  const written = formatIn(language)(filesMessage, { files: files.join(', ') });
+  const found = result.history
+    ? historyBlock(result, written, language, isAddition ? editorButton('capacity') : undefined)
+    : html`${verdictHeading(outcome)}
+<p><small>${written}</small></p>
+${warningList(warnings)}
+${result.notes?.map((text) => html`<p>${prose(text)}</p>`)}`;
+  const body = html`<main><h1 class="unseen">${translate(importTitle, language)}</h1>${found}
 ${missingItems.length === 0 ? undefined : html`<h3>${translate(messages.missing, language)}</h3>`}${hasCommands ? html`<p>${translate(messages.howToPaste, language)}</p>` : undefined}${list(missingItems)}</main>`;
   return wholePage(translate(importTitle, language), language, pageStyle + style, body);
+}
+
+/** Returns the screen that the command line prints for a history. A button takes the place of its next command. */
+function historyBlock(
+  result: ImportResult,
+  written: string,
+  language: Language,
+  button: Markup | undefined,
+): Markup {
+  const summary = importSummary({ ...result, missing: [] }, language, true);
+  const shown = { ...summary, explanation: written, next: [] };
+  return summaryBlock(
+    shown,
+    { id: 'import', language },
+    button,
+    warningList(result.warnings.map(withoutCommandLineAdvice)),
+  );
+}
+
+function warningList(warnings: readonly string[]): Markup | undefined {
+  return list(warnings.map((text) => html`<li>${statusSign('warning')} ${prose(text)}</li>`));
+}
+
+function list(items: readonly Markup[]): Markup | undefined {
+  return items.length === 0 ? undefined : html`<ul class="import-list">${items}</ul>`;
 }

@@ -4,6 +4,7 @@ import { formatIn, type Language, tr } from '#core/base';
 import type { AnswerField } from '#core/generate';
 import { sizeKeys } from '#core/input';
 import { type OutcomeStatus, statusMarks } from '#core/model';
+import { historyOffer, historyOfferStyle } from './acts/history';
 import { controlStyle, errorOf, fieldControl, fieldId, fieldNotes } from './form';
 import { html, type Markup, prose } from './markup';
 import { wholePage } from './page';
@@ -35,7 +36,7 @@ const messages = {
  * The styles of the form (`.sizing`). A `.field` is a row, which is highlighted if it is `.asked`. `.entry` holds the
  * row's controls, and `.foot` is the bar with the verdict.
  */
-const style = `${controlStyle}
+const style = `${controlStyle}${historyOfferStyle}
 html { scroll-padding: 60px 0 110px; }
 main { max-width: 760px; padding: 18px 20px 0; }
 h1 { margin: 0; font-size: 20px; }
@@ -47,6 +48,7 @@ h1 { margin: 0; font-size: 20px; }
 .field input[type=text] { width: 96px; }
 .field input:is([name="event.from"], [name="event.until"]) { width: 150px; }
 .field input:is([name="event.name"], [value^="{"]) { width: 340px; max-width: 100%; }
+.field input[value^="{"] { font-size: 11px; }
 .field .value { font-size: 12.5px; }
 .field .link { margin-left: 4px; }
 .sizing details { margin: 0; }
@@ -82,6 +84,7 @@ export interface FormPage {
   readonly verdict: (VerdictLine & { readonly other?: VerdictLine }) | undefined;
   /** True if the fields are those of one event. */
   readonly isEvent?: boolean;
+  readonly offersHistory?: boolean;
   readonly language: Language;
 }
 
@@ -95,6 +98,7 @@ export function planFormPage({
   highlightedKeys,
   verdict,
   isEvent,
+  offersHistory,
   language,
 }: FormPage): string {
   const format = formatIn(language);
@@ -107,7 +111,13 @@ export function planFormPage({
   const invalidRow = rows.find((row) => row.some((field) => errorOf(field) !== undefined));
   const request = fields.find(({ problem }) => problem !== undefined)?.problem;
   const isHighlighted = (row: Row) => row.some((field) => highlightedFields.includes(field));
-  const drawRow = (row: Row) => rowOf(row, isHighlighted(row), language);
+  const drawRow = (row: Row) =>
+    rowOf(
+      row,
+      isHighlighted(row),
+      language,
+      offersHistory && row[0].id === 'workload.growth' ? historyOffer({ id: 'growth', language }) : undefined,
+    );
   // These rows are in the collapsed section *More*.
   const rareRows = rows.filter(([first]) => first.isRare);
   const isMoreOpen = rareRows.some((row) => isHighlighted(row) || row === invalidRow);
@@ -156,7 +166,7 @@ function fieldFor(key: string, fields: readonly AnswerField[]): AnswerField | un
 }
 
 /** Returns a row, labelled by its first field. Each further text field has its own title before it. */
-function rowOf(row: Row, isHighlighted: boolean, language: Language): Markup {
+function rowOf(row: Row, isHighlighted: boolean, language: Language, below?: Markup): Markup {
   const format = formatIn(language);
   const [first] = row;
   const [id, noteId] = [fieldId(first), `${fieldId(first)}-note`];
@@ -175,5 +185,5 @@ function rowOf(row: Row, isHighlighted: boolean, language: Language): Markup {
   const sampling =
     commands &&
     html`<details id="sample-rows"><summary>${format(messages.sample)}</summary><small>${format(messages.sampleSteps)}</small><div><code>${commands}</code><button type="button" class="link" data-copied="${format(messages.copied)}">${format(messages.copyCommands)}</button></div><button type="button" class="link" data-act="${JSON.stringify({ kind: 'sample' })}">${format(messages.chooseFiles)}</button></details>`;
-  return html`<div class="field${isHighlighted ? ' asked' : ''}" id="${id}-row"><label${['text', 'switch'].includes(first.kind) ? html` for="${id}"` : undefined}>${first.title}</label><div><div class="entry">${controls}</div><div><span id="${noteId}">${fieldNotes(row)}</span>${copySqlButton}</div>${sampling}</div></div>`;
+  return html`<div class="field${isHighlighted ? ' asked' : ''}" id="${id}-row"><label${['text', 'switch'].includes(first.kind) ? html` for="${id}"` : undefined}>${first.title}</label><div><div class="entry">${controls}</div><div><span id="${noteId}">${fieldNotes(row)}</span>${copySqlButton}</div>${sampling}${below}</div></div>`;
 }

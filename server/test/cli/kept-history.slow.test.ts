@@ -43,10 +43,11 @@ describe('a history in the folder of a cluster', () => {
     'why a',
     'change a/topology.yaml b/next.yaml',
     'compare a/topology.yaml b/next.yaml',
+    'alerts a',
     'collect a',
     'demo a',
   ];
-  for (const command of partOf(commands, 5))
+  for (const command of partOf(commands, 6))
     it(`changes nothing in the answer of ${command}`, async () => {
       const plain = await run(command);
       for (const files of Object.values(folders)) assert.deepEqual(await run(command, files), plain);

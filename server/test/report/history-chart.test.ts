@@ -69,6 +69,7 @@ describe('the history in the chart of the disks', () => {
 
   const notes: readonly [what: string, plan: string, history: string, isDrawn: boolean, note: RegExp][] = [
     ['is damaged', usual, '<<<<<<< HEAD', false, /not drawn\. state\/history\.csv/],
+    ['has no limit', 'workload: { sizeOnDisk: 6 TB }', historyOf(9), true, /^The limit is unknown/],
     ['is too old', usual, historyOf(9, '2025-05-01'), false, /ends on 1 May 2025/],
     ['has another measure', 'observed: { storeUsed: 50 % }', historyOf(9), false, /size of the disks/],
     ['contradicts the plan', usual.replace('6 TB', '4 TB'), historyOf(9), true, /6 TB on 2 January.* 4 TB/],

@@ -35,13 +35,16 @@ export function actionHost(
       return 'done';
     },
     show: showNotice,
-    savePage: async ({ name, html }) => {
-      const href = URL.createObjectURL(new Blob([html], { type: 'text/html' }));
-      Object.assign(document.createElement('a'), { href, download: name }).click();
-      URL.revokeObjectURL(href);
-    },
+    savePage: async ({ name, html }) => download(name, html, 'text/html'),
+    openFile: async ({ name, text }) => download(name, text, 'application/yaml'),
     showChangePlan: (params) => change.show(params),
   };
+}
+
+function download(name: string, text: string, type: string): void {
+  const href = URL.createObjectURL(new Blob([text], { type }));
+  Object.assign(document.createElement('a'), { href, download: name }).click();
+  URL.revokeObjectURL(href);
 }
 
 /** Tells whether all files still have the texts that the changes were made for. */

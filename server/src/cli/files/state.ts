@@ -50,7 +50,7 @@ async function readHistory(absolute: string, path: string): Promise<InputFile> {
   const maxBytes = maxBytesOf(path);
   const read = (await readText(nodeDisk, absolute, maxBytes)) ?? { unreadable: 'ENOENT' };
   const content = 'text' in read ? read : { text: '', unreadable: whyUnreadable(path, read, maxBytes) };
-  return { path, history: true, companion: true, ...content };
+  return { path, isKeptHistory: true, companion: true, ...content };
 }
 
 function isLog(name: string): boolean {

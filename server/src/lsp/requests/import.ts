@@ -1,12 +1,14 @@
-import { render, tr, translate } from '#core/base';
-import { importWarnings, pastedIn, wholeFiles } from '#core/commands';
-import { addToImport, type EarlierImport, importedPaths, importFiles } from '#core/generate';
-import { isPlanName } from '#core/workspace';
+import type { CancellationToken } from 'vscode-languageserver';
+import { tr, translate } from '#core/base';
+import { pastedIn } from '#core/commands';
+import { type EarlierImport, importedPaths } from '#core/generate';
+import type { Cluster } from '#core/input';
+import { isPlanName, planPath } from '#core/workspace';
 import type { ImportAnswer, ImportParams } from '../../protocol/import';
-import { importPage, importTitle } from '../../report/import-page';
-import { withoutCommandLineAdvice } from '../../report/sentences';
+import type { OpenDocument } from '../documents/document';
 import { resolveUri } from '../documents/neighbours';
 import { type Session, sessionLanguage } from '../session';
+import { importAnswer } from '../work/import';
 
 /** The name of pasted text. Messages use it where they would use a file name. */
 export const pastedTextName = tr('pasted text');
@@ -18,36 +20,48 @@ export const pastedTextName = tr('pasted text');
  */
 export async function importText(
   session: Session,
-  { text, quiet, into }: ImportParams,
+  { text, name, dateOrder, quiet, into }: ImportParams,
+  token: CancellationToken,
 ): Promise<ImportAnswer | null> {
   if (quiet === true && pastedIn({ path: 'pasted.yaml', text }) === undefined) return null;
   const language = sessionLanguage(session);
-  const pasted = [{ path: translate(pastedTextName, language), text }];
-  const earlier = into === undefined ? undefined : await earlierImport(session, into);
-  const options = { language, today: session.host.today() };
-  const addition = earlier && addToImport(earlier, pasted, options);
-  // Text that does not belong to the earlier import (`isUnrelated`) is imported on its own.
-  const isAddition = addition !== undefined && (addition.ok || addition.isUnrelated !== true);
-  const answer = isAddition ? addition : importFiles(pasted, options);
-  if (!answer.ok) return { problem: withoutCommandLineAdvice(render(answer.problem, language)) };
-  const { result } = answer.result;
-  const previousTexts = new Map(isAddition ? earlier?.files.map((file) => [file.path, file.text]) : []);
-  return {
-    files: wholeFiles(answer.result).map(({ path, text }) => {
-      const before = previousTexts.get(path);
-      return { name: path, text, ...(before !== undefined && { before }) };
-    }),
-    ...(isAddition && { isAddition }),
-    ...(result.name !== undefined && { name: result.name }),
-    warnings: importWarnings(result, language),
-    page: { title: translate(importTitle, language), html: importPage(result, isAddition, language) },
+  const params = {
+    file: { path: name ?? translate(pastedTextName, language), text },
+    earlier: into === undefined ? undefined : await earlierImport(session, into),
+    isChosen: name !== undefined,
+    options: {
+      language,
+      today: session.host.today(),
+      ...((dateOrder === 'dmy' || dateOrder === 'mdy') && { dateOrder }),
+    },
   };
+  // An update sizes the cluster twice, which takes too long for this thread.
+  const onWorker = async (document: OpenDocument) =>
+    (await session.jobRunner.run({ job: 'importInto', params, document, token })) ?? null;
+  const answer =
+    into && params.earlier
+      ? await session.documents.withDocument(into, onWorker, { needsFindings: false })
+      : undefined;
+  return answer === undefined ? importAnswer(params) : answer;
 }
+
+/** Returns true if the client can import a history into this cluster, which must be whole and have the document's name. */
+export function canReadHistory({ client }: Session, { uri, path }: OpenDocument, cluster: Cluster): boolean {
+  const isWhole = !cluster.fragment && cluster.base === undefined;
+  return (
+    client.readsHistories &&
+    isSavedYaml(uri, path) &&
+    isWhole &&
+    [cluster.path, planPath(cluster.path)].includes(path)
+  );
+}
+
+const isSavedYaml = (uri: string, path: string) => /\.ya?ml$/i.test(path) && !uri.startsWith('untitled:');
 
 /** Reads the current files of an earlier import, given the URI of its topology or its plan. */
 async function earlierImport({ documents }: Session, uri: string): Promise<EarlierImport | undefined> {
   const name = documents.pathOf(uri).split('/').at(-1) ?? '';
-  if (!/\.ya?ml$/i.test(name) || uri.startsWith('untitled:')) return undefined;
+  if (!isSavedYaml(uri, name)) return undefined;
   const topology = isPlanName(name) ? name.replace(/\.plan(\.ya?ml)$/i, '$1') : name;
   const files = importedPaths(topology).map(async (path) => {
     const text = await documents.textOf(resolveUri(uri, path) ?? uri);

@@ -9,6 +9,7 @@ import { messages } from '../messages';
 import { languageOf, type Session } from '../session';
 import { clustersOfDocument } from '../work/document-clusters';
 import { editAnswer } from './actions/target';
+import { canReadHistory } from './import';
 import { planFileOf } from './new-plan';
 import { writablePlan } from './plan-questions';
 
@@ -72,11 +73,12 @@ export async function planForm(
       ? undefined
       : await answerWhenIdle(session, document, 'survival', { cluster: clusterIndex }, token);
   const isEvent = eventIndexOf(highlightedKeys) !== undefined;
+  const offersHistory = canReadHistory(session, document, cluster);
   const invalid = fields.filter(({ problem }) => problem !== undefined);
   const title = format(isEvent ? eventFormTitle : formTitle, { name: cluster.name });
   return {
     title,
-    html: planFormPage({ title, fields, highlightedKeys, verdict, isEvent, language }),
+    html: planFormPage({ title, fields, highlightedKeys, verdict, isEvent, offersHistory, language }),
     plan: { uri: file.uri, text: currentText ?? '' },
     base,
     written: resultingText,

@@ -19,6 +19,7 @@ import { fileHasSyntaxError } from '../documents/syntax-error';
 import { languageOf, type Session } from '../session';
 import type { Alternatives } from '../work/proposal/alternatives';
 import type { Tried } from '../work/proposal/tried';
+import { canReadHistory } from './import';
 import { KeptAnswers } from './kept-answers';
 
 const messages = {
@@ -74,7 +75,8 @@ export async function whatIf(
   }
   if (stage === 'plan') {
     const bought = await readBoughtVersion(session, document);
-    const params = { ...clusterParams, wanted, values, shown: shown ?? {}, form, bought };
+    const offersHistory = canReadHistory(session, document, cluster);
+    const params = { ...clusterParams, wanted, values, shown: shown ?? {}, form, bought, offersHistory };
     const html = await session.jobRunner.run({ job: 'purchasePlan', params, ...request });
     return html === undefined ? null : { html };
   }

@@ -1,3 +1,4 @@
+import { alertRules } from './alerts';
 import { change, difference } from './change';
 import { costs, design } from './design';
 import { designTab, editProblems } from './design-tab';
@@ -5,6 +6,7 @@ import { failure } from './failure';
 import { editHint } from './hints/edit-hint';
 import { findingLoss } from './hints/finding-loss';
 import { storeHints } from './hints/store-hints';
+import { importInto } from './import';
 import { lossVerdict } from './loss-verdict';
 import { plan } from './plan';
 import { proposalChanges } from './proposal/changes';
@@ -58,6 +60,8 @@ export const jobs = {
   editProblems,
   editForm,
   proposalChanges,
+  importInto,
+  alertRules,
 };
 
 export type JobName = keyof typeof jobs;

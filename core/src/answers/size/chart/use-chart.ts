@@ -51,12 +51,20 @@ export function useChartsOf(course: Course, size: QuickSizeResult, history?: Kep
     const work = withoutGuessedDisks(demand).works.find(isSame(charted));
     if (size.unread || all.findIndex(isSame(charted)) < index || !search || !work) return [];
     const usage = search.usages(search.today, demand, { month: 0, end: 'mid' }).find(isSame(charted));
-    if (!usage || !Number.isFinite(usage.limit)) return [];
-    return { component, resource, isAssumed: usage.isAssumed, isShare: work.isStatedFill === true };
+    const hasLimit = Number.isFinite(usage?.limit);
+    // A history is worth seeing even if the size of the disks, and so the limit, is unknown.
+    if (!hasLimit && !(history && isSame(tikvDisks)(charted))) return [];
+    return {
+      component,
+      resource,
+      isAssumed: usage?.isAssumed === true,
+      isShare: work.isStatedFill === true,
+      hasLimit,
+    };
   });
   const first = byUrgency.find((charted) => charts.some(isSame(charted)));
-  return charts.map((chart) => {
-    const lines = once(() => linesOf(course, chart));
+  return charts.map(({ hasLimit, ...chart }) => {
+    const lines = once(() => linesOf(course, chart, hasLimit));
     const fields = {
       ...chart,
       isFirst: first !== undefined && isSame(first)(chart),
@@ -81,12 +89,16 @@ export function useChartsOf(course: Course, size: QuickSizeResult, history?: Kep
 const seriesOf = ({ forecast }: Demand, { resource }: Charted) =>
   ['disk-space', 'regions', 'restore'].includes(resource) ? forecast.data : forecast.queries;
 
-function linesOf(course: Course, charted: Charted): Pick<UseChart, 'points' | 'steps' | 'events'> {
+function linesOf(
+  course: Course,
+  charted: Charted,
+  hasLimit: boolean,
+): Pick<UseChart, 'points' | 'steps' | 'events'> {
   const { demand } = course.today;
   const { forecast } = demand;
   const lastDay = Math.floor(course.horizon * monthDays);
   const amountOf = amountReader(course.today, charted);
-  const steps = stagesOf(course, charted).map((stage) => {
+  const steps = (hasLimit ? stagesOf(course, charted) : []).map((stage) => {
     const { step, judgedDay, isEnded } = stage;
     const factor = headroomFactor(stage, charted);
     const limit = amountOf(demand, judgedDay, 'mid', factor);

@@ -39,7 +39,7 @@ export interface UseChart {
   readonly statedDay: number;
   /** The use from the day of the figures to the end of the period. It includes each day that a step or an event names. */
   readonly points: readonly (Interval & { readonly day: number })[];
-  /** The first step has today's nodes, and no `firstDay`. */
+  /** The first step has today's nodes, and no `firstDay`. There is none if the limit is unknown. */
   readonly steps: readonly LimitStep[];
   /** The events that change this use. `lastDay` is infinite if the change stays. */
   readonly events: readonly {

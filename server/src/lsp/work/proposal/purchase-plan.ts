@@ -42,9 +42,13 @@ function* planOf(trial: WhatIf, { path, wanted, shown, bought }: PlanJobParams) 
 /** Returns the HTML of the plan, or undefined if the files lack the cluster. `values` are `wanted` as the page sent them. */
 export function* purchasePlan(
   analysis: Analysis,
-  params: PlanJobParams & { readonly form: string; readonly values: WantedValues },
+  params: PlanJobParams & {
+    readonly form: string;
+    readonly values: WantedValues;
+    readonly offersHistory: boolean;
+  },
 ): Generator<unknown, string | undefined> {
-  const { language, cluster, form, shown, wanted, values } = params;
+  const { language, cluster, form, shown, wanted, values, offersHistory } = params;
   const trial = trialOf(analysis, params)?.trial;
   if (trial === undefined) return undefined;
   const view = { id: form, language, cluster };
@@ -55,7 +59,7 @@ export function* purchasePlan(
   // The headline of the files follows the period. That of tried values says how long they last, whatever the period is.
   const status =
     plan && Object.keys(wanted).length === 0 ? statusPart(yield* headlineOf(trial, plan), view) : undefined;
-  const parts = html`${status}${planPart(plan, view, { shown, wanted: values, ownMonths })}${reasonsPart(plan, view, shown)}`;
+  const parts = html`${status}${planPart(plan, view, { shown, wanted: values, ownMonths, offersHistory })}${reasonsPart(plan, view, shown)}`;
   return parts.text;
 }
 

@@ -45,7 +45,7 @@ const messages = {
   lastMeasured: tr('Last measured day'),
   drop: tr('A drop of {bytes}, not counted as growth'),
   rise: tr('A rise of {bytes}, not counted as growth'),
-  pastReading: tr('{when}: {use}.'),
+  useAlone: tr('{when}: {use}.'),
   jump: tr('{amount}, {day}'),
   reading: tr('{when}: {use}, and the limit is {limit} with {nodes}.'),
 };
@@ -143,7 +143,7 @@ function pastMoments(chart: UseChart, language: Language): Moment[] {
         jump: format(messages.jump, { amount: (jump < 0 ? '−' : '+') + size, day: printDay(date, date) }),
       }),
       cells: [when, what, use, '', ''],
-      sentence: what + stop + sentence + format(messages.pastReading, { when, use }),
+      sentence: what + stop + sentence + format(messages.useAlone, { when, use }),
     };
   });
 }
@@ -187,16 +187,18 @@ function expectedMoments(chart: UseChart, language: Language): Moment[] {
     const point = points.find((one) => one.day === day);
     const step =
       ('step' in moment && moment.step) || steps.findLast(({ firstDay: from = day }) => from <= day);
-    if (point === undefined || step === undefined) return [];
+    if (point === undefined) return [];
     const [low, high] = [amount(point.low), amount(point.high)];
     const use = amount(point.mid) + (low === high ? '' : remark(format(messages.range, { low, high })));
-    const [limit, nodes] = [amount(step.limit), stepName(chart, step, language)];
+    const [limit, nodes] = step ? [amount(step.limit), stepName(chart, step, language)] : ['', ''];
     return {
       day,
       use: point.mid,
-      isDeadline: step.deadline === day && what === format(messages.reached),
+      isDeadline: step?.deadline === day && what === format(messages.reached),
       cells: [when, what, use, limit, nodes],
-      sentence: (what && what + stop + sentence) + format(messages.reading, { when, use, limit, nodes }),
+      sentence:
+        (what && what + stop + sentence) +
+        format(step ? messages.reading : messages.useAlone, { when, use, limit, nodes }),
     };
   });
 }

@@ -31,6 +31,7 @@ import {
   shortageSections,
 } from '#core/present';
 import { type PlanView, planPeriods, type WantedValues } from '../../../protocol/what-if';
+import { historyOffer } from '../../acts/history';
 import { copyButton } from '../../command';
 import { actionButton, type View } from '../../links';
 import { html, type Markup, prose } from '../../markup';
@@ -59,6 +60,7 @@ const messages = {
   add: tr('Add {nodes} to the file'),
   nodes: tr('{count} {name}'),
   write: tr('Write this option into the files'),
+  alerts: tr('Alert rules…'),
   copy: tr('Copy as Markdown'),
   save: tr('Save as page…'),
   back: tr('Close the request'),
@@ -79,6 +81,7 @@ export interface PlanRequest {
   readonly shown: PlanView;
   readonly wanted: WantedValues;
   readonly ownMonths: number;
+  readonly offersHistory?: boolean;
 }
 
 /** Returns the part with the plan. Without a plan, it is empty until the editor has asked for one. */
@@ -146,7 +149,12 @@ function planBlock(plan: PurchasePlan, view: View, asked: PlanRequest | undefine
   const chart = chosenChart(charts, asked?.shown.chart);
   const purchases = purchasesIn(plan, language);
   const noRemedy = size.noRemedy && html`<p class="option">${prose(size.noRemedy)}</p>`;
-  if (!chart && !remedy && purchases.length === 0 && !size.isNew) return html`${noRemedy}`;
+  // A cluster that does not exist yet has no past, and nothing to watch.
+  const alerts =
+    asked && !size.isNew ? actionButton({ kind: 'alerts' }, format(messages.alerts), view) : undefined;
+  const history = asked?.offersHistory && !size.isNew ? historyOffer(view) : undefined;
+  if (!chart && !remedy && purchases.length === 0 && !size.isNew)
+    return html`${noRemedy}${alerts && html`<div class="offers">${history}${alerts}</div>`}`;
   const periods = [...new Set([...planPeriods, asked?.ownMonths ?? months])].sort((a, b) => a - b);
   const chartSwitch =
     asked &&
@@ -182,7 +190,7 @@ function planBlock(plan: PurchasePlan, view: View, asked: PlanRequest | undefine
   const title = chart && html`<b>${chartTitle(chart, language)}</b>`;
   const pending = deployed === size ? undefined : html`<p class="option">${format(messages.pending)}</p>`;
   const note = remedy && remedyNote(remedy, language);
-  return html`<div class="switches${months === (asked?.ownMonths ?? months) ? '' : ' other-period'}">${chartSwitch ?? title}${periodSwitch}</div>${chart && useChart(chart, language)}${optionSwitch}${pending}${optionLine(plan, language)}${ordersBlock(plan, language)}${note && html`<p class="note">${prose(note)}</p>`}${noRemedy}<p class="acts">${buttonsOf(plan, view, asked)}</p>`;
+  return html`<div class="switches${months === (asked?.ownMonths ?? months) ? '' : ' other-period'}">${chartSwitch ?? title}${periodSwitch}</div>${chart && useChart(chart, language)}${optionSwitch}${pending}${optionLine(plan, language)}${ordersBlock(plan, language)}${note && html`<p class="note">${prose(note)}</p>`}${noRemedy}<p class="acts">${buttonsOf(plan, view, asked)}${alerts}</p>${history}`;
 }
 
 /** Says what the chosen option is and how long it lasts, or else when the present nodes end. */

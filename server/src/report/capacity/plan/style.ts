@@ -1,9 +1,14 @@
+import { historyOfferStyle } from '../../acts/history';
+
 /**
  * The styles of the purchase plan. `.switch` is a row of buttons of which one is pressed. `.use` is the chart, whose
  * `.pointed` shows the label of the point that has the focus or the pointer. `.request` is the purchase request.
  */
-export const planStyle = `
+export const planStyle = `${historyOfferStyle}
 .purchase-plan { margin: -4px -4px 0; padding: 4px 4px 3px; overflow: auto hidden; }
+.what-if .purchase-plan:empty[aria-busy] { min-height: 35px; }
+.offers { display: flex; justify-content: space-between; align-items: flex-start; gap: 12px; min-height: 28px; }
+.offers > .act { flex: none; }
 .planned .purchase-plan:empty[aria-busy] { min-height: 400px; }
 .switches { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: center; gap: 6px; font-size: 13px; }
 .capacity:has(.other-period) .own-period { display: none; }
@@ -26,7 +31,7 @@ export const planStyle = `
 .use .chart .happening line { stroke: var(--purple); opacity: .6; }
 .use .chart .happening rect { fill: var(--purple); opacity: .1; }
 .use .point { fill: var(--tone); stroke: transparent; stroke-width: 14; outline: none; }
-.use .chart .leader { stroke: var(--faint); }
+.use .chart .leader { stroke: var(--purple); }
 .use .jump { fill: var(--purple); }
 .use .due { fill: var(--fg); }
 .use .point:is(:hover, :focus) { stroke: var(--focus); stroke-width: 9; stroke-opacity: .6; paint-order: stroke; }
@@ -35,7 +40,7 @@ export const planStyle = `
 .key { display: inline-block; margin-right: 10px; }
 .key::before { content: ""; display: inline-block; width: 18px; margin-right: 5px; vertical-align: middle; border-top: 2px dashed var(--blue); forced-color-adjust: none; }
 .key.measured::before { border-top-style: solid; }
-.key.jump::before { width: 9px; border-top: 9px solid var(--purple); border-radius: 50%; }
+.key.jump::before { width: 7px; border-top: 7px solid var(--purple); border-radius: 50%; }
 .key.stairs::before { border-top: 2px solid var(--fg); }
 .key.range::before { border-top: 9px solid color-mix(in srgb, var(--blue) 22%, var(--bg)); }
 .option { margin-top: 6px; font-size: 13px; }
@@ -47,6 +52,7 @@ export const planStyle = `
 .orders .total { display: flex; justify-content: space-between; gap: 12px; }
 .purchase-plan > .note { margin-top: 4px; }
 .purchase-plan > .acts { margin: 10px 0 0; }
+.purchase-plan > details.read-history { margin-top: 4px; }
 .purchase-plan > .acts .act { padding-block: 4px; }
 .act.main, .act.main:hover { background: color-mix(in srgb, var(--link) 88%, var(--fg)); color: var(--bg); font-weight: 600; }
 .purchase-plan > .request { margin-top: 10px; padding: 12px 16px; border: 1px solid var(--line); border-radius: 8px; overflow-x: auto; }

@@ -31,6 +31,7 @@ import {
 const messages = {
   expected: tr('expected use'),
   jump: tr('not counted as growth'),
+  noLimit: tr('The limit is unknown until the plan file has the size of TiKV’s disks.'),
   range: tr('its range'),
   limit: tr('the most that the nodes allow'),
   assumedLimit: tr('the most that the nodes allow, on assumed hardware'),
@@ -106,7 +107,7 @@ export function useChart(chart: UseChart, language: Language): Markup {
   const jumpMarks = moments.flatMap(({ day, use, jump }) => {
     if (jump === undefined) return [];
     for (const y of jumpRows) {
-      const label = place(jump, 'nodes', [
+      const label = place(jump, 'name', [
         { x: xOf(day), y, anchor: 'end' },
         { x: xOf(day), y, anchor: 'start' },
       ]);
@@ -122,7 +123,7 @@ export function useChart(chart: UseChart, language: Language): Markup {
   // The points are one tab stop, and the arrow keys move among them. The page's script shows a point's label below.
   const circles = moments.map(
     ({ day, use, isDeadline, jump, sentence }, index) =>
-      html`<circle class="point${isDeadline ? ' due' : jump ? ' jump' : ''}" cx="${percentOf(day)}" cy="${yOf(use)}" r="${isDeadline || jump ? 4.5 : 3}" role="img" aria-label="${sentence}" tabindex="${index === 0 ? 0 : -1}"/>`,
+      html`<circle class="point${isDeadline ? ' due' : jump ? ' jump' : ''}" cx="${percentOf(day)}" cy="${yOf(use)}" r="${isDeadline ? 4.5 : 3}" role="img" aria-label="${sentence}" tabindex="${index === 0 ? 0 : -1}"/>`,
   );
   const band = hasRange
     ? html`<path class="band" d="${pathOf([...lineOf('low'), ...lineOf('high').reverse()])}Z"/>`
@@ -132,8 +133,11 @@ export function useChart(chart: UseChart, language: Language): Markup {
   const measuredLine =
     measured.length > 0 ? html`<path class="measured" d="${pathOf(measured)}"/>` : undefined;
   const pastKeys = html`${measuredLine && key('measured', format(measuredLabel))}${past?.jumps[0] && key('jump', format(messages.jump))}`;
-  const note = past?.note && html`<p class="note">${prose(render(past.note, language))}</p>`;
-  return html`<figure class="use"><div class="chart"><svg width="100%" height="${heightPx}" role="group" aria-label="${chartTitle(chart, language)}"><g aria-hidden="true">${grid}<line class="today" x1="${percentOf(0)}" x2="${percentOf(0)}" y2="${heightPx}"/><svg class="cut" viewBox="0 0 1000 ${heightPx}" preserveAspectRatio="none">${band}<path class="stairs" d="${pathOf(stairs)}"/><path class="expected" d="${pathOf(lineOf('mid'))}"/>${measuredLine}</svg>${jumpMarks}${eventMarks}${stepLabels}${xAxisLabels(ticks, heightPx - 6)}</g>${circles}</svg></div><figcaption><span class="keys">${pastKeys}${key('expected', format(messages.expected))}${hasRange ? key('range', format(messages.range)) : undefined}${key('stairs', format(chart.isAssumed ? messages.assumedLimit : messages.limit))}</span><span class="pointed" aria-hidden="true"></span></figcaption></figure>${note}`;
+  const notes = [
+    past?.note && render(past.note, language),
+    steps[0] ? undefined : format(messages.noLimit),
+  ].map((text) => text && html`<p class="note">${prose(text)}</p>`);
+  return html`<figure class="use"><div class="chart"><svg width="100%" height="${heightPx}" role="group" aria-label="${chartTitle(chart, language)}"><g aria-hidden="true">${grid}<line class="today" x1="${percentOf(0)}" x2="${percentOf(0)}" y2="${heightPx}"/><svg class="cut" viewBox="0 0 1000 ${heightPx}" preserveAspectRatio="none">${band}<path class="stairs" d="${pathOf(stairs)}"/><path class="expected" d="${pathOf(lineOf('mid'))}"/>${measuredLine}</svg>${jumpMarks}${eventMarks}${stepLabels}${xAxisLabels(ticks, heightPx - 6)}</g>${circles}</svg></div><figcaption><span class="keys">${pastKeys}${key('expected', format(messages.expected))}${hasRange ? key('range', format(messages.range)) : undefined}${steps[0] && key('stairs', format(chart.isAssumed ? messages.assumedLimit : messages.limit))}</span><span class="pointed" aria-hidden="true"></span></figcaption></figure>${notes}`;
 }
 
 /** Returns the values of the grid lines. A wide range is cut off, because it would flatten the line and the limit. */

@@ -1,0 +1,137 @@
+import { strict as assert } from 'node:assert';
+import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { today } from '../../../server/src/today';
+import { audit, everyRule } from '../../../server/test/browser/audit';
+import type { Tally } from '../../../tools/ci/tally';
+import type { Editor } from './editor';
+import type { Workbench } from './workbench';
+
+/** The sample's export ends on 1 January 2027. Its dates are moved, so that it always ends yesterday. */
+const shiftMs = Date.parse(today()) - Date.parse('2027-01-02');
+const sample = (name: string) =>
+  readFileSync(`samples/quarterly/${name}`, 'utf8')
+    .replace(/^\d{13}/gm, (ms) => String(Number(ms) + shiftMs))
+    .replace(/\d{4}-\d\d-\d\d/g, (day) => new Date(Date.parse(day) + shiftMs).toISOString().slice(0, 10));
+
+/** Follows the guide "The quarterly review", from last quarter's plan file and from a bare topology. */
+export async function quarterly(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
+  const { page } = workbench;
+  const pathOf = (name: string) => join(editor.workspace, name);
+  const textOf = (name: string) => readFileSync(pathOf(name), 'utf8');
+  for (const name of ['store-size.csv', 'topology.plan.yaml'])
+    writeFileSync(pathOf(`quarterly/${name}`), sample(name));
+  for (const name of ['review/first.yaml', 'by-hand/noted.yaml'])
+    cpSync('samples/quarterly/topology.yaml', pathOf(name));
+  // Grafana's option for Excel writes UTF-16 with tabs.
+  const forExcel = sample('store-size.csv')
+    .replace(/^\ufeff?/, '\ufeff')
+    .replaceAll(',', '\t');
+  writeFileSync(pathOf('review/excel.csv'), forExcel, 'utf16le');
+  writeFileSync(
+    pathOf('by-hand/notes.csv'),
+    'Date,Used\n01/02/2026,5 TB\n02/03/2026,5.5 TB\n03/04/2026,6 TB\n',
+  );
+
+  const view = () => workbench.webview();
+  const button = (name: string) => view().getByRole('button', { name, exact: true });
+  const field = (name: string) => view().getByRole('textbox', { name, exact: true });
+  const measuredLine = () => view().locator('.what-if:not(:has([aria-busy])) path.measured');
+  const showChart = () => button('Show the chart and the orders');
+  const open = async (path: string) => {
+    await workbench.closeAll();
+    await workbench.openFile(path);
+    await workbench.lenses(/Simulate/);
+  };
+  const choose = async (file: string, picture: string) => {
+    await workbench.clickUntil(view().getByText('Read a history…'), button('Choose the file…'));
+    await workbench.screenshot(picture);
+    const row = page.locator('.quick-input-list .monaco-list-row', { hasText: file });
+    await button('Choose the file…').click();
+    await row.click();
+  };
+  const inBothThemes = async (picture: string) => {
+    for (const [name, next] of [
+      [picture, 'dark'],
+      [`${picture}-dark`, 'light'],
+    ] as const) {
+      await workbench.screenshot(name);
+      await workbench.runCommand('Preferences: Toggle between Light/Dark Themes');
+      await view().locator(`body.vscode-${next}`).waitFor();
+    }
+  };
+
+  await tally.step('Capacity reads an export, and checks the last forecast', async () => {
+    await open('quarterly/topology.yaml');
+    await workbench.showReport('Capacity');
+    await choose('store-size.csv', 'quarterly-offer');
+    await showChart().waitFor();
+    await page.locator('.codelens-decoration', { hasText: /Order\s3\sTiKV\sby.*Simulate/ }).waitFor();
+    await inBothThemes('quarterly-check');
+    assert.match(await view().locator('main').innerText(), /3 TiKV.*faster than expected.*5 GB.*14 GB/s);
+    assert.match(textOf('quarterly/topology.plan.yaml'), /sizeOnDisk: 6\.78 TB/);
+    assert.match(textOf('quarterly/state/history.csv'), /^date,bytes/);
+  });
+
+  await tally.step('the chart has the history and the dropped table', async () => {
+    await showChart().click();
+    await measuredLine().waitFor();
+    await view()
+      .getByText(/^−\d{3} GB, /)
+      .waitFor();
+    await inBothThemes('quarterly-chart');
+    const frame = await (await measuredLine().elementHandle())?.ownerFrame();
+    assert.deepEqual(frame && (await audit(frame, everyRule)), []);
+  });
+
+  await tally.step('the alert rules are saved beside the topology, and never over earlier ones', async () => {
+    await button('Alert rules…').click();
+    await page.locator('.tab.dirty', { hasText: 'regionwise.rules.yml' }).waitFor();
+    await workbench.screenshot('quarterly-alerts');
+    assert.ok(!existsSync(pathOf('quarterly/regionwise.rules.yml')));
+    await workbench.save();
+    assert.match(textOf('quarterly/regionwise.rules.yml'), /alert: RegionwiseDiskLimit/);
+    await button('Alert rules…').click();
+    await page.locator('.tab.dirty', { hasText: 'Untitled' }).waitFor();
+    await workbench.runCommand('View: Revert and Close Editor');
+  });
+
+  await tally.step('a history that is damaged on the disk is named below the chart', async () => {
+    writeFileSync(pathOf('quarterly/state/history.csv'), '<<<<<<< HEAD\n');
+    await view().getByText('The history is not drawn').waitFor();
+    await workbench.screenshot('quarterly-damaged');
+  });
+
+  await tally.step('the form of a bare file reads UTF-16, and keeps what was typed', async () => {
+    await open('review/first.yaml');
+    await workbench.runCommand('Regionwise: Size This Cluster');
+    await view().locator('[name="hardware.tikv.disk"]').fill('2 TB');
+    await field('QPS growth').fill('much');
+    await choose('excel.csv', 'quarterly-form');
+    await showChart().waitFor();
+    await workbench.screenshot('quarterly-first');
+    assert.match(textOf('review/first.plan.yaml'), /disk: 2 TB/);
+    await workbench.tab(/^Size /).click();
+    await view().locator('[name="workload.data"][value="6.78 TB"]').waitFor();
+    assert.equal(await field('QPS growth').inputValue(), 'much');
+    await workbench.screenshot('quarterly-form-filled');
+    await workbench.tab('Import').click();
+    await showChart().click();
+    await measuredLine().waitFor();
+  });
+
+  await tally.step(
+    'dates that can be read in two ways are asked about, and the plan file is created',
+    async () => {
+      await open('by-hand/noted.yaml');
+      await workbench.showReport('Capacity');
+      await choose('notes.csv', 'quarterly-bare');
+      await workbench.pick('The day');
+      await showChart().click();
+      await view().getByText('The limit is unknown until').waitFor();
+      await workbench.screenshot('quarterly-no-disks');
+      assert.match(textOf('by-hand/noted.plan.yaml'), /asOf: 2026-04-03/);
+      assert.doesNotMatch(editor.log(), /\[error\]/i);
+    },
+  );
+}

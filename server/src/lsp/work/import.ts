@@ -1,0 +1,49 @@
+/** Computes the answer of `regionwise/import`. */
+
+import { render, translate } from '#core/base';
+import type { Analysis } from '#core/check';
+import { importWarnings, updateImport, wholeFiles } from '#core/commands';
+import { type EarlierImport, importFiles } from '#core/generate';
+import type { InputFile } from '#core/workspace';
+import type { ImportAnswer } from '../../protocol/import';
+import { importPage, importTitle } from '../../report/import-page';
+import { withoutCommandLineAdvice } from '../../report/sentences';
+
+interface ImportJobParams {
+  readonly file: InputFile;
+  /** The files of the cluster to add to. */
+  readonly earlier: EarlierImport | undefined;
+  /** True if the user chose the file for that cluster. */
+  readonly isChosen: boolean;
+  readonly options: Parameters<typeof updateImport>[2];
+}
+
+/** The background job that adds a file to a cluster. */
+export function* importInto(_: Analysis, params: ImportJobParams): Generator<unknown, ImportAnswer> {
+  yield;
+  return importAnswer(params);
+}
+
+export function importAnswer({ file, earlier, isChosen, options }: ImportJobParams): ImportAnswer {
+  const { language } = options;
+  const addition = earlier && updateImport(earlier, [file], options);
+  // Pasted text that does not belong to the earlier import (`isUnrelated`) is imported on its own.
+  const isAddition = addition !== undefined && (addition.ok || isChosen || addition.isUnrelated !== true);
+  const answer = isAddition ? addition : importFiles([file], options);
+  if (!answer.ok) {
+    const problem = withoutCommandLineAdvice(render(answer.problem, language));
+    return { problem, ...('asks' in answer && answer.asks === 'dateOrder' && { asks: answer.asks }) };
+  }
+  const { result } = answer.result;
+  const previousTexts = new Map(isAddition ? earlier?.files.map((file) => [file.path, file.text]) : []);
+  return {
+    files: wholeFiles(answer.result).map(({ path, text }) => {
+      const before = previousTexts.get(path);
+      return { name: path, text, ...(before !== undefined && { before }) };
+    }),
+    ...(isAddition && { isAddition }),
+    ...(result.name !== undefined && { name: result.name }),
+    warnings: importWarnings(result, language),
+    page: { title: translate(importTitle, language), html: importPage(result, isAddition, language) },
+  };
+}
