@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
 const architecture = readFileSync('ARCHITECTURE.md', 'utf8');
-const paths = [...architecture.matchAll(/`((?:core|server)\/[\w/.-]+)`/g)].map((match) => match[1] ?? '');
+const paths = [...architecture.matchAll(/`(\w+\/[\w/.-]+)`/g)].map((match) => match[1] ?? '');
 
 const pages = [
   'ARCHITECTURE.md',
@@ -25,13 +25,25 @@ describe('the map of the code', () => {
 
   it('names no folder that is not there', () => {
     assert.deepEqual(
-      paths.filter((path) => !existsSync(path)),
+      paths.filter((path) => !existsSync(path) && !existsSync(`core/src/${path}`)),
       [],
     );
   });
 
+  it('has at most 22 kB', () => assert.ok(Buffer.byteLength(architecture) <= 22_000));
+
+  it('has a line for each folder of tools', () => {
+    const listed = [...readFileSync('tools/README.md', 'utf8').matchAll(/^\| `([\w-]+)`/gm)].map(
+      (match) => match[1],
+    );
+    const folders = readdirSync('tools', { withFileTypes: true }).filter((entry) => entry.isDirectory());
+    assert.deepEqual(listed, folders.map(({ name }) => name).sort());
+  });
+
   it('names only types that the core has in its glossary', () => {
-    const types = [...architecture.matchAll(/^\|.*\| `([A-Z]\w+)` \|$/gm)].map((match) => match[1]);
+    const types = [
+      ...readFileSync('docs/internals/glossary.md', 'utf8').matchAll(/^\|.*\| `([A-Z]\w+)` \|$/gm),
+    ].map((match) => match[1]);
     const exported = execFileSync(
       'git',
       ['grep', '-hoE', '^export (interface|class|type) \\w+', 'core/src'],

@@ -1,3 +1,5 @@
+/** Decides the state of each store, and what TiUP's `offline: true` means. */
+
 import type { Cluster, Instance } from './cluster';
 import type { RunningState, RunningStoreState } from './running';
 import { isWorse, notInPd } from './shown';

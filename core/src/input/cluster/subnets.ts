@@ -1,4 +1,7 @@
-/** Guesses the location of an unlabelled machine from the TiKV stores in its subnet. */
+/**
+ * Guesses the location of an unlabelled machine from the TiKV stores in its subnet.
+ * It also decides whether an address is from another site.
+ */
 
 import { groupBy } from '../../base/collections/maps';
 import { once, remembered } from '../../base/collections/remembered';

@@ -1,3 +1,5 @@
+/** Decides which edits change no answer, so that a kept answer still serves. */
+
 import { type Pair, parseTomlText, remembered, render } from '#core/base';
 import { clusterErrors } from '#core/check';
 import type { Cluster, Plan } from '#core/input';

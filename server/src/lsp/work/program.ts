@@ -1,3 +1,5 @@
+/** Runs the jobs of the editor, and decides which of them use the amounts that are expected today. */
+
 import { remembered } from '#core/base';
 import { type Analysis, analyse } from '#core/check';
 import { agedTo, type InputFile } from '#core/workspace';

@@ -1,4 +1,7 @@
-/** Collects what the symptoms and their causes read of a cluster. */
+/**
+ * Collects what the symptoms and their causes read of a cluster.
+ * It decides whether a list of stores shows the fields that a cause names.
+ */
 
 import { cached } from '../../../base/collections/maps';
 import { once, rememberedPair } from '../../../base/collections/remembered';

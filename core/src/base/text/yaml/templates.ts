@@ -1,4 +1,7 @@
-/** Recognizes the expressions of template engines, such as Helm's `{{ x }}`, in YAML files that are not rendered yet. */
+/**
+ * Recognizes the expressions of template engines, such as Helm's `{{ x }}`, in YAML files that are not rendered yet.
+ * It also decides whether a value is a blank to fill in.
+ */
 
 import { Lexical, lexicalClassesOf, lineEnd, lineStart } from './lexical';
 import type { Repair } from './repair';
