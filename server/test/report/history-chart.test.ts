@@ -3,7 +3,7 @@ import { useChartsOf } from '#core/answers/size/chart/use-chart';
 import { addDays } from '#core/base/units/day';
 import { sizeDescribed } from '#core/commands/size';
 import { describeCluster } from '#core/model/description/describe';
-import { keptHistoryOf } from '#core/workspace/history';
+import { keptHistoryOf } from '#core/workspace/tree/history';
 import { openWorkspace } from '#core/workspace/workspace';
 import { chartTable } from '#server/report/capacity/plan/chart-words';
 import { useChart } from '#server/report/capacity/plan/use-chart';

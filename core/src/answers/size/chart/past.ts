@@ -6,7 +6,7 @@ import { printBytes } from '../../../base/units/print';
 import { printDay } from '../../../base/units/print-day';
 import { trendOf } from '../../../input/import/history/trend';
 import type { ChartPast, UseChart } from '../../../model/results/size/purchase-plan';
-import type { KeptHistory } from '../../../workspace/history';
+import type { KeptHistory } from '../../../workspace/tree/history';
 
 const messages = {
   damaged: tr('The history is not drawn. {reason}'),
@@ -17,6 +17,8 @@ const messages = {
 
 /** The history takes at most this share of the period's width, unless the figures themselves are older. */
 const maxPastShare = 0.5;
+/** Before such old figures, the history still gets this share. */
+const leadShare = 1 / 6;
 /** The history is compared with the start of the forecast if it has a day this near. */
 const nearDays = 7;
 /** Compactions move the used space by some per cent within a day, so a smaller difference is not named. */
@@ -32,7 +34,7 @@ export function pastOf(
   const [start, end, last] = [expected[0], expected.at(-1), days.result.at(-1)];
   if (!today || !start || !end || !last) return undefined;
   if (isShare) return notDrawn(message(messages.share));
-  const firstDay = Math.min(start.day, -maxPastShare * end.day);
+  const firstDay = Math.min(start.day - leadShare * end.day, -maxPastShare * end.day);
   const shown = (dated: readonly { readonly date: string; readonly bytes: number }[]) =>
     dated
       .map(({ date, bytes }) => ({ day: daysBetween(today, date), bytes }))

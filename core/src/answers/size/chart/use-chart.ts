@@ -13,7 +13,7 @@ import { type Demand, withForecast } from '../../../model/sizing/demand';
 import { turningDays } from '../../../model/sizing/forecast/growing';
 import { atEachEnd, type End } from '../../../model/sizing/intervals';
 import { statedFillOf } from '../../../model/sizing/measured/stated-fill';
-import type { KeptHistory } from '../../../workspace/history';
+import type { KeptHistory } from '../../../workspace/tree/history';
 import { countersOf } from '../count-nodes';
 import { pastOf } from './past';
 import { type Charted, type Course, headroomFactor, stagesOf } from './stages';

@@ -153,7 +153,9 @@ function planBlock(plan: PurchasePlan, view: View, asked: PlanRequest | undefine
   const alerts =
     asked && !size.isNew ? actionButton({ kind: 'alerts' }, format(messages.alerts), view) : undefined;
   const history = asked?.offersHistory && !size.isNew ? historyOffer(view) : undefined;
-  if (!chart && !remedy && purchases.length === 0 && !size.isNew)
+  // A history without a limit is no reason for a purchase request.
+  const hasRequest = remedy || purchases.length > 0 || size.isNew || charts.length > 1 || chart?.steps[0];
+  if (!chart && !hasRequest)
     return html`${noRemedy}${alerts && html`<div class="offers">${history}${alerts}</div>`}`;
   const periods = [...new Set([...planPeriods, asked?.ownMonths ?? months])].sort((a, b) => a - b);
   const chartSwitch =
@@ -190,7 +192,7 @@ function planBlock(plan: PurchasePlan, view: View, asked: PlanRequest | undefine
   const title = chart && html`<b>${chartTitle(chart, language)}</b>`;
   const pending = deployed === size ? undefined : html`<p class="option">${format(messages.pending)}</p>`;
   const note = remedy && remedyNote(remedy, language);
-  return html`<div class="switches${months === (asked?.ownMonths ?? months) ? '' : ' other-period'}">${chartSwitch ?? title}${periodSwitch}</div>${chart && useChart(chart, language)}${optionSwitch}${pending}${optionLine(plan, language)}${ordersBlock(plan, language)}${note && html`<p class="note">${prose(note)}</p>`}${noRemedy}<p class="acts">${buttonsOf(plan, view, asked)}${alerts}</p>${history}`;
+  return html`<div class="switches${months === (asked?.ownMonths ?? months) ? '' : ' other-period'}">${chartSwitch ?? title}${periodSwitch}</div>${chart && useChart(chart, language)}${optionSwitch}${pending}${optionLine(plan, language)}${ordersBlock(plan, language)}${note && html`<p class="note">${prose(note)}</p>`}${noRemedy}<p class="acts">${hasRequest ? buttonsOf(plan, view, asked) : undefined}${alerts}</p>${history}`;
 }
 
 /** Says what the chosen option is and how long it lasts, or else when the present nodes end. */

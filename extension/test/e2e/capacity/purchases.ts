@@ -1,10 +1,10 @@
 import { strict as assert } from 'node:assert';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { audit, everyRule } from '../../../server/test/browser/audit';
-import type { Tally } from '../../../tools/ci/tally';
-import type { Editor } from './editor';
-import type { Workbench } from './workbench';
+import { audit, everyRule } from '../../../../server/test/browser/audit';
+import type { Tally } from '../../../../tools/ci/tally';
+import type { Editor } from '../editor';
+import type { Workbench } from '../workbench';
 
 const zones = [1, 2, 3];
 const store = (zone: number, number: number) =>

@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { partOf } from '../../../tools/mocha/runs';
-import { Desk, topologyText } from './command';
-import { runInProcess } from './in-process';
+import { partOf } from '../../../../tools/mocha/runs';
+import { Desk, topologyText } from '../command';
+import { runInProcess } from '../in-process';
 
 const history = 'date,bytes\n2027-01-01,5990000000000\n2027-01-02,6000000000000\n';
 const plan =

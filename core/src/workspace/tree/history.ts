@@ -1,14 +1,14 @@
 /** Finds the history of a cluster's used space. It is only drawn, so it is no part of the cluster's description. */
 
-import { remembered } from '../base/collections/remembered';
-import type { Result } from '../base/result';
-import type { ParsedFile } from '../base/text/tree/node';
-import type { Cluster } from '../input/cluster/cluster';
-import { type HistoryDay, historyPath } from '../input/import/history/history';
-import { readKeptHistory } from '../input/import/history/kept';
-import { folderOf, resolvePath } from './paths';
-import { clustersBeside } from './state';
-import type { Workspace } from './workspace';
+import { remembered } from '../../base/collections/remembered';
+import type { Result } from '../../base/result';
+import type { ParsedFile } from '../../base/text/tree/node';
+import type { Cluster } from '../../input/cluster/cluster';
+import { type HistoryDay, historyPath } from '../../input/import/history/history';
+import { readKeptHistory } from '../../input/import/history/kept';
+import { folderOf, resolvePath } from '../paths';
+import { clustersBeside } from '../state';
+import type { Workspace } from '../workspace';
 
 export interface KeptHistory {
   readonly path: string;

@@ -1,11 +1,11 @@
 import { strict as assert } from 'node:assert';
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { today } from '../../../server/src/today';
-import { audit, everyRule } from '../../../server/test/browser/audit';
-import type { Tally } from '../../../tools/ci/tally';
-import type { Editor } from './editor';
-import type { Workbench } from './workbench';
+import { today } from '../../../../server/src/today';
+import { audit, everyRule } from '../../../../server/test/browser/audit';
+import type { Tally } from '../../../../tools/ci/tally';
+import type { Editor } from '../editor';
+import type { Workbench } from '../workbench';
 
 /** The sample's export ends on 1 January 2027. Its dates are moved, so that it always ends yesterday. */
 const shiftMs = Date.parse(today()) - Date.parse('2027-01-02');
