@@ -1,6 +1,7 @@
 /** Recognizes files about a TiDB cluster that Regionwise cannot read, and tells the user what to provide instead. */
 
 import { type Message, message, tr } from '../../base/messages/message';
+import { looksLikeHistory } from './history/csv/table';
 import { readPasted } from './read';
 import { isPrompt, linesOf } from './terminal/lines';
 
@@ -11,18 +12,22 @@ const messages = {
   status: tr(
     '{path} has the load of a MySQL. `regionwise import` writes it into a plan file, which `design` reads.',
   ),
+  history: tr(
+    '{path} looks like a history of the used space. `regionwise import FILE --output DIR --update` writes its growth into the plan file.',
+  ),
   unknownPaste: tr(
     '{path} has no output that Regionwise knows. Paste all that `pd-ctl store` or `tiup cluster display` prints.',
   ),
 };
 
-/** Returns the advice for Helm values, for the status of a MySQL or for an unknown paste. */
+/** Returns the advice for Helm values, for the status of a MySQL, for a history or for an unknown paste. */
 export function adviceForUnreadableFile(path: string, text: string): Message | undefined {
   const hasKey = (key: string) => new RegExp(`^${key}:[ \\t]*(?:#.*)?\\r?$`, 'm').test(text);
   if (hasKey('pd') && hasKey('tikv') && /^ +(?:replicas|image|storageClassName):/m.test(text))
     return message(messages.helmValues, { path });
   const pasted = /\bQuestions\b/i.test(text) ? readPasted(text) : undefined;
   if (pasted?.ok && pasted.result.some(({ statuses }) => statuses)) return message(messages.status, { path });
+  if (/\.[ct]sv$/i.test(path) && looksLikeHistory(text)) return message(messages.history, { path });
   return isUnknownPaste(path, text) ? message(messages.unknownPaste, { path }) : undefined;
 }
 

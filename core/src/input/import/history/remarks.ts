@@ -7,7 +7,6 @@ import { daysBetween } from '../../../base/units/day';
 import { printBytes } from '../../../base/units/print';
 import { printDay } from '../../../base/units/print-day';
 import type { HistoryDay, Trend } from './history';
-import { movingDays } from './trend';
 
 const messages = {
   short: tr('The history covers less than a week, so the growth was not measured.'),
@@ -25,7 +24,7 @@ const messages = {
   more: tr('{count} smaller steps'),
   loads: tr('{count} rises of about {bytes} recur, so they count as growth.'),
   drops: tr('{count} drops of about {bytes} recur, so they lower the growth.'),
-  moves: tr('Stores came or went on {days}. The next {count} days are left out, because PD moved data.'),
+  moves: tr('Stores came or went on {days}. The days on which PD moved their data are left out.'),
 };
 
 const maxNamed = 3;
@@ -67,8 +66,7 @@ export function trendRemarks(
     notes: [
       named.length > 0 && message(messages.lone, { steps: listOf(named) }),
       ...recurring,
-      moves.length > 0 &&
-        message(messages.moves, { days: listOf(moves.slice(-maxNamed).map(dayOf)), count: movingDays - 1 }),
+      moves.length > 0 && message(messages.moves, { days: listOf(moves.slice(-maxNamed).map(dayOf)) }),
     ].flatMap((remark) => remark || []),
   };
 }

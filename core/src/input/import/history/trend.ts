@@ -11,7 +11,9 @@ const weekDays = 7;
 const windowDays = 100;
 const minValues = 7;
 /** After stores come or go, moved Regions take space twice until their old stores have compacted. */
-export const movingDays = 10;
+const movingDays = 10;
+/** PD empties a store before it goes. */
+const drainingDays = 5;
 /** The weight of a week halves at this age. */
 const halfLifeDays = 21;
 /** A step that was seen once is allowed to come again after this time, at its own end of the range. */
@@ -27,8 +29,9 @@ export function trendOf(history: readonly HistoryDay[]): Trend {
     ({ date }, index) => daysBetween(date, to) <= windowDays || index >= history.length - minValues,
   );
   const since = recent[0]?.date ?? to;
-  const moves = movesOf(history).filter((date) => daysBetween(date, since) < movingDays);
-  const changes = changesOf(recent, since, moves);
+  const moving = movesOf(history).filter(({ last }) => last >= since);
+  const moves = moving.map(({ date }) => date);
+  const changes = changesOf(recent, since, moving);
   const days = sum(changes.map((change) => change.days));
   // The first and the last day of a week's export are partial.
   if (daysBetween(since, to) < weekDays || days < weekDays - 2)
@@ -77,20 +80,32 @@ export function trendOf(history: readonly HistoryDay[]): Trend {
   };
 }
 
-function movesOf(history: readonly HistoryDay[]): Day[] {
+/** The days on which PD moves data, because the number of stores changed on `date`. */
+interface Move {
+  readonly date: Day;
+  readonly first: Day;
+  readonly last: Day;
+}
+
+function movesOf(history: readonly HistoryDay[]): Move[] {
   const counted = history.filter(({ stores }) => stores !== undefined);
-  return counted.flatMap(({ date, stores }, index) =>
-    index > 0 && stores !== counted[index - 1]?.stores ? date : [],
-  );
+  return counted.flatMap(({ date, stores = 0 }, index) => {
+    const before = counted[index - 1]?.stores ?? stores;
+    if (stores === before) return [];
+    return {
+      date,
+      first: addDays(date, stores < before ? -drainingDays : 0),
+      last: addDays(date, movingDays - 1),
+    };
+  });
 }
 
 /** Returns the changes between whole days, except while PD moves data. */
-function changesOf(history: readonly HistoryDay[], since: Day, moves: readonly Day[]): Change[] {
+function changesOf(history: readonly HistoryDay[], since: Day, moves: readonly Move[]): Change[] {
   const whole = history.filter(({ isPartial }) => !isPartial);
   return whole.flatMap(({ date, bytes }, index) => {
     const before = whole[index - 1];
-    if (!before || moves.some((move) => move <= date && daysBetween(move, before.date) < movingDays))
-      return [];
+    if (!before || moves.some(({ first, last }) => first <= date && before.date <= last)) return [];
     return {
       day: daysBetween(since, date),
       days: daysBetween(before.date, date),

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { render } from '#core/base/messages/message';
 import { importFiles } from '#core/generate/import/import';
 import { keptHistoryText, readKeptHistory } from '#core/input/import/history/kept';
+import { adviceForUnreadableFile } from '#core/input/import/instead';
 
 const importOf = (text: string, path = 'history.csv', options = {}) =>
   importFiles([{ path, text }], { language: 'en', today: '2027-03-20', ...options });
@@ -109,6 +110,11 @@ describe('a history as CSV', () => {
     ];
     const answer = importFiles(files, { language: 'en' });
     assert.ok(answer.ok && answer.result.result.history === undefined);
+  });
+
+  it('leads to `import` if another command gets it', () => {
+    const advice = adviceForUnreadableFile('a.csv', plain);
+    assert.match(advice ? render(advice, 'en') : '', /a history.*regionwise import/);
   });
 
   it('is read back as it was kept', () => {

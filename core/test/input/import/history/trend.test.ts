@@ -88,13 +88,18 @@ describe('the trend of a history', () => {
     );
   });
 
-  it('leaves out the days after a scale-out', () => {
-    const days = historyOf(40, (day) => 10 * day + 450 * ramp(day, 19, 1) - 400 * ramp(day, 22, 7));
-    const { growth, steps, moves } = trendOf(
-      days.map((day, index) => ({ ...day, stores: index < 20 ? 3 : 6 })),
-    );
-    assert.deepEqual([Math.round((growth?.mid ?? 0) / 1e9), steps, moves], [10, [], ['2027-01-24']]);
-  });
+  // A new store is filled after it comes, and an old one is emptied before it goes.
+  for (const [before, after, first] of [
+    [3, 6, 19],
+    [6, 3, 16],
+  ] as const)
+    it(`leaves out the moves from ${before} stores to ${after}`, () => {
+      const days = historyOf(40, (day) => 10 * day + 450 * ramp(day, first, 1) - 400 * ramp(day, 22, 7));
+      const { growth, steps, moves } = trendOf(
+        days.map((day, index) => ({ ...day, stores: index < 20 ? before : after })),
+      );
+      assert.deepEqual([Math.round((growth?.mid ?? 0) / 1e9), steps, moves], [10, [], ['2027-01-24']]);
+    });
 });
 
 describe('the daily means', () => {
