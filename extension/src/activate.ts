@@ -1,6 +1,6 @@
 import { type ExtensionContext, commands as editorCommands, l10n, type Uri, workspace } from 'vscode';
 import { askEditCommand, type EditQuestion } from '../../server/src/protocol/report-action';
-import { commands, readTab } from '../../server/src/protocol/requests';
+import { applyFixCommand, commands, readTab } from '../../server/src/protocol/requests';
 import { editorHost, readHistoryCommand } from '../webview/acts/editor-host';
 import { ChangePanels } from '../webview/change-panels';
 import { FormPanel } from '../webview/form/panel';
@@ -8,6 +8,7 @@ import { ImportPanel } from '../webview/import-panel';
 import { ReportPanel } from '../webview/panel';
 import { type CreateClient, Session } from './client';
 import { ClusterView } from './cluster-view/cluster-view';
+import { applyFix } from './commands/apply-fix';
 import { askEdit } from './commands/ask-edit';
 import { askValue } from './commands/ask-value';
 import { compareDeployed } from './commands/compare-deployed';
@@ -153,6 +154,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     register(askEditCommand, (question) => askEdit(editorHost(session, changes), question as EditQuestion)),
     register(commands.newTopology, (uri) => newTopology(session, uri)),
     register(commands.design, (uri) => design(session, uri)),
+    register(applyFixCommand, (action) => applyFix(session, action)),
     register(commands.explainRule, explainRule),
     register(importCommand, async () => importClipboard(session, imports, await finder.withoutAsking())),
     register(explainClipboardCommand, () => explainClipboard(session)),

@@ -18,6 +18,7 @@ import type { SimulatedDown } from '../../server/src/protocol/clusters';
 import { listFolderRequest, type ReadFileAnswer, readFileRequest } from '../../server/src/protocol/files';
 import type { InitializationOptions } from '../../server/src/protocol/initialization';
 import {
+  applyFixCommand,
   commands,
   type StatusParams,
   statusNotification,
@@ -212,6 +213,7 @@ export class Session implements Disposable {
       readsFiles: true,
       listsFolders: true,
       runsCommands: true,
+      followsCommandLinks: true,
       asksEdits: true,
       readsHistories: true,
       showsVerdict: true,
@@ -232,6 +234,8 @@ export class Session implements Disposable {
             commands.explainRule,
             commands.measureSample,
             commands.sizeCluster,
+            commands.simulateFailure,
+            applyFixCommand,
           ],
         },
       },

@@ -26,6 +26,9 @@ export interface Client {
   readonly listsFolders: boolean;
   /** True if the client itself runs the commands of lenses and quick fixes. */
   readonly runsCommands: boolean;
+  readonly showsHovers: boolean;
+  /** True if a link in a hover can run a command. */
+  readonly followsCommandLinks: boolean;
   /** True if the client can ask for the values of an edit. */
   readonly asksEdits: boolean;
   /** True if the client can ask for a history, and import it. */
@@ -97,6 +100,8 @@ export function readClient(params: InitializeParams): Client {
     listsFolders: options.listsFolders === true,
     showsVerdict: options.showsVerdict === true,
     readsHistories: options.readsHistories === true,
+    showsHovers: textDocument?.hover !== undefined,
+    followsCommandLinks: options.followsCommandLinks === true,
     asksEdits: options.asksEdits === true,
     runsCommands: options.runsCommands === true,
     isUntrusted: options.untrusted === true,
@@ -148,6 +153,7 @@ function readOptions(rawOptions: unknown): InitializationOptions {
     listsFolders: Reflect.get(rawOptions, 'listsFolders') === true,
     showsVerdict: Reflect.get(rawOptions, 'showsVerdict') === true,
     readsHistories: Reflect.get(rawOptions, 'readsHistories') === true,
+    followsCommandLinks: Reflect.get(rawOptions, 'followsCommandLinks') === true,
     asksEdits: Reflect.get(rawOptions, 'asksEdits') === true,
     runsCommands: Reflect.get(rawOptions, 'runsCommands') === true,
     untrusted: Reflect.get(rawOptions, 'untrusted') === true,

@@ -8,15 +8,14 @@ export function askArguments(uri: string, key: string, cluster: Cluster): string
   return [uri, key, clusterId(cluster), ...(sizeKeys.includes(key) ? [] : ['alone'])];
 }
 
-/** Returns the links that ask for a key of the plan or, without a key, for a sample of rows. */
-export function askLink(uri: string, cluster: Cluster): (key: string | undefined) => string {
-  return (key) =>
-    key === undefined
-      ? commandUri(commands.measureSample, uri, clusterId(cluster))
-      : commandUri(commands.sizeCluster, ...askArguments(uri, key, cluster));
+/** Returns the link that asks for a key of the plan or, without a key, for a sample of rows. */
+export function askLink(uri: string, cluster: Cluster, key: string | undefined): string {
+  return key === undefined
+    ? commandUri(commands.measureSample, uri, clusterId(cluster))
+    : commandUri(commands.sizeCluster, ...askArguments(uri, key, cluster));
 }
 
-export function commandUri(command: string, ...args: string[]): string {
+export function commandUri(command: string, ...args: unknown[]): string {
   // Escape parentheses, because a parenthesis in the file's name would end the Markdown link.
   const query = encodeURIComponent(JSON.stringify(args)).replaceAll('(', '%28').replaceAll(')', '%29');
   return `command:${command}?${query}`;

@@ -7,8 +7,6 @@ export const messages = {
   suppress: tr('Disable {code} for this line'),
   suppressFile: tr('Disable {code} in this file'),
   openRule: tr('Explain {code}'),
-  source: tr('Source'),
-  ruleLink: tr('The rule, with examples'),
   inForce: tr('In force: {value} ({origin})'),
   none: tr('none'),
   baseNotOpen: tr(
@@ -116,6 +114,7 @@ export const jobTexts = {
   survival: tr('what the cluster survives'),
   failure: tr('the simulation'),
   lossVerdict: tr('the simulation'),
+  findingCost: tr('what the cluster survives'),
   findingLoss: tr('what the cluster survives'),
   takeDowns: tr('what the cluster survives'),
   report: tr('the report'),

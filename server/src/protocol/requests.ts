@@ -386,3 +386,6 @@ export interface Settings {
   /** True to show the effect of the last edit on its line. */
   readonly editHints: boolean;
 }
+
+/** The client's command behind the fix in a hover. It takes a code action, whose edit `codeAction/resolve` gives. */
+export const applyFixCommand = '_regionwise.applyFix';

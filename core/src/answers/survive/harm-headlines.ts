@@ -37,6 +37,9 @@ const general = {
   overload: { ...tr('Losing one {level} can overload {scope}'), short: tr('{level} loss overloads {scope}') },
 };
 
+/** The headline about the data alone, whatever else the loss stops. */
+export const offlineHeadline = general.partial;
+
 /** The same headlines about certain domains. `{places}` is like `zone z1`, and `{names}` is like `z1`. */
 const named: typeof general = {
   outage: { ...tr('Losing {places} can stop the cluster'), short: tr('Losing {names} stops service') },

@@ -10,54 +10,52 @@ import { isIn } from '../../input/cluster/described-in';
 import { configMapsOf } from '../../input/config/maps';
 import { describeCluster } from '../../model/description/describe';
 import { statusMarks } from '../../model/results/outcome';
+import type { Section } from '../../present/summary';
 import { inlineMarkdown, reasonMarkdown } from '../../present/summary-markdown';
 import { containsOffset, pathAt } from '../context/path-at';
 import { type SizedSetting, sizedSettings } from '../hints/sized-settings';
 import { memoryFigures } from '../lenses/budgets';
-import type { LensFigure } from '../lenses/figure';
+import { isFailedOrWarning, type LensFigure } from '../lenses/figure';
 import { nodesIn } from '../lenses/size';
 import type { HoverContext } from './context';
+import { growing, type Passage, passage } from './fit';
 
 /** Matches the memory limits of systemd and Kubernetes. The components' own settings are in `sizedSettings`. */
 const memoryLimitPattern = /(?:resource_control\.memory_limit|(?:limits|requests|resources)\.memory)$/;
 
-/** Returns the target of a link that asks the user for a key of the plan. Only some editors can follow one. */
-export type AskLink = (key: string | undefined) => string;
-
-/**
- * Returns a Markdown paragraph for each lens that has an explanation. A lens without an explanation adds its title to
- * the preceding paragraph.
- */
-export function figureParagraphs(
-  figures: readonly LensFigure[],
-  language: Language,
-  askLink?: AskLink,
-): string[] {
-  const { sentence: sentenceSeparator } = punctuation(language);
-  const paragraphs: { titles: string[]; text: string }[] = [];
-  for (const { titles, explain } of figures) {
-    const [title = ''] = titles;
-    const text = (explain?.() ?? []).join(sentenceSeparator);
-    const last = paragraphs.at(-1);
-    if (text === '' && last !== undefined) last.titles.push(title);
-    else paragraphs.push({ titles: [title], text });
-  }
-  const details = ({ reasons, measures }: LensFigure) => [
-    ...(reasons?.() ?? []).map((one) => reasonMarkdown(one, language, '&emsp;')),
-    ...(measures && askLink
-      ? [measures.map(({ key, title }) => `[${inlineMarkdown(title)}](${askLink(key)})`).join(' · ')]
-      : []),
-  ];
-  return [
-    // A hover shows about ten lines without scrolling, so the room for data comes before its arithmetic.
-    ...figures.filter(({ about }) => about === 'data').flatMap(details),
-    ...paragraphs.map(({ titles, text }) =>
-      [`**${inlineMarkdown(titles.join(' · '))}**`, ...(text === '' ? [] : [inlineMarkdown(text)])].join(
-        ' — ',
+/** Explains the lenses. Bad news gets its room first, then the arithmetic of the first lens, and then the other lenses. */
+export function figurePassages(figures: readonly LensFigure[], language: Language): Passage[] {
+  const lead = figures.find(isFailedOrWarning) ?? figures[0];
+  return figures.flatMap((figure) => {
+    const [title = ''] = figure.titles;
+    const sections = figure.reasons?.() ?? [];
+    // The table of the room replaces its sums.
+    const isRoom = figure.about === 'data' && sections.length > 0;
+    const sentences = isRoom ? [] : (figure.explain?.() ?? []);
+    const heading = title && `**${inlineMarkdown(title)}**`;
+    const forms = growing(sentences, punctuation(language).sentence).map((text) =>
+      [heading, inlineMarkdown(text)].filter(Boolean).join(' — '),
+    );
+    // The first sentence may only introduce the figures, and the last may have the bad news.
+    const isNews = figure === lead || isFailedOrWarning(figure);
+    const [shortest = heading, ...longer] = forms.slice(Math.min(1, forms.length - 1));
+    const text = isNews
+      ? passage('answer', ...(figure === lead ? [] : ['']), shortest, ...longer.slice(-1))
+      : passage('detail', '', shortest, ...longer);
+    return [
+      ...(isRoom || forms.length > 0 ? [text] : []),
+      ...sections.map((section) =>
+        passage(isNews ? 'reason' : 'background', '', ...sectionForms(section, language)),
       ),
-    ),
-    ...figures.filter(({ about }) => about !== 'data').flatMap(details),
-  ];
+    ];
+  });
+}
+
+/** Returns a section with more and more of its notes. Without a table, it needs at least one. */
+function sectionForms({ items = [], ...section }: Section, language: Language): string[] {
+  return Array.from({ length: items.length + 1 }, (_, count) =>
+    reasonMarkdown({ ...section, items: items.slice(0, count) }, language, '&emsp;'),
+  ).slice(section.table ? 0 : 1);
 }
 
 /** Returns the hover of a memory setting: the memory budget of the fullest machine that the setting applies to. */
@@ -65,8 +63,7 @@ export function memoryHover(
   { parsed, cluster, plan, language }: HoverContext,
   path: string,
   offset: number,
-  askLink?: AskLink,
-): string[] {
+): Passage[] {
   const { path: keys = [], pair } = pathAt(parsed, offset) ?? {};
   if (cluster === undefined || cluster.fragment || pair === undefined) return [];
   const isHoveredMemorySetting = ({ resource, at }: SizedSetting) =>
@@ -89,7 +86,7 @@ export function memoryHover(
       titles: titles.map((title) => `${statusMarks[status ?? 'unknown']} ${title}`),
     }),
   );
-  return figureParagraphs(figures, language, askLink);
+  return figurePassages(figures, language);
 }
 
 /**

@@ -1,7 +1,8 @@
 /** Builds the lenses that say what the nodes hold and serve where no workload is stated. They have no mark. */
 
+import { ceilingSentence } from '../../answers/size/holds/fill-limits';
 import { heldDataOf, holdingsOf } from '../../answers/size/holds/holdings';
-import { holdsOf } from '../../answers/size/holds/holds';
+import { assumedHeadroomOf, holdsOf } from '../../answers/size/holds/holds';
 import { type Language, render, tr } from '../../base/messages/message';
 import { rendered } from '../../base/messages/rendered';
 import { hardwareKeyOf } from '../../generate/plan/hardware';
@@ -79,5 +80,9 @@ export function holdingFigures(
 export function roomSections({ described, language }: LensContext): Section[] {
   if (hasSlowHoldings(described.source.cluster)) return [];
   const holds = rendered<Holds>(holdsOf(described), language);
-  return roomSection({ holds, dataUnit: dataUnitOf(described.demand) }, language);
+  const ceiling = ceilingSentence(assumedHeadroomOf(described).equipped);
+  return roomSection({ holds, dataUnit: dataUnitOf(described.demand) }, language).map((section) => ({
+    ...section,
+    items: [...(ceiling ? [render(ceiling, language)] : []), ...(section.items ?? [])],
+  }));
 }

@@ -1,13 +1,33 @@
 /** Finds the failure that shows the consequence of a finding on labels or isolation. */
 
-import type { AfterLoss } from '../../answers/conditions/breaches';
-import { afterNamedLoss, judgingLevels, modelsToJudge } from '../../answers/judge/losses';
-import type { Finding } from '../../base/findings/finding';
+import { type AfterLoss, breachesBeforeRepair } from '../../answers/conditions/breaches';
+import { afterNamedLoss, judgingLevels, type LossLevel, modelsToJudge } from '../../answers/judge/losses';
+import { harmHeadlines, offlineHeadline } from '../../answers/survive/harm-headlines';
+import { lossName } from '../../answers/survive/outcome';
+import type { Finding, Fix } from '../../base/findings/finding';
+import { type Message, message, tr } from '../../base/messages/message';
+import { printShare } from '../../base/units/print';
 import type { Cluster } from '../../input/cluster/cluster';
-import { describeCluster } from '../../model/description/describe';
+import { type Description, describeCluster } from '../../model/description/describe';
 import { resolveFailure } from '../../model/description/failures/failure-domain';
-import { changesOf, proposalOf, withChanges } from '../../workspace/proposal/proposal';
+import { statusMarks } from '../../model/results/outcome';
+import { stopsService } from '../../model/results/service';
+import { changesOf, type Proposal, proposalOf, withChanges } from '../../workspace/proposal/proposal';
 import type { Workspace } from '../../workspace/workspace';
+
+const messages = {
+  harm: tr('{mark} {headline}.'),
+  ignored: tr('{mark} So PD ignores your labels. {headline}.'),
+};
+
+export interface FindingLoss {
+  /** The failure domain, in the syntax of `--fail`. */
+  readonly fail: string;
+  /** The index of the fix after which the quorum survives that loss. */
+  readonly fixIndex?: number;
+  /** What the loss does, with its mark. It is absent unless the finding is known to be the cause. */
+  readonly harm: Message | undefined;
+}
 
 /** The quorum that a finding is about, and what holds too much of it. */
 interface Concern {
@@ -50,43 +70,79 @@ export function mayCostQuorum({ code, message, fixes }: Finding): boolean {
 }
 
 /**
- * Returns a failure domain whose loss breaks a quorum because of the finding, in the syntax of `--fail`. It prefers a
+ * Returns a failure domain whose loss breaks a quorum because of the finding. It prefers a
  * loss that one of the fixes makes harmless, and then the worst. It may place a sample of Regions.
  */
 export function* findingLossOf(
   finding: Finding,
   cluster: Cluster,
   workspace: Workspace,
-): Generator<void, string | undefined> {
+): Generator<void, FindingLoss | undefined> {
   const models = modelsToJudge(describeCluster(cluster, workspace.plans.get(cluster)), 'sample');
   if (models === undefined) return undefined;
-  const [{ levels, byRole }] = models;
+  const [{ levels, byRole, cluster: described }] = models;
   const concern = concerns[finding.code];
   const losesQuorum = ({ service, quorums }: AfterLoss) =>
     concern?.quorum === 'pd' ? service.pd === 'lost' : quorums.offline > 0;
   const fatal = (yield* judgingLevels(models, levels))
-    .flatMap(({ level, losses }) => losses.map(({ domains: [domain], after }) => ({ level, domain, after })))
+    .flatMap((judged) => judged.losses.map(({ domains: [domain], after }) => ({ judged, domain, after })))
     .filter(({ after }) => losesQuorum(after))
     .sort((a, b) => b.after.quorums.offline - a.after.quorums.offline);
   if (fatal.length === 0) return undefined;
-  const unfixed = proposalOf(workspace, cluster);
-  for (const { edits } of finding.fixes) {
-    // Unlike in a rule's trial, a fix also counts if it reveals another error.
-    const changes = changesOf(unfixed, edits);
-    const edited = changes.ok ? withChanges(unfixed, changes.result) : changes;
-    if (!edited.ok) continue;
-    const fixed = describeCluster(edited.result.cluster, edited.result.plan);
-    for (const { domain } of fatal) {
+  for (const [fixIndex, fix] of finding.fixes.entries()) {
+    const edited = withFix(fix, cluster, workspace);
+    if (edited === undefined) continue;
+    const fixed = describeCluster(edited.cluster, edited.plan);
+    const words =
+      !usesLabels(cluster) && usesLabels(edited.cluster) && !concern ? messages.ignored : messages.harm;
+    for (const { domain, ...loss } of fatal) {
       yield;
       const failed = resolveFailure(fixed, domain.path);
       const after = failed.ok ? afterNamedLoss(fixed, failed.result) : undefined;
-      if (after !== undefined && !losesQuorum(after)) return domain.path;
+      if (after !== undefined && !losesQuorum(after))
+        return { fail: domain.path, fixIndex, harm: harmOf(described, loss, concern, words) };
     }
   }
-  return fatal.find(({ level, domain: { stores } }) => {
+  const loss = fatal.find(({ judged: { level }, domain: { stores } }) => {
     if (concern?.of === 'group') return stores.length > 1 && stores.length < byRole.stores.length;
     return concern?.of === 'machine'
       ? level.isMachine
       : concern !== undefined && !['machine', 'store'].includes(level.level);
-  })?.domain.path;
+  });
+  // Labels may not be enough, and with fewer than three replicas no placement is.
+  const isCause =
+    concern?.quorum === 'pd' || (concern?.of !== 'group' && described.demand.subject.replicas >= 3);
+  return loss && { fail: loss.domain.path, harm: isCause ? harmOf(described, loss, concern) : undefined };
+}
+
+/** Returns the cluster after a fix. Unlike in a rule's trial, a fix also counts if it reveals another error. */
+export function withFix({ edits }: Fix, cluster: Cluster, workspace: Workspace): Proposal | undefined {
+  const unfixed = proposalOf(workspace, cluster);
+  const changes = changesOf(unfixed, edits);
+  const edited = changes.ok ? withChanges(unfixed, changes.result) : changes;
+  return edited.ok ? edited.result : undefined;
+}
+
+function usesLabels({ replication }: Cluster): boolean {
+  return replication.locationLabels.value.length > 0;
+}
+
+/** Returns the headline that `survive` has for the loss of this quorum. */
+function harmOf(
+  cluster: Description,
+  { judged, after }: { readonly judged: LossLevel; readonly after: AfterLoss },
+  concern: Concern | undefined,
+  words = messages.harm,
+): Message | undefined {
+  const breach = breachesBeforeRepair(cluster, after).find(({ what, cause }) =>
+    concern?.quorum === 'pd' ? cause === 'no-majority' : what === 'quorums',
+  );
+  if (breach === undefined) return undefined;
+  const level = lossName(cluster, judged.level);
+  // The same loss may also stop PD or TiDB, which is not the cost of a finding on replicas.
+  const [headline] =
+    breach.cause === 'offline' && stopsService(after.service)
+      ? [message(offlineHeadline, { level, share: printShare(breach.amount) })]
+      : harmHeadlines(cluster, breach, after, judged, level);
+  return headline && message(words, { mark: statusMarks[breach.status], headline });
 }

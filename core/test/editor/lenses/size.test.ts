@@ -3,7 +3,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { analyse } from '#core/check/analyse';
 import { hoverContextAt } from '#core/editor/hover/context';
-import { figureParagraphs, memoryHover } from '#core/editor/hover/sizing';
+import { fitted } from '#core/editor/hover/fit';
+import { figurePassages, memoryHover } from '#core/editor/hover/sizing';
 import { costLens } from '#core/editor/lenses/cost';
 import { sizeLenses } from '#core/editor/lenses/size';
 import { type FixtureCommand, type FixtureInput, runFixtures } from '../../fixtures';
@@ -56,10 +57,10 @@ const hover: FixtureCommand = (input) => {
   const marked = files.find(({ text }) => text.includes(mark));
   const offset = marked?.text.indexOf(mark) ?? 0;
   const context = marked && hoverContextAt(analysis, marked.path, offset, language);
-  const paragraphs = context
+  const passages = context
     ? memoryHover(context, marked.path, offset)
-    : rows.flatMap(({ figures }) => figureParagraphs(figures, language));
-  return paragraphs.join('\n') || '(nothing)';
+    : rows.flatMap(({ figures }) => figurePassages(figures, language));
+  return fitted(passages).replaceAll('\n\n', '\n') || '(nothing)';
 };
 
 describe('the lenses of sections', () => {

@@ -34,6 +34,6 @@ describe('the failure that shows the consequence of a finding', () => {
         analysis.clusters[0],
       ];
       assert.ok(finding && cluster && mayCostQuorum(finding));
-      assert.equal(toEnd(findingLossOf(finding, cluster, analysis)), fail);
+      assert.equal(toEnd(findingLossOf(finding, cluster, analysis))?.fail, fail);
     });
 });

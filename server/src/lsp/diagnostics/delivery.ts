@@ -6,6 +6,7 @@
 
 import type { Diagnostic } from 'vscode-languageserver';
 import type { OpenDocument } from '../documents/document';
+import { prepareCosts } from '../hover/finding-costs';
 import type { Session } from '../session';
 import { warmUpOnLongFile } from '../warm-up';
 import { documentDiagnostics } from './document-diagnostics';
@@ -51,6 +52,7 @@ export function deliverDiagnostics(
   }
   sendStatus(session, document);
   completeAfterPause(session, document);
+  prepareCosts(session, document);
   if (document.kind !== 'none') warmUpOnLongFile(session, document);
   return current.expiresInMs;
 }

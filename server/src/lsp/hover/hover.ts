@@ -2,13 +2,24 @@
 
 import type { CancellationToken, Hover, HoverParams, Position } from 'vscode-languageserver';
 import { absolute, type Place, sanitize, translate } from '#core/base';
-import { hoverContextAt, memoryHover, policySummary, storeRestrictions, topologyHover } from '#core/editor';
+import {
+  fitted,
+  growing,
+  hoverContextAt,
+  hoverHeightPx,
+  memoryHover,
+  type Passage,
+  passage,
+  policySummary,
+  storeRestrictions,
+  topologyHover,
+} from '#core/editor';
 import { type Cluster, type Instance, isIn, type Section } from '#core/input';
 import { unanswerable } from '#core/workspace';
 import type { ClustersParams, SimulatedDown } from '../../protocol/clusters';
 import { commands } from '../../protocol/requests';
 import { withoutCommandLineAdvice } from '../../report/sentences';
-import { askLink, commandUri } from '../command-links';
+import { commandUri } from '../command-links';
 import { toRange } from '../convert';
 import type { OpenDocument } from '../documents/document';
 import { answerWhenIdle, askOnce } from '../idle-answer';
@@ -16,14 +27,14 @@ import { verdictLines } from '../lenses/cluster-row';
 import { messages } from '../messages';
 import { languageOf, type Session } from '../session';
 import { clustersWithSectionsIn } from '../work/document-clusters';
-import { findingHover } from './finding';
+import { findingHover, findingsAt, messagesHeightPx } from './finding';
 import { asLiteralMarkdown } from './markdown';
 import { planOrScenarioHover } from './own-file';
 import { settingHover } from './setting';
 import { takeDownHover } from './take-down';
 
 /**
- * A function that returns Markdown texts for a hover, or an empty list if it does not apply. `simulated` has the
+ * A function that returns passages or whole Markdown texts for a hover, or an empty list if it does not apply. `simulated` has the
  * nodes that are down in the simulations that the editor shows.
  */
 type HoverPart = (
@@ -32,14 +43,11 @@ type HoverPart = (
   position: Position,
   token: CancellationToken,
   simulated: readonly SimulatedDown[],
-) => string[] | Promise<string[]>;
+) => (Passage | string)[] | Promise<(Passage | string)[]>;
 
-/** The parts of a hover, in display order. */
+/** The parts that are about this cluster, in display order. */
 const hoverParts: readonly HoverPart[] = [
-  findingHover,
   takeDownHover,
-  settingHover,
-  topologyHoverPart,
   sizingHover,
   survivalHover,
   storeRestrictionHover,
@@ -55,14 +63,38 @@ export async function hover(
 ): Promise<Hover | null> {
   const document = session.documents.get(textDocument.uri);
   if (document === undefined) return null;
-  const partTexts = await Promise.all(
+  // Read the document before the wait, in which its text may change.
+  const findings = findingsAt(session, document, position);
+  const ofFindings = findingHover(session, document, findings).map(asPassage);
+  const isMistake = findings.some(({ severity }) => severity === 'error' || severity === 'warning');
+  const meaning = isMistake
+    ? []
+    : [settingHover, topologyHoverPart].flatMap((part) => part(session, document, position));
+  const parts = await Promise.all(
     hoverParts.map((part) => part(session, document, position, token, simulated)),
   );
-  const fullMarkdown = sanitize(partTexts.flat().join('\n\n---\n\n'));
+  const ofCluster = parts.flat().map(asPassage);
+  const isAlone = findings.length + ofCluster.length === 0;
+  const passages = [
+    ...ofFindings,
+    passage('background', ...(isAlone ? [] : ['']), ...growing(meaning)),
+    ...(findings.length > 0 ? ofCluster.map(asOptional) : ofCluster),
+  ];
+  const fullMarkdown = sanitize(
+    fitted(passages, hoverHeightPx - messagesHeightPx(session, document, findings)),
+  );
   // Only our VS Code extension sets `runsCommands`. Its users may not have the CLI installed, so remove advice about
   // the CLI. Other editors start the server as `regionwise lsp`, so their users do have it.
   const markdown = session.client.runsCommands ? withoutCommandLineAdvice(fullMarkdown) : fullMarkdown;
   return markdown === '' ? null : { contents: { kind: 'markdown', value: markdown } };
+}
+
+function asPassage(part: Passage | string): Passage {
+  return typeof part === 'string' ? passage('answer', part) : part;
+}
+
+function asOptional({ purpose, forms }: Passage): Passage {
+  return passage(purpose, '', ...forms.filter(Boolean));
 }
 
 /** Explains a key, host, label or version of a topology: its meaning, its effective value, and what changing it requires. */
@@ -70,8 +102,7 @@ function topologyHoverPart(session: Session, document: OpenDocument, position: P
   const { analysis } = session.documents.read(document);
   const offset = document.offsetAt(position);
   const context = hoverContextAt(analysis, document.path, offset, languageOf(session, document.uri));
-  const paragraphs = context === undefined ? [] : topologyHover(context, offset);
-  return paragraphs.length === 0 ? [] : [paragraphs.join('\n\n')];
+  return context === undefined ? [] : topologyHover(context, offset);
 }
 
 /** Shows where a placement policy puts its replicas and which failures they survive, if the cursor is on its name. */
@@ -97,7 +128,7 @@ async function survivalHover(
   document: OpenDocument,
   { line }: Position,
   token: CancellationToken,
-): Promise<string[]> {
+): Promise<Passage[]> {
   const reading = session.documents.read(document);
   const verdictLine = verdictLines(reading, document.path).find((candidate) => candidate.line === line);
   const isOnLine = ({ key }: Section) =>
@@ -106,7 +137,7 @@ async function survivalHover(
   const survival = await answerWhenIdle(session, document, 'survival', { cluster: verdictLine.index }, token);
   return survival === undefined
     ? []
-    : [[survival.markdown, ...reportLink(session, document, 'failures')].join('\n\n')];
+    : [...survival.passages, ...reportLink(session, document, 'failures').map(asPassage)];
 }
 
 /** Shows what keeps PD from placing copies on a store, if the cursor is on the store's host or one of its labels. */
@@ -140,48 +171,42 @@ function containsOffset(place: Place, offset: number): boolean {
 }
 
 /** Explains the figures of the lenses above a line. On a memory setting, shows the memory budget of the machine. */
-async function sizingHover(session: Session, document: OpenDocument, position: Position): Promise<string[]> {
-  const ofSetting = settingParagraphs(session, document, position);
-  const paragraphs = [...(await sectionParagraphs(session, document, position)), ...ofSetting];
-  return paragraphs.length === 0
-    ? []
-    : [[...paragraphs, ...reportLink(session, document, 'capacity')].join('\n\n')];
+async function sizingHover(session: Session, document: OpenDocument, position: Position): Promise<Passage[]> {
+  const ofSetting = settingPassages(session, document, position);
+  const { passages = [], links = [] } = (await sectionHover(session, document, position)) ?? {};
+  if (passages.length + ofSetting.length === 0) return [];
+  return [
+    ...passages,
+    ...ofSetting,
+    asPassage([...links, ...reportLink(session, document, 'capacity')].join(' · ')),
+  ];
 }
 
 /** Explains the sizing figures of the sections that start on the cursor's line. */
-async function sectionParagraphs(
-  session: Session,
-  document: OpenDocument,
-  { line }: Position,
-): Promise<string[]> {
+function sectionHover(session: Session, document: OpenDocument, { line }: Position) {
   const { analysis, lines } = session.documents.read(document);
   const isOnCursorLine = (place: Place) =>
     isIn(place, document.path) && toRange(place, lines).start.line === line;
   const hasSectionOnLine = ({ sections, kubernetes }: Cluster) =>
     kubernetes?.prometheus?.some(({ section }) => isOnCursorLine(section.key)) ||
     sections.some(({ key }) => isOnCursorLine(key));
-  if (!clustersWithSectionsIn(analysis, document.path).some(hasSectionOnLine)) return [];
-  const uri = session.client.runsCommands ? document.uri : undefined;
-  return (await askOnce(session, document, 'sizeHover', { line, uri })) ?? [];
+  if (!clustersWithSectionsIn(analysis, document.path).some(hasSectionOnLine)) return undefined;
+  const uri = session.client.followsCommandLinks ? document.uri : undefined;
+  return askOnce(session, document, 'sizeHover', { line, uri });
 }
 
 /** Shows the memory budget if the cursor is on a memory setting of a cluster that can be modelled. */
-function settingParagraphs(session: Session, document: OpenDocument, position: Position): string[] {
+function settingPassages(session: Session, document: OpenDocument, position: Position): Passage[] {
   const { analysis } = session.documents.read(document);
   const offset = document.offsetAt(position);
   const context = hoverContextAt(analysis, document.path, offset, languageOf(session, document.uri));
   if (context?.cluster === undefined || unanswerable(context.cluster, analysis) !== undefined) return [];
-  return memoryHover(
-    context,
-    document.path,
-    offset,
-    session.client.runsCommands ? askLink(document.uri, context.cluster) : undefined,
-  );
+  return memoryHover(context, document.path, offset);
 }
 
-/** Returns a link to a tab of the report, or an empty list if the client does not run commands. */
+/** Returns a link to a tab of the report, or an empty list if the client cannot follow it. */
 function reportLink(session: Session, { uri }: OpenDocument, tab: 'capacity' | 'failures'): string[] {
-  if (!session.client.runsCommands) return [];
+  if (!session.client.followsCommandLinks) return [];
   const title = tab === 'capacity' ? messages.openCapacity : messages.openFailures;
   return [`[${translate(title, languageOf(session, uri))}](${commandUri(commands.showReport, uri, tab)})`];
 }

@@ -3,7 +3,7 @@
 import type { CancellationToken, Position } from 'vscode-languageserver';
 import { sizeFigures } from '#core/answers';
 import { formatIn } from '#core/base';
-import { type Hover, planValueHover } from '#core/editor';
+import { growing, type Hover, type Passage, passage, planValueHover } from '#core/editor';
 import { type JudgedObjective, judgedObjectives } from '#core/input';
 import type { ObjectiveCost } from '#core/model';
 import { describeCluster } from '#core/model';
@@ -31,7 +31,7 @@ export async function planOrScenarioHover(
   document: OpenDocument,
   position: Position,
   token: CancellationToken,
-): Promise<string[]> {
+): Promise<Passage[]> {
   const { analysis } = session.documents.read(document);
   const file = analysis.files.find(({ path }) => path === document.path);
   if (file === undefined) return [];
@@ -44,7 +44,17 @@ export async function planOrScenarioHover(
       paragraphsOf(session, document, hover, token),
     ),
   );
-  return [[title, ...effectParagraphs.flat(), ...meaning].join('\n\n')];
+  const effects = effectParagraphs.flat().flatMap((text) => text.split('\n\n'));
+  return [
+    passage('answer', title),
+    ...effects.map((text) => passage('reason', '', ...listForms(text))),
+    passage('detail', ...growing(meaning)),
+  ];
+}
+
+/** Returns a list with more and more of its items. A last item shows that some are left out. Another text has one form. */
+function listForms(text: string): string[] {
+  return growing(text.split('\n- '), '\n- ').map((form) => (form === text ? form : `${form}\n- …`));
 }
 
 /**

@@ -10,7 +10,7 @@ import { askOnce } from '../idle-answer';
 import { CodeActionKind } from '../protocol-values';
 import { languageOf, type Session } from '../session';
 
-const showWhatFails = tr('Show what fails');
+export const showWhatFails = tr('Show what fails');
 
 /** The longest time for which the fixes wait for the worker. Its later answer is kept for the next request. */
 const patienceMs = 1500;
@@ -36,10 +36,15 @@ export async function failureAction(
     const command = {
       title,
       command: commands.simulateFailure,
-      arguments: [document.uri, loss.fail, loss.cluster, 'alone'],
+      arguments: failureArguments(document.uri, loss.fail, loss.cluster),
     };
     const diagnostics = context.diagnostics.filter(({ code }) => code === params.code);
     return [{ title, kind: CodeActionKind.QuickFix, diagnostics, command }];
   }
   return [];
+}
+
+/** Returns the arguments of the command that simulates only this failure. */
+export function failureArguments(uri: string, fail: string, cluster: string): string[] {
+  return [uri, fail, cluster, 'alone'];
 }

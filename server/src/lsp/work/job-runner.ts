@@ -68,7 +68,7 @@ export class JobRunner {
     // A request that was cancelled on its way here must not replace the newer one for which the client is waiting.
     if (request.token?.isCancellationRequested) return Promise.resolve(undefined);
     if (request.yieldsToOthers && this.pendingJobs.size > 0)
-      return new Promise<void>((wake) => this.waitingForIdle.push(wake)).then(() => this.run(request));
+      return this.whenIdle().then(() => this.run(request));
     const key = replacementKey(request);
     for (const [id, { request: olderRequest }] of this.pendingJobs)
       if (olderRequest.yieldsToOthers || replacementKey(olderRequest) === key) this.cancel(id);
@@ -78,6 +78,11 @@ export class JobRunner {
       request.token?.onCancellationRequested(() => this.cancel(id));
       this.dispatch(id, request);
     }) as Promise<JobAnswerOf<W> | undefined>;
+  }
+
+  /** Waits until no job runs. */
+  async whenIdle(): Promise<void> {
+    if (this.pendingJobs.size > 0) await new Promise<void>((wake) => this.waitingForIdle.push(wake));
   }
 
   /** Starts the worker ahead of a job that is about to come. */

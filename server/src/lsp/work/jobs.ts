@@ -4,7 +4,7 @@ import { costs, design } from './design';
 import { designTab, editProblems } from './design-tab';
 import { failure } from './failure';
 import { editHint } from './hints/edit-hint';
-import { findingLoss } from './hints/finding-loss';
+import { findingCost, findingLoss } from './hints/finding-loss';
 import { storeHints } from './hints/store-hints';
 import { importInto } from './import';
 import { lossVerdict } from './loss-verdict';
@@ -34,6 +34,7 @@ export const jobs = {
   failure,
   lossVerdict,
   findingLoss,
+  findingCost,
   takeDowns,
   report,
   plan,

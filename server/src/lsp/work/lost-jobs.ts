@@ -38,6 +38,7 @@ function isAutomatic(job: JobName): boolean {
     'slowRules',
     'tree',
     'editHint',
+    'findingCost',
     'storeHints',
     'takeDowns',
   ].includes(job);

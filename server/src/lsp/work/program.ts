@@ -15,12 +15,14 @@ const rulesByJob: Partial<Record<JobName, Rules>> = {
   report: 'all',
   buttonChanges: 'all',
   findingLoss: 'quick',
+  findingCost: 'quick',
 };
 
 /** The jobs that judge the figures of `asOf`, as the findings do. All others use the amounts that are expected today. */
 const jobsOnFigures: readonly JobName[] = [
   'slowRules',
   'findingLoss',
+  'findingCost',
   'storeHints',
   'survival',
   'lossVerdict',

@@ -19,7 +19,7 @@ import { replicasOn } from '../../../model/capacity/limit/tikv-disks';
 import { overflowOf } from '../../../model/capacity/losses/overflow';
 import { repairableData } from '../../../model/capacity/losses/repair-way';
 import type { Description } from '../../../model/description/describe';
-import { diskLimitsOf, stopsWritesFirst } from '../../../model/disks/account/limits';
+import { diskLimitsOf, lowSpaceShare, stopsWritesFirst } from '../../../model/disks/account/limits';
 import { levelName } from '../../../model/results/names';
 import type { FillLimits } from '../../../model/results/size/fill-limits';
 import { dataUnitOf } from '../../../model/sizing/data-unit';
@@ -33,8 +33,11 @@ const messages = {
   keep: tr('Keep disks below {fill}'),
   keepForRepair: tr('Keep disks below {fill} for automatic repair'),
   keepFullest: tr('Keep the fullest disk below {fill}'),
+  ceiling: tr(
+    'PD stops filling a disk at {limit}, and TiKV’s placeholder file takes {placeholder}. That leaves {rest}.',
+  ),
   inMysql: tr(
-    '{total} on disk are {count} replicas of {one}. That is {range} in MySQL, depending on how TiKV compresses it.',
+    '{total} on disk include all {count} replicas. That is {range} in MySQL, depending on how TiKV compresses it.',
   ),
   oneInMysql: tr('{total} on disk are {range} in MySQL, depending on how TiKV compresses it.'),
 };
@@ -98,6 +101,18 @@ export function fillLimitsOf(cluster: Description, planned: Room): Unrendered<Fi
   };
 }
 
+/** Explains the highest fill, which is 79 % by default. Returns undefined if that is not PD's limit less the placeholder file. */
+export function ceilingSentence(cluster: Description): Message | undefined {
+  const [{ lowSpace }, rest] = [diskLimitsOf(cluster), lowSpaceShare(cluster.demand)];
+  const limit = roomOf(cluster)?.found.usage.limit ?? 0;
+  if (rest === lowSpace || Math.abs(limit - rest) > 0.001) return undefined;
+  return message(messages.ceiling, {
+    limit: printShare(lowSpace),
+    placeholder: printShare(lowSpace - rest),
+    rest: printShare(rest),
+  });
+}
+
 /** Returns the limit as advice, such as `Keep disks below 70 %`. */
 export function fillAdvice(room: Room): Message {
   const { fill, usedBytes, diskBytes } = room;
@@ -118,7 +133,6 @@ export function mysqlSentence({ demand }: Description, { usedBytes, allUp, found
   return message(count === '1' ? messages.oneInMysql : messages.inMysql, {
     total: printMostBytes(usedBytes, family),
     count,
-    one: printMostBytes(usedBytes / replicasOn(allUp), family),
     range: printBytesRange(inMysql(found), family),
   });
 }

@@ -1,6 +1,6 @@
 import { absolute } from '#core/base';
 import type { Analysis } from '#core/check';
-import { findingLossOf } from '#core/editor';
+import { type FindingCost, findingCostOf, findingLossOf } from '#core/editor';
 import { clusterId } from '#core/input';
 import { unanswerable } from '#core/workspace';
 import { clustersOfDocument, hasVerdict } from '../document-clusters';
@@ -15,8 +15,26 @@ interface FindingLossParams extends JobParams {
 /** Returns the failure that shows the consequence of a finding, or null if it costs no quorum. */
 export function* findingLoss(
   analysis: Analysis,
-  { path, code, offset }: FindingLossParams,
+  params: FindingLossParams,
 ): Generator<unknown, { readonly fail: string; readonly cluster: string } | null> {
+  const found = findingIn(analysis, params);
+  const loss = found && (yield* findingLossOf(found.finding, found.cluster, analysis));
+  return loss ? { fail: loss.fail, cluster: clusterId(found.cluster) } : null;
+}
+
+/** Returns what a finding costs, for its hover, or null if no cost was found. */
+export function* findingCost(
+  analysis: Analysis,
+  params: FindingLossParams,
+): Generator<unknown, (FindingCost & { readonly cluster: string }) | null> {
+  const found = findingIn(analysis, params);
+  const options = { language: params.language, today: analysis.today };
+  const cost = found && (yield* findingCostOf(found.finding, found.cluster, analysis, options));
+  return cost ? { ...cost, cluster: clusterId(found.cluster) } : null;
+}
+
+/** Returns the finding with its cluster, if that can be judged. */
+function findingIn(analysis: Analysis, { path, code, offset }: FindingLossParams) {
   const finding = analysis.byFile
     .get(path)
     ?.find((one) => one.code === code && absolute(one.at).from === offset);
@@ -26,7 +44,5 @@ export function* findingLoss(
     clusters.findLast(({ sections }) =>
       sections.some(({ key }) => key.block.path === path && absolute(key).from <= offset),
     ) ?? clusters[0];
-  if (finding === undefined || cluster === undefined || unanswerable(cluster, analysis)) return null;
-  const fail = yield* findingLossOf(finding, cluster, analysis);
-  return fail === undefined ? null : { fail, cluster: clusterId(cluster) };
+  return finding && cluster && !unanswerable(cluster, analysis) ? { finding, cluster } : undefined;
 }

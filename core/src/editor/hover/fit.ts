@@ -1,0 +1,58 @@
+/** Chooses what a hover shows, so that it needs no scrolling. */
+
+import { sum } from '../../base/collections/sum';
+import { width } from '../../model/results/width';
+
+/** What a passage is for. Those that come first here get their room first. */
+const purposes = ['answer', 'reason', 'detail', 'background'] as const;
+
+/** A part of a hover that can be shortened. */
+export interface Passage {
+  /** Alternative Markdown texts, from the shortest to the longest. If the first is empty, the passage may be left out. */
+  readonly forms: readonly string[];
+  readonly purpose: (typeof purposes)[number];
+}
+
+/** The height at which VS Code begins to scroll a hover on a laptop. The other sizes are those of its default font. */
+export const hoverHeightPx = 250;
+const linePx = 19;
+const paragraphGapPx = 8;
+const tableRowGapPx = 4;
+const columns = 100;
+
+export function passage(purpose: Passage['purpose'], ...forms: string[]): Passage {
+  return { purpose, forms };
+}
+
+/** Returns the first text, the first two texts, and so on. */
+export function growing(texts: readonly string[], separator = '\n\n'): string[] {
+  return texts.map((_, index) => texts.slice(0, index + 1).join(separator));
+}
+
+/** Returns one form of each passage, in the given order. The passages grow in turn, as long as there is room. */
+export function fitted(passages: readonly Passage[], roomPx = hoverHeightPx): string {
+  const slots = passages.map(({ purpose, forms: [text = '', ...longer] }) => ({ purpose, text, longer }));
+  const queue = purposes.flatMap((purpose) => slots.filter((slot) => slot.purpose === purpose));
+  let freePx = roomPx - sum(slots.map(({ text }) => heightPxOf(text)));
+  for (const slot of queue) {
+    const next = slot.longer.shift();
+    if (next === undefined) continue;
+    const addedPx = heightPxOf(next) - heightPxOf(slot.text);
+    if (addedPx > freePx) continue;
+    freePx -= addedPx;
+    slot.text = next;
+    queue.push(slot);
+  }
+  return slots.flatMap(({ text }) => text || []).join('\n\n');
+}
+
+/** Estimates the height of Markdown in a hover. */
+export function heightPxOf(markdown: string): number {
+  if (markdown === '') return 0;
+  const lines = markdown.replace(/\]\([^)]*\)|&emsp;|[*`\\[]|\n\| [-:| ]+\|$/gm, '').split('\n');
+  const heightOf = (line: string) =>
+    line === ''
+      ? paragraphGapPx
+      : Math.ceil(width(line) / columns) * linePx + (line.startsWith('|') ? tableRowGapPx : 0);
+  return paragraphGapPx + sum(lines.map(heightOf));
+}
