@@ -59,15 +59,15 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.screenshot('lens');
   });
 
-  await tally.step('the hover gives the reason and the source', async () => {
+  await tally.step('the hover offers the fix', async () => {
     await workbench.openFile(sample);
     await workbench.goTo(line, column + 1);
-    assert.match(await workbench.hover('labels/value-slip'), /h2/);
+    assert.match(await workbench.hover('About this rule'), /h2/);
     await workbench.screenshot('hover');
   });
 
   await tally.step('a link in the hover leads to the page of the rule', async () => {
-    await workbench.followHover('The rule');
+    await workbench.followHover('About this rule');
     await workbench.tab(/value-slip\.md/).waitFor();
     await workbench.closeAll();
     await workbench.openFile(sample);

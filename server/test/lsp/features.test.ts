@@ -155,12 +155,13 @@ spec:
     assert.match(await hover('10.1.1.1'), /On this machine: pd `2379`/);
   });
 
-  it('says in a hover why a finding matters', async () => {
+  it('names the fix and the rule in a hover, without links for a client that has none', async () => {
     const uri = client.open(slip);
     const position = client.position(uri, 'h2s');
     const hover = await client.ask<Hover | null>('textDocument/hover', uri, { position });
     const text = JSON.stringify(hover?.contents ?? '');
-    assert.match(text, /`labels\/value-slip`.*Source: .*`regionwise explain labels\/value-slip`/);
+    assert.match(text, /Quick fix: .*h2.*`regionwise explain labels\/value-slip`/);
+    assert.doesNotMatch(text, /Source|\]\(/);
   });
 
   it('explains a rule', async () => {

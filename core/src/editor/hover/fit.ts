@@ -29,19 +29,23 @@ export function growing(texts: readonly string[], separator = '\n\n'): string[] 
   return texts.map((_, index) => texts.slice(0, index + 1).join(separator));
 }
 
-/** Returns one form of each passage, in the given order. The passages grow in turn, as long as there is room. */
+/**
+ * Returns one form of each passage, in the given order. Each answer and reason grows as far as it fits, and then the
+ * other passages grow in turn.
+ */
 export function fitted(passages: readonly Passage[], roomPx = hoverHeightPx): string {
   const slots = passages.map(({ purpose, forms: [text = '', ...longer] }) => ({ purpose, text, longer }));
   const queue = purposes.flatMap((purpose) => slots.filter((slot) => slot.purpose === purpose));
   let freePx = roomPx - sum(slots.map(({ text }) => heightPxOf(text)));
-  for (const slot of queue) {
+  for (let slot = queue.shift(); slot !== undefined; slot = queue.shift()) {
     const next = slot.longer.shift();
     if (next === undefined) continue;
     const addedPx = heightPxOf(next) - heightPxOf(slot.text);
     if (addedPx > freePx) continue;
     freePx -= addedPx;
     slot.text = next;
-    queue.push(slot);
+    if (slot.purpose === 'answer' || slot.purpose === 'reason') queue.unshift(slot);
+    else queue.push(slot);
   }
   return slots.flatMap(({ text }) => text || []).join('\n\n');
 }

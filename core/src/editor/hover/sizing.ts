@@ -27,11 +27,12 @@ const memoryLimitPattern = /(?:resource_control\.memory_limit|(?:limits|requests
 export function figurePassages(figures: readonly LensFigure[], language: Language): Passage[] {
   const lead = figures.find(isFailedOrWarning) ?? figures[0];
   return figures.flatMap((figure) => {
-    const [title = ''] = figure.titles;
     const sections = figure.reasons?.() ?? [];
     // The table of the room replaces its sums.
     const isRoom = figure.about === 'data' && sections.length > 0;
     const sentences = isRoom ? [] : (figure.explain?.() ?? []);
+    const advice = isRoom && sections[0]?.table && figures.find(({ about }) => about === 'fill')?.titles[0];
+    const title = [figure.titles[0], advice].filter(Boolean).join(' · ');
     const heading = title && `**${inlineMarkdown(title)}**`;
     const forms = growing(sentences, punctuation(language).sentence).map((text) =>
       [heading, inlineMarkdown(text)].filter(Boolean).join(' — '),

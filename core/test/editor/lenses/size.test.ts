@@ -60,7 +60,7 @@ const hover: FixtureCommand = (input) => {
   const passages = context
     ? memoryHover(context, marked.path, offset)
     : rows.flatMap(({ figures }) => figurePassages(figures, language));
-  return fitted(passages).replaceAll('\n\n', '\n') || '(nothing)';
+  return fitted(passages, Infinity).replaceAll('\n\n', '\n') || '(nothing)';
 };
 
 describe('the lenses of sections', () => {

@@ -26,8 +26,8 @@ const messages = {
 /** Each finding takes up to two lines. */
 const maxFindings = 2;
 
-/** The most columns of a fix's title that fit on one line with the other links. */
-const maxTitleColumns = 64;
+/** The most columns of a fix's title that a link shows. */
+const maxTitleColumns = 90;
 
 /** The height of VS Code's row with *View Problem* and *Quick Fix*. */
 const actionRowPx = 24;
@@ -37,6 +37,13 @@ export function findingsAt(session: Session, document: OpenDocument, position: P
   const { findings, lines } = session.documents.read(document);
   return worstFirst(
     findings.filter(({ at }) => touches(toRange(at, lines), { start: position, end: position })),
+  );
+}
+
+/** Returns true if a finding leaves room for the cluster's figures: it is only a note, or those figures explain it. */
+export function sharesHover({ severity, code }: Finding): boolean {
+  return (
+    severity === 'information' || severity === 'hint' || /^(?:plan|resources|policies|state)\//.test(code)
   );
 }
 

@@ -27,7 +27,7 @@ import { verdictLines } from '../lenses/cluster-row';
 import { messages } from '../messages';
 import { languageOf, type Session } from '../session';
 import { clustersWithSectionsIn } from '../work/document-clusters';
-import { findingHover, findingsAt, messagesHeightPx } from './finding';
+import { findingHover, findingsAt, messagesHeightPx, sharesHover } from './finding';
 import { asLiteralMarkdown } from './markdown';
 import { planOrScenarioHover } from './own-file';
 import { settingHover } from './setting';
@@ -66,12 +66,12 @@ export async function hover(
   // Read the document before the wait, in which its text may change.
   const findings = findingsAt(session, document, position);
   const ofFindings = findingHover(session, document, findings).map(asPassage);
-  const isMistake = findings.some(({ severity }) => severity === 'error' || severity === 'warning');
-  const meaning = isMistake
-    ? []
-    : [settingHover, topologyHoverPart].flatMap((part) => part(session, document, position));
+  const isShared = findings.every(sharesHover);
+  const meaning = (isShared ? [settingHover, topologyHoverPart] : [])
+    .flatMap((part) => part(session, document, position))
+    .slice(0, findings.length > 0 ? 1 : undefined);
   const parts = await Promise.all(
-    hoverParts.map((part) => part(session, document, position, token, simulated)),
+    (isShared ? hoverParts : []).map((part) => part(session, document, position, token, simulated)),
   );
   const ofCluster = parts.flat().map(asPassage);
   const isAlone = findings.length + ofCluster.length === 0;

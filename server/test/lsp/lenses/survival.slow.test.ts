@@ -104,14 +104,21 @@ describe('language server: survival', () => {
     assert.equal((await resolve(broken[0])).command?.title, before.command?.title);
   });
 
-  it('has the summary in a hover, and how it is calculated', async () => {
+  it('has the summary in a hover, or the calculation if one loss takes data offline', async () => {
     const uri = client.open(healthy);
     const position = client.position(uri, 'server_configs');
     const hover = await client.ask<Hover | null>('textDocument/hover', uri, { position });
     const text = JSON.stringify(hover?.contents ?? '');
-    assert.match(text, /3 replicas of a Region on 6 stores; a quorum is 2/);
     assert.match(text, /server_configs.*\*\*\? Probably survives the loss of any one zone\*\*/);
-    assert.match(text, /\| one zone&emsp; \| \? probably stays up.*How it is calculated.*with chance 1\/2/);
+    assert.match(text, /\| one zone&emsp; \| \? probably stays up/);
+    const unsafe = client.open(
+      healthy.replaceAll('zone: z3', 'zone: z2').replace(/.*isolation-level.*\n/, ''),
+    );
+    const calculated = await client.ask<Hover>('textDocument/hover', unsafe, { position });
+    assert.match(
+      JSON.stringify(calculated.contents),
+      /How it is calculated.*3 replicas of a Region on 6 stores/,
+    );
   });
 
   it('answers other requests while a large cluster of unequal zones is computed', async () => {
