@@ -227,7 +227,8 @@ export class Workbench {
 
   private async openHover(words: string | RegExp): Promise<Locator> {
     const hover = this.page.locator('.monaco-hover:not(.hidden)').filter({ hasText: words }).first();
-    await this.pressUntil(['Control+K', 'Control+I'], hover);
+    // An open hover never changes, so each attempt closes it first.
+    await this.pressUntil(['Escape', 'Control+K', 'Control+I'], hover);
     return hover;
   }
 

@@ -111,9 +111,7 @@ describe('language server: survival', () => {
     const text = JSON.stringify(hover?.contents ?? '');
     assert.match(text, /server_configs.*\*\*\? Probably survives the loss of any one zone\*\*/);
     assert.match(text, /\| one zone&emsp; \| \? probably stays up/);
-    const unsafe = client.open(
-      healthy.replaceAll('zone: z3', 'zone: z2').replace(/.*isolation-level.*\n/, ''),
-    );
+    const unsafe = client.open(healthy.replace(/.*(?:isolation-level|location-labels).*\n/g, ''));
     const calculated = await client.ask<Hover>('textDocument/hover', unsafe, { position });
     assert.match(
       JSON.stringify(calculated.contents),
