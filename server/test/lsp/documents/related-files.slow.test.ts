@@ -75,6 +75,7 @@ describe('language server: files beside a document', () => {
       'file:///c/new/.regionwise.yml',
       'file:///c/new/scale%20out.plan.yaml',
       'file:///c/new/scale%20out.scenario.yaml',
+      'file:///c/state/history.csv',
     ]);
   });
 
