@@ -156,7 +156,9 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     register(commands.design, (uri) => design(session, uri)),
     register(applyFixCommand, (action) => applyFix(session, action)),
     register(commands.explainRule, explainRule),
-    register(importCommand, async () => importClipboard(session, imports, await finder.withoutAsking())),
+    register(importCommand, async () =>
+      importClipboard(session, imports, await finder.withoutAsking(), { offersExplanation: true }),
+    ),
     register(explainClipboardCommand, () => explainClipboard(session)),
     register(sampleCommand, () => openSample(context)),
     register(showLogCommand, () => session.output.show()),

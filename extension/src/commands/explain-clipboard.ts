@@ -1,5 +1,5 @@
 import { env, l10n, ViewColumn, window } from 'vscode';
-import { type WhyAnswer, type WhyParams, whyRequest } from '../../../server/src/protocol/why';
+import { type WhyAnswer, type WhyPage, type WhyParams, whyRequest } from '../../../server/src/protocol/why';
 import { showPage } from '../../webview/show-page';
 import type { Session } from '../client';
 
@@ -15,9 +15,14 @@ export async function explainClipboard(session: Session): Promise<void> {
     void window.showWarningMessage(answer ? `${advice} ${answer.problem}` : advice);
     return;
   }
-  const { webview } = window.createWebviewPanel('regionwise.why', answer.title, ViewColumn.Active, {
+  showStores(answer);
+}
+
+/** Opens the page that explains a list of stores. */
+export function showStores({ title, html }: WhyPage): void {
+  const { webview } = window.createWebviewPanel('regionwise.why', title, ViewColumn.Active, {
     enableScripts: true,
     localResourceRoots: [],
   });
-  showPage(webview, answer.html, 'regionwise.why');
+  showPage(webview, html, 'regionwise.why');
 }

@@ -1,11 +1,14 @@
 import { env, l10n, type Uri, window } from 'vscode';
 import { withFreePaths } from '../../../server/src/protocol/design';
 import type { NewFile } from '../../../server/src/protocol/requests';
+import { type WhyAnswer, whyRequest } from '../../../server/src/protocol/why';
 import type { ImportPanel } from '../../webview/import-panel';
 import type { Session } from '../client';
 import { uriArgument } from '../documents';
 import { addToCluster, requestImport } from '../importing';
 import { createFile, exists, folderOf } from '../new-files';
+import { showStores } from './explain-clipboard';
+import { pickChoice } from './pick';
 
 /**
  * Runs *Import from Clipboard*. If the copied output belongs to the cluster in the open file, it is added to that
@@ -16,12 +19,14 @@ export async function importClipboard(
   session: Session,
   panel: ImportPanel,
   argument?: unknown,
+  { offersExplanation = false } = {},
 ): Promise<void> {
   const text = await env.clipboard.readText();
   if (text.trim() === '') {
     void window.showWarningMessage(l10n.t('The clipboard is empty. Copy the output of a command first.'));
     return;
   }
+  if (offersExplanation && !(await wantsImport(session, text))) return;
   const openUri = uriArgument(argument) ?? window.activeTextEditor?.document.uri;
   const answer = await requestImport(session, { text, ...(openUri && { into: openUri.toString() }) });
   if (answer === undefined) return;
@@ -30,6 +35,22 @@ export async function importClipboard(
     ? await addToCluster(openUri, answer.files, 'clean')
     : await createCluster(answer.files, answer.name);
   if (clusterUri !== undefined) panel.show(answer.page, clusterUri);
+}
+
+/** Returns true if the text is to be imported. For a list of stores, the user may have it explained instead. */
+async function wantsImport(session: Session, text: string): Promise<boolean> {
+  const stores = await session.request<WhyAnswer | null>(whyRequest, { text });
+  if (stores === null || 'problem' in stores || !stores.listsStores) return true;
+  const choice = await pickChoice(l10n.t('The clipboard has a list of stores.'), [
+    { imports: true, label: l10n.t('Import the stores'), detail: l10n.t('writes the files of the cluster') },
+    {
+      imports: false,
+      label: l10n.t('Explain the stores'),
+      detail: l10n.t('finds odd stores, and writes no file'),
+    },
+  ]);
+  if (choice?.imports === false) showStores(stores);
+  return choice?.imports === true;
 }
 
 /**

@@ -22,7 +22,7 @@ export async function firstMinute(workbench: Workbench, editor: Editor, tally: T
     assertSome(offered, /Show Report/);
     assert.doesNotMatch(
       offered.join(),
-      /Design…|Create Plan|Simulate Scenario|What If|New Scenario|Capacity and Cost/,
+      /Design…|Create Plan|Simulate Scenario|What If|New Scenario|Capacity and Cost|Explain Stores/,
     );
     await workbench.screenshot('first-empty');
     await workbench.clickUntil(sample, workbench.tab('topology.yaml'));

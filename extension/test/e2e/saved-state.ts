@@ -19,7 +19,7 @@ export async function oddStore(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.lenses(/Load unknown/);
     await workbench.screenshot('odd-hint');
     await workbench.runCommand('Regionwise: Show Report');
-    await workbench.webview().getByText('What fills the disk').scrollIntoViewIfNeeded();
+    await workbench.webview().getByText('What fills the disk of').scrollIntoViewIfNeeded();
     await workbench.screenshot('odd-report');
   });
 
@@ -28,7 +28,8 @@ export async function oddStore(workbench: Workbench, editor: Editor, tally: Tall
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
     const stores = readFileSync(join(recordings, 'evict-leader-1/store.json'), 'utf8');
     await page.evaluate((text) => navigator.clipboard.writeText(text), stores);
-    await workbench.runCommand('Regionwise: Explain Stores from Clipboard');
+    await workbench.runCommand('Regionwise: Import from Clipboard');
+    await workbench.pick('Explain the stores');
     await workbench.webview().getByText('regionwise why --pd').waitFor();
     await workbench.screenshot('odd-clipboard');
   });
@@ -45,7 +46,8 @@ export async function oddStore(workbench: Workbench, editor: Editor, tally: Tall
         (text) => navigator.clipboard.writeText(text),
         readFileSync(join(recordings, file), 'utf8'),
       );
-      await workbench.runCommand('Regionwise: Explain Stores from Clipboard');
+      await workbench.runCommand('Regionwise: Import from Clipboard');
+      await workbench.pick('Explain the stores');
       await workbench.webview().getByText(says).first().waitFor();
       await workbench.screenshot(`odd-${name.split(' ').at(-1)}`);
     });

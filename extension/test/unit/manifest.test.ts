@@ -62,6 +62,7 @@ describe('the manifest of the extension', () => {
       commands.playScenario,
       commands.measureSample,
       commands.newScenario,
+      'regionwise.explainClipboard',
       'regionwise.openWhatIf',
     ];
     assert.deepEqual(hiddenFromPalette, [...rowCommands, ...offeredElsewhere].sort());

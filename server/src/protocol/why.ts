@@ -9,4 +9,9 @@ export interface WhyParams {
   readonly text: string;
 }
 
-export type WhyAnswer = { readonly problem: string } | ImportPage;
+export interface WhyPage extends ImportPage {
+  /** True if the text has PD's figures of stores, unlike the output of TiUP or kubectl. */
+  readonly listsStores: boolean;
+}
+
+export type WhyAnswer = { readonly problem: string } | WhyPage;

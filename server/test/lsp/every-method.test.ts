@@ -327,6 +327,8 @@ const methodTests: Record<string, (method: string) => Promise<void>> = {
   async 'regionwise/why'(method) {
     const ask = async (text: string) => JSON.stringify(await client.request(method, { text }));
     assert.match(await ask(stores), /10\.8\.2\.3:20160 is leaving, but still has 900 Regions/);
+    assert.match(await ask(stores), /"listsStores":true/);
+    assert.match(await ask(display), /"listsStores":false/);
     assert.match(await ask('Dear all,'), /^{"problem":/);
   },
   async 'regionwise/design'(method) {

@@ -10,7 +10,12 @@ import { pastedTextName } from './import';
 export function explainText(session: Session, { text }: WhyParams): WhyAnswer {
   const language = sessionLanguage(session);
   const answer = why([{ path: translate(pastedTextName, language), text }], { language });
-  return answer.ok
-    ? { title: translate(whyTitle, language), html: whyPage(answer.result, language) }
-    : { problem: withoutCommandLineAdvice(render(answer.problem, language)) };
+  if (!answer.ok) return { problem: withoutCommandLineAdvice(render(answer.problem, language)) };
+  const { symptoms, overall } = answer.result;
+  return {
+    title: translate(whyTitle, language),
+    html: whyPage(answer.result, language),
+    // A whole list has symptoms, and only a filtered one has no overall answer.
+    listsStores: symptoms !== undefined || overall === undefined,
+  };
 }
