@@ -2,12 +2,15 @@
 
 import { type FailureRequest, simulating, simulatingScript } from '../answers/simulate/simulate';
 import type { Language } from '../base/messages/message';
+import { rendered } from '../base/messages/rendered';
 import type { Result } from '../base/result';
 import { mapProgress, Preview, type Steps, toEnd } from '../base/steps';
+import { findingOutageMistake } from '../check/outage-mistake';
 import { runnableScenario } from '../check/scenarios';
 import type { Cluster } from '../input/cluster/cluster';
 import { describeCluster } from '../model/description/describe';
 import type { SimulateResult } from '../model/results/results';
+import type { OutageMistake } from '../model/results/simulation/lasting';
 import { chooseCluster } from '../workspace/choose-cluster';
 import type { InputFile } from '../workspace/files';
 import { openWorkspace, type Workspace } from '../workspace/workspace';
@@ -67,6 +70,7 @@ export function simulateScenario(
 
 /**
  * Runs a simulation, and adds the files' errors and warnings to its final result and to each early result (`Preview`).
+ * The final result also names the mistake that causes its outage.
  */
 export function* simulatingOn(
   workspace: Workspace,
@@ -76,11 +80,15 @@ export function* simulatingOn(
 ): Steps<Result<SimulateResult>> {
   const withFileErrors = (answer: Result<SimulateResult>) =>
     answerOn(workspace, cluster, language, () => answer);
-  return withFileErrors(
+  const answer = withFileErrors(
     yield* mapProgress(steps, (step) => {
       if (!(step instanceof Preview)) return step;
       const preview = withFileErrors({ ok: true, result: step.result });
       return preview.ok ? new Preview(preview.result) : undefined;
     }),
   );
+  if (!answer.ok || answer.result.outage?.what !== 'quorums') return answer;
+  const found = yield* findingOutageMistake(answer.result.failure, cluster, workspace);
+  if (found === undefined) return answer;
+  return { ok: true, result: { ...answer.result, mistake: rendered<OutageMistake>(found, language) } };
 }

@@ -61,8 +61,8 @@ export async function scenarios(workbench: Workbench, editor: Editor, tally: Tal
       page.locator('.codelens-decoration a', { hasText: 'Simulate this scenario' }),
       workbench.webview().getByRole('heading', { name: 'Scenario second-failure' }).first(),
     );
-    const events = workbench.webview().locator('details[id*="-events-"]');
-    const link = events.getByRole('button', { name: 'line 5' }).first();
+    const events = workbench.webview().locator('details:has([data-section=events])');
+    const link = events.locator('[data-section=events]').getByRole('button', { name: 'line 5' }).first();
     await workbench.clickUntil(events.locator(':scope:not([open]) > summary'), link);
     await workbench.followLink(link, 5);
   });

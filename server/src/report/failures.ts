@@ -30,16 +30,16 @@ export function failuresSection(
   const [firstRun] = simulations;
   if (firstRun === undefined) {
     if (summary === undefined) return verdictHeading(fallbackHeadline);
-    const answer = summaryBlock(
-      withCaveatsFolded(summary, view),
-      failuresView(cluster, view),
-      drawPresentState(),
-    );
     const lacksYear = summary.table !== undefined && (survive?.yearly?.outageMs ?? null) === null;
     const ratesButton = lacksYear
       ? actionButton({ kind: 'ask', keys: ['failures'] }, translate(ratesLabel, language), view)
       : undefined;
-    return html`<div class="survival"><div class="actions">${editorRequestButton('scenarios', view)}${ratesButton}</div>${answer}</div>`;
+    const answer = summaryBlock(
+      withCaveatsFolded(summary, view),
+      failuresView(cluster, view),
+      html`${drawPresentState()}<p class="acts">${editorRequestButton('scenarios', view)}${ratesButton}</p>`,
+    );
+    return html`<div class="survival">${answer}</div>`;
   }
   const runSections = simulations.map((run, index) =>
     simulationSection(run, cluster, failuresView(cluster, { ...view, id: `${id}-run-${index + 1}` }, run)),

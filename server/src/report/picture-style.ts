@@ -76,7 +76,7 @@ ${drawingWithFailures} .card:has([data-state=failed]):not(:has([data-node]:not([
 .down button { padding: 1px 10px; border: 1px dashed var(--red); border-radius: 12px; background: color-mix(in srgb, var(--red) 8%, var(--bg)); line-height: 20px; overflow-wrap: anywhere; }
 .down button:disabled { cursor: default; }
 .down button:enabled::after { content: " ×"; }
-[data-stale=run] .panel :is(.down, .verdict:not(.early), .about, .tiles, .figures, .course, .sentences, .regions tbody, .story, .answer, .notes, .legend, .chart, .moment, .next, details) { opacity: .35; }
+[data-stale=run] .panel :is(.down, .verdict:not(.early), .about, .tiles, .figures, .course, .sentences, .regions tbody, .story, .answer, .notes, .legend, .chart, .moment, .next, :not(.next) > details) { opacity: .35; }
 .key { display: inline-block; margin-left: 10px; }
 .key .store { width: 14px; height: 14px; font-size: 9px; line-height: 12px; vertical-align: middle; }
 .key [data-state=low] { --fill: 100%; }

@@ -8,18 +8,26 @@ import { chipRows } from './acts/chips';
 import { withCaveatsFolded } from './caveats';
 import { nodeNumbersById } from './choice';
 import { timeline } from './course/timeline';
+import { fixButton } from './findings';
 import { type DownPart, editorRequestButton, type View } from './links';
 import { html, type Markup, prose } from './markup';
-import { collapsedSection, collapsedSections, nestedList, nextSteps, verdictHeading } from './summary';
+import {
+  collapsedSections,
+  mergedSections,
+  nestedList,
+  nextSteps,
+  valueMarkup,
+  verdictHeading,
+} from './summary';
 
 const messages = {
   failure: tr('Failure of {failure}'),
   scenario: tr('Scenario {name}'),
   writes: tr('{time} of writes'),
-  figures: tr('Figures in detail'),
   down: tr('Simulated as down:'),
   simulated: tr('Simulated: {what}'),
   real: tr('Down in the real cluster: {names}'),
+  fix: tr('Fix'),
   bringBack: tr('Bring back {domain}'),
 };
 
@@ -44,45 +52,48 @@ export function simulationSection(result: SimulateResult, cluster: ClusterReport
     view.down && editorRequestButton('save', view),
     (['another', 'compare', 'clear'] as const).map((request) => editorRequestButton(request, view)),
   ];
-  const causes = labelErrors(result, cluster);
-  // If these are all errors of the files, they replace the general warning.
-  const { errors, ...withoutErrors } = result;
-  const summary = withCaveatsFolded(
-    simulateSummary(errors === causes.length ? withoutErrors : result, { language, input: cluster.input }),
-    view,
-  );
+  const summary = withCaveatsFolded(simulateSummary(result, { language, input: cluster.input }), view);
   const { outcome, explanation, figures, notes, next, sections } = summary;
   const troubles = notes.filter(({ status }) => status === 'failed' || status === 'warning');
-  const otherNotes = notes.filter((note) => !troubles.includes(note));
+  const mistakeNote = notes.find(({ source }) => source && source.path === result.mistake?.path);
+  const otherNotes = notes.filter((note) => !troubles.includes(note) && note !== mistakeNote);
   const advice = {
     notes: nestedList(otherNotes, view, 'notes'),
-    next: html`${nextSteps(next, view)}${chipRows(view).shown}`,
+    // The commands for a simulated failure can wait, unlike those for a real outage.
+    next: html`${nextSteps(next, view, { foldsCommands: result.now === undefined })}${chipRows(view).shown}`,
   };
   const items = figures.map(({ label, ...value }) => ({
     ...value,
     text: label + punctuation(language).colon + value.text,
   }));
-  const details = collapsedSection(
-    `${view.id}-figures`,
-    format(messages.figures),
-    undefined,
-    html`${nestedList(items, view)}`,
-  );
+  const assumptions = sections.filter(({ id }) => id === 'assumptions');
+  const details = sections
+    .filter((section) => !assumptions.includes(section))
+    .map((section) => (section.id === 'details' ? { ...section, items } : section));
   const heading =
     view.down === undefined
       ? html`<h3>${format(messages.simulated, { what: title ?? '' })}</h3>`
       : html`<h3 class="unseen">${title}</h3>`;
   return html`<div class="simulation" data-failure="${failure}" data-cluster="${cluster.id}">
 <div class="toolbar">${heading}${buttons}</div>${view.down && downPartButtons(view.down, cluster, language)}
-${verdictHeading(outcome)}${figureLine(figures, result, language)}${nestedList([...(explanation ? [explanation] : []), ...causes, ...troubles], view, 'notes')}
-${timeline(result, cluster, advice, view)}${details}${collapsedSections(sections, view)}</div>`;
+${verdictHeading(outcome)}${figureLine(figures, result, language)}${nestedList([...(explanation ? [explanation] : []), ...troubles], view, 'notes')}${mistakeLine(result, cluster, view)}
+${timeline(result, cluster, advice, view)}${mergedSections(details, view)}${collapsedSections(assumptions, view)}</div>`;
 }
 
-/** Returns the first error on labels, with a link to its line, if data goes offline. */
-function labelErrors({ outage }: SimulateResult, { file: { path, findings } }: ClusterReport) {
-  const error = findings.find(({ code, severity }) => severity === 'error' && code.startsWith('labels/'));
-  if (error === undefined || outage?.what !== 'quorums') return [];
-  return [{ text: error.message, source: { path, line: error.range.start.line } }];
+/** Returns the mistake that causes the outage, with a link to its line and the button of its fix. */
+function mistakeLine(
+  { mistake }: SimulateResult,
+  { file, otherFiles }: ClusterReport,
+  view: View,
+): Markup | undefined {
+  if (mistake === undefined) return undefined;
+  const finding = [file, ...otherFiles]
+    .find(({ path }) => path === mistake.path)
+    ?.findings.find(({ code, range }) => code === mistake.code && range.start.line === mistake.line);
+  const fix = finding?.fixes.find(({ title }) => title === mistake.fix);
+  const label = html`<span title="${mistake.fix}">${formatIn(view.language)(messages.fix)}</span>`;
+  const button = finding && fix && fixButton(mistake.path, finding, fix, view, label);
+  return html`<p class="mistake">${valueMarkup({ text: mistake.message, source: mistake }, view)} ${button}</p>`;
 }
 
 /**

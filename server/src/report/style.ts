@@ -123,7 +123,6 @@ main:has(> .notice > *) { padding-bottom: 96px; }
 .about { margin-left: 37px; }
 .tiles { display: grid; gap: 10px; margin-top: 14px; }
 .tiles { grid-template-columns: repeat(4, minmax(0, 1fr)); }
-.simulation + details { margin-top: 0; }
 h4 + .tiles { margin-top: 0; }
 .tiles > div { padding: 10px 14px; border: 1px solid var(--line); border-radius: 8px; }
 .tiles dd { color: var(--faint); font-size: 12px; line-height: 1.4; }
@@ -152,6 +151,7 @@ tbody tr { border-top: 1px solid var(--line); }
 .right { width: 1%; text-align: right; white-space: nowrap; }
 .answer { margin-top: 14px; border-bottom: 1px solid var(--line); font-size: 14px; }
 .answer tbody :is(th, td) { padding-block: 8px; }
+.survival .answer td:nth-child(3) { min-width: 9em; }
 .answer tbody th, .answer .value { font-weight: 600; }
 :not(.comparison) > .answer td small::before { content: "("; }
 :not(.comparison) > .answer td small::after { content: ")"; }
@@ -164,10 +164,12 @@ tbody tr { border-top: 1px solid var(--line); }
 .clusters tr > :is(:first-child, :last-child) a { white-space: nowrap; }
 .clusters a:hover > :last-child, .clusters th a:hover { text-decoration: underline; }
 details { border-top: 1px solid var(--line); }
-:not(details, .next) + details { margin-top: 20px; }
+:not(details, .next, .simulation) + details { margin-top: 20px; }
 summary { padding: 9px 0; cursor: pointer; font-size: 13px; }
 summary::marker { color: var(--faint); font-size: 11px; }
 summary small { margin-left: 4px; }
+.next details { margin: 0 0 -8px; border: 0; }
+[data-section] h4 { margin: 18px 0 4px; }
 details > div { margin-bottom: 14px; overflow-x: auto; font-size: 13px; }
 .items { padding-left: 18px; list-style: disc; }
 .items li { margin: 3px 0; }

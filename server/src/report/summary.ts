@@ -21,6 +21,8 @@ import { html, type Markup, prose } from './markup';
 const messages = {
   next: tr('Next'),
   later: tr('Further steps'),
+  commands: tr('Commands'),
+  commandsAndLater: tr('Commands and further steps'),
   line: tr('line {line}'),
 };
 
@@ -115,15 +117,30 @@ export function collapsedSection(id: string, title: string, count: number | unde
   return html`<details id="${id}"><summary>${title}${count === undefined ? undefined : html` <small>(${count})</small>`}</summary><div role="group" aria-label="${title}" tabindex="0">${body}</div></details>`;
 }
 
-function collapsedSummarySection(
-  { title, text, items, table }: Section,
-  view: View,
-  beforeText?: Markup,
-): Markup {
+function collapsedSummarySection(section: Section, view: View, beforeText?: Markup): Markup {
+  const { title, items, table } = section;
   // Show the number of rows or items, unless the title has a digit and so already states a count.
   const count = /\d/.test(title) ? undefined : (table?.rows ?? items)?.length;
-  const body = html`${beforeText}${text && html`<p>${prose(text)}</p>`}${nestedList(items ?? [], view)}${table && tableBlock(table, view)}`;
-  return collapsedSection(view.id, title, count, body);
+  return collapsedSection(view.id, title, count, html`${beforeText}${sectionBody(section, view)}`);
+}
+
+function sectionBody({ text, items, table }: Section, view: View): Markup {
+  return html`${text && html`<p>${prose(text)}</p>`}${nestedList(items ?? [], view)}${table && tableBlock(table, view)}`;
+}
+
+/** Returns one collapsed block for several sections. The first gives its title, and the others get headings. */
+export function mergedSections([first, ...others]: readonly Section[], view: View): Markup | undefined {
+  if (first === undefined) return undefined;
+  const parts = others.map(
+    (section) =>
+      html`<div data-section="${section.id}"><h4>${section.title}</h4>${sectionBody(section, view)}</div>`,
+  );
+  return collapsedSection(
+    `${view.id}-${first.id}`,
+    first.title,
+    undefined,
+    html`${sectionBody(first, view)}${parts}`,
+  );
 }
 
 export function nestedList(items: readonly ListItem[], view: View, cssClass = 'items'): Markup | undefined {
@@ -132,8 +149,12 @@ export function nestedList(items: readonly ListItem[], view: View, cssClass = 'i
   return items.length === 0 ? undefined : html`<ul class="${cssClass}">${items.map(itemMarkup)}</ul>`;
 }
 
-/** Returns the first step in a box, and the further steps in a collapsed section. */
-export function nextSteps([first, ...laterSteps]: readonly NextStep[], view: View): Markup | undefined {
+/** Returns the first step in a box, and the further steps in a collapsed section. `foldsCommands` moves its commands there too. */
+export function nextSteps(
+  [first, ...laterSteps]: readonly NextStep[],
+  view: View,
+  { foldsCommands = false } = {},
+): Markup | undefined {
   if (first === undefined) return undefined;
   const { id, language } = view;
   // `unless` is a warning that says when to skip the step. `keys` are the plan keys that the user should fill in.
@@ -142,8 +163,18 @@ export function nextSteps([first, ...laterSteps]: readonly NextStep[], view: Vie
     const buttonCommands =
       view.hrefOf === undefined ? commands.filter((command) => /^regionwise (?!why --pd)/.test(command)) : [];
     const shellCommands = commands.filter((command) => !buttonCommands.includes(command));
-    return html`<p>${prose(title)}${exception && html` <b>${prose(exception)}</b>`} ${askStepButton(keys, view)}${buttonCommands.map((one) => (one.startsWith('regionwise import') ? undefined : commandButton(one, view)))}</p>${setupBlock(setup, view)}${commandBlocks(shellCommands, language)}`;
+    const text = html`<p>${prose(title)}${exception && html` <b>${prose(exception)}</b>`} ${askStepButton(keys, view)}${buttonCommands.map((one) => (one.startsWith('regionwise import') ? undefined : commandButton(one, view)))}</p>`;
+    const shell = [setupBlock(setup, view) ?? [], commandBlocks(shellCommands, language)].flat();
+    return { text, shell };
   };
-  const steps = html`<ol class="steps" start="2">${laterSteps.map((one) => html`<li>${step(one)}</li>`)}</ol>`;
-  return html`<div class="next"><h4>${translate(messages.next, language)}</h4>${step(first)}</div>${laterSteps.length === 0 ? undefined : collapsedSection(`${id}-steps`, translate(messages.later, language), laterSteps.length, steps)}`;
+  const { text, shell } = step(first);
+  const box = (content: Markup) =>
+    html`<div class="next"><h4>${translate(messages.next, language)}</h4>${content}</div>`;
+  const items = laterSteps.map(step).map((one) => html`<li>${one.text}${one.shell}</li>`);
+  const list = items.length === 0 ? undefined : html`<ol class="steps" start="2">${items}</ol>`;
+  if (foldsCommands && shell.length > 0) {
+    const title = translate(list ? messages.commandsAndLater : messages.commands, language);
+    return box(html`${text}${collapsedSection(`${id}-steps`, title, undefined, html`${shell}${list}`)}`);
+  }
+  return html`${box(html`${text}${shell}`)}${list && collapsedSection(`${id}-steps`, translate(messages.later, language), items.length, list)}`;
 }

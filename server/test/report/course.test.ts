@@ -25,6 +25,19 @@ describe('the course of a simulation in a page', () => {
         assert.ok(label.includes(name), `${label} lacks ${name}`);
     });
 
+  it('links a misspelt key, and offers its fix', () => {
+    const misspelt = topologyText(3, 2).replace('location-labels', 'location-label');
+    const page = reportPage(reportData(misspelt, { fail: 'zone=z3' }));
+    assert.match(/<p class="mistake">.*?<\/p>/.exec(page)?.[0] ?? '', /data-line="2".*data-act=.*Rename/);
+  });
+
+  it('uses the guessed zones in the table of other failures too', () => {
+    const apart = topologyText(3, 2).replace(/pd_servers.*tikv_servers/s, (hosts) =>
+      hosts.replaceAll('.1\n', '.9\n'),
+    );
+    assert.match(reportPage(reportData(apart, { fail: 'zone=z3' })), /– probably automatic/);
+  });
+
   it('has steps but no table if no TiKV fails', () => {
     const page = reportPage(reportData(text, { fail: 'tidb=10.0.1.1:4000' }));
     assert.match(page, /data-step="1"/);

@@ -234,7 +234,11 @@ function serviceOf({ stage, lastPeriod }: Ending, outage: OutageResult['what'] |
     isGone: (service: Service) => boolean,
     mayBeGone: (service: Service) => boolean,
   ) =>
-    (outage === what ? services : [lastPeriod.service]).find(isGone) ??
+    // The failed requests leave out a TiProxy that the plan does not name, so any time without it counts here.
+    (outage === what || (what === 'tiproxy' && !lastPeriod.service.needsTiproxy)
+      ? services
+      : [lastPeriod.service]
+    ).find(isGone) ??
     services.find((service) => mayBeGone(service) && !isGone(service)) ??
     lastPeriod.service;
   const { pd } = worstFor(

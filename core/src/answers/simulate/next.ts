@@ -14,6 +14,7 @@ import { nodesThatCanStayDown } from '../judge/losses';
 import { tiflashDuring } from './after-simulation';
 import { type Ending, regionsAtEnd } from './ending';
 import { growthLimit, isLimitReached } from './growth';
+import { needsRecovery } from './outage';
 import { recoveredOf } from './recovery';
 
 const sizeStepTitle = tr('Find out how many stores the growth needs, and when.');
@@ -62,7 +63,11 @@ export function nextStepsOf(ending: Ending): readonly Unrendered<NextStep>[] {
       lastPeriod.domains.length === 0 && ending.healsMs !== undefined
         ? { domains: ending.worstPeriod.domains, forMs: ending.stage.faults.longestMs }
         : undefined,
-    hindsight: { ...hindsightOf(ending), isRecovered: forced + emptied > 0 },
+    hindsight: {
+      ...hindsightOf(ending),
+      isRecovered: forced + emptied > 0,
+      hasLostDisks: needsRecovery(ending, lastPeriod),
+    },
   });
   return isGrowth || isLimitReached(growthLimit(ending), ending) ? [...steps, sizeStep(ending)] : steps;
 }

@@ -3,18 +3,21 @@
  * failure domains or nodes cause it.
  */
 
+import { sum } from '../../base/collections/sum';
 import { localized, type Message, message, type Template, tr } from '../../base/messages/message';
 import { abbreviatedList } from '../../base/messages/name-lists';
 import { paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printDuration, printShare } from '../../base/units/print';
 import { isLearner, type Region } from '../../engines/placement/model/region';
+import { absentNodes } from '../../model/description/absent-nodes';
 import type { Node } from '../../model/description/nodes';
 import { partName } from '../../model/results/names';
-import type { ClientResult } from '../../model/results/results';
+import type { ClientResult, SimulateResult } from '../../model/results/results';
 import { stoppedPart } from '../../model/results/service';
 import { type OutageResult, worstLasting } from '../../model/results/simulation/lasting';
 import { hasMajority } from '../../simulator/pd/outage';
+import { nodesIn } from '../../simulator/simulation/script/script';
 import type { SharePoint } from '../../simulator/simulation/shares';
 import type { Period } from '../../simulator/simulation/stage';
 import type { Ending } from './ending';
@@ -67,6 +70,10 @@ const messages = {
   itStarts: tr('Nothing is lost as long as it can start again.'),
   oneStarts: tr('Nothing is lost as long as one of them can start again.'),
   allStart: tr('Nothing is lost as long as they can start again.'),
+  namedStart: tr('Nothing is lost as long as {parts} can start again.'),
+  stillRun: tr('Nothing is lost, because the stores keep their data.'),
+  disksLost: tr('The disks are lost in this crash, so this data needs an unsafe recovery or a backup.'),
+  onlyBackup: tr('{share} of the data has no other replica, so only a backup restores it.'),
   noCopy: tr('{share} of the data has no other replica. If the disks are gone, only a backup restores it.'),
 };
 
@@ -99,7 +106,28 @@ export function outageOf(
   const worst = worstLasting(stretchesOf(ending, unavailable.at(-1)?.share ?? 0));
   if (worst === undefined) return undefined;
   const { period, ...outage } = worst;
-  return { ...outage, sentence: paragraph(causeSentences(ending, worst)) };
+  return {
+    ...outage,
+    sentence: paragraph(causeSentences(ending, worst)),
+    ...(needsRecovery(ending, period) && { needsRecovery: true }),
+  };
+}
+
+/** Returns true if some Region would lack a quorum even if every store with an intact disk came back. */
+export function needsRecovery({ script }: Ending, { offline, destroyed }: Period): boolean {
+  const lostIds = new Set(
+    script.cluster.stores.flatMap(({ node, store }) => (destroyed.includes(node) ? store.id : [])),
+  );
+  return offline.some((region) => !hasMajority(region, (id) => !lostIds.has(id)));
+}
+
+/** Returns the time without any TiProxy, if it is unknown whether the applications use one. */
+export function proxyGapOf({ stage: { periods } }: Ending): Pick<SimulateResult, 'withoutProxyMs'> {
+  const spansMs = periods.flatMap(({ tMs, service: { tiproxy, tiproxyUnknown, needsTiproxy } }, index) =>
+    tiproxy === 0 && !tiproxyUnknown && !needsTiproxy ? (periods[index + 1]?.tMs ?? Infinity) - tMs : [],
+  );
+  const totalMs = sum(spansMs);
+  return totalMs === 0 ? {} : { withoutProxyMs: Number.isFinite(totalMs) ? totalMs : null };
 }
 
 /**
@@ -184,8 +212,16 @@ function partsDown({ script }: Ending, { domains, members, serving }: Period): D
 function causeSentences(ending: Ending, { what, period }: Stretch): Message[] {
   const { members, serving, noQuorum, lost } = period;
   const down = partsDown(ending, period);
-  const noCopySentences = lost > 0 ? [message(messages.noCopy, { share: printShare(lost) })] : [];
-  if (what === 'quorums') return quorumCause(ending, period, down, noCopySentences);
+  const hasLostDisks = needsRecovery(ending, period);
+  // A store that was down before may still have a replica.
+  const isCertain = hasLostDisks && absentNodes(ending.script.start).silent.size === 0;
+  const lossSentences =
+    lost > 0
+      ? [message(isCertain ? messages.onlyBackup : messages.noCopy, { share: printShare(lost) })]
+      : hasLostDisks
+        ? [message(messages.disksLost)]
+        : [];
+  if (what === 'quorums') return quorumCause(ending, period, down, lossSentences);
   const isOfRole = ({ role }: Node) => role === what;
   const parts = down.filter(({ nodes }) => nodes.some(isOfRole));
   const args = {
@@ -196,15 +232,15 @@ function causeSentences(ending: Ending, { what, period }: Stretch): Message[] {
   return [
     ...(parts.length === 0 ? [] : [message(messages[what], args)]),
     ...(noQuorum > 0 ? [message(messages.alsoQuorums, { share: printShare(noQuorum) })] : []),
-    ...noCopySentences,
+    ...lossSentences,
   ];
 }
 
 function quorumCause(
-  { script }: Ending,
-  { offline }: Period,
+  { script, failures }: Ending,
+  { offline, destroyed }: Period,
   down: readonly DownPart[],
-  noCopySentences: readonly Message[],
+  lossSentences: readonly Message[],
 ): Message[] {
   const storesOf = ({ nodes }: DownPart) =>
     new Set(script.cluster.stores.flatMap(({ node, store }) => (nodes.includes(node) ? store.id : [])));
@@ -219,7 +255,7 @@ function quorumCause(
   // If a Region is offline although a majority of its voters is up, a cut network link is the cause. The sentences
   // about nodes that must start again would then be wrong.
   if (parts.length === 0 || offline.some((region) => hasMajority(region, (id) => !downStoreIds.has(id))))
-    return [message(messages.noQuorum), ...noCopySentences];
+    return [message(messages.noQuorum), ...lossSentences];
   const counts = votersByRegion.map((ids) => ({
     all: ids.length,
     down: ids.filter((id) => downStoreIds.has(id)).length,
@@ -236,7 +272,16 @@ function quorumCause(
       voters: numberName(first.all),
     },
   );
-  if (noCopySentences.length > 0) return [cause, ...noCopySentences];
+  if (lossSentences.length > 0) return [cause, ...lossSentences];
+  const intact = parts.filter(({ nodes }) => !nodes.every((node) => destroyed.includes(node)));
+  if (intact.length < parts.length) return [cause, message(messages.namedStart, { parts: namesIn(intact) })];
+  const stillRunning = nodesIn(
+    failures.flatMap(({ how, domains }) =>
+      ['partition', 'pause', 'hang'].includes(how.kind) ? domains : [],
+    ),
+  );
+  if (parts.every(({ nodes }) => nodes.every((node) => stillRunning.includes(node))))
+    return [cause, message(messages.stillRun)];
   const canEachPartRestoreQuorums = parts.every(({ stores }) =>
     offline.every((region) => hasMajority(region, (id) => stores.has(id) || !downStoreIds.has(id))),
   );

@@ -36,7 +36,7 @@ import { restartCause, rtoOf, unavailableOf } from './leaderless';
 import { loadMessages, peakLoadOf } from './load';
 import { nextStepsOf } from './next';
 import { operationMessages, operationResults } from './operations';
-import { offlineByStore, outageOf } from './outage';
+import { offlineByStore, outageOf, proxyGapOf } from './outage';
 import { longestDowntimeMs, type Objectives, type SimulationFigures, simulateOutcome } from './outcome';
 import { partialFailureMessages } from './partial-failures';
 import { mayHaveLostWrites, recoveredOf, recoveryMessages } from './recovery';
@@ -133,7 +133,7 @@ export function simulationResultOf(
     unplaced: undecidedRoles(ending).map(roleName),
     lost: ending.worstPeriod.lost,
     ...(outage && { outage }),
-
+    ...proxyGapOf(ending),
     expect,
     operations,
     rtoMs: rtoOf(ending),

@@ -6,12 +6,13 @@ import { listOf } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { partName } from '../../model/results/names';
 import type { FailureResult, SurviveResult } from '../../model/results/results';
-import { recoveryOf } from '../../model/results/state';
+import { probablyRepairs, recoveryOf } from '../../model/results/state';
 import type { SurvivalModel } from '../judge/model';
 import { lossName } from './outcome';
 
 const messages = {
   back: tr('It repairs itself after the loss of any one {levels}.'),
+  likely: tr('It probably repairs itself after the loss of any one {levels}.'),
   missing: tr('It cannot repair itself after the loss of one {levels}.'),
   partly: tr('It cannot always repair itself after the loss of one {levels}.'),
   together: tr('After the loss of one {levels}, the repair can put two replicas on one machine.'),
@@ -75,12 +76,15 @@ function repairTemplateOf(failures: readonly Failure[]): Template {
     failures.map((failure) =>
       failure.breaches.some(({ what, status }) => what === 'quorums' && status === 'unknown')
         ? 'unknown'
-        : recoveryOf(failure),
+        : probablyRepairs(failure)
+          ? 'likely'
+          : recoveryOf(failure),
     ),
   );
   recoveries.delete('not-needed');
   if (recoveries.has('missing')) return recoveries.size === 1 ? messages.missing : messages.partly;
   if (recoveries.has('unknown')) return messages.unknown;
   if (recoveries.has('together')) return messages.together;
+  if (recoveries.has('likely')) return messages.likely;
   return failures.every(({ heals }) => heals) ? messages.back : messages.notTiflash;
 }

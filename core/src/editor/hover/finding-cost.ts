@@ -3,12 +3,13 @@
 import type { Finding } from '../../base/findings/finding';
 import { formatIn, type Language, render, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
+import { withFix } from '../../check/outage-mistake';
 import { editEffect } from '../../commands/compare/edit-effect';
 import type { Cluster } from '../../input/cluster/cluster';
 import { inlineMarkdown } from '../../present/summary-markdown';
 import { agedTo, type Workspace } from '../../workspace/workspace';
 import { hasSlowHoldings } from '../lenses/holds';
-import { findingLossOf, mayCostQuorum, withFix } from '../outcomes/finding-loss';
+import { findingLossOf, mayCostQuorum } from '../outcomes/finding-loss';
 
 const afterFix = tr('With the fix: {effect}');
 

@@ -4,15 +4,15 @@ import { type AfterLoss, breachesBeforeRepair } from '../../answers/conditions/b
 import { afterNamedLoss, judgingLevels, type LossLevel, modelsToJudge } from '../../answers/judge/losses';
 import { harmHeadlines, offlineHeadline } from '../../answers/survive/harm-headlines';
 import { lossName } from '../../answers/survive/outcome';
-import type { Finding, Fix } from '../../base/findings/finding';
+import type { Finding } from '../../base/findings/finding';
 import { type Message, message, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
+import { isOnLabels, withFix } from '../../check/outage-mistake';
 import type { Cluster } from '../../input/cluster/cluster';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { resolveFailure } from '../../model/description/failures/failure-domain';
 import { statusMarks } from '../../model/results/outcome';
 import { stopsService } from '../../model/results/service';
-import { changesOf, type Proposal, proposalOf, withChanges } from '../../workspace/proposal/proposal';
 import type { Workspace } from '../../workspace/workspace';
 
 const messages = {
@@ -59,14 +59,8 @@ const concerns: Readonly<Record<string, Concern>> = {
 };
 
 /** Returns true if the finding is on labels or isolation, or on the spelling of their settings. It judges no loss. */
-export function mayCostQuorum({ code, message, fixes }: Finding): boolean {
-  if (code in concerns) return true;
-  // This common finding is about PD and TiDB, and its fix moves no replica.
-  if (code === 'labels/zone-unknown') return false;
-  const isOnLabels =
-    code.startsWith('labels/') ||
-    (code.startsWith('config/') && /labels|isolation-level/.test(JSON.stringify(message.args)));
-  return isOnLabels && fixes.length > 0;
+export function mayCostQuorum(finding: Finding): boolean {
+  return finding.code in concerns || (finding.fixes.length > 0 && isOnLabels(finding));
 }
 
 /**
@@ -113,14 +107,6 @@ export function* findingLossOf(
   const isCause =
     concern?.quorum === 'pd' || (concern?.of !== 'group' && described.demand.subject.replicas >= 3);
   return loss && { fail: loss.domain.path, harm: isCause ? harmOf(described, loss, concern) : undefined };
-}
-
-/** Returns the cluster after a fix. Unlike in a rule's trial, a fix also counts if it reveals another error. */
-export function withFix({ edits }: Fix, cluster: Cluster, workspace: Workspace): Proposal | undefined {
-  const unfixed = proposalOf(workspace, cluster);
-  const changes = changesOf(unfixed, edits);
-  const edited = changes.ok ? withChanges(unfixed, changes.result) : changes;
-  return edited.ok ? edited.result : undefined;
 }
 
 function usesLabels({ replication }: Cluster): boolean {

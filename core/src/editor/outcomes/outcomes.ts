@@ -27,6 +27,7 @@ import { diskFill, hasKnownDisks, isInS3 } from '../../model/results/simulation/
 import type { SimulatedStore } from '../../model/results/simulation/store-result';
 import { tiflashNodeNames } from '../../present/summaries/simulate/tiflash';
 import { absenceOutcome } from './absence-outcome';
+import { withEvenLeaders } from './even-leaders';
 import { type MarkedRun, untilStep } from './until-step';
 import { writeEffectOn } from './write-marks';
 
@@ -102,7 +103,7 @@ export function outcomesOf(
   const showsData = !isElection && result.stores.some(({ before, after }) => after.peers > before.peers);
   const allLeaders = sum(result.stores.map(({ before }) => before.leaders));
   const absencesById = groupBy(result.absences, ({ id }) => id);
-  const stores = new Map(result.stores.map((store) => [store.address, store]));
+  const stores = new Map(withEvenLeaders(result.stores).map((store) => [store.address, store]));
   const idsDownAtEnd = idsIn(result.absences, 'failed', endMs);
   const format = formatIn(language);
   // A store that has failed counts as down whatever state PD shows, because the simulation may end before PD notices.

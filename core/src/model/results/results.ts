@@ -15,7 +15,7 @@ import type { Safety } from './safety';
 import type { Service } from './service';
 import type { CrowdedRegion, ExampleRegion, SimulatedStep } from './simulation/course';
 import type { SimulatedEvent } from './simulation/event';
-import type { OutageResult } from './simulation/lasting';
+import type { LastingOutages } from './simulation/lasting';
 import type { DrAutoSyncResult } from './simulation/replication-result';
 import type { SimulatedStore } from './simulation/store-result';
 import type { TiflashResult } from './simulation/tiflash-result';
@@ -218,7 +218,7 @@ export interface DataClassResult {
   readonly assumptions: readonly Words[];
 }
 
-export interface SimulateResult extends Warned, Partial<WrittenResult> {
+export interface SimulateResult extends LastingOutages, Warned, Partial<WrittenResult> {
   readonly schema: 'regionwise/simulate/1';
   readonly cluster: string;
   readonly path: string;
@@ -243,8 +243,6 @@ export interface SimulateResult extends Warned, Partial<WrittenResult> {
   readonly unplaced: readonly string[];
   /** The fraction of the Regions without any copy left. */
   readonly lost: number;
-  /** The worst outage of at least a minute. Absent if there is none. */
-  readonly outage?: OutageResult;
   readonly verdict: SimulateVerdict;
   /** One result for each expectation of the scenario, and one for each of its `do` events. */
   readonly expect: readonly ExpectationResult[];

@@ -59,3 +59,13 @@ export function recoveryOf({
   if (outcome === 'blocked' || outcome === 'no-quorum') return 'missing';
   return outcome === 'unknown' || pd === 'unknown' ? 'unknown' : 'together';
 }
+
+/** Returns true if only PD's location leaves the repair in doubt, and the zones of the subnets let it succeed. */
+export function probablyRepairs({ healing, service, likely }: Unrendered<FailureResult>): boolean {
+  return (
+    service.pd === 'unknown' &&
+    healing.tiflash?.outcome !== 'blocked' &&
+    likely?.every(({ what, status }) => status === 'warning' && what !== 'repair') === true &&
+    recoveryOf({ healing, service: { ...service, pd: 'quorum' } }) === 'back'
+  );
+}

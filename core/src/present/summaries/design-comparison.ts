@@ -37,7 +37,6 @@ const messages = {
   limit: tr('First limit'),
   later: tr('{name} {resource}, month {month}'),
   now: tr('{name} {resource}, now'),
-  never: tr('{name} {resource}, not reached'),
   holds: tr('Lasts {horizon} months'),
   holdsWithoutGrowth: tr('Enough without growth'),
   likely: tr('{share} likely'),
@@ -164,17 +163,17 @@ export function designComparisonFigures(
   };
 }
 
-/** Names the resource that runs out first, and the month in which it does. */
+/** Names the resource that runs out first, and the month in which it does. It is empty if none runs out. */
 function limitText({ runsOut, limit }: Design, format: Format): string {
   // `runsOut` is when the nodes become too few. `limit` also covers a hot Region, which more nodes do not relieve.
   // The earlier one is shown.
   const isRunOutFirst = runsOut !== null && runsOut.month <= (limit?.month ?? runsOut.month);
   const firstLimit = isRunOutFirst ? runsOut : limit;
-  if (firstLimit === null) return '';
+  if (firstLimit === null || firstLimit.month === null) return '';
   const { component, resource, month } = firstLimit;
-  return format(month === null ? messages.never : month === 0 ? messages.now : messages.later, {
+  return format(month === 0 ? messages.now : messages.later, {
     name: componentNames[component],
     resource: format(resourceNames[resource]),
-    month: month ?? 0,
+    month,
   });
 }

@@ -200,10 +200,7 @@ function marginNotes(
 /** Returns a remark on the resource that runs out first, or none if no resource does. */
 function limitRemark(design: Design, result: DesignResult, format: Format): string[] {
   const { label, text } = designComparisonFigures(design, format, result).limit;
-  // `runsOut` is the first shortage after a failure, and `limit` the first shortage with all nodes up.
-  return (design.runsOut ?? design.limit?.month ?? null) === null
-    ? []
-    : [format(messages.limit, { label, text })];
+  return text === '' ? [] : [format(messages.limit, { label, text })];
 }
 
 function otherDesignSection(design: Design, result: DesignResult, language: Language): Section {

@@ -11,7 +11,7 @@ import { overloadOf } from '../../model/results/overload';
 import { resourceNames } from '../../model/results/resource';
 import type { FailureEffect, FailureResult, Warned } from '../../model/results/results';
 import { stoppedPart } from '../../model/results/service';
-import { recoveryOf, serviceBreach, stopsMoreThanIsLost } from '../../model/results/state';
+import { probablyRepairs, recoveryOf, serviceBreach, stopsMoreThanIsLost } from '../../model/results/state';
 import { scopeName } from '../../model/sizing/components';
 import type { Value } from '../summary';
 import { blockedRepair, type RepairObstacle } from './blocked-repair';
@@ -36,6 +36,7 @@ const messages = {
   notNeeded: tr('not needed'),
   automatic: tr('automatic'),
   likelyRepair: tr('probably automatic'),
+  unlikelyRepair: tr('probably impossible'),
   fills: tr('fills a disk'),
   together: tr('replicas may share a machine'),
   tiflashUnknown: tr('unknown for TiFlash'),
@@ -156,9 +157,9 @@ export function repairCell(failure: FailureResult, language: Language): Value {
   // `lacking` is set only if full disks block the repair.
   if (recovery === 'missing')
     return unmarked(blockedText(healing.lacking === undefined ? 'waits' : 'no-room'));
-  // An empty `likely` means that nothing is breached if the zones guessed from subnets are right.
-  if (recovery === 'unknown' && healing.outcome === 'full' && failure.likely?.length === 0)
-    return unmarked(format(messages.likelyRepair));
+  if (probablyRepairs(failure)) return unmarked(format(messages.likelyRepair));
+  if (recovery === 'unknown' && failure.likely?.[0]?.what === 'pd')
+    return unmarked(format(messages.unlikelyRepair));
   if (recovery === 'together' || recovery === 'unknown') return unmarked(format(messages[recovery]));
   if (tiflashOutcome === 'blocked') return unmarked(blockedText('waits', true));
   if (!restoresEveryCopy)

@@ -41,10 +41,13 @@ const messages = {
   upTo: tr('up to {time}'),
   goal: tr('goal {time}'),
   ifUp: tr('{time} if the failure spares {roles}'),
+  throughProxy: tr('through TiProxy; for direct connections to TiDB: {time}'),
+  mistake: tr('The cause is at {place}: {finding}'),
   dataLost: tr('Data lost'),
   regions: tr('{share} of the Regions'),
   noCopy: tr('no replica is left'),
   noQuorum: tr('recent writes are at risk if the stores never return'),
+  lastWrites: tr('the replicas that are left may lack the last writes'),
   possible: tr('possible'),
   forced: tr('{share} of the Regions may lack confirmed writes'),
   noneExpected: tr('none expected'),
@@ -118,10 +121,13 @@ export function simulateSummary(result: SimulateResult, options: SummaryOptions)
   ].slice(maxFigures);
   const { colon } = punctuation(language);
   const isOutageInHeadline = result.outcome.decidedBy === outage?.what && result.outcome.status === 'failed';
-  return summaryOf(result, options, {
+  // Errors that the mistake explains need no warning of their own.
+  const { errors: _, ...withoutErrors } = result;
+  return summaryOf(result.mistake?.errorsLeft === 0 ? withoutErrors : result, options, {
     subject: [cluster, scenario ?? title],
     figures: allFigures.filter((candidate) => !overflowFigures.includes(candidate)),
     notes: [
+      ...mistakeNotes(result, language),
       ...repairPriceNotes(result),
       ...(result.remarks ?? []).map((text) => ({ text })),
       ...(writes?.growth ? [{ text: writes.growth.sentence }] : []),
@@ -136,6 +142,13 @@ export function simulateSummary(result: SimulateResult, options: SummaryOptions)
     isUrgent: true,
     sections: simulateSections(result, language),
   });
+}
+
+function mistakeNotes({ mistake }: SimulateResult, language: Language): Value[] {
+  if (mistake === undefined) return [];
+  const { path, line, message: finding } = mistake;
+  const text = formatIn(language)(messages.mistake, { place: `${path}:${line + 1}`, finding });
+  return [{ text, source: { path, line }, isEssential: true }];
 }
 
 /** Returns the non-empty figures of a simulation with writes, the most important first. */
@@ -208,6 +221,16 @@ function downtimeValue(result: SimulateResult, language: Language): Value {
       : showsTypicalTime
         ? render(typicalTime, language)
         : format(messages.upTo, time(longestMs));
+  const { withoutProxyMs = 0 } = result;
+  if (withoutProxyMs === null || withoutProxyMs > longestMs)
+    return {
+      text:
+        withoutProxyMs === null ? format(messages.endless) : render(printDuration(withoutProxyMs), language),
+      status: goal?.ok === false || outage ? 'failed' : 'warning',
+      note: format(messages.throughProxy, {
+        time: unlocatedRoles.length > 0 ? format(messages.unknown) : text,
+      }),
+    };
   if (unlocatedRoles.length > 0) {
     const roles = joinList(unlocatedRoles, language);
     return {
@@ -260,6 +283,8 @@ function lossValue(result: SimulateResult, language: Language): Value {
       status: 'warning',
       note: format(messages.forced, share(forciblyRecoveredShare)),
     };
+  if (result.outage?.needsRecovery)
+    return { text: format(messages.possible), status: 'warning', note: format(messages.lastWrites) };
   return shareWithoutQuorum > 0
     ? { text: format(messages.none), note: format(messages.noQuorum) }
     : { text: format(messages.none) };

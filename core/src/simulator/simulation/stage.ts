@@ -41,6 +41,8 @@ export interface Period extends Outage, BlockedRequests {
   /** The nodes of the cluster (`members`), and those of them that respond (`serving`). */
   readonly members: readonly Node[];
   readonly serving: readonly Node[];
+  /** The nodes whose disks the script has destroyed. A node that was down before may still have its disk. */
+  readonly destroyed: readonly Node[];
   /** The failure domains that do not respond. */
   readonly domains: readonly FailedDomain[];
   /** Whether PD, TiDB and the other services can still answer. */
@@ -273,6 +275,7 @@ export class Stage {
       haveCopiesMoved: this.reweighting.hasMoved,
       members,
       serving,
+      destroyed: [...gone].filter((node) => !this.downBefore.has(node)),
       domains,
       service,
       tiflashOutage: tiflashOutageShare(pd),

@@ -137,6 +137,13 @@ describe('zones by subnet', () => {
     });
   }
 
+  for (const [pd, step] of [
+    [[1, 2, 3], /PD still has its majority, as it does if/],
+    [[2, 2, 3], /PD has no majority if/],
+  ] as const)
+    it(`word the next step for PD in the subnets ${pd}`, () =>
+      assert.match(open(pd).simulate().verdict.next[0]?.title ?? '', step));
+
   it('do not soften a failure that does not depend on them', () => {
     const { outcome, verdict } = open([1, 2, 3]).simulate({ fail: 'zone=z1,zone=z2' });
     assert.deepEqual([outcome.status, verdict.ok], ['failed', false]);

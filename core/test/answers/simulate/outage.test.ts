@@ -31,22 +31,22 @@ function simulated(events: string, expect = '', language: Language = 'en', text 
   return { result: answer.result, ...simulateSummary(answer.result, { language }) };
 }
 
-const fail = (parts: string, at = '0 s') => `{ at: ${at}, fail: "${parts}" }`;
+const fail = (parts: string, at = '0 s', how = 'crash') => `{ at: ${at}, fail: "${parts}", how: ${how} }`;
 
 describe('the answer to a failure describes its worst lasting state', () => {
   const rows: readonly (readonly [events: string, headline: string, explanation?: string])[] = [
     [
-      fail('zone=z2,zone=z3/host=twin'),
+      fail('zone=z2,zone=z3/host=twin', '0 s', 'power'),
       '✕ Half of the data is offline',
       'z2 and twin (z3) hold two of its three replicas. Nothing is lost as long as one of them can start again.',
     ],
     [
       `${fail('zone=z3')}, ${fail('store=a1:20160', '2 min')}, { at: 22 min, heal: zone=z3 }`,
       '✕ Half of the data is offline for 21 min',
-      'z3 and a1:20160 hold two of its three replicas. Nothing is lost as long as one of them can start again.',
+      'z3 and a1:20160 hold two of its three replicas. Nothing is lost as long as z3 can start again.',
     ],
     [
-      fail('store=a1:20160,store=a2:20160,store=b2:20160'),
+      fail('store=a1:20160,store=a2:20160,store=b2:20160', '0 s', 'power'),
       '✕ Half of the data is offline',
       'a1:20160, a2:20160 and b2:20160 hold two of its three replicas. Nothing is lost as long as they can start again.',
     ],
@@ -69,6 +69,60 @@ describe('the answer to a failure describes its worst lasting state', () => {
       assert.ok(Math.abs((lastingErrors(result.client.errors)?.share ?? 0) - share) < 0.001);
       assert.ok(figures[0]?.note?.startsWith(`${Math.round(share * 100)} % of the requests`));
     });
+
+  for (const [how, sentence, loss, step] of [
+    ['crash', /needs an unsafe recovery or a backup/, 'possible', /^If the disks are really lost/],
+    ['power', /one of them can start again/, 'none', /^Bring back/],
+    ['partition', /the stores keep their data/, 'none', /^Restore the network/],
+  ] as const)
+    it(`follows the kind of failure: ${how}`, () => {
+      const { explanation, figures, next } = simulated(fail('store=b2:20160,store=b3:20160', '0 s', how));
+      assert.match(explanation ?? '', sentence);
+      assert.equal(figures[1]?.text, loss);
+      assert.match(next[0]?.title ?? '', step);
+    });
+
+  for (const [proxies, later, downtime, status] of [
+    ['{ host: x }', '', 'until you act', 'warning'],
+    ['{ host: x }', '{ at: 5 min, heal: machine=x }', '5 min', 'warning'],
+    ['{ host: x }, { host: y }', '', 'none', 'ok'],
+  ])
+    it(`gives the downtime “${downtime}” if x fails among the TiProxy ${proxies}`, () => {
+      const text = `${topology}tiproxy_servers: [${proxies}]\n`;
+      const { result, figures } = simulated(`${fail('machine=x')}, ${later}`, '', 'en', text);
+      assert.deepEqual(
+        [figures[0]?.text, result.outcome.status, result.verdict.ok],
+        [downtime, status, true],
+      );
+    });
+
+  const unisolated = topology.replace(', replication.isolation-level: zone', '');
+  for (const [right, wrong, parts, blamed] of [
+    ['location-labels', 'location-label', 'zone=z3', 'config/unknown-key 0'],
+    [
+      'replication.location-labels: [zone, host]',
+      'log.level: info',
+      'zone=z3',
+      'labels/missing-location-labels 7',
+    ],
+    // Two stores of different zones break quorums with the right key too.
+    ['location-labels', 'location-label', 'store=b2:20160,store=b3:20160', undefined],
+  ] as const)
+    it(`blames ${blamed ?? 'no line'} if ${parts} fails with ${wrong}`, () => {
+      const { mistake } = simulated(fail(parts), '', 'en', unisolated.replace(right, wrong)).result;
+      assert.equal(mistake && `${mistake.code} ${mistake.line}`, blamed);
+    });
+
+  it('shows each of four equal survivors with a quarter of the leaders', () => {
+    const { result } = simulated(fail('zone=z3'));
+    const [cluster] = analyse([{ path: 'a.yaml', text: topology }], { language: 'en' }).clusters;
+    const step = result.steps.findIndex(({ kind }) => kind === 'leaders');
+    const texts = outcomesOf(result, cluster?.instances ?? [], 'en', step).map(({ text }) => text);
+    assert.deepEqual(
+      texts.filter((text) => text.includes('leaders')),
+      Array(4).fill('↑ leaders 17 % → 25 %'),
+    );
+  });
 
   it('marks the store whose Regions all lack a quorum', () => {
     const { result } = simulated(fail('zone=z2,store=b3:20160'));

@@ -132,7 +132,7 @@ describe('a failure', () => {
     [
       'zone=b,host=c2',
       ['You lose your metrics and alerts, because no Prometheus is left.'],
-      'Bring back c2:20160 to restore the quorum.',
+      'If the disks are really lost, go on to the recovery. If they are intact, bring back c2:20160 to restore the quorum.',
     ],
     [
       'host=a2,host=b2',
@@ -140,7 +140,7 @@ describe('a failure', () => {
         'The changefeeds stop, because no TiCDC is left.',
         'You lose your metrics and alerts, because no Prometheus is left.',
       ],
-      'Bring back a2:20160 and b2:20160 to restore the quorum.',
+      'If the disks are really lost, go on to the recovery. If they are intact, bring back a2:20160 and b2:20160 to restore the quorum.',
     ],
   ] as const)
     it(`of ${fail} has the judge’s headline, its companions, and only what is needed first`, () => {

@@ -108,7 +108,7 @@ describe('the summary of simulate', () => {
     [{}, 'host=h11', /^\d+ s$/, 'none', /^done after/],
     [{ isolation: 'zone' }, 'zone=z3', /^\d+ s$/, 'none', /^waits for the zone$/],
     [{ isApart: true }, 'zone=z3', /^\d+ s$/, 'none', /^done after/],
-    [{}, 'host=h11,host=h21', /^until you act$/, 'none', /^impossible for the offline data$/],
+    [{}, 'host=h11,host=h21', /^until you act$/, 'possible', /^impossible for the offline data$/],
     [
       { stores: 1, isApart: true },
       'host=h10,host=h20,host=h30',

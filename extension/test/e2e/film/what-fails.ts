@@ -71,7 +71,7 @@ export async function whatFails(workbench: Workbench, editor: Editor, tally: Tal
       await workbench.lenses(/✓\sSimulated/);
       await showStep('z1 fails', /^✕ down$/, /^$/, 2500);
       // Six stores take over from nine, so each has about half as much again.
-      await showStep('New leaders', /^✕ down$/, /^↑ leaders 11 % → 1[5-8] %$/, 2500);
+      await showStep('New leaders', /^✕ down$/, /^↑ leaders 11 % → 17 %$/, 2500);
       await showStep('Repaired', /^✕ down$/, /^↑ disk 34 % → 5[0-2] %$/, 4000);
       writeFileSync('out/screenshots/what-fails.png', animatedPng(frames));
     },

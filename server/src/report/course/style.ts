@@ -16,6 +16,7 @@ const mark = (kind: keyof typeof replicaMarks) => `[data-mark="${replicaMarks[ki
  * table `.regions`, and the `.story` of its selected row.
  */
 export const courseStyle = `
+.mistake { margin: 6px 0; padding-left: 10px; border-left: 3px solid var(--line); font-size: 13px; }
 .simulation .toolbar { gap: 0 16px; margin: 6px 0 -16px; }
 .simulation .toolbar .again { padding-inline: 0; border: 0; }
 .simulation .toolbar .again:hover { text-decoration: underline; }

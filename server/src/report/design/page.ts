@@ -227,7 +227,7 @@ function designCard(
     survives,
     ...diskFigures(design, language),
     ...yearlyFigures(design.yearly, format),
-    limit,
+    ...(limit.text === '' ? [] : [limit]),
   ].map(({ label, text }) => html`<div><dt>${label}</dt> <dd>${prose(text)}</dd></div>`);
   const risks = design.risks.map(
     (risk) => html`<li>${statusSign('warning')}<span>${prose(risk)}</span></li>`,

@@ -10,8 +10,9 @@ import { volumeKindsByPod } from '../../../input/formats/operator/volume-kind';
 import { overflowedZoneOf } from '../../../model/capacity/losses/overflowed-zone';
 import { isCountedEmpty } from '../../../model/description/absent-nodes';
 import type { Description } from '../../../model/description/describe';
-import type { FailedDomain } from '../../../model/description/failures/failed-domain';
+import { asLikely, type FailedDomain } from '../../../model/description/failures/failed-domain';
 import { storeFailoverOf } from '../../../model/description/failures/lost-nodes';
+import { serviceWithout } from '../../../model/description/failures/service';
 import { zonesOf } from '../../../model/description/failures/zones';
 import type { Node } from '../../../model/description/nodes';
 import { holdsRegions } from '../../../model/description/stores';
@@ -41,9 +42,9 @@ export interface ReachedState
   readonly service: Pick<Service, 'pd' | 'tidb' | 'tidbUnknown'>;
   /**
    * What a simulation knows afterwards: whether stores were absent for too long (`away`) or at the same time
-   * (`together`), and whether an unsafe recovery has run.
+   * (`together`), whether an unsafe recovery has run, and whether disks are lost.
    */
-  readonly hindsight?: Pick<ClusterTrouble, 'away' | 'together' | 'isRecovered'>;
+  readonly hindsight?: Pick<ClusterTrouble, 'away' | 'together' | 'isRecovered' | 'hasLostDisks'>;
   /** A simulated failure that has ended, with its duration. */
   readonly ended?: { readonly domains: readonly FailedDomain[]; readonly forMs: number } | undefined;
   /** PD's ids of stores that have left the cluster and still hold voters. */
@@ -94,6 +95,9 @@ export function clusterTroubleOf(reached: ReachedState): ClusterTrouble {
         cluster.nodes.filter(({ id }) => addresses.includes(id)),
       ),
     pd: service.pd,
+    ...(domains.some(({ likely }) => likely) && {
+      likelyPd: serviceWithout(cluster, domains.map(asLikely)).pd,
+    }),
     canFallBackToTikv: reached.canFallBackToTikv,
     tidbLost: service.tidb === 0 && service.tidbUnknown === undefined,
     stores,

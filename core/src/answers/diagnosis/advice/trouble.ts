@@ -11,6 +11,10 @@ import type { SiteRules } from './site-rules';
 export interface ClusterTrouble extends ClusterAccess {
   /** Whether PD has a majority of its members. */
   readonly pd: 'quorum' | 'lost' | 'unknown';
+  /** The same, if the zones follow the subnets. It changes only the wording. */
+  readonly likelyPd?: ClusterTrouble['pd'];
+  /** True if a simulated crash has destroyed disks that a quorum needs. */
+  readonly hasLostDisks?: boolean;
   /** The PD members that are down, as `ADDR:PORT`, or as Pods on Kubernetes. */
   readonly pdFailed: readonly string[];
 

@@ -9,6 +9,7 @@ import { builtInDomainKinds } from '../../../model/description/failures/failure-
 import { partName } from '../../../model/results/names';
 import { bringBack, idsOf } from '../../actions/processes';
 import type { Advice } from './advice';
+import { restartOrRecover } from './cases/bring-back';
 import { type ClusterTrouble, forgottenStores } from './trouble';
 
 const messages = {
@@ -106,7 +107,10 @@ export function withDomainRestartsMerged(
     );
   const title = trouble.pd === 'lost' ? messages.forPd : isForQuorum ? messages.forQuorum : messages.start;
   const mergedStep: Advice = {
-    title: message(title, { domains: enclosing.domains }),
+    title:
+      title === messages.forQuorum && trouble.hasLostDisks
+        ? message(restartOrRecover, { stores: enclosing.domains })
+        : message(title, { domains: enclosing.domains }),
     // The forgotten stores are those that TiUP has removed by force and that PD still lists.
     commands: [
       bringBack(

@@ -18,6 +18,33 @@ export interface OutageResult {
   readonly toMs: number | null;
   /** A sentence on which failed nodes or domains cause the outage, and what ends it. */
   readonly sentence: Words;
+  /** True if so many disks are lost that no restart gives every Region its quorum back. */
+  readonly needsRecovery?: true;
+}
+
+/** The finding without which a failure would take no Region offline. */
+export interface OutageMistake {
+  readonly code: string;
+  readonly message: Words;
+  readonly path: string;
+  /** The line, counted from 0. */
+  readonly line: number;
+  /** The title of the fix that keeps the quorums. */
+  readonly fix: Words;
+  /** The number of errors that the files have after that fix. */
+  readonly errorsLeft: number;
+}
+
+/** What the result of a simulation says about its outages. */
+export interface LastingOutages {
+  /** The worst outage of at least a minute. Absent if there is none. */
+  readonly outage?: OutageResult;
+  readonly mistake?: OutageMistake;
+  /**
+   * How long no TiProxy is up, or null if none returns. It is absent if the plan says that applications use TiProxy,
+   * because `outage` and `client` then count that time.
+   */
+  readonly withoutProxyMs?: number | null;
 }
 
 /** A time span in which some `share` of the data or of the requests is affected. `toMs` is null if it does not end. */

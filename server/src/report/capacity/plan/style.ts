@@ -37,12 +37,12 @@ export const planStyle = `${historyOfferStyle}
 .use .point:is(:hover, :focus) { stroke: var(--focus); stroke-width: 9; stroke-opacity: .6; paint-order: stroke; }
 .use figcaption { position: relative; min-height: 20px; font-size: 12px; }
 .use .pointed:not(:empty) { position: absolute; inset: 0 0 auto; z-index: 1; padding: 0 6px; border: 1px solid var(--line); border-radius: 4px; background: var(--raised); color: var(--fg); pointer-events: none; }
-.key { display: inline-block; margin-right: 10px; }
-.key::before { content: ""; display: inline-block; width: 18px; margin-right: 5px; vertical-align: middle; border-top: 2px dashed var(--blue); forced-color-adjust: none; }
-.key.measured::before { border-top-style: solid; }
-.key.jump::before { width: 7px; border-top: 7px solid var(--purple); border-radius: 50%; }
-.key.stairs::before { border-top: 2px solid var(--fg); }
-.key.range::before { border-top: 9px solid color-mix(in srgb, var(--blue) 22%, var(--bg)); }
+.use .key { display: inline-block; margin-right: 10px; }
+.use .key::before { content: ""; display: inline-block; width: 18px; margin-right: 5px; vertical-align: middle; border-top: 2px dashed var(--blue); forced-color-adjust: none; }
+.use .key.measured::before { border-top-style: solid; }
+.use .key.jump::before { width: 7px; border-top: 7px solid var(--purple); border-radius: 50%; }
+.use .key.stairs::before { border-top: 2px solid var(--fg); }
+.use .key.range::before { border-top: 9px solid color-mix(in srgb, var(--blue) 22%, var(--bg)); }
 .option { margin-top: 6px; font-size: 13px; }
 .orders { margin-top: 2px; border-bottom: 1px solid var(--line); }
 .orders :is(th, td) { min-width: 0; padding: 4px 10px 4px 0; }

@@ -11,7 +11,6 @@ import { recoversOnline } from './unsafe-recovery';
 const messages = {
   pdMajority: tr('Bring back PD on {members}. Nothing else works without its majority.'),
   noChanges: tr('Do not add, remove or move nodes before that.'),
-  lookAtPd: tr('Check which PD members are up. It is unknown whether PD still has a majority.'),
   pdSpare: tr('Bring back PD on {members}.'),
   otherPd: tr('Do not stop another PD before that.'),
   quorum: tr('Bring back {stores} to restore the quorum.'),
@@ -25,7 +24,20 @@ const messages = {
   otherStores: tr('Do not stop or remove another store before that.'),
   others: tr('Start {servers} too.'),
   tidb: tr('Bring back at least one TiDB server.'),
+  tiproxy: tr('Bring back at least one TiProxy.'),
 };
+
+/** The step for an unknown majority, by PD's state in the guessed zones. */
+const lookAtPd = {
+  quorum: tr('Confirm that PD still has its majority, as it does if the zones follow the subnets.'),
+  lost: tr('Check which PD members are up. PD has no majority if the zones follow the subnets.'),
+  unknown: tr('Check which PD members are up. It is unknown whether PD still has a majority.'),
+};
+
+/** An unsafe recovery cannot be undone, so a restart is tried first even if the disks count as lost. */
+export const restartOrRecover = tr(
+  'If the disks are really lost, go on to the recovery. If they are intact, bring back {stores} to restore the quorum.',
+);
 
 /** Advises restoring PD's majority. Without it PD has no leader, so there are no timestamps, operators or changes. */
 export const adviseRestoringPdMajority: Adviser = ({ trouble, listNames }) => {
@@ -38,7 +50,7 @@ export const adviseRestoringPdMajority: Adviser = ({ trouble, listNames }) => {
       { title, commands: [bringBack(pdFailed)], bringsBack: pdFailed, unless: message(messages.noChanges) },
     ];
   }
-  return [{ title: message(messages.lookAtPd), commands: [showNodes(trouble, 'pd')] }];
+  return [{ title: message(lookAtPd[trouble.likelyPd ?? 'unknown']), commands: [showNodes(trouble, 'pd')] }];
 };
 
 /** Advises bringing back failed PD members while PD's majority is not lost. */
@@ -67,7 +79,7 @@ export const adviseRestoringQuorums: Adviser = ({ trouble, listNames }) => {
   });
   if (neededForQuorum.length > 0)
     return [
-      { ...step(messages.quorum, neededForQuorum), unless },
+      { ...step(trouble.hasLostDisks ? restartOrRecover : messages.quorum, neededForQuorum), unless },
       ...(otherStores.length > 0 ? [step(messages.copiesMissing, otherStores)] : []),
     ];
   // Bringing back stores cannot restore a quorum. The remaining steps query PD, so they need PD's majority.
@@ -110,4 +122,10 @@ export const adviseRestartingTidb: Adviser = ({ trouble }) => {
   if (!trouble.tidbLost) return [];
   const servers = idsOf(trouble.deadNodes.filter(({ role }) => role === 'tidb'));
   return [{ title: message(messages.tidb), commands: actionIfAny(servers, bringBack), bringsBack: servers }];
+};
+
+export const adviseRestartingTiproxy: Adviser = ({ trouble: { deadNodes, liveNodes } }) => {
+  const servers = idsOf(deadNodes.filter(({ role }) => role === 'tiproxy'));
+  if (servers.length === 0 || liveNodes.some(({ role }) => role === 'tiproxy')) return [];
+  return [{ title: message(messages.tiproxy), commands: [bringBack(servers)], bringsBack: servers }];
 };
