@@ -1,11 +1,11 @@
 import { strict as assert } from 'node:assert';
-import { cpSync, readFileSync } from 'node:fs';
+import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
 import type { Workbench } from './workbench';
 
-/** Tests that an edit shows its effect once on its line, in the colour of its mark and with a hover. Also tests the hovers of that file. */
+/** Tests that an edit shows its effect once on its line, in the colour of its mark and with a hover. */
 export async function editHint(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   cpSync('samples/one-letter/topology.yaml', join(editor.workspace, 'hinted', 'hinted.yaml'));
   const { page } = workbench;
@@ -35,37 +35,6 @@ export async function editHint(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.screenshot('edit-hint-fatal');
     await workbench.runCommand('File: Revert File');
   });
-
-  await tally.step(
-    'the hover of the mistake has its cost, and links to the failure and the fix',
-    async () => {
-      await workbench.goTo(11, 10);
-      assert.match(await workbench.hover('Show what fails'), /ignores your labels.*22\.6\s%/);
-      await assertHoverFits(workbench, 'hover-finding');
-      await workbench.followHover('Show what fails');
-      await workbench.lenses('Clear');
-      await workbench.closeAll();
-      await workbench.openFile('hinted/hinted.yaml');
-      await workbench.goTo(11, 10);
-      await workbench.followHover('Fix it');
-      await page.locator('.view-line', { hasText: 'replication.location-labels:' }).waitFor();
-    },
-  );
-
-  await tally.step('the hover of the TiKV section needs no scrolling', async () => {
-    const lines = readFileSync('samples/one-letter/topology.yaml', 'utf8').split('\n');
-    await workbench.goTo(lines.indexOf('tikv_servers:') + 1, 3);
-    await workbench.hover('Open the capacity report');
-    await assertHoverFits(workbench, 'hover-key');
-    await workbench.runCommand('File: Revert File');
-  });
-}
-
-async function assertHoverFits(workbench: Workbench, screenshot: string): Promise<void> {
-  await workbench.screenshot(screenshot);
-  const content = workbench.page.locator('.monaco-hover:not(.hidden) .monaco-hover-content').first();
-  const hiddenPx = await content.evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight);
-  assert.ok(hiddenPx <= 2, `${hiddenPx} px of the hover are hidden`);
 }
 
 /** Waits for a hint with this text, and returns its colour and a point on it. */

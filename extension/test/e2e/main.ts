@@ -20,6 +20,7 @@ import { startEditor } from './editor';
 import { whatFails } from './film/what-fails';
 import { firstMinute } from './first-minute';
 import { following } from './following';
+import { hovers } from './hovers';
 import { importClipboard } from './import';
 import { journey } from './journey';
 import { keptWork } from './kept-work';
@@ -51,6 +52,7 @@ const walks = {
   lenses,
   bare,
   editHint,
+  hovers,
   whatFails,
   whatIf,
   purchases,

@@ -37,7 +37,7 @@ export function* findingCostOf(
   const loss = mayCostQuorum(finding) ? yield* findingLossOf(finding, cluster, workspace) : undefined;
   if (loss !== undefined) {
     const { harm, ...rest } = loss;
-    return { ...rest, markdown: harm && `**${inlineMarkdown(render(harm, language))}**` };
+    return { ...rest, markdown: harm && inlineMarkdown(render(harm, language)) };
   }
   const [fix] = finding.fixes;
   // Saved output of pd-ctl overrides an edit, so the two sides would not show the effect of the fix.
