@@ -75,5 +75,5 @@ function podStep({ kind, demand }: Description): Unrendered<NextStep> {
   )
     return { title: message(messages.idle), commands: [] };
   const key = kind === 'operator-v2' ? 'schedulePolicies' : 'topologySpreadConstraints';
-  return { title: message(messages.spread, { key }), commands };
+  return { title: message(messages.spread, { key }), commands: [] };
 }

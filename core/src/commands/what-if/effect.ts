@@ -23,6 +23,7 @@ import { capacityOf, type ProspectOptions } from './prospects';
 const messages = {
   until: tr('until {when}'),
   stillShort: tr('not enough alone'),
+  noWorkload: tr('before any data or load is counted'),
   noGrowth: tr('for today’s data and load'),
 };
 
@@ -55,6 +56,7 @@ export function effectOf(
   const options = { language: given.language, horizon, today };
   const [present, proposed] = [capacityOf(from, options), capacityOf(to, options, after)];
   const costOnce = isPriced && proposed.costOnce - present.costOnce;
+  const { knowsData, knowsQueries } = to.demand.subject.workload;
   const { month, when } = proposed.lasting;
   const isUnknown = ([...capacityConditions, 'query-load', 'tiflash-load'] as const).some(
     (what) => markOf(after, what) === 'unknown',
@@ -67,7 +69,7 @@ export function effectOf(
       month === 0
         ? message(messages.stillShort)
         : !hasGrowth(to.demand)
-          ? message(messages.noGrowth)
+          ? message(knowsData || knowsQueries ? messages.noGrowth : messages.noWorkload)
           : Number.isFinite(month)
             ? message(messages.until, { when })
             : when,

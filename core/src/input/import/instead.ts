@@ -9,6 +9,9 @@ const messages = {
   helmValues: tr(
     '{path} has the values of the Helm chart tidb-cluster, which leave out the chart’s defaults. Give the rendered chart: `helm get manifest RELEASE | regionwise check -`, or `helm template` in its place.',
   ),
+  tikvCluster: tr(
+    '{path} has a TikvCluster of the archived TiKV Operator, which Regionwise does not read. Describe the cluster as a TidbCluster without `spec.tidb`.',
+  ),
   status: tr(
     '{path} has the load of a MySQL. `regionwise import` writes it into a plan file, which `design` reads.',
   ),
@@ -20,11 +23,12 @@ const messages = {
   ),
 };
 
-/** Returns the advice for Helm values, for the status of a MySQL, for a history or for an unknown paste. */
+/** Returns the advice for Helm values, for a TikvCluster, for the status of a MySQL, for a history or for an unknown paste. */
 export function adviceForUnreadableFile(path: string, text: string): Message | undefined {
   const hasKey = (key: string) => new RegExp(`^${key}:[ \\t]*(?:#.*)?\\r?$`, 'm').test(text);
   if (hasKey('pd') && hasKey('tikv') && /^ +(?:replicas|image|storageClassName):/m.test(text))
     return message(messages.helmValues, { path });
+  if (/^kind:[ \t]*["']?TikvCluster\b/m.test(text)) return message(messages.tikvCluster, { path });
   const pasted = /\bQuestions\b/i.test(text) ? readPasted(text) : undefined;
   if (pasted?.ok && pasted.result.some(({ statuses }) => statuses)) return message(messages.status, { path });
   if (/\.[ct]sv$/i.test(path) && looksLikeHistory(text)) return message(messages.history, { path });

@@ -285,7 +285,10 @@ function choiceLines({ title, options }: NonNullable<Summary['choices']>, { styl
       indent + width(row) <= screen.columns
         ? [row]
         : wrapParagraph(`${option.title} · ${facts}`, { indent, lines: 3 });
-    const below = [...rest, ...wrapParagraph(option.note, { indent, lines: 3 }).map(style.faint)];
+    const below = [
+      ...rest,
+      ...wrapParagraph(option.note, { indent, lines: 3 }).filter(Boolean).map(style.faint),
+    ];
     return [`  ${index + 1}  ${first}`, ...below.map((line) => ' '.repeat(indent) + line)];
   });
   return [`  ${style.faint(title)}`, ...lines];

@@ -23,6 +23,7 @@ import { diskLimitsOf, lowSpaceShare, stopsWritesFirst } from '../../../model/di
 import { levelName } from '../../../model/results/names';
 import type { FillLimits } from '../../../model/results/size/fill-limits';
 import { dataUnitOf } from '../../../model/sizing/data-unit';
+import { diskWorkOf } from '../../../model/sizing/demand';
 import { lostLevel } from './limit-sentence';
 import { inMysql, type Room, roomOf } from './room';
 
@@ -39,6 +40,7 @@ const messages = {
   inMysql: tr(
     '{total} on disk include all {count} replicas. That is {range} in MySQL, depending on how TiKV compresses it.',
   ),
+  raftLog: tr('The Raft log takes about {bytes} of each disk.'),
   oneInMysql: tr('{total} on disk are {range} in MySQL, depending on how TiKV compresses it.'),
 };
 
@@ -58,6 +60,9 @@ const effects = {
 
 /** Limits that differ by less than this factor are shown as one. It is twice the precision of their search. */
 const sameLimit = 1.01;
+
+/** Above this share of the used space, the Raft logs explain why so little data fits. */
+const notableLogShare = 0.2;
 
 /** Returns the limits that differ, the lowest first. `planned` is the room under the plan's own objective. */
 export function fillLimitsOf(cluster: Description, planned: Room): Unrendered<FillLimits> {
@@ -130,11 +135,14 @@ function leavesAllToOneStore({ found, fullest }: Room): boolean {
 export function mysqlSentence({ demand }: Description, { usedBytes, allUp, found }: Room): Message {
   const { family } = dataUnitOf(demand);
   const count = printNumber(replicasOn(allUp));
-  return message(count === '1' ? messages.oneInMysql : messages.inMysql, {
+  const sentence = message(count === '1' ? messages.oneInMysql : messages.inMysql, {
     total: printMostBytes(usedBytes, family),
     count,
     range: printBytesRange(inMysql(found), family),
   });
+  const logBytes = diskWorkOf(found.demand, 'tikv')?.perNode?.mid ?? 0;
+  if (logBytes * sum(allUp.map((disks) => disks.count)) <= notableLogShare * usedBytes) return sentence;
+  return paragraph([sentence, message(messages.raftLog, { bytes: printBytes(logBytes, family, 'rough') })]);
 }
 
 function repairEffect(cluster: Description, room: Room, inPlace: Room, anywhere: Room | undefined): Message {

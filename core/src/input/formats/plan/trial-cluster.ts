@@ -5,6 +5,8 @@ import { spansKubernetesClusters } from '../../cluster/across-kubernetes';
 import { type Cluster, isTiKV } from '../../cluster/cluster';
 import type { Plan } from './plan';
 
+const maxTrialStores = 2;
+
 /** Returns true for a cluster on one machine or with at most two Pods each of TiKV and PD, unless its plan asks for more. */
 export function isTrialCluster(cluster: Cluster, plan: Plan | undefined): boolean {
   const { fragment, running, survive, kubernetes, instances } = cluster;
@@ -14,7 +16,7 @@ export function isTrialCluster(cluster: Cluster, plan: Plan | undefined): boolea
   if (kubernetes !== undefined)
     return (
       stores.length > 0 &&
-      stores.length <= 2 &&
+      stores.length <= maxTrialStores &&
       instances.filter(({ role }) => role === 'pd').length < 3 &&
       !spansKubernetesClusters(cluster)
     );
@@ -38,5 +40,14 @@ export function needsNoSpare({
   readonly cluster: Cluster;
   readonly plan: Plan | undefined;
 }): boolean {
-  return plan?.objectives.survive?.unit === 'nothing' || isTrialCluster(cluster, plan);
+  return (
+    plan?.objectives.survive?.unit === 'nothing' ||
+    (isTrialCluster(cluster, plan) && !outgrowsTrial(cluster, plan))
+  );
+}
+
+/** Returns true if the stated data needs more stores for its replicas. With those, the cluster is no trial. */
+function outgrowsTrial({ instances, replication }: Cluster, plan: Plan | undefined): boolean {
+  const stores = Math.max(maxTrialStores, instances.filter(isTiKV).length);
+  return plan?.workload.data !== undefined && replication.maxReplicas.value > stores;
 }
