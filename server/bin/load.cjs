@@ -14,11 +14,15 @@ const [v8Major, v8Minor] = process.versions.v8.split('.').map(Number);
  */
 exports.safeFlags = v8Major > 12 || (v8Major === 12 && v8Minor >= 4) ? ['--no-maglev-escape-analysis'] : [];
 
+/** A worker is stopped without an event, so it writes its cache this long after its start. It has made the first lenses by then. */
+const workerCacheMs = 3000;
+
 /**
  * Runs the CommonJS bundle at an absolute path, with the cache `<name>.cache`.
- * A missing, stale or rejected cache only costs time.
+ * A missing, stale or rejected cache only costs time. A worker names the cache of its `parent` thread, and uses that one
+ * until it has its own.
  */
-exports.load = (bundle, name) => {
+exports.load = (bundle, name, parent) => {
   for (const flag of exports.safeFlags) require('node:v8').setFlagsFromString(flag);
   if (process.env.REGIONWISE_DEBUG) {
     // Only Node's own loader reads the source map, which a checkout has beside the minified bundle.
@@ -26,11 +30,12 @@ exports.load = (bundle, name) => {
     require(bundle);
     return;
   }
-  const cache = join(dirname(bundle), `${name}.cache`);
+  const [cache, parentCache] = [name, parent].map((one) => one && join(dirname(bundle), `${one}.cache`));
   // V8 checks only the length of the source.
   const { size, ctimeMs } = fs.statSync(bundle);
   const stamp = Buffer.from(`${process.version} ${process.arch} ${size} ${ctimeMs}\n`);
-  const cachedData = readCache(cache, stamp);
+  const ownData = readCache(cache, stamp);
+  const cachedData = ownData ?? (parentCache && readCache(parentCache, stamp));
   if (cachedData === undefined && !isWritable(dirname(bundle))) {
     // Node 22 and later have a cache of their own, in the temporary folder.
     enableCompileCache?.();
@@ -38,9 +43,11 @@ exports.load = (bundle, name) => {
     return;
   }
   const script = new Script(readWrapped(bundle, size), { filename: bundle, cachedData });
-  if (cachedData === undefined || script.cachedDataRejected) {
+  if (ownData === undefined || script.cachedDataRejected) {
     // By then, the cache also holds the functions that this run has called.
-    process.once('exit', () => writeCache(cache, stamp, script));
+    const write = () => writeCache(cache, stamp, script);
+    if (parent) setTimeout(write, workerCacheMs).unref();
+    else process.once('exit', write);
   }
   const loaded = { exports: {} };
   script.runInThisContext()(loaded.exports, lazyRequire(bundle), loaded, bundle, dirname(bundle));

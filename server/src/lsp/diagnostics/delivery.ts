@@ -60,6 +60,9 @@ export function deliverDiagnostics(
 /** The slow rules start once no edit has come for this long. */
 const typingPauseMs = 300;
 
+/** The analysis of a large file can use up that pause. Edits that were typed meanwhile arrive within this time. */
+const leastPauseMs = 50;
+
 /** Each delivery of a document's diagnostics replaces the wait of the one before. */
 const latestWaits = new WeakMap<OpenDocument, object>();
 
@@ -84,9 +87,12 @@ function completeAfterPause(session: Session, document: OpenDocument): void {
   };
   // The edit may have been in another document, such as the plan.
   const editedAtMs = Math.max(...documents.all().map((one) => one.editedAtMs));
-  host.after(Math.max(0, editedAtMs + typingPauseMs - host.nowMs()), () => {
-    complete().catch((error: unknown) => session.log.report('slowRules', error));
-  });
+  host.after(
+    Math.max(document.lastEdit ? leastPauseMs : 0, editedAtMs + typingPauseMs - host.nowMs()),
+    () => {
+      complete().catch((error: unknown) => session.log.report('slowRules', error));
+    },
+  );
 }
 
 /** Asks a pulling client to request diagnostics again, because they have changed without an edit. */

@@ -10,7 +10,7 @@ export const keptClusters = 64;
 
 /** Returns the cache key of an answer about a cluster. Places are omitted, so an edit that only moves text keeps the key. */
 export function answerCacheKey(cluster: Cluster, plan: Plan | undefined, request: object): string {
-  return `${jsonWithoutPlaces(request)} ${cachedJsonOf(cluster)} ${plan && cachedJsonOf(plan)}`;
+  return `${keyOf(request)} ${cachedKeyOf(cluster)} ${plan && cachedKeyOf(plan)}`;
 }
 
 /** Returns the key of all clusters of a workspace. */
@@ -39,10 +39,26 @@ const settingsWithoutEffect: ReadonlySet<string> = new Set([
   'instance.tidb_slow_log_threshold',
 ]);
 
-const cachedJsonOf = remembered(jsonWithoutPlaces);
+const cachedKeyOf = remembered((value: object) => keyOf(value));
 
-function jsonWithoutPlaces(value: object): string {
-  return JSON.stringify(value, (_, part: unknown) => contentOf(part));
+/** A keystroke leaves most maps of a file the same objects, and a cluster points to each from several places. */
+const keyOfMap = remembered((map: object) => keyOf(contentOf(map)));
+
+/** Writes a value without its places. `JSON.stringify` with a replacer takes several times as long on a large cluster. */
+function keyOf(value: unknown): string {
+  // The length marks the end of a text, so that nothing needs to be escaped.
+  if (typeof value === 'string') return `${value.length}"${value}`;
+  if (typeof value !== 'object' || value === null) return typeof value === 'function' ? '' : String(value);
+  if (Array.isArray(value)) return `[${value.map(keyOf).join()}]`;
+  if ('pairs' in value && 'block' in value) return keyOfMap(value);
+  const content = contentOf(value);
+  if (content !== value) return keyOf(content);
+  let fields = '';
+  for (const name in value) {
+    const field: unknown = value[name as keyof typeof value];
+    if (field !== undefined) fields += `${name.length}"${name}${keyOf(field)},`;
+  }
+  return `{${fields}}`;
 }
 
 /**
