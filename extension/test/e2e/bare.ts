@@ -14,20 +14,20 @@ export async function bare(workbench: Workbench, editor: Editor, tally: Tally): 
   const { page } = workbench;
   const folder = join(editor.workspace, 'bare');
 
-  await tally.step('a topology alone has lenses for storage, memory and QPS', async () => {
+  await tally.step('a topology alone has lenses for storage and QPS', async () => {
     mkdirSync(folder);
     writeFileSync(join(folder, 'mine.yaml'), topology);
     await workbench.closeAll();
     await workbench.openFile('bare/mine.yaml');
-    await workbench.lenses(/Serves\sabout.*QPS.*,\sif\seach\shas\s16\scores.*48\sGB/);
-    await workbench.lenses(/Fits\s1.8\sto\s6\sTB.*if\seach\sdisk\shas\s1.5\sTB.*below\s79\s%.*64\sGB/);
+    await workbench.lenses(/Serves\sabout.*QPS.*,\sif\seach\shas\s16\scores/);
+    await workbench.lenses(/Fits\s3.5\sTB\son\sdisk.*if\seach\sdisk\shas\s1.5\sTB.*below\s79\s%/);
   });
 
   await tally.step('a click asks for the disk, shows its effect, and writes the plan', async () => {
     const box = page.locator('.quick-input-widget', { hasText: 'How large is the data disk' });
     await workbench.clickUntil(page.locator('.codelens-decoration a', { hasText: 'Fits' }), box);
     await box.locator('input[type=text]').fill('3.84 TB');
-    await box.getByText(/Fits 4.\d to 15 TB/).waitFor();
+    await box.getByText(/Fits 9.1 TB on disk/).waitFor();
     await workbench.screenshot('bare-question');
     await page.keyboard.press('Enter');
     // Each of the three stores has a whole replica: 3 × 3.84 TB × 79 %.
@@ -36,10 +36,10 @@ export async function bare(workbench: Workbench, editor: Editor, tally: Tally): 
     await workbench.runCommand('Notifications: Clear All Notifications');
   });
 
-  await tally.step('a click on the size in MySQL opens the form with that measure', async () => {
+  await tally.step('a click on the space on disk opens the form with that measure', async () => {
     await workbench.clickUntil(
       page.locator('.codelens-decoration a', { hasText: 'Fits' }),
-      workbench.webview().getByRole('radio', { name: 'in MySQL', checked: true }),
+      workbench.webview().getByRole('radio', { name: 'on disk', checked: true }),
     );
     await workbench.closeAll();
     await workbench.openFile('bare/mine.yaml');

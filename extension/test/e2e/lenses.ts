@@ -19,8 +19,9 @@ export async function lenses(workbench: Workbench, editor: Editor, tally: Tally)
     writeFileSync(join(folder, 'shop.plan.yaml'), plan);
     await workbench.closeAll();
     await workbench.openFile('short/shop.yaml');
-    const rows = await workbench.lenses(/▲\sAdd\s\d+\sTiKV\s(?:by|before).*Survives.*Simulate….*Report.*USD/);
-    assert.equal(rows.length, 3, 'the first line, TiDB and TiKV');
+    const rows = await workbench.lenses(/▲\sAdd\s\d+\sTiKV\s(?:by|before).*Survives/);
+    await workbench.lenses(/^Simulate….*Report.*USD/);
+    assert.equal(rows.length, 4, 'the verdicts, the commands, TiDB and TiKV');
     await page.locator('.view-line', { hasText: /28GB.*·\s44\s%\sof\smemory/ }).waitFor();
     await page.waitForFunction(() =>
       [...document.querySelectorAll('.view-line span')].some((span) =>

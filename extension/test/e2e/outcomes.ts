@@ -131,7 +131,7 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
   await tally.step('the lens of a simulation clears it, and the cluster’s verdict returns', async () => {
     const lens = (words: string | RegExp) => page.locator('.codelens-decoration a', { hasText: words });
     await workbench.goTo(1, 1);
-    await workbench.clickUntil(lens('Clear'), lens('Simulate…'));
+    await workbench.clickUntil(lens('Clear'), lens(/^.\s(?:Probably\ss|S)urvives/));
     await waitForLineMark(workbench, 'replicas: 6', /^$/);
     await workbench.closeAll();
   });

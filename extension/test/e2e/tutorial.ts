@@ -44,7 +44,7 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
     if (hasSideBar) await toggleSideBar();
     await workbench.lenses(quoted('✕ Zone loss destroys data'));
     await workbench.lenses(quoted('Serves about 18k QPS (9k to 57k), if each has 16 cores'));
-    await workbench.lenses(quoted('Fits 4.9 to 16 TB of MySQL data if each disk has 1.5 TB'));
+    await workbench.lenses(quoted('Fits 9.4 TB on disk if each disk has 1.5 TB'));
     await workbench.clickUntil(lens('Report'), verdict(/✕/));
     await workbench.screenshot('tutorial-overview');
   });
@@ -81,7 +81,7 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
     await page.getByPlaceholder('What else fails?').fill('h7');
     await workbench.pick('h7 (10.1.3.11)');
     await verdict(quoted('A third of the data is offline')).waitFor();
-    await workbench.clickUntil(lens('Clear'), lens('Simulate…'));
+    await workbench.clickUntil(lens('Clear'), lens('Survives'));
   });
 
   await tally.step('the tutorial’s workload needs 12 TiKV', async () => {

@@ -23,7 +23,7 @@ spec:
   tidb: { baseImage: pingcap/tidb, replicas: 2, config: {} }
 `;
 // Three disks may fill to 79 %.
-const halved = '▲ room 4.7 → 2.3 TiB';
+const halved = '▲ room 4.7 → 2.3 TiB on disk';
 const range = { start: { line: 0, character: 0 }, end: { line: 99, character: 0 } };
 
 describe('the hint on the last edited line', () => {
@@ -48,7 +48,7 @@ describe('the hint on the last edited line', () => {
       'follows a second edit',
       topology,
       [[', { host: 10.0.0.3 }', ''], lower],
-      `3: ✕ one lost machine stops service · ${halved}`,
+      '3: ✕ one lost machine stops service',
     ],
     ['follows an edit of a file that was empty', '', [['', topology], lower], `3: ${halved}`],
     ['goes when the edit is taken back', topology, [lower, ['1Ti', '2Ti']]],
@@ -65,6 +65,20 @@ describe('the hint on the last edited line', () => {
       }
       assert.deepEqual(await shown(uri), expected);
     });
+
+  it('says that a further store adds no room', async () => {
+    await start();
+    const store = (at: number) =>
+      `  - { host: 10.0.1.${at}, config: { server.labels: { zone: z${at % 3}, host: h${at} } } }\n`;
+    const uri = client.open(
+      topology
+        .replace('  tikv:', '  pd: { replication.location-labels: [zone, host] }\n  tikv:')
+        .replace(/tikv_servers.*/, `tikv_servers:\n${[1, 2, 3, 4, 5, 6].map(store).join('')}# end`),
+    );
+    // The third zone keeps two stores, and each zone has one replica.
+    for (const at of [7, 8]) client.edit(uri, '# end', `${store(at)}# end`);
+    assert.deepEqual(await shown(uri), ['15: ▲ holds no more data']);
+  });
 
   it('follows an edit of a plan file', async () => {
     await start({

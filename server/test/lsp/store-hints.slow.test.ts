@@ -16,7 +16,7 @@ describe('an odd store in the editor', () => {
 
   for (const [recording, expected, drawsDisk] of [
     ['healthy-even-1', /^$/, false],
-    ['evict-leader-1', /^- .*host: .* ▲ leads 0 Regions.*: a forgotten evict-leader-scheduler$/, false],
+    ['evict-leader-1', /^- .*host: .* ▲ a forgotten evict-leader-scheduler$/, false],
     ['compression-1', /^- .*host: .* ▲ is .* full.*: data that compresses worse$/, true],
   ] as const)
     it(`shows what was planted in ${recording}`, async () => {

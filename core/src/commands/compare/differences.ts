@@ -92,7 +92,10 @@ function capacity(today: OptionFigures, option: OptionFigures): (Weighed | undef
     (lasting?.isGain !== false && buysOnlyRepair(today, option));
   if (lasting && !areDatesUnfair) return [lasting];
   const areDatesEnough = hasDates && !areDatesUnfair && !differsInSettings(today, option);
-  return [areDatesEnough ? undefined : roomDifference(today, option), throughput(today, option)];
+  return [
+    areDatesEnough ? undefined : roomDifference(today, option),
+    throughput(today.mostQps, option.mostQps),
+  ];
 }
 
 /** Returns the components that only `one` has. */
@@ -157,8 +160,9 @@ function movement(before: number | null | undefined, after: number | null | unde
     : { rises: after > before, ratio, args: { share: printShare(Math.round(100 * share) / 100) } };
 }
 
-function throughput(today: OptionFigures, option: OptionFigures): Weighed | undefined {
-  const moved = movement(today.mostQps, option.mostQps);
+/** Weighs the most QPS of two versions. */
+export function throughput(before?: number | null, after?: number | null): Weighed | undefined {
+  const moved = movement(before, after);
   return (
     moved && {
       ratio: moved.ratio,

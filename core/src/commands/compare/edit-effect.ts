@@ -6,14 +6,17 @@ import type { Steps } from '../../base/steps';
 import { printBytes } from '../../base/units/print';
 import { quickErrorsOf } from '../../check/analyse';
 import { refusedCodes } from '../../check/refusals';
+import { describeCluster } from '../../model/description/describe';
 import { levelWord } from '../../model/results/names';
 import { type OutcomeStatus, statusMarks } from '../../model/results/outcome';
 import { addedCostText } from '../../model/results/proposal/added-cost';
 import type { OptionDifference } from '../../model/results/proposal/compare-result';
 import { assumesDisks, buysOnlyRepair } from '../../model/results/proposal/room-text';
+import { width } from '../../model/results/width';
+import { dataUnitOf } from '../../model/sizing/data-unit';
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
 import { proposalFor } from '../open-proposal';
-import { differencesOf } from './differences';
+import { differencesOf, throughput } from './differences';
 import { isFatalAlone } from './harm';
 import { underBothGoals, withGoalOf } from './one-goal';
 import { type OptionFigures, quickFiguresOf } from './option';
@@ -29,10 +32,13 @@ const messages = {
   cost: tr('The bill changes by {cost}.'),
 };
 
+/** The most columns of a hint. An editor shows about that many beside the report. */
+export const maxHintColumns = 48;
+
 export interface EditEffect {
-  /** The mark with which the label begins. */
+  /** The label's only mark, which also gives it its colour. */
   readonly status: OutcomeStatus;
-  /** The main differences, such as `✓ room 237 → 395 GiB · ▲ costs 50 % more`. */
+  /** The main differences, such as `✓ room 237 → 395 GiB on disk · costs 50 % more`. */
   readonly label: string;
   /** A sentence for each difference, also for those that the label leaves out. */
   readonly differences: readonly string[];
@@ -41,7 +47,7 @@ export interface EditEffect {
 }
 
 /**
- * Returns what the `edited` cluster gains and loses in survival, room for data and cost. Returns undefined if that is
+ * Returns what the `edited` cluster gains and loses in survival, room for data, QPS and cost. Returns undefined if that is
  * nothing. A new error hides all but fatal news, and that too if the file cannot be deployed.
  * `edited` must have no dumps. The figures of `today` are cached.
  */
@@ -63,21 +69,23 @@ export function* editEffect(
     quickFiguresOf(opened, options),
   );
   const isFutile = differences.every(({ what }) => what !== 'capacity') && addsNoRoom(before, after);
-  const all = [...differences, ...(isFutile ? [noMoreRoom] : [])]
+  // The search for the most QPS is too slow for every edit.
+  const qps =
+    countOf(before, 'tidb') === countOf(after, 'tidb')
+      ? undefined
+      : throughput(before.holds?.qps?.mid, after.holds?.qps?.mid);
+  const all = [...differences, ...(qps ? [qps] : []), ...(isFutile ? [noMoreRoom] : [])]
     .filter(({ what }) => what !== 'component')
     .sort((a, b) => rankOf(a) - rankOf(b) || Number(a.isGain) - Number(b.isGain));
   const [first] = all;
   if (first === undefined || (newErrors.length > 0 && !isFatalNews(first))) return undefined;
-  const marked = (one: Weighed, text: string) => `${statusMarks[statusOf(one)]} ${text}`;
-  const parts = partsOf(first, all).map((one, index, shown) => {
-    const [text, previous] = [render(one.hint ?? one.words, language), shown[index - 1]];
-    return previous && statusOf(previous) === statusOf(one) ? text : marked(one, text);
-  });
+  const parts = partsOf(first, all);
+  const { kind } = dataUnitOf(describeCluster(option.cluster, option.plan).demand);
   return {
-    status: statusOf(first),
-    label: parts.join(' · '),
+    status: statusOf(parts[0]),
+    label: labelOf(parts, kind === 'sizeOnDisk', language),
     differences: all.map(({ words }) => formatIn(language)(messages.sentence, { difference: words })),
-    reasons: [...new Set(all.map(({ what }) => what))].flatMap((what) =>
+    reasons: [...new Set(all.flatMap((one) => (one === qps ? [] : one.what)))].flatMap((what) =>
       what === 'survival'
         ? changedLosses(
             all.map(({ loss }) => loss),
@@ -116,15 +124,40 @@ function statusOf(one: Weighed): OutcomeStatus {
   return one.isGain ? 'ok' : isFatalNews(one) ? 'failed' : 'warning';
 }
 
-/** Returns the first difference, the next one of another kind, and the first drawback. No gain follows fatal news. */
-function partsOf(first: Weighed, all: readonly Weighed[]): Weighed[] {
+/** The difference that gives a hint its mark, and one more that it names if there is room. */
+type Parts = readonly [lead: Weighed, second: Weighed | undefined];
+
+/**
+ * Returns the main difference, with its drawback or else with the next of another kind. That drawback leads, unless it is
+ * only the price, or the gain is to survive a single failure. No gain follows fatal news.
+ */
+function partsOf(first: Weighed, all: readonly Weighed[]): Parts {
+  const drawback = all.find(({ isGain }) => !isGain);
+  if (first.isGain && drawback)
+    return drawback.what === 'cost' || isFatalAlone(first.loss) ? [first, drawback] : [drawback, first];
   const second = all.find((one) =>
     isFatalNews(first)
       ? !one.isGain && one.what !== 'survival'
       : rankOf(one) !== rankOf(first) && !(first.namesRepair && one.loss?.harm === 'no-repair'),
   );
-  const drawback = all.find(({ isGain }) => !isGain);
-  return all.filter((one) => [first, second, drawback].includes(one));
+  return [first, second];
+}
+
+/** Returns the longest label that fits. The room becomes a share before the second part is left out. */
+function labelOf([lead, second]: Parts, isUnitOnDisk: boolean, language: Language): string {
+  const print = (parts: readonly Weighed[], isOnDisk: boolean) => {
+    const texts = parts.map((one) =>
+      render((isOnDisk && one.hintOnDisk) || (one.hint ?? one.words), language),
+    );
+    return `${statusMarks[statusOf(lead)]} ${texts.join(' · ')}`;
+  };
+  const both = second ? [lead, second] : [lead];
+  const labels = [print(both, isUnitOnDisk), print(both, false), print([lead], isUnitOnDisk)];
+  return labels.find((label) => width(label) <= maxHintColumns) ?? print([lead], false);
+}
+
+function countOf({ nodes }: OptionFigures, wanted: 'tikv' | 'tidb'): number {
+  return nodes.find(({ component }) => component === wanted)?.count ?? 0;
 }
 
 function newErrorCodes(today: OpenedCluster, edited: OpenedCluster): string[] {
@@ -137,9 +170,7 @@ function newErrorCodes(today: OpenedCluster, edited: OpenedCluster): string[] {
 
 /** Returns true if stores were added, and the room has grown by less than a tenth of their share. */
 function addsNoRoom(before: OptionFigures, after: OptionFigures): boolean {
-  const storesOf = ({ nodes }: OptionFigures) =>
-    nodes.find(({ component }) => component === 'tikv')?.count ?? 0;
-  const addedShare = storesOf(after) / storesOf(before) - 1;
+  const addedShare = countOf(after, 'tikv') / countOf(before, 'tikv') - 1;
   const [was, is] = [before.holds?.data?.mid, after.holds?.data?.mid];
   return (
     addedShare > 0 &&

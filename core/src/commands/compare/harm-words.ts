@@ -26,7 +26,6 @@ const gains = {
 } satisfies Record<string, Texts>;
 
 const losesLevel = tr('no longer survives the loss of one {level}');
-const losesRepair = tr('no longer repairs a lost {level}');
 
 const drawbacks: typeof gains = {
   level: [losesLevel, tr('one lost {level} stops service')],
@@ -39,7 +38,7 @@ const drawbacks: typeof gains = {
     tr('no longer survives the loss of two TiKV {level}s'),
     tr('no longer survives two TiKV {level}s'),
   ],
-  repair: [losesRepair, losesRepair],
+  repair: [tr('no longer repairs a lost {level}'), tr('cannot repair a lost {level}')],
   apart: [
     tr('can put two replicas into one {level} during a repair'),
     tr('repaired replicas may share a {level}'),
@@ -83,6 +82,8 @@ export function harmWords(
       : difference;
   if (isGain && kind === 'level' && step.isOfData && (isProbable || harm === 'destroys-data'))
     return { words, hint: message(gains.data[1], args) };
+  if (!isGain && kind === 'level' && step.isOfData && !step.lacksLevel)
+    return { words, hint: message(drawbacks.quorums[1], args) };
   const special = step.lacksLevel ? messages.unnamed : step.isOverload && count === 1 && messages.overload;
   const hint =
     isCrowded && wider

@@ -19,9 +19,10 @@ const holds = tr('holds {room} instead of {before}');
 const messages = {
   more: { ...holds, short: tr('holds more data') },
   less: { ...holds, short: tr('holds less data') },
-  hint: tr('room {before} → {room}'),
-  moreShare: tr('room for {share} more data'),
-  lessShare: tr('room for {share} less data'),
+  onDisk: tr('room {before} → {room} on disk'),
+  moreShare: tr('{share} more room'),
+  lessShare: tr('{share} less room'),
+  orRepair: tr('{room}, or automatic repair'),
 };
 
 /** Returns how the most data that the nodes hold differs, or undefined if it hardly does. */
@@ -49,20 +50,23 @@ export function roomDifference(today: OptionFigures, option: OptionFigures): Wei
   const [was = '', room = ''] = [before, after].map(({ usedBytes }) =>
     printMostBytes(usedBytes ?? 0, unit.family),
   );
-  // Two ranges of sizes in MySQL would not fit into a hint.
-  const hint = unit.inMysql
-    ? message(isGain ? messages.moreShare : messages.lessShare, {
-        share: printShare(Math.round(100 * share) / 100),
-      })
-    : message(messages.hint, { before: was.replace(room.slice(room.indexOf(' ')), ''), room });
+  // Every other measure is a range, and two ranges would not fit into a hint. A share is the same in all of them.
+  const hint = message(isGain ? messages.moreShare : messages.lessShare, {
+    share: printShare(Math.round(100 * share) / 100),
+  });
+  const hintOnDisk = message(messages.onDisk, {
+    before: was.replace(room.slice(room.indexOf(' ')), ''),
+    room,
+  });
   const both = gainsRepair && bothRooms(words, option.holds, unit);
-  const namesRepair = gainsRepair && !unit.inMysql;
+  const namesRepair = gainsRepair && isGain;
   return {
     what: 'capacity',
     isGain,
     ratio: Math.max(dataRatio, 1 / dataRatio),
     words: both ? message({ ...both.template, short: template.short }, both.args) : words,
     namesRepair,
-    hint: namesRepair ? bothRooms(hint, option.holds, unit) : hint,
+    hint: namesRepair ? message(messages.orRepair, { room: hint }) : hint,
+    ...(!unit.inMysql && !ignoresRepair && { hintOnDisk }),
   };
 }

@@ -7,6 +7,8 @@ export interface Weighed extends Pick<OptionDifference, 'what' | 'loss'> {
   readonly words: Message;
   /** The few words for a hint or a lens, if `words` are too long. */
   readonly hint?: Message;
+  /** A longer hint that gives the room as space on disk. */
+  readonly hintOnDisk?: Message;
   /** True if the hint's words rest on guessed zones. */
   readonly isProbable?: boolean;
   /** True if the hint of a difference in room names the automatic repair too. */

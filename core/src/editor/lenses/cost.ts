@@ -10,10 +10,10 @@ import { describeCluster } from '../../model/description/describe';
 
 const costTitle = tr('{cost} {currency} a month');
 
-/** Returns the lens title with the total monthly cost, or undefined if a machine has no price. */
+/** Returns the lens title with the monthly cost at today's load, or undefined if a machine has no price. */
 export function costLens(cluster: Cluster, plan: Plan | undefined, language: Language): string | undefined {
   if (!hasMachinePrices(plan)) return undefined;
-  const total = monthlyPrice(describeCluster(cluster, plan));
+  const total = monthlyPrice(describeCluster(cluster, plan), 0);
   return total === undefined
     ? undefined
     : formatIn(language)(costTitle, { cost: printNumber(total), currency: currencyOf(plan) });

@@ -63,7 +63,7 @@ export function holdingFigures(
       return [
         {
           ...figure,
-          asks: figure.asks ?? 'workload.innodbSize',
+          asks: figure.asks ?? 'workload.data',
           reasons: () => roomSections(context),
           measures: [
             { key: 'workload.innodbSize', title: format(enterMysql) },

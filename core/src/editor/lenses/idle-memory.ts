@@ -1,4 +1,4 @@
-/** Builds the memory lens of nodes whose load is unknown: the size that is stated, requested or recommended. */
+/** Builds the memory lens of nodes whose load is unknown: the size that is stated, requested or needed. */
 
 import { littleMemoryOf } from '../../answers/size/memory/little-memory';
 import { tr } from '../../base/messages/message';
@@ -16,10 +16,7 @@ const titles = {
   stated: tr('Memory: {bytes}'),
   shared: tr('Memory: {bytes} shared'),
   requested: tr('Memory: {bytes} requested'),
-  advised: tr('Memory: {bytes} recommended'),
   needed: tr('Needs {bytes} of memory'),
-  advisedShared: tr('Memory: {bytes} recommended for the machine'),
-  unknown: tr('Memory: how much is there?'),
   limit: tr('{memory}, limit {bytes}'),
 };
 
@@ -33,7 +30,7 @@ const sentences = {
   limit: tr('The process limits itself to {total} × {share} = {bytes}.'),
 };
 
-/** Returns the lens of the tightest machine or Pod among these nodes, or none if their role has no memory budget. */
+/** Returns the lens of the tightest machine or Pod among these nodes. The usual recommendation says nothing about them, and gets none. */
 export function idleMemoryFigures(context: LensContext, nodes: readonly Instance[]): LensFigure[] {
   const { described, format } = context;
   const budget = worstBudget(described, 'memory', nodes);
@@ -47,8 +44,7 @@ export function idleMemoryFigures(context: LensContext, nodes: readonly Instance
   const source = statedBytes ? 'stated' : requestedBytes ? 'requested' : 'advised';
   const asks = statedBytes ? undefined : hardwareKeyOf(described.source.cluster, instance.id, 'memory');
   const unknown = format(sentences.unknown, { scope: budget.scope });
-  if (!totalBytes)
-    return [{ about: 'memory', titles: [format(titles.unknown)], asks, explain: () => [unknown] }];
+  if (!totalBytes || (source === 'advised' && !budget.isAdvisedByNeed)) return [];
 
   // The defaults are shares of the memory that a process sees. On a shared machine they are no advice.
   const sheet =
@@ -58,9 +54,12 @@ export function idleMemoryFigures(context: LensContext, nodes: readonly Instance
   const cacheBytes = instance.role === 'tikv' ? sheet.value('block_cache')?.mid : undefined;
   const limitBytes = needs.limitFormula === undefined ? undefined : sheet.value(needs.limitFormula)?.mid;
   const [total, family] = [printHardwareBytes(totalBytes), naturalByteFamily(totalBytes)];
-  const sharedTitle = source === 'stated' ? titles.shared : titles.advisedShared;
-  const isNeeded = source === 'advised' && budget.isAdvisedByNeed;
-  const memory = format(isNeeded ? titles.needed : isShared ? sharedTitle : titles[source], { bytes: total });
+  const template = {
+    stated: isShared ? titles.shared : titles.stated,
+    requested: titles.requested,
+    advised: titles.needed,
+  }[source];
+  const memory = format(template, { bytes: total });
   const title =
     limitBytes && source === 'stated' && instance.role !== 'tikv' && !littleMemoryOf(nodes)
       ? format(titles.limit, { memory, bytes: withoutUnitOf(total, printBytes(limitBytes, family, 'rough')) })

@@ -43,8 +43,8 @@ const messages = {
 };
 
 /**
- * Returns the control for the data. Its values are logical bytes, but it shows and writes the kind of size that the
- * plan states. A size that is estimated from other facts is marked as an estimate. The values are today's, so the present
+ * Returns the control for the data. Its values are logical bytes, but it shows and writes them in the cluster's
+ * unit. A size that is estimated from other facts is marked as an estimate. The values are today's, so the present
  * one is the expected amount. Without `movesDay`, the caller writes `asOf` itself.
  */
 export function dataControl(proposal: Proposal, { movesDay = true } = {}): ControlDefinition {
@@ -68,7 +68,8 @@ export function dataControl(proposal: Proposal, { movesDay = true } = {}): Contr
     data !== undefined &&
     (grown !== 1 || (kind === 'data' && !statedRange && data.source !== sources.counted));
   // If the measurements alone give the data, scaling them is enough.
-  const isOnlyMeasured = kind !== 'data' && !plan?.workload.data && plan?.workload.tables.length === 0;
+  const isOnlyMeasured =
+    workload.knowsData && kind !== 'data' && !plan?.workload.data && plan?.workload.tables.length === 0;
   return {
     key: 'data',
     label: filled(labels.data, { measure: message(dataMeasures[kind].words) }),
@@ -76,7 +77,7 @@ export function dataControl(proposal: Proposal, { movesDay = true } = {}): Contr
     presentText: isEstimate
       ? message(messages.about, { value: print(data.value.mid * grown) })
       : rangeText(statedRange, print),
-    defaultValue: gigabytes(1000, family),
+    defaultValue: Math.round(gigabytes(1000, family) / factor),
     steps: () =>
       stepsAround(present ? (fixedBytes + present * factor) / 1e9 : undefined, 100, 200_000)
         .map((size) => Math.round((gigabytes(size, family) - fixedBytes) / factor))
@@ -91,9 +92,10 @@ export function dataControl(proposal: Proposal, { movesDay = true } = {}): Contr
         ['storeUsed', 'regions', 'cacheHitRate'],
         stated ? bytes / stated : 1,
       );
-      const entry = plan?.workload.dataFrom
-        ? { path: ['workload', kind], yaml: sizeYaml(bytes / dataPerByteOf(kind), family) }
-        : { path: ['workload', 'data'], yaml: sizeYaml(bytes) };
+      const entry =
+        plan?.workload.dataFrom || (!workload.knowsData && kind !== 'data')
+          ? { path: ['workload', kind], yaml: sizeYaml(bytes / dataPerByteOf(kind), family) }
+          : { path: ['workload', 'data'], yaml: sizeYaml(bytes) };
       return acceptedEdits({
         entries: [...(isOnlyMeasured ? [] : [entry]), ...(movesDay ? measuredToday(proposal) : [])],
         edits: scaledMeasurements.edits,

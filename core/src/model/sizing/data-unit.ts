@@ -2,7 +2,8 @@
 
 import { type Message, message, tr } from '../../base/messages/message';
 import { daySeconds } from '../../base/units/factors';
-import { byteUnitOf, printBytes, printNumber } from '../../base/units/print';
+import { byteUnitOf, printBytes, printBytesRange, printMostBytes, printNumber } from '../../base/units/print';
+import type { Interval } from '../../base/units/quantity';
 import { dataMeasures, dataPerByteOf, shownPerStatedByte } from '../../input/formats/plan/other-sizes';
 import type { DataUnit } from '../results/size-result';
 import { sources } from './assumptions';
@@ -11,7 +12,10 @@ import { familiesOf } from './families';
 import { partlyScaled } from './forecast/growing';
 import { copiesInStoredSize } from './stored-copies';
 
-/** Returns the kind and the units of the size that the plan states. What PD has counted is shown as space on disk. */
+/**
+ * Returns the unit in which every answer, lens, hint and slider shows a cluster's data. It is that of the size which the
+ * plan states. What PD has counted is shown as space on disk, and so is the room of a cluster without data.
+ */
 export function dataUnitOf({ subject, sheet }: Pick<Demand, 'subject' | 'sheet'>): DataUnit {
   const { cluster, plan, measured, workload, replicas } = subject;
   const copies = copiesInStoredSize(subject);
@@ -20,7 +24,9 @@ export function dataUnitOf({ subject, sheet }: Pick<Demand, 'subject' | 'sheet'>
     ...(copies < replicas && { measuredCopies: copies }),
   };
   const data = workload.given.get('data');
-  const kind = data?.source !== sources.counted ? plan?.workload.dataFrom : undefined;
+  const statedKind = data?.source !== sources.counted ? plan?.workload.dataFrom : undefined;
+  const statesBytes = workload.knowsData || plan?.workload.growth?.value.dimension === 'byteRate';
+  const kind = statedKind ?? (statesBytes ? undefined : 'sizeOnDisk');
   if (kind !== undefined)
     return { kind, factor: shownPerStatedByte(kind, replicas) / dataPerByteOf(kind), ...common };
   // A proposal keeps the `otherBytes` of a dump whose measurements it has moved into the plan.
@@ -66,6 +72,21 @@ export function printedGrowth(rate: number, demand: Demand): Message | string {
 /** Prints logical bytes in the user's unit, and names the kind of size: `130 TB on disk`. */
 export function dataAmount(dataBytes: number, unit: DataUnit, digits?: number): Message {
   return message(dataMeasures[unit.kind].amount, { bytes: printInDataUnit(dataBytes, unit, digits) });
+}
+
+/** Returns true if the high estimate exceeds the low one by more than 20 %. */
+export function isRough({ low, high }: Interval): boolean {
+  return high > 1.2 * low;
+}
+
+/** Prints an amount of data in the plan's measure. A rough one is a range, because compression decides it. */
+export function dataRange(most: Interval, unit: DataUnit): Message {
+  const { kind, factor, fixedBytes = 0, family } = unit;
+  const shown = (bytes: number) => fixedBytes + bytes * factor;
+  const bytes = isRough(most)
+    ? printBytesRange({ low: shown(most.low), high: shown(most.high) }, family)
+    : printMostBytes(shown(most.mid), family);
+  return message(dataMeasures[kind].amount, { bytes });
 }
 
 /** Prints today's data in the user's unit, and names the kind of size. */

@@ -2,13 +2,12 @@
 
 import { namesOf } from '../../answers/size/holds/arithmetic';
 import { exhaustedText } from '../../answers/size/holds/wording';
-import { formatIn, type Language, type Message, message, tr } from '../../base/messages/message';
+import { formatIn, type Language, message, tr } from '../../base/messages/message';
 import { joinList, punctuation } from '../../base/messages/punctuation';
-import { printBytesRange, printMostBytes, printMostShare, printNumber } from '../../base/units/print';
-import type { Interval } from '../../base/units/quantity';
-import { dataMeasures } from '../../input/formats/plan/other-sizes';
-import type { DataUnit, QuickSizeResult, SizeResult } from '../../model/results/size-result';
+import { printMostShare, printNumber } from '../../base/units/print';
+import type { QuickSizeResult, SizeResult } from '../../model/results/size-result';
 import { componentNames } from '../../model/sizing/components';
+import { dataRange, isRough } from '../../model/sizing/data-unit';
 import type { Section, Value } from '../summary';
 import { namedParts, printBudgetBytes, tightestBudgetOf } from './size-budgets';
 
@@ -65,21 +64,6 @@ export function headroomNotes(result: SizeResult, language: Language): Value[] {
   return limitTexts.length === 0
     ? []
     : [{ text: format(messages.takes, { limits: joinList(limitTexts, language) }) }];
-}
-
-/** Returns true if the high estimate exceeds the low one by more than 20 %. */
-function isRough({ low, high }: Interval): boolean {
-  return high > 1.2 * low;
-}
-
-/** Prints an amount of data in the plan's measure. A rough one is a range, because compression decides it. */
-function dataRange(most: Interval, unit: DataUnit): Message {
-  const { kind, factor, fixedBytes = 0, family } = unit;
-  const shown = (bytes: number) => fixedBytes + bytes * factor;
-  const bytes = isRough(most)
-    ? printBytesRange({ low: shown(most.low), high: shown(most.high) }, family)
-    : printMostBytes(shown(most.mid), family);
-  return message(dataMeasures[kind].amount, { bytes });
 }
 
 /** Returns the arithmetic of what each component holds or serves. It has no items if the files state a workload. */

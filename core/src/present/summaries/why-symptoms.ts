@@ -137,7 +137,8 @@ function causeLines(causes: readonly CauseResult[], language: Language, isBrief 
 
 export interface SymptomHint {
   readonly subject: string;
-  readonly label: string;
+  /** Alternative labels, from the longest to the shortest. */
+  readonly labels: readonly string[];
   readonly reasons: readonly string[];
 }
 
@@ -147,10 +148,15 @@ export function symptomHint(symptom: SymptomResult, language: Language): Symptom
   const format = formatIn(language);
   const isCalm = isHarmless(symptom);
   const cause = causes.find(({ status, harmless }) => status === 'found' && harmless === isCalm);
-  const label = cause ? format(messages.because, { symptom: text, cause: cause.name }) : text;
+  // The first clause has the store's own figure. If Regions are stuck, the cause explains the second clause, which must stay.
+  const isStuck = symptom.what === 'not-repaired' || symptom.what === 'not-leaving';
+  const [brief = text] = text.split(/, |，/);
+  const labels = (isStuck ? [text] : [text, brief, subject]).flatMap((symptom) =>
+    cause ? format(messages.because, { symptom, cause: cause.name }) : [],
+  );
   return {
     subject,
-    label: isCalm ? label : markedValue('warning', label).text,
+    labels: [...labels, text, brief].map((label) => (isCalm ? label : markedValue('warning', label).text)),
     reasons: [
       format(messages.also, { symptom: text }),
       ...causeLines(causes, language).map((line) => line.text),

@@ -72,10 +72,15 @@ describe('the effect of an edit', () => {
   // cannot repair, and hold 4.74 TB. With isolated zones, each zone keeps a disk free: 9 hold 9.48 TB, and 6 hold 4.74 TB.
   const isolated = { isolation: 'zone' };
   const rows: readonly (readonly [before: Partial<Shape>, edit: Partial<Shape>, label?: string])[] = [
-    [{}, { disk: 1000 }, '▲ room 12.6 → 6.3 TB'],
+    [{}, { disk: 1000 }, '▲ room 12.6 → 6.3 TB on disk'],
+    [{ plan: 'workload: { innodbSize: 1 TB }' }, { disk: 1000 }, '▲ 50 % less room'],
+    [{}, { key: 'location-label', stores: 6 }, '✕ one lost zone takes data offline'],
+    // After the loss of one TiDB, one is left instead of two.
+    [{}, { tidb: 2 }, '▲ can serve 50 % fewer QPS'],
+    [{ stores: 6 }, { replicas: 5 }, '▲ 40 % less room · now survives two lost stores'],
     [{}, { disk: 2100 }],
     [isolated, { stores: 10 }, '▲ holds no more data'],
-    [{}, { stores: 12 }, '✓ room 12.6 → 17.3 TB · ▲ costs 20 % more'],
+    [{}, { stores: 12 }, '✓ room 12.6 → 17.3 TB on disk · costs 20 % more'],
     [{}, { plan: 'formulas: { compression_ratio: 0.2 }' }],
     [{}, { price: 0.5 }, '✓ costs 50 % less'],
     [{}, { labels: 'host' }, '✕ no longer survives a lost zone'],
@@ -87,26 +92,14 @@ describe('the effect of an edit', () => {
     [{ tidb: 1 }, { replicas: 2 }, '✕ one lost machine takes data offline'],
     [{ tidb: 1 }, { pd: 2 }, '✕ one lost machine stops PD'],
     [{ plan: 'objectives: { survive: zone }' }, { pd: 2 }, '✕ one lost machine stops service'],
-    [{}, { pd: 2, stores: 6 }, '✕ one lost machine stops service · ▲ room 12.6 → 7.9 TB'],
-    [{ stores: 3 }, { stores: 6 }, '✓ room 4.7 → 7.9 TB · now repairs a lost store · ▲ costs 33 % more'],
-    [{ stores: 6 }, { stores: 3 }, '▲ room 7.9 → 4.7 TB · no longer repairs a lost store'],
-    [
-      { ...isolated, stores: 3 },
-      { stores: 6 },
-      '✓ room 4.7 → 9.4 TB, or 4.7 TB with automatic repair · ▲ costs 33 % more',
-    ],
-    [{ ...isolated, stores: 3 }, { stores: 6, disk: 1000 }, '✓ now repairs a lost store · ▲ costs 33 % more'],
-    [{}, isolated, '✓ repairs keep one replica per zone · ▲ room 12.6 → 9.4 TB'],
-    [
-      { plan: 'workload: { sizeOnDisk: 7 TB }' },
-      { disk: 1000 },
-      '▲ not enough capacity · room 12.6 → 6.3 TB',
-    ],
-    [
-      { plan: 'workload: { sizeOnDisk: 10 TB }' },
-      { disk: 1000 },
-      '▲ not enough capacity · room 12.6 → 6.3 TB',
-    ],
+    [{}, { pd: 2, stores: 6 }, '✕ one lost machine stops service'],
+    [{ stores: 3 }, { stores: 6 }, '✓ room 4.7 → 7.9 TB on disk · costs 33 % more'],
+    [{ stores: 6 }, { stores: 3 }, '▲ 40 % less room · cannot repair a lost store'],
+    [{ ...isolated, stores: 3 }, { stores: 6 }, '✓ 100 % more room, or automatic repair'],
+    [{ ...isolated, stores: 3 }, { stores: 6, disk: 1000 }, '✓ now repairs a lost store · costs 33 % more'],
+    [{}, isolated, '▲ room 12.6 → 9.4 TB on disk'],
+    [{ plan: 'workload: { sizeOnDisk: 7 TB }' }, { disk: 1000 }, '▲ not enough capacity · 50 % less room'],
+    [{ plan: 'workload: { sizeOnDisk: 10 TB }' }, { disk: 1000 }, '▲ not enough capacity · 50 % less room'],
   ];
   for (const [before, edit, label] of partOf(rows, 2))
     it(`of ${JSON.stringify(edit)} on ${JSON.stringify(before)} is ${label ?? 'not shown'}`, () =>

@@ -160,7 +160,9 @@ describe('What if, once it is applied', function () {
         assert.deepEqual(sizeLines(quick, 'en'), sizeLines(sized.result, 'en'));
         const { cluster, plan } = opened(applied);
         const lens = costLens(cluster, plan, 'en')?.replace(/\D/g, '');
-        assert.equal(cost === null ? undefined : String(Math.round(cost)), lens);
+        const { costPerMonth, billToday } = sized.result;
+        assert.equal(cost, costPerMonth);
+        assert.equal(lens, billToday && String(Math.round(billToday.total)));
       }),
       runs(10),
     );

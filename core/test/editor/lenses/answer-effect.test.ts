@@ -3,7 +3,8 @@ import { answerEffect } from '#core/editor/lenses/answer-effect';
 import { proposalOf } from '#core/workspace/proposal/proposal';
 import { openWorkspace } from '#core/workspace/workspace';
 
-const topology = `server_configs: { tikv: { storage.block-cache.capacity: 16GiB } }
+// This cache needs more than the recommended memory, so a lens asks for the memory.
+const topology = `server_configs: { tikv: { storage.block-cache.capacity: 60GiB } }
 pd_servers: [{ host: p }]
 tidb_servers: [{ host: d }]
 tikv_servers: [{ host: a }, { host: b }, { host: c }, { host: e }]
@@ -20,8 +21,8 @@ describe('the effect of an answer to a lens', () => {
     [
       'only the memory of its own section',
       'tikv.memory',
-      'tikv: { memory: 64 GiB, disk: 1 TB }',
-      /^Memory: 64 GiB[^|]*$/,
+      'tikv: { memory: 256 GiB, disk: 1 TB }',
+      /^Memory: 256 GiB[^|]*$/,
     ],
     [
       'a problem if the cache exceeds the memory',

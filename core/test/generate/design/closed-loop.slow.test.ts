@@ -101,7 +101,7 @@ function offersFor(wish: Wish) {
 function assertSameFigures(design: Design, files: readonly InputFile[]): void {
   const sized = size(files);
   assert.ok(sized.ok);
-  const { lasts, needs, bill, costPerMonth } = sized.result;
+  const { lasts, needs, bill, billToday, costPerMonth } = sized.result;
   assert.equal(lasts, design.holds, design.name);
   if (design.holds >= 0.8)
     assert.deepEqual(
@@ -112,7 +112,7 @@ function assertSameFigures(design: Design, files: readonly InputFile[]): void {
   assert.deepEqual([bill, costPerMonth], isPriced ? [design.bill, design.costPerMonth] : [[], null]);
   const { clusters, plans } = openWorkspace(files);
   const [lens] = clusters.flatMap((cluster) => costLens(cluster, plans.get(cluster), 'en') ?? []);
-  assert.equal(lens, isPriced ? `${printNumber(design.costPerMonth)} USD a month` : undefined);
+  assert.equal(lens, billToday && `${printNumber(billToday.total)} USD a month`);
 }
 
 function assertHolds(files: readonly InputFile[], level: string, failure: string | undefined): void {

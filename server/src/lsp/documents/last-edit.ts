@@ -1,4 +1,4 @@
-import type { TextDocumentContentChangeEvent } from 'vscode-languageserver';
+import type { Range, TextDocumentContentChangeEvent } from 'vscode-languageserver';
 
 /** The line that the user edited last. */
 export interface LastEdit {
@@ -7,21 +7,35 @@ export interface LastEdit {
   readonly earlierText: string;
 }
 
-/** Returns the last edit once `change` is made to `text`. Of several inserted lines, the first that is not blank counts. */
+/**
+ * Returns the last edit once `change` is made to `text`. Of several inserted lines, the first that is not blank counts.
+ * For deleted lines, the line above them counts, because the one below may begin another section.
+ */
 export function lastEditAfter(
   last: LastEdit | undefined,
   text: string,
   change: TextDocumentContentChangeEvent,
 ): LastEdit {
   const line =
-    'range' in change
-      ? change.range.start.line +
-        Math.max(
-          0,
-          linesOf(change.text).findIndex((one) => one.trim() !== ''),
-        )
-      : firstDifferingLine(text, change.text);
+    'range' in change ? changedLine(text, change.range, change.text) : firstDifferingLine(text, change.text);
   return line === last?.line ? last : { line, earlierText: text };
+}
+
+function changedLine(before: string, { start, end }: Range, inserted: string): number {
+  if (hasText(inserted)) return start.line + linesOf(inserted).findIndex(hasText);
+  const lines = linesOf(before);
+  const keepsText =
+    hasText(lines[start.line]?.slice(0, start.character)) ||
+    (start.line === end.line && hasText(lines[end.line]?.slice(end.character)));
+  return keepsText ? start.line : lineAbove(lines, start.line);
+}
+
+function hasText(text = ''): boolean {
+  return text.trim() !== '';
+}
+
+function lineAbove(lines: readonly string[], line: number): number {
+  return Math.max(0, lines.slice(0, line).findLastIndex(hasText));
 }
 
 function linesOf(text: string): string[] {
@@ -31,5 +45,7 @@ function linesOf(text: string): string[] {
 function firstDifferingLine(before: string, after: string): number {
   const [oldLines, newLines] = [linesOf(before), linesOf(after)];
   const line = newLines.findIndex((one, index) => one !== oldLines[index]);
-  return line < 0 ? newLines.length - 1 : line;
+  if (line < 0) return newLines.length - 1;
+  const deleted = oldLines.length - newLines.length;
+  return deleted > 0 && newLines[line] === oldLines[line + deleted] ? lineAbove(newLines, line) : line;
 }

@@ -17,11 +17,12 @@ import type { LensRow } from './lens-rows';
 import type { VerdictSlot } from './verdict-lens';
 
 /** The width reserved for each verdict lens, in columns. It depends on whether the cluster has one such lens or two. */
-const verdictColumns = { alone: 30, paired: 22 };
+const verdictColumns = { alone: 37, paired: 22 };
 
 /**
  * Returns the top row of lenses for each cluster. A cluster with a workload has two verdict lenses, for survival and
- * for capacity, with the worse verdict first. `codeLens/resolve` fills in their titles later.
+ * for capacity, with the worse verdict first. `codeLens/resolve` fills in their titles later. Two verdicts or a
+ * cost leave no room for the commands, which then get the next free line.
  */
 export function clusterRows(session: Session, document: OpenDocument, reading: Reading): LensRow[] {
   const { uri, path } = document;
@@ -35,13 +36,9 @@ export function clusterRows(session: Session, document: OpenDocument, reading: R
     titles,
     command: { command, arguments: [uri, ...extraArguments] },
   });
-  // A lens that only opens the report is *spare*: a narrow editor may cut it off.
-  const reportLens = (title: string, reportTarget: ReportPlace) => ({
-    ...commandLens([title], commands.showReport, reportTarget),
-    isSpare: true as const,
-  });
+  const reportLens = (title: string, place: ReportPlace) => commandLens([title], commands.showReport, place);
   const sizeTitles = [messages.sizeCluster, messages.size].map((template) => translate(template, language));
-  return verdictLines(reading, path).map(({ cluster, index, line }) => {
+  return verdictLines(reading, path).flatMap(({ cluster, index, line }): LensRow[] => {
     const plan = analysis.plans.get(cluster);
     const canBeModelled = unanswerable(cluster, analysis) === undefined;
     const cost = canBeModelled ? costLens(cluster, plan, language) : undefined;
@@ -50,16 +47,19 @@ export function clusterRows(session: Session, document: OpenDocument, reading: R
       workload?.knowsData || workload?.knowsQueries ? ['worst', 'other'] : ['alone'];
     const columns = verdictSlots.length === 1 ? verdictColumns.alone : verdictColumns.paired;
     const lacksFacts = index === 0 && missingPlanKeys(session, document, reading).length > 0;
-    return {
-      lines: { first: line, last: line },
-      lenses: [
-        ...verdictSlots.map((slot) => ({ data: { uri, cluster: index, half: slot }, columns })),
-        commandLens([translate(messages.simulate, language)], commands.simulateFailure),
-        ...(lacksFacts ? [commandLens(sizeTitles, commands.sizeCluster)] : []),
-        reportLens(translate(messages.openReport, language), 'overview'),
-        ...(cost === undefined ? [] : [reportLens(cost, 'bill')]),
-      ],
-    };
+    const verdicts = verdictSlots.map((slot) => ({ data: { uri, cluster: index, half: slot }, columns }));
+    const others = [
+      commandLens([translate(messages.simulate, language)], commands.simulateFailure),
+      ...(lacksFacts ? [commandLens(sizeTitles, commands.sizeCluster)] : []),
+      reportLens(translate(messages.openReport, language), 'overview'),
+      ...(cost === undefined ? [] : [reportLens(cost, 'bill')]),
+    ];
+    const lines = { first: line, last: line };
+    if (verdicts.length === 1 && cost === undefined) return [{ lines, lenses: [...verdicts, ...others] }];
+    return [
+      { lines, lenses: verdicts },
+      { lines: { first: line, last: document.lastLine }, lenses: others, givesWay: true },
+    ];
   });
 }
 

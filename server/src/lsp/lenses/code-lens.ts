@@ -142,6 +142,8 @@ function lastGoodLenses(lastGood: LastGoodState): CodeLens[] {
     // A lens on the first line stays there, whatever is typed on that line.
     const range =
       lens.range.end.line === 0 ? lens.range : moveRangeThroughEdits(lens.range, lastGood.changes);
-    return range === undefined ? [] : [{ ...lens, range }];
+    // The second line may have the cluster's commands, which do not belong to its text either.
+    if (range === undefined) return lens.range.end.line === 1 ? [lens] : [];
+    return [{ ...lens, range }];
   });
 }

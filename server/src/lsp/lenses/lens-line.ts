@@ -22,7 +22,7 @@ export type LensText =
       readonly titles: readonly string[];
       readonly command: Omit<Command, 'title'>;
       readonly note?: LensNote;
-      /** True if a narrow editor may cut the lens off. It has one title, comes after the others and reserves no columns. */
+      /** True if the lens is left out where even the shortest titles of its line do not fit. */
       readonly isSpare?: true;
     }
   /**
@@ -53,16 +53,14 @@ function fitLine(drafts: readonly LensDraft[]): CodeLens[] {
     titledDrafts.map((draft) => [draft, draft.titles.at(-1)]),
   );
   const minColumns = (draft: LensDraft) =>
-    'data' in draft
-      ? draft.columns + separatorColumns
-      : draft.isSpare
-        ? 0
-        : columnsOf(chosenTitles.get(draft));
+    'data' in draft ? draft.columns + separatorColumns : columnsOf(chosenTitles.get(draft));
   // Each lens is counted with a separator, but the last lens has none. Add that width back.
   let freeColumns = drafts.reduce(
     (remaining, draft) => remaining - minColumns(draft),
     maxLensLineColumns + separatorColumns,
   );
+  const spare = titledDrafts.findLast(({ isSpare }) => isSpare);
+  if (freeColumns < 0 && spare) return fitLine(drafts.filter((draft) => draft !== spare));
   for (
     let indexFromEnd = 2;
     titledDrafts.some((draft) => draft.titles.length >= indexFromEnd);

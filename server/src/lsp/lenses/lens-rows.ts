@@ -7,16 +7,27 @@ export interface LensRow {
   /** The range of lines, counted from 0, above which the row may appear. The first line is preferred. */
   readonly lines: { readonly first: number; readonly last: number };
   readonly lenses: readonly LensText[];
+  /** True if all other rows choose their lines first. */
+  readonly givesWay?: boolean;
 }
 
 /** Places each row on the first free line of its range. If no line is free, the row shares its first line. */
 export function placeRows(rows: readonly LensRow[]): LensDraft[] {
   const takenLines = new Set<number>();
-  return rows.flatMap(({ lines: { first, last }, lenses }) => {
-    let line = first;
+  const lineByRow = new Map<LensRow, number>();
+  for (const row of [...rows].sort((a, b) => Number(a.givesWay ?? 0) - Number(b.givesWay ?? 0))) {
+    let line = row.lines.first;
     while (takenLines.has(line)) line += 1;
-    const start = { line: line <= last ? line : first, character: 0 };
-    takenLines.add(start.line);
+    if (line > row.lines.last) continue;
+    takenLines.add(line);
+    lineByRow.set(row, line);
+  }
+  return rows.flatMap((row) => {
+    const {
+      lines: { first },
+      lenses,
+    } = row;
+    const start = { line: lineByRow.get(row) ?? first, character: 0 };
     return lenses.map((lens) => ({
       ...lens,
       // A lens may carry a note, which the client draws on line `first` even if the row has moved down. `linesAbove` is

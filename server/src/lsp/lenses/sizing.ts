@@ -68,7 +68,6 @@ export function sizingLensRows(_: Session, { uri }: OpenDocument, reading: Readi
             : { command: commands.sizeCluster, arguments: askArguments(uri, asks, cluster) }),
           ...(tooltip && { tooltip }),
         },
-        // The end of this lens may be cut off, so that the lens before it keeps the room for its assumption.
         ...((about === 'memory' || about === 'fill') && { isSpare: true as const }),
         ...(index === 0 && note && { note: { ...note, linesAbove: 0 } }),
       })),

@@ -57,8 +57,8 @@ async function findHint(
   };
   const effect = await session.jobRunner.run({ job: 'editHint', params, document });
   if (!effect || document.revision !== revision) return [];
-  const { status, label, differences, reasons, isOfNewFile } = effect;
-  const basis = isOfNewFile ? messages.earlier : committed === undefined ? messages.opened : messages.head;
+  const { status, label, differences, reasons, isSinceEarlier } = effect;
+  const basis = isSinceEarlier ? messages.earlier : committed === undefined ? messages.opened : messages.head;
   const data: EditHintData = { editStatus: status };
   return [
     { ...hintAfter(document, line, label, [...differences, ...reasons, translate(basis, language)]), data },

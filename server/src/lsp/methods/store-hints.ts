@@ -2,9 +2,11 @@
 
 import type { InlayHint } from 'vscode-languageserver';
 import { groupBy } from '#core/base';
+import { maxHintColumns } from '#core/commands';
 import { isIn } from '#core/input';
 import { toRange } from '../convert';
 import type { OpenDocument, Reading } from '../documents/document';
+import { fitTitle } from '../lenses/lens-line';
 import { languageOf, type Session } from '../session';
 import { hintAfter, LateHints } from './late-hints';
 
@@ -31,13 +33,20 @@ export async function storeHintsOf(
       const own = found.filter(({ subject }) => instances.some(({ id }) => id === subject));
       const [worst] = own;
       if (worst === undefined) return [];
-      const label = instances.length > 1 ? worst.label : worst.label.replace(`${worst.subject} `, '');
+      const labels = worst.labels.map((label) =>
+        instances.length > 1 ? label : withoutSubject(label, worst.subject),
+      );
       return hintAfter(
         document,
         line,
-        label,
+        fitTitle(labels, maxHintColumns),
         own.flatMap(({ reasons }) => reasons),
       );
     });
   });
+}
+
+function withoutSubject(label: string, subject: string): string {
+  const [mark, rest] = label.split(subject);
+  return rest === undefined ? label : mark + rest.replace(/^[:： ]+/, '');
 }

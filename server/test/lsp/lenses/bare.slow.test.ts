@@ -34,12 +34,10 @@ describe('language server: the lenses of a cluster without a plan', () => {
   const counts = { ...usualBare.counts, tiflash: 1 };
 
   for (const [changes, title, answer, effect] of [
-    [{}, /each disk has 1.5 TB/, '3T', /^Fits 3.7 to 12 TB of MySQL data \| Keep disks below 79\s%$/],
+    [{}, /each disk has 1.5 TB/, '3T', /^Fits 7.1 TB on disk \| Keep disks below 79\s%$/],
     [{}, /each has 16 cores/, '32', /^Serves .*, if each TiKV has 16 cores$/],
-    [{}, /64 GB recommended/, '128G', /^Memory: 128 GiB$/],
     [{ counts }, /each disk has 2 TB/, '1 TB', /^Holds about 1.8 TB of tables$/],
     [{ machines: 'shared' }, /^Serves .*, if /, '64', /^Serves about \S+ QPS \(\S+ to \S+\)$/],
-    [{ platform: 'kubernetes' }, /48 GB recommended/, '32 GiB', /^Memory: 32 GiB, limit 26$/],
   ] as const)
     it(`asks one question for ${title}, and shows the effect of ${answer}`, async () => {
       const lens = (await commandsOf(open(changes))).find((command) => title.test(command.title));

@@ -18,7 +18,7 @@ function filesOf(sample: string): InputFile[] {
 const withoutPlans = (files: readonly InputFile[]) => files.filter(({ path }) => !path.includes('.plan.'));
 
 // One server has both languages, so that it starts and warms up once.
-describe('language server: a line of lenses has at most 70 columns before those that may be cut off', () => {
+describe('language server: a line of lenses has at most 70 columns', () => {
   const saved = new Map<string, string>();
   let client: LanguageClient;
   let folders = 0;
@@ -50,15 +50,7 @@ describe('language server: a line of lenses has at most 70 columns before those 
         line.map(({ command }) => command?.title ?? '(none)').join(' | '),
       );
       assert.deepEqual(
-        lines.filter(
-          (line) =>
-            width(
-              line.replace(
-                / \| (?:Report|报告|Keep [^|]*|[^|]*磁盘[^|]*低于[^|]*|Memory: .*|内存：.*)(?: \| .*)?$/,
-                '',
-              ),
-            ) > 70 || /\(none\)|See the report|详见报告/.test(line),
-        ),
+        lines.filter((line) => width(line) > 70 || /\(none\)|See the report|详见报告/.test(line)),
         [],
         uri,
       );
@@ -73,9 +65,9 @@ describe('language server: a line of lenses has at most 70 columns before those 
       );
       for (const uri of uris) lines.push(...(await checkedLines(uri)));
       for (const uri of uris) client.close(uri);
-      const simulate = language === 'en' ? ' | Simulate…' : ' | 模拟…';
+      const simulate = language === 'en' ? 'Simulate…' : '模拟…';
       assert.ok(
-        lines.some((line) => /^[✓▲✕?] /.test(line) && line.includes(simulate)),
+        lines.some((line) => /^[✓▲✕?] /.test(line)) && lines.some((line) => line.includes(simulate)),
         lines.join('\n'),
       );
     };

@@ -64,8 +64,8 @@ describe('language server: sizing', () => {
     assert.deepEqual((await lenses(uri)).map(withoutMemory), [
       '# regionwise: version=v8.5.0 ?',
       '# regionwise: version=v8.5.0 ?',
-      '# regionwise: version=v8.5.0 Simulate…',
-      '# regionwise: version=v8.5.0 Report',
+      'global: Simulate…',
+      'global: Report',
       'tidb_servers: ✓ 3 are enough',
       'tidb_servers: CPU 44 %',
       'tidb_servers: Memory limit 25.6 of 32 GB',
@@ -109,20 +109,22 @@ describe('language server: sizing', () => {
   it('stays during a syntax error, and moves with the text', async () => {
     const before = await lenses(uri);
     client.edit(uri, 'global:', '# a line more\nbroken: "\nglobal:');
-    assert.deepEqual(await lenses(uri), before);
+    // The commands stay on the second line.
+    assert.deepEqual(
+      await lenses(uri),
+      before.map((lens) => lens.replace('global:', '# a line more')),
+    );
   });
 
   it('says what the nodes hold if nothing else is known', async () => {
     assert.deepEqual(await lenses(client.open(healthy)), [
       'server_configs: ?',
       'server_configs: Simulate…',
-      'server_configs: Size this cluster…',
+      'server_configs: Size…',
       'server_configs: Report',
       'tidb_servers: Serves about 9k QPS (4.5k to 29k), if each has 16 cores',
-      'tidb_servers: Memory: 48 GB recommended',
-      'tikv_servers: Fits 1.8 to 5.9 TB of MySQL data if each disk has 1.5 TB',
-      'tikv_servers: Keep disks below 39 % for automatic repair',
-      'tikv_servers: Memory: 64 GB recommended',
+      'tikv_servers: Fits 3.5 TB on disk (assumed)',
+      'tikv_servers: Keep disks below 39 % for repairs',
     ]);
   });
 

@@ -33,7 +33,7 @@ describe('language server: survival', () => {
     const { command } = await resolve(lens);
     assert.equal(command?.title, '? Probably survives a zone');
     assert.equal(command?.command, 'regionwise.showReport');
-    assert.deepEqual(command?.arguments, [uri, 'failures']);
+    assert.deepEqual(command?.arguments, [uri, 'overview']);
     assert.match(
       await client.until(
         () => client.status.find((status) => status.uri === uri && status.sentence)?.sentence,

@@ -65,7 +65,7 @@ describe('language server: the overall verdict', () => {
     ['33 s', /^✕ Recovery takes up to \d+ s$/],
   ] as const;
   const pairs = [
-    ['data: 1 TB', /^✓ Survives any one zone$/, /^Enough capacity$/, 'capacity'],
+    ['data: 1 TB', /^✓ Survives any one zone$/, /^The nodes are enough for 12 months$/, 'capacity'],
     ['data: 6 TB', /^▲ Add \d+ TiKV (?:by|before) /, /^Survives any one zone$/, 'failures'],
   ] as const;
   for (const [data, worst, other, tab] of pairs)

@@ -163,7 +163,7 @@ describe('language server: What if', () => {
   it('plans the change of a TidbCluster whose plan is created by the same edit', async () => {
     const text = readFileSync('samples/kubernetes/tidb-cluster.yaml', 'utf8');
     const uri = client.openAt('file:///what-if-k8s/tidb-cluster.yaml', text);
-    assert.match(await shown(uri, {}), /Data before compression \? QPS \? Growth \?/);
+    assert.match(await shown(uri, {}), /Data on disk \? QPS \? Growth \?/);
     const answer = await apply(uri, { tidb: 6, data: 1e11 });
     assert.ok('edit' in answer, JSON.stringify(answer));
     const change = await client.request<ChangeAnswer>('regionwise/change', { uri, rollout: answer.rollout });

@@ -32,7 +32,7 @@ const messages = {
   titleOfSeveral: tr('What a loss does depends on how full the {count} disks were'),
   counts: tr('The limit that counts is {used} of {all}, with the fullest disk at {fill}.'),
   keep: tr('Keep disks below {fill}'),
-  keepForRepair: tr('Keep disks below {fill} for automatic repair'),
+  keepForRepair: tr('Keep disks below {fill} for repairs'),
   keepFullest: tr('Keep the fullest disk below {fill}'),
   ceiling: tr(
     'PD stops filling a disk at {limit}, and TiKV’s placeholder file takes {placeholder}. That leaves {rest}.',

@@ -10,7 +10,7 @@ import type { Description } from '../../../model/description/describe';
 import type { HeadroomLimit, Holding } from '../../../model/results/size-result';
 import { componentNames } from '../../../model/sizing/components';
 import { assumedCores } from '../../../model/sizing/core-pools';
-import { dataUnitOf } from '../../../model/sizing/data-unit';
+import { dataRange, dataUnitOf } from '../../../model/sizing/data-unit';
 import { knowsLoad } from '../../../model/sizing/demand';
 import { reserveNotes, reserveShortageOf } from '../../conditions/reserve-shortage';
 import { unreadForCounts } from '../../conditions/unread';
@@ -25,8 +25,8 @@ import { askingWords, exhaustedWords, type HoldingWords, sharedWords } from './w
 
 const messages = {
   onDisk: tr('{bytes} on disk'),
-  holds: tr('Holds {bytes} on disk'),
-  fits: tr('Fits {range} of MySQL data'),
+  holds: tr('Holds {amount}'),
+  fits: tr('Fits {amount}'),
   ifEachHas: tr('{figure} if each disk has {size}'),
   mysql: tr('{range} in MySQL'),
   range: tr('about {mid} QPS ({low} to {high})'),
@@ -58,12 +58,21 @@ export const holdingsOf = remembered((cluster: Description): Unrendered<Holding>
   ];
 });
 
-/** Returns a few words on the space that TiKV may use, also if the data is known. It is undefined if there is no figure. */
+/** Returns a few words on the data that TiKV holds, also if the data is known. It is undefined if there is no figure. */
 export function heldDataOf(cluster: Description): HoldingWords['titles'][number] | undefined {
   const words = canTellHoldings(cluster) ? dataWords(cluster) : undefined;
-  if (words?.estimate === undefined) return undefined;
-  const headline = message(messages.holds, { bytes: printMostData(cluster) });
+  const limit = words?.estimate && assumedHeadroomOf(cluster).data;
+  if (!limit) return undefined;
+  const headline = message(messages.holds, { amount: mostData(cluster, limit) });
   return words.unknown ? message(sharedWords.assumed, { headline }) : headline;
+}
+
+/** Prints a limit on the data in the cluster's unit. The space on disk needs no guess of the compression, so it is no range. */
+function mostData(cluster: Description, { most }: HeadroomLimit): Message {
+  const unit = dataUnitOf(cluster.demand);
+  return unit.kind === 'sizeOnDisk'
+    ? message(messages.onDisk, { bytes: printMostData(cluster) })
+    : dataRange(most, unit);
 }
 
 function canTellHoldings({ demand: { subject } }: Description): boolean {
@@ -122,7 +131,7 @@ function dataWords(cluster: Description): HoldingWords | undefined {
   if (limit.most.mid === 0) return exhaustedWords(limit);
   const { family } = dataUnitOf(cluster.demand);
   const range = printBytesRange(inMysql(room.found), family);
-  const fits = message(messages.fits, { range });
+  const fits = message(messages.fits, { amount: mostData(cluster, limit) });
   const words = {
     amount: message(messages.onDisk, { bytes: printMostData(cluster) }),
     estimate: message(messages.mysql, { range }),

@@ -25,6 +25,11 @@ type DatedParams = EditHintParams & { readonly day: string | undefined };
 /** The effect on each cluster, by its id. */
 type Effects = ReadonlyMap<string, EditEffect | undefined>;
 
+interface HintedEffect extends EditEffect {
+  /** True if the text is compared with the earlier text, and not with the baseline. */
+  readonly isSinceEarlier?: boolean;
+}
+
 interface Baseline {
   readonly key: string;
   readonly clusters: readonly OpenedCluster[];
@@ -38,12 +43,12 @@ let latest: Baseline | undefined;
 export function* editHint(
   { today: day }: Analysis,
   params: EditHintParams,
-): Generator<unknown, (EditEffect & { readonly isOfNewFile: boolean }) | null> {
+): Generator<unknown, HintedEffect | null> {
   const { earlierText, text, ...sides } = { ...params, day };
   const isOfNewFile = baselineOf(sides).clusters.length === 0;
   const baseline = isOfNewFile ? { ...sides.baseline, text: earlierText } : sides.baseline;
   const effect = yield* newEffect({ ...params, day, baseline });
-  return effect && { ...effect, isOfNewFile };
+  return effect && { isSinceEarlier: isOfNewFile, ...effect };
 }
 
 function baselineOf(sides: Omit<DatedParams, 'earlierText' | 'text'>): Baseline {
@@ -59,7 +64,7 @@ function baselineOf(sides: Omit<DatedParams, 'earlierText' | 'text'>): Baseline 
 }
 
 /** Returns the effect of the text against its baseline. Returns null if there is none, or if the earlier text had it too. */
-function* newEffect({ earlierText, text, ...sides }: DatedParams): Generator<unknown, EditEffect | null> {
+function* newEffect({ earlierText, text, ...sides }: DatedParams): Generator<unknown, HintedEffect | null> {
   const { day, language, others, baseline } = sides;
   const cache = baselineOf(sides);
   // Dumps describe the baseline. If the cluster has drifted from it, even an unchanged text has an effect.
@@ -75,22 +80,28 @@ function* newEffect({ earlierText, text, ...sides }: DatedParams): Generator<unk
     }
     return effects;
   }
-  const meaningOf = (ownText: string) =>
-    clustersIn([{ ...baseline, text: ownText }, ...withoutDumps], sides)
-      .map(({ cluster, workspace }) => checkedCacheKey(cluster, workspace, {}))
-      .join();
-  if (meaningOf(earlierText) === meaningOf(text)) return null;
+  const [before = [], after = []] = [earlierText, text].map((ownText) =>
+    clustersIn([{ ...baseline, text: ownText }, ...withoutDumps], sides),
+  );
+  const meaningOf = (clusters: readonly OpenedCluster[]) =>
+    clusters.map(({ cluster, workspace }) => checkedCacheKey(cluster, workspace, {})).join();
+  if (meaningOf(before) === meaningOf(after)) return null;
   const earlier = cache.known.get(earlierText) ?? (yield* effectsOf(earlierText));
   const now = cache.known.get(text) ?? (yield* effectsOf(text));
   cache.known = new Map([
     [earlierText, earlier],
     [text, now],
   ]);
-  return (
-    [...now].find(
-      ([id, effect]) => effect && effect.differences.join() !== earlier.get(id)?.differences.join(),
-    )?.[1] ?? null
-  );
+  for (const [id, effect] of now) {
+    if (effect === undefined) continue;
+    if (effect.differences.join() !== earlier.get(id)?.differences.join()) return effect;
+    // It is news that a further node adds nothing.
+    const [was, is] = [before, after].map((all) => all.find(({ cluster }) => clusterId(cluster) === id));
+    if (!was || !is || is.cluster.instances.length <= was.cluster.instances.length) continue;
+    const ofNode = yield* editEffect(was, is, language, day);
+    if (ofNode) return { ...ofNode, isSinceEarlier: true };
+  }
+  return null;
 }
 
 /** Returns the whole clusters of a document. The files are parsed anew, because a keystroke changes the worker's own trees. */
