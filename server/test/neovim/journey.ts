@@ -101,7 +101,10 @@ export async function journey(neovim: Neovim, folder: string, tally: Tally): Pro
   });
 
   await tally.step('plays a failure that is chosen from a list', async () => {
-    await neovim.lua('vim.api.nvim_win_set_cursor(0, { 1, 0 })');
+    await neovim.lua(`
+      for _, lens in ipairs(vim.lsp.codelens.get(0)) do
+        if lens.command.title == 'Simulate…' then vim.api.nvim_win_set_cursor(0, { lens.range.start.line + 1, 0 }) end
+      end`);
     await answer('Simulate', 'Zones', 'Zone z3');
     await neovim.lua('vim.lsp.codelens.run()');
     await told(/zone z3.* · Downtime: /);
