@@ -34,12 +34,12 @@ import type {
 import { simulate as simulateFailure, simulateScenario } from './commands/simulate';
 import { why as explain } from './commands/why';
 import { designing } from './generate/design/design';
-import type { AlertsResult } from './model/results/alerts-result';
 import type { CheckResult } from './model/results/check-result';
 import type { DesignResult } from './model/results/design-result';
 import type { ChangeResult } from './model/results/proposal/change-result';
 import type { CompareResult } from './model/results/proposal/compare-result';
 import type { SimulateResult, SurviveResult } from './model/results/results';
+import type { AlertsResult } from './model/results/size/alerts-result';
 import type { SizeResult } from './model/results/size-result';
 import type { WhyResult } from './model/results/why-result';
 import type { InputFile } from './workspace/files';

@@ -9,7 +9,7 @@ import { listOf } from '../base/messages/punctuation';
 import type { Result } from '../base/result';
 import type { Cluster } from '../input/cluster/cluster';
 import { describeCluster } from '../model/description/describe';
-import type { AlertsResult } from '../model/results/alerts-result';
+import type { AlertsResult } from '../model/results/size/alerts-result';
 import { chooseCluster } from '../workspace/choose-cluster';
 import type { InputFile } from '../workspace/files';
 import { folderOf, nameOf } from '../workspace/paths';

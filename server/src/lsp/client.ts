@@ -29,6 +29,8 @@ export interface Client {
   readonly showsHovers: boolean;
   /** True if a link in a hover can run a command. */
   readonly followsCommandLinks: boolean;
+  /** True if such a link can also apply a fix. */
+  readonly appliesFixLinks: boolean;
   /** True if the client can ask for the values of an edit. */
   readonly asksEdits: boolean;
   /** True if the client can ask for a history, and import it. */
@@ -101,7 +103,8 @@ export function readClient(params: InitializeParams): Client {
     showsVerdict: options.showsVerdict === true,
     readsHistories: options.readsHistories === true,
     showsHovers: textDocument?.hover !== undefined,
-    followsCommandLinks: options.followsCommandLinks === true,
+    followsCommandLinks: options.followsCommandLinks ?? options.runsCommands === true,
+    appliesFixLinks: options.followsCommandLinks === true,
     asksEdits: options.asksEdits === true,
     runsCommands: options.runsCommands === true,
     isUntrusted: options.untrusted === true,
@@ -153,7 +156,9 @@ function readOptions(rawOptions: unknown): InitializationOptions {
     listsFolders: Reflect.get(rawOptions, 'listsFolders') === true,
     showsVerdict: Reflect.get(rawOptions, 'showsVerdict') === true,
     readsHistories: Reflect.get(rawOptions, 'readsHistories') === true,
-    followsCommandLinks: Reflect.get(rawOptions, 'followsCommandLinks') === true,
+    ...('followsCommandLinks' in rawOptions && {
+      followsCommandLinks: rawOptions.followsCommandLinks === true,
+    }),
     asksEdits: Reflect.get(rawOptions, 'asksEdits') === true,
     runsCommands: Reflect.get(rawOptions, 'runsCommands') === true,
     untrusted: Reflect.get(rawOptions, 'untrusted') === true,

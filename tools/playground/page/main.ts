@@ -38,7 +38,12 @@ const share = byId('share');
 const addPlan = byId('add-plan');
 const design = byId('design');
 
-const initializationOptions: InitializationOptions = { language, listsFolders: true, runsCommands: true };
+const initializationOptions: InitializationOptions = {
+  language,
+  listsFolders: true,
+  runsCommands: true,
+  followsCommandLinks: false,
+};
 const client = new LSPClient({
   timeout,
   rootUri: 'file:///',

@@ -14,7 +14,7 @@ import { nodeCount } from '../../model/capacity/fleet';
 import { fleetInService } from '../../model/capacity/in-service';
 import { outOfService } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
-import type { AlertName, AlertRule, AlertsResult } from '../../model/results/alerts-result';
+import type { AlertName, AlertRule, AlertsResult } from '../../model/results/size/alerts-result';
 import { trouble, verdictOf } from '../../model/results/verdict';
 import { unreadForCounts } from '../conditions/unread';
 import { Expressions } from './expressions';

@@ -3,7 +3,7 @@
 import { type Language, tr, translate } from '../../base/messages/message';
 import { sanitizeLine } from '../../base/messages/sanitize';
 import { stringText } from '../../base/text/edit/render';
-import type { AlertRule, AlertsResult } from '../../model/results/alerts-result';
+import type { AlertRule, AlertsResult } from '../../model/results/size/alerts-result';
 
 const header = [
   tr('Prometheus alerts with this cluster’s own limits, written by `regionwise alerts`.'),

@@ -110,7 +110,7 @@ const measurables: readonly Measurable[] = [
   {
     key: 'workload.growth',
     estimated: tr('The growth of the data is estimated'),
-    advice: tr('Measure it over a few months.'),
+    advice: tr('Check it against the cluster’s history each quarter.'),
   },
   {
     key: 'workload.qpsGrowth',

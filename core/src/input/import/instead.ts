@@ -31,8 +31,15 @@ export function adviceForUnreadableFile(path: string, text: string): Message | u
   if (/^kind:[ \t]*["']?TikvCluster\b/m.test(text)) return message(messages.tikvCluster, { path });
   const pasted = /\bQuestions\b/i.test(text) ? readPasted(text) : undefined;
   if (pasted?.ok && pasted.result.some(({ statuses }) => statuses)) return message(messages.status, { path });
-  if (/\.[ct]sv$/i.test(path) && looksLikeHistory(text)) return message(messages.history, { path });
-  return isUnknownPaste(path, text) ? message(messages.unknownPaste, { path }) : undefined;
+  return (
+    adviceForHistory(path, text) ??
+    (isUnknownPaste(path, text) ? message(messages.unknownPaste, { path }) : undefined)
+  );
+}
+
+/** Returns the advice for a history, which only `import` reads. */
+export function adviceForHistory(path: string, text: string): Message | undefined {
+  return /\.[ct]sv$/i.test(path) && looksLikeHistory(text) ? message(messages.history, { path }) : undefined;
 }
 
 /** Returns whether a text begins with prompts, tables, quote marks or time stamps, and is not meant as YAML. */

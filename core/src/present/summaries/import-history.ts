@@ -25,8 +25,9 @@ export function historySummary(
   const format = formatIn(language);
   const print = (range: Interval, digits: number) => {
     const { size, symbol } = byteUnitOf(Math.abs(range.mid || range.high), 'decimal');
+    // The plan file has three digits, and other screens round those.
     const [low = '', mid, high = ''] = [range.low, range.mid, range.high].map((bytes) =>
-      printNumber(Number((bytes / size).toPrecision(digits))),
+      printNumber(Number(Number((bytes / size).toPrecision(3)).toPrecision(digits))),
     );
     return low === high ? `${mid} ${symbol}` : format(messages.range, { mid: `${mid} ${symbol}`, low, high });
   };

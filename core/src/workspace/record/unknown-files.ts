@@ -4,6 +4,7 @@ import { firstSyntaxError, isEmptyYaml } from '../../base/findings/broken-text';
 import { message, tr } from '../../base/messages/message';
 import { parseFile } from '../../base/text/parse';
 import { asMap, textAt } from '../../base/text/tree/walk';
+import { adviceForHistory } from '../../input/import/instead';
 import { isKubectlOutput } from '../../input/import/kubectl/detect';
 import { kubectlErrorIn } from '../../input/import/kubectl/gather';
 import { linesOf } from '../../input/import/terminal/lines';
@@ -53,6 +54,8 @@ export function unknownFile({ path, parsed: given }: AnalysedFile): FileEntry {
   const reason = kubectlErrorIn(head) ?? (/\.sql$/i.test(path) ? faultIn(head, false) : undefined);
   if (reason !== undefined) return refused(messages.failed, { path, reason });
   if (otherNames.test(path)) return other;
+  const advice = adviceForHistory(path, text);
+  if (advice !== undefined) return notUnderstood(path, advice, { refuses: 'require' });
   const isData = /\.(?:ya?ml|json)$/i.test(path);
   const isObject = /^[\s{]*["']?kind["']?\s*:/m.test(text);
   // A template of Helm is no YAML, and a large ConfigMap exceeds the limits of the parser.

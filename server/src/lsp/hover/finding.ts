@@ -88,7 +88,7 @@ function actionsOf(session: Session, document: OpenDocument, finding: Finding, c
   const fix = finding.fixes[cost?.fixIndex ?? 0];
   const action = fix && unresolvedFix(session, document, { finding, fix });
   const title = asLiteralMarkdown(shortened(action?.title ?? '', maxTitleColumns));
-  if (!session.client.followsCommandLinks) return action ? [format(messages.fix, { title })] : [];
+  if (!session.client.appliesFixLinks) return action ? [format(messages.fix, { title })] : [];
   const failure =
     cost?.fail &&
     commandUri(commands.simulateFailure, ...failureArguments(document.uri, cost.fail, cost.cluster));

@@ -6,9 +6,9 @@ import { gunzipSync } from 'node:zlib';
 import { toEnd } from '#core/base/steps';
 import { designing } from '#core/generate/design/design';
 import { importFiles } from '#core/generate/import/import';
-import { measurementsOf } from '../conformance/measurements';
-import type { Figure } from './figures';
-import { measuringScript } from './inputs';
+import { measurementsOf } from '../../conformance/measurements';
+import type { Figure } from '../figures';
+import { measuringScript } from '../inputs';
 
 const count = 10_000;
 

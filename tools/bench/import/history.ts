@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { type Figure, median } from './figures';
+import { type Figure, median } from '../figures';
 
 /** Returns an export of Grafana in which each store has 1 TB, and grows by 2 GB a day. */
 function exportOf(stores: number, days: number, minutes: number): string {

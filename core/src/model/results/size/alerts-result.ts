@@ -1,7 +1,7 @@
 /** Defines the JSON of the `alerts` command. Within a schema version, keys may be added but never renamed. */
 
-import type { Words } from '../../base/messages/rendered';
-import type { Warned } from './results';
+import type { Words } from '../../../base/messages/rendered';
+import type { Warned } from '../results';
 
 export type AlertName =
   | 'RegionwiseDiskLimit'

@@ -3,10 +3,10 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type Handler, serve } from '../../server/test/import/servers/http';
-import { madeUpPd } from '../../server/test/import/servers/made-up-pd';
-import type { Figure } from './figures';
-import { measuringScript } from './inputs';
+import { type Handler, serve } from '../../../server/test/import/servers/http';
+import { madeUpPd } from '../../../server/test/import/servers/made-up-pd';
+import type { Figure } from '../figures';
+import { measuringScript } from '../inputs';
 
 const regions = 1_000_000;
 const [stores, days] = [100, 90];
