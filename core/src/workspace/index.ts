@@ -19,7 +19,7 @@ export {
   toReadWith,
 } from './neighbours';
 export { isKustomizeInput } from './overlays';
-export { isSameName, nameOf, resolvePath, sameFolder } from './paths';
+export { isSameName, nameOf, relativePath, resolvePath, sameFolder } from './paths';
 export { planPath } from './plans';
 export type { OpenedCluster } from './proposal/proposal';
 export { differenceIn, type Proposal, proposalOf } from './proposal/proposal';

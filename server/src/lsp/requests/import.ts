@@ -37,7 +37,12 @@ export async function importText(
   };
   // An update sizes the cluster twice, which takes too long for this thread.
   const onWorker = async (document: OpenDocument) =>
-    (await session.jobRunner.run({ job: 'importInto', params, document, token })) ?? null;
+    (await session.jobRunner.run({
+      job: 'importInto',
+      params: { ...params, path: document.path },
+      document,
+      token,
+    })) ?? null;
   const answer =
     into && params.earlier
       ? await session.documents.withDocument(into, onWorker, { needsFindings: false })

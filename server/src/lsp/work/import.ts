@@ -4,7 +4,7 @@ import { render, translate } from '#core/base';
 import type { Analysis } from '#core/check';
 import { importWarnings, updateImport, wholeFiles } from '#core/commands';
 import { type EarlierImport, importFiles } from '#core/generate';
-import type { InputFile } from '#core/workspace';
+import { type InputFile, planPath, proposalOf, relativePath } from '#core/workspace';
 import type { ImportAnswer } from '../../protocol/import';
 import { importPage, importTitle } from '../../report/import-page';
 import { withoutCommandLineAdvice } from '../../report/sentences';
@@ -18,10 +18,20 @@ interface ImportJobParams {
   readonly options: Parameters<typeof updateImport>[2];
 }
 
-/** The background job that adds a file to a cluster. */
-export function* importInto(_: Analysis, params: ImportJobParams): Generator<unknown, ImportAnswer> {
+/** The background job that adds a file to the cluster of the document at `path`. */
+export function* importInto(
+  analysis: Analysis,
+  { path, ...params }: ImportJobParams & { readonly path: string },
+): Generator<unknown, ImportAnswer> {
+  const { earlier } = params;
+  const cluster = analysis.clusters.find((one) => [one.path, planPath(one.path)].includes(path));
   yield;
-  return importAnswer(params);
+  if (!earlier || !cluster) return importAnswer(params);
+  // The order must be that of the lenses, so the cluster's policies, rules and lists of Nodes count too.
+  const others = proposalOf(analysis, cluster)
+    .files.map((file) => ({ ...file, path: relativePath(cluster.path, file.path) }))
+    .filter((file) => earlier.files.every((own) => own.path !== file.path));
+  return importAnswer({ ...params, earlier: { ...earlier, files: [...earlier.files, ...others] } });
 }
 
 export function importAnswer({ file, earlier, isChosen, options }: ImportJobParams): ImportAnswer {

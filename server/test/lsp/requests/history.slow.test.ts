@@ -28,10 +28,20 @@ describe('language server: the quarterly review', () => {
     [uri, topology],
     ['file:///shop/prod.plan.yaml', plan],
     ['file:///bare/prod.yaml', topology],
+    ['file:///five/prod.yaml', topology],
+    [
+      'file:///five/rules.json',
+      '[{"group_id":"pd","id":"default","start_key":"","end_key":"","role":"voter","count":5}]',
+    ],
   ]);
   let client: LanguageClient;
   before(async () => {
-    const initializationOptions = { readsFiles: true, runsCommands: true, readsHistories: true };
+    const initializationOptions = {
+      readsFiles: true,
+      listsFolders: true,
+      runsCommands: true,
+      readsHistories: true,
+    };
     client = await LanguageClient.ready({ files, initializationOptions });
     client.openAt(uri, topology);
   });
@@ -66,6 +76,11 @@ describe('language server: the quarterly review', () => {
     const other = await LanguageClient.ready({ files });
     other.openAt(uri, topology);
     assert.doesNotMatch(await form(other).finally(() => other.stop()), /Read a history/);
+  });
+
+  it('counts the replicas of the placement rules beside the topology', async () => {
+    // 6 TB in five replicas are 3.6 TB in three.
+    assert.match(JSON.stringify(await read({ into: 'file:///five/prod.yaml' })), /sizeOnDisk: 3\.6 TB/);
   });
 
   it('creates the plan file and the history beside a closed topology', async () => {
