@@ -66,7 +66,7 @@ export async function quarterly(workbench: Workbench, editor: Editor, tally: Tal
     await workbench.showReport('Capacity');
     await choose('store-size.csv', 'quarterly-offer');
     await showChart().waitFor();
-    await page.locator('.codelens-decoration', { hasText: /Order\s3\sTiKV\sby.*Simulate/ }).waitFor();
+    await workbench.lenses(/Order\s3\sTiKV\sby.*Survives/);
     await inBothThemes('quarterly-check');
     assert.match(await view().locator('main').innerText(), /3 TiKV.*faster than expected.*5 GB.*14 GB/s);
     assert.match(textOf('quarterly/topology.plan.yaml'), /sizeOnDisk: 6\.78 TB/);
@@ -79,8 +79,12 @@ export async function quarterly(workbench: Workbench, editor: Editor, tally: Tal
     await view()
       .getByText(/^−\d{3} GB, /)
       .waitFor();
-    await inBothThemes('quarterly-chart');
     const frame = await (await measuredLine().elementHandle())?.ownerFrame();
+    for (let tries = 0; await frame?.evaluate('scrollY'); tries++) {
+      assert.ok(tries < 100, 'the page did not scroll to its chart');
+      await page.waitForTimeout(200);
+    }
+    await inBothThemes('quarterly-chart');
     assert.deepEqual(frame && (await audit(frame, everyRule)), []);
   });
 
