@@ -87,7 +87,7 @@ describe('Pods with a new scheduling', () => {
         }
     });
 
-  for (const [name, [from, to]] of partOf(Object.entries(moves), 2))
+  for (const [name, [from, to]] of partOf(Object.entries(moves), 4))
     it(`hand over their data before the patch, without an outage (${name})`, () => {
       const { steps, refused, outcome, risks } = plan(from, to);
       assert.deepEqual(refused, []);
