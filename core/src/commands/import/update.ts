@@ -35,8 +35,8 @@ export function updateImport(
   options: UpdateOptions,
 ): Addition {
   const files = givenFiles.map(splitRows);
-  if (options.parts || files.every(({ history }) => history !== undefined))
-    return remeasure(folder, files, options);
+  // A file with nothing but rows has no `text`. Without a schema, it can only be meant as a history.
+  if (options.parts || files.every(({ text }) => text === '')) return remeasure(folder, files, options);
   const added = addToImport(folder, files, options);
   const histories = added.ok ? (added.result.historyFiles ?? []) : [];
   if (!added.ok || histories.length === 0) return added;
