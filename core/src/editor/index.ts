@@ -14,7 +14,7 @@ export { contextAt, looksLikeNewTopology } from './context/context-at';
 export { shareHints } from './hints/shares';
 export { hoverContextAt } from './hover/context';
 export { type FindingCost, findingCostOf, mayHaveCost } from './hover/finding-cost';
-export { fitted, growing, heightPxOf, hoverHeightPx, type Passage, passage } from './hover/fit';
+export { fitted, fourLinesPx, growing, heightPxOf, hoverHeightPx, type Passage, passage } from './hover/fit';
 export { topologyHover } from './hover/hover';
 export { type Hover, planOrScenarioHover } from './hover/own-files';
 export { figurePassages, memoryHover } from './hover/sizing';

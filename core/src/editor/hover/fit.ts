@@ -20,6 +20,9 @@ const paragraphGapPx = 8;
 const tableRowGapPx = 4;
 const columns = 100;
 
+/** The height of four short paragraphs. Five lines in two paragraphs are higher. */
+export const fourLinesPx = 4 * (linePx + paragraphGapPx);
+
 export function passage(purpose: Passage['purpose'], ...forms: string[]): Passage {
   return { purpose, forms };
 }

@@ -41,10 +41,13 @@ export function findingsAt(session: Session, document: OpenDocument, position: P
 }
 
 /** Returns true if a finding leaves room for the cluster's figures: it is only a note, or those figures explain it. */
-export function sharesHover({ severity, code }: Finding): boolean {
-  return (
-    severity === 'information' || severity === 'hint' || /^(?:plan|resources|policies|state)\//.test(code)
-  );
+export function sharesHover(finding: Finding): boolean {
+  return isNote(finding) || /^(?:plan|resources|policies|state)\//.test(finding.code);
+}
+
+/** Returns true if a finding is neither a warning nor an error. */
+export function isNote({ severity }: Finding): boolean {
+  return severity === 'information' || severity === 'hint';
 }
 
 /** Returns the height that the editor needs in the same hover for the messages of these findings. */

@@ -4,6 +4,7 @@ import type { CancellationToken, Hover, HoverParams, Position } from 'vscode-lan
 import { absolute, type Place, sanitize, translate } from '#core/base';
 import {
   fitted,
+  fourLinesPx,
   growing,
   hoverContextAt,
   hoverHeightPx,
@@ -27,7 +28,7 @@ import { verdictLines } from '../lenses/cluster-row';
 import { messages } from '../messages';
 import { languageOf, type Session } from '../session';
 import { clustersWithSectionsIn } from '../work/document-clusters';
-import { findingHover, findingsAt, messagesHeightPx, sharesHover } from './finding';
+import { findingHover, findingsAt, isNote, messagesHeightPx, sharesHover } from './finding';
 import { asLiteralMarkdown } from './markdown';
 import { planOrScenarioHover } from './own-file';
 import { settingHover } from './setting';
@@ -55,6 +56,9 @@ const hoverParts: readonly HoverPart[] = [
   policyHover,
 ];
 
+/** The longest time that the hover of a warning or an error waits for the cluster's figures. A later hover has them. */
+const briefWaitMs = 100;
+
 /** Answers `textDocument/hover`. A hover explains findings, settings and verdicts. */
 export async function hover(
   session: Session,
@@ -70,19 +74,24 @@ export async function hover(
   const meaning = (isShared ? [settingHover, topologyHoverPart] : [])
     .flatMap((part) => part(session, document, position))
     .slice(0, findings.length > 0 ? 1 : undefined);
+  // A note may stay on a key for good, so it does not displace the hover of that key.
+  const isBrief = !findings.every(isNote);
+  const late = isBrief
+    ? [new Promise<[]>((resolve) => session.host.after(briefWaitMs, () => resolve([])))]
+    : [];
   const parts = await Promise.all(
-    (isShared ? hoverParts : []).map((part) => part(session, document, position, token, simulated)),
+    (isShared ? hoverParts : []).map((part) =>
+      Promise.race([part(session, document, position, token, simulated), ...late]),
+    ),
   );
   const ofCluster = parts.flat().map(asPassage);
   const isAlone = findings.length + ofCluster.length === 0;
-  const passages = [
-    ...ofFindings,
-    passage('background', ...(isAlone ? [] : ['']), ...growing(meaning)),
-    ...(findings.length > 0 ? ofCluster.map(asOptional) : ofCluster),
-  ];
-  const fullMarkdown = sanitize(
-    fitted(passages, hoverHeightPx - messagesHeightPx(session, document, findings)),
-  );
+  const passages =
+    findings.length > 0 && ofCluster.length > 0
+      ? [...ofFindings, ...ofCluster.map(asOptional)]
+      : [...ofFindings, passage('background', ...(isAlone ? [] : ['']), ...growing(meaning)), ...ofCluster];
+  const roomPx = hoverHeightPx - messagesHeightPx(session, document, findings);
+  const fullMarkdown = sanitize(fitted(passages, isBrief ? Math.min(roomPx, fourLinesPx) : roomPx));
   // Only our VS Code extension sets `runsCommands`. Its users may not have the CLI installed, so remove advice about
   // the CLI. Other editors start the server as `regionwise lsp`, so their users do have it.
   const markdown = session.client.runsCommands ? withoutCommandLineAdvice(fullMarkdown) : fullMarkdown;
@@ -106,7 +115,7 @@ function topologyHoverPart(session: Session, document: OpenDocument, position: P
 }
 
 /** Shows where a placement policy puts its replicas and which failures they survive, if the cursor is on its name. */
-function policyHover(session: Session, document: OpenDocument, position: Position): string[] {
+function policyHover(session: Session, document: OpenDocument, position: Position): Passage[] {
   const { analysis } = session.documents.read(document);
   const file = analysis.files.find(({ path }) => path === document.path);
   const offset = document.offsetAt(position);
@@ -116,7 +125,13 @@ function policyHover(session: Session, document: OpenDocument, position: Positio
   });
   if (policy === undefined) return [];
   const [heading, ...lines] = policySummary(policy, languageOf(session, document.uri));
-  return heading === undefined ? [] : [[heading, '', ...lines.map((line) => `- ${line}`)].join('\n')];
+  const lists = growing(
+    lines.map((line) => `- ${line}`),
+    '\n',
+  );
+  return heading === undefined
+    ? []
+    : [passage('answer', heading, ...lists.map((list) => `${heading}\n\n${list}`))];
 }
 
 /**

@@ -35,6 +35,22 @@ describe('language server: the hover of a finding', () => {
     await assert.rejects(client.request('codeAction/resolve', action));
   });
 
+  it('has at most four lines, also with the figures that explain a warning', async () => {
+    const plan =
+      'hardware: { default: { cpu: 16, memory: 16 GiB, disk: 1 TB } }\nobserved: { storeUsed: 90 % }';
+    client = await LanguageClient.ready({ files: new Map([['file:///full/topology.plan.yaml', plan]]) });
+    const text = right.replace('server_configs:', '$&\n  tikv: { storage.block-cache.capacity: 60GiB }');
+    const uri = client.openAt('file:///full/topology.yaml', text);
+    const serious = (await client.pull(uri)).items.filter(({ severity = 1 }) => severity <= 2);
+    assert.ok(serious.some(({ code }) => String(code).startsWith('resources/')));
+    for (const { range } of serious) {
+      const { contents } = await client.ask<{ contents: MarkupContent }>('textDocument/hover', uri, {
+        position: range.start,
+      });
+      assert.ok(contents.value.split(/\n+/).length <= 4, contents.value);
+    }
+  });
+
   it('leaves the links of keys to a client that only runs commands', async () => {
     client = await LanguageClient.ready({ initializationOptions: { runsCommands: true } });
     const uri = client.open(wrong);
