@@ -11,6 +11,7 @@ import { needsSampleOf } from '../../answers/judge/losses';
 import { noSpareStore, sizingForLenses } from '../../answers/size/listed';
 import {
   decidingLossOf,
+  firstReasonOf,
   lacksRepairRoom,
   needSentence,
   type Order,
@@ -64,6 +65,7 @@ const notes = {
   afterFailure: tr('limited by {resource} after a failure'),
   failures: tr('too few to survive a failure'),
   out: tr('{count} out of service'),
+  later: tr('later: {reason}'),
 };
 
 const sentences = {
@@ -154,7 +156,9 @@ function orderFigure(context: LensContext, order: Order): LensFigure | undefined
       explain: () => [...explain(), format(sentences.assumed)],
     };
   if (short !== null) {
-    const note = shortageNote(context, order, short);
+    const reason = shortageNote(context, order, short);
+    // The lens above the note has the date.
+    const note = reason && short.month > 0 ? format(notes.later, { reason }) : reason;
     const reasons = () => {
       const basis = rendered<Basis | null>(
         basisOf(described, order, plannedMonths(described), today),
@@ -181,10 +185,11 @@ function orderFigure(context: LensContext, order: Order): LensFigure | undefined
   );
   if (exhaustedUse === undefined) return enoughFigure(context, order, explain);
   const resource = message(resourceNames[exhaustedUse.resource]);
+  const reason = format(notes.limited, { resource });
   return {
     status: 'warning',
     titles: [format(titles.limited, { resource })],
-    note: format(notes.limited, { resource }),
+    note: exhaustedUse.month === 0 ? reason : format(notes.later, { reason }),
     explain: () => [format(sentences.noHelp, { resource })],
   };
 }
@@ -275,7 +280,7 @@ function shortageNote(
   order: Order,
   { allUp: isShortWithAllNodesUp }: NonNullable<Order['short']>,
 ): string | undefined {
-  const { because } = order;
+  const because = firstReasonOf(order);
   if (because === null) return undefined;
   if (because === 'failures') return format(notes.failures);
   return lacksRepairRoom(order)
