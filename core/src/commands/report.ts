@@ -14,6 +14,7 @@ import { toEnd } from '../base/steps';
 import { type Analysis, withFindingsOf } from '../check/analyse';
 import { toCheckResult } from '../check/check';
 import { withErrors } from '../check/errors-first';
+import { findingOutageMistake } from '../check/outage-mistake';
 import { runnableScenario } from '../check/scenarios';
 import { basisChips } from '../generate/plan/basis';
 import { chipsOf } from '../generate/plan/chips';
@@ -26,6 +27,7 @@ import type { CheckedFile } from '../model/results/check-result';
 import type { NextStep } from '../model/results/next-step';
 import type { ClusterReport, MadeBy, ReportData } from '../model/results/report';
 import type { Warned } from '../model/results/results';
+import type { OutageMistake } from '../model/results/simulation/lasting';
 import { pictureOf } from '../present/picture/picture';
 import { topologyOf } from '../present/picture/topology';
 import { settingPlaces } from '../present/setting-places';
@@ -190,6 +192,11 @@ function* clusterReport(
     !survive?.now &&
     (nodesNotUp(described).length > 0 || symptomsOf(cluster, plan, language).length > 0);
   const why = isOdd ? whyCluster(cluster, plan, { language }) : undefined;
+  const [worstLoss] = (survive?.alone ?? []).toSorted((a, b) => b.unavailable - a.unavailable);
+  const mistake =
+    worstLoss && survive?.outcome.status === 'failed' && survive.outcome.decidedBy === 'quorums'
+      ? yield* findingOutageMistake(worstLoss.domains.join(','), cluster, analysis)
+      : undefined;
   return {
     id: clusterId(cluster),
     // The arguments that select this cluster on the command line.
@@ -214,6 +221,7 @@ function* clusterReport(
       survive &&
       hasValidFiles && { downtime: render(usualDowntime(described, survive), language) }),
     ...(restart && { restart }),
+    ...(mistake && { mistake: rendered<OutageMistake>(mistake, language) }),
     ...(why?.ok && { why: why.result }),
     ...(verdictParts && { overall: overallVerdict(verdictParts, cluster, analysis, language) }),
     ...(hasValidFiles &&

@@ -75,7 +75,7 @@ export {
 } from './results/simulation/course';
 export { hasKnownDisks, isInS3 } from './results/simulation/disk-fill';
 export { eventSentence, type SimulatedEvent } from './results/simulation/event';
-export { lastingErrors } from './results/simulation/lasting';
+export { lastingErrors, type OutageMistake } from './results/simulation/lasting';
 export { dateAfter, deadlineName, dueText, monthName } from './results/size/dates';
 export { figureDaysText } from './results/size/figure-days';
 export type { LimitStep, PurchasePlan, UseChart } from './results/size/purchase-plan';

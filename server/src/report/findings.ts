@@ -4,10 +4,12 @@ import { formatIn, type Language, punctuation, type Template, tr, translate } fr
 import { severityName } from '#core/check';
 import {
   type CheckedFile,
+  type ClusterReport,
   countBySeverity,
   type FindingResult,
   type FixResult,
   type Headline,
+  type OutageMistake,
   severities,
 } from '#core/model';
 import { fixDigest } from './acts/fix-digest';
@@ -96,4 +98,18 @@ export function fixButton(
     label,
     view,
   );
+}
+
+/** Returns a short button for the fix that prevents an outage. Its tooltip says what it does. */
+export function mistakeButton(
+  { path, ...mistake }: OutageMistake,
+  { file, otherFiles }: ClusterReport,
+  view: View,
+): Markup | undefined {
+  const finding = [file, ...otherFiles]
+    .find((checked) => checked.path === path)
+    ?.findings.find(({ code, range }) => code === mistake.code && range.start.line === mistake.line);
+  const fix = finding?.fixes.find(({ title }) => title === mistake.fix);
+  const label = html`<span title="${mistake.fix}">${translate(messages.fix, view.language)}</span>`;
+  return finding && fix && fixButton(path, finding, fix, view, label);
 }

@@ -8,7 +8,7 @@ import { chipRows } from './acts/chips';
 import { withCaveatsFolded } from './caveats';
 import { nodeNumbersById } from './choice';
 import { timeline } from './course/timeline';
-import { fixButton } from './findings';
+import { mistakeButton } from './findings';
 import { type DownPart, editorRequestButton, type View } from './links';
 import { html, type Markup, prose } from './markup';
 import {
@@ -27,7 +27,6 @@ const messages = {
   down: tr('Simulated as down:'),
   simulated: tr('Simulated: {what}'),
   real: tr('Down in the real cluster: {names}'),
-  fix: tr('Fix'),
   bringBack: tr('Bring back {domain}'),
 };
 
@@ -81,19 +80,9 @@ ${timeline(result, cluster, advice, view)}${mergedSections(details, view)}${coll
 }
 
 /** Returns the mistake that causes the outage, with a link to its line and the button of its fix. */
-function mistakeLine(
-  { mistake }: SimulateResult,
-  { file, otherFiles }: ClusterReport,
-  view: View,
-): Markup | undefined {
+function mistakeLine({ mistake }: SimulateResult, cluster: ClusterReport, view: View): Markup | undefined {
   if (mistake === undefined) return undefined;
-  const finding = [file, ...otherFiles]
-    .find(({ path }) => path === mistake.path)
-    ?.findings.find(({ code, range }) => code === mistake.code && range.start.line === mistake.line);
-  const fix = finding?.fixes.find(({ title }) => title === mistake.fix);
-  const label = html`<span title="${mistake.fix}">${formatIn(view.language)(messages.fix)}</span>`;
-  const button = finding && fix && fixButton(mistake.path, finding, fix, view, label);
-  return html`<p class="mistake">${valueMarkup({ text: mistake.message, source: mistake }, view)} ${button}</p>`;
+  return html`<p class="mistake">${valueMarkup({ text: mistake.message, source: mistake }, view)} ${mistakeButton(mistake, cluster, view)}</p>`;
 }
 
 /**

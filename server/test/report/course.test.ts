@@ -25,10 +25,12 @@ describe('the course of a simulation in a page', () => {
         assert.ok(label.includes(name), `${label} lacks ${name}`);
     });
 
-  it('links a misspelt key, and offers its fix', () => {
+  it('links a misspelt key, and offers its fix, also in the overview', () => {
     const misspelt = topologyText(3, 2).replace('location-labels', 'location-label');
     const page = reportPage(reportData(misspelt, { fail: 'zone=z3' }));
     assert.match(/<p class="mistake">.*?<\/p>/.exec(page)?.[0] ?? '', /data-line="2".*data-act=.*Rename/);
+    const lead = /<div class="overview">.*/.exec(page)?.[0] ?? '';
+    assert.match(lead, /data-act=.*Rename.*Did you mean/);
   });
 
   it('uses the guessed zones in the table of other failures too', () => {

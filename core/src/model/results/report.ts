@@ -10,6 +10,7 @@ import type { AnswerOutcome, Headline } from './outcome';
 import type { Picture } from './picture/picture';
 import type { TopologyNode } from './picture/topology';
 import type { SimulateResult, SurviveResult } from './results';
+import type { OutageMistake } from './simulation/lasting';
 import type { PurchasePlan } from './size/purchase-plan';
 import type { SizeResult } from './size-result';
 import type { WhyResult } from './why-result';
@@ -97,6 +98,8 @@ export interface ClusterReport {
   readonly downtime?: string;
   /** The first step that brings back the nodes that are down. */
   readonly restart?: NextStep;
+  /** The finding whose fix prevents the worst outage that a single loss causes. */
+  readonly mistake?: OutageMistake;
   /** The answer of `why`, if a dump shows a symptom. */
   readonly why?: WhyResult;
   /** The assumptions that the plan could settle. Absent for a template or a fragment. */

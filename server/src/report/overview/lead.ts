@@ -10,7 +10,7 @@ import { surviveSummary } from '#core/present';
 import type { ReportTab } from '../../protocol/requests';
 import { askStepButton } from '../acts/chips';
 import { capacityView, failuresView } from '../acts/views';
-import { fixButton, worstFirst } from '../findings';
+import { fixButton, mistakeButton, worstFirst } from '../findings';
 import { tabLink, type View } from '../links';
 import type { Markup } from '../markup';
 import { sentencesOf } from '../sentences';
@@ -29,12 +29,12 @@ export interface Lead {
 }
 
 /**
- * Returns the lead. Its reason is a current outage (`survive.now`), or else an error in the files, or else a sentence
- * from the answer that decided the verdict.
+ * Returns the lead. Its reason is a current outage (`survive.now`), or else the mistake that would cause one, or else
+ * an error in the files, or else a sentence from the answer that decided the verdict.
  */
 export function leadOf(cluster: ClusterReport, outcomes: TabHeadlines, view: View): Lead {
   const { language } = view;
-  const { overall, survive, size, input } = cluster;
+  const { overall, survive, size, input, mistake } = cluster;
   const outcome = overall ?? outcomes.failures;
   if (survive?.now !== undefined)
     return {
@@ -42,6 +42,8 @@ export function leadOf(cluster: ClusterReport, outcomes: TabHeadlines, view: Vie
       reason: outcome.headline.startsWith(survive.now.sentence) ? undefined : survive.now.sentence,
       button: tabLink('failures', translate(messages.recover, language), view),
     };
+  if (mistake !== undefined)
+    return { outcome, reason: mistake.message, button: mistakeButton(mistake, cluster, view) };
   const [worstFinding] = worstFirst([cluster.file, ...cluster.otherFiles]);
   if (worstFinding?.finding.severity === 'error') {
     const { path, finding } = worstFinding;
