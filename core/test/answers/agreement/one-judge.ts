@@ -15,6 +15,7 @@ import type { SizeResult } from '#core/model/results/size-result';
 import { isWorse } from '#core/model/results/verdict';
 import type { InputFile } from '#core/workspace/files';
 import { size } from '../../lazy-size/command';
+import type { Bare } from './bare';
 import type { Realistic } from './realistic';
 
 const options = { language: 'en' } as const;
@@ -46,7 +47,8 @@ const isBroken = (status: OutcomeStatus) => status === 'warning' || status === '
 /** Returns a line for each contradiction. */
 export function contradictions(
   files: readonly InputFile[],
-  drawn: Pick<Realistic, 'pick'> & Partial<Pick<Realistic, 'objective' | 'placement'>>,
+  drawn: Pick<Realistic, 'pick'> &
+    Partial<Pick<Realistic, 'objective' | 'placement'> & Pick<Bare, 'platform' | 'volume'>>,
 ): string[] {
   const survived = resultOf(survive(files, { ...options, all: true }));
   const sized = resultOf(size(files, { ...options, horizon: 0 }));
@@ -75,9 +77,14 @@ export function contradictions(
     );
     assert.ok(ofSurvive && ofSize && ofSimulate && ofWhy);
     const said = `${what}: survive ${ofSurvive}, size ${ofSize}; for ${fail} simulate ${ofSimulate}, why ${ofWhy}`;
+    // A row has only what its loss does. TiKV's reserve of 5 GiB fills the smallest volume before any loss.
+    const isFilled = what === 'load' && drawn.platform === 'kubernetes' && drawn.volume === '1Gi';
     const ofTable = rows
       .flatMap(({ breaches }) => breaches.filter((breach) => breach.what === what))
-      .reduce<OutcomeStatus>((worst, { status }) => (isWorse(status, worst) ? status : worst), 'ok');
+      .reduce<OutcomeStatus>(
+        (worst, { status }) => (isWorse(status, worst) ? status : worst),
+        isFilled ? 'unknown' : 'ok',
+      );
     // `--fail` asks for the room to repair a zone. Without an objective, the table only shows that it is lacking.
     const isUnasked = what === 'repair' && !judged.includes(failure) && ofTable === 'ok';
     if (isUnasked && ofSimulate === 'warning') {
