@@ -24,6 +24,7 @@ import { filesOf, pairs, runningFilesOf } from '../../core/test/answers/change/d
 import { groups, moves, tidbCluster, zone } from '../../core/test/answers/change/moved-pods';
 import { inputFiles, rule, runbookOf } from '../../core/test/answers/change/written';
 import { describedIn, edited } from '../../core/test/generate/reshape/clusters';
+import { partOf, runs } from '../mocha/runs';
 
 const language = 'en';
 
@@ -81,19 +82,20 @@ function nextScripts(answer: Result<WhyResult | SimulateResult>): string[] {
 
 describe('shellcheck', function () {
   this.timeout(0);
-  const drawn = fc.sample(pairs, 40);
-  const clusters = [
+  const drawn = fc.sample(pairs, runs(40, 6));
+  const allClusters = [
     ...readdirSync('samples')
       .filter((name) => !['README.md', 'changes', 'scenarios'].includes(name))
       .map((name) => sample(name)),
     ...drawn.slice(0, 6).map(([today]) => runningFilesOf(today)),
   ].map(inputFiles);
+  const clusters = partOf(allClusters, 3);
 
   it('passes the plans of change, with their rollbacks', () => {
     const side = (name: string) => sample('changes', (path) => path.startsWith(`${name}.`));
     const names = readdirSync('samples/changes').flatMap((path) => /^([\w-]+)\.yaml$/.exec(path)?.[1] ?? []);
     const books = [
-      ...names.map((name) => runbookOf(side('today'), side(name))),
+      ...partOf(names, 2).map((name) => runbookOf(side('today'), side(name))),
       runbookOf(sample('kubernetes'), sample('changes/kubernetes')),
       ...drawn.map(([today, wanted]) => runbookOf(runningFilesOf(today), filesOf(wanted))),
     ];
@@ -134,7 +136,7 @@ describe('shellcheck', function () {
   });
 
   it('passes the script of collect', () => {
-    const answers = [[], ...clusters].map((files) => collect(files, { language, folder: 'my state' }));
+    const answers = [[], ...allClusters].map((files) => collect(files, { language, folder: 'my state' }));
     assertClean(answers.flatMap((answer) => (answer.ok ? answer.result.script : [])));
   });
 
