@@ -200,6 +200,23 @@ prices: { node: 1 USD/h }
     }
     figures.push({ name: `${what} in 1,000 instances, ${name}`, unit: 'ms', aim, values });
   }
+  // The edits above change no figure, so their lenses come from a cache. Another size of the disks changes them all.
+  const values: number[] = [];
+  for (let run = 0; run < answers; run++) {
+    const [capacity] = /capacity: \w+/.exec(client.text(uri)) ?? [];
+    if (capacity === undefined) break;
+    await client.diagnostics(uri, client.edit(uri, capacity, `capacity: ${1100 + 10 * run}GB`));
+    const from = performance.now();
+    await client.ask('textDocument/codeLens', uri);
+    values.push(performance.now() - from);
+  }
+  if (values.length > 0)
+    figures.push({
+      name: `lenses after other disks in 1,000 instances, ${name}`,
+      unit: 'ms',
+      aim: 250,
+      values,
+    });
   await client.stop();
   return figures;
 }
