@@ -1,5 +1,8 @@
 import { strict as assert } from 'node:assert';
 import { check, type InputFile, simulate, size, survive } from '#core/index';
+import { storeNodesOf } from '#core/input/formats/operator/places/store-labels';
+import { sharedNodesOf } from '#core/model/description/pods/shared-nodes';
+import { openWorkspace } from '#core/workspace/workspace';
 import { nodeList } from '../examples/node-list';
 import { componentsFile, groupsFile, spreadGroup } from '../examples/pod-manifests';
 
@@ -95,5 +98,24 @@ describe('Pods on too few Nodes', () => {
     // Nothing spreads the Pods by zone, so two PD may run in zone a.
     const survived = survive([eight(['zone', 'host']), nodes({ a: 2, b: 1, c: 1 })], { require: 'zone' });
     assert.equal(survived.ok && survived.result.safety?.answer, 'unknown');
+  });
+
+  const clusterIn = (...files: InputFile[]) => openWorkspace(files, {}).clusters[0] ?? assert.fail();
+
+  it('take the labels of stores only from the Nodes of TiKV', () => {
+    const { kubernetes } = clusterIn(v1({ tikv: { nodeSelector: { pool: 'sql' } } }), withSmallPool);
+    assert.deepEqual(kubernetes && storeNodesOf(kubernetes).map(({ name }) => name), ['sql-a1']);
+  });
+
+  it('are not placed by a guess if the plan file locates one of them', () => {
+    const { id } = clusterIn(v1({})).instances.find(({ role }) => role === 'tikv') ?? assert.fail();
+    const plan = {
+      path: v1({}).path.replace('.yaml', '.plan.yaml'),
+      text: `hosts: { ${id}: { labels: { zone: a } } }`,
+    };
+    assert.deepEqual(
+      sharedNodesOf(clusterIn(v1({}), two, plan))?.crowdings.map(({ role }) => role),
+      ['pd'],
+    );
   });
 });

@@ -381,4 +381,25 @@ describe('a named list of Pods beside a TiUP topology', () => {
 
   it('is refused if it breaks off', () =>
     assert.equal(gate([topology, { ...list, text: list.text.slice(0, -40) }]), 'refused'));
+
+  it('is not listed if it was only found in the folder', () =>
+    assert.equal(usesOf([topology, { ...list, inFolder: true }])['pods.json'], undefined));
+
+  it('stops nothing if it breaks off, but was not named', () =>
+    assert.equal(
+      gate([topology, { ...list, text: list.text.slice(0, -40), companion: true }]),
+      gate([topology]),
+    ));
+});
+
+describe('a table of Nodes with only a column for the zone', () => {
+  for (const [selector, isLacking] of [
+    ['{}', false],
+    ['{ pool: db }', true],
+  ] as const)
+    it(`${isLacking ? 'lacks' : 'has'} the labels for the selector ${selector}`, () => {
+      const selecting = { ...manifest(), text: `${manifest().text}  nodeSelector: ${selector}\n` };
+      const answer = survive([selecting, nodes(undefined, undefined, '-L')]);
+      assert.equal(JSON.stringify(answer).includes('does not show the labels'), isLacking);
+    });
 });

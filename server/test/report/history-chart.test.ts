@@ -67,6 +67,11 @@ describe('the history in the chart of the disks', () => {
     ]);
   });
 
+  it('has an axis from 0 with amounts in TB', () => {
+    const labels = [...useChart(chartOf(usual), 'en').text.matchAll(/class="grid"[^>]*><text[^>]*>([^<]*)/g)];
+    assert.match(labels.map(([, label]) => label).join(), /^0(?:,[\d.]+\sTB)+$/);
+  });
+
   const notes: readonly [what: string, plan: string, history: string, isDrawn: boolean, note: RegExp][] = [
     ['is damaged', usual, '<<<<<<< HEAD', false, /not drawn\. state\/history\.csv/],
     ['has no limit', 'workload: { sizeOnDisk: 6 TB }', historyOf(9), true, /^The limit is unknown/],

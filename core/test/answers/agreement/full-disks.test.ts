@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { simulate, survive, why } from '#core/index';
+import { change, simulate, size, survive, why } from '#core/index';
 import { statusMarks } from '#core/model/results/outcome';
 import { surviveSummary } from '#core/present/summaries/survive';
 import { zoned } from '../../cluster-of';
@@ -87,4 +87,25 @@ describe('disks of which only the fill or only the size is known', () => {
   ] as const)
     it(`get ${mark} at ${percent} % without ${fail}`, () =>
       assert.equal(statusMarks[simulated(filled(percent), fail).status], mark));
+});
+
+describe('disks that are nearly full', () => {
+  for (const [percent, isRefusing] of [
+    [90, false],
+    [96, true],
+  ] as const)
+    it(`${isRefusing ? 'keep' : 'do not keep'} an upgrade at ${percent} % from promising service`, () => {
+      const today = filesOf(filled(percent));
+      const answer = change(
+        today,
+        today.map(({ path, text }) => ({ path, text: text.replace('v8.5.1', 'v8.5.2') })),
+      );
+      assert.ok(answer.ok);
+      assert.equal(/refuses writes/.test(answer.result.outcome.headline), isRefusing);
+    });
+
+  it('are described by the sum of their parts', () => {
+    const answer = size(filesOf(`${disks('1 TB')}\nobserved: { storeUsed: 400 GB, otherFiles: 450 GB }`));
+    assert.match(answer.ok ? `${answer.result.diskContents?.seen}` : '', /85 % full.* only 40 %/);
+  });
 });

@@ -3,6 +3,7 @@ import { sizeSummary } from '#core/present/summaries/size';
 import { summaryMarkdown } from '#core/present/summary-markdown';
 import { size } from '../../lazy-size/library';
 import { filesOf, type Shape } from '../../model/capacity/clusters';
+import { threeZones } from '../../three-zones';
 
 /** The machines have 10 cores and 1 TB for each store. */
 function sized(shape: Shape, plan: string, set: readonly string[] = []) {
@@ -32,6 +33,13 @@ describe('the arithmetic of a count', () => {
     );
     const text = summaryMarkdown(sizeSummary(result, { language: 'en' }), { language: 'en' });
     assert.match(text, /Why 9 TiKV: disk space.*3 TiKV keep no room for a repair/s);
+  });
+
+  it('counts in disks if only their fill is known', () => {
+    const answer = size(threeZones('observed: { storeUsed: 75 % }'));
+    const { total = 0, headings = [] } = (answer.ok && answer.result.needs[0]?.basis) || {};
+    // Six disks at 75 % hold as much as 4.5 full ones.
+    assert.deepEqual([total.toFixed(1), headings[0]], ['4.5', 'TiKV']);
   });
 
   const sums = [

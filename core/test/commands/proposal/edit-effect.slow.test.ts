@@ -68,6 +68,13 @@ function compared(before: Shape, after: Shape) {
 }
 
 describe('the effect of an edit', () => {
+  for (const [edit, reason] of [
+    [{ price: 0.5 }, /The bill changes by/],
+    [{ replicas: 1 }, /If one \w+ fails: .* Before: /],
+  ] as const)
+    it(`has a reason for ${JSON.stringify(edit)}`, () =>
+      assert.match(effectOf(start, { ...start, ...edit })?.reasons.join(' ') ?? '', reason));
+
   // A disk of 2 TB takes 1.58 TB. With room to repair one, 9 disks hold 8 × 1.58 = 12.64 TB, and 6 hold 7.9 TB. Three
   // cannot repair, and hold 4.74 TB. With isolated zones, each zone keeps a disk free: 9 hold 9.48 TB, and 6 hold 4.74 TB.
   const isolated = { isolation: 'zone' };

@@ -46,6 +46,16 @@ describe('the disks of a design', () => {
     assert.equal(designed(rows[1][1]).result.designs[0]?.firstLoad, undefined);
   });
 
+  fullRunIt('starts with no more stores than the first purchase has, also with two on each machine', () => {
+    const { result } = designed(`workload: { innodbSize: 40 TB, qps: 1k, growth: 100 %/year }
+sharing: [tikv]
+catalogue: [{ name: large, cpu: 48, memory: 192 GiB, disk: 8 TB }]
+`);
+    assert.ok(result.designs.length > 0);
+    for (const { firstLoad, purchases } of result.designs)
+      assert.ok((firstLoad?.count ?? 0) <= (purchases[0]?.nodes[0]?.count ?? 0));
+  });
+
   describe('where nine stores start nearly empty', () => {
     const plan = `workload: { innodbSize: 5 TB, qps: 10k, growth: 30 %/year }\n${zone}`;
     const answerTo = (text: string) => {

@@ -3,6 +3,8 @@ import { render } from '#core/base/messages/message';
 import { addToImport } from '#core/generate/import/addition';
 import { importFiles } from '#core/generate/import/import';
 import { updatePlan } from '#core/generate/import/update';
+import { isDumpOutdated } from '#core/model/sizing/measured/measured';
+import { openWorkspace } from '#core/workspace/workspace';
 
 const today = '2027-03-01';
 const source = '# Prometheus, 2027-03-01';
@@ -34,6 +36,25 @@ describe('the day of an import', () => {
       const answer = importFiles([{ path: 'out.txt', text }], { language: 'en', today });
       assert.ok(answer.ok);
       assert.equal(dayIn(planOf(answer.result.files)), day);
+    });
+
+  for (const [day, isOutdated] of [
+    ['2027-02-28', true],
+    [today, false],
+  ] as const)
+    it(`${isOutdated ? 'outranks' : 'does not outrank'} a list of stores of ${day}`, () => {
+      const { clusters, plans } = openWorkspace(
+        [
+          { path: 'a.yaml', text: 'tikv_servers: [{ host: 10.0.0.1 }]\npd_servers: [{ host: 10.0.0.2 }]' },
+          { path: 'a.plan.yaml', text: `asOf: ${today}\nworkload: { sizeOnDisk: 1 TB }` },
+          { path: 'state/store.json', text: stores(day), state: true },
+        ],
+        {},
+      );
+      assert.deepEqual(
+        clusters.map((cluster) => isDumpOutdated(cluster, plans.get(cluster))),
+        [isOutdated],
+      );
     });
 
   it('is set when sizes are added to a schema', () => {

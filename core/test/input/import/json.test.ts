@@ -68,3 +68,14 @@ describe('JSON from a forum', () => {
     assert.match(JSON.stringify(read), /“x”/);
   });
 });
+
+describe('JSON that breaks off', () => {
+  for (const [kind, isRefused] of [
+    ['Pod', true],
+    ['Service', false],
+  ] as const)
+    it(`is ${isRefused ? 'refused' : 'skipped'} if it is a ${kind}`, () => {
+      const answer = readPasted(`{\n"apiVersion": "v1",\n"kind": "${kind}",\n"metadata": {`);
+      assert.equal(answer?.ok === false, isRefused);
+    });
+});

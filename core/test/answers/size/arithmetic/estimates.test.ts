@@ -41,6 +41,7 @@ describe('what size says beside its verdict', () => {
       const result = sized(plan);
       assert.equal(warning !== undefined, regions > 50_000);
       assert.equal(result.manyRegions, warning?.message);
+      assert.equal(warning?.related[0]?.message, warning && 'The planned data.');
       if (warning) assert.equal(sizeSummary(result, { language: 'en' }).notes[0]?.text, warning.message);
     });
 });

@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { sizeLazily as size } from '#core/commands';
 import { why } from '#core/index';
+import { whySummary } from '#core/present/summaries/why';
 import { partOf } from '../../../../../tools/mocha/runs';
 
 /** The percentages of a disk that TiKV's data and other files take. */
@@ -128,6 +129,16 @@ describe('what fills the disks', () => {
       assert.deepEqual(lastCommands(next), ['du', 'service-gc-safepoint']);
     });
   }
+
+  it('is the table of why, unless another symptom is worse', () => {
+    const { explained } = answersTo(dumped(alike(3, [38, 47])));
+    const hasParts = (['disk-use', 'leaders'] as const).map((what) => {
+      const symptoms = (explained.symptoms ?? []).map((symptom) => ({ ...symptom, what }));
+      const { table } = whySummary({ ...explained, symptoms }, { language: 'en' });
+      return JSON.stringify(table ?? '').includes('470 GiB');
+    });
+    assert.deepEqual(hasParts, [true, false]);
+  });
 
   it('has nothing to look for in an estimate', () => {
     const { next, unseen } = answersTo(planned(3, 'workload: { data: 5 TB }')).sized.diskContents ?? {};

@@ -125,3 +125,22 @@ describe('a history as CSV', () => {
     assert.deepEqual(readKeptHistory(keptHistoryText(days)), { ok: true, result: days });
   });
 });
+
+describe('a history beside a list of stores', () => {
+  const history = `Time,10.0.0.1:20180,10.0.0.2:20180,10.0.0.3:20180\n${dated((gb) => Array(3).fill(`${gb} GB`))}`;
+  for (const [count, isWhole] of [
+    [3, true],
+    [5, false],
+  ] as const)
+    it(`is ${isWhole ? 'read' : 'refused'} with 3 of ${count} stores`, () => {
+      const stores = Array.from({ length: count }, (_, at) => ({
+        store: { id: at + 1, address: `10.0.0.${at + 1}:20160`, state_name: 'Up' },
+        status: {},
+      }));
+      const files = [
+        { path: 'store.json', text: JSON.stringify({ count, stores }) },
+        { path: 'history.csv', text: history },
+      ];
+      assert.equal(importFiles(files, { language: 'en', today: '2027-03-20' }).ok, isWhole);
+    });
+});
