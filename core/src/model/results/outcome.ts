@@ -184,7 +184,10 @@ export function headlineOf(status: OutcomeStatus, ...choices: readonly Message[]
   const short = localized((language) => {
     const text = render(shortMessage(last), language);
     // An English short form may begin with a level's name in lower case, such as `zone`, so it is capitalised.
-    return language === 'en' ? withAcronym(text).replace(/^./, (first) => first.toUpperCase()) : text;
+    // A name from the files, such as `z1` or `us-east`, keeps its spelling.
+    return language === 'en'
+      ? withAcronym(text).replace(/^[a-z](?![a-z]*(?:\d|[-._]\w))/, (first) => first.toUpperCase())
+      : text;
   });
   return { status, headline, short };
 }

@@ -13,4 +13,19 @@ describe('a headline', () => {
     ['is cut by its columns', ['甲'.repeat(60)], `${'甲'.repeat(39)}…`],
   ] as const)
     it(title, () => assert.equal(chosen(...texts), expected));
+
+  for (const [start, expected] of [
+    ['zone', 'Zone'],
+    ['z1', 'z1'],
+    ['us-east', 'us-east'],
+    ['db.example', 'db.example'],
+  ] as const)
+    it(`begins its short form with ${expected}`, () => {
+      const template = {
+        ...tr('{scope} is overloaded even without a failure'),
+        short: tr('{scope} is overloaded'),
+      };
+      const { short = '' } = headlineOf('failed', message(template, { scope: start }));
+      assert.equal(render(short, 'en'), `${expected} is overloaded`);
+    });
 });
