@@ -23,7 +23,7 @@ ${perZone((zone) => `  - host: 10.9.${zone}.9\n`)}tikv_servers:
 ${perZone((zone) => store(zone, 1) + store(zone, 2) + store(zone, 3))}`;
 
 const plan = `version: v8.5.0
-workload: { data: 4 TB, qps: 15000, growth: 30 %, zone: z1 }
+workload: { data: 4 TB, qps: 15000, costPerQuery: simple, growth: 30 %, zone: z1 }
 objectives: { survive: zone }
 hardware:
   default: { cpu: 16, memory: 64 GiB, disk: 200 GB }

@@ -57,17 +57,17 @@ export async function oddStore(workbench: Workbench, editor: Editor, tally: Tall
 export async function fullCluster(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   mkdirSync(join(editor.workspace, 'full/state'), { recursive: true });
   for (const [path, text] of Object.entries(nearlyFull(30, 0.66)))
-    writeFileSync(join(editor.workspace, 'full', path), text);
+    writeFileSync(join(editor.workspace, 'full', path), text.replace('survive: rack', '$&\n  rebuild: rack'));
 
   await tally.step('a typo in a nearly full cluster is found beside its shortage', async () => {
     await workbench.closeAll();
     await workbench.openFile('full/topology.yaml');
-    await workbench.lenses(/has 30/);
+    await workbench.lenses(/Add \d+ TiKV now.*Disk/);
     await workbench.goTo(3, 9);
     await workbench.type('x');
     await workbench.problems(/xslow-threshold/);
     await workbench.problems(/no-room-after-loss/);
-    await workbench.lenses(/has 30/);
+    await workbench.lenses(/Add \d+ TiKV now.*Disk/);
     await workbench.screenshot('full-cluster');
     await workbench.closePanel();
     await workbench.save();

@@ -14,7 +14,7 @@ import { partOf } from '../../../tools/mocha/runs';
 import { course } from './course';
 import { playground } from './playground';
 import { reports } from './reports';
-import { commandLine, failureOf, filesIn, samples, withoutTime } from './samples';
+import { commandLine, failureOf, filesIn, listsIn, samples, withoutTime } from './samples';
 import { scenarioReports } from './scenario-reports';
 import { serveBundles } from './site';
 import type { WorkerAnswer, WorkerRequest } from './worker';
@@ -49,7 +49,12 @@ async function sameAnswers(
   const requests = folders.map((folder, id) => {
     const fail = fails[id];
     const options = fail === undefined ? { language } : { language, fail };
-    return { id, command, files: filesIn(folder), options };
+    return {
+      id,
+      command,
+      files: [...filesIn(folder), ...(command === 'check' ? [] : listsIn(folder))],
+      options,
+    };
   });
   const answers = await ask(page, requests);
   assert.equal(answers.length, folders.length);

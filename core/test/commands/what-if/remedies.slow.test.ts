@@ -358,7 +358,7 @@ ALTER RANGE global PLACEMENT POLICY=p;`;
     );
     // With fewer stores, the leaders fill z1, but no rule keeps a follower out of it.
     assert.match(
-      remediesFor('anywhere').tried[0]?.remedy.drawback ?? '',
+      remediesFor('anywhere, rebuild: zone').tried[0]?.remedy.drawback ?? '',
       /^This remains open afterwards: .* one zone/,
     );
   });

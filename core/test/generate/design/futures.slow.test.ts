@@ -131,7 +131,15 @@ describe('the futures of design', () => {
     fullRunIt('no dearer design is offered if only the cheapest meets the budget', () => {
       const budget = `budget: ${result.designs[0]?.costPerMonth} USD/month, survive`;
       const answer = design([plan(growing.replace('survive', budget))]);
-      assert.deepEqual(answer.ok && answer.result.designs.map(({ name }) => name), ['cheapest']);
+      assert.ok(answer.ok);
+      // A design that gives up the room for a repair may cost less.
+      const notCheaper = answer.result.designs.filter(
+        ({ costPerMonth }) => costPerMonth >= (result.designs[0]?.costPerMonth ?? 0),
+      );
+      assert.deepEqual(
+        notCheaper.map(({ name }) => name),
+        ['cheapest'],
+      );
     });
   });
 });

@@ -82,7 +82,8 @@ describe('a new cluster', () => {
       data: fc.integer({ min: 1, max: 50 }).map((count) => `${count} TB`),
     });
     fc.assert(
-      fc.property(drawn, (answers) => {
+      fc.property(drawn, (given) => {
+        const answers = { ...given, 'data-kind': 'raw' };
         const first = begin(answers);
         const machines =
           'question' in first

@@ -132,7 +132,7 @@ describe('what fills the disks', () => {
 
   it('is the table of why, unless another symptom is worse', () => {
     const { explained } = answersTo(dumped(alike(3, [38, 47])));
-    const hasParts = (['disk-use', 'leaders'] as const).map((what) => {
+    const hasParts = (['disk-use', 'not-repaired'] as const).map((what) => {
       const symptoms = (explained.symptoms ?? []).map((symptom) => ({ ...symptom, what }));
       const { table } = whySummary({ ...explained, symptoms }, { language: 'en' });
       return JSON.stringify(table ?? '').includes('470 GiB');
