@@ -403,3 +403,25 @@ describe('a table of Nodes with only a column for the zone', () => {
       assert.equal(JSON.stringify(answer).includes('does not show the labels'), isLacking);
     });
 });
+
+describe('a table whose rows begin like the prompt of an SQL client', () => {
+  for (const name of ['tidb', 'tidb-prod', 'mysql', 'mariadb'])
+    for (const form of ['-o wide', '-A -o wide --show-labels'])
+      it(`is read for the name ${name}, with ${form}`, () => {
+        const files = [manifest(), nodes(), pods(crowded, undefined, form)].map(({ path, text }) => ({
+          path,
+          text: text.replace(/\b(?:db|shop)\b/g, name).replace(/\b[abc][12]\b/g, `${name}-$&`),
+        }));
+        assert.equal(gate(files), 'failed unsafe');
+      });
+});
+
+describe('an object that breaks off before its name', () => {
+  for (const kind of ['Pod', 'Node'])
+    for (const end of ['', 'metadata:\n  creati', 'metadata:\n  annotations:\n    a: b\n'])
+      it(`is refused as a ${kind} that ends in ${JSON.stringify(end)}`, () =>
+        assert.equal(
+          gate([manifest(), { path: 'list.txt', text: `apiVersion: v1\nkind: ${kind}\n${end}` }]),
+          'refused',
+        ));
+});

@@ -25,6 +25,9 @@ export function isCutOff(object: Json): boolean {
     textAt(object, 'metadata', key),
   );
   const kind = textAt(object, 'kind');
+  // The name comes late in the metadata, and a written manifest has a name or a spec.
+  if (!textAt(object, 'metadata', 'name') && !valueAt(object, ['spec']))
+    return kind === 'Pod' || kind === 'Node';
   if (kind === 'Pod')
     return (
       isStored && !/^(?:Pending|Running|Succeeded|Failed|Unknown)$/.test(textAt(object, 'status', 'phase'))

@@ -27,7 +27,8 @@ export function linesOf(pasted: string): Line[] {
     .filter(({ text }) => !pager.test(text));
 }
 
-export const sqlPrompt = /^(?:mysql|(?:mysql|mariadb|tidb) ?[^>\t]{0,80})>(?: |$)/i;
+/** Matches the prompt of an SQL client. It has no `<`, unlike a row of kubectl such as `tidb-pd-0 … <none>`. */
+export const sqlPrompt = /^(?:mysql|(?:mysql|mariadb|tidb) ?[^<>\t]{0,80})>(?: |$)/i;
 /** Matches the prompt that an SQL client shows for the further lines of a statement. */
 export const continuedPrompt = /^ +-> /;
 const shellPrompt =
