@@ -83,7 +83,7 @@ export async function designs(
     await page.locator('#import', { hasText: 'Next: replace the example addresses' }).waitFor();
     await screenshot('design-written');
     await page.getByRole('tab', { name: 'topology.plan.yaml' }).click();
-    await page.locator('.editor:visible', { hasText: 'sizeOnDisk: 1 TB' }).waitFor();
+    await page.locator('.editor:visible', { hasText: 'innodbSize: 1 TB' }).waitFor();
   });
   await tally.step('a plan of one’s own is designed for Kubernetes', async () => {
     await page
