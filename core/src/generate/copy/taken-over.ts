@@ -29,7 +29,7 @@ export function withTakenOver(
     // A topology that is JSON takes no comment, so its plan states the version.
     (one) => (lacksVersion(one, original) ? { entries: [{ path: ['version'], yaml: version.value }] } : {}),
     (one) => ({ entries: loadEntries(one.plan, original.plan, todaysPlan) }),
-    (one) => ({ entries: measuredOnEntries(described(one), described(original)) }),
+    (one) => ({ entries: measuredOnEntries(described(one), described(original), lostStoreDump(original)) }),
     (one) => (lostStoreDump(original) ? measurementEdits(described(original), one) : {}),
   ];
   return steps.reduce((one, step) => {
@@ -114,11 +114,14 @@ function loadEntries(own: Plan | undefined, joined: Plan | undefined, todays: Pl
   );
 }
 
-/** Returns the keys which say that the plan's measurements were made on today's nodes, where the copy has others. */
-function measuredOnEntries(copy: Description, original: Description): PlanEntry[] {
+/**
+ * Returns the keys which say that the plan's measurements were made on today's nodes, where the copy has others.
+ * With `getsUsedSpace`, the plan is about to get that measurement from a dump.
+ */
+function measuredOnEntries(copy: Description, original: Description, getsUsedSpace: boolean): PlanEntry[] {
   const { plan, measuredOn } = copy.demand.subject;
   const wanted = original.demand.subject.measuredOn;
-  if (plan === undefined) return [];
+  const measuresDisks = getsUsedSpace && original.demand.subject.measured.usedBytes !== undefined;
   const entry = (path: string[], stated: number | undefined, value: number | undefined, unit = '') =>
     value && !isCloseTo(stated, value)
       ? [{ path: ['observed', ...path], yaml: `${Number(value.toPrecision(6))}${unit}` }]
@@ -126,12 +129,12 @@ function measuredOnEntries(copy: Description, original: Description): PlanEntry[
   // A used share would mean another amount on other disks.
   const usedGB = ({ demand: { subject } }: Description) =>
     (subject.measured.usedBytes?.value.mid ?? 0) / subject.measuredOn.tikv.count / 1e9;
-  const isShare = plan.observed.storeUsed?.value.dimension === 'share';
+  const isShare = plan?.observed.storeUsed?.value.dimension === 'share';
   return measuredRoles
-    .filter((role) => measuresRole(plan, role))
+    .filter((role) => (role === 'tikv' && measuresDisks) || (plan && measuresRole(plan, role)))
     .flatMap((role) => [
       ...entry(['nodes', role], measuredOn[role].count, wanted[role].count),
-      ...(plan.observed[`${role}Cpu`]
+      ...(plan?.observed[`${role}Cpu`]
         ? entry(['cores', role], measuredOn[role].cores, wanted[role].cores)
         : []),
       ...(role === 'tikv' ? entry(['replicas'], measuredOn.copies, wanted.copies) : []),

@@ -130,7 +130,7 @@ const rows: readonly Row[] = [
       'more.yaml': larger,
     },
     ['more.yaml'],
-    { 'topology.plan.yaml': /storeUsed/ },
+    { 'topology.plan.yaml': /tikv: 3.*storeUsed: 600 GiB/s },
   ],
   [
     'a second topology and today’s policies',
@@ -220,7 +220,14 @@ describe('compare --output', () => {
       const shown = lastColumn(table);
       for (const [path, pattern] of Object.entries(written))
         assert.match(readFileSync(at(`wanted/${path}`), 'utf8'), pattern);
-      assert.deepEqual(lastColumn(desk.run(['compare', 'wanted', '--format', 'json'])), shown);
+      const again = desk.run(['compare', 'wanted', '--format', 'json']);
+      // Two close days can round to different digits, so they are compared as numbers.
+      const [shownDays, days] = [table, again].map(({ out }) => JSON.parse(out).options.at(-1).daysLeft);
+      assert.ok(
+        days === shownDays || Math.abs(days / shownDays - 1) < 0.005,
+        `${days} and ${shownDays} days`,
+      );
+      assert.deepEqual({ ...lastColumn(again), daysLeft: 0 }, { ...shown, daysLeft: 0 });
       assert.doesNotMatch(table.err, /may differ/);
     });
 
