@@ -37,8 +37,6 @@ export interface ClientOptions {
   readonly args?: readonly string[];
   /** Announces that it pulls diagnostics, and again when it is told to. */
   readonly pull?: boolean;
-  /** No time passes on the server's clock, however slow the machine is. Its timers still fire. */
-  readonly isClockStopped?: boolean;
   readonly capabilities?: ClientCapabilities;
   readonly initializationOptions?: unknown;
   /** Files that the client reads for the server, by URI; without them it does not offer to. */
@@ -129,14 +127,14 @@ export class LanguageClient {
 
   /** Starts a server; `initialize` is left to the caller where `ready` is. */
   static spawn(options: ClientOptions = {}): LanguageClient {
-    const { script = serverBundle, args = [], isClockStopped = false } = options;
-    return new LanguageClient(serverProcess(script, args, isClockStopped), options);
+    const { script = serverBundle, args = [] } = options;
+    return new LanguageClient(serverProcess(script, args), options);
   }
 
   static async ready(options: ClientOptions = {}): Promise<LanguageClient> {
     const client =
       options.here || (sharesProcess && !options.alone && options.script === undefined)
-        ? new LanguageClient(serverHere(options.isClockStopped ?? false), options)
+        ? new LanguageClient(serverHere(), options)
         : LanguageClient.spawn(options);
     await client.initialize();
     return client;

@@ -18,7 +18,7 @@ import type { RunningServer } from './server-process';
 export const insideWorker = new AsyncLocalStorage<boolean>();
 
 /** Starts a server. After `end`, none of its timers, jobs and watchers runs any more. */
-export function serverHere(isClockStopped: boolean): RunningServer {
+export function serverHere(): RunningServer {
   const [input, output] = [new PassThrough(), new PassThrough()];
   const connection = createConnection(new StreamMessageReader(input), new StreamMessageWriter(output), {
     messageStrategy: lifeCycle(),
@@ -33,7 +33,6 @@ export function serverHere(isClockStopped: boolean): RunningServer {
     today,
     defer: (task) => services.defer(whileAlive(task)),
     after: (delayMs, task) => setTimeout(whileAlive(task), delayMs).unref(),
-    nowMs: isClockStopped ? () => 1e6 : services.nowMs,
     watchFolder: (uri, onChanged) => {
       const stop = services.watchFolder?.(uri, onChanged);
       void exit.then(stop);

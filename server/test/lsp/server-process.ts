@@ -16,14 +16,9 @@ export interface RunningServer {
 }
 
 /** Starts the script with `args` and `--stdio`. Throws if it has not been built. */
-export function serverProcess(
-  script: string,
-  args: readonly string[],
-  isClockStopped: boolean,
-): RunningServer {
+export function serverProcess(script: string, args: readonly string[]): RunningServer {
   if (!existsSync(script)) throw new Error(`${script} is missing: run \`npm run build\``);
-  const clock = isClockStopped ? ['--import', 'data:text/javascript,performance.now = () => 1e6'] : [];
-  const child = spawn(process.execPath, [...nodeFlags, ...clock, script, ...args, '--stdio'], {
+  const child = spawn(process.execPath, [...nodeFlags, script, ...args, '--stdio'], {
     stdio: ['pipe', 'pipe', 'inherit'],
   });
   const exit = new Promise<number | null>((resolve) => child.on('exit', resolve));
