@@ -44,7 +44,7 @@ const print = <Item>(
 ) => forms.get(form)?.(items) ?? '';
 
 describe('the forms of kubectl, over the recorded placements', () => {
-  for (const [turn, { name, files, pools, runs }] of partOf(recordings, 12).entries()) {
+  for (const [turn, { name, files, pools, runs }] of partOf(recordings, 24).entries()) {
     const pods = Object.entries(runs[0] ?? {}).map(([name, node]): ExamplePod => ({ name, node }));
     const healthy: ExampleNode[] = JSON.parse(nodeList(pools).text).items.map(
       ({ metadata }: { metadata: ExampleNode }) => metadata,

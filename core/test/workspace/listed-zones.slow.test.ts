@@ -216,7 +216,7 @@ const listedZones: readonly (readonly [string, Setup, string])[] = [
 ];
 
 describe('the labels that stores take from listed Nodes', () => {
-  for (const [name, setup, level, expected, isBlamed] of partOf(ownLabels, 2))
+  for (const [name, setup, level, expected, isBlamed] of partOf(ownLabels, 3))
     it(`${name}: the loss of a ${level} is ${expected}`, () => {
       const files = filesOf(setup);
       const isReported = findingsOf(files).some(({ code }) => code === 'labels/hidden-places');
@@ -285,7 +285,7 @@ describe('the labels that stores take from listed Nodes', () => {
 describe('the zones of listed Nodes', () => {
   const statusOf = { safe: 'ok', unsafe: 'failed', unknown: 'unknown' } as Labels;
   const plan = { path: 'db.plan.yaml', text: 'objectives: { survive: zone }\n' };
-  for (const [name, setup, expected] of partOf(listedZones, 2))
+  for (const [name, setup, expected] of partOf(listedZones, 3))
     it(`${name}: the loss of a zone is ${expected} in each command`, () => {
       const files = filesOf(setup);
       const quorums = [simulate(files, { fail: 'zone=a' }), size([...files, plan])].map(

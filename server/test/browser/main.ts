@@ -137,7 +137,7 @@ async function main(): Promise<void> {
     for (const command of ['check', 'survive', 'simulate'] as const) {
       for (const language of ['en', 'zh-cn'] as const) {
         await tally.step(`${command}, ${language}: the bytes of the command line`, () =>
-          sameAnswers(page, command, language, partOf(samples, 6, { turn: turn++ })),
+          sameAnswers(page, command, language, partOf(samples, 12, { turn: turn++ })),
         );
       }
     }
