@@ -31,12 +31,18 @@ describe('the overall verdict', () => {
     [
       'nodes are due later',
       zones,
-      planOf('data: 2.7 TB, growth: 100 %/year', 'survive: zone'),
+      planOf('data: 2.7 TB, growth: 100 %/year', 'survive: zone, rebuild: zone'),
       /^▲ Add 3 TiKV by /,
       'capacity',
     ],
     ['too little memory, and no workload', shared, machines, /^▲ Memory is overcommitted/, 'capacity'],
-    ['nodes are due now', zones, planOf('data: 5 TB', 'survive: zone'), '✕ Add 3 TiKV now', 'capacity'],
+    [
+      'nodes are due now',
+      zones,
+      planOf('data: 5 TB', 'survive: zone, rebuild: zone'),
+      '✕ Add 3 TiKV now',
+      'capacity',
+    ],
     ['data on unknown disks', shared, 'workload: { data: 1 TB }', /^\? Each store needs a disk/, 'capacity'],
     [
       'a missed rto',
