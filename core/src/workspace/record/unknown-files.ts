@@ -69,7 +69,7 @@ export function unknownFile({ path, parsed: given }: AnalysedFile): FileEntry {
   const isValid = roots.every((root) =>
     textAt(asMap(root), 'apiVersion') === undefined
       ? /\.ya?ml$/i.test(path) && root.kind !== 'scalar'
-      : textAt(asMap(root), 'kind') !== undefined || textAt(asMap(root), 'name') !== undefined,
+      : isWholeKind(textAt(asMap(root), 'kind')) || textAt(asMap(root), 'name') !== undefined,
   );
   const hasState = namesPod && /\b(?:phase|allocatable)"?:|\bSTATUS\b/.test(text);
   return error === undefined && isValid && !hasState && roots.length > 0
@@ -77,4 +77,10 @@ export function unknownFile({ path, parsed: given }: AnalysedFile): FileEntry {
     : notUnderstood(path, withSaveAdvice(message(messages.unknown, { path }), path, text), {
         refuses: 'require',
       });
+}
+
+/** Returns false if the kind is missing, or if kubectl's output breaks off inside it, as in `kind: Po`. */
+function isWholeKind(kind = ''): boolean {
+  const kinds = ['Pod', 'Node', 'List', 'PodList', 'NodeList'];
+  return kinds.includes(kind) || !kinds.some((whole) => whole.startsWith(kind));
 }
