@@ -34,9 +34,9 @@ export function median(values: readonly number[]): number {
   );
 }
 
-/** One line a figure, under `heading`. */
-export function print(figures: readonly Figure[]): string {
-  const heading = ['figure', 'aim', 'measured', 'fastest', 'n'];
+/** Returns a table with one line for each figure. `title` heads its first column. */
+export function print(title: string, figures: readonly Figure[]): string {
+  const heading = [title, 'aim', 'measured', 'fastest', 'n'];
   if (figures.some(({ baseValues }) => baseValues !== undefined)) heading.push('base', 'ratio');
   const rows = [heading, ...figures.map(row)];
   const widths = heading.map((_, at) => Math.max(...rows.map((cells) => cells[at]?.length ?? 0)));

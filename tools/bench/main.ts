@@ -99,12 +99,18 @@ async function main(words: readonly string[]): Promise<void> {
   const wanted = measurements.filter(
     ({ name }) => words.length === 0 || words.some((word) => name.includes(word)),
   );
-  const figures: Figure[] = [];
-  for (const { run } of wanted) figures.push(...(await run()));
-  process.stdout.write(`${print(figures)}\n`);
+  // A whole run takes many minutes, so each result is printed at once, and a failure does not stop the others.
+  for (const { name, run } of wanted) {
+    try {
+      process.stdout.write(`${print(name, await run())}\n\n`);
+    } catch (failure) {
+      process.stderr.write(
+        `${name} failed: ${failure instanceof Error ? failure.message : String(failure)}\n\n`,
+      );
+      process.exitCode = 1;
+    }
+  }
 }
 
-main(process.argv.slice(2)).catch((failure: unknown) => {
-  process.stderr.write(`${failure instanceof Error ? failure.message : String(failure)}\n`);
-  process.exitCode = 1;
-});
+// A failed measurement may leave its server running, which would keep this process alive.
+void main(process.argv.slice(2)).then(() => process.stdout.write('', () => process.exit()));

@@ -89,7 +89,7 @@ export function measureLenses(): Figure[] {
       { path: 'topology.yaml', text: topology({ pd: 5, tidb: tikv / 5, tikv }, -1) },
       {
         path: 'topology.plan.yaml',
-        text: `${plan.replace('{ growth', `{ data: ${tikv} TB, growth`)}objectives: { survive: zone }`,
+        text: `${plan.replace('{ growth', `{ data: ${tikv} TB, growth`)}objectives: { survive: zone, rebuild: zone }`,
       },
     ]);
     return timed(one, own.get(one), work);

@@ -57,7 +57,7 @@ export async function oddStore(workbench: Workbench, editor: Editor, tally: Tall
 export async function fullCluster(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   mkdirSync(join(editor.workspace, 'full/state'), { recursive: true });
   for (const [path, text] of Object.entries(nearlyFull(30, 0.66)))
-    writeFileSync(join(editor.workspace, 'full', path), text.replace('survive: rack', '$&\n  rebuild: rack'));
+    writeFileSync(join(editor.workspace, 'full', path), text);
 
   await tally.step('a typo in a nearly full cluster is found beside its shortage', async () => {
     await workbench.closeAll();

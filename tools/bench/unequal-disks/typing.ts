@@ -13,7 +13,7 @@ export async function measureNearlyFull({ server }: Build): Promise<Figure[]> {
   const lenses = async () => JSON.stringify(await client.ask('textDocument/codeLens', uri));
   await lenses();
   await pause(5000);
-  if (!(await lenses()).includes('has 30')) throw new Error('The cluster has no shortage.');
+  if (!/Add \d+ TiKV now/.test(await lenses())) throw new Error('The cluster has no shortage.');
   const time = async (
     count: number,
     from: string,

@@ -45,7 +45,7 @@ export function nearlyFull(
       ),
     ].join(''),
     'topology.plan.yaml': [
-      `version: v8.5.0\nworkload:\n  growth: 30 %/year\n  qps: ${1200 * count}\nobjectives:\n  survive: rack\n`,
+      `version: v8.5.0\nworkload:\n  growth: 30 %/year\n  qps: ${1200 * count}\nobjectives:\n  survive: rack\n  rebuild: rack\n`,
       'hardware: { default: { cpu: 16, memory: 64 GiB, disk: 3520 GiB } }\nhosts:\n',
       ...[...pd, ...tidb].map(({ host, rack }) => `  ${host}: { labels: { rack: r${rack} } }\n`),
       ...stores.map(({ host, gib }) => `  ${host}: { disk: ${gib} GiB }\n`),
