@@ -17,7 +17,7 @@ import { clusterErrors } from '../check/analyse';
 import { namedAsBase } from '../check/base-only';
 import { errorsFirst } from '../check/errors-first';
 import type { Cluster } from '../input/cluster/cluster';
-import type { Description } from '../model/description/describe';
+import { type Description, describeCluster } from '../model/description/describe';
 import { type AnswerOutcome, type Headline, headlineOf } from '../model/results/outcome';
 import type { ObjectiveVerdict, OverallVerdict } from '../model/results/report';
 import { isWorse, trouble, verdictOf } from '../model/results/verdict';
@@ -113,6 +113,22 @@ export function* judgingParts(
     hasShortage: lacksCapacity(outcome),
     objectives: judgements.map((judgement) => objectiveVerdict(cluster, judgement, survival, language)),
   };
+}
+
+/** Returns the verdict on the loss of a machine if it is a tick. It may be known although that on a zone is not. */
+export function* machineTick(
+  cluster: Cluster,
+  workspace: Workspace,
+  language: Language,
+): Generator<unknown, Headline | undefined> {
+  const stated = provenOf(describeCluster(cluster, workspace.plans.get(cluster)));
+  const outcome = errorsFirst(
+    yield* survivalOutcome(stated, language, 'machine'),
+    cluster,
+    workspace,
+    language,
+  );
+  return outcome.status === 'ok' ? outcome : undefined;
 }
 
 /**

@@ -68,15 +68,16 @@ export function unknownOutcome(): Unrendered<AnswerOutcome> {
 
 /**
  * Judges the losses on the required level and on all finer levels. `safety` is the result for `--require`, which sets
- * that level. Without the flag, `objectives.survive` sets it. The default is the coarsest level.
+ * that level. Without the flag, `asked` or else `objectives.survive` sets it. The default is the coarsest level.
  */
 export function* surviveOutcome(
   models: Models | undefined,
   safety: Unrendered<Safety> | undefined,
+  asked = safety?.level,
 ): Generator<void, Unrendered<AnswerOutcome>> {
   if (models === undefined) return unknownOutcome();
   const [{ cluster, levels: allLevels }] = models;
-  const wanted = safety ? surviveLevel(safety.level) : cluster.demand.subject.plan?.objectives.survive;
+  const wanted = asked !== undefined ? surviveLevel(asked) : cluster.demand.subject.plan?.objectives.survive;
   const levels = yield* judgingLevels(models, levelsFrom(allLevels, wanted));
   yield* judgingRepairs(levels);
   const [coarsest] = levels;

@@ -1,10 +1,12 @@
 import { sanitizeLine } from '#core/base';
 import type { Analysis } from '#core/check';
+import { machineTick } from '#core/commands';
 import { clusterTree, type TreeOptions } from '#core/editor';
 import { isIn } from '#core/input';
-import { formatOutcome, statusMarks } from '#core/model';
+import { formatOutcome, type Headline, statusMarks } from '#core/model';
 import { unanswerable } from '#core/workspace';
 import type { TreeRow } from '../../protocol/clusters';
+import type { ReportTab } from '../../protocol/requests';
 import { toRange } from '../convert';
 import { clustersOfDocument } from './document-clusters';
 import { type VerdictJobParams, verdict } from './verdict';
@@ -32,20 +34,16 @@ export function* tree(analysis: Analysis, params: TreeJobParams): Generator<unkn
     : clusterTree(cluster, plans.get(cluster), { ...params, lines });
   const overall = yield* verdict(analysis, params, 'simulation');
   if (overall === undefined) return undefined;
-  const { status, titles, headline, other: otherVerdict } = overall;
-  const otherVerdictRows: TreeRow[] = otherVerdict
-    ? [
-        {
-          kind: 'verdict',
-          label: otherVerdict.short ?? otherVerdict.headline,
-          detail: '',
-          status: otherVerdict.status,
-          verdict: formatOutcome(otherVerdict),
-          tab: otherVerdict.tab,
-          children: [],
-        },
-      ]
-    : [];
+  const { status, titles, headline, other, isAboutSurvival } = overall;
+  // Without this row, a cluster with guessed zones would look worse than one without any labels.
+  const known =
+    status === 'unknown' && isAboutSurvival
+      ? yield* machineTick(cluster, analysis, params.language)
+      : undefined;
+  const verdictRows = [
+    ...(other ? [verdictRow(other, other.tab)] : []),
+    ...(known ? [verdictRow(known, 'failures')] : []),
+  ];
   return {
     kind: 'cluster',
     label: sanitizeLine(cluster.name),
@@ -53,6 +51,11 @@ export function* tree(analysis: Analysis, params: TreeJobParams): Generator<unkn
     status,
     verdict: headline,
     at: { path, ...start },
-    children: [...otherVerdictRows, ...children],
+    children: [...verdictRows, ...children],
   };
+}
+
+function verdictRow(outcome: Headline, tab: ReportTab): TreeRow {
+  const { status, headline, short: label = headline } = outcome;
+  return { kind: 'verdict', label, detail: '', status, verdict: formatOutcome(outcome), tab, children: [] };
 }

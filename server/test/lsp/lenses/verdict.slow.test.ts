@@ -42,6 +42,32 @@ describe('language server: the overall verdict', () => {
     await client.stop();
   });
 
+  for (const [what, tidbHosts, wanted] of [
+    ['guessed zones', '{ host: 10.0.1.8 }, { host: 10.0.2.8 }', [['ok', 'Survives any one host']]],
+    ['only one TiDB', '{ host: 10.0.1.8 }', []],
+  ] as const)
+    it(`shows in the side bar what is certain with ${what}`, async () => {
+      const each = (entry: string) => [1, 2, 3].map((zone) => entry.replaceAll('#', `${zone}`));
+      const client = await LanguageClient.ready({});
+      client.openAt(
+        uri,
+        `server_configs: { pd: { replication.location-labels: [zone, host] } }
+pd_servers: [${each('{ host: 10.0.#.9 }')}]
+tidb_servers: [${tidbHosts}]
+tikv_servers: [${each('{ host: 10.0.#.1, config: { server.labels: { zone: z#, host: h# } } }')}]`,
+      );
+      const { clusters } = await client.request<ClustersAnswer>('regionwise/clusters', {
+        uri,
+        withTrees: true,
+      });
+      const rows = clusters[0]?.tree?.children.filter(({ tab }) => tab === 'failures');
+      assert.deepEqual(
+        rows?.map(({ status, label }) => [status, label]),
+        wanted,
+      );
+      await client.stop();
+    });
+
   for (const [patches, title] of [
     ['', /^✓ Base only: Survives/],
     ['patches: [{path: p.json, target: {kind: TidbCluster}}]', /^\? Base only: run kubectl kustomize$/],

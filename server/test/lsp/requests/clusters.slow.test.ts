@@ -79,9 +79,9 @@ describe('regionwise/clusters', () => {
 
   it('says on the row of a machine whether it can be taken down, counting what a simulation took down', async () => {
     const rowWith = async (fail: string[]) =>
-      (await treeOf({ uri, simulated: [{ uri, down: [], fail }] }))?.children[1]?.children.find(
-        ({ detail }) => detail.includes('TiKV'),
-      );
+      (await treeOf({ uri, simulated: [{ uri, down: [], fail }] }))?.children
+        .find(({ label }) => label.includes('z2'))
+        ?.children.find(({ detail }) => detail.includes('TiKV'));
     const [alone, beside] = [await rowWith([]), await rowWith(['zone=z1'])];
     assert.match(alone?.verdict ?? '', /^Can I take this down now\? ✓ Yes\./);
     assert.match(beside?.verdict ?? '', /^Can I take this down now\? ✕ No\./);
