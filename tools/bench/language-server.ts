@@ -172,15 +172,7 @@ export async function measureKeys({ name, large }: BenchFiles, build: Build): Pr
 
 /** All lenses but the verdicts, and a completion and a hover, each right after a key in 1,000 instances. */
 export async function measureAnswers({ name, large }: BenchFiles): Promise<Figure[]> {
-  const client = await LanguageClient.ready();
-  const plan = `workload: { data: 400 TB, growth: 30 %/year, qps: 800000 }
-hardware: { default: { cpu: 16, memory: 64 GiB, disk: 2 TB } }
-prices: { node: 1 USD/h }
-`;
-  client.openAt('file:///bench/topology.plan.yaml', plan);
-  const uri = client.openAt('file:///bench/topology.yaml', large);
-  await firstSeen(client, uri, planted);
-  await new Promise((resolve) => setTimeout(resolve, lookMs));
+  const { client, uri } = await openWithPlan(large, false);
   const position = { line: large.split('\n').findLastIndex((text) => /^ {4}port:/.test(text)), character: 6 };
   const asked = [
     { what: 'lenses after the diagnostics', method: 'textDocument/codeLens', aim: 100 },
@@ -200,25 +192,46 @@ prices: { node: 1 USD/h }
     }
     figures.push({ name: `${what} in 1,000 instances, ${name}`, unit: 'ms', aim, values });
   }
-  // The edits above change no figure, so their lenses come from a cache. Another size of the disks changes them all.
+  await client.stop();
+  return figures;
+}
+
+/** From the diagnostics to the lenses of 1,000 instances, after an edit of the disks. No cache has those figures. */
+export async function measureNewLenses(
+  { name, large }: BenchFiles,
+  refreshSupport: boolean,
+): Promise<Figure[]> {
+  const { client, uri } = await openWithPlan(large, refreshSupport);
+  await client.ask('textDocument/codeLens', uri);
   const values: number[] = [];
   for (let run = 0; run < answers; run++) {
     const [capacity] = /capacity: \w+/.exec(client.text(uri)) ?? [];
-    if (capacity === undefined) break;
+    if (capacity === undefined) throw new Error('The file states no capacity.');
     await client.diagnostics(uri, client.edit(uri, capacity, `capacity: ${1100 + 10 * run}GB`));
     const from = performance.now();
     await client.ask('textDocument/codeLens', uri);
     values.push(performance.now() - from);
+    // The slow figures follow the first ones, and would otherwise be counted for the next edit.
+    if (refreshSupport) await new Promise((resolve) => setTimeout(resolve, lookMs));
   }
-  if (values.length > 0)
-    figures.push({
-      name: `lenses after other disks in 1,000 instances, ${name}`,
-      unit: 'ms',
-      aim: 250,
-      values,
-    });
   await client.stop();
-  return figures;
+  const title = `lenses after other disks in 1,000 instances, ${name}${refreshSupport ? ', refreshed later' : ''}`;
+  return [{ name: title, unit: 'ms', aim: 250, values }];
+}
+
+async function openWithPlan(large: string, refreshSupport: boolean) {
+  const client = await LanguageClient.ready({
+    capabilities: { workspace: { codeLens: { refreshSupport } } },
+  });
+  const plan = `workload: { data: 400 TB, growth: 30 %/year, qps: 800000 }
+hardware: { default: { cpu: 16, memory: 64 GiB, disk: 2 TB } }
+prices: { node: 1 USD/h }
+`;
+  client.openAt('file:///bench/topology.plan.yaml', plan);
+  const uri = client.openAt('file:///bench/topology.yaml', large);
+  await firstSeen(client, uri, planted);
+  await new Promise((resolve) => setTimeout(resolve, lookMs));
+  return { client, uri };
 }
 
 /** Behind the key `port` of an instance in the middle of the file. */

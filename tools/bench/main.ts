@@ -21,7 +21,14 @@ import { measureHistoryImport } from './import/history';
 import { measureLiveImport } from './import/live';
 import { measureSamples, measureSchemaImport } from './import/schema';
 import { measureInputs } from './inputs';
-import { measureAnswers, measureBareLenses, measureKeys, measureOpen, measureStart } from './language-server';
+import {
+  measureAnswers,
+  measureBareLenses,
+  measureKeys,
+  measureNewLenses,
+  measureOpen,
+  measureStart,
+} from './language-server';
 import { measurePlacement } from './placement';
 import { measurePurchasePlan } from './purchase-plan/measure';
 import { measureRaft } from './raft';
@@ -60,6 +67,8 @@ async function main(words: readonly string[]): Promise<void> {
     })),
     ...files.map((set) => ({ name: `answer ${set.name}`, run: () => measureAnswers(set) })),
     ...files.map((set) => ({ name: `assist ${set.name}`, run: () => measureAssist(set) })),
+    { name: 'resized', run: () => measureNewLenses(ownFiles, false) },
+    { name: 'resized refreshed', run: () => measureNewLenses(ownFiles, true) },
     { name: 'full', run: () => compareBuilds(measureNearlyFull) },
     { name: 'bare', run: () => measureBareLenses(ownFiles, false) },
     { name: 'bare refreshed', run: () => measureBareLenses(ownFiles, true) },
