@@ -32,10 +32,13 @@ const jobsOnFigures: readonly JobName[] = [
 /** Jobs cache their answers by the analysis, so each analysis is aged only once. */
 const agedOf = remembered((analysis: Analysis) => agedTo(analysis, analysis.today));
 
-/** A cached analysis with its inputs: the texts of the files, and a key for everything else. */
+/** A topology needs one analysis for each choice of rules, and its open plan file needs another. */
+const keptAnalyses = 4;
+
+/** A cached analysis with its inputs: the texts of the files by path, and a key for everything else. */
 interface CachedAnalysis {
   readonly key: string;
-  readonly texts: readonly string[];
+  readonly texts: ReadonlyMap<string, string>;
   readonly analysis: Analysis;
 }
 
@@ -48,10 +51,8 @@ export class WorkerProgram {
   private readonly activeIds = new Set<number>();
   /** The texts of the last job's files, by path. The next job's message may omit unchanged texts. */
   private texts: ReadonlyMap<string, string> = new Map();
-  /** The most recent analysis, whose unchanged blocks the next one reuses. */
-  private previous: Analysis | undefined;
-  /** The last analysis for each choice of rules. Each is reused while no file changes. */
-  private readonly analysisCache = new Map<Rules | undefined, CachedAnalysis>();
+  /** The last analyses, the newest first. Each is reused while no file changes. */
+  private analyses: readonly CachedAnalysis[] = [];
 
   constructor(
     private readonly host: Pick<Host, 'defer' | 'nowMs'>,
@@ -97,22 +98,21 @@ export class WorkerProgram {
     );
     this.texts = new Map(inputFiles.map(({ path, text }) => [path, text]));
     const rules = rulesByJob[job];
-    const key = JSON.stringify([today, files.map(({ text: _, ...file }) => file)]);
-    const cachedEntry = this.analysisCache.get(rules);
-    if (cachedEntry?.key === key && inputFiles.every(({ text }, index) => text === cachedEntry.texts[index]))
-      return cachedEntry.analysis;
-    const { previous } = this;
-    // A new analysis moves the blocks that it shares with those of other texts, so an undo must not bring them back.
-    for (const [choice, { texts }] of this.analysisCache)
-      if (inputFiles.some(({ text }, index) => text !== texts[index])) this.analysisCache.delete(choice);
+    const key = JSON.stringify([rules, today, files.map(({ text: _, ...file }) => file)]);
+    const current = this.analyses.filter(({ texts }) =>
+      inputFiles.every(({ path, text }) => text === texts.get(path)),
+    );
+    const cachedEntry = current.find((entry) => entry.key === key);
+    if (cachedEntry !== undefined) return cachedEntry.analysis;
+    const previous = this.analyses[0]?.analysis;
     const analysis = analyse(inputFiles, {
       language: 'en',
       today,
       ...(previous === undefined ? {} : { previous }),
       ...(rules ? { withoutSamples: rules === 'quick' } : { withoutRules: true as const }),
     });
-    this.analysisCache.set(rules, { key, texts: inputFiles.map(({ text }) => text), analysis });
-    this.previous = analysis;
+    // A new analysis moves the blocks that it shares with those of other texts, so an undo must not bring them back.
+    this.analyses = [{ key, texts: this.texts, analysis }, ...current].slice(0, keptAnalyses);
     return analysis;
   }
 }
