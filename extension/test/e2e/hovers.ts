@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { cpSync, readFileSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
@@ -37,6 +37,20 @@ export async function hovers(workbench: Workbench, editor: Editor, tally: Tally)
     await workbench.hover('Open the capacity report');
     await assertHoverFits(workbench, 'hover-key');
     await workbench.runCommand('File: Revert File');
+  });
+
+  await tally.step('the hover of a warning with its figures needs no scrolling', async () => {
+    const text = readFileSync('samples/one-letter/topology.yaml', 'utf8')
+      .replace('location-label:', 'location-labels:')
+      .replace('server_configs:', '$&\n  tikv:\n    storage.block-cache.capacity: 60GiB');
+    const path = join(editor.workspace, 'hovered', 'cache');
+    writeFileSync(`${path}.plan.yaml`, 'hardware: { default: { memory: 64 GiB } }\n');
+    writeFileSync(`${path}.yaml`, text);
+    await workbench.openFile('hovered/cache.yaml');
+    await workbench.lenses(/Memory/);
+    await workbench.goTo(text.split('\n').findIndex((line) => line.includes('60GiB')) + 1, 37);
+    await workbench.hover('About');
+    await assertHoverFits(workbench, 'hover-figures');
   });
 }
 
