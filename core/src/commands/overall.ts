@@ -17,7 +17,7 @@ import { clusterErrors } from '../check/analyse';
 import { namedAsBase } from '../check/base-only';
 import { errorsFirst } from '../check/errors-first';
 import type { Cluster } from '../input/cluster/cluster';
-import { type Description, describeCluster } from '../model/description/describe';
+import type { Description } from '../model/description/describe';
 import { type AnswerOutcome, type Headline, headlineOf } from '../model/results/outcome';
 import type { ObjectiveVerdict, OverallVerdict } from '../model/results/report';
 import { isWorse, trouble, verdictOf } from '../model/results/verdict';
@@ -115,20 +115,12 @@ export function* judgingParts(
   };
 }
 
-/** Returns the verdict on the loss of a machine if it is a tick. It may be known although that on a zone is not. */
-export function* machineTick(
-  cluster: Cluster,
-  workspace: Workspace,
-  language: Language,
-): Generator<unknown, Headline | undefined> {
-  const stated = provenOf(describeCluster(cluster, workspace.plans.get(cluster)));
-  const outcome = errorsFirst(
-    yield* survivalOutcome(stated, language, 'machine'),
-    cluster,
-    workspace,
-    language,
-  );
-  return outcome.status === 'ok' ? outcome : undefined;
+/**
+ * Returns the verdict on the loss of a machine, which may be known although that on a zone is not. Like the parts of
+ * the overall verdict, it does not consider errors in the files.
+ */
+export function machineSurvival(cluster: Description, language: Language): Generator<unknown, AnswerOutcome> {
+  return survivalOutcome(provenOf(cluster), language, 'machine');
 }
 
 /**

@@ -1,14 +1,16 @@
-import { sanitizeLine } from '#core/base';
-import type { Analysis } from '#core/check';
-import { machineTick } from '#core/commands';
+import { type Language, sanitizeLine } from '#core/base';
+import { type Analysis, errorsFirst } from '#core/check';
+import { machineSurvival } from '#core/commands';
 import { clusterTree, type TreeOptions } from '#core/editor';
-import { isIn } from '#core/input';
-import { formatOutcome, type Headline, statusMarks } from '#core/model';
+import { type Cluster, isIn } from '#core/input';
+import { type AnswerOutcome, describeCluster, formatOutcome, type Headline, statusMarks } from '#core/model';
 import { unanswerable } from '#core/workspace';
 import type { TreeRow } from '../../protocol/clusters';
 import type { ReportTab } from '../../protocol/requests';
 import { toRange } from '../convert';
+import { answerCacheKey, keptClusters } from './cache-key';
 import { clustersOfDocument } from './document-clusters';
+import { LruCache } from './lru-cache';
 import { type VerdictJobParams, verdict } from './verdict';
 
 export interface TreeJobParams
@@ -53,6 +55,22 @@ export function* tree(analysis: Analysis, params: TreeJobParams): Generator<unkn
     at: { path, ...start },
     children: [...verdictRows, ...children],
   };
+}
+
+const machineCache = new LruCache<AnswerOutcome>(keptClusters);
+
+/** Returns the verdict on the loss of a machine if it is a tick. */
+function* machineTick(
+  cluster: Cluster,
+  analysis: Analysis,
+  language: Language,
+): Generator<unknown, Headline | undefined> {
+  const plan = analysis.plans.get(cluster);
+  const survival = yield* machineCache.getOrCompute(answerCacheKey(cluster, plan, { language }), () =>
+    machineSurvival(describeCluster(cluster, plan), language),
+  );
+  const outcome = errorsFirst(survival, cluster, analysis, language);
+  return outcome.status === 'ok' ? outcome : undefined;
 }
 
 function verdictRow(outcome: Headline, tab: ReportTab): TreeRow {
