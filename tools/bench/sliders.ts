@@ -6,7 +6,7 @@ import { inPlayground } from './playground';
 export const planOf = (
   stores: number,
 ) => `workload: { data: ${stores} TB, growth: 30 %/year, qps: ${stores * 1000} }
-objectives: { survive: zone, rebuild: zone }
+objectives: { survive: zone }
 hardware: { default: { cpu: 64, memory: 256 GiB, disk: 4 TB } }
 prices: { node: 1 USD/h }
 `;
