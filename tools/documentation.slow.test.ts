@@ -4,7 +4,6 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { cached } from '#core/base/collections/maps';
 import { runInThread } from '../server/test/cli/command';
-import { isExhaustive } from './mocha/runs';
 
 /** The pages that people read show real output and lead to what exists. */
 const pages = execFileSync('git', ['ls-files', '*.md'], { encoding: 'utf8' })
@@ -55,8 +54,6 @@ describe('the documentation', () => {
   });
 
   for (const { path, command, output } of shown) {
-    // Simulating the move to another layout takes several seconds.
-    if (!isExhaustive && command.includes("--edit 'layout ")) continue;
     it(`shows in ${path} what \`regionwise ${command}\` prints`, () => {
       const stdout = cached(
         outputs,

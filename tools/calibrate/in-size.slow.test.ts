@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { calibration } from '#core/engines/formula/generated/calibration';
 import { size } from '../../core/test/lazy-size/command';
-import { fullRunIt, partOf } from '../mocha/runs';
 import { general, modelOf } from './model';
 import { fittedRuns } from './points';
 import { sizedCapacity } from './sized-capacity';
@@ -37,7 +36,7 @@ describe('CPU in size', () => {
     ['read_only', 'v6.5.0'],
     ['tpcc', 'v7.5.0'],
   ] as const;
-  for (const [benchmark, version] of partOf(rows, 2)) {
+  for (const [benchmark, version] of rows) {
     it(`is full at the capacity of the calibrated model: ${benchmark}`, () => {
       const cluster = {
         benchmark,
@@ -54,7 +53,7 @@ describe('CPU in size', () => {
     });
   }
 
-  fullRunIt('has a range for point gets that holds the published peaks', () => {
+  it('has a range for point gets that holds the published peaks', () => {
     const peaks = fittedRuns().filter((run) => run.isPeak && run.benchmark === 'point_select');
     const held = peaks.filter(({ version, throughput = 0, tidbNodes, tidbCores }) => {
       const qps = Math.round((throughput * 2) / tidbNodes);
@@ -84,7 +83,7 @@ describe('latency in size', () => {
     ['qps: 4000', 'bandwidth: 1 Mbit/s', '1 s', /cannot carry the load/],
     ['data: 1 TB', 'zone: 1 ms', '1 s', /not known without workload.qps/],
   ] as const;
-  for (const [workload, network, p99, verdict] of partOf(rows, 2)) {
+  for (const [workload, network, p99, verdict] of rows) {
     it(`judges ${p99} with ${workload} and ${network}`, () => {
       assert.match(
         sized(`workload: { ${workload} }\nnetwork: { ${network} }\nobjectives: { p99: ${p99} }`).latency,

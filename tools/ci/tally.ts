@@ -1,5 +1,3 @@
-import { isExhaustive } from '../mocha/runs';
-
 /** Where so many steps failed, what is left would only wait in vain. */
 const failuresMost = 4;
 
@@ -27,11 +25,6 @@ export class Tally {
       if (this.failed > failuresMost) return;
       await this.onFailure(what).catch((reason: unknown) => console.log(indent(String(reason))));
     }
-  }
-
-  /** Runs a costly step only in the full run. The steps of the usual run must not depend on it. */
-  async fullRunStep(what: string, run: () => Promise<void>): Promise<void> {
-    if (isExhaustive) await this.step(what, run);
   }
 
   /** Prints the closing line and sets the exit code; no step at all is a failure. */

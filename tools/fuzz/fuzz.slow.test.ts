@@ -1,5 +1,4 @@
 import { strict as assert } from 'node:assert';
-import { partOf } from '../mocha/runs';
 import { readCorpus } from './corpus';
 import { differs, type Reader } from './reader';
 import { readers } from './readers';
@@ -10,7 +9,7 @@ import { yaml } from './yaml';
 const corpus = readCorpus(['samples']);
 
 describe('the fuzzer', () => {
-  for (const reader of partOf(readers, 2)) {
+  for (const reader of readers) {
     const texts = corpus[reader.name] ?? [];
 
     it(`finds nothing in the reader of ${reader.name}`, () => {

@@ -24,7 +24,7 @@ import { filesOf, pairs, runningFilesOf } from '../../core/test/answers/change/d
 import { groups, moves, tidbCluster, zone } from '../../core/test/answers/change/moved-pods';
 import { inputFiles, rule, runbookOf } from '../../core/test/answers/change/written';
 import { describedIn, edited } from '../../core/test/generate/reshape/clusters';
-import { partOf, runs } from '../mocha/runs';
+import { runs } from '../mocha/runs';
 
 const language = 'en';
 
@@ -89,13 +89,13 @@ describe('shellcheck', function () {
       .map((name) => sample(name)),
     ...drawn.slice(0, 6).map(([today]) => runningFilesOf(today)),
   ].map(inputFiles);
-  const clusters = partOf(allClusters, 3);
+  const clusters = allClusters;
 
   it('passes the plans of change, with their rollbacks', () => {
     const side = (name: string) => sample('changes', (path) => path.startsWith(`${name}.`));
     const names = readdirSync('samples/changes').flatMap((path) => /^([\w-]+)\.yaml$/.exec(path)?.[1] ?? []);
     const books = [
-      ...partOf(names, 2).map((name) => runbookOf(side('today'), side(name))),
+      ...names.map((name) => runbookOf(side('today'), side(name))),
       runbookOf(sample('kubernetes'), sample('changes/kubernetes')),
       ...drawn.map(([today, wanted]) => runbookOf(runningFilesOf(today), filesOf(wanted))),
     ];

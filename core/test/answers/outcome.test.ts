@@ -2,7 +2,6 @@ import { strict as assert } from 'node:assert';
 import { readdirSync, readFileSync } from 'node:fs';
 import { check, simulate, survive, why } from '#core/index';
 import { formatOutcome } from '#core/model/results/outcome';
-import { partOf } from '../../../tools/mocha/runs';
 import { size } from '../lazy-size/library';
 import { filesOf } from '../model/capacity/clusters';
 
@@ -59,7 +58,7 @@ describe('the status of survive, simulate, size and why, and the finding at the 
     ],
     ['TiUP refuses the file', 'status_port: 20180', 'status_port: 20160', 'failed failed failed failed'],
   ];
-  for (const [name, from, to, expected] of partOf(rows, 2)) {
+  for (const [name, from, to, expected] of rows) {
     it(`${name}: ${expected}`, () => {
       const files = filesOf({ tikv: [2, 2, 2] }, plan).map((file) => ({
         ...file,

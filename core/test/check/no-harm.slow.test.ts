@@ -5,7 +5,6 @@ import { analyse } from '#core/check/analyse';
 import { exampleFiles } from '#core/check/example-files';
 import { documentedRules } from '#core/rules/documented';
 import type { InputFile } from '#core/workspace/files';
-import { partOf } from '../../../tools/mocha/runs';
 import { pagesOf } from '../examples/pages';
 import { eachFix, hasFixes } from './harm';
 
@@ -36,7 +35,7 @@ const examples = pagesOf(documentedRules).map(({ code, example }) => ({
 
 describe('no fix does harm', () => {
   const all = [...samples, ...examples];
-  const part = partOf(all, 16);
+  const part = all;
   let made = 0;
 
   for (const { name, files } of part) {

@@ -3,16 +3,13 @@ import { sourceOf } from '#core/base/text/tree/place';
 import { analyse } from '#core/check/analyse';
 import { exampleFiles } from '#core/check/example-files';
 import { documentedRules } from '#core/rules/documented';
-import { partOf } from '../../../tools/mocha/runs';
 import { pagesOf } from '../examples/pages';
 
 describe('no finding underlines several lines', () => {
-  for (const [turn, { code, example }] of partOf(pagesOf(documentedRules), 4).entries())
+  for (const { code, example } of pagesOf(documentedRules))
     it(`in the wrong example of ${code}, also if it lacks a section or its lists take several lines`, () => {
       const sections = example.bad.split(/^(?=\w)/m);
-      const incomplete = partOf(sections.keys(), sections.length, { turn }).map((at) =>
-        sections.toSpliced(at, 1).join(''),
-      );
+      const incomplete = [...sections.keys()].map((at) => sections.toSpliced(at, 1).join(''));
       const spread = example.bad.replace(/(?<=[[{].*), /g, `,\n${' '.repeat(20)}`);
       const wide = [...new Set([example.bad, spread, ...incomplete])]
         .flatMap((text) =>

@@ -5,7 +5,6 @@ import { judgingParts, overallVerdict } from '#core/commands/overall';
 import { report } from '#core/commands/report';
 import { describeCluster } from '#core/model/description/describe';
 import { formatShortOutcome } from '#core/model/results/outcome';
-import { partOf } from '../../../tools/mocha/runs';
 import { byZone, exampleTopology, grid } from '../examples/topology';
 
 const language = 'en';
@@ -66,7 +65,7 @@ describe('the overall verdict', () => {
       'findings',
     ],
   ] as const;
-  for (const [name, parts, plan, lens, topic] of partOf(rows, 2))
+  for (const [name, parts, plan, lens, topic] of rows)
     it(`${name}: ${lens}`, () => {
       const files = [
         { path: 'a.yaml', text: exampleTopology(parts) },

@@ -6,7 +6,6 @@ import { topologyCompletions } from '#core/editor/completion/complete';
 import { contextAt } from '#core/editor/context/context-at';
 import { hoverContextAt } from '#core/editor/hover/context';
 import { topologyHover } from '#core/editor/hover/hover';
-import { partOf } from '../../../tools/mocha/runs';
 
 const samples = readdirSync('samples', { recursive: true, encoding: 'utf8' })
   // `one-letter` has a misspelt key on purpose.
@@ -28,7 +27,7 @@ const step = 23;
 describe('help at every place of the samples', () => {
   it('finds samples to test', () => assert.ok(samples.length > 5));
 
-  for (const { path, text } of partOf(samples, 5)) {
+  for (const { path, text } of samples) {
     const analysis = analyse([{ path, text }], { language: 'en' });
 
     it(`${path}: every key is offered at its position, and has a hover`, () => {

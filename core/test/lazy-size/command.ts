@@ -1,14 +1,13 @@
 import { lazyFields, withFields } from '#core/base/collections/lazy-fields';
 import { once } from '#core/base/collections/remembered';
 import { openWithFlags, sizeWithoutRemedies, size as wholeSize, withRemedies } from '#core/commands/size';
-import { isExhaustive } from '../../../tools/mocha/runs';
 
 /**
  * Gives the answer of the command `size`, but tries the remedies only if a test reads them or the headline, which may
- * name one. They take most of the time for a cluster that is too small. A full run always tries them.
+ * name one. They take most of the time for a cluster that is too small.
  */
 export const size: typeof wholeSize = (files, options) => {
-  if (isExhaustive || options.onStep) return wholeSize(files, options);
+  if (options.onStep) return wholeSize(files, options);
   const proposal = openWithFlags(files, options, options.flags);
   if (!proposal.ok) return proposal;
   const answer = sizeWithoutRemedies(proposal.result, options);

@@ -2,7 +2,6 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { check } from '#core/index';
-import { partOf } from '../../../tools/mocha/runs';
 
 const zoneStyles = [
   'z1 z2 z3',
@@ -126,12 +125,9 @@ function isFound(layout: Layout, place: string, kind: string): boolean | undefin
 
 describe('slips in label values', () => {
   const drawn = fc.sample(layouts, { seed: 1, numRuns: 100, unbiased: true });
-  for (const [turn, place] of partOf(
-    ['zone', 'rack', 'plan', 'rule', 'policy', 'Kubernetes key'].entries(),
-    5,
-  )) {
+  for (const place of ['zone', 'rack', 'plan', 'rule', 'policy', 'Kubernetes key']) {
     const kinds = Object.keys(slips).filter((one) => one !== 'other subnet' || /zone|plan/.test(place));
-    for (const kind of partOf(kinds, 6, { turn }))
+    for (const kind of kinds)
       it(`are found in 97 % of the files: ${place}, ${kind}`, () => {
         const results = drawn.flatMap((layout) => isFound(layout, place, kind) ?? []);
         const found = results.filter(Boolean).length;
@@ -140,7 +136,7 @@ describe('slips in label values', () => {
   }
 
   it('are not seen in healthy files, also with a third zone of one store', () => {
-    for (const layout of partOf(drawn, 4))
+    for (const layout of drawn)
       for (const extra of [layout.extra, [0, 0, 1 - layout.stores], [0, 1 - layout.stores, 0]])
         assert.deepEqual(
           findingsOf(tiupFiles({ ...layout, extra })).flatMap(({ code, message }) =>

@@ -3,7 +3,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { type InputFile, survive } from '#core/index';
-import { partOf } from '../../../tools/mocha/runs';
 import { type ExampleNode, type ExamplePod, nodeForms, password, podForms } from '../examples/kubectl-forms';
 import { type NodePool, nodeList } from '../examples/node-list';
 
@@ -44,7 +43,7 @@ const print = <Item>(
 ) => forms.get(form)?.(items) ?? '';
 
 describe('the forms of kubectl, over the recorded placements', () => {
-  for (const [turn, { name, files, pools, runs }] of partOf(recordings, 24).entries()) {
+  for (const [turn, { name, files, pools, runs }] of recordings.entries()) {
     const pods = Object.entries(runs[0] ?? {}).map(([name, node]): ExamplePod => ({ name, node }));
     const healthy: ExampleNode[] = JSON.parse(nodeList(pools).text).items.map(
       ({ metadata }: { metadata: ExampleNode }) => metadata,
@@ -55,7 +54,7 @@ describe('the forms of kubectl, over the recorded placements', () => {
 
     it(`gives ${name} the same marks in every form, or names what the form lacks`, () => {
       const { marks } = answerFor(files, podsJson, nodesJson);
-      for (const [form, printed] of partOf(podForms, 4, { turn })) {
+      for (const [form, printed] of podForms) {
         assert.equal(answerFor(files, printed(pods), nodesJson).marks, marks, `Pods as ${form}`);
         assert.equal(
           answerFor(files, print(nodeForms, '-o yaml', nodes) + printed(pods)).marks,
@@ -63,7 +62,7 @@ describe('the forms of kubectl, over the recorded placements', () => {
           `one file, ${form}`,
         );
       }
-      for (const [form, printed] of partOf(nodeForms, 4, { turn })) {
+      for (const [form, printed] of nodeForms) {
         const answer = answerFor(files, podsJson, printed(nodes));
         const namesLack = form.includes('-L') && /does not show the labels/.test(answer.text);
         assert.ok(answer.marks === marks || namesLack, `Nodes as ${form}: ${answer.marks} is not ${marks}`);
@@ -76,7 +75,7 @@ describe('the forms of kubectl, over the recorded placements', () => {
         ...[...podForms].map(([form, printed]) => ({ form, text: printed(pods), other: nodesJson })),
         ...[...nodeForms].map(([form, printed]) => ({ form, text: printed(nodes), other: podsJson })),
       ].flatMap((one) => [0, 0.02, 0.3, 0.6, 0.9].map((share) => ({ ...one, share })));
-      for (const { form, text, other, share } of partOf(cuts, 17, { turn })) {
+      for (const { form, text, other, share } of cuts) {
         const cut = answerFor(files, text.slice(0, text.length * share), other);
         assert.ok(whole.isSafe || !cut.isSafe, `${share} of ${form} is safe`);
         assert.ok(whole.hasTick || !cut.hasTick, `${share} of ${form} has a tick`);

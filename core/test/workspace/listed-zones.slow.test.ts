@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { sum } from '#core/base/collections/sum';
 import { check, simulate, size, survive } from '#core/index';
 import type { InputFile } from '#core/workspace/files';
-import { partOf, runs } from '../../../tools/mocha/runs';
+import { runs } from '../../../tools/mocha/runs';
 
 const zoneKey = 'topology.kubernetes.io/zone';
 const oldZoneKey = 'failure-domain.beta.kubernetes.io/zone';
@@ -216,7 +216,7 @@ const listedZones: readonly (readonly [string, Setup, string])[] = [
 ];
 
 describe('the labels that stores take from listed Nodes', () => {
-  for (const [name, setup, level, expected, isBlamed] of partOf(ownLabels, 3))
+  for (const [name, setup, level, expected, isBlamed] of ownLabels)
     it(`${name}: the loss of a ${level} is ${expected}`, () => {
       const files = filesOf(setup);
       const isReported = findingsOf(files).some(({ code }) => code === 'labels/hidden-places');
@@ -285,7 +285,7 @@ describe('the labels that stores take from listed Nodes', () => {
 describe('the zones of listed Nodes', () => {
   const statusOf = { safe: 'ok', unsafe: 'failed', unknown: 'unknown' } as Labels;
   const plan = { path: 'db.plan.yaml', text: 'objectives: { survive: zone }\n' };
-  for (const [name, setup, expected] of partOf(listedZones, 3))
+  for (const [name, setup, expected] of listedZones)
     it(`${name}: the loss of a zone is ${expected} in each command`, () => {
       const files = filesOf(setup);
       const quorums = [simulate(files, { fail: 'zone=a' }), size([...files, plan])].map(

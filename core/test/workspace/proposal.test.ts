@@ -2,7 +2,6 @@ import { strict as assert } from 'node:assert';
 import { change, check } from '#core/index';
 import { chooseCluster } from '#core/workspace/choose-cluster';
 import { openWorkspace } from '#core/workspace/workspace';
-import { partOf } from '../../../tools/mocha/runs';
 import { bundle, inputFiles, rule } from '../answers/change/written';
 import { zoned } from '../cluster-of';
 import { size } from '../lazy-size/library';
@@ -103,16 +102,13 @@ describe('observed.nodes', () => {
     });
 
   // The measured total is 600 GB times the count. All TiKV of the topology share it.
-  for (const [count, hostsPerZone, meanGB] of partOf(
-    [
-      [undefined, 2, 600],
-      [undefined, 4, 600],
-      [6, 2, 600],
-      [6, 4, 300],
-      [9, 2, 900],
-    ] as const,
-    2,
-  ))
+  for (const [count, hostsPerZone, meanGB] of [
+    [undefined, 2, 600],
+    [undefined, 4, 600],
+    [6, 2, 600],
+    [6, 4, 300],
+    [9, 2, 900],
+  ] as const)
     it(`of ${count ?? 'no'} TiKV puts ${meanGB} GB on each of ${3 * hostsPerZone}`, () => {
       const sized = size(measured(count ? `  nodes: { tikv: ${count} }\n` : '', zoned(3, hostsPerZone)));
       assert.ok(sized.ok);

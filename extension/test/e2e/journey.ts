@@ -2,7 +2,6 @@ import { strict as assert } from 'node:assert';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Tally } from '../../../tools/ci/tally';
-import { isExhaustive } from '../../../tools/mocha/runs';
 import type { Editor } from './editor';
 import { testFirstHour } from './first-hour';
 import { assertSome, type Workbench } from './workbench';
@@ -104,7 +103,7 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.screenshot('fixed');
   });
 
-  await tally.fullRunStep('the report is back after a reload', async () => {
+  await tally.step('the report is back after a reload', async () => {
     await workbench.reload();
     await workbench
       .webview()
@@ -113,10 +112,8 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
   });
   await workbench.closeAll();
 
-  if (isExhaustive) {
-    await testWriting(workbench, editor, tally);
-    await testFirstHour(workbench, editor, tally);
-  }
+  await testWriting(workbench, editor, tally);
+  await testFirstHour(workbench, editor, tally);
 
   await tally.step('the server restarts', async () => {
     await workbench.openFile('six-stores/topology.yaml');

@@ -6,7 +6,6 @@
 import { mkdirSync } from 'node:fs';
 import { launchChromium, testArgs } from '../../../tools/ci/chromium';
 import { Tally } from '../../../tools/ci/tally';
-import { isExhaustive } from '../../../tools/mocha/runs';
 import { acts } from './acts';
 import { bare } from './bare';
 import { purchases } from './capacity/purchases';
@@ -74,13 +73,10 @@ const walks = {
   sampleRows,
 };
 
-/** The walks of the main jobs, and those of fixed bugs that show only in a real editor. */
-const usualWalks = [journey, outcomes, palette, lenses, bare, editHint, closedFiles, firstMinute];
-
 async function main(): Promise<void> {
   const names = process.argv.slice(2);
   const chosen = Object.entries(walks).flatMap(([name, walk]) =>
-    (names.length > 0 ? names.includes(name) : isExhaustive || usualWalks.includes(walk)) ? walk : [],
+    names.length === 0 || names.includes(name) ? walk : [],
   );
   if (chosen.length < names.length) throw new Error(`The walks are: ${Object.keys(walks).join(', ')}`);
   mkdirSync(screenshots, { recursive: true });

@@ -30,7 +30,7 @@ export async function palette(workbench: Workbench, editor: Editor, tally: Tally
     },
   );
 
-  await tally.fullRunStep(
+  await tally.step(
     'commands use the last cluster if no editor is open, and ask for one if a plan has no topology',
     async () => {
       await workbench.runCommand('Regionwise: Simulate Failure…');

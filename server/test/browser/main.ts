@@ -10,7 +10,6 @@ import type { Language } from '#core/base/messages/message';
 import { isScenarioName } from '#core/workspace/neighbours';
 import { launchChromium, testArgs } from '../../../tools/ci/chromium';
 import { Tally } from '../../../tools/ci/tally';
-import { partOf } from '../../../tools/mocha/runs';
 import { course } from './course';
 import { playground } from './playground';
 import { reports } from './reports';
@@ -133,18 +132,17 @@ async function main(): Promise<void> {
     const page = await browser.newPage();
     await page.goto(site.url);
     const tally = new Tally('browser');
-    let turn = 0;
     for (const command of ['check', 'survive', 'simulate'] as const) {
       for (const language of ['en', 'zh-cn'] as const) {
         await tally.step(`${command}, ${language}: the bytes of the command line`, () =>
-          sameAnswers(page, command, language, partOf(samples, 12, { turn: turn++ })),
+          sameAnswers(page, command, language, samples),
         );
       }
     }
     await tally.step('scenarios: the bytes of the command line', async () => {
       // The command line names only the scenario, and finds the other files beside it.
       const files = filesIn('samples/scenarios').map((file) => ({ ...file, inFolder: true }));
-      const paths = partOf(files.map(({ path }) => path).filter(isScenarioName), 4);
+      const paths = files.map(({ path }) => path).filter(isScenarioName);
       const answers = await ask(
         page,
         paths.map((scenario, id) => ({ id, command: 'simulate', files, options: { scenario } })),

@@ -6,7 +6,6 @@ import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, Dialog, FrameLocator, Page } from 'playwright-core';
 import type { Tally } from '../../../tools/ci/tally';
-import { isExhaustive } from '../../../tools/mocha/runs';
 import { buildPlayground } from '../../../tools/playground/build';
 import { brokenDisplay, display } from '../pasted';
 import { acts } from './acts';
@@ -90,7 +89,7 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     await page.goBack();
     await page.getByRole('tab', { name: 'topology.plan.yaml' }).waitFor();
   });
-  await tally.fullRunStep('a link holds the text, and opens in Chinese', async () => {
+  await tally.step('a link holds the text, and opens in Chinese', async () => {
     await page.getByRole('button', { name: 'Copy link' }).click();
     await page.waitForURL(/#files=/);
     await report(page).locator('.verdict:visible').first().waitFor();
@@ -103,33 +102,30 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     );
     await other.close();
   });
-  await tally.fullRunStep(
-    'a few answers make a new cluster, and the way back leads to the old one',
-    async () => {
-      await page.getByRole('button', { name: 'New cluster…' }).click();
-      const form = page.frameLocator('#designs iframe');
-      await form.getByRole('textbox', { name: 'Data', exact: true }).fill('750 GB');
-      await form.locator('#result:not([inert]) .write:enabled').first().click();
-      await page.locator('#import', { hasText: 'Next: replace the example addresses' }).waitFor();
-      await report(page).locator('.reshape .verdict:not(.pending)').waitFor();
-      await report(page).getByRole('tab', { name: 'Overview' }).click();
-      await verdict(page, /any one zone/);
-      await page.goBack();
-      await verdict(page, /z3 .* h7 h8 h9 /);
-    },
-  );
-  if (isExhaustive) await designs(page, tally, (expected) => verdict(page, expected));
+  await tally.step('a few answers make a new cluster, and the way back leads to the old one', async () => {
+    await page.getByRole('button', { name: 'New cluster…' }).click();
+    const form = page.frameLocator('#designs iframe');
+    await form.getByRole('textbox', { name: 'Data', exact: true }).fill('750 GB');
+    await form.locator('#result:not([inert]) .write:enabled').first().click();
+    await page.locator('#import', { hasText: 'Next: replace the example addresses' }).waitFor();
+    await report(page).locator('.reshape .verdict:not(.pending)').waitFor();
+    await report(page).getByRole('tab', { name: 'Overview' }).click();
+    await verdict(page, /any one zone/);
+    await page.goBack();
+    await verdict(page, /z3 .* h7 h8 h9 /);
+  });
+  await designs(page, tally, (expected) => verdict(page, expected));
   await acts(page, tally, () => report(page));
   await tally.step('pasted output becomes a cluster, or says why not', () => pasteOutput(page));
   await whatIf(page, tally);
-  if (isExhaustive) await versions(page, tally);
+  await versions(page, tally);
   await reshape(page, tally);
   await tally.step('a scenario of a sample is played from the menu', async () => {
     await page.locator('#samples').selectOption('scenarios');
     await page.locator('#failures').selectOption({ label: 'maintenance.scenario.yaml' });
     await report(page).getByRole('heading', { name: 'Scenario maintenance' }).waitFor();
   });
-  await tally.fullRunStep('a bulk load asks for its rate and its duration', async () => {
+  await tally.step('a bulk load asks for its rate and its duration', async () => {
     const answers = ['10 MB/s', '10 min'];
     const answer = (dialog: Dialog) => void dialog.accept(answers.shift());
     page.on('dialog', answer);

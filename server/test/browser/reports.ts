@@ -14,7 +14,6 @@ import { nodesOf } from '#core/model/description/nodes';
 import { isBucket } from '#core/model/results/bucket';
 import type { ReportData } from '#core/model/results/report';
 import type { Tally } from '../../../tools/ci/tally';
-import { partOf } from '../../../tools/mocha/runs';
 import { reportPage, withNonce } from '../../src/report/page';
 import { rackedText, reportData, topologyText } from '../report/fixture';
 import { audit, coloursOnly, unfold, withoutColours } from './audit';
@@ -27,7 +26,7 @@ const colourful = ['samples/three-zones', 'samples/six-stores', 'samples/one-sto
 
 export async function reports(browser: Browser, tally: Tally): Promise<void> {
   const page = await browser.newPage({ viewport: { width: 1400, height: 1000 } });
-  const folders = partOf(samples, samples.length, { turn: samples.indexOf('samples/three-zones') });
+  const folders = samples;
   for (const [at, folder] of folders.entries()) {
     await tally.step(`${folder}: what is clicked is what fails, and everybody can read it`, async () => {
       const files = filesIn(folder);
@@ -39,7 +38,7 @@ export async function reports(browser: Browser, tally: Tally): Promise<void> {
     });
   }
   const threeZones = dataOf(filesIn('samples/three-zones'), 'en', 'zone=z3');
-  await tally.fullRunStep('the list of the clusters leads to one at a time, and back', async () => {
+  await tally.step('the list of the clusters leads to one at a time, and back', async () => {
     await open(page, dataOf(folders.flatMap(filesIn), 'en'));
     assert.deepEqual(await problemsOf(page, true), []);
     await page

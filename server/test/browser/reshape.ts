@@ -43,7 +43,7 @@ export async function reshape(page: Page, tally: Tally): Promise<void> {
     await counts(/Replicas35/);
     await settled();
   });
-  await tally.fullRunStep('Design keeps the rules of accessibility, and fits a narrow pane', async () => {
+  await tally.step('Design keeps the rules of accessibility, and fits a narrow pane', async () => {
     await button('Discard').click();
     await button('Layout: Three zones ▾').click();
     await tab.getByRole('menuitem', { name: 'Two cities' }).click();
@@ -73,7 +73,7 @@ export async function reshape(page: Page, tally: Tally): Promise<void> {
     assert.ok(await (await frame()).evaluate(() => document.documentElement.scrollWidth <= innerWidth));
     if (wide !== null) await page.setViewportSize(wide);
   });
-  await tally.fullRunStep('the saved page prints on two sheets, and saves a drawing as an SVG', async () => {
+  await tally.step('the saved page prints on two sheets, and saves a drawing as an SVG', async () => {
     const download = page.waitForEvent('download', { timeout: 120_000 });
     await button('Save as page…').click();
     const path = 'out/screenshots/options.html';
@@ -100,7 +100,7 @@ export async function reshape(page: Page, tally: Tally): Promise<void> {
     assert.match(readFileSync(await (await picture).path(), 'utf8'), /<svg xmlns=.*z3/s);
     await saved.close();
   });
-  await tally.fullRunStep(
+  await tally.step(
     'a machine of unknown location gets its zone by a drag or its form, and is not replaced',
     async () => {
       await page.getByRole('button', { name: 'Paste your own' }).click();
@@ -125,7 +125,7 @@ export async function reshape(page: Page, tally: Tally): Promise<void> {
       await tab.locator('.unplaced').waitFor();
     },
   );
-  await tally.fullRunStep('Design reshapes 150 stores', async () => {
+  await tally.step('Design reshapes 150 stores', async () => {
     await page.getByRole('button', { name: 'Paste your own' }).click();
     await page.locator('#message', { hasText: 'Paste a TiUP topology' }).waitFor();
     await page.keyboard.insertText(rackedText(5));

@@ -7,7 +7,6 @@ import { analyse } from '#core/check/analyse';
 import { report } from '#core/commands/report';
 import { simulateScenario } from '#core/commands/simulate';
 import type { Tally } from '../../../tools/ci/tally';
-import { partOf } from '../../../tools/mocha/runs';
 import { unfold } from './audit';
 import { open, problemsOf } from './reports';
 import { filesIn } from './samples';
@@ -39,7 +38,7 @@ export async function scenarioReports(browser: Browser, tally: Tally): Promise<v
     );
     await open(page, { ...data, clusters });
   };
-  for (const [name, state, counts] of partOf(walks, 2, { turn: 1 })) {
+  for (const [name, state, counts] of walks) {
     await tally.step(`${name}: the drawing follows the slider`, async () => {
       await show('en', 'scenarios', name);
       const slider = page.getByRole('slider');
@@ -55,7 +54,7 @@ export async function scenarioReports(browser: Browser, tally: Tally): Promise<v
       );
     });
   }
-  await tally.fullRunStep(
+  await tally.step(
     'two scenarios side by side can be read by everybody, and events lead to their lines',
     async () => {
       await show('en', 'scenarios', 'maintenance', 'host-fails');
@@ -65,7 +64,7 @@ export async function scenarioReports(browser: Browser, tally: Tally): Promise<v
       assert.deepEqual(await problemsOf(page, true), []);
     },
   );
-  await tally.fullRunStep('a rising key beside a random one: only the first makes a store hot', async () => {
+  await tally.step('a rising key beside a random one: only the first makes a store hot', async () => {
     await show('en', 'writes', 'auto-increment', 'auto-random');
     const hotCells = await page
       .locator('.sides .heat .chart')
@@ -74,7 +73,7 @@ export async function scenarioReports(browser: Browser, tally: Tally): Promise<v
     await page.locator('.comparison').screenshot({ path: 'out/screenshots/keys.png' });
     assert.deepEqual(await problemsOf(page, true), []);
   });
-  await tally.fullRunStep('a year of growth has an axis in months, and everybody can read it', async () => {
+  await tally.step('a year of growth has an axis in months, and everybody can read it', async () => {
     await show('zh-cn', 'writes', 'growth');
     const labels = await page.locator('.timeline .chart text:visible').allTextContents();
     assert.ok(labels.includes('12 个月') && labels.includes('空间不足'), labels.join());

@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { resolve } from 'node:path';
 import type { ChangeResult } from '#core/model/results/proposal/change-result';
-import { fullRunIt, partOf } from '../../../tools/mocha/runs';
 import { Desk } from './command';
 
 /** The first word of each step. */
@@ -37,7 +36,7 @@ describe('the samples of changes', () => {
     return { code, steps };
   }
 
-  for (const [name, words] of partOf(rows, rows.length, { turn: 3 })) {
+  for (const [name, words] of rows) {
     it(`${name}: ${words || 'refused'}`, () => {
       const { code, steps } = plan('today', name);
       assert.deepEqual(
@@ -47,7 +46,7 @@ describe('the samples of changes', () => {
     });
   }
 
-  fullRunIt('fewer replicas wait for the limit on removals', () => {
+  it('fewer replicas wait for the limit on removals', () => {
     assert.match(plan('five-replicas', 'today').steps[0]?.bottleneck ?? '', /remove-peer/);
   });
 });

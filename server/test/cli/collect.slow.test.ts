@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { chmodSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { partOf } from '../../../tools/mocha/runs';
 import { Desk, topologyText } from './command';
 
 describe('regionwise collect', () => {
@@ -17,7 +16,7 @@ describe('regionwise collect', () => {
     );
   }
 
-  for (const shell of partOf(['sh', 'bash'], 2, { turn: 1 })) {
+  for (const shell of ['sh', 'bash']) {
     it(`fills the folder when piped into ${shell}`, () => {
       const { code, err } = run(shell, '{}');
       assert.deepEqual([code, err], [0, '']);
@@ -38,7 +37,7 @@ describe('regionwise collect', () => {
     });
   }
 
-  for (const reply of partOf(['Failed to get store: connection refused', '[503] no leader'], 2)) {
+  for (const reply of ['Failed to get store: connection refused', '[503] no leader']) {
     it(`fails on "${reply}"`, () => {
       const { code, err } = run('sh', reply);
       assert.deepEqual([code, err.split('\n', 1)], [1, [reply]]);

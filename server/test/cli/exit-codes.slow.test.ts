@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
-import { fullRunIt } from '../../../tools/mocha/runs';
 import { Desk, topologyText } from './command';
 
 const good = topologyText(3, 2);
@@ -209,7 +208,7 @@ describe('a fault of Regionwise itself', () => {
     assert.doesNotMatch(err, /\n {4}at /);
   });
 
-  fullRunIt('shows the stack trace on request', () => {
+  it('shows the stack trace on request', () => {
     const { err } = desk.run(['check', 'good.yaml'], {
       env: { ...env, REGIONWISE_DEBUG: '1' },
       alone: true,
@@ -217,7 +216,7 @@ describe('a fault of Regionwise itself', () => {
     assert.match(err, /\n {4}at /);
   });
 
-  fullRunIt('names the source file in a checkout, although the bundle is minified', () => {
+  it('names the source file in a checkout, although the bundle is minified', () => {
     const { stderr } = spawnSync(
       process.execPath,
       [resolve('server/bin/regionwise.mjs'), 'check', 'good.yaml'],

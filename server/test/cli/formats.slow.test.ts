@@ -3,7 +3,6 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CheckResult } from '#core/model/results/check-result';
 import type { SurviveResult } from '#core/model/results/results';
-import { fullRunIt } from '../../../tools/mocha/runs';
 import { Desk, topologyText } from './command';
 
 /** The one warning of these tests: a zone that is a letter off. */
@@ -109,7 +108,7 @@ describe('the formats of check', () => {
     assert.equal((JSON.parse(out) as CheckResult).files.length, 60);
   });
 
-  fullRunIt('prints no error if the reader closes the pipe', () => {
+  it('prints no error if the reader closes the pipe', () => {
     const { err } = desk.shell('regionwise check many --format json | head -c 10');
     assert.equal(err, '');
   });
@@ -169,7 +168,7 @@ describe('the report of the demo', () => {
 });
 
 describe('the installed command', () => {
-  fullRunIt('is found by npx without a network', () => {
+  it('is found by npx without a network', () => {
     assert.ok(existsSync('dist/cli.cjs'), 'dist/cli.cjs is missing: run `npm run build`');
     const desk = new Desk();
     const { version } = JSON.parse(readFileSync('package.json', 'utf8'));

@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import type { CheckResult } from '#core/model/results/check-result';
 import type { SurviveResult } from '#core/model/results/results';
 import { commands } from '#server/cli/commands';
-import { fullRunIt } from '../../../tools/mocha/runs';
 import { Desk, topologyText } from './command';
 
 /** A colour, a title, an erased screen, NUL, marks of direction, a line end, a blank without width, an unseen letter. */
@@ -71,7 +70,7 @@ describe('hidden characters in the names of a file', () => {
     if (command.flags.some((flag) => flag.name === 'output'))
       for (const format of formats) rows.push(['one', '--output', `${format}=written`]);
     if (command.flags.some((flag) => flag.name === 'state')) rows.push(['one', '--state', 'state']);
-    (command.name === 'compare' ? fullRunIt : it)(`is only shown by ${command.name}, in every format`, () => {
+    it(`is only shown by ${command.name}, in every format`, () => {
       for (const row of rows) {
         const said = `${command.name} ${JSON.stringify(row)}`;
         const [path = '', ...flags] = row;

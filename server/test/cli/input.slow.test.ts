@@ -2,7 +2,6 @@ import { strict as assert } from 'node:assert';
 import { symlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { CheckResult } from '#core/model/results/check-result';
-import { partOf } from '../../../tools/mocha/runs';
 import { Desk, type RunOptions, topologyText } from './command';
 
 const good = topologyText(3, 2);
@@ -219,7 +218,7 @@ describe('one file of a cluster', () => {
   after(() => desk.clear());
   const survive = (path: string) => desk.run(['survive', '--format', 'json', resolve(path)]);
 
-  for (const [folder, files] of partOf(clusters, 2, { turn: 1 })) {
+  for (const [folder, files] of clusters) {
     it(`gets the answer of its folder: ${folder}`, () => {
       const whole = survive(folder);
       assert.equal(whole.code, 0, whole.err);

@@ -3,7 +3,6 @@ import { execFileSync } from 'node:child_process';
 import { chmodSync, mkdirSync, symlinkSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { fullRunIt, partOf } from '../../../tools/mocha/runs';
 import { Desk, topologyText } from './command';
 
 const stores = JSON.stringify({ count: 0, stores: [] });
@@ -85,17 +84,14 @@ describe('what must not be read beside a topology', () => {
   });
   const run = (command: string) => desk.run(command.split(' '), { humbly: true });
 
-  for (const [command, answer] of partOf(
-    [
-      ['check w', /No findings in 1 file/],
-      ['size w', /w\/a\/topology\.yaml/],
-      ['survive w', /Survives the loss of any one zone/],
-      ['simulate w --fail zone=z1 --until 1min', /z1 fails/],
-      ['why w', /Nothing in the files blocks PD/],
-      ['demo w', /Survives the loss of any one zone/],
-    ] as const,
-    5,
-  )) {
+  for (const [command, answer] of [
+    ['check w', /No findings in 1 file/],
+    ['size w', /w\/a\/topology\.yaml/],
+    ['survive w', /Survives the loss of any one zone/],
+    ['simulate w --fail zone=z1 --until 1min', /z1 fails/],
+    ['why w', /Nothing in the files blocks PD/],
+    ['demo w', /Survives the loss of any one zone/],
+  ] as const) {
     it(`is named by ${command}, which answers for the rest and ends with 2`, () => {
       const { code, out, err } = run(command);
       assert.match(out, answer);
@@ -113,7 +109,7 @@ describe('what must not be read beside a topology', () => {
     });
   }
 
-  fullRunIt('stops the answer if the file was named explicitly', () => {
+  it('stops the answer if the file was named explicitly', () => {
     const { code, out, err } = run('survive w/a w/secret.yaml');
     assert.deepEqual([code, out, err], [2, '', 'regionwise: w/secret.yaml: cannot be read (EACCES)\n']);
     assert.equal(run('check w/locked').err, 'regionwise: w/locked: cannot be read (EACCES)\n');

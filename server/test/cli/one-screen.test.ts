@@ -13,7 +13,7 @@ import { summaryText } from '#server/cli/output/summary-text';
 import { createStyle } from '#server/cli/style';
 import type { Terminal } from '#server/cli/terminal';
 import { questions, tightRepair } from '../../../core/test/answers/agreement/drawn';
-import { partOf, runs } from '../../../tools/mocha/runs';
+import { runs } from '../../../tools/mocha/runs';
 
 const plain = createStyle('never', { env: {}, interactive: false } as Terminal);
 
@@ -55,7 +55,7 @@ function assertAnswersFit(files: readonly InputFile[], language: Language, fail?
 describe('an answer in the terminal', () => {
   const samples = readdirSync('samples').filter((name) => !/^(?:README\.md|changes|scenarios)$/.test(name));
 
-  for (const [at, name] of partOf(samples, 10).entries()) {
+  for (const [at, name] of samples.entries()) {
     it(`fits 30 lines of 100 columns: samples/${name}`, () => {
       const files = readdirSync(`samples/${name}`, { recursive: true, encoding: 'utf8' })
         .filter((file) => /\.(?:yaml|json|sql)$/.test(file) && !file.includes('scenario'))

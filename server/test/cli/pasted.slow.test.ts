@@ -3,7 +3,6 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { limits } from '#core/base/text/tree/limits';
 import { survive } from '#core/index';
-import { partOf } from '../../../tools/mocha/runs';
 import { brokenDisplay, display, stores } from '../pasted';
 import { Desk, topologyText } from './command';
 
@@ -86,7 +85,7 @@ describe('commands on pasted output', () => {
     ['check job.yaml cron.json', 0, /job\.yaml was not understood.\ncron\.json was not/],
     ['check folder', 0, /^Nothing was checked/],
   ];
-  for (const [line, code, says] of partOf(cases, 2, { turn: 1 })) {
+  for (const [line, code, says] of cases) {
     it(`${line}: exit ${code}`, () => {
       const done = run(line);
       assert.match(done.out + done.err, says);

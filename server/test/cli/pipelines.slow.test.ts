@@ -3,7 +3,6 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parse } from 'yaml';
-import { fullRunIt, partOf } from '../../../tools/mocha/runs';
 import { Desk, topologyText } from './command';
 
 const faulty = topologyText(3, 3).replace('zone: "z3", host: h3-3', 'zone: "z3 ", host: h3-3');
@@ -35,7 +34,7 @@ describe('what runs the command in pipelines', () => {
   const action: Action = parse(readFileSync('action.yml', 'utf8'));
   const script = action.runs.steps.find(({ name }) => name === 'Check')?.run ?? '';
 
-  for (const [inputs, code] of partOf(workflows, 6, { keeps: ([{ PATHS = '' }]) => PATHS.includes('\n') })) {
+  for (const [inputs, code] of workflows) {
     it(`the action with ${JSON.stringify(inputs)} ends with ${code}`, () => {
       const defaults = Object.entries(action.inputs).map(([name, input]) => [
         name.toUpperCase().replaceAll('-', '_'),
@@ -62,7 +61,7 @@ describe('what runs the command in pipelines', () => {
     ['two stores for three replicas', 'HEAD', topologyText(2, 1), 1, /No safe way/],
     ['a revision that git lacks', 'absent', topologyText(3, 4), 2, /^$/],
   ] as const;
-  for (const [name, revision, wanted, code, summary] of partOf(changes, changes.length)) {
+  for (const [name, revision, wanted, code, summary] of changes) {
     it(`the action plans the change for ${name}`, () => {
       const checkout = new Desk().write({ 'a.yaml': topologyText(3, 3), 'wanted.txt': wanted });
       const done = checkout.shell(
@@ -81,7 +80,7 @@ describe('what runs the command in pipelines', () => {
     });
   }
 
-  fullRunIt('pre-commit finds its entries in what npm packs', () => {
+  it('pre-commit finds its entries in what npm packs', () => {
     const hooks: readonly { readonly entry: string }[] = parse(
       readFileSync('.pre-commit-hooks.yaml', 'utf8'),
     );

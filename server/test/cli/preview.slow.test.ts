@@ -2,7 +2,6 @@ import { strict as assert } from 'node:assert';
 import { readdirSync, readFileSync } from 'node:fs';
 import { simulate } from '#core/index';
 import type { SimulateResult } from '#core/model/results/results';
-import { partOf } from '../../../tools/mocha/runs';
 import { runInProcess } from './in-process';
 
 const scenario = 'samples/writes/auto-increment.scenario.yaml';
@@ -16,14 +15,11 @@ async function writesOf(line: string): Promise<string[]> {
 }
 
 describe('the answer comes before its extras', () => {
-  for (const [line, first, rest] of partOf(
-    [
-      ['design --data 500GB --qps 5k', /^✓ .*Total/s, /Enough without growth/],
-      ['design --data 500GB --qps 5k --all', /^✓ .*Total/s, /Rejected/],
-      [`simulate ${scenario}`, /Hottest store/, /AUTO_RANDOM/],
-    ] as const,
-    3,
-  )) {
+  for (const [line, first, rest] of [
+    ['design --data 500GB --qps 5k', /^✓ .*Total/s, /Enough without growth/],
+    ['design --data 500GB --qps 5k --all', /^✓ .*Total/s, /Rejected/],
+    [`simulate ${scenario}`, /Hottest store/, /AUTO_RANDOM/],
+  ] as const) {
     it(`in two parts, with no line twice: ${line}`, async () => {
       const [head = '', tail = '', ...more] = await writesOf(line);
       assert.match(head, first);

@@ -3,7 +3,6 @@ import { WhatIf } from '#core/commands/what-if/what-if';
 import type { RemedyKind } from '#core/model/results/remedy';
 import { changedFiles } from '#core/workspace/files';
 import { openWorkspace } from '#core/workspace/workspace';
-import { fullRunIt, partOf } from '../../../tools/mocha/runs';
 import { healthy } from '../lsp/topologies';
 import { Desk } from './command';
 
@@ -47,7 +46,7 @@ describe('the purchase request', () => {
     return out;
   }
 
-  for (const kind of partOf(['nodes', 'machines'] as const, 2, { turn: 1 }))
+  for (const kind of ['nodes', 'machines'] as const)
     it(`for the remedy “${kind}” is the same before and after Apply, until that is deployed`, () => {
       write('wanted/shop', applied(kind));
       const before = request(`today/shop --choose ${kind}`);
@@ -65,23 +64,20 @@ describe('the purchase request', () => {
     return request('today/shop --choose machines');
   }
 
-  fullRunIt('calls only a measured disk full', () => {
+  it('calls only a measured disk full', () => {
     assert.match(request('today/shop'), /disk is 55 % full today/);
     assert.match(requestFor('exportSize: 4 TB'), /^(?!.*full today).*is estimated to take about/s);
   });
 
-  fullRunIt(
-    'asks for the nodes of an empty database as its data arrives, and argues for no other count',
-    () => {
-      const text = requestFor('growth: 50 GB/day');
-      const dates = text.split('\n').flatMap((line) => (line.includes('× TiKV') ? line.split('|')[1] : []));
-      assert.equal(new Set(dates).size, 3, text);
-      assert.match(text, /start empty.*Why 12 TiKV of 4 TB/s);
-      assert.doesNotMatch(text, /1 MB|\(today\)|up to \d+ nodes/);
-    },
-  );
+  it('asks for the nodes of an empty database as its data arrives, and argues for no other count', () => {
+    const text = requestFor('growth: 50 GB/day');
+    const dates = text.split('\n').flatMap((line) => (line.includes('× TiKV') ? line.split('|')[1] : []));
+    assert.equal(new Set(dates).size, 3, text);
+    assert.match(text, /start empty.*Why 12 TiKV of 4 TB/s);
+    assert.doesNotMatch(text, /1 MB|\(today\)|up to \d+ nodes/);
+  });
 
-  fullRunIt('starts from today’s bill, however the traffic grows', () => {
+  it('starts from today’s bill, however the traffic grows', () => {
     const [steady, growing] = ['0 %', '100 %'].map(
       (rate) =>
         /goes from \S+/.exec(requestFor(`data: 5 TB, qps: 5000, qpsGrowth: ${rate}`, 'list: aws'))?.[0],
@@ -90,7 +86,7 @@ describe('the purchase request', () => {
     assert.equal(growing, steady);
   });
 
-  fullRunIt('has the nodes of a scale-out file', () => {
+  it('has the nodes of a scale-out file', () => {
     desk.write({
       'today/shop/topology.plan.yaml': plan.replace('1.1 TB', '100 GB'),
       'today/shop/more.yaml': 'tidb_servers: [{ host: 10.1.9.1 }, { host: 10.1.9.2 }]\n',
@@ -98,7 +94,7 @@ describe('the purchase request', () => {
     assert.match(request('today/shop'), /\*\*Add 2 TiDB now: \+2,[\d,]+ USD a month/);
   });
 
-  fullRunIt('of a design that has just been written has all its machines', () => {
+  it('of a design that has just been written has all its machines', () => {
     assert.equal(desk.run('design --data 500GB --qps 5k --choose safer --output new'.split(' ')).code, 0);
     assert.match(request('new'), /\*\*Buy a new cluster of 3 TiKV, 3 TiDB,? (?:and )?3 PD/);
   });

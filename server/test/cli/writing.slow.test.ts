@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { chmodSync, lstatSync, mkdirSync, readdirSync, readFileSync, statSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { fullRunIt, partOf } from '../../../tools/mocha/runs';
 import { Desk, topologyText } from './command';
 
 /** Longer than a text that is written, and in no result. */
@@ -29,7 +28,7 @@ describe('a file that a command writes', () => {
   const at = (path: string) => join(desk.folder, path);
   const text = (path: string) => readFileSync(at(path), 'utf8');
 
-  for (const writer of partOf(writers, 5)) {
+  for (const writer of writers) {
     const to = (file: string) => `regionwise ${writer.replace('FILE', file)}`;
     // A baseline replaces only a baseline.
     const old = writer.includes('--write-baseline')
@@ -65,7 +64,7 @@ describe('a file that a command writes', () => {
     });
   }
 
-  fullRunIt('may be a pipe, a device or standard output, which keeps what else is printed', () => {
+  it('may be a pipe, a device or standard output, which keeps what else is printed', () => {
     const output = 'regionwise check a.yaml --format markdown --output json';
     const piped = desk.shell(`mkfifo pipe; cat pipe >got & ${output}=pipe >/dev/null; wait`);
     assert.deepEqual([piped.err, JSON.parse(text('got')).schema], ['', 'regionwise/check/1']);
@@ -79,7 +78,7 @@ describe('a file that a command writes', () => {
     assert.equal(text('got'), text('piped'));
   });
 
-  fullRunIt('is written even if its folder allows no other file', () => {
+  it('is written even if its folder allows no other file', () => {
     chmodSync(at('out/old'), 0o666);
     const write = (file: string) =>
       desk.run(['check', 'a.yaml', '--output', `json=${file}`], { humbly: true }).err;
@@ -99,7 +98,7 @@ describe('standard output', () => {
   const desk = new Desk().write({ 'a.yaml': topologyText(3, 20).replace('zone: "z1"', 'zone: "z 1"') });
   after(() => desk.clear());
 
-  for (const command of partOf(['check a.yaml', 'survive a.yaml --format json', 'explain', '--help'], 3)) {
+  for (const command of ['check a.yaml', 'survive a.yaml --format json', 'explain', '--help']) {
     it(`is reported if it is full: ${command}`, () => {
       const { code, err } = desk.shell(`regionwise ${command} >/dev/full`);
       assert.deepEqual([code, err], [2, 'regionwise: standard output cannot be written (ENOSPC)\n']);

@@ -13,7 +13,7 @@ import { importFiles } from '#core/generate/import/import';
 import type { DesignResult } from '#core/model/results/design-result';
 import type { ImportResult } from '#core/model/results/import-result';
 import { drawMigration } from '../../../tools/fuzz/migrations';
-import { partOf, runs } from '../../../tools/mocha/runs';
+import { runs } from '../../../tools/mocha/runs';
 import { Desk } from '../cli/command';
 
 const schema = `
@@ -205,7 +205,7 @@ describe('import from a real MariaDB', () => {
       return out;
     };
 
-    for (const tables of partOf(['[{ name: big.订单 1, primary: auto_increment }]', '[]'], 2))
+    for (const tables of ['[{ name: big.订单 1, primary: auto_increment }]', '[]'])
       it(`runs the commands that design prints for the tables ${tables}`, () => {
         desk.write({ 'a.plan.yaml': `workload: { innodbSize: 20 TB, growth: 0 %/year, tables: ${tables} }` });
         const { guesses } = JSON.parse(shell('regionwise design a.plan.yaml --format json')) as DesignResult;

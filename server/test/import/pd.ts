@@ -2,7 +2,6 @@ import { strict as assert } from 'node:assert';
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { partOf } from '../../../tools/mocha/runs';
 import { Desk } from '../cli/command';
 import { type Handler, serve, type TestServer } from './servers/http';
 import { madeUpPd, regionOf } from './servers/made-up-pd';
@@ -71,17 +70,14 @@ describe('import --pd', () => {
       assert.notEqual(check.code, 2, check.err);
     });
 
-    for (const [state, file, content] of partOf(
-      [
-        ['down-offline', 'store', /"Down"/],
-        ['tombstone', 'store', /"Tombstone"/],
-        ['member-down', 'health', /"health": false/],
-        ['rules-off', 'rules', /feature is disabled/],
-        ['schedulers-changed', 'evict-leader', /"4"/],
-        ['schedulers-changed', 'paused-schedulers', /balance-leader-scheduler/],
-      ] as const,
-      3,
-    )) {
+    for (const [state, file, content] of [
+      ['down-offline', 'store', /"Down"/],
+      ['tombstone', 'store', /"Tombstone"/],
+      ['member-down', 'health', /"health": false/],
+      ['rules-off', 'rules', /feature is disabled/],
+      ['schedulers-changed', 'evict-leader', /"4"/],
+      ['schedulers-changed', 'paused-schedulers', /balance-leader-scheduler/],
+    ] as const) {
       it(`keeps what is special about ${state} in ${file}.json`, async () => {
         const { code, err } = await importFrom((await start(recordedPd(state))).url);
         assert.equal(code, 0, err);
@@ -206,7 +202,7 @@ describe('import --pd', () => {
       /ECONNRESET/,
     ],
   ];
-  for (const [name, handler, cause] of partOf(faults, 2)) {
+  for (const [name, handler, cause] of faults) {
     it(`gives the cause and writes nothing if the server ${name}`, async () => {
       await assertRefused((await start(handler)).url, cause, ['--timeout', '1']);
     });

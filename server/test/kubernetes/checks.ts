@@ -18,7 +18,6 @@ import {
   yamlOf,
 } from '../../../core/test/answers/change/manifest-pairs';
 import { moves } from '../../../core/test/answers/change/moved-pods';
-import { partOf } from '../../../tools/mocha/runs';
 import type { ApiServer } from './api-server';
 import { tryReplacingPods } from './moved-pods';
 
@@ -109,8 +108,6 @@ export function checks(server: ApiServer): NamedCheck[] {
     return objects;
   };
 
-  let plans = 0;
-  /** Plans take turns in the two shells. An exhaustive run tries each plan in both. */
   const tryPlan = async (from: string, to: string) => {
     const result = plan(from, to);
     const { steps, rollback = [] } = result;
@@ -124,7 +121,7 @@ export function checks(server: ApiServer): NamedCheck[] {
       if (steps.every(({ destroys = [] }) => destroys.length === 0))
         assert.deepEqual(objectsIn(await get(NAMESPACE)), old);
     };
-    await Promise.all(partOf(shells, 2, { turn: plans++ }).map(inShell));
+    await Promise.all(shells.map(inShell));
   };
 
   const tryWithoutSecret = async (name: string) => {

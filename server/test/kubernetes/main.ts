@@ -8,7 +8,6 @@ import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Tally } from '../../../tools/ci/tally';
-import { isExhaustive, partOf } from '../../../tools/mocha/runs';
 import { ApiServer } from './api-server';
 import { checks } from './checks';
 import { listCheck } from './lists';
@@ -18,14 +17,9 @@ async function main(): Promise<void> {
   // docs/internals/ci.md describes this folder, which is not in the repository.
   const crds = resolve(process.env.CASES ?? '../shared', 'vectors/crds');
   const missing = [
-    ...[
-      'etcd',
-      'kube-apiserver',
-      'kubectl',
-      'bash',
-      'dash',
-      ...(isExhaustive ? ['kube-scheduler'] : []),
-    ].filter((program) => spawnSync('sh', ['-c', `command -v ${program}`]).status !== 0),
+    ...['etcd', 'kube-apiserver', 'kubectl', 'bash', 'dash', 'kube-scheduler'].filter(
+      (program) => spawnSync('sh', ['-c', `command -v ${program}`]).status !== 0,
+    ),
     ...(existsSync(crds) ? [] : [crds]),
   ];
   assert.ok(missing.length === 0, `Missing: ${missing.join(', ')}. See docs/internals/tests.md.`);
@@ -39,11 +33,8 @@ async function main(): Promise<void> {
     await server.run('kubectl wait crd --all --for=condition=Established --timeout=60s');
     const tally = new Tally('kubernetes');
     const pattern = process.argv[2];
-    const all = [...checks(server), listCheck(server), ...(isExhaustive ? schedulerChecks(server) : [])];
-    const chosen =
-      pattern === undefined
-        ? partOf(all, 4, { keeps: ([name]) => name.includes('secret') })
-        : all.filter(([name]) => new RegExp(pattern).test(name));
+    const all = [...checks(server), listCheck(server), ...schedulerChecks(server)];
+    const chosen = pattern === undefined ? all : all.filter(([name]) => new RegExp(pattern).test(name));
     for (const [name, check] of chosen) await tally.step(name, check);
     tally.close();
   } finally {

@@ -15,7 +15,6 @@ import type {
 } from 'vscode-languageserver';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import type { StatusParams } from '#server/protocol/requests';
-import { isExhaustive } from '../../../tools/mocha/runs';
 import { BatchingWriter } from './batching-writer';
 import { serverHere } from './server-here';
 import { type RunningServer, serverProcess } from './server-process';
@@ -23,8 +22,8 @@ import { type RunningServer, serverProcess } from './server-process';
 /** The server that is tested and measured: the one that ships, or another build of it. */
 export const serverBundle = process.env.REGIONWISE_SERVER ?? 'server/bin/server.cjs';
 
-/** The usual run of the tests keeps most servers in its own process. A full run and the benchmarks start the bundle. */
-const sharesProcess = Boolean(process.env.TESTS_FOLDER) && !isExhaustive && !process.env.REGIONWISE_SERVER;
+/** The bundled tests keep most servers in their own process. `npx mocha FILE` and the benchmarks start the built server. */
+const sharesProcess = Boolean(process.env.TESTS_FOLDER) && !process.env.REGIONWISE_SERVER;
 
 export interface ClientOptions {
   /** Always starts the bundle in a process of its own, with a real worker and empty caches. */

@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
 import type { CodeAction, CodeLens, CreateFile, TextDocumentEdit } from 'vscode-languageserver';
 import type { NewPlanAnswer } from '#server/protocol/requests';
-import { partOf } from '../../../tools/mocha/runs';
 import { LanguageClient } from './language-client';
 import { foreign, healthy, scaleOut } from './topologies';
 
@@ -45,13 +44,10 @@ describe('language server: a plan for a topology', () => {
   });
 
   // The lens still shows the shortage if the finding is silenced, so its section still offers the remedies.
-  for (const [folder, comment] of partOf(
-    [
-      ['missed', ''],
-      ['silenced', '# regionwise-disable-next-line plan/objective-missed\n'],
-    ] as const,
-    2,
-  ))
+  for (const [folder, comment] of [
+    ['missed', ''],
+    ['silenced', '# regionwise-disable-next-line plan/objective-missed\n'],
+  ] as const)
     it(`offers more TiKV on their section for a ${folder} objective`, async () => {
       const plan = `workload: { data: 4 TB }\nhardware: { tikv: { disk: 1 TB } }\n${comment}objectives: { survive: host }\n`;
       files.set(`file:///${folder}/topology.plan.yaml`, plan);

@@ -1,5 +1,4 @@
 import { strict as assert } from 'node:assert';
-import { fullRunIt, partOf } from '../../../tools/mocha/runs';
 import { LanguageClient, mistakes } from './language-client';
 import { healthy, misspelt } from './topologies';
 
@@ -62,8 +61,8 @@ describe('language server: robustness', () => {
     await client.stop();
   });
 
-  for (const [what, text] of partOf(Object.entries(garbage), 3)) {
-    (what === 'an alias bomb' ? fullRunIt : it)(`bears ${what}`, async () => {
+  for (const [what, text] of Object.entries(garbage)) {
+    it(`bears ${what}`, async () => {
       const uri = client.open(text, `${what}.yaml`);
       for (const [method, more] of questions) await client.ask(method, uri, more);
       client.edit(uri, { start: { line: 0, character: 0 }, end: { line: 0, character: 0 } }, '# x\n');

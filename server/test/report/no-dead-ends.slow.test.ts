@@ -9,7 +9,6 @@ import { changePage } from '#server/report/change-page';
 import { importPage } from '#server/report/import-page';
 import { reportPage } from '#server/report/page';
 import { withoutCommandLineAdvice } from '#server/report/sentences';
-import { partOf } from '../../../tools/mocha/runs';
 import { display } from '../pasted';
 import { reportData, textOf, topologyText } from './fixture';
 
@@ -23,10 +22,7 @@ const read = (path: string) => ({ path, text: readFileSync(path, 'utf8') });
 
 describe('the editor names no command of Regionwise', () => {
   const folders = readdirSync('samples', { withFileTypes: true }).filter((entry) => entry.isDirectory());
-  for (const [at, { name }] of partOf(
-    folders.filter(({ name }) => name !== 'changes'),
-    10,
-  ).entries()) {
+  for (const [at, { name }] of folders.filter(({ name }) => name !== 'changes').entries()) {
     const language = at % 2 === 0 ? 'en' : 'zh-cn';
     it(`in the report and the diagnostics of ${name}, in ${language}`, () => {
       const files = readdirSync(`samples/${name}`, { recursive: true, encoding: 'utf8' })

@@ -9,7 +9,6 @@ import { reportPage } from '#server/report/page';
 import { purchaseRequest } from '#server/report/purchase-request';
 import { requestPage } from '#server/report/request/page';
 import { plannedFiles } from '../../../tools/bench/purchase-plan/files';
-import { fullRunIt } from '../../../tools/mocha/runs';
 import { reportData, textOf } from './fixture';
 
 const today = '2027-01-02';
@@ -93,7 +92,7 @@ describe('the purchase plan in the tab Capacity', () => {
     assert.equal(after?.match(/server\.labels/g)?.length, 6 + 3);
   });
 
-  fullRunIt('agrees with the bill of the overview, although the traffic grows', () => {
+  it('agrees with the bill of the overview, although the traffic grows', () => {
     const text = textOf(reportPage(reportData(topology, { plan: planText }), { hrefOf: String }));
     const overview = /Cost ([\d,]+) USD a month\. In 1 year, with [^:]*: ([\d,]+)/.exec(text);
     assert.ok(overview, text);

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import * as fc from 'fast-check';
 import type { CodeAction, Diagnostic } from 'vscode-languageserver';
 import { coveredText } from '#core/base';
-import { fullRunIt, partOf, runs } from '../../../tools/mocha/runs';
+import { runs } from '../../../tools/mocha/runs';
 import { Desk } from '../cli/command';
 import { LanguageClient } from '../lsp/language-client';
 import { marked, planted } from './planted';
@@ -56,7 +56,7 @@ function assertHidden(text: string, where: string): void {
 describe('planted secrets', function () {
   this.timeout(0);
 
-  for (const [turn, [platform, files]] of Object.entries(planted).entries()) {
+  for (const [platform, files] of Object.entries(planted)) {
     it(`are covered in every line of a file for ${platform}`, () => {
       fc.assert(
         fc.property(files, (texts) => {
@@ -76,11 +76,7 @@ describe('planted secrets', function () {
       fc.assert(
         fc.property(files, (texts) => {
           desk.write(Object.fromEntries(Object.entries(texts).map(([name, text]) => [`${name}.yaml`, text])));
-          for (const line of partOf(invocations, 10, {
-            turn,
-            keeps: (one) =>
-              one === `change today.yaml wanted.yaml --format ${platform === 'TiUP' ? 'json' : 'text'}`,
-          })) {
+          for (const line of invocations) {
             desk.write({ written: '' });
             const { out, err } = desk.run(line.replace('FAILURE', failures[platform] ?? '').split(' '));
             assert.doesNotMatch(
@@ -100,41 +96,38 @@ describe('planted secrets', function () {
       desk.clear();
     });
 
-    (platform === 'TiUP' ? it : fullRunIt)(
-      `stay out of hovers, diagnostics, the titles of actions and the report for ${platform}`,
-      async () => {
-        const client = await LanguageClient.ready();
-        await fc.assert(
-          fc.asyncProperty(files, async ({ wanted, faulty, broken }) => {
-            for (const text of partOf([faulty, wanted, broken], 2)) {
-              const uri = client.open(text);
-              const diagnostics: Diagnostic[] = await client.diagnostics(uri);
-              const lines = text.split('\n');
-              const range = { start: { line: 0, character: 0 }, end: { line: lines.length, character: 0 } };
-              const actions = await client.ask<CodeAction[]>('textDocument/codeAction', uri, {
-                range,
-                context: { diagnostics: [] },
-              });
-              const hovers = lines.flatMap((line, at) =>
-                [...line.matchAll(/[\w.-]+:|zq9a/gi)].map(({ index }) =>
-                  client.ask('textDocument/hover', uri, { position: { line: at, character: index } }),
-                ),
-              );
-              const shown = [
-                diagnostics.map(({ message, relatedInformation }) => [message, relatedInformation]),
-                actions.map(({ title }) => title),
-                await Promise.all(hovers),
-                await client.request('regionwise/report', { uri }),
-              ];
-              assert.match(text, marked);
-              assertHidden(JSON.stringify(shown, undefined, 1), 'the editor');
-              client.close(uri);
-            }
-          }),
-          { ...runs(5), includeErrorInReport: true },
-        );
-        await client.stop();
-      },
-    );
+    it(`stay out of hovers, diagnostics, the titles of actions and the report for ${platform}`, async () => {
+      const client = await LanguageClient.ready();
+      await fc.assert(
+        fc.asyncProperty(files, async ({ wanted, faulty, broken }) => {
+          for (const text of [faulty, wanted, broken]) {
+            const uri = client.open(text);
+            const diagnostics: Diagnostic[] = await client.diagnostics(uri);
+            const lines = text.split('\n');
+            const range = { start: { line: 0, character: 0 }, end: { line: lines.length, character: 0 } };
+            const actions = await client.ask<CodeAction[]>('textDocument/codeAction', uri, {
+              range,
+              context: { diagnostics: [] },
+            });
+            const hovers = lines.flatMap((line, at) =>
+              [...line.matchAll(/[\w.-]+:|zq9a/gi)].map(({ index }) =>
+                client.ask('textDocument/hover', uri, { position: { line: at, character: index } }),
+              ),
+            );
+            const shown = [
+              diagnostics.map(({ message, relatedInformation }) => [message, relatedInformation]),
+              actions.map(({ title }) => title),
+              await Promise.all(hovers),
+              await client.request('regionwise/report', { uri }),
+            ];
+            assert.match(text, marked);
+            assertHidden(JSON.stringify(shown, undefined, 1), 'the editor');
+            client.close(uri);
+          }
+        }),
+        { ...runs(5), includeErrorInReport: true },
+      );
+      await client.stop();
+    });
   }
 });

@@ -1,18 +1,14 @@
 import { strict as assert } from 'node:assert';
-import { isExhaustive, partOf } from '../../mocha/runs';
 import { runScenarios } from './run';
 
 describe('drawn scenarios keep what every result must keep', () => {
-  for (const [name, seed, count] of partOf(
-    [
-      ['the first few', 1, isExhaustive ? 8 : 3],
-      ['a hot Region moves onto a disk that is full', 264, 1],
-      ['replicas wait for busy senders, and others overtake them', 471, 1],
-      ['stores restart after a table was dropped', 2224, 1],
-      ['the Regions of a dropped table merge before its space is freed', 8404, 1],
-    ] as const,
-    5,
-  )) {
+  for (const [name, seed, count] of [
+    ['the first few', 1, 8],
+    ['a hot Region moves onto a disk that is full', 264, 1],
+    ['replicas wait for busy senders, and others overtake them', 471, 1],
+    ['stores restart after a table was dropped', 2224, 1],
+    ['the Regions of a dropped table merge before its space is freed', 8404, 1],
+  ] as const) {
     it(name, () => {
       const lines: string[] = [];
       assert.equal(

@@ -7,20 +7,18 @@ import { singleFailures } from '#core/model/capacity/failures';
 import { fleetOf } from '#core/model/capacity/fleet';
 import type { SurviveResult } from '#core/model/results/results';
 import type { InputFile } from '#core/workspace/files';
-import { fullRunIt, partOf, runs } from '../../../../tools/mocha/runs';
+import { runs } from '../../../../tools/mocha/runs';
 import { describedIn } from '../../generate/reshape/clusters';
 import { size } from '../../lazy-size/library';
 
 const drawn = fc.record({
   /** The machines of each zone. */
-  zones: fc.constantFrom(
-    ...partOf([[7, 2, 2], [6, 6, 6], [5, 6, 8], [10, 2, 3], [6, 5, 3, 2], [7, 8], [12]], 7),
-  ),
+  zones: fc.constantFrom(...[[7, 2, 2], [6, 6, 6], [5, 6, 8], [10, 2, 3], [6, 5, 3, 2], [7, 8], [12]]),
   racks: fc.constantFrom(0, 2, 3),
   replicas: fc.constantFrom(3, 5),
-  storesEach: fc.constantFrom(...partOf([1, 1, 1, 2], 4)),
+  storesEach: fc.constantFrom(...[1, 1, 1, 2]),
   /** The used share of all disks together, in percent. A nearly full cluster takes half a minute. */
-  fill: fc.constantFrom(...partOf([15, 35, 45, 52, 58, 64, 70, 78], 8)),
+  fill: fc.constantFrom(...[15, 35, 45, 52, 58, 64, 70, 78]),
   qpsEach: fc.constantFrom(0, 2000, 8000, 12_000, 16_000),
   step: fc.integer({ min: 101, max: 997 }),
   level: fc.constantFrom('host', 'zone'),
@@ -150,7 +148,7 @@ describe('bounding the losses of unequal disks', () => {
     assert.ok(tried(false) <= 3 * 4);
   });
 
-  fullRunIt('keeps pairs apart if PD’s checkers find room for only some of them', () => {
+  it('keeps pairs apart if PD’s checkers find room for only some of them', () => {
     const tight: Drawn = {
       zones: [6, 6, 6],
       racks: 2,
@@ -164,13 +162,10 @@ describe('bounding the losses of unequal disks', () => {
     assert.deepEqual(tallyOf(survivalOf(filesOf(tight))), tallyOf(survivalOf(filesOf(tight, true))));
   });
 
-  for (const [command, answerOf] of partOf(
-    [
-      ['survive', (files: InputFile[]) => tallyOf(survivalOf(files))],
-      ['size', sizeOf],
-    ] as const,
-    2,
-  ))
+  for (const [command, answerOf] of [
+    ['survive', (files: InputFile[]) => tallyOf(survivalOf(files))],
+    ['size', sizeOf],
+  ] as const)
     it(`gives ${command} the marks, the headline and the counts of judging every loss`, () => {
       fc.assert(
         fc.property(drawn, (one) => assert.deepEqual(answerOf(filesOf(one)), answerOf(filesOf(one, true)))),

@@ -2,7 +2,6 @@ import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { type InputFile, survive } from '#core/index';
 import { measurementsOf } from '../../../../tools/conformance/measurements';
-import { partOf } from '../../../../tools/mocha/runs';
 import { quickSize } from '../../../src/answers/size/quick-size';
 import { openCluster } from '../../../src/commands/answer';
 import { describeCluster } from '../../../src/model/description/describe';
@@ -21,7 +20,7 @@ describe('where PD’s repair fills a disk, size orders nodes that end it', () =
     c159: 'racks and disks are unequal',
     c228: 'racks decide which zone takes the extra copy',
   };
-  for (const [id, name] of partOf(Object.entries(rows), 3, { turn: 1 }))
+  for (const [id, name] of Object.entries(rows))
     it(name, () => {
       const files = (recorded.find((one) => one.id === id)?.files ?? []).map(({ path, text }) => ({
         path,

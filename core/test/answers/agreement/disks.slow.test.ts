@@ -6,7 +6,7 @@ import { type Outcome, simulate, why } from '#core/index';
 import { storeDisks } from '#core/model/disks/account/store-disks';
 import { dataAmount } from '#core/model/sizing/data-unit';
 import type { InputFile } from '#core/workspace/files';
-import { fullRunIt, runs } from '../../../../tools/mocha/runs';
+import { runs } from '../../../../tools/mocha/runs';
 import { zoned } from '../../cluster-of';
 import { describedIn } from '../../generate/reshape/clusters';
 import { size } from '../../lazy-size/library';
@@ -235,7 +235,7 @@ describe('the account of a disk', () => {
   });
 
   // With nine stores, two must hold a zone's 2,080 GiB. That is 52 % of each disk, but 92 % with the other files.
-  fullRunIt('counts the other files in the remedy as in the order', () => {
+  it('counts the other files in the remedy as in the order', () => {
     const { needs, remedies } = resultOf(
       size(withDump(filesOf(2, 'objectives: { repair: in-place }'), [[1040, 800]])),
     );

@@ -1,5 +1,4 @@
 import { strict as assert } from 'node:assert';
-import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { type Drawn, questionOf } from './drawn';
 import { contradiction, survives } from './stories';
 
@@ -57,7 +56,7 @@ describe('the repair while the last store is Offline', () => {
     ],
     ['a policy keeps it, and its neighbour fails', { zones: [3, 2], policy: 'primary', at: 3 }, 'blocked'],
   ];
-  for (const [name, cluster, expected] of partOf(rows, 4, { turn: 3 }))
+  for (const [name, cluster, expected] of rows)
     it(`${name}: ${expected}`, () => assert.equal(repairOf({ setup: 'leaving', ...cluster }), expected));
 });
 
@@ -76,9 +75,8 @@ describe('the repair of a large machine in z3, where a policy fills a machine li
     [428, 'heals'],
   ] as const;
   for (const [usedGb, expected] of rows)
-    fullRunIt(`${usedGb} GB on each store: ${expected}`, () =>
-      assert.equal(repairOf({ ...cluster, usedGb }), expected),
-    );
+    it(`${usedGb} GB on each store: ${expected}`, () =>
+      assert.equal(repairOf({ ...cluster, usedGb }), expected));
 });
 
 describe('TiFlash does not change where the copies on TiKV are', () => {
@@ -91,7 +89,7 @@ describe('TiFlash does not change where the copies on TiKV are', () => {
     setting: 'schedule.halt-scheduling: true',
     level: 'zone',
   };
-  for (const nodes of partOf([0, 4], 2))
+  for (const nodes of [0, 4])
     it(`${nodes} TiFlash nodes`, () =>
       assert.equal(repairOf({ ...cluster, tiflash: { nodes, replicas: 2, diskGb: 4000 } }), 'blocked'));
 });

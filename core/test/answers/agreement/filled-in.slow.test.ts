@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { change, check, type InputFile, type Outcome, simulate, size, survive } from '#core/index';
-import { fullRunIt, partOf, runs } from '../../../../tools/mocha/runs';
+import { runs } from '../../../../tools/mocha/runs';
 import { type Bare, bare, bareFailureOf, bareFilesOf, usualBare } from './bare';
 import { defaultKinds, filledIn } from './filled-in';
 
@@ -36,26 +36,23 @@ function assertSameAnswers(drawn: Bare, kinds: Parameters<typeof filledIn>[1]): 
 }
 
 describe('writing out what the deployer fills in', () => {
-  for (const platform of partOf(['tiup', 'kubernetes'] as const, 2, { turn: 1 }))
+  for (const platform of ['tiup', 'kubernetes'] as const)
     it(`changes no answer with all defaults of ${platform}`, () =>
       assertSameAnswers(
         { ...usualBare, platform, counts: { ...usualBare.counts, tiflash: 2 } },
         defaultKinds,
       ));
 
-  fullRunIt('changes no answer for a bare cluster, with any part of the defaults', () => {
+  it('changes no answer for a bare cluster, with any part of the defaults', () => {
     const kinds = fc.subarray([...defaultKinds], { minLength: 1 });
     fc.assert(fc.property(bare, kinds, assertSameAnswers), { ...runs(40, 3), endOnFailure: true });
   })?.timeout(0);
 
-  for (const [written, other] of partOf(
-    [
-      ['max-backups: 3', 'max-backups: 0'],
-      ['separateSlowLog: true', 'separateSlowLog: false'],
-      ['separateRaftLog: false', 'separateRaftLog: true'],
-    ] as const,
-    3,
-  ))
+  for (const [written, other] of [
+    ['max-backups: 3', 'max-backups: 0'],
+    ['separateSlowLog: true', 'separateSlowLog: false'],
+    ['separateRaftLog: false', 'separateRaftLog: true'],
+  ] as const)
     it(`does not hide a change to ${other}`, () => {
       const drawn: Bare = { ...usualBare, platform: 'kubernetes' };
       const wanted = bareFilesOf(drawn, filledIn(drawn, defaultKinds)).map((file) => ({

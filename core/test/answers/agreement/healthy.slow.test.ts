@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { check, type InputFile, type Outcome, simulate, survive, why } from '#core/index';
 import type { AnswerOutcome } from '#core/model/results/outcome';
-import { partOf } from '../../../../tools/mocha/runs';
 import { size } from '../../lazy-size/library';
 import { kubernetesFiles, type Layout, tiupFiles } from './layouts';
 
@@ -73,12 +72,12 @@ function failuresOf(files: readonly InputFile[]): string[] {
 }
 
 describe('the documented layouts, half full and lightly loaded', () => {
-  for (const [turn, [title, layout, marks]] of partOf(rows, rows.length).entries()) {
+  for (const [title, layout, marks] of rows) {
     // Kubernetes decides itself which Pods share a Node.
     const platforms = layout.storesEach
       ? { TiUP: tiupFiles }
       : { TiUP: tiupFiles, Kubernetes: kubernetesFiles };
-    for (const [platform, filesOf] of partOf(Object.entries(platforms), 2, { turn })) {
+    for (const [platform, filesOf] of Object.entries(platforms)) {
       it(`${title}, with ${platform}`, () => {
         const files = filesOf(layout);
         const findings = resultOf(check(files)).files.flatMap((file) => file.findings);

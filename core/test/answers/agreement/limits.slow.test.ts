@@ -3,7 +3,6 @@
 import { strict as assert } from 'node:assert';
 import { design, type InputFile, simulate } from '#core/index';
 import type { AnswerOutcome } from '#core/model/results/outcome';
-import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { size } from '../../lazy-size/library';
 
 function resultOf<Result>(answer: { ok: true; result: Result } | { ok: false; problem: string }): Result {
@@ -91,7 +90,7 @@ const table = [
 ] as const;
 
 describe('the limits under load', () => {
-  for (const [name, what, status, limit] of partOf(table, 2))
+  for (const [name, what, status, limit] of table)
     it(`${name}: ${what} is ${status} in size and in a simulation`, () => {
       const files = filesOf(loads[name]);
       const [sized, { outcome, writes }] = [resultOf(size(files)).outcome, writing(files)];
@@ -105,24 +104,21 @@ describe('the limits under load', () => {
     return resultOf(design([{ path: 'wish.plan.yaml', text }]));
   };
 
-  for (const [name, machine] of partOf(
-    [
-      ['slow disks', 'cpu: 16, memory: 64 GiB, bandwidth: 300 MB/s'],
-      ['small TiDB servers', undefined],
-      ['a slow network', undefined],
-    ] as const,
-    3,
-  ))
-    fullRunIt(`${name}: design buys nodes until all writes are accepted`, () => {
+  for (const [name, machine] of [
+    ['slow disks', 'cpu: 16, memory: 64 GiB, bandwidth: 300 MB/s'],
+    ['small TiDB servers', undefined],
+    ['a slow network', undefined],
+  ] as const)
+    it(`${name}: design buys nodes until all writes are accepted`, () => {
       assert.equal(writing(designed(loads[name], machine).files[0] ?? []).writes?.limit, null);
     });
 
-  fullRunIt('design proposes nothing if no machine removes the limit, and says why', () => {
+  it('design proposes nothing if no machine removes the limit, and says why', () => {
     assert.match(designed(loads['a hot table']).summary, /^No design.*events.*AUTO_RANDOM/);
     assert.match(designed(loads['too many timestamps']).summary, /^No design.*200 % of the timestamps/);
   });
 
-  fullRunIt('design names the speed that unknown disks need, and warns of tiny machines', () => {
+  it('design names the speed that unknown disks need, and warns of tiny machines', () => {
     const { outcome, notes } = designed(loads['unknown disks, large rows'], 'cpu: 16, memory: 64 GiB');
     assert.equal(conditionOf(outcome, 'disk-speed')?.status, 'unknown');
     assert.match(notes.join(), /Each TiKV disk needs [\d.]+ GB\/s and [\d,]+ IOPS/);

@@ -4,7 +4,6 @@ import { strict as assert } from 'node:assert';
 import { change, check, type Outcome, simulate, survive, why } from '#core/index';
 import { statusMarks } from '#core/model/results/outcome';
 import type { InputFile } from '#core/workspace/files';
-import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { size } from '../../lazy-size/library';
 import { filledTo, ways } from './stated-ways';
 
@@ -48,23 +47,20 @@ const table = [
 ] as const;
 
 describe('a fill that is stated in five ways', () => {
-  for (const [turn, [present, percent, losses, gate, sizeMark, stores, isLow]] of table.entries())
-    for (const way of partOf(ways, 2, { turn }))
-      (present === 6 ? it : fullRunIt)(
-        `gives ${losses} for ${present} stores at ${percent} %, as ${way}`,
-        () =>
-          assert.deepEqual(marksOf(filledTo(percent, way, present / 3)), {
-            losses,
-            gate,
-            size: sizeMark,
-            stores,
-            isLow,
-          }),
-      );
+  for (const [present, percent, losses, gate, sizeMark, stores, isLow] of table)
+    for (const way of ways)
+      it(`gives ${losses} for ${present} stores at ${percent} %, as ${way}`, () =>
+        assert.deepEqual(marksOf(filledTo(percent, way, present / 3)), {
+          losses,
+          gate,
+          size: sizeMark,
+          stores,
+          isLow,
+        }));
 });
 
 describe('a restart of stores that refuse writes', () => {
-  for (const way of partOf(['share', 'sizeOnDisk', 'share without a size'] as const, 3))
+  for (const way of ['share', 'sizeOnDisk', 'share without a size'] as const)
     for (const [percent, mark] of [
       [55, '✓'],
       [97, '▲'],

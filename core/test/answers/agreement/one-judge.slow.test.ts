@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { partOf, runs } from '../../../../tools/mocha/runs';
+import { runs } from '../../../../tools/mocha/runs';
 import { bare, bareFilesOf } from './bare';
 import { contradictions } from './one-judge';
 import { filesOf, nearLimit, type Realistic, realistic, usual } from './realistic';
@@ -185,7 +185,7 @@ const rare: Readonly<Record<string, Partial<Realistic>>> = {
 };
 
 describe('one judge', () => {
-  for (const [name, parts] of partOf(Object.entries(rare), 6, { turn: 4 }))
+  for (const [name, parts] of Object.entries(rare))
     it(`gives the same marks and figures where ${name}`, () => {
       const drawn = { ...usual, ...parts };
       assert.deepEqual(contradictions(filesOf(drawn), drawn), []);

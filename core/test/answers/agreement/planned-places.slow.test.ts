@@ -1,6 +1,5 @@
 import { strict as assert } from 'node:assert';
 import { change, check, type InputFile, simulate, survive } from '#core/index';
-import { partOf } from '../../../../tools/mocha/runs';
 import { resultOf } from '../../commands/standings/imports';
 import { size } from '../../lazy-size/library';
 
@@ -39,7 +38,7 @@ describe('machines that the plan puts in one place', () => {
     // Each of the two stores holds half of its zone's copies.
     ['host', '--- --- aa----', true, /25\s%|quarter/],
   ];
-  for (const [keys, places, isZoned, harm] of partOf(rows, 3))
+  for (const [keys, places, isZoned, harm] of rows)
     for (const key of keys.split(' '))
       it(`fail together in every command: ${key} ${places}${isZoned ? ', with zones' : ''}`, () => {
         const files = filesOf(key, places, isZoned);
@@ -62,7 +61,7 @@ describe('machines that the plan puts in one place', () => {
         );
       });
 
-  for (const key of partOf(['host', 'rack', 'zone'], 3))
+  for (const key of ['host', 'rack', 'zone'])
     it(`make it a risk to add a second store to a ${key}`, () => {
       const result = resultOf(
         change(filesOf(key, 'abc abc abc', false), filesOf(key, 'abc abc abca', false)),

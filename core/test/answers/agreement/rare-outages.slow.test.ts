@@ -1,6 +1,5 @@
 import { strict as assert } from 'node:assert';
 import { simulate, survive, why } from '#core/index';
-import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 
 /** 50 hosts in each of the zones a, b and c: two of different zones share 1 ÷ 50² of the Regions. */
 function clusterOf(diskTb: (host: number) => number) {
@@ -72,7 +71,7 @@ describe('an outage that is too rare for the sample', () => {
     ['one of two returns', [...fail('0 s', 'a1', 'b1'), 'at: 5 min, heal: host=b1'], 0, 0],
     ['a third fails after the repair', [...fail('0 s', 'a1', 'b1'), ...fail('2 d', 'a2')], pair, 0, 0.15],
   ];
-  for (const [name, events, unavailable, lost, within = 0.01] of partOf(rows, 5)) {
+  for (const [name, events, unavailable, lost, within = 0.01] of rows) {
     it(`has its size when ${name}`, () => {
       const result = run(events);
       assertNear(result.end, unavailable, within);
@@ -81,7 +80,7 @@ describe('an outage that is too rare for the sample', () => {
     });
   }
 
-  fullRunIt('is reported by why as something that PD cannot repair', () => {
+  it('is reported by why as something that PD cannot repair', () => {
     const headlineOf = (fail: string) => {
       const answer = why(equal, { fail });
       return answer.ok ? answer.result.outcome.headline : answer.problem;
@@ -90,7 +89,7 @@ describe('an outage that is too rare for the sample', () => {
     assert.doesNotMatch(headlineOf('host=a1,host=a2'), /no quorum/);
   });
 
-  fullRunIt('is repaired by an unsafe recovery', () => {
+  it('is repaired by an unsafe recovery', () => {
     const { end, recovery } = run([
       ...fail('0 s', 'a1', 'b1'),
       "at: 5 min, do: recover, store: 'host=a1,host=b1'",
@@ -99,7 +98,7 @@ describe('an outage that is too rare for the sample', () => {
     assertNear(recovery?.forced ?? 0, pair, 0.01);
   });
 
-  fullRunIt('is seen by survive and simulate where unequal disks leave only a sample', () => {
+  it('is seen by survive and simulate where unequal disks leave only a sample', () => {
     const files = clusterOf((host) => (host % 2 === 0 ? 4 : 6));
     const safety = survive(files, { down: ['host=a1', 'host=b1', 'host=c1'] });
     assert.match(

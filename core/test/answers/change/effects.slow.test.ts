@@ -1,6 +1,5 @@
 import { strict as assert } from 'node:assert';
 import { change } from '#core/index';
-import { partOf } from '../../../../tools/mocha/runs';
 
 const servers = (section: string, subnet: number, count: number) =>
   `${section}_servers:\n${Array.from({ length: count }, (_, at) => `  - host: 10.0.${subnet}.${at + 1}\n`).join('')}`;
@@ -35,20 +34,17 @@ function withSetting(line: string, plan?: string) {
 
 describe('a setting that the sizing knows', () => {
   // The load takes 14.4 cores of TiDB, 3,000 connections, 200 of 500 GB, and 5 MB/s of writes before any amplification.
-  for (const [harmful, harmless] of partOf(
+  for (const [harmful, harmless] of [
+    ['tidb performance.max-procs: 4', 'tidb performance.max-procs: 14'],
+    ['tidb instance.max_connections: 900', 'tidb instance.max_connections: 5000'],
+    ['tikv storage.reserve-space: 250GB', 'tikv storage.reserve-space: 60GB'],
+    ['tikv rocksdb.rate-bytes-per-sec: 1MB', 'tikv rocksdb.rate-bytes-per-sec: 500MB'],
     [
-      ['tidb performance.max-procs: 4', 'tidb performance.max-procs: 14'],
-      ['tidb instance.max_connections: 900', 'tidb instance.max_connections: 5000'],
-      ['tikv storage.reserve-space: 250GB', 'tikv storage.reserve-space: 60GB'],
-      ['tikv rocksdb.rate-bytes-per-sec: 1MB', 'tikv rocksdb.rate-bytes-per-sec: 500MB'],
-      [
-        'tikv storage.io-rate-limit.max-bytes-per-sec: 1MB',
-        'tikv storage.io-rate-limit.max-bytes-per-sec: 500MB',
-      ],
-      ['systemd io_write_bandwidth_max: /dev/sda 1M', 'systemd io_write_bandwidth_max: /dev/sda 500M'],
-    ] as const,
-    3,
-  )) {
+      'tikv storage.io-rate-limit.max-bytes-per-sec: 1MB',
+      'tikv storage.io-rate-limit.max-bytes-per-sec: 500MB',
+    ],
+    ['systemd io_write_bandwidth_max: /dev/sda 1M', 'systemd io_write_bandwidth_max: /dev/sda 500M'],
+  ] as const) {
     it(`gets no tick for ${harmful}`, () => assert.notEqual(withSetting(harmful, loaded).status, 'ok'));
     it(`keeps its tick for ${harmless}`, () => {
       const { status, says } = withSetting(harmless, loaded);
@@ -58,62 +54,56 @@ describe('a setting that the sizing knows', () => {
 });
 
 describe('a change without a known load', () => {
-  for (const line of partOf(
-    [
-      'tidb performance.max-procs: 1',
-      'tidb instance.max_connections: 5000',
-      'tidb tikv-client.commit-timeout: 1ms',
-      'tikv storage.reserve-space: 200GB',
-      'tikv rocksdb.rate-bytes-per-sec: 1MB',
-      'tikv server.grpc-memory-pool-quota: 1MB',
-      'tikv readpool.unified.max-thread-count: 1',
-      'tikv quota.foreground-cpu-time: 100',
-      'tikv gc.max-write-bytes-per-sec: 1MB',
-      'pd lease: 600',
-      'pd schedule.max-store-down-time: 5s',
-      'systemd io_read_bandwidth_max: /dev/sda 1M',
-    ],
-    6,
-  ))
+  for (const line of [
+    'tidb performance.max-procs: 1',
+    'tidb instance.max_connections: 5000',
+    'tidb tikv-client.commit-timeout: 1ms',
+    'tikv storage.reserve-space: 200GB',
+    'tikv rocksdb.rate-bytes-per-sec: 1MB',
+    'tikv server.grpc-memory-pool-quota: 1MB',
+    'tikv readpool.unified.max-thread-count: 1',
+    'tikv quota.foreground-cpu-time: 100',
+    'tikv gc.max-write-bytes-per-sec: 1MB',
+    'pd lease: 600',
+    'pd schedule.max-store-down-time: 5s',
+    'systemd io_read_bandwidth_max: /dev/sda 1M',
+  ])
     it(`gets no tick for ${line}`, () => assert.notEqual(withSetting(line).status, 'ok'));
 
-  for (const line of partOf(
-    [
-      'tidb log.level: warn',
-      'tidb log.file.max-days: 7',
-      'tidb log.file.max-backups: 30',
-      'tidb instance.tidb_slow_log_threshold: 5000',
-      'tidb token-limit: 2000',
-      'tidb performance.txn-total-size-limit: 1073741824',
-      'tikv gc.max-write-bytes-per-sec: 128MB',
-      'tidb performance.max-procs: 8',
-      'tidb graceful-wait-before-shutdown: 15',
-      'tidb tikv-client.grpc-connection-count: 8',
-      'tidb tikv-client.copr-cache.capacity-mb: 2000',
-      'tidb performance.stats-lease: 10s',
-      'tikv log.file.max-backups: 20',
-      'tikv storage.block-cache.capacity: 24GiB',
-      'tikv storage.reserve-space: 10GB',
-      'tikv server.grpc-concurrency: 8',
-      'tikv readpool.unified.max-thread-count: 10',
-      'tikv raftstore.apply-pool-size: 4',
-      'tikv raftstore.store-pool-size: 3',
-      'tikv raftstore.store-io-pool-size: 2',
-      'tikv storage.scheduler-worker-pool-size: 6',
-      'tikv rocksdb.max-background-jobs: 12',
-      'tikv rocksdb.defaultcf.write-buffer-size: 256MiB',
-      'tikv server.snap-io-max-bytes-per-sec: 300MiB',
-      'tikv backup.num-threads: 4',
-      'pd schedule.leader-schedule-limit: 8',
-      'pd schedule.region-schedule-limit: 4096',
-      'pd schedule.replica-schedule-limit: 128',
-      'pd schedule.max-store-down-time: 1h',
-      'pd schedule.max-snapshot-count: 128',
-      'pd schedule.max-pending-peer-count: 128',
-      'pd schedule.hot-region-schedule-limit: 8',
-    ],
-    6,
-  ))
+  for (const line of [
+    'tidb log.level: warn',
+    'tidb log.file.max-days: 7',
+    'tidb log.file.max-backups: 30',
+    'tidb instance.tidb_slow_log_threshold: 5000',
+    'tidb token-limit: 2000',
+    'tidb performance.txn-total-size-limit: 1073741824',
+    'tikv gc.max-write-bytes-per-sec: 128MB',
+    'tidb performance.max-procs: 8',
+    'tidb graceful-wait-before-shutdown: 15',
+    'tidb tikv-client.grpc-connection-count: 8',
+    'tidb tikv-client.copr-cache.capacity-mb: 2000',
+    'tidb performance.stats-lease: 10s',
+    'tikv log.file.max-backups: 20',
+    'tikv storage.block-cache.capacity: 24GiB',
+    'tikv storage.reserve-space: 10GB',
+    'tikv server.grpc-concurrency: 8',
+    'tikv readpool.unified.max-thread-count: 10',
+    'tikv raftstore.apply-pool-size: 4',
+    'tikv raftstore.store-pool-size: 3',
+    'tikv raftstore.store-io-pool-size: 2',
+    'tikv storage.scheduler-worker-pool-size: 6',
+    'tikv rocksdb.max-background-jobs: 12',
+    'tikv rocksdb.defaultcf.write-buffer-size: 256MiB',
+    'tikv server.snap-io-max-bytes-per-sec: 300MiB',
+    'tikv backup.num-threads: 4',
+    'pd schedule.leader-schedule-limit: 8',
+    'pd schedule.region-schedule-limit: 4096',
+    'pd schedule.replica-schedule-limit: 128',
+    'pd schedule.max-store-down-time: 1h',
+    'pd schedule.max-snapshot-count: 128',
+    'pd schedule.max-pending-peer-count: 128',
+    'pd schedule.hot-region-schedule-limit: 8',
+  ])
     it(`keeps its tick for ${line}`, () => {
       const { status, says } = withSetting(line, hardware);
       assert.equal(status, 'ok', says);
@@ -129,43 +119,40 @@ spec:
   topologySpreadConstraints: [{ topologyKey: kubernetes.io/hostname }]
 ${['pd', 'tikv', 'tidb'].map((one) => `  ${one}: { replicas: 3, config: {}, requests: { storage: 100Gi }${one === role && fields ? `, ${fields}` : ''} }\n`).join('')}`;
   const toleration = '{ key: dedicated, operator: Exists }';
-  for (const [role, before, after, says] of partOf(
+  for (const [role, before, after, says] of [
+    ['tikv', `tolerations: [${toleration}]`, '', /tolerations decides/],
     [
-      ['tikv', `tolerations: [${toleration}]`, '', /tolerations decides/],
-      [
-        'tidb',
-        `tolerations: [${toleration}]`,
-        'tolerations: [{ key: other, operator: Exists }]',
-        /tolerations decides/,
-      ],
-      [
-        'tikv',
-        `tolerations: [${toleration}]`,
-        `tolerations: [${toleration}, { key: other, operator: Exists }]`,
-        undefined,
-      ],
-      ['pd', '', 'schedulerName: other', /schedulerName decides/],
-      ['tidb', '', 'nodeSelector: { pool: sql }', /nodeSelector decides/],
-      ['tikv', 'nodeSelector: { pool: kv }', '', /nodeSelector decides/],
-      ['tidb', '', 'priorityClassName: low', /priorityClassName decides/],
-      ['tidb', '', 'env: [{ name: GOMAXPROCS, value: "1" }]', /GOMAXPROCS/],
-      ['tidb', '', 'env: [{ name: GOMAXPROCS, value: "8" }]', undefined],
-      ['tikv', 'evictLeaderTimeout: 20m', 'evictLeaderTimeout: 500m', /evictLeaderTimeout/],
-      ['tikv', '', 'evictLeaderTimeout: 1s', /evictLeaderTimeout/],
-      ['tikv', '', 'evictLeaderTimeout: 500m', undefined],
-      ['tikv', 'evictLeaderTimeout: 1s', '', undefined],
-      ['tidb', 'limits: { cpu: 8 }', 'limits: { cpu: 800 }', /limits\.cpu/],
-      ['tidb', 'limits: { cpu: 8 }', 'limits: { cpu: 16 }', undefined],
-      ['tikv', 'imagePullSecrets: [{ name: a }]', '', /imagePullSecrets takes a Secret/],
-      ['pd', 'imagePullSecrets: [{ name: a }]', 'imagePullSecrets: [{ name: b }]', /takes a Secret/],
-      ['tikv', 'imagePullSecrets: [{ name: a }]', 'imagePullSecrets: [{ name: b }, { name: a }]', undefined],
-      ['tidb', 'envFrom: [{ secretRef: { name: s3 } }]', '', /envFrom takes a Secret/],
-      ['pd', '', 'limits: { memory: 16Ti }', /limits\.memory/],
-      ['tidb', '', 'limits: { ephemeral-storage: 10Mi }', /ephemeral-storage/],
-      ['tidb', 'limits: { ephemeral-storage: 10Gi }', 'limits: { ephemeral-storage: 20Gi }', undefined],
-    ] as const,
-    2,
-  ))
+      'tidb',
+      `tolerations: [${toleration}]`,
+      'tolerations: [{ key: other, operator: Exists }]',
+      /tolerations decides/,
+    ],
+    [
+      'tikv',
+      `tolerations: [${toleration}]`,
+      `tolerations: [${toleration}, { key: other, operator: Exists }]`,
+      undefined,
+    ],
+    ['pd', '', 'schedulerName: other', /schedulerName decides/],
+    ['tidb', '', 'nodeSelector: { pool: sql }', /nodeSelector decides/],
+    ['tikv', 'nodeSelector: { pool: kv }', '', /nodeSelector decides/],
+    ['tidb', '', 'priorityClassName: low', /priorityClassName decides/],
+    ['tidb', '', 'env: [{ name: GOMAXPROCS, value: "1" }]', /GOMAXPROCS/],
+    ['tidb', '', 'env: [{ name: GOMAXPROCS, value: "8" }]', undefined],
+    ['tikv', 'evictLeaderTimeout: 20m', 'evictLeaderTimeout: 500m', /evictLeaderTimeout/],
+    ['tikv', '', 'evictLeaderTimeout: 1s', /evictLeaderTimeout/],
+    ['tikv', '', 'evictLeaderTimeout: 500m', undefined],
+    ['tikv', 'evictLeaderTimeout: 1s', '', undefined],
+    ['tidb', 'limits: { cpu: 8 }', 'limits: { cpu: 800 }', /limits\.cpu/],
+    ['tidb', 'limits: { cpu: 8 }', 'limits: { cpu: 16 }', undefined],
+    ['tikv', 'imagePullSecrets: [{ name: a }]', '', /imagePullSecrets takes a Secret/],
+    ['pd', 'imagePullSecrets: [{ name: a }]', 'imagePullSecrets: [{ name: b }]', /takes a Secret/],
+    ['tikv', 'imagePullSecrets: [{ name: a }]', 'imagePullSecrets: [{ name: b }, { name: a }]', undefined],
+    ['tidb', 'envFrom: [{ secretRef: { name: s3 } }]', '', /envFrom takes a Secret/],
+    ['pd', '', 'limits: { memory: 16Ti }', /limits\.memory/],
+    ['tidb', '', 'limits: { ephemeral-storage: 10Mi }', /ephemeral-storage/],
+    ['tidb', 'limits: { ephemeral-storage: 10Gi }', 'limits: { ephemeral-storage: 20Gi }', undefined],
+  ] as const)
     it(`${says ? 'names a risk' : 'keeps its tick'} if ${role} goes from “${before}” to “${after}”`, () => {
       const found = statusOf('tidb-cluster', manifest(role, before), manifest(role, after));
       assert.match(found.says, says ?? /^\[\[\],\[\]\]$/);

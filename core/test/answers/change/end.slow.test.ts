@@ -8,7 +8,7 @@ import type { OutcomeStatus } from '#core/model/results/outcome';
 import type { ChangeResult } from '#core/model/results/proposal/change-result';
 import { isWorse } from '#core/model/results/verdict';
 import type { InputFile } from '#core/workspace/files';
-import { partOf, runs } from '../../../../tools/mocha/runs';
+import { runs } from '../../../../tools/mocha/runs';
 import { size } from '../../lazy-size/command';
 import { filesOf, type Realistic, realistic, usual as usualCluster } from '../agreement/realistic';
 
@@ -227,7 +227,7 @@ for (const [platform, rows] of [
   ['kubernetes', onKubernetes],
 ] as const)
   describe(`the end of a change on ${platform}`, () => {
-    for (const [name, today, changed, status, says] of partOf([...onBoth, ...rows], 4))
+    for (const [name, today, changed, status, says] of [...onBoth, ...rows])
       it(`${name}: ${status}`, () => {
         const { outcome, refused, risks, steps } = planOf({ ...today, platform }, changed);
         const text = [

@@ -7,7 +7,6 @@ import { differenceOf } from '#core/model/difference/difference';
 import { podMovesOf } from '#core/model/difference/pod-moves';
 import { withNeighbours } from '#core/workspace/tree/neighbourhood';
 import { openWorkspace } from '#core/workspace/workspace';
-import { partOf } from '../../../../tools/mocha/runs';
 import { filesOf } from './manifest-pairs';
 import { groups, inPool, moves, type Pods, requiring, tidbCluster, zone } from './moved-pods';
 import { linesOf, opened, runbookOf } from './written';
@@ -70,7 +69,7 @@ describe('Pods with a new scheduling', () => {
       never,
     ],
   ];
-  for (const [name, from, to, count] of partOf(rows, 4))
+  for (const [name, from, to, count] of rows)
     it(`are replaced for ${name} with the classes [${classes.slice(0, count)}]`, () => {
       for (const manifest of to.policy ? [groups] : [tidbCluster, groups])
         for (const [index, storageClassName] of classes.entries()) {
@@ -87,7 +86,7 @@ describe('Pods with a new scheduling', () => {
         }
     });
 
-  for (const [name, [from, to]] of partOf(Object.entries(moves), 4))
+  for (const [name, [from, to]] of Object.entries(moves))
     it(`hand over their data before the patch, without an outage (${name})`, () => {
       const { steps, refused, outcome, risks } = plan(from, to);
       assert.deepEqual(refused, []);
@@ -103,15 +102,12 @@ describe('Pods with a new scheduling', () => {
       );
     });
 
-  for (const [from, to] of partOf(
-    [
-      [1, 3],
-      [3, 3],
-      [3, 6],
-      [6, 3],
-    ] as const,
-    2,
-  ))
+  for (const [from, to] of [
+    [1, 3],
+    [3, 3],
+    [3, 6],
+    [6, 3],
+  ] as const)
     it(`go to another zone while ${from} stores become ${to}`, () => {
       const { steps, refused, risks } = plan(
         tidbCluster({ storageClassName: 'gp3', pod: inZones('abc'), tikv: from }),

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
-import { partOf, runs } from '../../../../tools/mocha/runs';
+import { runs } from '../../../../tools/mocha/runs';
 import { zoned } from '../../cluster-of';
 import { outcome } from './outcome';
 
@@ -33,23 +33,20 @@ describe('the plan of a change on Kubernetes', () => {
     [v2, 'replicas: 7', 'replicas: 2', /^refused: 2 TiKV cannot hold 3/],
     [v2, 'name: kv', 'name: next', /^plan: kubectl apply.*"replicas":0.*delete -n payments tikvgroup kv/],
   ] as const;
-  for (const [text, from, to, expected] of partOf(rows, 3))
+  for (const [text, from, to, expected] of rows)
     it(`${from} → ${to}: ${expected}`, () =>
       assert.match(outcome(text, text.replaceAll(from, to)), expected));
 });
 
 describe('the plan of a change of settings', () => {
   const text = sample('changes/today');
-  for (const [setting, expected] of partOf(
-    [
-      ['tidb: { mem-quota-query: 1000000 }', /^plan: .*tidb_mem_quota_query/],
-      ['tikv: { raftstore.capacity: 10GB }', /^refused: After the change: .* of its disk space/],
-      ['tikv: { raftstore.capacity: 900GB }', /^plan: .*reload/],
-      ['tikv: { storage.engine: partitioned-raft-kv }', /^refused: .*how data is stored/],
-      ['  replication.enable-placement-rules: false', /^refused: .*TiFlash/],
-    ] as const,
-    2,
-  )) {
+  for (const [setting, expected] of [
+    ['tidb: { mem-quota-query: 1000000 }', /^plan: .*tidb_mem_quota_query/],
+    ['tikv: { raftstore.capacity: 10GB }', /^refused: After the change: .* of its disk space/],
+    ['tikv: { raftstore.capacity: 900GB }', /^plan: .*reload/],
+    ['tikv: { storage.engine: partitioned-raft-kv }', /^refused: .*how data is stored/],
+    ['  replication.enable-placement-rules: false', /^refused: .*TiFlash/],
+  ] as const) {
     it(setting, () =>
       assert.match(outcome(text, text.replace('pd_servers', `  ${setting}\npd_servers`)), expected),
     );

@@ -4,7 +4,6 @@ import { change } from '#core/commands/change';
 import { filesToWrite } from '#core/commands/compare/files-to-write';
 import { withEdits } from '#core/commands/compare/versions';
 import { openProposal, openToday } from '#core/commands/open-proposal';
-import { partOf } from '../../../../tools/mocha/runs';
 import { table } from './table';
 import { type Files, inputFiles, opened, storeDump } from './written';
 
@@ -119,14 +118,11 @@ table('the steps that replace stores', [
 ]);
 
 describe('nine stores for nine', () => {
-  for (const [from, to] of partOf(
-    [
-      ['', ''],
-      ['abc', 'abc'],
-      ['abc', 'xyz'],
-    ] as const,
-    3,
-  ))
+  for (const [from, to] of [
+    ['', ''],
+    ['abc', 'abc'],
+    ['abc', 'xyz'],
+  ] as const)
     it(`copy the data once, from the zones “${from}” to “${to}”`, () => {
       const { steps } = planned(
         cluster({ stores: 9, zones: from }),
@@ -147,67 +143,64 @@ describe('a replacement', () => {
   const [memory, small] = ['64 GiB', 'storage.block-cache.capacity: 14.4GiB'];
   const written = 'deploy_dir: /opt/kv, log_dir: /opt/kv/log, status_port: 20161';
   const [wal, large] = ['raft-engine.dir: /wal', 'storage.block-cache.capacity: 40GiB'];
-  for (const [name, today, wanted, expected] of partOf(
+  for (const [name, today, wanted, expected] of [
     [
-      [
-        'takes free ports for a new data_dir',
-        {},
-        { fields },
-        /^Add Move Remove Clean .*port: 20161, status_port: 20181.*no file gives the memory/,
-      ],
-      [
-        'keeps written folders apart',
-        { fields: written },
-        { fields: `${written}, ${fields}` },
-        /^Add Move .*port: 20162, status_port: 20163, deploy_dir: \/opt\/kv-20162, log_dir: \/opt\/kv-20162\/log/,
-      ],
-      [
-        'keeps the user’s ports',
-        {},
-        { fields: `${fields}, port: 20170, status_port: 20190` },
-        /^Add Move (?!.*into your file)/,
-      ],
-      // Each default cache is 45 % of 64 GiB.
-      [
-        'is refused if two stores exceed the memory',
-        { memory },
-        { memory, fields },
-        /^While .* has 64 GiB.* 57.6 GiB.* to 14.4 GiB/,
-      ],
-      [
-        'works with the advised cache',
-        { memory, settings: small },
-        { memory, settings: small, fields },
-        /^Add Move/,
-      ],
-      [
-        'counts the cache with which the old store runs',
-        { memory, settings: large },
-        { memory, settings: small, fields },
-        /^While .* 54.4 GiB/,
-      ],
-      [
-        'goes one by one if only that fits',
-        { memory, stores: 4, zones: '' },
-        { memory, stores: 4, zones: '', fields },
-        /^Remove Clean Add .*twice.* has 64 GiB/,
-      ],
-      [
-        'is refused if two stores share a folder',
-        { settings: wal },
-        { settings: wal, fields },
-        /^The old .* both use \/wal/,
-      ],
-      [
-        'is refused if the data does not fit',
-        {},
-        { net: 2, disk: '200 GB' },
-        /^(?!Add).*139 % of its disk space.* needs \d+ TiKV/,
-      ],
-      ['is refused if the data exceeds low-space-ratio', {}, { net: 2, disk: '330 GB' }, /^(?!Add).*\d GB/],
-    ] as const,
-    3,
-  ))
+      'takes free ports for a new data_dir',
+      {},
+      { fields },
+      /^Add Move Remove Clean .*port: 20161, status_port: 20181.*no file gives the memory/,
+    ],
+    [
+      'keeps written folders apart',
+      { fields: written },
+      { fields: `${written}, ${fields}` },
+      /^Add Move .*port: 20162, status_port: 20163, deploy_dir: \/opt\/kv-20162, log_dir: \/opt\/kv-20162\/log/,
+    ],
+    [
+      'keeps the user’s ports',
+      {},
+      { fields: `${fields}, port: 20170, status_port: 20190` },
+      /^Add Move (?!.*into your file)/,
+    ],
+    // Each default cache is 45 % of 64 GiB.
+    [
+      'is refused if two stores exceed the memory',
+      { memory },
+      { memory, fields },
+      /^While .* has 64 GiB.* 57.6 GiB.* to 14.4 GiB/,
+    ],
+    [
+      'works with the advised cache',
+      { memory, settings: small },
+      { memory, settings: small, fields },
+      /^Add Move/,
+    ],
+    [
+      'counts the cache with which the old store runs',
+      { memory, settings: large },
+      { memory, settings: small, fields },
+      /^While .* 54.4 GiB/,
+    ],
+    [
+      'goes one by one if only that fits',
+      { memory, stores: 4, zones: '' },
+      { memory, stores: 4, zones: '', fields },
+      /^Remove Clean Add .*twice.* has 64 GiB/,
+    ],
+    [
+      'is refused if two stores share a folder',
+      { settings: wal },
+      { settings: wal, fields },
+      /^The old .* both use \/wal/,
+    ],
+    [
+      'is refused if the data does not fit',
+      {},
+      { net: 2, disk: '200 GB' },
+      /^(?!Add).*139 % of its disk space.* needs \d+ TiKV/,
+    ],
+    ['is refused if the data exceeds low-space-ratio', {}, { net: 2, disk: '330 GB' }, /^(?!Add).*\d GB/],
+  ] as const)
     it(name, () => {
       const { steps, risks, refused } = planned(cluster(today), cluster(wanted));
       const words = [

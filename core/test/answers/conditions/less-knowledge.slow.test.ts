@@ -4,7 +4,7 @@ import { simulate, survive } from '#core/index';
 import type { AnswerOutcome } from '#core/model/results/outcome';
 import { isWorse } from '#core/model/results/verdict';
 import type { InputFile } from '#core/workspace/files';
-import { partOf, runs } from '../../../../tools/mocha/runs';
+import { runs } from '../../../../tools/mocha/runs';
 import { filesOf, type Hidden, hidable, type Shape } from './clusters';
 
 const zones = (least: number, most: number) =>
@@ -43,7 +43,7 @@ function outcomeOf(command: keyof typeof commands, files: readonly InputFile[]):
 }
 
 describe('a verdict with a hidden fact', () => {
-  for (const command of partOf(Object.keys(commands) as (keyof typeof commands)[], 3, { turn: 2 })) {
+  for (const command of Object.keys(commands) as (keyof typeof commands)[]) {
     it(`never turns a bad verdict of ${command} into a tick that does not name what was hidden`, () => {
       let turned = 0;
       fc.assert(

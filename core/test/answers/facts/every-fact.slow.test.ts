@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { cached } from '#core/base/collections/maps';
 import { planKeys } from '#core/input/formats/plan/keys';
-import { partOf } from '../../../../tools/mocha/runs';
 import { type Facts, type Layout, stepsTo, usualFacts } from './cluster';
 import { type Answers, answersFor, findingsOf, type Gauge, read } from './gauges';
 import { rows } from './rows';
@@ -36,7 +35,7 @@ describe('every stated fact counts', () => {
   const cases = Object.entries(rows).flatMap(([path, some]) =>
     [some].flat().map((row) => ({ path, ...row })),
   );
-  const part = partOf(cases, cases.length, { turn: 64, keeps: ({ path }) => onceIgnored.test(path) });
+  const part = cases;
   for (const { path, from, to, beside, along, layout, up = [], down = [], idle = false } of part)
     it(`${path}: ${to} ${idle ? 'is reported as idle' : 'moves its answers'}`, () => {
       assert.ok(idle || up.length + down.length > 0, 'the row expects nothing');

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { type Outcome, simulate, size, survive, why } from '#core/index';
 import type { AnswerOutcome } from '#core/model/results/outcome';
 import type { InputFile } from '#core/workspace/files';
-import { partOf, runs } from '../../../../tools/mocha/runs';
+import { runs } from '../../../../tools/mocha/runs';
 
 /** Each word is a zone, and each letter a store on the machine of that name. The zones are z1, z2 and so on. */
 type Layout = string;
@@ -105,19 +105,16 @@ function marksOf(files: readonly InputFile[], fail: string) {
 }
 
 describe('an outage while the stores’ labels are unknown', () => {
-  for (const [input, layout, level, fail, mark] of partOf(
-    [
-      [kubectl, 'ab c', 'zone', 'zone=z1', 'failed'],
-      [kubectl, 'abc d', 'zone', 'zone=z1', 'failed'],
-      [kubectl, 'abc def', 'zone', 'zone=z1', 'failed'],
-      [kubectl, 'abc d e', 'zone', 'zone=z1', 'unknown'],
-      [kubectl, 'ab cd ef', 'zone', 'zone=z1', 'unknown'],
-      [display, 'aa b', 'host', `machine=${addressOf('a')}`, 'failed'],
-      [display, 'aa bb', 'host', `machine=${addressOf('a')}`, 'failed'],
-      [display, 'aa bb cc', 'host', `machine=${addressOf('a')}`, 'unknown'],
-    ] as const,
-    2,
-  ))
+  for (const [input, layout, level, fail, mark] of [
+    [kubectl, 'ab c', 'zone', 'zone=z1', 'failed'],
+    [kubectl, 'abc d', 'zone', 'zone=z1', 'failed'],
+    [kubectl, 'abc def', 'zone', 'zone=z1', 'failed'],
+    [kubectl, 'abc d e', 'zone', 'zone=z1', 'unknown'],
+    [kubectl, 'ab cd ef', 'zone', 'zone=z1', 'unknown'],
+    [display, 'aa b', 'host', `machine=${addressOf('a')}`, 'failed'],
+    [display, 'aa bb', 'host', `machine=${addressOf('a')}`, 'failed'],
+    [display, 'aa bb cc', 'host', `machine=${addressOf('a')}`, 'unknown'],
+  ] as const)
     it(`is ${mark} in every command for the ${level}s of "${layout}" from ${input.name}`, () => {
       const files = input(layout);
       const plan = { path: 'topology.plan.yaml', text: `objectives: { survive: ${level} }` };

@@ -3,7 +3,6 @@ import { strict as assert } from 'node:assert';
 import { holdsOf } from '#core/answers/size/holds/holds';
 import { trialSize } from '#core/answers/size/quick-size';
 import { compare, simulate } from '#core/index';
-import { partOf } from '../../../../tools/mocha/runs';
 import { size } from '../../lazy-size/library';
 import { described, filesOf, gib, nameOf, type Ordinary, ordinaryClusters, roomByHand } from './clusters';
 
@@ -15,8 +14,7 @@ function law(
   applies = (_: Ordinary) => true,
 ) {
   describe(title, () => {
-    for (const cluster of partOf(ordinaryClusters.filter(applies), step, { turn: title.length }))
-      it(nameOf(cluster), () => holds(cluster));
+    for (const cluster of ordinaryClusters.filter(applies)) it(nameOf(cluster), () => holds(cluster));
   });
 }
 

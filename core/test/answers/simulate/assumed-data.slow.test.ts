@@ -1,6 +1,5 @@
 import { strict as assert } from 'node:assert';
 import { change, simulate } from '#core/index';
-import { partOf } from '../../../../tools/mocha/runs';
 
 type Layout = 'unlabelled' | 'zones' | 'isolated' | 'Kubernetes';
 const gib = 2 ** 30;
@@ -69,7 +68,7 @@ describe('the assumed amount of data', () => {
       })),
     ),
   );
-  for (const { layout, failures, count, bytes, limit } of partOf(rows, 11))
+  for (const { layout, failures, count, bytes, limit } of rows)
     it(`fits the repairs of ${count} stores of ${bytes} bytes, ${layout}`, () => {
       for (const failure of failures) {
         const { fill } = run(filesOf(layout, count, bytes), failure);

@@ -1,5 +1,4 @@
 import { strict as assert } from 'node:assert';
-import { partOf } from '../../../../tools/mocha/runs';
 import { zoned } from '../../cluster-of';
 import { size } from '../../lazy-size/command';
 
@@ -27,7 +26,7 @@ describe('what to measure next', () => {
       'workload.growth',
     ],
   ];
-  for (const [plan, key] of partOf(rows, 3))
+  for (const [plan, key] of rows)
     it(`${key ?? 'nothing'} for ${plan}`, () => assert.equal(sized(plan).measureNext[0]?.key, key));
 
   it('says in plain words what is estimated, and how far the count could rise', () => {

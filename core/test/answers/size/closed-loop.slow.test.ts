@@ -17,7 +17,7 @@ import { judgeCapacity, needsNodes } from '#core/model/capacity/judge';
 import { type Description, describeCluster } from '#core/model/description/describe';
 import type { Safety } from '#core/model/results/safety';
 import { openWorkspace } from '#core/workspace/workspace';
-import { partOf, runs } from '../../../../tools/mocha/runs';
+import { runs } from '../../../../tools/mocha/runs';
 import { filesOf, leadersInFirstZone, type Shape, tiers } from '../../model/capacity/clusters';
 
 const zones = (min: number, max: number) =>
@@ -192,7 +192,7 @@ const rare: Readonly<Record<string, readonly [Shape, Workload]>> = {
 };
 
 describe('a cluster with the nodes that size orders', () => {
-  for (const [name, [shape, workload]] of partOf(Object.entries(rare), 3))
+  for (const [name, [shape, workload]] of Object.entries(rare))
     it(`is enough where ${name}`, () => assertOrderIsEnough(shape, workload));
 
   it('is enough for every command, and a smaller one is not', () => {

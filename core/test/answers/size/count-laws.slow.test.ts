@@ -11,7 +11,7 @@ import { openWithFlags } from '#core/commands/size';
 import { remediesOf } from '#core/commands/what-if/remedies';
 import { describeCluster } from '#core/model/description/describe';
 import type { Proposal } from '#core/workspace/proposal/proposal';
-import { fullRunIt, runs } from '../../../../tools/mocha/runs';
+import { runs } from '../../../../tools/mocha/runs';
 import { filesOf } from '../../model/capacity/clusters';
 
 const language = 'en';
@@ -142,7 +142,7 @@ describe('a count', () => {
       assertTight({ ...nearLimit, tikv, racks: 2, isShared: true, dataGb: 0, qps: 31_655 });
   });
 
-  fullRunIt(
+  it(
     'never falls with more load if the stores have their own disks, and data orders no TiDB',
     holds((drawn) => {
       const counts = countsOf(drawn);

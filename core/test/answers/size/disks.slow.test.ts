@@ -1,5 +1,4 @@
 import { strict as assert } from 'node:assert';
-import { partOf } from '../../../../tools/mocha/runs';
 import { byZone, exampleTopology, grid, serverAt } from '../../examples/topology';
 import { size } from '../../lazy-size/command';
 
@@ -67,13 +66,13 @@ describe('the headline of size on disks', () => {
       onS3,
     ],
   ] as const;
-  for (const [workload, more, expected, topology] of partOf(rows, 3))
+  for (const [workload, more, expected, topology] of rows)
     it(expected, () => {
       const { status, headline } = sized(workload, more, topology).outcome;
       assert.equal(`${status}: ${headline}`, expected);
     });
 
-  for (const data of partOf(['500 GB', '2 TB', '7 TB'], 3))
+  for (const data of ['500 GB', '2 TB', '7 TB'])
     it(`names the smallest disk that gives a tick for ${data}`, () => {
       const workload = `data: ${data}, growth: 0, qps: 0`;
       const [, amount, unit] = /at least ([\d.]+) (\w+)/.exec(sized(workload).outcome.headline) ?? [];
@@ -95,14 +94,11 @@ describe('the headline of size on disks', () => {
       ),
     ),
   );
-  for (const [lost, data, survive, parts] of partOf(
-    [
-      ['store', '3 TB', 'zone', nine],
-      ['zone', '3 TB', 'zone', { levels: 'zone', tikv: nine.tikv }],
-      ['machine', '3 TB', 'host', { ...nine, tikv: paired }],
-    ] as const,
-    3,
-  ))
+  for (const [lost, data, survive, parts] of [
+    ['store', '3 TB', 'zone', nine],
+    ['zone', '3 TB', 'zone', { levels: 'zone', tikv: nine.tikv }],
+    ['machine', '3 TB', 'host', { ...nine, tikv: paired }],
+  ] as const)
     it(`names a lost ${lost} where that decides`, () => {
       const more = `${disks('1 TB')}\nobjectives: { rebuild: ${survive} }`;
       const { outcome, answer } = sized(`data: ${data}`, more, exampleTopology(parts));

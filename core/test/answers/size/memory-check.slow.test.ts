@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { sum } from '#core/base/collections/sum';
 import type { SizeResult } from '#core/model/results/size-result';
-import { partOf } from '../../../../tools/mocha/runs';
 import { size } from '../../lazy-size/command';
 
 function sized(
@@ -46,7 +45,7 @@ describe('memory in the verdict of size', () => {
       /^Add 1 TiDB .* by month \d+: .* memory$/,
     ],
   ];
-  for (const [workload, cache, status, headline] of partOf(rows, 2)) {
+  for (const [workload, cache, status, headline] of rows) {
     it(`is ${status} with a cache of ${cache} ${workload}`, () => {
       const { outcome } = sized(workload, cache);
       assert.match(outcome.headline, headline);

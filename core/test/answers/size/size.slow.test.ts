@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import type { SizeResult } from '#core/model/results/size-result';
-import { fullRunIt, partOf, runs } from '../../../../tools/mocha/runs';
+import { runs } from '../../../../tools/mocha/runs';
 import { size } from '../../lazy-size/command';
 
 /** TiKV stores with a zone each where `zones` is given, one a machine. */
@@ -44,7 +44,7 @@ describe('Regions', () => {
     ['v8.5.0', '1 PiB', 4_194_304],
     ['v7.5.0', '1 PiB', 11_184_811],
   ];
-  for (const [version, data, regions] of partOf(rows, 3)) {
+  for (const [version, data, regions] of rows) {
     it(`${data} in ${version} are ${regions}`, () => {
       const result = sized(topology(3, 0, version), `workload: { data: ${data} }\n`);
       assert.equal(value(result, 'regions.count'), regions);
@@ -67,7 +67,7 @@ describe('Regions', () => {
     ['stay where PD may not merge tables', 'schedule.enable-cross-table-merge: false', 'v8.5.0', 1000],
     ['are merged as PD is set', 'schedule.max-merge-region-size: 40', 'v8.1.0', 448],
   ];
-  for (const [why, settings, version, count] of partOf(merged, 4)) {
+  for (const [why, settings, version, count] of merged) {
     it(`${why}: ${count} for 1,000 partitions`, () => {
       const text = `${topology(3, 0, version)}server_configs: { pd: { ${settings} } }\n`;
       assert.equal(value(sized(text, `workload: { ${partitions} }\n`), 'regions.count'), count);
@@ -89,7 +89,7 @@ describe('stores needed', () => {
     ],
     ['without compression: 18, and one more in each zone', 'compression_ratio: 1', 21],
   ];
-  for (const [title, formula, expected] of partOf(rows, 2)) {
+  for (const [title, formula, expected] of rows) {
     it(title, () => {
       const plan = `workload: { data: 20 TB }\nobjectives: { repair: in-place }\nhardware: { tikv: { disk: 4096 GiB } }\n${plainFormulas.replace('compression_ratio: 1', formula)}`;
       // PD rebuilds a lost store within its zone, so each zone has one more than its copy of the data needs.
@@ -97,13 +97,13 @@ describe('stores needed', () => {
     });
   }
 
-  fullRunIt('are the same in every zone', () => {
+  it('are the same in every zone', () => {
     const plan = `workload: { data: 40 TB }\nobjectives: { repair: in-place }\nhardware: { tikv: { disk: 4 TB } }\n${plainFormulas}`;
     // 40 TB on disks with 3.16 TB of room are 13 stores in each zone, and one may fail.
     assert.equal(value(sized(topology(6, 3), plan), 'tikv.count'), 42);
   });
 
-  fullRunIt('never fall as the data grows', () => {
+  it('never fall as the data grows', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 200_000 }), fc.integer({ min: 1, max: 50_000 }), (data, more) => {
         const at = (gigabytes: number) =>
@@ -123,7 +123,7 @@ describe('stores needed', () => {
     );
   });
 
-  fullRunIt('have a low and a high bound around the middle value', () => {
+  it('have a low and a high bound around the middle value', () => {
     const result = sized(
       topology(6, 3),
       `workload: { data: { low: 1 TB, mid: 2 TB, high: 5 TB }, qps: 20000, growth: 20 %/year }\n${disk}`,
@@ -214,7 +214,7 @@ ${[0, 1, 2, 3].map((n) => `  - { host: 10.0.1.1, port: ${20160 + n}, status_port
 });
 
 describe('what was measured', () => {
-  fullRunIt('overrides the model', () => {
+  it('overrides the model', () => {
     const plan = `workload: { data: 10 TB, qps: 100 }\nobserved: { regions: 41000, storeUsed: 610 GiB, ingest: 40 GB/day }\n${disk}`;
     const result = sized(topology(9), plan);
     assert.equal(value(result, 'regions.count'), 41_000);
@@ -223,7 +223,7 @@ describe('what was measured', () => {
     assert.equal(value(result, 'storage.perStore@textbook'), 2e12 * 3);
   });
 
-  fullRunIt('already includes the Raft log and old versions', () => {
+  it('already includes the Raft log and old versions', () => {
     const small = 'hardware: { tikv: { disk: 100 GB } }\n';
     const fitting = ([used, more]: readonly [number, string]) => {
       const plan = `observed: { storeUsed: ${used} GB, ingest: 1 TB/day${more} }\n${small}`;
@@ -297,7 +297,7 @@ describe('growth', () => {
     ['730 GB/year', 5],
     ['1 TB/day', 1],
   ];
-  for (const [growth, month] of partOf(rows, 2)) {
+  for (const [growth, month] of rows) {
     it(`${growth}: PD stops in ${month} months`, () => {
       const limit = at(growth).growth.find((row) => row.limit === 'lowSpace');
       assert.equal(limit?.month, month);

@@ -2,7 +2,6 @@ import { strict as assert } from 'node:assert';
 import { change, check, simulate, survive, why } from '#core/index';
 import { formatOutcome, formatShortOutcome } from '#core/model/results/outcome';
 import type { InputFile } from '#core/workspace/files';
-import { partOf } from '../../../../tools/mocha/runs';
 import { zoned } from '../../cluster-of';
 import { size } from '../../lazy-size/library';
 
@@ -128,7 +127,7 @@ const rows: readonly (readonly [name: string, State, headline: string | undefine
 ];
 
 describe('an outage that is there already', () => {
-  for (const [name, state, headline] of partOf(rows, 2)) {
+  for (const [name, state, headline] of rows) {
     it(`${name}: ${headline ?? 'no alarm'}`, () => {
       const files = [topology, ...dumpsOf(state)];
       const { outcome, now, overall } = resultOf(why(files));
@@ -145,13 +144,10 @@ describe('an outage that is there already', () => {
     });
   }
 
-  for (const [name, state, first, last] of partOf(
-    [
-      ['quorums', twoDown, /start .*10\.0\.1\.1:20160,10\.0\.2\.1:20160/, /remove-failed-stores 1,3/],
-      ['PD', { deadMembers: 2 }, /start .*10\.0\.1\.1:2379,10\.0\.2\.1:2379/, /pd-recover.*10\.0\.3\.1:2379/],
-    ] as const,
-    2,
-  )) {
+  for (const [name, state, first, last] of [
+    ['quorums', twoDown, /start .*10\.0\.1\.1:20160,10\.0\.2\.1:20160/, /remove-failed-stores 1,3/],
+    ['PD', { deadMembers: 2 }, /start .*10\.0\.1\.1:2379,10\.0\.2\.1:2379/, /pd-recover.*10\.0\.3\.1:2379/],
+  ] as const) {
     it(`gives every answer one headline and one recovery: ${name}`, () => {
       const files = [topology, ...dumpsOf(state)];
       const wanted = [{ ...topology, text: zoned(3, 3) }];

@@ -13,7 +13,6 @@ import { type Description, describeCluster } from '#core/model/description/descr
 import { worstLosses } from '#core/present/summaries/survive';
 import type { InputFile } from '#core/workspace/files';
 import { openWorkspace } from '#core/workspace/workspace';
-import { partOf } from '../../../../tools/mocha/runs';
 import { filesOf, type Realistic, usual } from '../agreement/realistic';
 
 function described(files: readonly InputFile[]): Description {
@@ -60,7 +59,7 @@ describe('a sample of Regions', () => {
     ['a8 a8 b8 | a1 | a1 | a2', 3, true, false],
     ['a8 b4 | a4 b4', 3, true, true],
   ] as const;
-  for (const [layout, replicas, needsSample, mayLose] of partOf(rows, 2))
+  for (const [layout, replicas, needsSample, mayLose] of rows)
     it(`is ${needsSample ? '' : 'not '}needed for ${replicas} copies on ${layout}, and has no outage that was ruled out`, () => {
       const model = modelOf(layoutFiles(layout, replicas));
       const domains = model.levels.flatMap((level) => level.domains);
@@ -122,7 +121,7 @@ describe('an answer without the repair', () => {
     'a policy and an overload': { placement: 'five', fill: 0.3, cpu: { tidb: 0.75, tikv: 0.2 } },
     'a store that is down': { dump: { other: 0.05, last: 'Down' }, fill: 0.3 },
   };
-  for (const [name, changes] of partOf(Object.entries(rows), 2, { turn: 1 }))
+  for (const [name, changes] of Object.entries(rows))
     it(`has the losses of survive and the times of simulate with ${name}`, () => {
       const cluster = described(filesOf({ ...usual, ...changes }));
       const effects = toEnd(judgingEffects(cluster, 'en'));

@@ -3,7 +3,6 @@ import { simulate } from '#core/commands/simulate';
 import { survive } from '#core/commands/survive';
 import { formatOutcome } from '#core/model/results/outcome';
 import { failureState } from '#core/model/results/state';
-import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { size } from '../../lazy-size/command';
 import { failure } from './print';
 import { placed, resultOf, threeZones } from './three-zones';
@@ -92,7 +91,7 @@ describe('the load on TiFlash without its first node', () => {
     );
   };
   const isTiflash = ({ scope }: { readonly scope: string }) => scope === 'tiflash';
-  for (const [observed, configs, resource, at, needed] of partOf(rows, 3)) {
+  for (const [observed, configs, resource, at, needed] of rows) {
     it(`${observed} with ${configs.length} nodes becomes ${at} in all commands`, () => {
       const files = filesOf(`observed: { regions: 100, ${observed} }`, configs);
       const { overloaded, service } = failure(resultOf(survive(files, { language, all: true })), fail);
@@ -104,7 +103,7 @@ describe('the load on TiFlash without its first node', () => {
     });
   }
 
-  fullRunIt('fills the disks that are left up to the low-space line', () => {
+  it('fills the disks that are left up to the low-space line', () => {
     const files = filesOf(
       'workload: { tables: [{ name: t, rows: 2e8, row: 1 kB, tiflash: 2 }] }\nhardware: { tikv: { disk: 1 TB }, tiflash: { disk: 100 GB } }',
       ['', '', ''],

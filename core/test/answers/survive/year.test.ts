@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { randomStream } from '#core/base/random';
 import { design, type Outcome, simulate, survive } from '#core/index';
-import { partOf } from '../../../../tools/mocha/runs';
 import { zoned } from '../../cluster-of';
 
 const [hourMs, yearHours] = [3_600_000, 8760];
@@ -144,16 +143,13 @@ describe('a year of failures', () => {
     assertNear(yearOf(text, plan)?.outageMs, outages * (240 * hourMs - rebuildMs / 2), 0.15);
   });
 
-  for (const [zones, hosts, replicas, hostRate, zoneRate] of partOf(
-    [
-      [3, 1, 3, 4, 0],
-      [5, 1, 3, 4, 0],
-      [3, 2, 3, 3, 0],
-      [3, 3, 3, 2, 1],
-      [7, 1, 5, 8, 0],
-    ] as const,
-    3,
-  ))
+  for (const [zones, hosts, replicas, hostRate, zoneRate] of [
+    [3, 1, 3, 4, 0],
+    [5, 1, 3, 4, 0],
+    [3, 2, 3, 3, 0],
+    [3, 3, 3, 2, 1],
+    [7, 1, 5, 8, 0],
+  ] as const)
     it(`agrees with a Monte Carlo simulation of ${replicas} replicas on ${zones} × ${hosts} machines`, () => {
       const settings = {
         'replication.isolation-level': 'zone',

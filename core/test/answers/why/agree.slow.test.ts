@@ -6,7 +6,6 @@ import { survive } from '#core/commands/survive';
 import { why } from '#core/commands/why';
 import type { WhyResult } from '#core/model/results/why-result';
 import type { InputFile } from '#core/workspace/files';
-import { isExhaustive } from '../../../../tools/mocha/runs';
 import { withDumps } from '../../dumps';
 import { type FixtureCommand, runFixtures } from '../../fixtures';
 
@@ -81,6 +80,4 @@ const next: FixtureCommand = ({ args, files }) => {
 
 describe('what becomes of a failure', () => {
   runFixtures(join(import.meta.dirname, 'testdata'), { agree, next });
-  // The usual run has an acceptance case or another fixture of each of these kinds.
-  if (isExhaustive) runFixtures(join(import.meta.dirname, 'testdata/full-run'), { agree });
 });

@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { why } from '#core/index';
-import { partOf } from '../../../../tools/mocha/runs';
 import { asJson, asSql, type StoreList, sharedFields } from './store-lists';
 
 const root = 'server/test/acceptance/why';
@@ -50,12 +49,12 @@ const lists = readdirSync(root)
   .filter(({ name, file }) => exists(`${name}/${file}`));
 
 describe('removing a field rules out no cause, proves none and gains no ✓', () => {
-  for (const [turn, { name, file }] of partOf(lists, 29).entries())
+  for (const { name, file } of lists)
     it(`${name}/${file}`, () => {
       const list: StoreList = JSON.parse(read(`${name}/${file}`));
       const others = file.startsWith('state') ? otherFilesOf(name) : [];
       const [ofJson, ofSql] = [claimsOf(asJson(list), others), claimsOf(asSql(list), others)];
-      const gains = partOf(removals, 12, { turn }).flatMap(([print, ...fields]) =>
+      const gains = removals.flatMap(([print, ...fields]) =>
         claimsOf(print(list, ...fields), others)
           .filter((claim) => !(print === asSql ? ofSql : ofJson).includes(claim))
           .map((claim) => `${print.name} without ${fields}: ${claim}`),

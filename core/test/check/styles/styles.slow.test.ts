@@ -6,7 +6,7 @@ import { parseFile } from '#core/base/text/parse';
 import { exampleFiles } from '#core/check/example-files';
 import { documentedRules } from '#core/rules/documented';
 import type { InputFile } from '#core/workspace/files';
-import { fullRunIt, partOf, runs } from '../../../../tools/mocha/runs';
+import { runs } from '../../../../tools/mocha/runs';
 import { pagesOf } from '../../examples/pages';
 import { effectOf, type Offered, offeredButtons, offeredFixes, valuesOf } from './offered';
 import { plainStyle, restyled, type Style } from './restyle';
@@ -158,7 +158,7 @@ function assertSameStyle({ before, after }: Offered['changes'][number], style: S
 }
 
 describe('an edit does the same in every style of YAML', () => {
-  for (const { code, example } of partOf(pagesOf(documentedRules), 10)) {
+  for (const { code, example } of pagesOf(documentedRules)) {
     const files = exampleFiles(example, example.bad);
     if (!files.every(hasPlainForm) || !offeredFixes(files).some(ofYaml)) continue;
     it(`the fixes for the example of ${code} have the same effect`, () =>
@@ -174,7 +174,7 @@ describe('an edit does the same in every style of YAML', () => {
       runs(60, 1),
     ));
 
-  fullRunIt('Apply, Add to topology and the chips have the same effect', () => {
+  it('Apply, Add to topology and the chips have the same effect', () => {
     const clusters = fc.oneof(drawnClusters, fc.constantFrom(...samples));
     fc.assert(
       fc.property(clusters, styles, fc.nat(), (...drawn) => compare(offeredButtons, ...drawn)),

@@ -5,7 +5,6 @@ import { briefOf } from '#core/commands/compare/brief';
 import { comparingVersions } from '#core/commands/compare/compare';
 import { otherVersion } from '#core/commands/compare/versions';
 import type { InputFile } from '#core/workspace/files';
-import { partOf } from '../../../../tools/mocha/runs';
 import { edited, filesOf, opened, sample, threeZones, usualPlan } from '../../generate/reshape/clusters';
 
 const options = { language: 'en' } as const;
@@ -51,7 +50,7 @@ describe('what an option buys, minus what it gives up', () => {
     ),
     ['a manifest', manifest, 'add 3 tikv'] as const,
   ];
-  for (const [name, files, edit] of partOf(rows, 20, { turn: 10 }))
+  for (const [name, files, edit] of rows)
     it(`is the difference in cost: ${edit} (${name})`, () => {
       const { today, option, lines } = compared(files, edited(files, edit));
       assert.ok(today.costPerMonth && option.costPerMonth);
@@ -64,15 +63,11 @@ describe('what an option buys, minus what it gives up', () => {
     });
 
   // A month has 730 hours.
-  for (const [prices, ...expected] of partOf(
-    [
-      ['node: 1 USD/h', 'buy 3 2190 0', 'giveUp 6 -4380 0'],
-      ['node: 1 USD/h, tikv: 9000 USD', 'buy 3 0 27000', 'giveUp 6 0 0'],
-      ['', 'buy 3 null 0', 'giveUp 6 null 0'],
-    ] as const,
-    3,
-    { turn: 2 },
-  ))
+  for (const [prices, ...expected] of [
+    ['node: 1 USD/h', 'buy 3 2190 0', 'giveUp 6 -4380 0'],
+    ['node: 1 USD/h, tikv: 9000 USD', 'buy 3 0 27000', 'giveUp 6 0 0'],
+    ['', 'buy 3 null 0', 'giveUp 6 null 0'],
+  ] as const)
     it(`lists three machines for six with the prices { ${prices} }`, () => {
       const files = priced(prices);
       const { lines } = compared(files, edited(files, 'replace tikv count=3 disk=4TB'));

@@ -1,6 +1,5 @@
 import { strict as assert } from 'node:assert';
 import { change, check, compare } from '#core/index';
-import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { inputFiles, storeDump } from '../../answers/change/written';
 import { zoned } from '../../cluster-of';
 import { size } from '../../lazy-size/library';
@@ -21,7 +20,7 @@ function compared(...others: (typeof today)[]) {
 }
 
 describe('compare', () => {
-  fullRunIt('gives the figures of the other commands', () => {
+  it('gives the figures of the other commands', () => {
     const { options } = compared(larger);
     const [sized, planned, checked] = [size(larger), change(today, larger), check(larger)];
     assert.ok(sized.ok && planned.ok && checked.ok);
@@ -82,7 +81,7 @@ describe('a scale-out file of more nodes than the limit', () => {
     'change, from another folder': () => change(today, scaleOutIn('other')),
     'size, beside its topology': () => size([...today, ...scaleOutIn('today')]),
   };
-  for (const [name, answer] of partOf(Object.entries(answers), 2, { turn: 1 }))
+  for (const [name, answer] of Object.entries(answers))
     it(`is refused by ${name}`, () => {
       const outcome = answer();
       assert.match(outcome.ok ? '' : outcome.problem, /10007 nodes of TiKV/);
@@ -101,7 +100,7 @@ describe('stores of the file that the dump lacks', () => {
     ['observed: { nodes: { tikv: 9 } }', 6],
     ['observed: { nodes: { tikv: 6 } }', 9],
   ] as const;
-  for (const [observed, counted] of partOf(rows, 3))
+  for (const [observed, counted] of rows)
     it(`give ${counted} stores with “${observed}”, and a warning of check`, () => {
       const files = inputFiles({
         'topology.yaml': zoned(3, 3),

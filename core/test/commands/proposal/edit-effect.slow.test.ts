@@ -7,7 +7,7 @@ import { otherVersion } from '#core/commands/compare/versions';
 import { openToday } from '#core/commands/open-proposal';
 import { change } from '#core/index';
 import type { InputFile } from '#core/workspace/files';
-import { partOf, runs } from '../../../../tools/mocha/runs';
+import { runs } from '../../../../tools/mocha/runs';
 
 const options = { language: 'en' } as const;
 const start = {
@@ -108,7 +108,7 @@ describe('the effect of an edit', () => {
     [{ plan: 'workload: { sizeOnDisk: 7 TB }' }, { disk: 1000 }, '▲ not enough capacity · 50 % less room'],
     [{ plan: 'workload: { sizeOnDisk: 10 TB }' }, { disk: 1000 }, '▲ not enough capacity · 50 % less room'],
   ];
-  for (const [before, edit, label] of partOf(rows, 2))
+  for (const [before, edit, label] of rows)
     it(`of ${JSON.stringify(edit)} on ${JSON.stringify(before)} is ${label ?? 'not shown'}`, () =>
       assert.equal(effectOf({ ...start, ...before }, { ...start, ...before, ...edit })?.label, label));
 

@@ -11,7 +11,7 @@ import { isWorse } from '#core/model/results/verdict';
 import { sizeLines } from '#core/present/summaries/size-lines';
 import type { InputFile } from '#core/workspace/files';
 import { changedFiles } from '#core/workspace/files';
-import { fullRunIt, runs } from '../../../../tools/mocha/runs';
+import { runs } from '../../../../tools/mocha/runs';
 import { zoned } from '../../cluster-of';
 import { runFixtures } from '../../fixtures';
 import { commands } from './commands';
@@ -130,7 +130,7 @@ describe('What if, once it is applied', function () {
     );
   });
 
-  fullRunIt('gives the previewed answers in survive, size and the lens', () => {
+  it('gives the previewed answers in survive, size and the lens', () => {
     fc.assert(
       fc.property(questions, (question) => {
         const { whatIf, wanted, applied } = asked(question);

@@ -17,7 +17,7 @@ import { isWorse } from '#core/model/results/verdict';
 import { sizeSummary } from '#core/present/summaries/size';
 import type { InputFile } from '#core/workspace/files';
 import { proposalOf } from '#core/workspace/proposal/proposal';
-import { fullRunIt, runs } from '../../../../tools/mocha/runs';
+import { runs } from '../../../../tools/mocha/runs';
 import { filesOf, realistic, usual } from '../../answers/agreement/realistic';
 import { size } from '../../lazy-size/command';
 import { filesOf as filesOfShape } from '../../model/capacity/clusters';
@@ -197,18 +197,18 @@ describe('following the advice of size gives a tick', () => {
     });
   }).timeout(0);
 
-  fullRunIt('with estimated loads', () => {
+  it('with estimated loads', () => {
     fc.assert(fc.property(estimated, assertAdviceWorks), { ...runs(20), endOnFailure: true });
   })?.timeout(0);
 
-  fullRunIt('where a learner would take the only store of its zone', () => {
+  it('where a learner would take the only store of its zone', () => {
     const cpu = { tidb: 0.2, tikv: 0.5 };
     assertAdviceWorks(
       filesOf({ ...usual, zones: [1, 1, 1], fill: 0.57, cpu, objective: 'zone', placement: 'learner' }),
     );
   });
 
-  fullRunIt('where a second machine in a zone would let a learner push two voters there', () => {
+  it('where a second machine in a zone would let a learner push two voters there', () => {
     const cpu = { tidb: 0.2, tikv: 0.62 };
     const files = filesOf({
       ...usual,
@@ -225,7 +225,7 @@ describe('following the advice of size gives a tick', () => {
     assertAdviceWorks(files);
   });
 
-  fullRunIt('where the order costs a quorum, and all TiDB are in one zone', () => {
+  it('where the order costs a quorum, and all TiDB are in one zone', () => {
     const cpu = { tidb: 0.2, tikv: 0.2 };
     assertAdviceWorks(
       filesOf({
@@ -246,12 +246,12 @@ describe('following the advice of size gives a tick', () => {
     assertAdviceWorks(filesOfShape({ tikv: [1, 1, 1], isShared: true, isIsolated: true }, plan));
   });
 
-  fullRunIt('where the order just fits a disk that TiKV shares with PD', () => {
+  it('where the order just fits a disk that TiKV shares with PD', () => {
     const plan = 'workload: { data: 4800 GB, qps: 4k, growth: 60 % }\nobjectives: { survive: zone }';
     assertAdviceWorks(filesOfShape({ tikv: [1, 1, 1], isShared: true }, plan));
   });
 
-  fullRunIt('where more stores in the leader’s zone would draw its followers there', () => {
+  it('where more stores in the leader’s zone would draw its followers there', () => {
     const files = filesOf({
       ...usual,
       isolation: true,
@@ -266,7 +266,7 @@ describe('following the advice of size gives a tick', () => {
     assertAdviceWorks(files);
   });
 
-  fullRunIt('where the order rests on the assumed size of a policy’s table', () => {
+  it('where the order rests on the assumed size of a policy’s table', () => {
     const cpu = { tidb: 0.2, tikv: 0.5 };
     const files = filesOf({
       ...usual,
@@ -344,7 +344,7 @@ describe('following the advice of size gives a tick', () => {
     }
   });
 
-  fullRunIt('or names the objective that a policy misses with any number of nodes', () => {
+  it('or names the objective that a policy misses with any number of nodes', () => {
     const sql = `CREATE PLACEMENT POLICY p LEADER_CONSTRAINTS="[+zone=z1]" FOLLOWERS=2;
 ALTER RANGE global PLACEMENT POLICY=p;`;
     const remediesFor = (repair: string) => {
@@ -369,7 +369,7 @@ describe('an order for shared machines has no TiDB to spare', () => {
     [[3, 2, 2], 1, 'data: 100 GB, qps: 24k, growth: 0 %', 'zone'],
     [[2, 2, 2], 2, 'data: 400 GB, qps: 44k, growth: 60 %', 'host'],
   ] as const)
-    fullRunIt(`with ${workload}`, () => {
+    it(`with ${workload}`, () => {
       assertAdviceWorks(
         filesOfShape(
           { tikv, racks, isShared: true },

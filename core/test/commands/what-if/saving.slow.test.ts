@@ -2,7 +2,6 @@ import { strict as assert } from 'node:assert';
 import { largestCuts } from '#core/answers/size/saving/room';
 import { size } from '#core/commands/size';
 import type { InputFile } from '#core/workspace/files';
-import { partOf } from '../../../../tools/mocha/runs';
 import { describedIn, edited, filesOf, type Shape, threeZones } from '../../generate/reshape/clusters';
 
 const hardware = 'hardware:\n  default: { cpu: 16, memory: 64 GiB, disk: 2 TB }\n';
@@ -48,7 +47,7 @@ describe('the saving', () => {
       ['remove 5 tikv', 'remove 5 tidb'],
     ],
   ];
-  for (const [title, files, edits] of partOf(rows, 3))
+  for (const [title, files, edits] of rows)
     it(`is ${edits.join(' and ') || 'null'} for ${title}, and leaves a tick and nothing more to save`, () => {
       assert.deepEqual(sized(files).saving?.edits ?? [], edits);
       const after = sized(edited(files, ...edits));

@@ -8,7 +8,7 @@ import { scenarioDrafts } from '#core/generate/new/scenario-drafts';
 import { type InputFile, simulate } from '#core/index';
 import { width } from '#core/model/results/width';
 import { openWorkspace } from '#core/workspace/workspace';
-import { partOf, runs } from '../../../../tools/mocha/runs';
+import { runs } from '../../../../tools/mocha/runs';
 import { questions } from '../../answers/agreement/drawn';
 
 function filesOf(sample: string): InputFile[] {
@@ -48,13 +48,13 @@ describe('a mark on a line has at most 40 columns', () => {
   const languageAt = (at: number): Language => (at % 2 === 0 ? 'en' : 'zh-cn');
   const samples = readdirSync('samples').filter((name) => !/^(?:README\.md|changes|scenarios)$/.test(name));
 
-  for (const [at, name] of partOf(samples, 4).entries()) {
+  for (const [at, name] of samples.entries()) {
     it(`samples/${name}, with drafts of New Scenario…, which run as they are`, () => {
       const files = filesOf(name);
       const cluster = clusterOf(files);
       const drafts = scenarioDrafts(cluster, cluster.path, languageAt(at));
       assert.equal(drafts.length, 5);
-      for (const [index, { text }] of partOf(drafts.entries(), drafts.length, { turn: at })) {
+      for (const [index, { text }] of drafts.entries()) {
         const path = 'new.scenario.yaml';
         assertMarksFit([...files, { path, text }], { scenario: path }, languageAt(at + index));
       }
@@ -63,10 +63,7 @@ describe('a mark on a line has at most 40 columns', () => {
 
   for (const sample of ['scenarios', 'writes']) {
     const files = filesOf(sample);
-    for (const [at, { path }] of partOf(
-      files.filter(({ path }) => path.includes('.scenario.')),
-      4,
-    ).entries())
+    for (const [at, { path }] of files.filter(({ path }) => path.includes('.scenario.')).entries())
       it(`samples/${sample}/${path}`, () => assertMarksFit(files, { scenario: path }, languageAt(at)));
   }
 

@@ -4,7 +4,6 @@ import { queryFactors } from '#core/base/facts/query-costs';
 import { awsCatalogue, awsTestMachines } from '#core/generate/design/aws-catalogue';
 import { costOf } from '#core/generate/design/catalogue';
 import { shownDesigns } from '#core/model/results/design-result';
-import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { designed } from './wishes';
 
 describe('catalogue: aws', () => {
@@ -36,10 +35,8 @@ describe('catalogue: aws', () => {
     }
   });
 
-  for (const [turn, platform] of (['tiup', 'kubernetes'] as const).entries())
-    for (const keys of partOf(['objectives: { survive: zone }', 'environment: test', 'proxy: tiproxy'], 3, {
-      turn,
-    }))
+  for (const platform of ['tiup', 'kubernetes'] as const)
+    for (const keys of ['objectives: { survive: zone }', 'environment: test', 'proxy: tiproxy'])
       it(`writes the list, which bills the catalogue’s prices, on ${platform} with ${keys}`, () => {
         const workload = 'workload: { qps: 9k, tables: [{ name: t, size: 1 TB, tiflash: 2 }] }';
         const { result, files } = designed(`${workload}\n${keys}\ncatalogue: aws\n`, { platform });
@@ -58,7 +55,7 @@ describe('catalogue: aws', () => {
       platform,
     }).result;
 
-  fullRunIt('recommends EBS on Kubernetes, and names the measurement that saves most', () => {
+  it('recommends EBS on Kubernetes, and names the measurement that saves most', () => {
     const result = whole('data: 4 TB, qps: 30k', 'zone', 'kubernetes');
     const [best] = shownDesigns(result);
     assert.match(best?.nodes[0]?.machine ?? '', /\+gp3-/);
@@ -72,7 +69,7 @@ describe('catalogue: aws', () => {
     assert.match(result.notes.join(), /Traffic is uncertain .*formulas\.query_bytes/);
   });
 
-  fullRunIt('offers smaller layouts for a small workload', () => {
+  it('offers smaller layouts for a small workload', () => {
     const { notes } = whole('data: 50 GB, qps: 500', 'host');
     assert.match(
       notes.join('\n'),
@@ -85,18 +82,15 @@ describe('catalogue: aws', () => {
     assert.match(outcome.headline, /^\d\d TiKV, .* USD a month$/);
   });
 
-  for (const [keys, sources, traffic] of partOf(
+  for (const [keys, sources, traffic] of [
+    ['objectives: { survive: host }', ['Instance', 'Volume'], undefined],
+    ['objectives: { survive: zone }', ['Instance', 'Volume', 'Traffic'], undefined],
     [
-      ['objectives: { survive: host }', ['Instance', 'Volume'], undefined],
-      ['objectives: { survive: zone }', ['Instance', 'Volume', 'Traffic'], undefined],
-      [
-        'objectives: { survive: zone }\nprices: { traffic: 0.005 USD/GB }',
-        ['Instance', 'Volume'],
-        '0.005 USD/GB',
-      ],
-    ] as const,
-    3,
-  ))
+      'objectives: { survive: zone }\nprices: { traffic: 0.005 USD/GB }',
+      ['Instance', 'Volume'],
+      '0.005 USD/GB',
+    ],
+  ] as const)
     it(`names the source of each price that it used: ${JSON.stringify(keys)}`, () => {
       const { result, files } = designed(`workload: { data: 200 GB, qps: 2000 }\n${keys}`, {
         flags: { catalogue: 'aws' },

@@ -12,7 +12,6 @@ import { readWish, type Wish } from '#core/generate/design/wish';
 import { survive } from '#core/index';
 import type { Design } from '#core/model/results/design-result';
 import { designSummary } from '#core/present/summaries/design';
-import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { size } from '../../lazy-size/library';
 import { catalogue, designed, type Options } from './wishes';
 
@@ -107,7 +106,7 @@ describe('the bill of a design', () => {
       assert.ok(Math.abs(mid / 52.56 - mbps) < 0.01, `${mid / 52.56}`);
     });
 
-  fullRunIt('names the defaults behind its disks and its traffic, unless the plan replaces them', () => {
+  it('names the defaults behind its disks and its traffic, unless the plan replaces them', () => {
     const keys = /compression_ratio.*4\.5\sTB|workload\.growth and|rows of 1\skB/;
     const named = (text: string) => designed(text).result.assumptions.filter((one) => keys.test(one)).length;
     assert.equal(named(plan('data: 833 GB, qps: 1k')), 3);
@@ -115,7 +114,7 @@ describe('the bill of a design', () => {
     assert.equal(named(plan('data: 833 GB, qps: 1k, growth: 1 %/year', formulas)), 0);
   });
 
-  fullRunIt('shows how little of the data in S3 the Compute Nodes cache', () => {
+  it('shows how little of the data in S3 the Compute Nodes cache', () => {
     const tables = 'tables: [{ name: facts, rows: 5e9, row: 1 kB, tiflash: 2 }], qps: 1k';
     const text = plan(
       tables,
@@ -156,14 +155,10 @@ describe('buying in steps', () => {
 describe('close reads', () => {
   const close = 'data: 500 GB, qps: 20k, costPerQuery: simple, replicaRead: closest-replicas';
 
-  for (const [platform, label] of partOf(
-    [
-      ['tiup', /tidb_servers:\n.*\n {4}config:\n {6}labels: \{ zone: z1 \}/],
-      ['kubernetes', /location-labels = \["zone", "host"\]/],
-    ] as const,
-    2,
-    { turn: 1 },
-  ))
+  for (const [platform, label] of [
+    ['tiup', /tidb_servers:\n.*\n {4}config:\n {6}labels: \{ zone: z1 \}/],
+    ['kubernetes', /location-labels = \["zone", "host"\]/],
+  ] as const)
     it(`get the label zone and a TiDB in each zone with ${platform}`, () => {
       const { files } = designed(plan(close), { platform });
       assert.match(files[0]?.text ?? '', label);
@@ -182,7 +177,7 @@ describe('close reads', () => {
     assert.match(notesOf(plan(close, '', 'survive: host')), /does not use workload\.replicaRead/);
   });
 
-  fullRunIt('are offered at the price of their design, and only if they save money', () => {
+  it('are offered at the price of their design, and only if they save money', () => {
     const offered = (qps: string) => {
       const wish = wishOf(plan(`data: 500 GB, qps: ${qps}, costPerQuery: simple`));
       const search = (own: Wish) => designNewCluster(own, [3]);

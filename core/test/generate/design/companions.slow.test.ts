@@ -1,5 +1,4 @@
 import { strict as assert } from 'node:assert';
-import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { size } from '../../lazy-size/command';
 import { catalogue, designed, type Options } from './wishes';
 
@@ -13,7 +12,7 @@ function order(plan: string, options?: Options) {
 describe('design of the whole order', () => {
   const small = 'workload: { data: 100 GB, qps: 1000 }\n';
 
-  for (const platform of partOf(['tiup', 'kubernetes'] as const, 2, { turn: 1 }))
+  for (const platform of ['tiup', 'kubernetes'] as const)
     it(`writes TiProxy and TiCDC for ${platform} as size counts them`, () => {
       const plan =
         'workload: { data: 100 GB, qps: 1000, cdc: 100k }\nproxy: tiproxy\nobjectives: { survive: zone }\n';
@@ -32,7 +31,7 @@ describe('design of the whole order', () => {
       );
     });
 
-  fullRunIt('gives monitoring a disk for all the nodes', () => {
+  it('gives monitoring a disk for all the nodes', () => {
     const { files, of } = order('workload: { data: 200 TB, qps: 1000 }\n');
     assert.ok((of('monitoring')?.each.diskBytes ?? 0) > 500e9);
     const sized = size(files, { language: 'en' });

@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { change, check, type InputFile, survive } from '#core/index';
 import { designSummary } from '#core/present/summaries/design';
-import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { size } from '../../lazy-size/library';
 import { catalogue, designed, type Options } from './wishes';
 
@@ -34,7 +33,7 @@ function assertHolds(files: readonly InputFile[], level: string, horizon?: numbe
 }
 
 describe('design', () => {
-  fullRunIt('warns on the first screen if PD cannot keep up with the Regions', () => {
+  it('warns on the first screen if PD cannot keep up with the Regions', () => {
     const { result } = designed('workload: { data: 400 TB, qps: 10k }\n');
     const { notes } = designSummary(result, { language: 'en', input: [] });
     assert.match(JSON.stringify(notes), /PD falls behind.*region-split-size` at 512 MiB/);
@@ -65,9 +64,7 @@ describe('design', () => {
       'zone',
     ],
   ];
-  for (const [name, plan, level, options] of partOf(rows, 4, {
-    keeps: ([name]) => name.startsWith('more stores'),
-  })) {
+  for (const [name, plan, level, options] of rows) {
     it(`writes files that hold in the other commands: ${name}`, () => {
       const { result, files } = designed(plan, options);
       assert.equal(result.outcome.status, 'ok', result.summary + result.notes);
@@ -76,7 +73,7 @@ describe('design', () => {
     });
   }
 
-  fullRunIt('costs what size says of its files, with the traffic between zones', () => {
+  it('costs what size says of its files, with the traffic between zones', () => {
     const { result, files } = designed(`${workload}${zone}${catalogue}prices: { traffic: 0.02 USD/GB }\n`);
     const sized = size(files);
     assert.ok(sized.ok);
@@ -89,7 +86,7 @@ describe('design', () => {
     );
   });
 
-  fullRunIt('offers the next level of safety as the last design', () => {
+  it('offers the next level of safety as the last design', () => {
     const levels = (plan: string) =>
       designed(plan, { onlyCheapest: false })
         .result.designs.filter(({ name }) => name !== 'least-regret')
@@ -135,7 +132,7 @@ describe('design', () => {
         '',
       ],
     ];
-    for (const [plan, instead, wrong, right] of partOf(rows, 6, { turn: 3 })) {
+    for (const [plan, instead, wrong, right] of rows) {
       it(instead.source, () => {
         const { result, files } = designed(workload + plan);
         assert.deepEqual(
@@ -148,7 +145,7 @@ describe('design', () => {
       });
     }
 
-    fullRunIt('gives the usual recovery time beside the slowest', () => {
+    it('gives the usual recovery time beside the slowest', () => {
       const { summary } = designed(workload + objectives('rto: 1 s')).result;
       assert.match(summary, /takes up to \d+ s .* It usually takes \d+ s/);
     });
@@ -166,8 +163,8 @@ describe('design', () => {
 
   describe('with --from', () => {
     const more = `workload: { data: 6 TB, qps: 60k }\n${zone}${catalogue}`;
-    for (const options of partOf([{}, kubernetes], 2)) {
-      fullRunIt(`adds nodes, and keeps the other lines ${JSON.stringify(options)}`, () => {
+    for (const options of [{}, kubernetes]) {
+      it(`adds nodes, and keeps the other lines ${JSON.stringify(options)}`, () => {
         const today = designed(workload + zone + catalogue, options).files;
         const { result, files } = designed(more, { from: today });
         assert.match(result.outcome.headline, /^Add \d+ TiKV and \d+ TiDB/);

@@ -3,7 +3,6 @@ import { shownDesigns } from '#core/model/results/design-result';
 import { designSummary } from '#core/present/summaries/design';
 import { roleTable } from '#core/present/summaries/size-table';
 import { toValue } from '#core/present/summary';
-import { fullRunIt } from '../../../../tools/mocha/runs';
 import { size } from '../../lazy-size/library';
 import { ask, designed } from './wishes';
 
@@ -46,7 +45,7 @@ describe('the disks of a design', () => {
     assert.equal(designed(rows[1][1]).result.designs[0]?.firstLoad, undefined);
   });
 
-  fullRunIt('starts with no more stores than the first purchase has, also with two on each machine', () => {
+  it('starts with no more stores than the first purchase has, also with two on each machine', () => {
     const { result } = designed(`workload: { innodbSize: 40 TB, qps: 1k, growth: 100 %/year }
 sharing: [tikv]
 catalogue: [{ name: large, cpu: 48, memory: 192 GiB, disk: 8 TB }]
@@ -88,7 +87,7 @@ catalogue: [{ name: large, cpu: 48, memory: 192 GiB, disk: 8 TB }]
     });
 
     for (const objective of ['repair: anywhere', 'rebuild: host'])
-      fullRunIt(`keeps the room for a repair in every design if the plan has ${objective}`, () => {
+      it(`keeps the room for a repair in every design if the plan has ${objective}`, () => {
         const { result } = answerTo(plan.replace('survive: zone', `survive: zone, ${objective}`));
         assert.ok(result.designs.every(({ name }) => name !== 'fewer-stores'));
       });

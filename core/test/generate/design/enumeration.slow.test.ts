@@ -9,7 +9,7 @@ import { Proposer } from '#core/generate/design/proposer';
 import { readWish, type Wish } from '#core/generate/design/wish';
 import { placedFleetOf } from '#core/model/capacity/assumed-domains';
 import { judgeCapacity } from '#core/model/capacity/judge';
-import { fullRunIt, partOf, runs } from '../../../../tools/mocha/runs';
+import { runs } from '../../../../tools/mocha/runs';
 
 const most: Partial<Record<Role, number>> = { tikv: 18, tidb: 6, pd: 3, tiflash: 6 };
 
@@ -132,7 +132,7 @@ describe('the search of design', () => {
     }
   });
 
-  fullRunIt('finds that cost with TiFlash, shared machines and racks too', () => {
+  it('finds that cost with TiFlash, shared machines and racks too', () => {
     for (const text of fc.sample(shapes, {
       ...runs(8, 2),
       seed: Number(process.env.SEED ?? 1),
@@ -142,7 +142,7 @@ describe('the search of design', () => {
     }
   });
 
-  fullRunIt('finds the same best machine in a large catalogue as trying each machine alone', () => {
+  it('finds the same best machine in a large catalogue as trying each machine alone', () => {
     const stores = [8, 16, 32].flatMap((cpu) =>
       [32, 64].flatMap((memory) => [0.5, 1, 2, 4].map((disk) => ({ cpu, memory, disk }))),
     );
@@ -150,10 +150,7 @@ describe('the search of design', () => {
       ({ cpu, memory, disk }, at) =>
         `  - { name: m${at}, cpu: ${cpu}, memory: ${memory} GiB, disk: ${disk} TB, price: ${cpu + disk * 5 + ((at * 7) % 9)} USD/h, for: [tikv] }\n`,
     );
-    for (const workload of partOf(
-      ['data: 20 TB, qps: 5k', 'data: 1 TB, qps: 200k', 'data: 6 TB, qps: 90k'],
-      3,
-    )) {
+    for (const workload of ['data: 20 TB, qps: 5k', 'data: 1 TB, qps: 200k', 'data: 6 TB, qps: 90k']) {
       const costWith = (own: readonly string[]) =>
         cheapestBySearch(
           wishOf(`workload: { ${workload} }

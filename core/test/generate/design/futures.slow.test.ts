@@ -9,7 +9,6 @@ import { simulatingWorst } from '#core/generate/design/worst-failure';
 import { describeWritten } from '#core/generate/new/cluster-files';
 import { design, type InputFile } from '#core/index';
 import { futuresOf } from '#core/model/sizing/forecast/futures';
-import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { size } from '../../lazy-size/library';
 import { ask, catalogue } from './wishes';
 
@@ -27,13 +26,10 @@ function cheapest(text: string) {
 }
 
 describe('the futures of design', () => {
-  for (const workload of partOf(
-    [
-      'data: 3 TB, qps: 10k',
-      'data: { low: 2 TB, mid: 3 TB, high: 5 TB }, growth: { low: 20 %/year, mid: 40 %/year, high: 80 %/year }',
-    ],
-    3,
-  )) {
+  for (const workload of [
+    'data: 3 TB, qps: 10k',
+    'data: { low: 2 TB, mid: 3 TB, high: 5 TB }, growth: { low: 20 %/year, mid: 40 %/year, high: 80 %/year }',
+  ]) {
     it(`spread as the ranges of size do: ${workload}`, () => {
       const { demand } = cheapest(`workload: { ${workload} }\n${catalogue}`).cluster;
       const futures = futuresOf(demand, 128);
@@ -94,21 +90,18 @@ describe('the futures of design', () => {
       assert.equal(new Set(result.files.map((files) => JSON.stringify(files))).size, 4);
     });
 
-    fullRunIt(
-      'a brief answer lacks the other simulations, the last rejections and the costs of objectives, and nothing else differs',
-      () => {
-        const [all, few] = [false, true].map((isBrief) => ask(growing, { isBrief, written: 'safer' }));
-        assert.ok(all?.ok && few?.ok);
-        const { result: whole } = all.result;
-        const designs = whole.designs.map((one) => {
-          const { firstLoad: _, ...rest } = one;
-          return one.name === 'cheapest' || one.name === 'fewer-stores' ? { ...rest, simulated: null } : one;
-        });
-        const rejected = whole.rejected.slice(0, few.result.result.rejected.length);
-        assert.ok(rejected.length < whole.rejected.length);
-        assert.deepEqual(few.result.result, { ...whole, designs, rejected, objectiveCosts: [] });
-      },
-    );
+    it('a brief answer lacks the other simulations, the last rejections and the costs of objectives, and nothing else differs', () => {
+      const [all, few] = [false, true].map((isBrief) => ask(growing, { isBrief, written: 'safer' }));
+      assert.ok(all?.ok && few?.ok);
+      const { result: whole } = all.result;
+      const designs = whole.designs.map((one) => {
+        const { firstLoad: _, ...rest } = one;
+        return one.name === 'cheapest' || one.name === 'fewer-stores' ? { ...rest, simulated: null } : one;
+      });
+      const rejected = whole.rejected.slice(0, few.result.result.rejected.length);
+      assert.ok(rejected.length < whole.rejected.length);
+      assert.deepEqual(few.result.result, { ...whole, designs, rejected, objectiveCosts: [] });
+    });
 
     it('a design runs out in the month for which size first orders', () => {
       const sized = size(result.files[1] ?? [], { horizon: 60 });
@@ -128,7 +121,7 @@ describe('the futures of design', () => {
       });
     });
 
-    fullRunIt('no dearer design is offered if only the cheapest meets the budget', () => {
+    it('no dearer design is offered if only the cheapest meets the budget', () => {
       const budget = `budget: ${result.designs[0]?.costPerMonth} USD/month, survive`;
       const answer = design([plan(growing.replace('survive', budget))]);
       assert.ok(answer.ok);

@@ -4,7 +4,6 @@ import { guessesOf } from '#core/generate/design/guesses/guesses';
 import { describeCluster } from '#core/model/description/describe';
 import { designSummary } from '#core/present/summaries/design';
 import { openWorkspace } from '#core/workspace/workspace';
-import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { catalogue, designed } from './wishes';
 
 const planOf = (workload: string, more = '') =>
@@ -34,7 +33,7 @@ describe('the guesses of a design', () => {
       'workload.tables[].row',
     ],
   ] as const;
-  for (const [workload, more, key] of partOf(rows, 3))
+  for (const [workload, more, key] of rows)
     it(`the largest is ${key} for ${workload} ${more}`, () =>
       assert.equal(guesses(planOf(workload, more))[0]?.key, key));
 
@@ -45,7 +44,7 @@ describe('the guesses of a design', () => {
     );
   });
 
-  fullRunIt('name the count that a design for the other value has', () => {
+  it('name the count that a design for the other value has', () => {
     const [grown] = designed(planOf('data: 5 TB, growth: 30 %/year')).result.designs;
     const stores = grown?.nodes.find(({ component }) => component === 'tikv')?.count;
     assert.equal(
@@ -54,7 +53,7 @@ describe('the guesses of a design', () => {
     );
   });
 
-  fullRunIt('take three lines of the first screen, and the rest is folded', () => {
+  it('take three lines of the first screen, and the rest is folded', () => {
     const { result } = designed(planOf('data: 500 GB, qps: 5k'), { onlyCheapest: false });
     const { notes, sections } = designSummary(result, { language: 'en', input: [] });
     assert.equal(notes.filter(({ text }) => text.startsWith('Guess')).length, 3);

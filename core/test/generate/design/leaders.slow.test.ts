@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { check } from '#core/check/check';
 import type { InputFile } from '#core/workspace/files';
-import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { size } from '../../lazy-size/command';
 import { edited } from '../reshape/clusters';
 import { catalogue, designed } from './wishes';
@@ -17,13 +16,10 @@ function sized(files: readonly InputFile[]) {
 }
 
 describe('design keeps the leaders in the zone of the application', () => {
-  for (const [platform, key] of partOf(
-    [
-      ['tiup', 'zone'],
-      ['kubernetes', 'topology.kubernetes.io/zone'],
-    ] as const,
-    2,
-  ))
+  for (const [platform, key] of [
+    ['tiup', 'zone'],
+    ['kubernetes', 'topology.kubernetes.io/zone'],
+  ] as const)
     it(`${platform}: the design meets a p99 that it misses otherwise`, () => {
       const { result, files: own } = designed(planOf(', zone: w', 'survive: region, p99: 80 ms'), {
         platform,
@@ -46,7 +42,7 @@ describe('design keeps the leaders in the zone of the application', () => {
       );
     });
 
-  fullRunIt('gives two cities the rules and settings that the edit would write', () => {
+  it('gives two cities the rules and settings that the edit would write', () => {
     const plan = `version: v4.0.16\nworkload: { data: 100 GB, qps: 1k, zone: z1 }\nobjectives: { survive: zone }\n${catalogue}`;
     const { files } = designed(plan, { layout: 'two-cities' });
     const rulesIn = (all: readonly InputFile[]) => all.find(({ path }) => path === 'leaders.json')?.text;
@@ -57,12 +53,12 @@ describe('design keeps the leaders in the zone of the application', () => {
     assert.equal(rulesIn(edited(files, 'layout two-cities')), rulesIn(files));
   });
 
-  fullRunIt('prints the p99 over regions where the plan names no zone', () => {
+  it('prints the p99 over regions where the plan names no zone', () => {
     const { notes } = designed(planOf('', 'survive: region')).result;
     assert.match(notes.join('\n'), /Across regions, the p99 is about 1\d\d ms/);
   });
 
-  fullRunIt('misses that p99 where the plan names no zone, and offers to name one', () => {
+  it('misses that p99 where the plan names no zone, and offers to name one', () => {
     const { ok, instead } = designed(planOf('', 'survive: region, p99: 80 ms')).result;
     assert.equal(ok, false);
     assert.match(instead[0] ?? '', /`workload\.zone: e`/);

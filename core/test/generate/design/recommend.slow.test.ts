@@ -8,7 +8,7 @@ import { designNewCluster } from '#core/generate/design/new-cluster';
 import { nearestDesign, soundDesign } from '#core/generate/design/recommend/recommend';
 import { readWish, type Wish } from '#core/generate/design/wish';
 import { type DesignResult, shownDesigns } from '#core/model/results/design-result';
-import { fullRunIt, partOf, runs } from '../../../../tools/mocha/runs';
+import { runs } from '../../../../tools/mocha/runs';
 import { catalogue, designed } from './wishes';
 
 const search = (wish: Wish) => designNewCluster({ ...wish, isTrial: true }, [3]);
@@ -50,7 +50,7 @@ describe('the recommended design', () => {
     }
   });
 
-  fullRunIt('never gets cheaper for higher requirements, and neither does the cheapest design', () => {
+  it('never gets cheaper for higher requirements, and neither does the cheapest design', () => {
     const costs = (gigabytes: number, qps: number, level: string) => {
       const plan = `workload: { data: ${gigabytes} GB, qps: ${qps}k }\nobjectives: { survive: ${level} }\n`;
       const { cheapest, best } = searched(plan);
@@ -74,14 +74,10 @@ describe('the recommended design', () => {
 `;
 
   // The heavy futures have more writes than the middle one, and those stay in the zone of a store that fails.
-  for (const [workload, level, stores, servers] of partOf(
-    [
-      ['data: 100 GB, qps: 114k', 'zone', 12, 20],
-      ['data: 3 TB, qps: 30k', 'host', 3, 5],
-    ] as const,
-    2,
-    { turn: 1 },
-  ))
+  for (const [workload, level, stores, servers] of [
+    ['data: 100 GB, qps: 114k', 'zone', 12, 20],
+    ['data: 3 TB, qps: 30k', 'host', 3, 5],
+  ] as const)
     it(`buys no more than the futures ask for: ${workload}`, () => {
       const { best } = searched(
         `workload: { ${workload} }\nobjectives: { survive: ${level} }\n${fromSysbench}`,
@@ -91,7 +87,7 @@ describe('the recommended design', () => {
       assert.ok(holdingShareOf(best.cluster, 12) >= 0.8);
     });
 
-  fullRunIt('gives TiDB the same servers for the same queries, whatever the data', () => {
+  it('gives TiDB the same servers for the same queries, whatever the data', () => {
     const servers = ['100 GB', '3 TB', '4 TB', '5 TB'].map((data) => {
       const { best } = searched(
         `workload: { data: ${data}, qps: 30k }\nobjectives: { survive: zone }\ncatalogue: aws\n`,
@@ -138,22 +134,19 @@ describe('the recommended design', () => {
     assert.match(instead.join(), /^With `catalogue: generic`/);
   });
 
-  fullRunIt(
-    'stays within the budget, has no tick below 80 %, and names the budget that would be enough',
-    () => {
-      const enough = searched(unsure + catalogue, true).best.design.costPerMonth;
-      const traded = searched(`${unsure}objectives: { budget: ${enough} USD/month }\n${catalogue}`).best;
-      assert.ok(holdingShareOf(traded.cluster, 12) >= 0.8);
-      const plan = `${unsure}objectives: { budget: ${enough - 100} USD/month }\n${catalogue}`;
-      const { result } = designed(plan, { onlyCheapest: false });
-      const [best, cheapest] = shownDesigns(result);
-      assert.ok(best && cheapest && best.costPerMonth <= enough - 100 && best.holds > cheapest.holds);
-      assert.match(result.outcome.headline, / PD are only [67]\d % likely to last 12 months$/);
-      assert.match(result.instead.join(), new RegExp(`^With a budget of ${Math.ceil(enough)} USD`));
-    },
-  );
+  it('stays within the budget, has no tick below 80 %, and names the budget that would be enough', () => {
+    const enough = searched(unsure + catalogue, true).best.design.costPerMonth;
+    const traded = searched(`${unsure}objectives: { budget: ${enough} USD/month }\n${catalogue}`).best;
+    assert.ok(holdingShareOf(traded.cluster, 12) >= 0.8);
+    const plan = `${unsure}objectives: { budget: ${enough - 100} USD/month }\n${catalogue}`;
+    const { result } = designed(plan, { onlyCheapest: false });
+    const [best, cheapest] = shownDesigns(result);
+    assert.ok(best && cheapest && best.costPerMonth <= enough - 100 && best.holds > cheapest.holds);
+    assert.match(result.outcome.headline, / PD are only [67]\d % likely to last 12 months$/);
+    assert.match(result.instead.join(), new RegExp(`^With a budget of ${Math.ceil(enough)} USD`));
+  });
 
-  fullRunIt('comes before the safer design, which has at least as much room', () => {
+  it('comes before the safer design, which has at least as much room', () => {
     const plan = { path: 'shop.plan.yaml', text: `${unsure}objectives: { survive: zone }\n${catalogue}` };
     const [first, second] = [...designing(plan, { language: 'en' })].flatMap((step): DesignResult[] =>
       step instanceof Preview ? [step.result] : [],
@@ -169,7 +162,7 @@ describe('the recommended design', () => {
     assert.match((costs.ok && costs.result[0]?.text) || '', /^Surviving a zone: other machines, \+\d+ %$/);
   });
 
-  fullRunIt('does not exist beyond PD’s limit of timestamps, but does for fewer queries', () => {
+  it('does not exist beyond PD’s limit of timestamps, but does for fewer queries', () => {
     const { ok, summary, instead } = designed('workload: { data: 1 TB, qps: 3000k }\n').result;
     assert.equal(ok, false);
     assert.match(summary, /of the timestamps that one PD leader gives/);

@@ -1,5 +1,4 @@
 import { strict as assert } from 'node:assert';
-import { fullRunIt } from '../../../../tools/mocha/runs';
 import { designed } from './wishes';
 
 /** A snapshot of 1.2 TB. A store restores 80 % of 250 MB/s, so its three copies take 5 hours ÷ the stores, and a minute. */
@@ -19,13 +18,13 @@ describe('a design with objectives.restore', () => {
     assert.equal(design.bill.find(({ what }) => what === 'backups')?.costPerMonth.mid, 240);
   });
 
-  fullRunIt('names the shortest time and the least stock where the stock is too small', () => {
+  it('names the shortest time and the least stock where the stock is too small', () => {
     const { ok, instead } = designed(planWith('45 min', ', available: 5')).result;
     assert.equal(ok, false);
     assert.match(instead.join('\n'), /objectives.restore: 70 min.*\n.*7 machines store/);
   });
 
-  fullRunIt('is refused where no cluster is that fast', () => {
+  it('is refused where no cluster is that fast', () => {
     const { ok, summary, instead } = designed(planWith('30 s', ', available: 5')).result;
     assert.equal(ok, false);
     assert.match(summary, /No cluster restores 1.2 TB within 30 s/);

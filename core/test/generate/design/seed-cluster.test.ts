@@ -4,7 +4,6 @@ import type { Hardware } from '#core/generate/design/catalogue';
 import { seedCluster } from '#core/generate/design/seed-cluster';
 import { type DesignOptions, readWish } from '#core/generate/design/wish';
 import type { Description } from '#core/model/description/describe';
-import { partOf } from '../../../../tools/mocha/runs';
 
 const gib = 2 ** 30;
 const small: Hardware = { cpuCores: 8, memoryBytes: 32 * gib, diskBytes: 1e12, diskIops: 3000 };
@@ -36,7 +35,7 @@ function figuresOf({ source, demand, hardware, stores }: Description, role: stri
 }
 
 describe('a seed whose hardware is replaced', () => {
-  for (const [name, text, options] of partOf(plans, 4))
+  for (const [name, text, options] of plans)
     it(`equals the seed that is written as YAML: ${name}`, () => {
       // Only the first seed of a wish is written, so each side has a wish of its own.
       const newWish = () => {

@@ -8,7 +8,6 @@ import { storesFor } from '#core/generate/design/sharing';
 import { readWish } from '#core/generate/design/wish';
 import type { Platform } from '#core/generate/new/wishes';
 import type { Need } from '#core/model/results/size-result';
-import { partOf } from '../../../../tools/mocha/runs';
 
 const catalogue = `catalogue:
   - { name: sql, cpu: 24, memory: 64 GiB, disk: 200 GB, price: 500 USD/month, for: [pd, tidb] }
@@ -68,7 +67,7 @@ describe('the shapes of a design', () => {
       ['Pods that may share', `${data}sharing: [pd, tikv]\n`, 'zone', 'kubernetes', usual],
       ['racks', `${data}sharing: [pd, tikv]\n`, 'rack', 'tiup', '6 tikv on 3, 3 tidb, 3 pd on 0'],
     ];
-  for (const [about, plan, survive, platform, nodes] of partOf(rows, 3)) {
+  for (const [about, plan, survive, platform, nodes] of rows) {
     it(`${about}, ${survive}, ${platform}: ${nodes}, at the cost that \`size\` gives`, () => {
       const found = cheapest(plan, survive, platform);
       assert.equal(found.nodes, nodes);

@@ -6,7 +6,7 @@ import { survive } from '#core/commands/survive';
 import type { Answers } from '#core/generate/new/answers';
 import { type Beginning, beginCluster } from '#core/generate/new/begin';
 import type { Question } from '#core/generate/new/question';
-import { fullRunIt, partOf, runs } from '../../../../tools/mocha/runs';
+import { runs } from '../../../../tools/mocha/runs';
 import { size } from '../../lazy-size/command';
 
 const begin = (answers: Answers, more = {}): Beginning => beginCluster(answers, { language: 'en', ...more });
@@ -40,10 +40,10 @@ function fault(answers: Answers): string | undefined {
 const amounts = ['100 GB', '500 GB', '2 TB'];
 
 describe('a new cluster', () => {
-  for (const [turn, platform] of ['tiup', 'kubernetes'].entries()) {
-    for (const zones of partOf([1, 2, 3, 4, 5], 2, { turn })) {
+  for (const platform of ['tiup', 'kubernetes']) {
+    for (const zones of [1, 2, 3, 4, 5]) {
       it(`has no finding and survives what was asked for, on ${platform} in ${zones} zones`, () => {
-        for (const machines of partOf([1, 2, 3, 4, 5, 6, 7, 8, 9, 10].slice(zones - 1), 4)) {
+        for (const machines of [1, 2, 3, 4, 5, 6, 7, 8, 9, 10].slice(zones - 1)) {
           const possible = machines < 3 ? ['nothing'] : zones < 3 ? ['machine'] : ['machine', 'zone'];
           for (const survival of possible) {
             const data = machines < 3 ? '100 GB' : amounts[machines % amounts.length];
@@ -73,7 +73,7 @@ describe('a new cluster', () => {
     );
   });
 
-  fullRunIt('needs no more nodes, also with the number of machines that it asks for', () => {
+  it('needs no more nodes, also with the number of machines that it asks for', () => {
     const drawn = fc.record({
       platform: fc.constantFrom('tiup', 'kubernetes'),
       machines: fc.integer({ min: 3, max: 40 }).map(String),
@@ -151,7 +151,7 @@ describe('a new cluster', () => {
     });
   }
 
-  fullRunIt('can be created with the number of machines that it calls enough', () => {
+  it('can be created with the number of machines that it calls enough', () => {
     for (const platform of ['tiup', 'kubernetes']) {
       for (const zones of ['1', '3']) {
         const answers = { ...three, platform, zones, survive: 'machine', data: '20 TB' };

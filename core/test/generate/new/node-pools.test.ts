@@ -4,7 +4,6 @@ import { describeWritten } from '#core/generate/new/cluster-files';
 import { starterPools, starterTopology } from '#core/generate/new/files';
 import { onPools } from '#core/generate/new/node-pools';
 import { pendingPodsOf } from '#core/model/description/pods/pending';
-import { fullRunIt } from '../../../../tools/mocha/runs';
 import { assertStarts } from './on-pools';
 
 function written(machines: number, zones: number) {
@@ -44,7 +43,7 @@ describe('the node pools of `new`', () => {
       assertStarts([file], pools);
     });
 
-  fullRunIt('start all Pods on up to 30 machines in up to 4 zones', () => {
+  it('start all Pods on up to 30 machines in up to 4 zones', () => {
     for (let zones = 1; zones <= 4; zones++)
       for (let machines = zones; machines <= 30; machines++) {
         const { file, pools } = written(machines, zones);

@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { analyse } from '#core/check/analyse';
 import type { InputFile } from '#core/workspace/files';
-import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { answered, chipsIn, pasted, read } from './pasted';
 
 /** Where one subnet says nothing, the reader knows the zones. */
@@ -42,9 +41,7 @@ describe('the chips for a firm answer', () => {
     'no PD': ['pd_servers'],
     'only stores': ['pd_servers'],
   };
-  for (const name of partOf(Object.keys(pasted) as (keyof typeof pasted)[], 6, {
-    keeps: (one) => one in steps,
-  }))
+  for (const name of Object.keys(pasted) as (keyof typeof pasted)[])
     it(`lead from ${name} to verdicts of survive and size`, () => {
       let files: readonly InputFile[] = pasted[name]();
       let page = read(files);
@@ -67,7 +64,7 @@ describe('the chips for a firm answer', () => {
         assert.notEqual(outcome.status, 'unknown', outcome.headline);
     });
 
-  fullRunIt('leave no assumption that names a key of the plan, once all are answered', () => {
+  it('leave no assumption that names a key of the plan, once all are answered', () => {
     let files: readonly InputFile[] = pasted['all components']();
     for (let [chip] = chipsIn(files); chip !== undefined; [chip] = chipsIn(files)) {
       const { key } = chip;

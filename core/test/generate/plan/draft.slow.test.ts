@@ -8,7 +8,6 @@ import { documentedRules } from '#core/rules/documented';
 import type { InputFile } from '#core/workspace/files';
 import { planPath } from '#core/workspace/plans';
 import { openWorkspace } from '#core/workspace/workspace';
-import { partOf } from '../../../../tools/mocha/runs';
 import { pagesOf } from '../../examples/pages';
 
 const zones = `server_configs:
@@ -71,7 +70,7 @@ describe('the draft of a plan', () => {
 
   it('adds no finding to the samples or to the wrong examples of rules', () => {
     const all = [...samples, ...examples];
-    const part = partOf(all, 4);
+    const part = all;
     let made = 0;
     for (const { name, files } of part) {
       const plans = drafts(files);

@@ -3,7 +3,6 @@ import { check } from '#core/check/check';
 import { answerForm } from '#core/generate/plan/form';
 import type { InputFile } from '#core/workspace/files';
 import { openWorkspace } from '#core/workspace/workspace';
-import { partOf } from '../../../../tools/mocha/runs';
 import { chipsIn, pasted, read } from './pasted';
 
 type Answers = Record<string, string>;
@@ -185,7 +184,7 @@ describe('the form for sizing', () => {
     assert.deepEqual([text, field(disk)?.suggested, field(disk)?.isFixed], ['', '1 TiB', true]);
   });
 
-  for (const name of partOf(Object.keys(pasted) as (keyof typeof pasted)[], 4))
+  for (const name of Object.keys(pasted) as (keyof typeof pasted)[])
     it(`has a field for each chip of “${name}”, and gives the cluster a price`, () => {
       const { fields, files, problems } = filled(
         'workload: { data: 1 TB, qps: 9k }',

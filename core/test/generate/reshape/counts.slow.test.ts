@@ -6,7 +6,6 @@ import { nodeControl, orderEdits } from '#core/generate/what-if/nodes';
 import { withControlEdits, withControlValue } from '#core/generate/what-if/rewrite';
 import type { InputFile } from '#core/workspace/files';
 import { proposalOf } from '#core/workspace/proposal/proposal';
-import { partOf } from '../../../../tools/mocha/runs';
 import { describedIn, edited, filesOf, opened, type Shape, threeZones, tryEdits } from './clusters';
 
 const planFor = (data: string, qps = 4000) => `workload: { data: ${data}, qps: ${qps} }
@@ -83,7 +82,7 @@ describe('the ordered number of nodes', () => {
     ['many times the present stores', short([1, 1, 1], { plan: planFor('25 TB') })],
     ['TiDB', short([4, 4, 4], { plan: planFor('1 TB', 90_000) }), 'tidb'],
   ];
-  for (const [title, files, role = 'tikv'] of [...rows.slice(0, 4), ...partOf(rows.slice(4), 6)])
+  for (const [title, files, role = 'tikv'] of [...rows.slice(0, 4), ...rows.slice(4)])
     it(`ends the shortage in the same places as an order, on the slider and by \`add\`: ${title}`, () => {
       const orderIn = (some: readonly InputFile[]) =>
         ordersOf(describedIn(some)).find(({ component }) => component === role) ?? assert.fail();
@@ -131,7 +130,7 @@ describe('`add N` and `remove N`', () => {
     ['no TiFlash', cluster([1, 1, 1]), 'remove 1 tiflash', /has no TiFlash/],
     ['any cluster', cluster([1, 1, 1]), 'remove 0 tikv', /whole number/],
   ];
-  for (const [title, files, edit, expected] of partOf(rows, 2))
+  for (const [title, files, edit, expected] of rows)
     it(`${expected instanceof RegExp ? 'refuses' : 'makes'} \`${edit}\` for ${title}`, () => {
       if (!(expected instanceof RegExp))
         return assert.deepEqual(tally(edited(files, edit), edit.split(' ')[2] ?? ''), expected);

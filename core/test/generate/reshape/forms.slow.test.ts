@@ -4,7 +4,6 @@ import { toEnd } from '#core/base/steps';
 import { answeringForm } from '#core/commands/what-if/answer-form';
 import { WhatIf } from '#core/commands/what-if/what-if';
 import { compare } from '#core/index';
-import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { filesOf, opened, sample, threeZones } from './clusters';
 
 const clusters = {
@@ -57,7 +56,7 @@ describe('the forms of the tab Design', () => {
     it(`show ${form} of ${start}`, () => assert.equal(answer(start, form), fields));
 
   // biome-ignore format: a table
-  for (const [start, form, values, edits] of partOf([
+  for (const [start, form, values, edits] of [
     ['zones', `machine ${kv}: replace`, { address: '10.0.1.9' }, `replace ${kv}; rename ${first} 10.0.1.9`],
     ['zones', `machine ${kv}: replace`, { zone: 'z2', cpu: '48', address: 'kv9' }, `move ${kv} zone=z2; replace machine=${first} cpu=48; rename ${second} kv9`],
     ['zones', `machine ${kv}: update`, { zone: 'z2', disk: ' 3  TB' }, `place ${kv} zone=z2; set hosts."10.0.1.1".disk=3 TB`],
@@ -88,7 +87,7 @@ describe('the forms of the tab Design', () => {
     ['cities', 'layout three-zones', {}, 'layout three-zones'],
     ['zones', 'tiflash-s3: set', { bucket: 'lake', endpoint: 'https://s3.example' }, 'tiflash-s3 bucket=lake endpoint=https://s3.example'],
     ['zones; add 2 tikv', 'addresses: apply', { [second]: '10.0.9.9' }, `rename ${second} 10.0.9.9`],
-  ] as const, 2))
+  ] as const)
     it(`turn ${form} of ${start} into “${edits}”`, () => assert.equal(answer(start, form, values), edits));
 
   // biome-ignore format: a table
@@ -111,7 +110,7 @@ describe('the forms of the tab Design', () => {
 });
 
 describe('a fact that a form states', () => {
-  fullRunIt('counts alike whatever the labels of the two cities are named', () => {
+  it('counts alike whatever the labels of the two cities are named', () => {
     const latencies = ['region zone', 'zone dc', 'area az'].map((names) => {
       const [city = '', zone = ''] = names.split(' ');
       const files = clusters.cities().map(({ path, text }) => ({
@@ -133,14 +132,11 @@ describe('a fact that a form states', () => {
     assert.deepEqual(notes, ['zone=b: 10.0.1.1, 10.0.2.1.', 'zone=d: 10.0.3.1.']);
   });
 
-  for (const [name, edit, isCompared] of partOf(
-    [
-      ['cities', 'set network.region=2 ms', false],
-      ['zones', 'set network.zone=5 ms', false],
-      ['zones', 'set network.region=2 ms', true],
-    ] as const,
-    3,
-  ))
+  for (const [name, edit, isCompared] of [
+    ['cities', 'set network.region=2 ms', false],
+    ['zones', 'set network.zone=5 ms', false],
+    ['zones', 'set network.region=2 ms', true],
+  ] as const)
     it(`is no gain or drawback: ${edit} in ${name}`, () => {
       const result = compare(clusters[name](), [], { edits: [edit] });
       assert.ok(result.ok);
@@ -148,7 +144,7 @@ describe('a fact that a form states', () => {
       assert.deepEqual([gains, drawbacks, !revealsDistances], [[], [], isCompared]);
     });
 
-  fullRunIt('is named by a caveat if two cities fail only for lack of an objective', () => {
+  it('is named by a caveat if two cities fail only for lack of an objective', () => {
     const optionAfter = (...edits: string[]) => {
       const result = compare(clusters.zones(), [], { edits: ['layout two-cities far=z3', ...edits] });
       const { outcome, caveats = [] } = (result.ok && result.result.options[1]) || {};

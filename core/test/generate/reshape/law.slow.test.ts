@@ -10,7 +10,7 @@ import { editedVersion, withEdits } from '#core/commands/compare/versions';
 import { weaknessCodes } from '#core/generate/reshape/reshape';
 import { check, size, survive } from '#core/index';
 import type { InputFile } from '#core/workspace/files';
-import { fullRunIt, runs } from '../../../../tools/mocha/runs';
+import { runs } from '../../../../tools/mocha/runs';
 import { restyled } from '../../check/styles/restyle';
 import {
   describedIn,
@@ -246,7 +246,7 @@ function agreesWithTheCommands(drawn: Drawn): void {
 
 describe('edits of a cluster', function () {
   this.timeout(0);
-  fullRunIt('let a write in two cities commit in the near one, and not in three regions', () => {
+  it('let a write in two cities commit in the near one, and not in three regions', () => {
     const writeMs = (edit: string) => {
       const answer = size(edited(filesOf(threeZones), edit), { skipsFutures: true });
       const figures = answer.ok ? answer.result.figures : [];
@@ -256,7 +256,6 @@ describe('edits of a cluster', function () {
   });
   it('add no error, and keep the comments and the line ends', () =>
     fc.assert(fc.property(draws, keepsTheFiles), runs(300, 5)));
-  fullRunIt('give a table that equals the answers of the other commands for the written files', () =>
-    fc.assert(fc.property(draws, agreesWithTheCommands), runs(300, 2)),
-  );
+  it('give a table that equals the answers of the other commands for the written files', () =>
+    fc.assert(fc.property(draws, agreesWithTheCommands), runs(300, 2)));
 });

@@ -5,7 +5,6 @@ import { caveatsOf } from '#core/generate/reshape/caveats';
 import { change } from '#core/index';
 import { raisedTimeoutPlace } from '#core/rules/pd/far-member';
 import type { InputFile } from '#core/workspace/files';
-import { partOf } from '../../../../tools/mocha/runs';
 import { threeZones as plannedZones } from '../../three-zones';
 import { describedIn, edited, filesOf, opened, type Shape, threeZones, tryEdits } from './clusters';
 
@@ -88,7 +87,7 @@ describe('layouts', () => {
     ['two zones', 'add 2 tikv zone=z3', '+2 -0', /loss of z1 .* `move pd=10.0.1.102:2379 zone=z3`/],
     ['two zones', 'add 2 tikv zone=z3; move pd=10.0.1.102:2379 zone=z3', '+3 -1'],
   ];
-  for (const [name, edits, machines, caveat = /^$/] of partOf(rows, 3))
+  for (const [name, edits, machines, caveat = /^$/] of rows)
     it(`${edits} on ${name}: ${machines} machines`, () => {
       const outcome = outcomeOf(clusters[name], edits);
       assert.equal(outcome.machines, machines);
@@ -114,7 +113,7 @@ objectives: { survive: zone, rebuild: zone, repair: ${repair} }`);
 
   const today = clusters['shared machines'];
 
-  for (const role of partOf(['tiflash', 'tiproxy', 'ticdc'], 3))
+  for (const role of ['tiflash', 'tiproxy', 'ticdc'])
     it(`name an edit that spreads ${role} too`, () => {
       const edits = `add 2 ${role} z1; layout three-zones`;
       const edit = /`(move .*)`/.exec(outcomeOf(today, edits).caveats)?.[1];

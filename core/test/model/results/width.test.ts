@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
 import stringWidth from 'string-width';
 import { padEnd, padStart, width, wrapped } from '#core/model/results/width';
-import { partOf } from '../../../../tools/mocha/runs';
 
 describe('the width of a text in a terminal', () => {
   const cases: readonly (readonly [string, number])[] = [
@@ -24,7 +23,7 @@ describe('the width of a text in a terminal', () => {
 
   it('agrees with string-width on its fast path', () => {
     // A regular expression of string-width is slow, so only `npm run test:all` tries every character.
-    const texts = partOf(Array(0x10000).keys(), 41).map((code) => String.fromCharCode(code));
+    const texts = [...Array(0x10000).keys()].map((code) => String.fromCharCode(code));
     assert.deepEqual(
       texts.filter((text) => width(text) !== stringWidth(text)),
       [],

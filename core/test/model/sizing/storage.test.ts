@@ -2,7 +2,6 @@ import { strict as assert } from 'node:assert';
 import type { SizeResult } from '#core/model/results/size-result';
 import { steadyLsm } from '#core/model/sizing/lsm/steady';
 import { fillLsm } from '../../../../tools/conformance/lsm-filling';
-import { partOf } from '../../../../tools/mocha/runs';
 import { size } from '../../lazy-size/command';
 
 const [mib, gib] = [2 ** 20, 2 ** 30];
@@ -73,7 +72,7 @@ hardware: { tikv: { disks: [{ size: 4 TB, bandwidth: 1 GB/s }] } }`;
     ['rocksdb.defaultcf.titan.min-blob-size: 1KiB', 1.39 / 1.11, 'less'],
     ['raft-engine.enable: false', 1, 'more'],
   ];
-  for (const [setting, space, work] of partOf(rows, 3)) {
+  for (const [setting, space, work] of rows) {
     it(`${setting}: ${space.toFixed(2)} times the space, ${work} disk traffic`, () => {
       const [usual, set] = [sized(plan), sized(plan, `tikv: { ${setting} }`)];
       near(value(set, 'storage.perStore') / value(usual, 'storage.perStore'), space);

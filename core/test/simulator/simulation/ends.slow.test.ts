@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { change, simulate } from '#core/index';
 import { Effort } from '#core/simulator/pd/effort';
-import { partOf } from '../../../../tools/mocha/runs';
 
 function cluster(tikv: number, tiflash: number, disk: string, tables: string) {
   const hosts = (net: number, length: number) =>
@@ -24,7 +23,7 @@ workload: { tables: [${tables}] }
 const table = (megabytes: number) => `{ name: a, size: ${megabytes} MB, tiflash: 1 }`;
 
 describe('balancing a few Regions on small disks', () => {
-  for (const disk of partOf(['20 GiB', '50 GiB'], 2))
+  for (const disk of ['20 GiB', '50 GiB'])
     for (const megabytes of [1, 100, 2000])
       for (const [tikv, tiflash] of [
         [3, 2],

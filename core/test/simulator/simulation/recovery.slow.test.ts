@@ -4,7 +4,6 @@ import { render } from '#core/base/messages/message';
 import { simulateScenario } from '#core/commands/simulate';
 import type { SimulateResult } from '#core/model/results/results';
 import { simulateSummary } from '#core/present/summaries/simulate';
-import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { zoned } from '../../cluster-of';
 
 type Texts = Readonly<Record<string, string>>;
@@ -57,7 +56,7 @@ describe('unsafe recovery', () => {
     [three, 'crash', 3 / 8, 1 / 8, 70, /Regions are empty/],
     [three, 'power', 3 / 8, 1 / 8, 70, /Regions are empty/],
   ];
-  for (const [domains, how, forced, emptied, seconds, headline] of partOf(rows, 3)) {
+  for (const [domains, how, forced, emptied, seconds, headline] of rows) {
     it(`${how} of ${domains}: takes ${seconds} s, and all copies come back`, () => {
       const result = play(threeZones, fail(domains, how), recover(domains));
       assert.equal(result.operations[0]?.endsMs, 600_000 + seconds * 1000);
@@ -79,14 +78,10 @@ describe('unsafe recovery', () => {
     });
   }
 
-  for (const [setting, seconds] of partOf(
-    [
-      ['', 60],
-      ['  tikv: { raftstore.pd-heartbeat-tick-interval: 24s }\n', 24],
-    ] as const,
-    2,
-    { turn: 1 },
-  )) {
+  for (const [setting, seconds] of [
+    ['', 60],
+    ['  tikv: { raftstore.pd-heartbeat-tick-interval: 24s }\n', 24],
+  ] as const) {
     it(`lets requests wait ${seconds} s more, until PD has heard from the recovered Regions`, () => {
       const texts = changed(threeZones, 'topology.yaml', 'server_configs:\n', `server_configs:\n${setting}`);
       const { operations, client, events } = play(texts, fail(two), recover(two));
@@ -107,7 +102,7 @@ describe('unsafe recovery', () => {
     [/still running/, [fail(two), recover('host=z1h2'), recover('host=z2h2', '11 min')], 1],
     [/no majority/, [fail(two), recover(two), '615 s, fail: "host=z1h1,host=z2h1"'], 2],
   ];
-  for (const [why, events, tombstones, texts = threeZones] of partOf(obstacles, 2)) {
+  for (const [why, events, tombstones, texts = threeZones] of obstacles) {
     it(`does not finish: ${events.join('; ')}`, () => {
       const { operations, stores, client, recovery } = play(texts, ...events);
       assert.match(operations.at(-1)?.blockedBy ?? '', why);
@@ -116,7 +111,7 @@ describe('unsafe recovery', () => {
     });
   }
 
-  fullRunIt('succeeds at a second attempt that names the remaining stores', () => {
+  it('succeeds at a second attempt that names the remaining stores', () => {
     const { operations, unavailable } = play(
       threeZones,
       fail(two),
@@ -153,7 +148,7 @@ describe('unsafe recovery', () => {
     [threeZones, 'zone=z1,host=z2h2'],
     [twoSites, 'dc=east'],
   ];
-  for (const [texts, domains] of partOf(advised, 4)) {
+  for (const [texts, domains] of advised) {
     it(`brings service back with the stores that the advice names after ${domains}`, () => {
       const { verdict } = play(texts, fail(domains));
       const step = verdict.next.find(({ commands }) => commands.join().includes('remove-failed-stores'));
@@ -200,7 +195,7 @@ describe('DR auto-sync', () => {
     [[fail('dc=east')], '', undefined],
     [[fail('dc=west,dc=north')], '', undefined],
   ];
-  for (const [events, states, seconds, texts = twoSites] of partOf(rows, 3)) {
+  for (const [events, states, seconds, texts = twoSites] of rows) {
     it(`${events.join('; ')}: ${states || 'stays in sync'}`, () => {
       const { drAutoSync, client } = play(texts, ...events);
       const got = drAutoSync?.states.slice(1).map(({ state, tMs }) => `${state} ${tMs / 1000}`);
@@ -220,7 +215,7 @@ describe('DR auto-sync', () => {
     ['sync_recover', 70, [off, on('2 min'), lost('150 s')]],
     ['sync', null, [off, on('2 min'), lost('5 min')]],
   ];
-  for (const [state, since, events] of partOf(losses, 3)) {
+  for (const [state, since, events] of losses) {
     it(`loses ${since === null ? 'nothing' : 'writes'} in ${state}: ${events.join('; ')}`, () => {
       const result = play(twoSites, ...events, recover('dc=east'));
       const { primaryLost } = result.drAutoSync ?? {};
@@ -235,7 +230,7 @@ describe('DR auto-sync', () => {
     });
   }
 
-  fullRunIt('recovers from a learner where the DR voter is lost too, and promises nothing', () => {
+  it('recovers from a learner where the DR voter is lost too, and promises nothing', () => {
     const domains = 'dc=east,host=west1';
     const { drAutoSync, recovery, client } = play(twoSites, fail(domains), recover(domains));
     assert.deepEqual(
@@ -262,10 +257,7 @@ describe('DR auto-sync', () => {
     assert.match(verdict.sentence, /a voter at both sites again/);
   });
 
-  for (const scenario of partOf(
-    Object.keys(twoSites).filter((name) => name.endsWith('.scenario.yaml')),
-    3,
-  )) {
+  for (const scenario of Object.keys(twoSites).filter((name) => name.endsWith('.scenario.yaml'))) {
     it(`meets the expectations of the sample ${scenario}`, () => {
       const played = answer(twoSites, scenario);
       assert.ok(played.ok && played.result.expect.length > 0 && played.result.verdict.ok);

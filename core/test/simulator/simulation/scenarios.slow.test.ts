@@ -3,7 +3,6 @@ import { newestLts } from '#core/base/facts/versions';
 import { render } from '#core/base/messages/message';
 import { simulateScenario } from '#core/commands/simulate';
 import type { SimulateResult } from '#core/model/results/results';
-import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { zoned } from '../../cluster-of';
 
 const minute = 60_000;
@@ -68,7 +67,7 @@ describe('how long an operation takes', () => {
     ['a third zone takes a copy of every Region', [`0 s, ${scaleOut}`], 60, /add-peer \(1 × 15/, zoned(2, 2)],
     ['nine restarts of half a minute', ['0 s, do: restart'], 4.7, /one restart after another/],
   ];
-  for (const [what, events, minutes, bottleneck, topology] of partOf(rows, 3)) {
+  for (const [what, events, minutes, bottleneck, topology] of rows) {
     it(`${what}: ${minutes} min`, () => {
       const operation = play(events, '', topology).operations.find((one) => one.what !== 'set');
       assert.ok(Math.abs((operation?.endsMs ?? 0) / minute / minutes - 1) < 0.15, JSON.stringify(operation));
@@ -177,7 +176,7 @@ describe('when applications are served again, at the latest', () => {
     ['zone=z1, how: { partition: { to: zone=z2 } }', [30, 30], forwarding],
     ['zone=z3', [100, 100], twoSites],
   ];
-  for (const [fail, seconds, topology] of partOf(rows, 2)) {
+  for (const [fail, seconds, topology] of rows) {
     it(`${fail}: ${seconds === null ? 'never' : `${seconds.join(' to ')} s`}`, () => {
       const high = play([`0 s, fail: ${fail}`], '', topology).client.recoveredMs?.high;
       if (seconds === null) assert.equal(high, undefined);
@@ -207,7 +206,7 @@ describe('expectations', () => {
     [[`0 s, fail: ${all}`, `1 h, heal: ${all}`], 'rto: "< 1 h"', false],
     [['0 s, do: set, config: { max-replicas: 5 }'], 'usedShare: "> 49 %", at: end', true],
   ];
-  for (const [events, expected, ok, until = ''] of partOf(rows, 3)) {
+  for (const [events, expected, ok, until = ''] of rows) {
     it(`${expected} ${ok ? 'holds' : 'fails'} after ${events.join('; ')} ${until}`, () => {
       assert.deepEqual(
         play(events, `${until}\nexpect: [{ ${expected} }]`).expect.map((one) => one.ok),
@@ -274,7 +273,7 @@ describe('a disk', () => {
   const minutesOf = ({ events }: SimulateResult, text: string) =>
     events.filter(({ what }) => what.includes(text)).map(({ tMs }) => tMs / minute);
 
-  fullRunIt('accepts writes again after being full once storage.reserve-space is free', () => {
+  it('accepts writes again after being full once storage.reserve-space is free', () => {
     const [none = 0, usual = 0, large = 0] = ['0MB', '5GB', '15GB'].flatMap((size) => {
       const topology = zoned(3, 3).replace('  pd:', `  tikv: { storage.reserve-space: ${size} }\n  pd:`);
       return minutesOf(play([`0 s, fail: ${store}, how: fullDisk`], '', topology), 'writes again');

@@ -2,7 +2,6 @@ import { strict as assert } from 'node:assert';
 import { render } from '#core/base/messages/message';
 import { randomStream } from '#core/base/random';
 import { simulateScenario } from '#core/commands/simulate';
-import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { zoned } from '../../cluster-of';
 import { size } from '../../lazy-size/command';
 
@@ -35,7 +34,7 @@ function play(events: readonly string[], rest: string, plan: string, topology = 
 }
 
 describe('the month in which a growing cluster runs low on space', () => {
-  for (const seed of partOf([1, 2, 3, 4], 4)) {
+  for (const seed of [1, 2, 3, 4]) {
     it(`is that of size, seed ${seed}`, () => {
       const random = randomStream(seed, 'growth');
       const [hosts, diskGb] = [1 + random.below(3), 300 + 100 * random.below(8)];
@@ -62,7 +61,7 @@ describe('the month in which a growing cluster runs low on space', () => {
 });
 
 describe('all that is accepted reaches the disks', () => {
-  for (const keys of partOf(['random', 'auto_random', 'auto_increment, indexes: 1'], 3, { turn: 1 })) {
+  for (const keys of ['random', 'auto_random', 'auto_increment, indexes: 1']) {
     it(`of a small table with the key ${keys}`, () => {
       const write = '0 s, do: write, table: t, rate: 5 MB/s, for: 6 h';
       const plan = `${planOf(`rows: 1e5, primary: ${keys}`)}formulas: { compression_ratio: 0.5, space_amplification: 1.2 }`;
@@ -111,7 +110,7 @@ describe('DR auto-sync under writes', () => {
   }).replace(/zone: z(\d),/g, (all, zone) => `${all} dc: ${zone === '3' ? 'west' : 'east'},`);
   const plan = planOf('rows: 2e8, primary: auto_increment');
 
-  fullRunIt('is back in sync only once the DR stores have caught up', () => {
+  it('is back in sync only once the DR stores have caught up', () => {
     const events = [
       '0 s, do: write, rate: 50 MB/s, for: 3 h',
       '1 min, fail: zone=z3, how: power',

@@ -1,6 +1,5 @@
 import { strict as assert } from 'node:assert';
 import { usualDowntimeMs } from '#core/model/results/simulation/downtime';
-import { partOf } from '../../../../tools/mocha/runs';
 import { assertNear, simulated } from './cluster';
 
 const [mib, gb] = [1024 ** 2, 1e9];
@@ -25,7 +24,7 @@ describe('the Raft log that is kept for an absent store, with 1,000 Regions of 2
     // By default, the 196,608 entries of 1 kB are reached just before the 192 MiB.
     [uncompressed, '40 MB/s', 1000 * 196_608 * 1000],
   ] as const;
-  for (const [tikv, rate, bytes] of partOf(rows, 3)) {
+  for (const [tikv, rate, bytes] of rows) {
     it(`takes ${Math.round(bytes / gb)} GB at ${rate} with ${tikv || 'the defaults'}`, () => {
       const scenario = scenarioOf('10000 s', fail(3));
       const { writes, stores } = simulated({ stores: 3, tikv, ...updates(rate), scenario });

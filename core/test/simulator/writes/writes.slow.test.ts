@@ -1,5 +1,4 @@
 import { strict as assert } from 'node:assert';
-import { partOf } from '../../../../tools/mocha/runs';
 import { assertNear, simulated } from './cluster';
 
 const [minute, hour, day] = [60_000, 3_600_000, 86_400_000];
@@ -38,7 +37,7 @@ describe('where inserts go on 8 stores', () => {
     keys,
     hottest: [least = 0, most = 0],
     cure,
-  } of partOf(rows, 4)) {
+  } of rows) {
     it(`${keys}: the busiest leads ${least} to ${most}`, () => {
       const { series, writes, verdict } = simulated({
         stores: 8,
@@ -82,7 +81,7 @@ describe('what limits writes', () => {
       disk: 'size: 4 TB, bandwidth: 300 MB/s',
     },
   ];
-  for (const { limit, keys, rate, written, ...setup } of partOf(rows, 3)) {
+  for (const { limit, keys, rate, written, ...setup } of rows) {
     it(`${limit}: ${written / 1e6} MB/s of ${rate}`, () => {
       const result = simulated({
         ...setup,

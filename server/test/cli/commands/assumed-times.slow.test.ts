@@ -1,5 +1,4 @@
 import { strict as assert } from 'node:assert';
-import { partOf } from '../../../../tools/mocha/runs';
 import { Desk } from '../command';
 
 const section = (role: string, subnet: number, count: number) =>
@@ -24,16 +23,12 @@ describe('a time that depends on the amount of data', () => {
   const run = (line: string) => desk.run(line.split(' ')).out;
 
   // Four disks of 1.5 TB are assumed to be 56.3 % full: 95 % of the 79 % × 3/4 that the repair of one allows.
-  for (const [line, assumed, stated] of partOf(
-    [
-      ['compare a b', /1 step\n/, /1 step, about/],
-      ['change a b', /^. 1 step, no downtime.*Time: [^\n]*assuming 3.4 TB on disk/s, /^. 1 step, about/],
-      ['simulate a --fail machine=10.0.3.1', /done after .*assuming 3.4 TB on disk/, /done after/],
-      ['survive a', /An average year.*assuming 3.4 TB on disk/s, /An average year/],
-    ] as const,
-    2,
-    { turn: 1 },
-  ))
+  for (const [line, assumed, stated] of [
+    ['compare a b', /1 step\n/, /1 step, about/],
+    ['change a b', /^. 1 step, no downtime.*Time: [^\n]*assuming 3.4 TB on disk/s, /^. 1 step, about/],
+    ['simulate a --fail machine=10.0.3.1', /done after .*assuming 3.4 TB on disk/, /done after/],
+    ['survive a', /An average year.*assuming 3.4 TB on disk/s, /An average year/],
+  ] as const)
     it(`is left out or names the assumed amount in “${line}”`, () => {
       desk.write({ 'a/topology.plan.yaml': failures });
       assert.match(run(line), assumed);

@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { partOf } from '../../../../tools/mocha/runs';
 import { healthy } from '../../lsp/topologies';
 import { Desk } from '../command';
 
@@ -23,16 +22,13 @@ describe('change from a committed symbolic link', () => {
   });
   after(() => desk.clear());
 
-  for (const [link, said] of partOf(
-    [
-      ['current.yaml', /scale-in.*10\.1\.1\.12:20160/],
-      ['twice.yaml', /scale-in.*10\.1\.1\.12:20160/],
-      ['folder', /scale-in.*10\.1\.1\.12:20160/],
-      ['lost.yaml', /HEAD:lost\.yaml is a symbolic link/],
-      ['outside.yaml', /HEAD:outside\.yaml is a symbolic link/],
-    ] as const,
-    3,
-  )) {
+  for (const [link, said] of [
+    ['current.yaml', /scale-in.*10\.1\.1\.12:20160/],
+    ['twice.yaml', /scale-in.*10\.1\.1\.12:20160/],
+    ['folder', /scale-in.*10\.1\.1\.12:20160/],
+    ['lost.yaml', /HEAD:lost\.yaml is a symbolic link/],
+    ['outside.yaml', /HEAD:outside\.yaml is a symbolic link/],
+  ] as const) {
     it(link, () => {
       const { out, err } = desk.run(['change', `HEAD:${link}`, 'current.yaml']);
       assert.match(out + err, said);

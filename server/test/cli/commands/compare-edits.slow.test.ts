@@ -2,7 +2,6 @@ import { strict as assert } from 'node:assert';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { filesOf, threeZones } from '../../../../core/test/generate/reshape/clusters';
-import { fullRunIt } from '../../../../tools/mocha/runs';
 import { Desk } from '../command';
 
 describe('compare with edits', () => {
@@ -30,7 +29,7 @@ describe('compare with edits', () => {
       assert.equal(readdirSync(desk.folder).includes('new'), code !== 2);
     });
 
-  fullRunIt('writes files that compare as the edits did, and overwrites nothing', () => {
+  it('writes files that compare as the edits did, and overwrites nothing', () => {
     const lastOption = (...args: string[]) => {
       const { name, edits, notes, ...figures } = JSON.parse(compare(...args, '--format', 'json').out)
         .options[1];

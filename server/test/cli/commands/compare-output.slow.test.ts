@@ -2,7 +2,6 @@ import { strict as assert } from 'node:assert';
 import { chmodSync, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { filesOf, threeZones } from '../../../../core/test/generate/reshape/clusters';
-import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { Desk } from '../command';
 
 const textsOf = (tikv: number[]) => filesOf({ ...threeZones, tikv }).map(({ text }) => text);
@@ -211,9 +210,7 @@ describe('compare --output', () => {
     return figures;
   };
 
-  for (const [title, files, args, written] of partOf(rows, 14, {
-    keeps: (row) => rows.indexOf(row) < 3 || row[2] === addTikv,
-  }))
+  for (const [title, files, args, written] of rows)
     it(`writes a folder that gives the table’s answers, with ${title}`, () => {
       desk.write(files);
       const table = write(...args, '--format', 'json');
@@ -236,7 +233,7 @@ describe('compare --output', () => {
     'no plan file': { 'more.yaml': larger },
     'other machines': { 'more.yaml': larger.replaceAll('host: 10.', 'host: 11.') },
   };
-  for (const [what, files] of partOf(Object.entries(options), 3))
+  for (const [what, files] of Object.entries(options))
     it(`shows and writes the values of --set for an option with ${what}`, () => {
       desk.write(files);
       const table = write('more.yaml', '--set', 'prices.node=10 USD/month', '--format', 'json');
@@ -259,18 +256,18 @@ describe('compare --output', () => {
     'other data on the disks': stores('Up', 'Up', 'Up').replaceAll('400GiB', '340GiB'),
     'other data on 1 % of the disks': stores('Up', 'Up', 'Up').replaceAll('400GiB', '390GiB'),
   };
-  for (const [what, dump] of partOf(Object.entries(unwritable), 2))
-    fullRunIt(`says so if only a dump has ${what}`, () => {
+  for (const [what, dump] of Object.entries(unwritable))
+    it(`says so if only a dump has ${what}`, () => {
       desk.write({ 'today/state/store.json': dump, ...noPlaceholder });
       assert.match(write(...addTikv).err, /may differ/);
     });
 
-  fullRunIt('says so if the folder keeps room for the placeholder files of new stores', () => {
+  it('says so if the folder keeps room for the placeholder files of new stores', () => {
     desk.write({ 'today/state/store.json': unwritable['other data on 1 % of the disks'] });
     assert.match(write(...addTikv).err, /may differ/);
   });
 
-  fullRunIt('leaves nothing if the page or one file cannot be written', () => {
+  it('leaves nothing if the page or one file cannot be written', () => {
     desk.write(policies);
     assert.equal(write(...addTidb, '--html', 'today/topology.yaml/page.html').code, 2);
     assert.equal(existsSync(at('wanted')), false);

@@ -1,5 +1,4 @@
 import { strict as assert } from 'node:assert';
-import { partOf } from '../../../../tools/mocha/runs';
 import { runInProcess } from '../in-process';
 
 /** Each wish has more notes than fit, and an offer that must be shown to its end. */
@@ -10,9 +9,8 @@ const rows = [
 ] as const;
 
 describe('the first screen of design', () => {
-  for (const [wish, offer, language] of partOf(
-    rows.flatMap((row) => ['en', 'zh-cn'].map((language) => [...row, language] as const)),
-    6,
+  for (const [wish, offer, language] of rows.flatMap((row) =>
+    ['en', 'zh-cn'].map((language) => [...row, language] as const),
   ))
     it(`shows the offer, and cuts no note, for ${wish} in ${language}`, async () => {
       let out = '';

@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { linkSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { partOf } from '../../../../tools/mocha/runs';
 import { Desk, topologyText } from '../command';
 import { runInProcess } from '../in-process';
 
@@ -99,22 +98,19 @@ describe('an output of a command', () => {
     assert.equal((await run('check a.yaml --output markdown=NOTES.md')).code, 0);
   });
 
-  for (const page of partOf(['new/a.yaml', 'new', 'a.yaml/page.html'], 3))
+  for (const page of ['new/a.yaml', 'new', 'a.yaml/page.html'])
     it(`leaves no new files if the page cannot go to ${page}`, () =>
       assertRefused('compare a.yaml a.yaml --output new --html FILE', page));
 
-  for (const writer of partOf(
-    [
-      ...['text', 'json', 'sarif', 'github', 'markdown'].map(
-        (format) => `check faulty.yaml --output ${format}=FILE`,
-      ),
-      'check faulty.yaml --lang zh-cn --output text=FILE',
-      'check * --output json=FILE',
-      'check faulty.yaml --baseline FILE --write-baseline',
-      'compare a.yaml --html FILE',
-    ],
-    3,
-  ))
+  for (const writer of [
+    ...['text', 'json', 'sarif', 'github', 'markdown'].map(
+      (format) => `check faulty.yaml --output ${format}=FILE`,
+    ),
+    'check faulty.yaml --lang zh-cn --output text=FILE',
+    'check * --output json=FILE',
+    'check faulty.yaml --baseline FILE --write-baseline',
+    'compare a.yaml --html FILE',
+  ])
     it(`replaces an earlier report, whatever its name: ${writer}`, async () => {
       for (const file of ['report', 'report', 'config.json', 'config.json'])
         assert.doesNotMatch(

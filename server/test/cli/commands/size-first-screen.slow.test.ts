@@ -6,7 +6,6 @@ import { sizeSummary } from '#core/present/summaries/size';
 import { summaryText } from '#server/cli/output/summary-text';
 import { createStyle } from '#server/cli/style';
 import type { Terminal } from '#server/cli/terminal';
-import { partOf } from '../../../../tools/mocha/runs';
 
 const style = createStyle('never', { env: {}, interactive: false } as Terminal);
 const language = 'en';
@@ -15,7 +14,7 @@ describe('the first screen of size', () => {
   const plans = readdirSync('samples', { recursive: true, encoding: 'utf8' }).filter((path) =>
     /^[^/]+\/topology\.plan\.yaml$/.test(path),
   );
-  for (const plan of partOf(plans, 6))
+  for (const plan of plans)
     it(`is the same with only its own figures, and is previewed before any remedy, for ${plan}`, () => {
       const files = [plan, plan.replace('.plan', '')].map((path) => ({
         path,

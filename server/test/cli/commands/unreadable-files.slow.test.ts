@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { chmodSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { partOf } from '../../../../tools/mocha/runs';
 import { dump, plan, unreadableFiles } from '../../unreadable-files';
 import { Desk, topologyText } from '../command';
 
@@ -29,7 +28,7 @@ describe('the command line on a plan or a dump that cannot be read', () => {
   });
   afterEach(() => desk.clear());
 
-  for (const [path, what, spoil, cause] of partOf(unreadableFiles, 4, { turn: 1 })) {
+  for (const [path, what, spoil, cause] of unreadableFiles) {
     it(`names ${path} that ${what}, and gives no tick`, () => {
       spoil(join(desk.folder, path));
       const withState =
@@ -45,7 +44,7 @@ describe('the command line on a plan or a dump that cannot be read', () => {
     });
   }
 
-  for (const path of partOf(process.platform === 'win32' ? [] : [plan, dump], 2, { turn: 1 })) {
+  for (const path of process.platform === 'win32' ? [] : [plan, dump]) {
     it(`names ${path} that it has no permission to read`, () => {
       chmodSync(join(desk.write({ [path]: '{}' }).folder, path), 0);
       const { code, out, err } = desk.run(['survive', 'topology.yaml'], { humbly: true });

@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { partOf } from '../../../../tools/mocha/runs';
 import { type Handler, serve, type TestServer } from '../../import/servers/http';
 import { madeUpPd } from '../../import/servers/made-up-pd';
 import { Desk } from '../command';
@@ -29,16 +28,12 @@ describe('import of bad input', () => {
       .join();
 
   // `head` ends the input in case the limit does not.
-  for (const [script, cause] of partOf(
-    [
-      ['yes | head -c 400000000 | regionwise import -', /<stdin> has more than the 256 MiB/],
-      ['yes | head -c 100000000 | regionwise survive -', /<stdin> has more than the 64 MiB/],
-      ['regionwise check <(yes | head -c 100000000)', /has more than the 64 MiB/],
-      ['ulimit -v 4000000; regionwise import /dev/zero', /zero has more than the 256 MiB/],
-    ] as const,
-    4,
-    { turn: 2 },
-  )) {
+  for (const [script, cause] of [
+    ['yes | head -c 400000000 | regionwise import -', /<stdin> has more than the 256 MiB/],
+    ['yes | head -c 100000000 | regionwise survive -', /<stdin> has more than the 64 MiB/],
+    ['regionwise check <(yes | head -c 100000000)', /has more than the 64 MiB/],
+    ['ulimit -v 4000000; regionwise import /dev/zero', /zero has more than the 256 MiB/],
+  ] as const) {
     it(`stops reading in ${script}`, () => {
       const { code, err } = desk.shell(script, { shell: 'bash' });
       assert.match(err, cause);
@@ -46,19 +41,15 @@ describe('import of bad input', () => {
     });
   }
 
-  for (const [name, text, cause] of partOf(
+  for (const [name, text, cause] of [
+    ['line breaks', () => '\n'.repeat(60e6), /in no known format/],
+    ['one line of commas', () => 'a,'.repeat(5e6), /in no known format/],
     [
-      ['line breaks', () => '\n'.repeat(60e6), /in no known format/],
-      ['one line of commas', () => 'a,'.repeat(5e6), /in no known format/],
-      [
-        'line breaks after a table',
-        () => `TABLE_NAME,TABLE_ROWS\na,1\n$ ls${'\n'.repeat(13e6)}`,
-        /12000000 lines/,
-      ],
-    ] as const,
-    3,
-    { turn: 1 },
-  )) {
+      'line breaks after a table',
+      () => `TABLE_NAME,TABLE_ROWS\na,1\n$ ls${'\n'.repeat(13e6)}`,
+      /12000000 lines/,
+    ],
+  ] as const) {
     it(`refuses a huge file of ${name}`, async () => {
       desk.write({ huge: text() });
       assert.match((await run('import huge')).err, cause);

@@ -1,5 +1,4 @@
 import { strict as assert } from 'node:assert';
-import { fullRunIt } from '../../../../tools/mocha/runs';
 import { Desk } from '../command';
 
 const schemaOf = (name: string) =>
@@ -25,7 +24,7 @@ describe('import of what people have', () => {
   ): { tables: { name: string; diskPerRow?: object; sample?: { rows: number } }[]; warnings: string[] } =>
     JSON.parse(desk.run(['import', path, '--format', 'json']).out);
 
-  fullRunIt('measures the largest of 200 tables in a Dumpling folder, and names the others', () => {
+  it('measures the largest of 200 tables in a Dumpling folder, and names the others', () => {
     desk.write({ 'export/metadata': 'Started dump at: 2026-11-01 02:00:10\n' });
     for (let number = 0; number < 200; number++)
       desk.write({

@@ -3,7 +3,6 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fullRunIt } from '../../../../tools/mocha/runs';
 import { serve, type TestServer } from '../../import/servers/http';
 import { madeUpPd } from '../../import/servers/made-up-pd';
 import { nodeFlags } from '../../node-flags';
@@ -62,7 +61,7 @@ describe('an import that is interrupted while it writes', () => {
     else assert.deepEqual([regionCount(), paths().join().includes('.regionwise')], [30_000, false]);
   });
 
-  fullRunIt('leaves the old state or the new one after Ctrl-C in --update', async () => {
+  it('leaves the old state or the new one after Ctrl-C in --update', async () => {
     await importSmall();
     const before = paths();
     await interrupt('SIGINT', '--update');
@@ -70,7 +69,7 @@ describe('an import that is interrupted while it writes', () => {
     assert.ok([4, 30_000].includes(regionCount()));
   });
 
-  fullRunIt('removes what a killed import left, also one of an earlier release', async () => {
+  it('removes what a killed import left, also one of an earlier release', async () => {
     await importSmall();
     desk.write({ 'prod/state/store.json.bak': '' });
     const before = paths();

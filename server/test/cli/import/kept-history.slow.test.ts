@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { partOf } from '../../../../tools/mocha/runs';
 import { Desk, topologyText } from '../command';
 import { runInProcess } from '../in-process';
 
@@ -47,7 +46,7 @@ describe('a history in the folder of a cluster', () => {
     'collect a',
     'demo a',
   ];
-  for (const command of partOf(commands, 6))
+  for (const command of commands)
     it(`changes nothing in the answer of ${command}`, async () => {
       const plain = await run(command);
       for (const files of Object.values(folders)) assert.deepEqual(await run(command, files), plain);

@@ -2,7 +2,6 @@ import { strict as assert } from 'node:assert';
 import { Readable } from 'node:stream';
 import { gzipSync } from 'node:zlib';
 import { excerptLimits } from '#core/input';
-import { partOf } from '../../../../tools/mocha/runs';
 import { sampleStream } from '../../../src/cli/files/sample-stream';
 
 const read = (chunks: Iterable<Uint8Array>, share = 1) =>
@@ -25,13 +24,10 @@ describe('streams of rows', () => {
         );
       });
 
-  for (const [start, row] of partOf(
-    [
-      ['id,note\n', '1,a\n'],
-      ['INSERT INTO t VALUES ', `(1,'${'a'.repeat(999)}'),`],
-    ] as const,
-    2,
-  ))
+  for (const [start, row] of [
+    ['id,note\n', '1,a\n'],
+    ['INSERT INTO t VALUES ', `(1,'${'a'.repeat(999)}'),`],
+  ] as const)
     it(`stops in a gzip without end that starts with ${start.trim()}`, async () => {
       function* endless() {
         yield gzipSync(start);

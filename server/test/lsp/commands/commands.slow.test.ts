@@ -8,7 +8,6 @@ import type {
   ShowMessageRequestParams,
   WorkspaceEdit,
 } from 'vscode-languageserver';
-import { fullRunIt } from '../../../../tools/mocha/runs';
 import { LanguageClient } from '../language-client';
 import { foreign, healthy, misspelt } from '../topologies';
 
@@ -103,26 +102,23 @@ describe('language server: its commands', () => {
     assert.deepEqual(told, []);
   });
 
-  fullRunIt(
-    'simulate a scenario from its lens, and a built-in scenario from the topology’s lens',
-    async () => {
-      await start(true);
-      const topology = client.openAt('file:///c/topology.yaml', healthy);
-      const scenario = client.openAt(
-        'file:///c/a.scenario.yaml',
-        'topology: topology.yaml\nevents: [{ at: 0 s, fail: zone=z2 }]',
-      );
-      const [lens] = await client.ask<CodeLens[]>('textDocument/codeLens', scenario);
-      await client.request('workspace/executeCommand', { ...lens?.command });
-      answers = ['Rolling restart'];
-      await run('playScenario', topology);
-      assert.match(
-        told.join('\n'),
-        /^\? Probably survives the loss of zone z2 · .* · Repair: .*\n.* · Operations: done after/,
-      );
-      assert.equal(shown.length, 2);
-    },
-  );
+  it('simulate a scenario from its lens, and a built-in scenario from the topology’s lens', async () => {
+    await start(true);
+    const topology = client.openAt('file:///c/topology.yaml', healthy);
+    const scenario = client.openAt(
+      'file:///c/a.scenario.yaml',
+      'topology: topology.yaml\nevents: [{ at: 0 s, fail: zone=z2 }]',
+    );
+    const [lens] = await client.ask<CodeLens[]>('textDocument/codeLens', scenario);
+    await client.request('workspace/executeCommand', { ...lens?.command });
+    answers = ['Rolling restart'];
+    await run('playScenario', topology);
+    assert.match(
+      told.join('\n'),
+      /^\? Probably survives the loss of zone z2 · .* · Repair: .*\n.* · Operations: done after/,
+    );
+    assert.equal(shown.length, 2);
+  });
 
   it('lead from Simulate… to the scenarios', async () => {
     await start(true);
@@ -143,7 +139,7 @@ describe('language server: its commands', () => {
     for (const path of paths) rmSync(dirname(path), { recursive: true, force: true });
   });
 
-  fullRunIt('ask what fails, and show the outcome', async () => {
+  it('ask what fails, and show the outcome', async () => {
     await start(true, 'en', true);
     const uri = client.open(healthy);
     answers = ['Zones', 'Zone z3'];

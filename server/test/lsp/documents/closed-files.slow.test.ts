@@ -6,7 +6,6 @@ import type { CodeAction, CodeLens, RegistrationParams, WorkspaceEdit } from 'vs
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import type { ClustersAnswer } from '#server/protocol/clusters';
 import type { ReportActionAnswer } from '#server/protocol/report-action';
-import { partOf } from '../../../../tools/mocha/runs';
 import { Desk } from '../../cli/command';
 import { chinese, dump, encodings, plan, unreadableFiles } from '../../unreadable-files';
 import { LanguageClient } from '../language-client';
@@ -101,7 +100,7 @@ describe('language server: closed files on a disk', () => {
       client.close(uri);
     });
 
-  for (const [path, what, spoil, cause] of partOf(unreadableFiles, 3)) {
+  for (const [path, what, spoil, cause] of unreadableFiles) {
     it(`are named everywhere, without a tick: ${path} ${what}`, async () => {
       spoil(join(desk.folder, path));
       const uri = open();
@@ -134,7 +133,7 @@ describe('language server: closed files on a disk', () => {
     );
   });
 
-  for (const [name, encode, isMarked] of partOf(encodings, 5, { turn: 2 })) {
+  for (const [name, encode, isMarked] of encodings) {
     it(`are read as the command line reads them: a plan and a dump in ${name}`, async () => {
       desk.write({ [plan]: encode(planText) });
       assert.match((await lensTitles(open()))[0] ?? '', /^✓/);

@@ -6,7 +6,7 @@ import { groupBy } from '#core/base/collections/maps';
 import type { InputFile } from '#core/index';
 import { width } from '#core/model/results/width';
 import { questions, tightRepair } from '../../../../core/test/answers/agreement/drawn';
-import { fullRunIt, partOf, runs } from '../../../../tools/mocha/runs';
+import { runs } from '../../../../tools/mocha/runs';
 import { LanguageClient } from '../language-client';
 
 function filesOf(sample: string): InputFile[] {
@@ -73,7 +73,7 @@ describe('language server: a line of lenses has at most 70 columns', () => {
     };
 
     const samples = readdirSync('samples').filter((name) => name !== 'README.md');
-    for (const name of partOf(samples, 11, { turn: language === 'en' ? 8 : 7 })) {
+    for (const name of samples) {
       it(`samples/${name}, with and without its plan (${language})`, async () => {
         const files = filesOf(name);
         await assertFit(files);
@@ -89,20 +89,17 @@ describe('language server: a line of lenses has at most 70 columns', () => {
         { ...runs(10), examples: [[tightRepair, true]] },
       ));
 
-    fullRunIt(`a plan with every objective on one line (${language})`, () =>
+    it(`a plan with every objective on one line (${language})`, () =>
       assertFit([
         ...withoutPlans(filesOf('six-stores')),
         {
           path: 'topology.plan.yaml',
           text: 'workload: { data: 900 TB, qps: 9M }\nobjectives: { survive: host, headroom: 20 %, rpo: 0, rto: 5 s, p99: 5 ms }\n',
         },
-      ]),
-    );
+      ]));
 
-    for (const plan of partOf(['', 'workload: { data: 10 GB }', 'workload: { data: 900 TB }'], 2, {
-      turn: language === 'en' ? 0 : 1,
-    })) {
-      fullRunIt(`changed sections, with ${plan || 'no plan'} (${language})`, async () => {
+    for (const plan of ['', 'workload: { data: 10 GB }', 'workload: { data: 900 TB }']) {
+      it(`changed sections, with ${plan || 'no plan'} (${language})`, async () => {
         const text = (name: string) => readFileSync(`samples/changes/${name}.yaml`, 'utf8');
         const deployed = {
           kind: 'file',

@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import type { CodeLens, Hover } from 'vscode-languageserver';
-import { fullRunIt } from '../../../../tools/mocha/runs';
 import { LanguageClient } from '../language-client';
 import { healthy } from '../topologies';
 
@@ -59,7 +58,7 @@ describe('language server: the lenses of a plan', () => {
     ]);
   });
 
-  fullRunIt('say what is missing', async () => {
+  it('say what is missing', async () => {
     const plan =
       'workload: { data: 90 TB, qps: 900000 }\nobjectives: { survive: zone, headroom: 20 %, rpo: 0, p99: 5 ms }\nhardware: { default: { disk: 1 TB } }\n';
     const [workload = '', ...objectives] = await lenses(open(plan, healthy));
@@ -103,7 +102,7 @@ describe('language server: the lenses of a plan', () => {
     }
   });
 
-  fullRunIt('show the verdict for the data with the worst outcome', async () => {
+  it('show the verdict for the data with the worst outcome', async () => {
     files.set('file:///policies/topology.yaml', sample('policies/topology.yaml'));
     files.set('file:///policies/policies.sql', sample('policies/policies.sql'));
     const uri = client.openAt('file:///policies/topology.plan.yaml', 'objectives: { survive: zone }\n');
@@ -156,7 +155,7 @@ describe('language server: the lenses of a plan', () => {
     assert.deepEqual(await lenses(uri), before);
   });
 
-  fullRunIt('say in a hover what a value amounts to in this cluster', async () => {
+  it('say in a hover what a value amounts to in this cluster', async () => {
     const plan =
       'workload:\n  data: 500 GB\n  qps: 9000\nobjectives: { survive: host, p99: 5 ms }\nhosts: { 10.1.1.1: { cpu: 4 } }\n';
     const uri = open(plan, healthy);

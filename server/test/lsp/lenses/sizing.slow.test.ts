@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import type { CodeLens, Hover } from 'vscode-languageserver';
-import { fullRunIt } from '../../../../tools/mocha/runs';
 import { LanguageClient } from '../language-client';
 import { healthy } from '../topologies';
 
@@ -144,7 +143,7 @@ describe('language server: sizing', () => {
     assert.ok(text.split('\n').filter((line) => line !== '').length <= 24, text);
   });
 
-  fullRunIt('names the memory of the machine on a setting of memory', async () => {
+  it('names the memory of the machine on a setting of memory', async () => {
     client.openAt('file:///m/a.plan.yaml', 'hardware: { default: { memory: 64 GiB } }\n');
     const cache = 'server_configs:\n  tikv: { storage.block-cache.capacity: 60GB }\n';
     const topology = client.openAt('file:///m/a.yaml', healthy.replace('server_configs:\n', cache));
@@ -154,23 +153,20 @@ describe('language server: sizing', () => {
     );
   });
 
-  fullRunIt(
-    'keeps every lens of a manifest’s section when that changes, and gives the change its own line',
-    async () => {
-      const text = readFileSync('samples/kubernetes/tidb-cluster.yaml', 'utf8');
-      const deployed = { kind: 'file', at: 'file:///deployed/tc.yaml' };
-      files.set(deployed.at, text);
-      client.openAt('file:///k/tc.plan.yaml', 'workload: { data: 200 GB, qps: 5000 }\n');
-      const manifest = client.openAt('file:///k/tc.yaml', text);
-      await client.request('regionwise/change', { uri: manifest, deployed });
-      client.edit(manifest, '32Gi', '48Gi');
-      let all: string[] = [];
-      while (!all.some((lens) => lens.includes('Δ'))) {
-        await new Promise((resume) => setTimeout(resume, 450));
-        all = await lenses(manifest);
-      }
-      const ofStores = all.filter((lens) => lens.startsWith('  tikv:')).join('\n');
-      assert.match(ofStores, /^.*✓ 6 are enough\n.*Disk .* of 1 TiB\n.*Memory .*GiB$/);
-    },
-  );
+  it('keeps every lens of a manifest’s section when that changes, and gives the change its own line', async () => {
+    const text = readFileSync('samples/kubernetes/tidb-cluster.yaml', 'utf8');
+    const deployed = { kind: 'file', at: 'file:///deployed/tc.yaml' };
+    files.set(deployed.at, text);
+    client.openAt('file:///k/tc.plan.yaml', 'workload: { data: 200 GB, qps: 5000 }\n');
+    const manifest = client.openAt('file:///k/tc.yaml', text);
+    await client.request('regionwise/change', { uri: manifest, deployed });
+    client.edit(manifest, '32Gi', '48Gi');
+    let all: string[] = [];
+    while (!all.some((lens) => lens.includes('Δ'))) {
+      await new Promise((resume) => setTimeout(resume, 450));
+      all = await lenses(manifest);
+    }
+    const ofStores = all.filter((lens) => lens.startsWith('  tikv:')).join('\n');
+    assert.match(ofStores, /^.*✓ 6 are enough\n.*Disk .* of 1 TiB\n.*Memory .*GiB$/);
+  });
 });

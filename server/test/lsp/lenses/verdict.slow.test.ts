@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import type { CodeLens } from 'vscode-languageserver';
-import { partOf } from '../../../../tools/mocha/runs';
 import type { ClustersAnswer } from '../../../src/protocol/clusters';
 import type { ReportAnswer } from '../../../src/protocol/requests';
 import { LanguageClient } from '../language-client';
@@ -118,7 +117,7 @@ tikv_servers: [${each('{ host: 10.0.#.1, config: { server.labels: { zone: z#, ho
       assert.deepEqual([row?.kind, row?.status, row?.tab], ['verdict', 'ok', tab]);
       await client.stop();
     });
-  for (const [rto, wanted] of partOf(rows, 2, { turn: 1 })) {
+  for (const [rto, wanted] of rows) {
     it(`rto ${rto}: the lens, the side bar and the overview agree`, async () => {
       const { client, title } = await opened(rto, false);
       const lens = await title();

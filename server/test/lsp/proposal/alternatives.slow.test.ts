@@ -4,7 +4,6 @@ import { TextDocument } from 'vscode-languageserver-textdocument';
 import type { ReportAction, ReportActionAnswer } from '#server/protocol/report-action';
 import type { SimulateAnswer } from '#server/protocol/requests';
 import { filesOf, threeZones } from '../../../../core/test/generate/reshape/clusters';
-import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { textOf } from '../../report/fixture';
 import { LanguageClient } from '../language-client';
 
@@ -116,7 +115,7 @@ describe('language server: alternatives and the proposal', () => {
       undefined,
     ],
   ] as const;
-  for (const [edits, expected] of partOf(cancellations, 3))
+  for (const [edits, expected] of cancellations)
     it(`shortens [${edits}] to [${expected ?? edits}]`, async () => {
       const [, json = '{}'] = /data-shortened="([^"]*)"/.exec(await tab(edits.join('\n'))) ?? [];
       assert.deepEqual(JSON.parse(json.replace(/&quot;|&#34;/g, '"')).to, expected);
@@ -128,7 +127,7 @@ describe('language server: alternatives and the proposal', () => {
     assert.match(html, /the proposal cannot be shown\. The cluster has no value “tiflash-write”/);
   });
 
-  fullRunIt('saves a page with a verdict for each option, and names hardware at the old price', async () => {
+  it('saves a page with a verdict for each option, and names hardware at the old price', async () => {
     count++;
     const priced = filesOf({ ...threeZones, plan: `${threeZones.plan}\nprices: { node: 1 USD/h }\n` });
     for (const { path, text } of priced.toReversed()) uri = client.openAt(uriOf(path), text);
@@ -141,7 +140,7 @@ describe('language server: alternatives and the proposal', () => {
     assert.match(text, /(?<!, )Proposal: The new hardware is priced like today’s/);
   });
 
-  fullRunIt('fails a proposal, and draws nothing on today’s lines', async () => {
+  it('fails a proposal, and draws nothing on today’s lines', async () => {
     const simulate = (proposal?: object) =>
       client.request<SimulateAnswer>('regionwise/simulate', { uri, fail: 'zone=z1', proposal });
     // Four of six PD members are then in z1.

@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { CodeLens } from 'vscode-languageserver';
 import type { ChangeAnswer, Deployed, DeployedAnswer } from '#server/protocol/requests';
-import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { Desk } from '../../cli/command';
 import { LanguageClient } from '../language-client';
 
@@ -83,16 +82,12 @@ describe('language server: the deployed version', () => {
     assert.deepEqual(await offered(), ['HEAD', 'my shop/meta.yaml']);
   });
 
-  for (const [name, lenses] of partOf(
-    [
-      ['add-stores', ['- Δ HEAD: adds 1 TiDB', '- Δ HEAD: adds 3 TiKV in z1/z2/z3']],
-      ['five-replicas', ['server_configs: Δ HEAD: changes replication.max-replicas of PD']],
-      ['upgrade', ['global: Δ HEAD: goes from v7.5.6 to v8.5.2']],
-      ['remove-tiflash', ['global: Δ HEAD: removes 2 TiFlash in z1/z2']],
-    ] as const,
-    4,
-    { turn: 3 },
-  )) {
+  for (const [name, lenses] of [
+    ['add-stores', ['- Δ HEAD: adds 1 TiDB', '- Δ HEAD: adds 3 TiKV in z1/z2/z3']],
+    ['five-replicas', ['server_configs: Δ HEAD: changes replication.max-replicas of PD']],
+    ['upgrade', ['global: Δ HEAD: goes from v7.5.6 to v8.5.2']],
+    ['remove-tiflash', ['global: Δ HEAD: removes 2 TiFlash in z1/z2']],
+  ] as const) {
     it(`${name} has its lenses, and the plan of the command line`, async () => {
       open(sample(name));
       assert.deepEqual(await nextLenses(), lenses);
@@ -117,7 +112,7 @@ describe('language server: the deployed version', () => {
     });
   }
 
-  fullRunIt('has the cost and the months in the lens of the stores', async () => {
+  it('has the cost and the months in the lens of the stores', async () => {
     const text = sample('today');
     const plan = `workload: { data: 500 GB, growth: 50 %/year }
 hardware: { default: { cpu: 16, memory: 64 GiB, disk: 1 TB } }
@@ -139,7 +134,7 @@ prices: { node: 1 USD/h }`;
     assert.match((await nextLenses()).join(), /^\S+ Δ HEAD: adds 2 TiKV in [^,]+$/);
   });
 
-  fullRunIt('may be a meta.yaml, which the lenses then follow', async () => {
+  it('may be a meta.yaml, which the lenses then follow', async () => {
     open(sample('today'));
     const lenses = nextLenses();
     assert.match(await told({ kind: 'file', at: uriOf('my shop/meta.yaml') }), /^1 step.* adds 3 TiKV/);
@@ -168,7 +163,7 @@ prices: { node: 1 USD/h }`;
     });
   }
 
-  fullRunIt('follows a commit', async () => {
+  it('follows a commit', async () => {
     open(sample('move-pd'));
     await nextLenses();
     desk.write({ [topology]: sample('move-pd') });

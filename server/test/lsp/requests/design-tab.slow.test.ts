@@ -3,7 +3,6 @@ import type { CodeAction } from 'vscode-languageserver';
 import type { EditQuestion, ReportActionAnswer } from '#server/protocol/report-action';
 import { designStages, type WhatIfAnswer } from '#server/protocol/what-if';
 import { filesOf, threeZones } from '../../../../core/test/generate/reshape/clusters';
-import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { textOf } from '../../report/fixture';
 import { LanguageClient } from '../language-client';
 
@@ -55,7 +54,7 @@ describe('language server: the tab Design and Refactor', () => {
     assert.match(await shown(uri, edits), /“Remove 10\.0\.1\.1” is left out.*6, 3, 3 6, 4, 3/);
   });
 
-  fullRunIt('shows up to three alternatives beside today, and keeps no fourth', async () => {
+  it('shows up to three alternatives beside today, and keeps no fourth', async () => {
     const uri = open();
     const folder = uri.replace(/\.yaml$/, '.alternatives');
     assert.match(JSON.stringify(await act(uri, 'keep')), /topology\.alternatives\/list\.json/);
@@ -67,14 +66,10 @@ describe('language server: the tab Design and Refactor', () => {
     assert.match(JSON.stringify(await act(uri, 'keep')), /three alternatives already/);
   });
 
-  for (const [kind, name, content] of partOf(
-    [
-      ['page', 'topology-options.html', /6, 3, 3 9, 3, 3/],
-      ['report', 'topology-report.html', /Survives the loss of any one zone/],
-    ] as const,
-    2,
-    { turn: 1 },
-  ))
+  for (const [kind, name, content] of [
+    ['page', 'topology-options.html', /6, 3, 3 9, 3, 3/],
+    ['report', 'topology-report.html', /Survives the loss of any one zone/],
+  ] as const)
     it(`returns ${name} to save`, async () => {
       const answer = await act(open(), kind);
       assert.ok('page' in answer);
@@ -88,7 +83,7 @@ describe('language server: the tab Design and Refactor', () => {
     ['tidb_servers', 'Remove several TiDB…', 'two', /^\{"message"/],
     ['tikv_servers', 'Run TiFlash on S3…', 'bucket=lake endpoint=http://minio:9000', /tiflash_write/],
   ] as const;
-  for (const [line, title, typed, expected] of partOf(questions, 2))
+  for (const [line, title, typed, expected] of questions)
     it(`asks for the values of “${title}”`, async () => {
       const uri = open();
       const actions = await client.actionsAt(uri, line, ['refactor']);
@@ -109,7 +104,7 @@ describe('language server: the tab Design and Refactor', () => {
     ['10.0.1.1\n', 'Remove this machine', 5, /10\.0\.1\.1\n/],
     ['replication.isolation-level', 'Keep 5 replicas', 6, /isolation-level: zone/],
   ] as const;
-  for (const [line, title, stores, gone] of partOf(refactorings, 2))
+  for (const [line, title, stores, gone] of refactorings)
     it(`offers “${title}” on its line`, async () => {
       const uri = open();
       const actions = await client.actionsAt(uri, line, ['refactor']);

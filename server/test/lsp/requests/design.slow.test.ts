@@ -7,7 +7,6 @@ import {
   type WizardAnswer,
 } from '#server/protocol/design';
 import { newTopologyRequest } from '#server/protocol/requests';
-import { fullRunIt } from '../../../../tools/mocha/runs';
 import { LanguageClient, mistakes } from '../language-client';
 
 const plan = 'workload:\n  data: 8 TB\n  qps: 40k\nobjectives:\n  survive: zone\n';
@@ -57,32 +56,29 @@ describe('language server: designs', () => {
     }
   });
 
-  fullRunIt(
-    'sends the recommended design early, for the changed answers and without files to write',
-    async () => {
-      const early: DesignPage[] = [];
-      client.connection.onUnhandledProgress(
-        ({ token, value }) => token === 'parts' && early.push(Object(value)),
-      );
-      const inputs = {
-        'workload.data': '300 GB',
-        'workload.qps': '4k',
-        prices: 'on',
-        platform: 'kubernetes',
-      };
-      const whole = await client.request<DesignPage>(designRequest, {
-        plan,
-        inputs,
-        partialResultToken: 'parts',
-      });
-      const [first] = early;
-      assert.match(first?.designs[0]?.label ?? '', /^Recommended/);
-      assert.match(first?.html ?? '', /data-design="0" disabled/);
-      assert.equal(first?.designs[0]?.detail, whole.designs[0]?.detail);
-      assert.match(whole.designs[0]?.detail ?? '', /USD a month/);
-      assert.match(JSON.stringify(whole.designs[0]?.files), /kind: TidbCluster.*data: 300 GB/);
-    },
-  );
+  it('sends the recommended design early, for the changed answers and without files to write', async () => {
+    const early: DesignPage[] = [];
+    client.connection.onUnhandledProgress(
+      ({ token, value }) => token === 'parts' && early.push(Object(value)),
+    );
+    const inputs = {
+      'workload.data': '300 GB',
+      'workload.qps': '4k',
+      prices: 'on',
+      platform: 'kubernetes',
+    };
+    const whole = await client.request<DesignPage>(designRequest, {
+      plan,
+      inputs,
+      partialResultToken: 'parts',
+    });
+    const [first] = early;
+    assert.match(first?.designs[0]?.label ?? '', /^Recommended/);
+    assert.match(first?.html ?? '', /data-design="0" disabled/);
+    assert.equal(first?.designs[0]?.detail, whole.designs[0]?.detail);
+    assert.match(whole.designs[0]?.detail ?? '', /USD a month/);
+    assert.match(JSON.stringify(whole.designs[0]?.files), /kind: TidbCluster.*data: 300 GB/);
+  });
 
   it('keeps the form if the answers conflict', async () => {
     const budget = `${plan}  budget: 9000 USD/month\n`;

@@ -2,7 +2,6 @@ import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import type { Run, SimulateAnswer } from '#server/protocol/requests';
 import type { SaveScenarioAnswer } from '#server/protocol/save-scenario';
-import { partOf } from '../../../../tools/mocha/runs';
 import { LanguageClient } from '../language-client';
 
 describe('language server: several parts down, and saved as a scenario', () => {
@@ -39,7 +38,7 @@ describe('language server: several parts down, and saved as a scenario', () => {
     ['six-stores/topology.yaml', { fail: 'machine=10.2.0.1' }, '10.2.0.1-down', /"<= 20(\.1)? %"/],
     ['kubernetes/tidb-cluster.yaml', { fail: 'store=orders-tikv-0' }, 'orders-tikv-0-down', /downtime/],
   ];
-  for (const [sample, run, name, line] of partOf(rows, 2)) {
+  for (const [sample, run, name, line] of rows) {
     it(`writes ${name} of ${sample}, which passes`, async () => {
       const uri = open(sample);
       const file = await save(uri, run);

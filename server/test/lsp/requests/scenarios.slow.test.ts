@@ -11,7 +11,6 @@ import type {
   SimulateAnswer,
   SimulateParams,
 } from '#server/protocol/requests';
-import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { runInThread } from '../../cli/command';
 import { LanguageClient } from '../language-client';
 
@@ -60,14 +59,11 @@ describe('language server: scenarios', () => {
     });
   }
 
-  for (const [sample, what] of partOf(
-    [
-      ['three-zones', 'a plan'],
-      ['policies', 'rules'],
-      ['full-disk', 'dumps'],
-    ],
-    3,
-  )) {
+  for (const [sample, what] of [
+    ['three-zones', 'a plan'],
+    ['policies', 'rules'],
+    ['full-disk', 'dumps'],
+  ]) {
     it(`simulates a file that is not open as the command line does, with ${what} in another folder`, async () => {
       const path = join(folder, 'closed.scenario.yaml');
       const [, host] =
@@ -94,7 +90,7 @@ describe('language server: scenarios', () => {
     assert.match(lines[0]?.hover ?? '', /^✕ scaled in after .+ · Tombstone/);
   });
 
-  fullRunIt('draws the stores that join, and a second run beside the first', async () => {
+  it('draws the stores that join, and a second run beside the first', async () => {
     const scenario = uriOf('scenarios/add-stores.scenario.yaml');
     const answer = await play({ scenario, compared: { fail: 'host=h1', how: 'hang' } });
     assert.equal(answer.problem ?? answer.topology, topology);
@@ -102,7 +98,7 @@ describe('language server: scenarios', () => {
     for (const part of ['>h12<', '>h1 hangs</th>', '>line 4<']) assert.ok(answer.html.includes(part), part);
   });
 
-  fullRunIt('marks the lines of a scenario with its outcome and its expectations', async () => {
+  it('marks the lines of a scenario with its outcome and its expectations', async () => {
     const uri = client.openAt(
       uriOf('marked.scenario.yaml'),
       scenarioOn('three-zones/topology.yaml', 'zone=z1'),
@@ -156,37 +152,34 @@ describe('language server: scenarios', () => {
       return scenarios.filter(({ label }) => /^A |peak/.test(label));
     };
 
-    fullRunIt(
-      'simulates a year of growth, a bulk load and a failure at peak load without a file',
-      async () => {
-        const uri = open('writes');
-        const choices = await offered(uri);
-        const wanted = [/^▲ low space in [\d.]+ months/, /^▲ hot/, /^✕/];
-        assert.deepEqual(
-          choices.map(({ label, detail }) => label + detail),
-          ['A year of growth', 'A bulk load…', 'This failure at peak load…'],
+    it('simulates a year of growth, a bulk load and a failure at peak load without a file', async () => {
+      const uri = open('writes');
+      const choices = await offered(uri);
+      const wanted = [/^▲ low space in [\d.]+ months/, /^▲ hot/, /^✕/];
+      assert.deepEqual(
+        choices.map(({ label, detail }) => label + detail),
+        ['A year of growth', 'A bulk load…', 'This failure at peak load…'],
+      );
+      for (const [at, { runs }] of choices.entries()) {
+        const { problem, summary, lines, html } = await play({ uri, ...runs[0]?.run });
+        assert.match(problem ?? summary ?? '', /Writes accepted/);
+        assert.ok(
+          lines.some(({ text }) => wanted[at]?.test(text)),
+          lines.map(({ text }) => text).join('\n'),
         );
-        for (const [at, { runs }] of choices.entries()) {
-          const { problem, summary, lines, html } = await play({ uri, ...runs[0]?.run });
-          assert.match(problem ?? summary ?? '', /Writes accepted/);
-          assert.ok(
-            lines.some(({ text }) => wanted[at]?.test(text)),
-            lines.map(({ text }) => text).join('\n'),
-          );
-          assert.equal(html.includes('class="heat"'), at > 0, 'an even growth has no heat map');
-        }
-        assert.match((await play({ uri, operation: 'write', rate: '20' })).problem ?? '', /unit/);
-        assert.match((await play({ uri, operation: 'write', table: 'a, b: }' })).problem ?? '', /a, b: }/);
-        const { drafts } = await client.request<NewScenarioAnswer>('regionwise/newScenario', { uri });
-        assert.equal(drafts.length, 7);
-        for (const draft of drafts.slice(5)) {
-          const scenario = client.openAt(draft.uri, draft.text);
-          assert.equal((await play({ scenario, withoutReport: true })).expect?.length, 1);
-          client.close(scenario);
-        }
-        client.close(uri);
-      },
-    );
+        assert.equal(html.includes('class="heat"'), at > 0, 'an even growth has no heat map');
+      }
+      assert.match((await play({ uri, operation: 'write', rate: '20' })).problem ?? '', /unit/);
+      assert.match((await play({ uri, operation: 'write', table: 'a, b: }' })).problem ?? '', /a, b: }/);
+      const { drafts } = await client.request<NewScenarioAnswer>('regionwise/newScenario', { uri });
+      assert.equal(drafts.length, 7);
+      for (const draft of drafts.slice(5)) {
+        const scenario = client.openAt(draft.uri, draft.text);
+        assert.equal((await play({ scenario, withoutReport: true })).expect?.length, 1);
+        client.close(scenario);
+      }
+      client.close(uri);
+    });
 
     it('says which key the plan lacks', async () => {
       const uri = open('six-stores');

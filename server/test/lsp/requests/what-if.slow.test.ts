@@ -4,7 +4,6 @@ import { CancellationTokenSource, type WorkspaceEdit } from 'vscode-languageserv
 import type { ReportActionAnswer } from '#server/protocol/report-action';
 import type { ChangeAnswer } from '#server/protocol/requests';
 import type { WantedValues, WhatIfAnswer } from '#server/protocol/what-if';
-import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { textOf, topologyText } from '../../report/fixture';
 import { LanguageClient } from '../language-client';
 
@@ -61,26 +60,20 @@ describe('language server: What if', () => {
     [{ data: 'lots' }, /^The value of `data` must be a number/],
     [{ qps: -1 }, /^The value of `qps` must be a number/],
   ];
-  for (const [wanted, expected] of partOf(rows, 3, { turn: 1 }))
+  for (const [wanted, expected] of rows)
     it(`answers ${JSON.stringify(wanted)}`, async () =>
       assert.match(await shown(open().uri, wanted), expected));
 
-  for (const wanted of partOf(
-    [{ data: 3e12 }, { qps: 20_000 }, { growth: 0.1 }, { tikv: 9, memory: 2 ** 36 }],
-    3,
-  ))
-    fullRunIt(
-      `has the bars of the whole answer in the first stage of ${JSON.stringify(wanted)}`,
-      async () => {
-        const ask = (stage?: string) =>
-          client.request<{ html: string }>('regionwise/whatIf', { uri: open().uri, wanted, stage });
-        const [bars, verdict, whole] = [await ask('bars'), await ask('verdict'), await ask()];
-        assert.match(textOf(bars.html), /^(. )?(Disk of|TiKV disk) .*Memory of /);
-        assert.ok(verdict.html.includes(bars.html) && whole.html.includes(bars.html));
-      },
-    );
+  for (const wanted of [{ data: 3e12 }, { qps: 20_000 }, { growth: 0.1 }, { tikv: 9, memory: 2 ** 36 }])
+    it(`has the bars of the whole answer in the first stage of ${JSON.stringify(wanted)}`, async () => {
+      const ask = (stage?: string) =>
+        client.request<{ html: string }>('regionwise/whatIf', { uri: open().uri, wanted, stage });
+      const [bars, verdict, whole] = [await ask('bars'), await ask('verdict'), await ask()];
+      assert.match(textOf(bars.html), /^(. )?(Disk of|TiKV disk) .*Memory of /);
+      assert.ok(verdict.html.includes(bars.html) && whole.html.includes(bars.html));
+    });
 
-  fullRunIt('follows an edit, and neither tries nor applies anything while a file is broken', async () => {
+  it('follows an edit, and neither tries nor applies anything while a file is broken', async () => {
     const { uri, plan } = open();
     assert.match(await shown(uri, { tikv: 9 }), /Storage: 2 TB/);
     client.edit(plan, '2 TB', '[3 TB');

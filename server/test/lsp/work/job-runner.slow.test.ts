@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { SimulateAnswer } from '#server/protocol/requests';
 import { topology } from '../../../../tools/bench/topologies';
-import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { runInThread } from '../../cli/command';
 import { LanguageClient } from '../language-client';
 import { healthy } from '../topologies';
@@ -33,47 +32,44 @@ const simulate = (client: LanguageClient, uri: string, fail = 'zone=z1', more: o
   client.request<SimulateAnswer | null>('regionwise/simulate', { uri, fail, ...more });
 
 describe('language server: long work', () => {
-  fullRunIt(
-    'does not block hovers, completions and edits, and reports the final line positions',
-    async () => {
-      const told: Progress[] = [];
-      const client = await withProgress((_, value) => told.push(value));
-      const uri = client.open(large);
-      await client.diagnostics(uri);
-      let answer: SimulateAnswer | null | undefined;
-      const played = simulate(client, uri).then((found) => {
-        answer = found;
-      });
-      const position = client.position(uri, 'location-labels');
-      let asked = 0;
-      for (; answer === undefined && asked < 1000; asked++) {
-        const hover = await client.ask<{ contents: object } | null>('textDocument/hover', uri, { position });
-        assert.match(JSON.stringify(hover?.contents), /location-labels/);
-        await client.ask('textDocument/completion', uri, { position });
-        if (asked === 2) client.edit(uri, 'tikv_servers:', '# a line more\n# and another\ntikv_servers:');
-      }
-      await played;
-      assert.ok(asked > 5, `only ${asked} questions were answered before the failure was played`);
-      const lines = client.text(uri).split('\n');
-      const failed = answer?.lines.filter(({ state }) => state === 'failed') ?? [];
-      // 33 stores, and the PD and the TiDB that share their subnet.
-      assert.equal(failed.length, 35);
-      for (const { line } of failed) assert.match(lines[line] ?? '', /^ {2}- host: 10\.\d/);
-      const percentages = told.flatMap(({ percentage }) => percentage ?? []);
-      assert.equal(told[0]?.title, 'Simulating the failure of z1');
-      assert.equal(told[0]?.cancellable, true);
-      assert.equal(told.at(-1)?.kind, 'end');
-      assert.ok(percentages.length > 3, `${percentages}`);
-      assert.deepEqual(
-        [...new Set(percentages)].sort((a, b) => a - b),
-        percentages,
-        'it only grows',
-      );
-      await client.stop();
-    },
-  );
+  it('does not block hovers, completions and edits, and reports the final line positions', async () => {
+    const told: Progress[] = [];
+    const client = await withProgress((_, value) => told.push(value));
+    const uri = client.open(large);
+    await client.diagnostics(uri);
+    let answer: SimulateAnswer | null | undefined;
+    const played = simulate(client, uri).then((found) => {
+      answer = found;
+    });
+    const position = client.position(uri, 'location-labels');
+    let asked = 0;
+    for (; answer === undefined && asked < 1000; asked++) {
+      const hover = await client.ask<{ contents: object } | null>('textDocument/hover', uri, { position });
+      assert.match(JSON.stringify(hover?.contents), /location-labels/);
+      await client.ask('textDocument/completion', uri, { position });
+      if (asked === 2) client.edit(uri, 'tikv_servers:', '# a line more\n# and another\ntikv_servers:');
+    }
+    await played;
+    assert.ok(asked > 5, `only ${asked} questions were answered before the failure was played`);
+    const lines = client.text(uri).split('\n');
+    const failed = answer?.lines.filter(({ state }) => state === 'failed') ?? [];
+    // 33 stores, and the PD and the TiDB that share their subnet.
+    assert.equal(failed.length, 35);
+    for (const { line } of failed) assert.match(lines[line] ?? '', /^ {2}- host: 10\.\d/);
+    const percentages = told.flatMap(({ percentage }) => percentage ?? []);
+    assert.equal(told[0]?.title, 'Simulating the failure of z1');
+    assert.equal(told[0]?.cancellable, true);
+    assert.equal(told.at(-1)?.kind, 'end');
+    assert.ok(percentages.length > 3, `${percentages}`);
+    assert.deepEqual(
+      [...new Set(percentages)].sort((a, b) => a - b),
+      percentages,
+      'it only grows',
+    );
+    await client.stop();
+  });
 
-  fullRunIt('stops when the user cancels its progress', async () => {
+  it('stops when the user cancels its progress', async () => {
     let begun = 0;
     const client: LanguageClient = await withProgress((token, { kind }) => {
       if (kind !== 'begin' || ++begun > 1) return;
@@ -85,7 +81,7 @@ describe('language server: long work', () => {
     await client.stop();
   });
 
-  fullRunIt('reports progress with the client’s token', async () => {
+  it('reports progress with the client’s token', async () => {
     const tokens = new Set<string>();
     const client = await withProgress((token) => tokens.add(token));
     await simulate(client, client.open(large), 'zone=z1', { workDoneToken: 'mine' });
@@ -108,7 +104,7 @@ describe('language server: long work', () => {
       writeFileSync(join(folder, 'topology.yaml'), healthy);
       const client = await LanguageClient.ready();
       const uri = client.open(healthy);
-      for (const seed of partOf([7, 1], 2)) {
+      for (const seed of [7, 1]) {
         const args = [
           'simulate',
           'topology.yaml',

@@ -8,7 +8,6 @@ import type { Host } from '#server/lsp/host';
 import { JobRunner } from '#server/lsp/work/job-runner';
 import { workerName } from '#server/lsp/work/messages';
 import { topology } from '../../../../tools/bench/topologies';
-import { fullRunIt } from '../../../../tools/mocha/runs';
 import { serverBundle } from '../language-client';
 import { healthy } from '../topologies';
 
@@ -82,7 +81,7 @@ describe('the worker of the language server', () => {
     assert.deepEqual(answers.map(Boolean), [true, false]);
   });
 
-  fullRunIt('is replaced if it is terminated or runs out of memory', async () => {
+  it('is replaced if it is terminated or runs out of memory', async () => {
     const place = new Place();
     assert.ok(await place.play(healthy));
     const killed = place.play(healthy, 'zone=z2');

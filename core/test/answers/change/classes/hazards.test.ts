@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { change } from '#core/index';
-import { partOf } from '../../../../../tools/mocha/runs';
 
 const today = {
   tiup: readFileSync('server/test/acceptance/change/harmful-value-1/today/topology.yaml', 'utf8'),
@@ -68,8 +67,8 @@ describe('a setting that became a system variable', () => {
     ['security.require-secure-transport: true', 'require_secure_transport = true'],
     ['performance.memory-usage-alarm-ratio: 0.6', 'tidb_memory_usage_alarm_ratio = 0.6'],
   ] as const;
-  for (const [turn, [line, statement]] of rows.entries())
-    for (const restarting of partOf(['', ', log.file.max-days: 7'], 2, { turn }))
+  for (const [line, statement] of rows)
+    for (const restarting of ['', ', log.file.max-days: 7'])
       it(`${line}${restarting}`, () =>
         assert.ok(
           JSON.stringify(planned(setting('tidb', line + restarting)).steps).includes(

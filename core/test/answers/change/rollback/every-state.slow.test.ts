@@ -6,7 +6,7 @@ import type { Runbook } from '#core/answers/change/runbook';
 import { once } from '#core/base/collections/remembered';
 import { render } from '#core/base/messages/message';
 import { check, survive } from '#core/index';
-import { partOf, runs } from '../../../../../tools/mocha/runs';
+import { runs } from '../../../../../tools/mocha/runs';
 import { inputFiles, runbookOf } from '../written';
 import { type DrawnChange, kubernetesChanges, type Texts, tiupChanges } from './drawn-changes';
 import { filesOfState } from './state-files';
@@ -98,11 +98,7 @@ function judge({ today, wanted }: DrawnChange): boolean {
 }
 
 describe('every state of a plan and of its rollback', () => {
-  for (const [name, changes] of partOf(
-    Object.entries({ TiUP: tiupChanges, Kubernetes: kubernetesChanges }),
-    2,
-    { turn: 1 },
-  ))
+  for (const [name, changes] of Object.entries({ TiUP: tiupChanges, Kubernetes: kubernetesChanges }))
     it(`${name}: has no error and loses no failure that both ends survive, or a risk names it`, function () {
       this.timeout(0);
       const planned: boolean[] = [];

@@ -2,7 +2,6 @@
 
 import { strict as assert } from 'node:assert';
 import { change } from '#core/commands/change';
-import { partOf } from '../../../../../tools/mocha/runs';
 import { inputFiles } from '../written';
 
 const usual = {
@@ -82,7 +81,7 @@ const rows = Object.entries({ TiUP: topologyOf, Kubernetes: manifestOf }).flatMa
 );
 
 describe('a cluster that grows to three copies', () => {
-  for (const { platform, filesOf, start, wish } of partOf(rows, 9))
+  for (const { platform, filesOf, start, wish } of rows)
     it(`keeps serving on ${platform} from ${JSON.stringify(start)} to ${JSON.stringify(wish)}`, () => {
       const side = (shape: Partial<Shape>) => inputFiles(filesOf({ ...usual, ...shape }));
       const answer = change({ today: side(start), wanted: side(wish) }, { language: 'en' });

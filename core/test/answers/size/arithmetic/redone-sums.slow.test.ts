@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
 import type { RemedyKind } from '#core/model/results/remedy';
 import type { InputFile } from '#core/workspace/files';
-import { partOf } from '../../../../../tools/mocha/runs';
 import { size } from '../../../lazy-size/library';
 import { filesOf } from '../../../model/capacity/clusters';
 
@@ -137,7 +136,7 @@ const rows: readonly (readonly [string, readonly InputFile[], RemedyKind, RegExp
 ];
 
 describe('a reader can redo the printed arithmetic', () => {
-  for (const [name, files, kind, expected] of partOf(rows, 3))
+  for (const [name, files, kind, expected] of rows)
     it(`of ${name}`, () => {
       const answer = size(files);
       assert.ok(answer.ok);

@@ -6,7 +6,6 @@ import { WhatIf } from '#core/commands/what-if/what-if';
 import type { Wanted } from '#core/generate/what-if/control-definition';
 import type { PurchasePlan, UseChart } from '#core/model/results/size/purchase-plan';
 import { openWorkspace } from '#core/workspace/workspace';
-import { partOf } from '../../../../../tools/mocha/runs';
 
 const today = '2027-01-02';
 const zones = [1, 2, 3];
@@ -82,7 +81,7 @@ describe('the chart of a purchase plan', () => {
     ['a tried growth', dated(growing), {}, 'tikv disk-space', [6, 9, 12], { growth: 1 }],
     ['tried stores', dated(growing), {}, 'tikv disk-space', [6, 12], { tikv: 12 }],
   ];
-  for (const [what, text, choice, name, nodes, wanted] of partOf(rows, 3))
+  for (const [what, text, choice, name, nodes, wanted] of rows)
     it(`crosses the limit on each deadline and on no other day, with ${what}`, () => {
       const plan = planOf(text, choice, wanted);
       const chart = firstChart(plan);

@@ -2,7 +2,6 @@ import { strict as assert } from 'node:assert';
 import { sizeLazily as size } from '#core/commands';
 import { why } from '#core/index';
 import { whySummary } from '#core/present/summaries/why';
-import { partOf } from '../../../../../tools/mocha/runs';
 
 /** The percentages of a disk that TiKV's data and other files take. */
 type Use = readonly [data: number, other: number];
@@ -59,20 +58,17 @@ const lastCommands = (steps: readonly { readonly commands: readonly string[] }[]
 
 describe('what fills the disks', () => {
   // Three stores repair nothing and may fill to 80 %. Six must leave room for one of them: 80 % × 5/6 = 66 %.
-  for (const [uses, headline, isEnough] of partOf(
+  for (const [uses, headline, isEnough] of [
+    [alike(3, [38, 47]), 'The disks are 85 % full, but TiKV’s data takes only 38 %', true],
+    [alike(3, [70, 15]), 'The disks are 85 % full, but TiKV’s data takes only 70 %', true],
+    [alike(6, [20, 70]), 'The disks are 90 % full, but TiKV’s data takes only 20 %', true],
+    [alike(6, [70, 15]), 'The disks are 85 % full, but TiKV’s data takes only 70 %', false],
     [
-      [alike(3, [38, 47]), 'The disks are 85 % full, but TiKV’s data takes only 38 %', true],
-      [alike(3, [70, 15]), 'The disks are 85 % full, but TiKV’s data takes only 70 %', true],
-      [alike(6, [20, 70]), 'The disks are 90 % full, but TiKV’s data takes only 20 %', true],
-      [alike(6, [70, 15]), 'The disks are 85 % full, but TiKV’s data takes only 70 %', false],
-      [
-        [[30, 54], ...alike(5, [84, 1])],
-        'The disk of 10.0.1.11:20160 is 84 % full, but TiKV’s data takes only 30 %',
-        false,
-      ],
-    ] as const satisfies readonly (readonly [readonly Use[], string, boolean])[],
-    2,
-  )) {
+      [[30, 54], ...alike(5, [84, 1])],
+      'The disk of 10.0.1.11:20160 is 84 % full, but TiKV’s data takes only 30 %',
+      false,
+    ],
+  ] as const satisfies readonly (readonly [readonly Use[], string, boolean])[]) {
     it(`names the other files first on ${uses.length} disks at ${[...new Set(uses.map(String))].join(' and ')} %`, () => {
       const { sized, explained } = answersTo(dumped(uses));
       assert.deepEqual(sized.diskContents, explained.diskContents);
@@ -85,15 +81,12 @@ describe('what fills the disks', () => {
     });
   }
 
-  for (const [count, data] of partOf(
-    [
-      [3, 78],
-      [3, 81],
-      [6, 62],
-      [6, 70],
-    ] as const,
-    2,
-  )) {
+  for (const [count, data] of [
+    [3, 78],
+    [3, 81],
+    [6, 62],
+    [6, 70],
+  ] as const) {
     it(`says what size answers once the files are gone, for ${count} stores with ${data} % of data`, () => {
       const [before, after] = [12, 0].map((other) => answersTo(dumped(alike(count, [data, other]))).sized);
       const need = after?.needs.find(({ component }) => component === 'tikv');
@@ -171,25 +164,22 @@ describe('what fills the disks', () => {
     assert.equal(answersTo(planned(needed, observed)).sized.diskContents, undefined);
   });
 
-  for (const [settings, plan, named] of partOf(
+  for (const [settings, plan, named] of [
+    ['', '', []],
+    ['storage.reserve-space: 10GiB, raft-engine.purge-threshold: 15GiB', '', []],
     [
-      ['', '', []],
-      ['storage.reserve-space: 10GiB, raft-engine.purge-threshold: 15GiB', '', []],
-      [
-        'rocksdb.defaultcf.bottommost-level-compression: lz4',
-        '',
-        ['data rocksdb.defaultcf.bottommost-level-compression'],
-      ],
-      ['storage.reserve-space: 150GiB', '', ['placeholder storage.reserve-space']],
-      ['raft-engine.purge-threshold: 100GiB', '', ['raft-log raft-engine.purge-threshold']],
-      [
-        '',
-        'observed: { ingest: 10 MB/s }\nformulas: { gc_life_time: 72 h }',
-        ['old-versions tidb_gc_life_time'],
-      ],
-    ] as const,
-    2,
-  )) {
+      'rocksdb.defaultcf.bottommost-level-compression: lz4',
+      '',
+      ['data rocksdb.defaultcf.bottommost-level-compression'],
+    ],
+    ['storage.reserve-space: 150GiB', '', ['placeholder storage.reserve-space']],
+    ['raft-engine.purge-threshold: 100GiB', '', ['raft-log raft-engine.purge-threshold']],
+    [
+      '',
+      'observed: { ingest: 10 MB/s }\nformulas: { gc_life_time: 72 h }',
+      ['old-versions tidb_gc_life_time'],
+    ],
+  ] as const) {
     it(`names ${named[0] ?? 'no setting'} with {${settings}}`, () => {
       const { sized } = answersTo(planned(3, `workload: { data: 3 TB }\n${plan}`, settings));
       assert.deepEqual(

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { stringify } from 'yaml';
 import type { SizeCommandOptions } from '#core/commands/size';
 import type { InputFile } from '#core/workspace/files';
-import { partOf, runs } from '../../../../../tools/mocha/runs';
+import { runs } from '../../../../../tools/mocha/runs';
 import { size } from '../../../lazy-size/command';
 import { bareFiles, bareFilesOf, usualBare } from '../../agreement/bare';
 
@@ -53,15 +53,11 @@ describe('size of a bare cluster', () => {
   });
 
   // 2 TB take 1.14 TB on each of three stores, and 1.5 TiB is the next size.
-  for (const [volume, count, headline] of partOf(
-    [
-      ['100Gi', 3, 'Grow the 3 TiKV disks to 1.5 TiB now'],
-      ['1Gi', 3, 'Grow the 3 TiKV disks to 1.5 TiB'],
-      ['1Gi', 1, 'Grow the disk of TiKV to 1.5 TiB and add 2 TiKV, 1 TiDB and 2 PD, starting now'],
-    ] as const,
-    3,
-    { turn: 1 },
-  ))
+  for (const [volume, count, headline] of [
+    ['100Gi', 3, 'Grow the 3 TiKV disks to 1.5 TiB now'],
+    ['1Gi', 3, 'Grow the 3 TiKV disks to 1.5 TiB'],
+    ['1Gi', 1, 'Grow the disk of TiKV to 1.5 TiB and add 2 TiKV, 1 TiDB and 2 PD, starting now'],
+  ] as const)
     it(`leads with larger volumes for ${count} of ${volume}`, () => {
       const counts = { pd: count, tidb: count, tikv: count, tiflash: 0 };
       const files = bareFilesOf({ ...usualBare, platform: 'kubernetes', volume, counts });

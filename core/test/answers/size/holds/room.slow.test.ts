@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { stringify } from 'yaml';
-import { partOf, runs } from '../../../../../tools/mocha/runs';
+import { runs } from '../../../../../tools/mocha/runs';
 import { size } from '../../../lazy-size/command';
 
 /** Each inner list is a zone, with the disk of each store in TB. */
@@ -60,34 +60,17 @@ function assertVerdictTurns(zones: Zones, variant: Variant): void {
 describe('the room on TiKV’s disks', () => {
   const same = (count: number) => Array.from({ length: count }, () => 2);
   // A disk may be filled to 79 %. The figures are the TB of disk that can be used, with and without room for a repair.
-  for (const [zones, variant, usable, withoutRepair, fullest, limit] of partOf(
-    [
-      [[[2], [2], [2]], {}, 6, 6, 1, /^Each store has a replica of all data/],
-      [[same(3), same(3), same(3)], {}, 12, 18, 2 / 3, /rebuilt within its zone, on 2 TiKV/],
-      [[same(4), same(4), same(2)], {}, 6, 12, 1 / 2, /set by zone z3, where 1 TiKV/],
-      [[same(4), same(3), same(3)], {}, 12, 18, 2 / 3, /set by zone z2 and zone z3, where 2 TiKV/],
-      [[same(4)], { labels: '[host]' }, 6, 8, 3 / 4, /the other 3 TiKV must have room/],
-      [[[2], [2]], {}, 4, 4, 1, /^Each store has a replica of all data/],
-      [[[2], [2], [1]], {}, 3, 3, 1, /set by zone z3/],
-      [
-        [same(3), same(3), same(3)],
-        { plan: { objectives: { repair: 'replace' } } },
-        18,
-        18,
-        1,
-        /fill evenly/,
-      ],
-      [
-        [same(3), same(3), same(3)],
-        { plan: { formulas: { compression_ratio: 0.2 } } },
-        12,
-        18,
-        2 / 3,
-        /zone/,
-      ],
-    ] as const,
-    2,
-  ))
+  for (const [zones, variant, usable, withoutRepair, fullest, limit] of [
+    [[[2], [2], [2]], {}, 6, 6, 1, /^Each store has a replica of all data/],
+    [[same(3), same(3), same(3)], {}, 12, 18, 2 / 3, /rebuilt within its zone, on 2 TiKV/],
+    [[same(4), same(4), same(2)], {}, 6, 12, 1 / 2, /set by zone z3, where 1 TiKV/],
+    [[same(4), same(3), same(3)], {}, 12, 18, 2 / 3, /set by zone z2 and zone z3, where 2 TiKV/],
+    [[same(4)], { labels: '[host]' }, 6, 8, 3 / 4, /the other 3 TiKV must have room/],
+    [[[2], [2]], {}, 4, 4, 1, /^Each store has a replica of all data/],
+    [[[2], [2], [1]], {}, 3, 3, 1, /set by zone z3/],
+    [[same(3), same(3), same(3)], { plan: { objectives: { repair: 'replace' } } }, 18, 18, 1, /fill evenly/],
+    [[same(3), same(3), same(3)], { plan: { formulas: { compression_ratio: 0.2 } } }, 12, 18, 2 / 3, /zone/],
+  ] as const)
     it(`is ${usable} TB × 79 % for ${JSON.stringify([zones, variant])}`, () => {
       const { holds } = sized(zones, variant);
       assertNear(holds.usedBytes, usable * 0.79e12, 'usedBytes');
@@ -112,13 +95,10 @@ describe('the room on TiKV’s disks', () => {
 
   // The loss of the last store leaves the first zone with 4 TB. No replica leaves its zone, so a second zone of 4 TB must
   // not be balanced together with it.
-  for (const mixed of partOf(
-    [
-      [1, 2, 1, 4],
-      [1, 3, 4],
-    ],
-    1,
-  ))
+  for (const mixed of [
+    [1, 2, 1, 4],
+    [1, 3, 4],
+  ])
     it(`is set by the zone ${mixed} alone, and has the same relative range as on equal disks`, () => {
       const { holds } = sized([mixed, [4], [8]]);
       assertNear(holds.usedBytes, sized([mixed, [8], [8]]).holds.usedBytes ?? 0, 'usedBytes');
@@ -127,21 +107,18 @@ describe('the room on TiKV’s disks', () => {
     });
 
   // After the loss of the last zone, a disk of 3.84 TB would need a replica of more than four Regions in five.
-  for (const zones of partOf(
+  for (const zones of [
     [
-      [
-        [3.84, 2],
-        [3, 3.84, 1],
-        [1.92, 1, 1.5, 4],
-      ],
-      [
-        [4, 1],
-        [1.92, 1],
-        [3, 1, 3.84, 1.5, 3, 1],
-      ],
+      [3.84, 2],
+      [3, 3.84, 1],
+      [1.92, 1, 1.5, 4],
     ],
-    2,
-  ))
+    [
+      [4, 1],
+      [1.92, 1],
+      [3, 1, 3.84, 1.5, 3, 1],
+    ],
+  ])
     it(`is where PD’s checkers run out of stores, for ${JSON.stringify(zones)}`, () =>
       assertVerdictTurns(zones, { labels: '[zone, rack, host]', plan: { objectives: { survive: 'zone' } } }));
 

@@ -3,7 +3,6 @@ import { parseFile } from '#core/base/text/parse';
 import { compare } from '#core/index';
 import { readPlan } from '#core/input/formats/plan/read';
 import type { SizeResult } from '#core/model/results/size-result';
-import { fullRunIt } from '../../../../../tools/mocha/runs';
 import { size } from '../../../lazy-size/command';
 
 const gib = 2 ** 30;
@@ -143,7 +142,7 @@ describe('answers on one cluster', () => {
     assertNear([pinned], [free ?? 0]);
   });
 
-  fullRunIt('do not refuse a new store for a cache that today’s stores have too', () => {
+  it('do not refuse a new store for a cache that today’s stores have too', () => {
     const [topology] = filesWith('', { store: ', resource_control: { memory_limit: 16G }' });
     const shared = { path: 'a.yaml', text: topology?.text.replace(/host: [pd]/g, 'host: k') ?? '' };
     const answer = compare([shared], [], { language: 'en', edits: ['add 1 tikv'] });

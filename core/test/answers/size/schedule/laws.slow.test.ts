@@ -2,7 +2,6 @@ import { strict as assert } from 'node:assert';
 import { deliveriesOf } from '#core/answers/size/schedule/deliveries';
 import { firstStepsOf } from '#core/answers/size/schedule/steps';
 import { ordersOf } from '#core/answers/size/verdict/accepted-orders';
-import { partOf } from '../../../../../tools/mocha/runs';
 import { type Dated, measuredCpu, onDay } from './dated-cluster';
 
 const horizon = 24;
@@ -49,7 +48,7 @@ const clusters: readonly (Dated & { readonly growth: number })[] = [
 ];
 
 describe('the laws of dates', () => {
-  for (const row of partOf(clusters, 3, { keeps: ({ stores }) => stores === 9 })) {
+  for (const row of clusters) {
     const variant = ({ growth = row.growth, events = '', more = '' }): Dated => ({
       ...row,
       workload: row.workload.replace('{growth}', `${growth}`).replace('{events}', events),

@@ -1,6 +1,5 @@
 import { strict as assert } from 'node:assert';
 import { simulate, size } from '#core/index';
-import { partOf } from '../../../../../tools/mocha/runs';
 import { assertNear } from '../../../simulator/writes/cluster';
 
 const hourMs = 3_600_000;
@@ -103,7 +102,7 @@ describe('the outage that `size` finds room for', () => {
       'zone=z0',
     ],
   ];
-  for (const [title, setup, hours, failed = firstStore] of partOf(rows, 4)) {
+  for (const [title, setup, hours, failed = firstStore] of rows) {
     it(`passes in a simulation, and a longer one fills a disk: ${title}`, () => {
       const { fullMs = 0 } = roomOf(setup) ?? {};
       if (hours !== undefined) assertNear(fullMs, hours * hourMs, 0.02);
@@ -134,7 +133,7 @@ describe('the outage that `size` finds room for', () => {
     ['one Region takes all writes', { table: rising, more: 'formulas: { insert_share: 100 % }' }],
     ['PD rebuilds the replicas', { zones: [2, 2, 2], observed: 'storeUsed: 400 GB, ingest: 5 MB/s' }],
   ];
-  for (const [title, setup] of partOf(silent, 2)) {
+  for (const [title, setup] of silent) {
     it(`has no end, also in a simulation of three days, if ${title}`, () => {
       assert.equal(roomOf(setup), undefined);
       assert.equal(outageOf(setup, firstStore, 72 * hourMs).writes.fullMs, null);

@@ -8,7 +8,7 @@ import { blankStore, type Store } from '#core/engines/placement/model/store';
 import { regionScoreKeyOf } from '#core/engines/placement/settle/load';
 import { noStore } from '#core/engines/placement/settle/rows';
 import { type Sample, type SampleSpec, sampling } from '#core/engines/placement/settle/sample';
-import { fullRunIt, partOf, runs } from '../../../../../tools/mocha/runs';
+import { runs } from '../../../../../tools/mocha/runs';
 import { store, view, voterRule } from '../sketch';
 import { type Playable, smallClusters } from './clusters';
 import { played } from './pd-result';
@@ -84,9 +84,8 @@ function assertSamePairs(cluster: Playable, plays: readonly SettlePlay[], sample
 
 // `sampledBytes` relies on this to keep one sample for every amount of data.
 describe('a sample on equal stores', () => {
-  for (const cluster of partOf(
-    smallClusters.filter(({ view }) => new Set(view.stores.map(regionScoreKeyOf)).size === 1),
-    3,
+  for (const cluster of smallClusters.filter(
+    ({ view }) => new Set(view.stores.map(regionScoreKeyOf)).size === 1,
   ))
     it(`${cluster.name}: does not depend on the amount of data`, () => {
       const [little, much] = [5, 5000].map((usedGib) => sampled({ ...cluster, usedGib }).rows.storeIndexes);
@@ -95,7 +94,7 @@ describe('a sample on equal stores', () => {
 });
 
 describe('a sample of what a cluster settles to', () => {
-  for (const cluster of partOf(smallClusters, 6)) {
+  for (const cluster of smallClusters) {
     it(`${cluster.name}: each store holds what the settings lead to`, () => {
       const { peerShares } = sampled(cluster);
       peerShares.forEach((share, at) => {
@@ -109,7 +108,7 @@ describe('a sample of what a cluster settles to', () => {
     });
   }
 
-  for (const cluster of partOf(variedClusters, 9)) {
+  for (const cluster of variedClusters) {
     it(`${cluster.name}: stores, leaders and pairs match a full simulation of PD`, () => {
       const count = 100;
       const plays = [1, 2].map((seed) => played(cluster, count, seed));
@@ -128,7 +127,7 @@ describe('a sample of what a cluster settles to', () => {
     });
   }
 
-  fullRunIt('reports how many Regions PD leaves less isolated than they could be', () => {
+  it('reports how many Regions PD leaves less isolated than they could be', () => {
     const stuck = [...smallClusters, ...variedClusters].flatMap((cluster) => {
       const { stuckShare } = sampled(cluster);
       return stuckShare > 0 ? [`${cluster.name}: ${Math.round(stuckShare * 100)} %`] : [];

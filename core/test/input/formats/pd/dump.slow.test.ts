@@ -2,7 +2,6 @@ import { strict as assert } from 'node:assert';
 import { render } from '#core/base/messages/message';
 import { peerRoles } from '#core/input/cluster/running';
 import { readDump } from '#core/input/formats/pd/dump';
-import { fullRunIt } from '../../../../../tools/mocha/runs';
 
 function storesOf(text: string) {
   const { contents, findings } = readDump('state/store.json', text);
@@ -113,7 +112,7 @@ describe('pd-ctl region', () => {
     );
   });
 
-  fullRunIt('reads 250,000 Regions, and refuses a truncated dump', () => {
+  it('reads 250,000 Regions, and refuses a truncated dump', () => {
     const rows = Array.from({ length: 250_000 }, (_, id) => region(id, [{ store_id: 1 + (id % 5) }]));
     const text = JSON.stringify({ count: rows.length, regions: rows });
     const whole = readDump('region.json', text);

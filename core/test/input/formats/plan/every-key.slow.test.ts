@@ -5,7 +5,6 @@ import { simulate } from '#core/commands/simulate';
 import { survive } from '#core/commands/survive';
 import { planKeys } from '#core/input/formats/plan/keys';
 import { stepsOf } from '#core/input/formats/schema/key-spec';
-import { partOf } from '../../../../../tools/mocha/runs';
 import { size } from '../../../lazy-size/command';
 
 const store = (at: number) =>
@@ -149,7 +148,7 @@ function besides(path: string): Record<string, string> {
 const known = new Map<string, ReturnType<typeof answers>>();
 
 describe('every key of a plan changes an answer, or is reported as having no effect', () => {
-  for (const { path, example } of partOf(planKeys, 30)) {
+  for (const { path, example } of planKeys) {
     if (example === undefined) continue;
     it(path, () => {
       const others = { ...usual, ...besides(path) };

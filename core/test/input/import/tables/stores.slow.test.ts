@@ -3,7 +3,6 @@ import { render } from '#core/base/messages/message';
 import { importFiles } from '#core/generate/import/import';
 import { survive, why } from '#core/index';
 import { readPasted } from '#core/input/import/read';
-import { partOf } from '../../../../../tools/mocha/runs';
 import { closedForms, openForms, unreadForms } from './saved-forms';
 
 const label = (zone: string) =>
@@ -90,7 +89,7 @@ describe('a table of stores', () => {
 
   // The ticket has a second table, which earns a warning.
   const plainForms = Object.entries(forms).filter(([name]) => name !== 'Markdown in a ticket');
-  for (const [name, write] of partOf(plainForms, 6, { turn: 1 }))
+  for (const [name, write] of plainForms)
     it(`gives the same answers of why, survive and import as ${name}`, () => {
       const wanted = answersTo(reference);
       assert.ok(wanted.every(({ ok }: { ok: boolean }) => ok));
