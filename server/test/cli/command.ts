@@ -1,4 +1,4 @@
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync, type SpawnSyncReturns, spawnSync } from 'node:child_process';
 import { chmodSync, cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -28,6 +28,15 @@ const asNobody =
 
 /** The `bin` of an installed package. With it, every command runs through that, in a process of its own. */
 const installed = process.env.REGIONWISE_BIN;
+
+/** Removes the lines that a command prints after five seconds, because a busy machine brings them into any run. */
+export function withoutProgress({ code, out, err }: Outcome): Outcome {
+  return { code, out, err: err.replace(/^.+: \d+ (?:s …|%)\n/gm, '') };
+}
+
+function outcomeOf({ status, stdout, stderr }: SpawnSyncReturns<Buffer>): Outcome {
+  return withoutProgress({ code: status, out: stdout.toString('utf8'), err: stderr.toString('utf8') });
+}
 
 /** The thread that runs commands, as one bundle. */
 function builtThread(): string {
@@ -81,7 +90,7 @@ export function runInThread(errand: Omit<Errand, 'done'>): Outcome {
   port.postMessage({ ...errand, done });
   Atomics.wait(done, 0, 0, patienceMs);
   const outcome = receiveMessageOnPort(port)?.message as Outcome | undefined;
-  return outcome ?? { code: null, out: '', err: 'the command did not end' };
+  return withoutProgress(outcome ?? { code: null, out: '', err: 'the command did not end' });
 }
 
 /** A folder of its own with files in it, and the command run there as a user runs it. */
@@ -116,7 +125,7 @@ export class Desk {
       maxBuffer: 256 * 1024 * 1024,
       timeout: patienceMs,
     });
-    return { code: done.status, out: done.stdout.toString('utf8'), err: done.stderr.toString('utf8') };
+    return outcomeOf(done);
   }
 
   /** The same through a shell, the command as `regionwise`. */
@@ -128,7 +137,7 @@ export class Desk {
       timeout: patienceMs,
       maxBuffer: 64 * 1024 ** 2,
     });
-    return { code: done.status, out: done.stdout.toString('utf8'), err: done.stderr.toString('utf8') };
+    return outcomeOf(done);
   }
 
   /** Runs git in the folder, whatever the user's identity is. Throws if it fails. */

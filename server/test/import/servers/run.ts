@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { builtCommand, type Desk, type Outcome } from '../../cli/command';
+import { builtCommand, type Desk, type Outcome, withoutProgress } from '../../cli/command';
 import { nodeFlags } from '../../node-flags';
 
 /** Runs the command in its own process without blocking this one, whose servers must answer it. */
@@ -10,7 +10,7 @@ export function run(desk: Desk, args: readonly string[], env: Record<string, str
       process.execPath,
       [...nodeFlags, builtCommand(), ...args],
       options,
-      (_, out, err) => resolve({ code: child.exitCode, out, err }),
+      (_, out, err) => resolve(withoutProgress({ code: child.exitCode, out, err })),
     );
   });
 }
