@@ -1,94 +1,10 @@
 import { strict as assert } from 'node:assert';
-import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
-import type { Language } from '#core/base/messages/message';
-import { type InputFile, type Outcome, simulate, size, survive, why } from '#core/index';
-import { width } from '#core/model/results/width';
-import { simulateSummary } from '#core/present/summaries/simulate';
-import { sizeSummary } from '#core/present/summaries/size';
-import { surviveSummary } from '#core/present/summaries/survive';
-import { whySummary } from '#core/present/summaries/why';
 import type { Summary } from '#core/present/summary';
-import { summaryText } from '#server/cli/output/summary-text';
-import { createStyle } from '#server/cli/style';
-import type { Terminal } from '#server/cli/terminal';
-import { questions, tightRepair } from '../../../core/test/answers/agreement/drawn';
 import { runs } from '../../../tools/mocha/runs';
-
-const plain = createStyle('never', { env: {}, interactive: false } as Terminal);
-
-const print = (summary: Summary, language: Language = 'en', all = false) =>
-  summaryText(summary, { style: plain, language, all });
-
-function assertFits(summary: Summary, language: Language): void {
-  const text = print(summary, language);
-  const lines = text.trimEnd().split('\n');
-  const commands = summary.next.flatMap((step) => step.commands).flatMap((command) => command.split('\n'));
-  const tooWide = lines.filter(
-    (line) => width(line) > 100 && !commands.some((one) => one.trim() === line.trim()),
-  );
-  assert.deepEqual({ tooWide, fits: lines.length <= 30 }, { tooWide: [], fits: true }, text);
-  assert.ok(summary.figures.length <= 4);
-  assert.doesNotMatch(print(summary, language, true), /undefined|NaN|(?<!\$)\{[a-z]+\}/);
-}
-
-/** Asks all four commands. `fail`: by default the worst failure of the coarsest level. */
-function assertAnswersFit(files: readonly InputFile[], language: Language, fail?: string): void {
-  const options = { language };
-  const check = <Result>(
-    answer: Outcome<Result>,
-    summarize: (result: Result, given: typeof options) => Summary,
-  ) => {
-    assert.ok(answer.ok, answer.ok ? '' : answer.problem);
-    assertFits(summarize(answer.result, options), language);
-    return answer.result;
-  };
-  const { levels } = check(survive(files, options), surviveSummary);
-  const domain = fail ?? levels[0]?.failures.find(({ domains }) => domains.length === 1)?.domains[0];
-  check(size(files, options), sizeSummary);
-  const { stores = [] } =
-    domain === undefined ? {} : check(simulate(files, { language, fail: domain }), simulateSummary);
-  check(why(files, { language, fail: domain }), whySummary);
-  if (stores[0]) check(why(files, { language, store: stores[0].address }), whySummary);
-}
+import { assertFits, print } from './one-screen';
 
 describe('an answer in the terminal', () => {
-  const samples = readdirSync('samples').filter((name) => !/^(?:README\.md|changes|scenarios)$/.test(name));
-
-  for (const [at, name] of samples.entries()) {
-    it(`fits 30 lines of 100 columns: samples/${name}`, () => {
-      const files = readdirSync(`samples/${name}`, { recursive: true, encoding: 'utf8' })
-        .filter((file) => /\.(?:yaml|json|sql)$/.test(file) && !file.includes('scenario'))
-        .map((file) => ({
-          path: file.replaceAll('\\', '/'),
-          text: readFileSync(`samples/${name}/${file}`, 'utf8'),
-        }));
-      assertAnswersFit(files, at % 2 === 0 ? 'en' : 'zh-cn');
-    });
-  }
-
-  const written = readdirSync('samples/writes').filter((file) => file.endsWith('.yaml'));
-  const scenarios = written.filter((file) => file.includes('.scenario.'));
-  for (const [at, scenario] of scenarios.slice(0, runs(scenarios.length).numRuns).entries()) {
-    it(`fits, and meets its expectations: samples/writes/${scenario}`, () => {
-      const files = written.map((path) => ({ path, text: readFileSync(`samples/writes/${path}`, 'utf8') }));
-      const language = at % 2 === 0 ? 'en' : 'zh-cn';
-      const answer = simulate(files, { scenario, language });
-      assert.ok(answer.ok, answer.ok ? '' : answer.problem);
-      assertFits(simulateSummary(answer.result, { language }), language);
-      assert.deepEqual([...new Set(answer.result.expect.map(({ ok }) => ok))], [true]);
-    });
-  }
-
-  it('fits one screen for random clusters', () => {
-    fc.assert(
-      fc.property(questions, fc.constantFrom('en', 'zh-cn'), ({ files, fail }, language) =>
-        assertAnswersFit(files, language, fail),
-      ),
-      { ...runs(6), endOnFailure: true, examples: [[tightRepair, 'zh-cn']] },
-    );
-  }).timeout(0);
-
   it('fits one screen whatever the length of its parts', () => {
     const text = fc
       .nat(120)
