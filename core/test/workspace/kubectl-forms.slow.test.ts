@@ -2,7 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
+import { once } from '#core/base/collections/remembered';
 import { type InputFile, survive } from '#core/index';
+import { eachPair, eachValueOnce } from '../../../tools/mocha/combinations';
 import { type ExampleNode, type ExamplePod, nodeForms, password, podForms } from '../examples/kubectl-forms';
 import { type NodePool, nodeList } from '../examples/node-list';
 
@@ -42,44 +44,49 @@ const print = <Item>(
   items: readonly Item[],
 ) => forms.get(form)?.(items) ?? '';
 
+const forms = [
+  ...[...podForms.keys()].map((form) => ['Pods', form] as const),
+  ...[...nodeForms.keys()].map((form) => ['Nodes', form] as const),
+];
+
+// Reading a form does not depend on the placement, so forms and recordings are dealt out together.
+// Each form is tried with and without a lost Node.
+const rows = eachValueOnce(recordings, eachPair(forms, [false, true]));
+
 describe('the forms of kubectl, over the recorded placements', () => {
-  for (const [turn, { name, files, pools, runs }] of recordings.entries()) {
+  for (const [{ name, files, pools, runs }, [[kind, form], losesNode]] of rows) {
     const pods = Object.entries(runs[0] ?? {}).map(([name, node]): ExamplePod => ({ name, node }));
     const healthy: ExampleNode[] = JSON.parse(nodeList(pools).text).items.map(
       ({ metadata }: { metadata: ExampleNode }) => metadata,
     );
     const lastNode = pods.findLast(({ name }) => name.includes('tikv'))?.node;
-    const nodes = healthy.map((node) => ({ ...node, isLost: turn % 2 === 1 && node.name === lastNode }));
+    const nodes = healthy.map((node) => ({ ...node, isLost: losesNode && node.name === lastNode }));
     const [podsJson, nodesJson] = [print(podForms, '-o json', pods), print(nodeForms, '-o json', nodes)];
+    const [text, other] =
+      kind === 'Pods' ? [print(podForms, form, pods), nodesJson] : [print(nodeForms, form, nodes), podsJson];
+    const whole = once(() => answerFor(files, podsJson, nodesJson));
 
-    it(`gives ${name} the same marks in every form, or names what the form lacks`, () => {
-      const { marks } = answerFor(files, podsJson, nodesJson);
-      for (const [form, printed] of podForms) {
-        assert.equal(answerFor(files, printed(pods), nodesJson).marks, marks, `Pods as ${form}`);
-        assert.equal(
-          answerFor(files, print(nodeForms, '-o yaml', nodes) + printed(pods)).marks,
-          marks,
-          `one file, ${form}`,
-        );
-      }
-      for (const [form, printed] of nodeForms) {
-        const answer = answerFor(files, podsJson, printed(nodes));
-        const namesLack = form.includes('-L') && /does not show the labels/.test(answer.text);
-        assert.ok(answer.marks === marks || namesLack, `Nodes as ${form}: ${answer.marks} is not ${marks}`);
-      }
-    });
+    describe(`${name}${losesNode ? ' with a lost Node' : ''}, ${kind} as ${form}`, () => {
+      it('has the same marks as in JSON, or names what the form lacks', () => {
+        const answer = answerFor(files, text, other);
+        const namesLack =
+          kind === 'Nodes' && form.includes('-L') && /does not show the labels/.test(answer.text);
+        if (!namesLack) assert.equal(answer.marks, whole().marks);
+        if (kind === 'Pods')
+          assert.equal(
+            answerFor(files, print(nodeForms, '-o yaml', nodes) + text).marks,
+            whole().marks,
+            'one file',
+          );
+      });
 
-    it(`gains no tick for ${name} if a list is cut off or emptied`, () => {
-      const whole = answerFor(files, podsJson, nodesJson);
-      const cuts = [
-        ...[...podForms].map(([form, printed]) => ({ form, text: printed(pods), other: nodesJson })),
-        ...[...nodeForms].map(([form, printed]) => ({ form, text: printed(nodes), other: podsJson })),
-      ].flatMap((one) => [0, 0.02, 0.3, 0.6, 0.9].map((share) => ({ ...one, share })));
-      for (const { form, text, other, share } of cuts) {
-        const cut = answerFor(files, text.slice(0, text.length * share), other);
-        assert.ok(whole.isSafe || !cut.isSafe, `${share} of ${form} is safe`);
-        assert.ok(whole.hasTick || !cut.hasTick, `${share} of ${form} has a tick`);
-      }
+      it('gains no tick if the list is cut off or emptied', () => {
+        for (const share of [0, 0.02, 0.3, 0.6, 0.9]) {
+          const cut = answerFor(files, text.slice(0, text.length * share), other);
+          assert.ok(whole().isSafe || !cut.isSafe, `${share} of it is safe`);
+          assert.ok(whole().hasTick || !cut.hasTick, `${share} of it has a tick`);
+        }
+      });
     });
   }
 });

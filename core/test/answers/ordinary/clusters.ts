@@ -3,6 +3,7 @@ import { strict as assert } from 'node:assert';
 import { describeCluster } from '#core/model/description/describe';
 import type { InputFile } from '#core/workspace/files';
 import { openWorkspace } from '#core/workspace/workspace';
+import { eachPair } from '../../../../tools/mocha/combinations';
 
 export interface Ordinary {
   readonly stores: number;
@@ -15,13 +16,22 @@ export interface Ordinary {
 
 export const gib = 2 ** 30;
 
-export const ordinaryClusters: readonly Ordinary[] = [3, 4, 5, 6, 9, 12].flatMap((stores) =>
-  (['none', 'zones', 'isolated'] as const).flatMap((labels) =>
-    [10 * gib, 100 * gib, 2e12].flatMap((diskBytes) =>
-      (['tiup', 'kubernetes'] as const).map((platform) => ({ stores, labels, diskBytes, platform })),
-    ),
-  ),
-);
+export const ordinaryValues = {
+  stores: [3, 4, 5, 6, 9, 12],
+  labels: ['none', 'zones', 'isolated'],
+  diskBytes: [10 * gib, 100 * gib, 2e12],
+  platform: ['tiup', 'kubernetes'],
+} as const;
+
+/** Returns clusters in which each value meets each other one. `values` replaces some lists of `ordinaryValues`. */
+export function pairedClusters(
+  values: { [Key in keyof Ordinary]?: readonly Ordinary[Key][] } = {},
+): Ordinary[] {
+  const all = { ...ordinaryValues, ...values };
+  return eachPair(all.stores, all.labels, all.diskBytes, all.platform).map(
+    ([stores, labels, diskBytes, platform]) => ({ stores, labels, diskBytes, platform }),
+  );
+}
 
 export const nameOf = ({ stores, labels, diskBytes, platform }: Ordinary) =>
   `${stores} TiKV of ${Math.round(diskBytes / gib)} GiB, labels ${labels}, ${platform}`;

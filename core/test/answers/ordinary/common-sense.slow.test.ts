@@ -4,19 +4,30 @@ import { holdsOf } from '#core/answers/size/holds/holds';
 import { trialSize } from '#core/answers/size/quick-size';
 import { compare, simulate } from '#core/index';
 import { size } from '../../lazy-size/library';
-import { described, filesOf, gib, nameOf, type Ordinary, ordinaryClusters, roomByHand } from './clusters';
+import {
+  described,
+  filesOf,
+  gib,
+  nameOf,
+  type Ordinary,
+  ordinaryValues,
+  pairedClusters,
+  roomByHand,
+} from './clusters';
 
-/** Adds a test for each cluster that `applies` accepts. The usual run takes one in `step`. */
-function law(
-  title: string,
-  step: number,
-  holds: (cluster: Ordinary) => void,
-  applies = (_: Ordinary) => true,
-) {
+/** Adds a test for each cluster. */
+function law(title: string, clusters: readonly Ordinary[], holds: (cluster: Ordinary) => void) {
   describe(title, () => {
-    for (const cluster of ordinaryClusters.filter(applies)) it(nameOf(cluster), () => holds(cluster));
+    for (const cluster of clusters) it(nameOf(cluster), () => holds(cluster));
   });
 }
+
+const paired = pairedClusters();
+
+/** The room depends on the count, the labels and the disk together, so it gets all their combinations. */
+const everyLayout = ordinaryValues.diskBytes.flatMap((diskBytes) =>
+  pairedClusters({ diskBytes: [diskBytes] }),
+);
 
 function differences(today: Ordinary, changes: Partial<Ordinary>) {
   const answer = compare(filesOf(today), [filesOf({ ...today, ...changes })]);
@@ -34,7 +45,7 @@ function lacksStores(cluster: Ordinary, bytes: number): boolean {
 }
 
 describe('the answers for ordinary clusters', () => {
-  law('give the room that arithmetic gives', 11, (cluster) => {
+  law('give the room that arithmetic gives', everyLayout, (cluster) => {
     const [inPlace, anywhere] = roomByHand(cluster);
     const { usedBytes, usedBytesInPlace, innodbSize } = holdsOf(described(filesOf(cluster)));
     assert.ok(Math.abs((usedBytes ?? 0) / anywhere - 1) < 0.005, `${usedBytes}`);
@@ -46,7 +57,7 @@ describe('the answers for ordinary clusters', () => {
     );
   });
 
-  law('call larger disks a gain', 53, (cluster) => {
+  law('call larger disks a gain', paired, (cluster) => {
     const { gains, drawbacks } = differences(cluster, { diskBytes: 2 * cluster.diskBytes });
     assert.ok(gains.some(({ what }) => what === 'capacity'));
     assert.deepEqual(drawbacks, []);
@@ -54,18 +65,17 @@ describe('the answers for ordinary clusters', () => {
 
   law(
     'call one more store in each zone a gain',
-    37,
+    pairedClusters({ labels: ['zones', 'isolated'] }),
     (cluster) => {
       const { gains, drawbacks } = differences(cluster, { stores: cluster.stores + 3 });
       assert.notDeepEqual(gains, []);
       assert.deepEqual(drawbacks, []);
     },
-    ({ labels }) => labels !== 'none',
   );
 
   law(
     'let correct labels cost no survival, and room only in unequal zones or on small disks',
-    19,
+    pairedClusters({ labels: ['none'] }),
     (cluster) => {
       const { drawbacks } = differences(cluster, { labels: 'zones' });
       const mayCostRoom = cluster.stores % 3 !== 0 || cluster.diskBytes <= 25 * gib;
@@ -74,17 +84,16 @@ describe('the answers for ordinary clusters', () => {
         [],
       );
     },
-    ({ labels }) => labels === 'none',
   );
 
-  law('name fewer than three replicas as the first drawback', 107, (cluster) => {
+  law('name fewer than three replicas as the first drawback', paired, (cluster) => {
     for (const replicas of [1, 2])
       assert.equal(differences(cluster, { replicas }).drawbacks[0]?.what, 'survival');
   });
 
   law(
     'ask for no node back if a tenth more data follows a saving',
-    19,
+    pairedClusters({ stores: [9, 12] }),
     (cluster) => {
       const [roomOfSix] = roomByHand({ ...cluster, stores: 6 });
       const counts = [0.5, 0.95].flatMap((share) => {
@@ -98,10 +107,9 @@ describe('the answers for ordinary clusters', () => {
       });
       assert.notDeepEqual(counts, []);
     },
-    ({ stores }) => stores >= 9,
   );
 
-  law('end no repair clearly above PD’s limit', 37, (cluster) => {
+  law('end no repair clearly above PD’s limit', paired, (cluster) => {
     const fail = cluster.platform === 'tiup' ? '10.0.1.11' : 'store=shop-tikv-0';
     for (const files of [filesOf(cluster), withData(cluster, 1.1 * roomByHand(cluster)[1])]) {
       const answer = simulate(files, { fail });
