@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { type Browser, chromium } from 'playwright-core';
+import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
 
 /** Debian's Chromium without the browser's own windows, which cost CPU even unseen. Playwright's download is not used. */
 const executablePath = process.env.CHROMIUM ?? '/usr/lib/chromium/chromium-headless-shell';
@@ -25,4 +25,14 @@ export function launchChromium(moreArgs: readonly string[] = []): Promise<Browse
     throw new Error(`${executablePath} is missing: run tools/ci/setup-editor.sh, or set CHROMIUM`);
   }
   return chromium.launch({ executablePath, args: [...args, ...moreArgs], headless: true });
+}
+
+/** The longest time that a test waits for a page. It only finds hangs, so it allows for a very busy machine. */
+export const patienceMs = 120_000;
+
+/** Opens a page whose waits have that patience. */
+export async function newPage(browser: Browser, options?: BrowserContextOptions): Promise<Page> {
+  const page = await browser.newPage(options);
+  page.setDefaultTimeout(patienceMs);
+  return page;
 }

@@ -27,7 +27,7 @@ export async function changes(workbench: Workbench, editor: Editor, tally: Tally
     git('commit', '-m', 'Deploy');
     copy('replace-machine.yaml', 'shop.yaml');
     await workbench.closeAll();
-    await workbench.runCommand('View: Toggle Primary Side Bar Visibility');
+    await workbench.setSideBar('hidden');
     await workbench.openFile('prod/shop.yaml');
     await workbench.clickUntil(
       page.locator('.codelens-decoration a', { hasText: 'Δ' }),

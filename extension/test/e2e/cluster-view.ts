@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
+import { emptyFolder } from './empty-folder';
 import type { Workbench } from './workbench';
 
 /** Tests the side bar, in the workspace of the imported cluster. One of that cluster's three stores is down. */
@@ -14,7 +15,7 @@ export async function clusterView(workbench: Workbench, editor: Editor, tally: T
     async () => {
       await workbench.closeAll();
       writeFileSync(
-        join(editor.workspace, '../inherited/shop/second.scenario.yaml'),
+        join(emptyFolder(editor), 'shop/second.scenario.yaml'),
         'topology: topology.yaml\nevents: [{ at: 0 s, fail: machine=10.8.2.2 }]\n',
       );
       await workbench.clickUntil(

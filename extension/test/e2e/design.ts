@@ -1,14 +1,15 @@
 import { strict as assert } from 'node:assert';
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { grown, peak, printed, valuesOf } from '../../../core/test/input/import/statuses';
 import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
+import { emptyFolder, openEmptyFolder } from './empty-folder';
 import type { Workbench } from './workbench';
 
 /** Tests designing a cluster for a workload, starting from an empty folder. */
 export async function design(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
-  const folder = join(editor.workspace, '../shop');
+  const folder = emptyFolder(editor);
   const read = (path: string) => readFileSync(join(folder, path), 'utf8');
   const button = (name: string) =>
     workbench
@@ -21,9 +22,7 @@ export async function design(workbench: Workbench, editor: Editor, tally: Tally)
   const field = (name: string) => workbench.webview().getByRole('textbox', { name });
 
   await tally.step('the form opens at once in an empty folder, and leads to designs', async () => {
-    mkdirSync(folder);
-    await workbench.page.goto(editor.url.replace(editor.workspace, folder));
-    await workbench.page.locator('.explorer-folders-view').waitFor();
+    await openEmptyFolder(workbench, editor);
     await workbench.runCommand('Regionwise: New Topology…');
     await workbench.webview().getByText('Fill in “Data”').waitFor();
     await workbench.screenshot('design-1-empty');
@@ -92,18 +91,13 @@ export async function design(workbench: Workbench, editor: Editor, tally: Tally)
 
   await tally.step('in an empty folder, the pasted status of a MySQL leads to a written design', async () => {
     const { page } = workbench;
-    const migration = join(editor.workspace, '../migration');
     const before = valuesOf('mysql-8.4.2');
     const paste = async (text: string) => {
       await page.evaluate((textInPage) => navigator.clipboard.writeText(textInPage), text);
       await field('Measure it on MySQL…').press('Control+A');
       await field('Measure it on MySQL…').press('Control+V');
     };
-    mkdirSync(migration);
-    await workbench.closeAll();
-    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-    await page.goto(editor.url.replace(editor.workspace, migration));
-    await page.locator('.explorer-folders-view').waitFor();
+    await openEmptyFolder(workbench, editor);
     await workbench.runCommand('Regionwise: New Topology…');
     await field('Peak QPS').fill('1k');
     await workbench.clickUntil(
@@ -135,7 +129,7 @@ export async function design(workbench: Workbench, editor: Editor, tally: Tally)
     await workbench.lenses('Survives any one zone');
     await workbench.screenshot('design-13-written');
     assert.match(
-      readFileSync(join(migration, 'topology.plan.yaml'), 'utf8'),
+      read('topology.plan.yaml'),
       /innodbSize: 2 TB.*qps: 5000.*reads: 90 %.*connections: 51.*costPerQuery: heavy/s,
     );
     assert.deepEqual(workbench.policyViolations, []);

@@ -3,7 +3,7 @@ import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
-import type { Workbench } from './workbench';
+import { pollMs, type Workbench } from './workbench';
 
 /** Tests that an edit shows its effect once on its line, in the colour of its mark and with a hover. */
 export async function editHint(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
@@ -39,7 +39,7 @@ export async function editHint(workbench: Workbench, editor: Editor, tally: Tall
 
 /** Waits for a hint with this text, and returns its colour and a point on it. */
 export async function drawnHint({ page }: Workbench, text: string) {
-  const hint = await (await page.waitForFunction(findHint, text)).jsonValue();
+  const hint = await (await page.waitForFunction(findHint, text, { polling: pollMs })).jsonValue();
   assert.ok(hint);
   return hint;
 }

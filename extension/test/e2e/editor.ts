@@ -7,6 +7,7 @@ import {
   readdirSync,
   readFileSync,
   rmSync,
+  symlinkSync,
   writeFileSync,
 } from 'node:fs';
 import { createServer } from 'node:net';
@@ -19,18 +20,40 @@ const cache =
   process.env.REGIONWISE_E2E_CACHE ??
   join(process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache'), 'regionwise-e2e');
 const nodeFolder = join(cache, 'node-24/node_modules/.bin');
-const codeServer = join(cache, 'code-server-4.139.1/node_modules/.bin/code-server');
+const modules = join(cache, 'code-server-4.139.1/node_modules');
+const codeServer = join(modules, '.bin/code-server');
+
+/**
+ * The built-in extensions that the walks need: the languages of our files, the preview of Markdown and the themes. The
+ * ninety others would be scanned, and a dozen of them started, at each load of the window.
+ */
+const builtIns = [
+  'ini',
+  'json',
+  'log',
+  'markdown-basics',
+  'markdown-language-features',
+  'shellscript',
+  'sql',
+  'theme-defaults',
+  'theme-seti',
+  'yaml',
+];
 
 /**
  * The settings that make VS Code behave the same on every machine, without prompts or popups. The folder stays
  * untrusted, because the extension must work in an untrusted folder.
  */
 const settings = {
+  // No walk uses the breadcrumbs, the command center, the layout buttons or the local history, and each costs CPU.
+  'breadcrumbs.enabled': false,
   'chat.disableAIFeatures': true,
   'editor.cursorBlinking': 'solid',
+  'editor.experimental.asyncTokenization': false,
   'editor.fontSize': 13,
   'editor.minimap.enabled': false,
   'editor.stickyScroll.enabled': false,
+  'explorer.autoReveal': false,
   'extensions.autoCheckUpdates': false,
   'extensions.ignoreRecommendations': true,
   'files.autoSave': 'off',
@@ -42,12 +65,15 @@ const settings = {
   'telemetry.telemetryLevel': 'off',
   'testing.automaticallyOpenTestResults': 'neverOpen',
   'update.mode': 'none',
+  'window.commandCenter': false,
   'workbench.colorTheme': 'Default Light Modern',
   // Without a GPU, rounded corners and shadows are slow to draw.
   'workbench.experimental.modernUI': false,
   'workbench.shadows': false,
   // A newly loaded webview takes the focus, which would close the list that a step is about to use.
   'workbench.quickOpen.closeOnFocusLost': false,
+  'workbench.layoutControl.enabled': false,
+  'workbench.localHistory.enabled': false,
   'workbench.reduceMotion': 'on',
   'workbench.secondarySideBar.defaultVisibility': 'hidden',
   'workbench.startupEditor': 'none',
@@ -83,11 +109,15 @@ export async function startEditor(vsix: string, samples: string): Promise<Editor
   writeFileSync(join(home, 'user/User/settings.json'), JSON.stringify(settings));
   writeFileSync(join(home, 'user/User/keybindings.json'), JSON.stringify(keybindings));
   writeFileSync(join(home, 'config.yaml'), '');
+  mkdirSync(join(home, 'built-in'));
+  for (const name of builtIns)
+    symlinkSync(join(modules, 'code-server/lib/vscode/extensions', name), join(home, 'built-in', name));
 
   const profile = [
     ['--config', join(home, 'config.yaml')],
     ['--user-data-dir', join(home, 'user')],
     ['--extensions-dir', join(home, 'extensions')],
+    ['--builtin-extensions-dir', join(home, 'built-in')],
   ].flat();
   const env = { ...process.env, PATH: `${nodeFolder}:${process.env.PATH}` };
   try {
@@ -145,13 +175,13 @@ async function freePort(): Promise<number> {
 }
 
 async function waitUntilServing(url: string, child: ChildProcess): Promise<void> {
-  for (let attempt = 0; attempt < 120; attempt += 1) {
+  for (let attempt = 0; attempt < 360; attempt += 1) {
     if (child.exitCode !== null) throw new Error(`code-server ended with ${child.exitCode}`);
     const answer = await fetch(url).catch(() => undefined);
     if (answer?.ok) return;
     await sleep(500);
   }
-  throw new Error('code-server did not answer within a minute');
+  throw new Error('code-server did not answer within three minutes');
 }
 
 async function killProcessGroup(child: ChildProcess): Promise<void> {

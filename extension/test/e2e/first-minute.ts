@@ -12,7 +12,7 @@ export async function firstMinute(workbench: Workbench, editor: Editor, tally: T
   const { page } = workbench;
 
   await tally.step('an empty window has the icon, and "tidb" finds the commands', async () => {
-    await page.goto(editor.url.replace(/\?.*/, '?ew=true'));
+    await workbench.load(editor.url.replace(/\?.*/, '?ew=true'), '.activitybar');
     const sample = page.locator('.sidebar .monaco-button', { hasText: 'Open a Sample' });
     await workbench.clickUntil(
       page.locator('.activitybar').getByRole('tab', { name: 'Regionwise', selected: false }),
@@ -46,7 +46,6 @@ export async function firstMinute(workbench: Workbench, editor: Editor, tally: T
       const frame = await (await report.locator('main').elementHandle())?.ownerFrame();
       assert.ok(frame);
       assert.deepEqual(await audit(frame, everyRule), []);
-      await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
       await workbench.clickUntil(
         report.getByRole('button', { name: 'Copy the purchase request' }),
         report.getByRole('button', { name: 'Copied' }),

@@ -1,15 +1,16 @@
 import { strict as assert } from 'node:assert';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { display, stores } from '../../../server/test/pasted';
 import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
+import { emptyFolder, openEmptyFolder } from './empty-folder';
 import type { Workbench } from './workbench';
 
 /** Tests importing the copied output of `tiup cluster display`. */
 export async function importClipboard(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
-  const folder = join(editor.workspace, '../inherited');
+  const folder = emptyFolder(editor);
   const read = (path: string) => readFileSync(join(folder, path), 'utf8');
   const copy = (text: string) =>
     page.evaluate((textInPage) => navigator.clipboard.writeText(textInPage), text);
@@ -17,11 +18,8 @@ export async function importClipboard(workbench: Workbench, editor: Editor, tall
     workbench.webview().getByRole('listitem').filter({ hasText: command });
 
   await tally.step('the clipboard is imported and opened, and overwrites nothing', async () => {
-    mkdirSync(folder);
+    await openEmptyFolder(workbench, editor);
     writeFileSync(join(folder, 'topology.yaml'), '# mine\n');
-    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-    await page.goto(editor.url.replace(editor.workspace, folder));
-    await page.locator('.explorer-folders-view').waitFor();
     await copy(display.replace(/(10\.8\.2\.1:.*)Up {2}/, '$1Down'));
     await workbench.runCommand('Regionwise: Import from Clipboard');
     await workbench.tab('topology.yaml').waitFor();

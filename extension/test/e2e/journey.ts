@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
@@ -18,8 +18,7 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
   const line = before.split('\n').findIndex((text) => text.includes(typo)) + 1;
   const column = (before.split('\n')[line - 1] ?? '').indexOf(typo) + 1;
 
-  await tally.step('VS Code loads a folder that it does not trust', async () => {
-    await workbench.load(editor.url);
+  await tally.step('VS Code does not trust the folder', async () => {
     await workbench.page.locator('.statusbar-item', { hasText: 'Restricted Mode' }).waitFor();
   });
 
@@ -103,13 +102,6 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.screenshot('fixed');
   });
 
-  await tally.step('the report is back after a reload', async () => {
-    await workbench.reload();
-    await workbench
-      .webview()
-      .getByRole('tab', { name: /^Findings/, selected: true })
-      .waitFor();
-  });
   await workbench.closeAll();
 
   await testWriting(workbench, editor, tally);
@@ -133,7 +125,7 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
   await tally.step('a machine picked in the report is drawn as failed, beside the text', async () => {
     await workbench.closeAll();
     await workbench.openFile('six-stores/topology.yaml');
-    await workbench.runCommand('View: Toggle Primary Side Bar Visibility');
+    await workbench.setSideBar('hidden');
     await workbench.runCommand('Regionwise: Show Report');
     await workbench.webview().locator('.topology').first().waitFor();
     await workbench.lenses('Machine loss');
@@ -159,6 +151,8 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
       .locator('h1', { hasText: /\p{Script=Han}/u })
       .waitFor();
     await workbench.screenshot('chinese');
+    rmSync(join(editor.workspace, '.vscode/settings.json'));
+    await workbench.lenses('Machine loss');
   });
 
   await tally.step('a webview breaks no security policy', async () => {

@@ -14,11 +14,6 @@ export async function keptWork(workbench: Workbench, editor: Editor, tally: Tall
   const panel = () => workbench.webview().locator('.panel.open');
   const button = (name: string | RegExp) => panel().getByRole('button', { name, exact: true });
   const column = (name: string) => panel().getByRole('columnheader', { name });
-  const openTab = (name: string) => {
-    const tab = (selected?: true) =>
-      workbench.webview().getByRole('tab', { name, ...(selected && { selected }) });
-    return workbench.clickUntil(tab(), tab(true));
-  };
   const version = () => workbench.webview().getByRole('combobox', { name: 'Showing:' });
   const chip = (role: string) => button(`Take back: Add 1 ${role} machine in z2`);
   const add = async (role: string) => {
@@ -44,21 +39,25 @@ export async function keptWork(workbench: Workbench, editor: Editor, tally: Tall
     assert.equal(await button(/^Take back/).count(), 1);
   });
 
-  await tally.step('the proposal and its history outlast another file and a reload', async () => {
-    await workbench.focusEditor();
-    await workbench.openFile('six-stores/topology.yaml');
-    await workbench.webview().locator('header h2', { hasText: 'six-stores' }).waitFor();
-    await workbench.openFile('kept-work/topology.yaml');
-    await workbench.webview().locator('[data-proposes]').waitFor();
-    await openTab('Overview');
-    assert.equal(await version().inputValue(), 'today');
-    await openTab('Design');
-    await chip('TiKV').waitFor();
-    await workbench.reload();
-    await chip('TiKV').waitFor();
-    await button('Undo').click();
-    await chip('TiDB').waitFor();
-  });
+  await tally.step(
+    'the report’s tab, the proposal and its history outlast another file and a reload',
+    async () => {
+      await workbench.focusEditor();
+      await workbench.openFile('six-stores/topology.yaml');
+      await workbench.webview().locator('header h2', { hasText: 'six-stores' }).waitFor();
+      await workbench.openFile('kept-work/topology.yaml');
+      await workbench.webview().locator('[data-proposes]').waitFor();
+      await workbench.openTab('Overview');
+      assert.equal(await version().inputValue(), 'today');
+      await workbench.openTab('Design');
+      await chip('TiKV').waitFor();
+      await workbench.reload();
+      await workbench.webview().getByRole('tab', { name: 'Design', selected: true }).waitFor();
+      await chip('TiKV').waitFor();
+      await button('Undo').click();
+      await chip('TiDB').waitFor();
+    },
+  );
 
   await tally.step('a new machine of the proposal is failed', async () => {
     await workbench.clickUntil(button('Try failures'), panel().getByText('This is the proposal'));
@@ -69,7 +68,7 @@ export async function keptWork(workbench: Workbench, editor: Editor, tally: Tall
     await version().selectOption('today');
     await panel().getByText('This is the proposal').waitFor({ state: 'detached' });
     await workbench.screenshot('kept-2-today');
-    await openTab('Design');
+    await workbench.openTab('Design');
   });
 
   await tally.step('an alternative is named, reopened, deleted and applied', async () => {

@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Tally } from '../../../tools/ci/tally';
+import { drawnHint } from './edit-hint';
 import type { Editor } from './editor';
 import type { Workbench } from './workbench';
 
@@ -23,11 +24,7 @@ export async function lenses(workbench: Workbench, editor: Editor, tally: Tally)
     await workbench.lenses(/^Simulate….*Report.*USD/);
     assert.equal(rows.length, 4, 'the verdicts, the commands, TiDB and TiKV');
     await page.locator('.view-line', { hasText: /28GB.*·\s44\s%\sof\smemory/ }).waitFor();
-    await page.waitForFunction(() =>
-      [...document.querySelectorAll('.view-line span')].some((span) =>
-        getComputedStyle(span, '::after').content.includes('no room to repair'),
-      ),
-    );
+    await drawnHint(workbench, 'no room to repair');
     await workbench.screenshot('lenses');
   });
 

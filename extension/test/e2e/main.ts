@@ -1,6 +1,6 @@
 /**
- * Tests the packaged extension in a real VS Code. Each test is a "walk" through one feature. To run the usual
- * walks or others: `npm run package && npm run test:editor [-- WALK…]`. `PROPERTY_FACTOR=1` runs all.
+ * Tests the packaged extension in a real VS Code. Each test is a "walk" through one feature, and all walks share one
+ * editor. To run all or some of them: `npm run package && npm run test:editor [-- WALK…]`.
  */
 
 import { mkdirSync } from 'node:fs';
@@ -64,20 +64,18 @@ const walks = {
   oddStore,
   pods,
   fullCluster,
-  // This walk leaves the folder of the samples.
+  sampleRows,
+  // These walks leave the folder of the samples, and come last so that it need not be loaded again.
   design,
   importClipboard,
   clusterView,
   firstMinute,
   rightFiles,
-  sampleRows,
 };
 
 async function main(): Promise<void> {
   const names = process.argv.slice(2);
-  const chosen = Object.entries(walks).flatMap(([name, walk]) =>
-    names.length === 0 || names.includes(name) ? walk : [],
-  );
+  const chosen = Object.entries(walks).filter(([name]) => names.length === 0 || names.includes(name));
   if (chosen.length < names.length) throw new Error(`The walks are: ${Object.keys(walks).join(', ')}`);
   mkdirSync(screenshots, { recursive: true });
   const editor = await startEditor('out/regionwise.vsix', 'samples');
@@ -87,12 +85,17 @@ async function main(): Promise<void> {
   }
   const browser = await launchChromium(testArgs);
   try {
-    const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+    const page = await browser.newPage({
+      viewport: { width: 1440, height: 900 },
+      permissions: ['clipboard-read', 'clipboard-write'],
+    });
     const workbench = new Workbench(page, screenshots);
     const tally = new Tally('e2e', (step) => workbench.screenshot(`failed-${step.replaceAll(/\W+/g, '-')}`));
-    // The journey opens the editor itself.
-    if (chosen[0] !== journey) await workbench.load(editor.url);
-    for (const walk of chosen) await walk(workbench, editor, tally);
+    await workbench.load(editor.url);
+    for (const [name, walk] of chosen) {
+      console.log(name);
+      await walk(workbench, editor, tally);
+    }
     tally.close();
   } finally {
     await browser.close();

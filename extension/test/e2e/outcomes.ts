@@ -15,7 +15,6 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
   const toast = (words: string | RegExp) => page.locator('.notification-toast', { hasText: words }).first();
 
   await tally.step('every component has its outcome on its line', async () => {
-    rmSync(join(editor.workspace, '.vscode'), { recursive: true, force: true });
     await workbench.closeAll();
     await workbench.clearSimulations();
     await workbench.openFile('three-zones/topology.yaml');
@@ -138,14 +137,8 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
 }
 
 /** Waits until the outcome after the first visible line that contains `text` matches `words`. */
-export async function waitForLineMark(workbench: Workbench, text: string, words: RegExp): Promise<void> {
-  let found = '';
-  for (let attempt = 0; attempt < 300; attempt += 1) {
-    found = await outcomeOnLine(workbench, text);
-    if (words.test(found)) return;
-    await workbench.page.waitForTimeout(100);
-  }
-  assert.match(found, words, text);
+export function waitForLineMark(workbench: Workbench, text: string, words: RegExp): Promise<void> {
+  return workbench.eventually(async () => assert.match(await outcomeOnLine(workbench, text), words));
 }
 
 /** Returns the decoration after the first visible line that contains `text`. VS Code draws it as CSS `::after` content. */

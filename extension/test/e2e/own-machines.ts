@@ -111,7 +111,6 @@ export async function ownMachines(workbench: Workbench, editor: Editor, tally: T
   await tally.step('Apply takes the addresses as a pasted list', async () => {
     await workbench.clickUntil(button('Apply'), button('Write the files'));
     const addresses = upTo(await form().locator('input').count()).map((n) => `10.8.9.${n}`);
-    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
     // The last machine gets an address of another site, which must be confirmed.
     const lastLabel = await form().locator('label').last().textContent();
     addresses.splice(-1, 1, lastLabel?.includes('fra1') ? '10.8.2.99' : '10.8.1.99');

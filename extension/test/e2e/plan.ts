@@ -86,9 +86,8 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
   await tally.step('the report has the capacity', async () => {
     await workbench.closeAll();
     await workbench.openFile(topology);
-    await workbench.runCommand('Regionwise: Show Report');
-    const capacity = workbench.webview().locator('.capacity');
-    await workbench.clickUntil(workbench.webview().getByRole('tab', { name: 'Capacity' }), capacity);
+    await workbench.showReport('Capacity');
+    await workbench.webview().locator('.capacity').waitFor();
     await workbench.screenshot('plan-report');
   });
 

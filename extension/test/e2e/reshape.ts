@@ -108,13 +108,13 @@ export async function reshape(workbench: Workbench, editor: Editor, tally: Tally
       await tab().getByText('★ leaders').waitFor();
       await choose(button('Add a node in z2'), 'TiDB');
       await row('One region fails', /✕ fails without east/);
-      await button(/steps, about/).waitFor({ timeout: 120_000 });
+      await button(/steps, about/).waitFor();
       await workbench.screenshot('reshape-4-cities');
       await button('Save as page…').click();
       await page
         .locator('.quick-input-widget', { hasText: 'OK' })
         .getByRole('button', { name: 'OK' })
-        .click({ timeout: 120_000 });
+        .click();
       await page.locator('.notification-toast', { hasText: 'Saved' }).waitFor();
       const saved = await page.context().browser()?.newPage();
       assert.ok(saved);

@@ -62,9 +62,7 @@ export async function rightFiles(workbench: Workbench, editor: Editor, tally: Ta
     for (const [index, text] of onDisk('test').entries()) assert.notEqual(text, before[index]);
     await workbench.screenshot('apply-saved');
     await notice('Changed').getByRole('button', { name: 'Undo' }).click();
-    for (let tries = 0; tries < 100 && onDisk('test').join() !== before.join(); tries++)
-      await page.waitForTimeout(100);
-    assert.deepEqual(onDisk('test'), before);
+    await workbench.eventually(() => assert.deepEqual(onDisk('test'), before));
     assert.deepEqual(onDisk('prod'), original);
     await untilSaved();
     await workbench.closeAll();
@@ -83,6 +81,5 @@ export async function rightFiles(workbench: Workbench, editor: Editor, tally: Ta
     assert.deepEqual(onDisk('test'), before);
     await workbench.focusEditor();
     await workbench.runCommand('File: Revert File');
-    await workbench.load(editor.url);
   });
 }

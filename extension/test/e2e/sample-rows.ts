@@ -45,8 +45,8 @@ export async function sampleRows(workbench: Workbench, editor: Editor, tally: Ta
   });
 
   await tally.step('the form measures the chosen dump, and the plan gets the result', async () => {
-    await workbench.closeAll();
-    await workbench.openFile('migration/topology.yaml');
+    await workbench.tab(/report/).click({ button: 'middle' });
+    await workbench.focusEditor();
     await workbench.runCommand('Regionwise: Size This Cluster');
     await workbench.webview().getByRole('radio', { name: 'in MySQL' }).check();
     await workbench.webview().locator('#sample-rows summary').click();

@@ -25,7 +25,6 @@ export async function oddStore(workbench: Workbench, editor: Editor, tally: Tall
 
   await tally.step('a copied list of stores is explained', async () => {
     await workbench.closeAll();
-    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
     const stores = readFileSync(join(recordings, 'evict-leader-1/store.json'), 'utf8');
     await page.evaluate((text) => navigator.clipboard.writeText(text), stores);
     await workbench.runCommand('Regionwise: Import from Clipboard');

@@ -61,6 +61,7 @@ export async function scenarios(workbench: Workbench, editor: Editor, tally: Tal
       page.locator('.codelens-decoration a', { hasText: 'Simulate this scenario' }),
       workbench.webview().getByRole('heading', { name: 'Scenario second-failure' }).first(),
     );
+    await waitForLineMark(workbench, 'lost', /✓ met/);
     const events = workbench.webview().locator('details:has([data-section=events])');
     const link = events.locator('[data-section=events]').getByRole('button', { name: 'line 5' }).first();
     await workbench.clickUntil(events.locator(':scope:not([open]) > summary'), link);
@@ -84,13 +85,6 @@ export async function scenarios(workbench: Workbench, editor: Editor, tally: Tal
     );
     await waitForLineMark(workbench, 'unavailable', /✓ met/);
     await workbench.screenshot('scenario-marks');
-    await workbench.closeAll();
-    await workbench.openFile('scenarios/second-failure.scenario.yaml');
-    await workbench.clickUntil(
-      page.locator('.codelens-decoration a', { hasText: 'Simulate this scenario' }),
-      workbench.tab(/report/),
-    );
-    await waitForLineMark(workbench, 'lost', /✓ met/);
   });
 
   await tally.step('all sample scenarios are green in the Test Explorer', async () => {

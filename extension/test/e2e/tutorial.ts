@@ -33,15 +33,13 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
   const verdict = (hasText: RegExp) => panel().locator('.verdict', { hasText }).first();
   const button = (name: string | RegExp) => workbench.webview().getByRole('button', { name, exact: true });
   const radio = (name: string) => workbench.webview().getByRole('radio', { name, exact: true });
-  const hasSideBar = await page.locator('.part.sidebar').isVisible();
-  const toggleSideBar = () => workbench.runCommand('View: Toggle Primary Side Bar Visibility');
 
   await tally.step('the tutorial’s topology has a verdict and sizes without a plan', async () => {
     mkdirSync(folder);
     writeFileSync(join(folder, 'shop.yaml'), topology);
     await workbench.closeAll();
     await workbench.openFile('tutorial/shop.yaml');
-    if (hasSideBar) await toggleSideBar();
+    await workbench.setSideBar('hidden');
     await workbench.lenses(quoted('✕ Zone loss destroys data'));
     await workbench.lenses(quoted('Serves about 18k QPS (9k to 57k), if each has 16 cores'));
     await workbench.lenses(quoted('Fits 9.4 TB on disk if each disk has 1.5 TB'));
@@ -123,7 +121,7 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
     await twoCities.click();
     await radio('z3').check();
     await button('Propose').click();
-    await button(/steps, about/).waitFor({ timeout: 120_000 });
+    await button(/steps, about/).waitFor();
     await workbench.screenshot('tutorial-design');
     await page.setViewportSize(size);
     await workbench.clickUntil(button('Discard'), panel().getByText('Reshape the cluster here'));
@@ -132,6 +130,6 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
       topology.replace('location-label:', 'location-labels:'),
     );
     await workbench.closeAll();
-    if (hasSideBar) await toggleSideBar();
+    await workbench.setSideBar('visible');
   });
 }

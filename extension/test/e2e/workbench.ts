@@ -1,14 +1,20 @@
 import { strict as assert } from 'node:assert';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { FrameLocator, Locator, Page } from 'playwright-core';
+import { patienceMs } from '../../../tools/ci/chromium';
 
-/** The longest time to wait for VS Code to show something. The first webview is the slowest. */
-const patienceMs = 45_000;
-
-/** The timeout of one attempt before it is retried. */
-const retryMs = 2000;
+/** The timeout of a first attempt that VS Code answers alone. Each further attempt gets as much more. */
+const retryMs = 3000;
 
 /** The timeout of one attempt that needs an answer from the extension or the server. */
-const answerMs = 10_000;
+const answerMs = 20_000;
+
+/** The pause between two looks at a state that no locator can describe. */
+export const pollMs = 100;
+
+/** The first rows of the explorer or, if the side bar is hidden, a restored tab. Extensions are active once they show. */
+const filesShown =
+  '.explorer-folders-view .monaco-list-row, .monaco-workbench.nosidebar .tabs-container .tab';
 
 /**
  * VS Code still fades scroll bars and turns icons with `workbench.reduceMotion`, and each frame costs CPU. The durations
@@ -33,23 +39,21 @@ export class Workbench {
     });
   }
 
-  async load(url: string): Promise<void> {
+  /** Opens a window, and waits for the selector `ready`. This costs as much as five other steps. */
+  async load(url: string, ready = filesShown): Promise<void> {
     await this.page.goto(url);
-    await this.waitUntilLoaded();
+    await this.waitUntilLoaded(ready);
   }
 
   /** Reloads with VS Code's own command, so that the open editors are restored. */
   async reload(): Promise<void> {
     await Promise.all([this.page.waitForEvent('load'), this.runCommand('Developer: Reload Window')]);
-    await this.waitUntilLoaded();
+    await this.waitUntilLoaded(filesShown);
   }
 
-  private async waitUntilLoaded(): Promise<void> {
+  private async waitUntilLoaded(ready: string): Promise<void> {
     await this.page.locator('.monaco-workbench').waitFor();
     await this.page.addStyleTag({ content: noAnimations });
-    // Extensions are active once the explorer shows the folder. If the side bar is hidden, wait for a restored tab
-    // instead.
-    const ready = '.explorer-folders-view .monaco-list-row, .monaco-workbench.nosidebar .tabs-container .tab';
     await this.page.locator(ready).first().waitFor();
   }
 
@@ -58,24 +62,22 @@ export class Workbench {
     const [name = path, folder = ''] = path.split('/').reverse();
     const rows = this.page.locator('.quick-input-list .monaco-list-row.focused', { hasText: name });
     const row = rows.filter({ hasText: folder }).first();
-    await this.untilDone(`quick open does not find ${path}`, async () => {
+    // Many files have the same name, so the tab does not tell whether the right one is open.
+    const text = this.page.locator(`.editor-group-container.active .monaco-editor[data-uri$="${path}"]`);
+    await this.untilDone(`quick open does not find ${path}`, async (timeout) => {
       await this.typeInto('Control+P', path);
-      await row.waitFor({ timeout: retryMs });
+      await row.waitFor({ timeout });
       await this.page.keyboard.press('Enter');
-      await this.page
-        .locator(`.tab.active[data-resource-name="${name}"]`)
-        .first()
-        .waitFor({ timeout: answerMs });
+      await text.waitFor({ timeout: answerMs });
     });
-    await this.page.locator('.editor-group-container.active .view-lines').first().waitFor();
   }
 
   /** Runs a command from the palette by its full title. Retries, because the command may become enabled a moment later. */
   async runCommand(title: string): Promise<void> {
     const row = this.page.locator('.quick-input-list .monaco-list-row').filter({ hasText: title }).first();
-    await this.untilDone(`the palette does not offer: ${title}`, async () => {
+    await this.untilDone(`the palette does not offer: ${title}`, async (timeout) => {
       await this.typeInto('F1', `>${title}`);
-      await row.waitFor({ timeout: retryMs });
+      await row.waitFor({ timeout });
       // Use a long timeout: a click that timed out may still happen later, and hit the list that the command opens.
       await row.click({ timeout: answerMs });
     });
@@ -86,6 +88,11 @@ export class Workbench {
   /** Opens the report of the current cluster, and switches to one of its tabs. */
   async showReport(tab: string): Promise<void> {
     await this.runCommand('Regionwise: Show Report');
+    await this.openTab(tab);
+  }
+
+  /** Switches to a tab of the open report. */
+  async openTab(tab: string): Promise<void> {
     const named = (selected?: true) =>
       this.webview().getByRole('tab', { name: tab, ...(selected && { selected }) });
     await this.clickUntil(named(), named(true));
@@ -139,24 +146,36 @@ export class Workbench {
    */
   private async typeInto(key: string, text: string): Promise<void> {
     const input = this.page.locator('.quick-input-widget input[type=text]');
-    await this.untilDone(`${key} does not open the quick input`, async () => {
+    await this.untilDone(`${key} does not open the quick input`, async (timeout) => {
       if (await input.isVisible()) await this.page.keyboard.press('Escape');
-      await input.waitFor({ state: 'hidden', timeout: retryMs });
+      await input.waitFor({ state: 'hidden', timeout });
       await this.page.keyboard.press(key);
-      await input.fill(text, { timeout: retryMs });
+      await input.fill(text, { timeout });
     });
   }
 
-  /** Repeats `attempt` until it succeeds or `patienceMs` has passed. Each attempt must have a short timeout. */
-  private async untilDone(failureMessage: string, attempt: () => Promise<void>): Promise<void> {
+  /**
+   * Repeats `attempt` until it succeeds or `patienceMs` has passed. Its timeout grows, because a busy editor would never
+   * finish what is always started again too early.
+   */
+  private async untilDone(
+    failureMessage: string,
+    attempt: (timeoutMs: number) => Promise<void>,
+  ): Promise<void> {
     const untilMs = performance.now() + patienceMs;
-    for (;;) {
+    for (let timeoutMs = retryMs; ; timeoutMs += retryMs) {
       try {
-        return await attempt();
+        return await attempt(timeoutMs);
       } catch (cause) {
-        if (performance.now() > untilMs) throw new Error(failureMessage, { cause });
+        if (performance.now() > untilMs) throw new Error(`${failureMessage}: ${cause}`);
+        await sleep(pollMs);
       }
     }
+  }
+
+  /** Waits until the assertions of `check` hold, for a state that no locator can describe, such as a file's text. */
+  eventually(check: () => Promise<void> | void): Promise<void> {
+    return this.untilDone('the expected state does not come', async () => check());
   }
 
   /** Clicks until `result` is visible, because a click is lost if a page or a lens is redrawn at that moment. */
@@ -219,9 +238,9 @@ export class Workbench {
 
   /** Clicks a link in the hover at the cursor. Reopens the hover if it has closed or the link is not visible. */
   async followHover(link: string): Promise<void> {
-    await this.untilDone(`the hover has no link ${link}`, async () => {
+    await this.untilDone(`the hover has no link ${link}`, async (timeout) => {
       const hover = await this.openHover(link);
-      await hover.locator('a', { hasText: link }).first().click({ timeout: retryMs });
+      await hover.locator('a', { hasText: link }).first().click({ timeout });
     });
   }
 
@@ -297,9 +316,9 @@ export class Workbench {
 
   async focusEditor(): Promise<void> {
     const focused = this.page.locator('.editor-group-container.active .monaco-editor.focused').first();
-    await this.untilDone('the editor does not get the focus', async () => {
+    await this.untilDone('the editor does not get the focus', async (timeout) => {
       await this.page.keyboard.press('Control+1');
-      await focused.waitFor({ timeout: retryMs });
+      await focused.waitFor({ timeout });
     });
   }
 
@@ -313,15 +332,23 @@ export class Workbench {
     return this.page.locator('.tab', { hasText: title }).first();
   }
 
+  /** Shows or hides the side bar, whatever the walk before has left. */
+  async setSideBar(state: 'visible' | 'hidden'): Promise<void> {
+    const sideBar = this.page.locator('.part.sidebar');
+    if ((await sideBar.isVisible()) === (state === 'visible')) return;
+    await this.runCommand('View: Toggle Primary Side Bar Visibility');
+    await sideBar.waitFor({ state });
+  }
+
   async closePanel(): Promise<void> {
     await this.runCommand('View: Hide Panel');
     await this.page.locator('.part.panel').waitFor({ state: 'hidden' });
   }
 
   async closeAll(): Promise<void> {
-    await this.untilDone('the editors are not closed', async () => {
+    await this.untilDone('the editors are not closed', async (timeout) => {
       await this.page.keyboard.press('Control+Alt+F9');
-      await this.page.locator('.tab').first().waitFor({ state: 'detached', timeout: retryMs });
+      await this.page.locator('.tab').first().waitFor({ state: 'detached', timeout });
     });
   }
 

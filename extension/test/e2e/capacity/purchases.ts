@@ -94,7 +94,6 @@ export async function purchases(workbench: Workbench, editor: Editor, tally: Tal
     join(editor.workspace, 'clicks', 'clicks.plan.yaml'),
     'workload: { data: 3.4 TiB, qps: 70k, costPerQuery: simple }\nobjectives: { survive: zone }\nprices: { list: aws }\n',
   );
-  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   const button = (name: string) => workbench.webview().getByRole('button', { name, exact: true });
   const settled = () =>
     workbench.webview().locator('main:not([data-stale]) .what-if[data-kept=""]:not(:has([aria-busy]))');
@@ -141,9 +140,7 @@ export async function purchases(workbench: Workbench, editor: Editor, tally: Tal
     await workbench.screenshot('fresh-form');
     await button('Save plan file').click();
     await workbench.tab(/^Size /).waitFor({ state: 'detached' });
-    const capacity = (selected?: true) =>
-      workbench.webview().getByRole('tab', { name: 'Capacity', ...(selected && { selected }) });
-    await workbench.clickUntil(capacity(), capacity(true));
+    await workbench.openTab('Capacity');
     await choose('2 years');
     await workbench.screenshot('fresh-plan');
     await workbench.clickUntil(button('Purchase request…'), button('Save as page…'));
@@ -220,9 +217,7 @@ export async function purchases(workbench: Workbench, editor: Editor, tally: Tal
       await workbench.showReport('Overview');
       await workbench.webview().getByText('zone-c', { exact: true }).first().waitFor();
       await workbench.screenshot('manifest-overview');
-      await workbench.closeAll();
-      await workbench.openFile('clicks/clicks.yaml');
-      await workbench.showReport('Capacity');
+      await workbench.openTab('Capacity');
       await choose('Larger machines');
       await workbench.screenshot('manifest-capacity');
       assert.match(await copiedRequest(), /Why 3 TiDB of 32 cores: CPU.*TiDB of 14 cores/s);

@@ -50,16 +50,6 @@ export async function quarterly(workbench: Workbench, editor: Editor, tally: Tal
     await button('Choose the file…').click();
     await row.click();
   };
-  const inBothThemes = async (picture: string) => {
-    for (const [name, next] of [
-      [picture, 'dark'],
-      [`${picture}-dark`, 'light'],
-    ] as const) {
-      await workbench.screenshot(name);
-      await workbench.runCommand('Preferences: Toggle between Light/Dark Themes');
-      await view().locator(`body.vscode-${next}`).waitFor();
-    }
-  };
 
   await tally.step('Capacity reads an export, and checks the last forecast', async () => {
     await open('quarterly/topology.yaml');
@@ -67,7 +57,7 @@ export async function quarterly(workbench: Workbench, editor: Editor, tally: Tal
     await choose('store-size.csv', 'quarterly-offer');
     await showChart().waitFor();
     await workbench.lenses(/Order\s3\sTiKV\sby.*Survives/);
-    await inBothThemes('quarterly-check');
+    await workbench.screenshot('quarterly-check');
     assert.match(await view().locator('main').innerText(), /3 TiKV.*faster than expected.*5 GB.*14 GB/s);
     assert.match(textOf('quarterly/topology.plan.yaml'), /sizeOnDisk: 6\.78 TB/);
     assert.match(textOf('quarterly/state/history.csv'), /^date,bytes/);
@@ -80,11 +70,8 @@ export async function quarterly(workbench: Workbench, editor: Editor, tally: Tal
       .getByText(/^−\d{3} GB, /)
       .waitFor();
     const frame = await (await measuredLine().elementHandle())?.ownerFrame();
-    for (let tries = 0; await frame?.evaluate('scrollY'); tries++) {
-      assert.ok(tries < 100, 'the page did not scroll to its chart');
-      await page.waitForTimeout(200);
-    }
-    await inBothThemes('quarterly-chart');
+    await workbench.eventually(async () => assert.equal(await frame?.evaluate('scrollY'), 0));
+    await workbench.screenshot('quarterly-chart');
     assert.deepEqual(frame && (await audit(frame, everyRule)), []);
   });
 

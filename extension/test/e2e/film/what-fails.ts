@@ -21,7 +21,6 @@ export async function whatFails(workbench: Workbench, editor: Editor, tally: Tal
   const report = workbench.webview();
   const headline = (words: string) =>
     report.locator('main:not([data-stale]) .panel.open .verdict', { hasText: words });
-  const toggleSideBar = () => workbench.runCommand('View: Toggle Primary Side Bar Visibility');
   const [lost, survivor] = ['10.1.1.11', '10.1.2.11'];
 
   const frames: Frame[] = [];
@@ -50,7 +49,7 @@ export async function whatFails(workbench: Workbench, editor: Editor, tally: Tal
   await tally.step('a misspelt location-label shows the failure that takes data offline', async () => {
     await workbench.closeAll();
     await workbench.openFile('shop/topology.yaml');
-    await toggleSideBar();
+    await workbench.setSideBar('hidden');
     await workbench.runCommand('Regionwise: Show Report');
     await headline('Losing one zone').waitFor();
     await workbench.lenses(/destroys\sdata/);
@@ -84,7 +83,7 @@ export async function whatFails(workbench: Workbench, editor: Editor, tally: Tal
     await workbench.save();
     await workbench.clearSimulations();
     await workbench.closeAll();
-    await toggleSideBar();
+    await workbench.setSideBar('visible');
     rmSync(folder, { recursive: true });
   });
 }
