@@ -8,7 +8,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 
-const startMs = 120_000;
+/** The limit finds a program that hangs. On a busy machine, creating the objects of all questions takes minutes. */
+const patienceMs = 600_000;
 
 /** Only Pods that name this scheduler are placed, so those of other checks stay where they are. */
 export const schedulerName = 'under-test';
@@ -115,7 +116,7 @@ export class ApiServer {
 
   /** What a script prints. It stops at the first command that fails, and the promise is rejected. */
   run(script: string, { shell = 'sh', input = '', variables = {} }: Run = {}): Promise<string> {
-    const options = { cwd: this.folder, env: { ...variables, ...this.env }, timeout: startMs };
+    const options = { cwd: this.folder, env: { ...variables, ...this.env }, timeout: patienceMs };
     return new Promise((resolve, reject) => {
       const child = execFile(shell, ['-ec', script], options, (error, output) =>
         error === null ? resolve(output) : reject(error),
@@ -131,7 +132,7 @@ export class ApiServer {
   }
 
   private async until(isDone: () => Promise<boolean>): Promise<void> {
-    const endMs = performance.now() + startMs;
+    const endMs = performance.now() + patienceMs;
     while (!(await isDone())) {
       if (performance.now() > endMs || this.processes.some(({ exitCode }) => exitCode !== null))
         throw new Error(

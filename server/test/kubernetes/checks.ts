@@ -18,6 +18,7 @@ import {
   yamlOf,
 } from '../../../core/test/answers/change/manifest-pairs';
 import { moves } from '../../../core/test/answers/change/moved-pods';
+import { eachValueOnce } from '../../../tools/mocha/combinations';
 import type { ApiServer } from './api-server';
 import { tryReplacingPods } from './moved-pods';
 
@@ -54,6 +55,21 @@ catalogue: [{ name: big, cpu: 48, memory: 192 GiB, disk: 1 TB, price: 1 USD/h }]
 function manifests(base: Manifests, edits: readonly Manifests[]): string {
   return yamlOf(objectsOf(base, edits, null));
 }
+
+const generations = Object.entries({ v1, v2 });
+
+type Change = readonly [name: string, from: string, to: string];
+
+const changes: readonly Change[] = [
+  ...generations.flatMap(([generation, { base, planned }]) =>
+    Object.entries(planned).flatMap(([name, edit]): Change[] => {
+      const [old, edited] = [manifests(base, []), manifests(base, [edit])];
+      const back: Change = [`${generation}: ${name}, taken away`, edited, old];
+      return [[`${generation}: ${name}`, old, edited], ...(reversed.includes(name) ? [back] : [])];
+    }),
+  ),
+  ...Object.entries(moves).map(([name, [from, to]]): Change => [`moved Pods, ${name}`, from, to]),
+];
 
 function plan(from: string, to: string): ChangeResult {
   const answer = change({ today: filesOf(from), wanted: filesOf(to) }, { language: 'en' });
@@ -108,9 +124,11 @@ export function checks(server: ApiServer): NamedCheck[] {
     return objects;
   };
 
-  const tryPlan = async (from: string, to: string) => {
+  const tryPlan = async (from: string, to: string, ownShell: string) => {
     const result = plan(from, to);
     const { steps, rollback = [] } = result;
+    // Shells differ in their escapes and substitutions, and only a command with a secret depends on those.
+    const hasSecret = result.setup.some((line) => line.startsWith('json_text()'));
     const [old, wanted] = [await asStored(from), await asStored(to)];
     const inShell = async (shell: string) => {
       const NAMESPACE = await deploy(from);
@@ -121,7 +139,7 @@ export function checks(server: ApiServer): NamedCheck[] {
       if (steps.every(({ destroys = [] }) => destroys.length === 0))
         assert.deepEqual(objectsIn(await get(NAMESPACE)), old);
     };
-    await Promise.all(shells.map(inShell));
+    await Promise.all((hasSecret ? shells : [ownShell]).map(inShell));
   };
 
   const tryWithoutSecret = async (name: string) => {
@@ -181,27 +199,16 @@ export function checks(server: ApiServer): NamedCheck[] {
   };
 
   return [
-    ...Object.entries({ v1, v2 }).flatMap(([generation, { base, planned }]): NamedCheck[] => {
-      const old = manifests(base, []);
-      const all = manifests(
-        base,
-        Object.values(planned).filter((edit) => edit !== planned['no TiFlash']),
-      );
+    ...eachValueOnce(changes, shells).map(
+      ([[name, from, to], shell]): NamedCheck => [name, () => tryPlan(from, to, shell)],
+    ),
+    ...generations.map(([generation, { base, planned }]): NamedCheck => {
+      const edits = Object.values(planned).filter((edit) => edit !== planned['no TiFlash']);
       return [
-        ...Object.entries(planned).flatMap(([name, edit]): NamedCheck[] => {
-          const edited = manifests(base, [edit]);
-          const back: NamedCheck = [`${generation}: ${name}, taken away`, () => tryPlan(edited, old)];
-          return [
-            [`${generation}: ${name}`, () => tryPlan(old, edited)],
-            ...(reversed.includes(name) ? [back] : []),
-          ];
-        }),
-        [`${generation}: live objects equal their file`, () => tryLive(old).then(() => tryLive(all))],
+        `${generation}: live objects equal their file`,
+        () => tryLive(manifests(base, [])).then(() => tryLive(manifests(base, edits))),
       ];
     }),
-    ...Object.entries(moves).map(
-      ([name, [from, to]]): NamedCheck => [`moved Pods, ${name}`, () => tryPlan(from, to)],
-    ),
     ['moved Pods, one at a time', () => tryReplacingPods(server)],
     ['a patch stops without its secret', () => tryWithoutSecret('block cache beside a key')],
     ['a new object stops without its secret', () => tryWithoutSecret('monitor')],

@@ -1,6 +1,6 @@
 /**
  * Printed kubectl commands against a real API server: `npm run test:kubernetes [-- PATTERN]`. It needs etcd,
- * kube-apiserver and kubectl on PATH, and TiDB Operator's CRDs in $CASES/vectors/crds. The full run also needs kube-scheduler.
+ * kube-apiserver, kube-scheduler and kubectl on PATH, and TiDB Operator's CRDs in $CASES/vectors/crds.
  */
 
 import { strict as assert } from 'node:assert';
@@ -17,7 +17,7 @@ async function main(): Promise<void> {
   // docs/internals/ci.md describes this folder, which is not in the repository.
   const crds = resolve(process.env.CASES ?? '../shared', 'vectors/crds');
   const missing = [
-    ...['etcd', 'kube-apiserver', 'kubectl', 'bash', 'dash', 'kube-scheduler'].filter(
+    ...['etcd', 'kube-apiserver', 'kube-scheduler', 'kubectl', 'bash', 'dash'].filter(
       (program) => spawnSync('sh', ['-c', `command -v ${program}`]).status !== 0,
     ),
     ...(existsSync(crds) ? [] : [crds]),
