@@ -187,8 +187,8 @@ describe('import --pd', () => {
     assert.equal(pd.requests.length, 1);
   });
 
-  const faults: readonly (readonly [string, Handler, RegExp])[] = [
-    ['never answers', () => undefined, /did not answer within 1 s/],
+  const faults: readonly (readonly [string, Handler, RegExp, flags?: string[]])[] = [
+    ['never answers', () => undefined, /did not answer within 1 s/, ['--timeout', '1']],
     ['wants a login', () => ({ status: 401, body: '' }), /REGIONWISE_PD_TOKEN/],
     ['is not PD', () => ({ body: '<html>' }), /does not answer \/pd\/api\/v1\/stores as PD does/],
     ['repeats a page', withPages([[region(0)], [region(0)]]), /the same Regions again/],
@@ -202,9 +202,9 @@ describe('import --pd', () => {
       /ECONNRESET/,
     ],
   ];
-  for (const [name, handler, cause] of faults) {
+  for (const [name, handler, cause, flags] of faults) {
     it(`gives the cause and writes nothing if the server ${name}`, async () => {
-      await assertRefused((await start(handler)).url, cause, ['--timeout', '1']);
+      await assertRefused((await start(handler)).url, cause, flags);
     });
   }
 
