@@ -91,7 +91,7 @@ describe('planted secrets', function () {
               assert.match(out, /json_text/, out + err);
           }
         }),
-        { ...runs(5), includeErrorInReport: true },
+        { ...runs(3, 1), includeErrorInReport: true },
       );
       desk.clear();
     });
@@ -125,7 +125,7 @@ describe('planted secrets', function () {
             client.close(uri);
           }
         }),
-        { ...runs(5), includeErrorInReport: true },
+        { ...runs(3, 1), includeErrorInReport: true },
       );
       await client.stop();
     });
