@@ -1,6 +1,7 @@
 /** The steps of a simulation in a browser: the table, the story, the drawing and the slider show the same time. */
 import { strict as assert } from 'node:assert';
 import type { Browser, Page } from 'playwright-core';
+import { newPage } from '../../../tools/ci/chromium';
 import type { Tally } from '../../../tools/ci/tally';
 import { reportData, topologyText } from '../report/fixture';
 import { open, problemsOf } from './reports';
@@ -34,7 +35,7 @@ async function shown(page: Page): Promise<(string | null)[]> {
 }
 
 export async function course(browser: Browser, tally: Tally): Promise<void> {
-  const page = await browser.newPage({ viewport, reducedMotion: 'reduce' });
+  const page = await newPage(browser, { viewport, reducedMotion: 'reduce' });
   const data = reportData(topologyText(3, 3), { fail: 'zone=z3' });
   await tally.step('the keys go through the steps, and all parts follow', async () => {
     await open(page, data);

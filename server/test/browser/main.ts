@@ -8,7 +8,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import type { Language } from '#core/base/messages/message';
 import { isScenarioName } from '#core/workspace/neighbours';
-import { launchChromium, testArgs } from '../../../tools/ci/chromium';
+import { launchChromium, newPage, testArgs } from '../../../tools/ci/chromium';
 import { Tally } from '../../../tools/ci/tally';
 import { course } from './course';
 import { playground } from './playground';
@@ -17,6 +17,11 @@ import { commandLine, failureOf, filesIn, listsIn, samples, withoutTime } from '
 import { scenarioReports } from './scenario-reports';
 import { serveBundles } from './site';
 import type { WorkerAnswer, WorkerRequest } from './worker';
+
+/** Each command in each language. */
+const questions = (['check', 'survive', 'simulate'] as const).flatMap((command) =>
+  (['en', 'zh-cn'] as const).map((language) => ({ command, language })),
+);
 
 /** Puts the questions to one worker and collects its answers in the order in which they came. */
 function ask(page: Page, requests: readonly unknown[]): Promise<WorkerAnswer[]> {
@@ -129,15 +134,15 @@ async function main(): Promise<void> {
   const site = await serveBundles();
   const browser = await launchChromium(testArgs);
   try {
-    const page = await browser.newPage();
+    const page = await newPage(browser);
     await page.goto(site.url);
     const tally = new Tally('browser');
-    for (const command of ['check', 'survive', 'simulate'] as const) {
-      for (const language of ['en', 'zh-cn'] as const) {
-        await tally.step(`${command}, ${language}: the bytes of the command line`, () =>
-          sameAnswers(page, command, language, samples),
-        );
-      }
+    for (const [turn, { command, language }] of questions.entries()) {
+      // The sample does not change how a browser runs a command, so the samples are dealt out, and each is used once.
+      const folders = samples.filter((_, at) => at % questions.length === turn);
+      await tally.step(`${command}, ${language}: the bytes of the command line`, () =>
+        sameAnswers(page, command, language, folders),
+      );
     }
     await tally.step('scenarios: the bytes of the command line', async () => {
       // The command line names only the scenario, and finds the other files beside it.

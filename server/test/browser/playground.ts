@@ -5,6 +5,7 @@ import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, Dialog, FrameLocator, Page } from 'playwright-core';
+import { newPage, patienceMs } from '../../../tools/ci/chromium';
 import type { Tally } from '../../../tools/ci/tally';
 import { buildPlayground } from '../../../tools/playground/build';
 import { brokenDisplay, display } from '../pasted';
@@ -18,11 +19,10 @@ import { versions } from './versions';
 import { whatIf } from './what-if';
 
 const bytesMost = 4_500_000;
-const patienceMs = 30_000;
 
 export async function playground(browser: Browser, tally: Tally): Promise<void> {
   const path = await buildPlayground();
-  const page = await browser.newPage({ viewport: { width: 1400, height: 900 }, reducedMotion: 'reduce' });
+  const page = await newPage(browser, { viewport: { width: 1400, height: 900 }, reducedMotion: 'reduce' });
   const reached: string[] = [];
   page.on('request', (request) => reached.push(request.url()));
   const complaints: string[] = [];
@@ -93,7 +93,7 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     await page.getByRole('button', { name: 'Copy link' }).click();
     await page.waitForURL(/#files=/);
     await report(page).locator('.verdict:visible').first().waitFor();
-    const other = await browser.newPage({ locale: 'zh-CN' });
+    const other = await newPage(browser, { locale: 'zh-CN' });
     await other.goto(page.url());
     await verdict(other, /可用区.* z3 .* h7 h8 h9 /);
     assert.doesNotMatch(

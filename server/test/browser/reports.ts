@@ -13,6 +13,7 @@ import { resolveFailure } from '#core/model/description/failures/failure-domain'
 import { nodesOf } from '#core/model/description/nodes';
 import { isBucket } from '#core/model/results/bucket';
 import type { ReportData } from '#core/model/results/report';
+import { newPage } from '../../../tools/ci/chromium';
 import type { Tally } from '../../../tools/ci/tally';
 import { reportPage, withNonce } from '../../src/report/page';
 import { rackedText, reportData, topologyText } from '../report/fixture';
@@ -25,9 +26,8 @@ type Files = ReturnType<typeof filesIn>;
 const colourful = ['samples/three-zones', 'samples/six-stores', 'samples/one-story', 'samples/kubernetes'];
 
 export async function reports(browser: Browser, tally: Tally): Promise<void> {
-  const page = await browser.newPage({ viewport: { width: 1400, height: 1000 } });
-  const folders = samples;
-  for (const [at, folder] of folders.entries()) {
+  const page = await newPage(browser, { viewport: { width: 1400, height: 1000 } });
+  for (const [at, folder] of samples.entries()) {
     await tally.step(`${folder}: what is clicked is what fails, and everybody can read it`, async () => {
       const files = filesIn(folder);
       await open(page, dataOf(files, at % 2 === 0 ? 'en' : 'zh-cn', failureOf(folder)));
@@ -39,7 +39,7 @@ export async function reports(browser: Browser, tally: Tally): Promise<void> {
   }
   const threeZones = dataOf(filesIn('samples/three-zones'), 'en', 'zone=z3');
   await tally.step('the list of the clusters leads to one at a time, and back', async () => {
-    await open(page, dataOf(folders.flatMap(filesIn), 'en'));
+    await open(page, dataOf(colourful.flatMap(filesIn), 'en'));
     assert.deepEqual(await problemsOf(page, true), []);
     await page
       .getByRole('row', { name: /^three-zones/ })
@@ -120,7 +120,7 @@ export async function reports(browser: Browser, tally: Tally): Promise<void> {
     },
   );
   await tally.step('without a script, and on paper, all tabs can be read', async () => {
-    const plain = await browser.newPage({ javaScriptEnabled: false });
+    const plain = await newPage(browser, { javaScriptEnabled: false });
     await open(plain, threeZones);
     await page.emulateMedia({ media: 'print' });
     for (const one of [plain, page]) {

@@ -53,7 +53,7 @@ export async function reshape(page: Page, tally: Tally): Promise<void> {
     await tab.getByRole('radio', { name: 'z3' }).check();
     await button('Propose').click();
     await counts(/One region fails/);
-    await tab.getByRole('button', { name: /steps?, about/ }).waitFor({ timeout: 120_000 });
+    await tab.getByRole('button', { name: /steps?, about/ }).waitFor();
     await screenshot('cities');
     const equalRow = tab.locator('tr', { hasText: 'One machine fails' });
     for (const state of ['visible', 'hidden'] as const) {
@@ -74,7 +74,7 @@ export async function reshape(page: Page, tally: Tally): Promise<void> {
     if (wide !== null) await page.setViewportSize(wide);
   });
   await tally.step('the saved page prints on two sheets, and saves a drawing as an SVG', async () => {
-    const download = page.waitForEvent('download', { timeout: 120_000 });
+    const download = page.waitForEvent('download');
     await button('Save as page…').click();
     const path = 'out/screenshots/options.html';
     await (await download).saveAs(path);

@@ -6,6 +6,7 @@ import type { Language } from '#core/base/messages/message';
 import { analyse } from '#core/check/analyse';
 import { report } from '#core/commands/report';
 import { simulateScenario } from '#core/commands/simulate';
+import { newPage } from '../../../tools/ci/chromium';
 import type { Tally } from '../../../tools/ci/tally';
 import { unfold } from './audit';
 import { open, problemsOf } from './reports';
@@ -20,7 +21,7 @@ const walks = [
 ] as const;
 
 export async function scenarioReports(browser: Browser, tally: Tally): Promise<void> {
-  const page = await browser.newPage({ viewport: { width: 1400, height: 1000 }, reducedMotion: 'reduce' });
+  const page = await newPage(browser, { viewport: { width: 1400, height: 1000 }, reducedMotion: 'reduce' });
   const show = async (language: Language, sample: string, ...names: string[]) => {
     const files = filesIn(`samples/${sample}`);
     const [first, compared] = names.map((name) => {

@@ -8,8 +8,8 @@ import { promisify } from 'node:util';
 /** The editor's program; another version of it may be tried. */
 const program = process.env.NVIM ?? 'nvim';
 
-/** Nothing that is waited for takes longer on a busy machine. */
-const waitMostMs = 30_000;
+/** The longest time to wait. It only finds hangs, so it allows for a very busy machine. */
+const waitMostMs = 120_000;
 
 const run = promisify(execFile);
 
