@@ -19,7 +19,6 @@ describe('what to measure next', () => {
   const rows: readonly (readonly [string, string | undefined])[] = [
     ['workload: { data: 100 GB }', undefined],
     ['workload: { data: 40 TB }', 'observed.storeUsed'],
-    ['workload: { data: 100 GB, qps: 900000, statements: { pointGet: 100 % } }', 'observed.tidbCpu'],
     ['workload: { data: 100 GB, qps: { low: 1e5, mid: 5e5, high: 25e5 } }', 'workload.qps'],
     [
       'workload: { growth: { low: 10 %/year, mid: 100 %/year, high: 300 %/year } }\nobserved: { storeUsed: 1 TB, regions: 20000 }',
@@ -30,7 +29,10 @@ describe('what to measure next', () => {
     it(`${key ?? 'nothing'} for ${plan}`, () => assert.equal(sized(plan).measureNext[0]?.key, key));
 
   it('says in plain words what is estimated, and how far the count could rise', () => {
-    const [first] = sized('workload: { qps: 900000, statements: { pointGet: 100 % } }').measureNext;
+    const [first] = sized(
+      'workload: { data: 100 GB, qps: 900000, statements: { pointGet: 100 % } }',
+    ).measureNext;
+    assert.equal(first?.key, 'observed.tidbCpu');
     assert.equal(
       first?.sentence,
       `TiDB’s CPU is estimated, so it may need up to ${first?.before.high} nodes. Measure its use at the peak.`,

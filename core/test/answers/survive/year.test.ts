@@ -1,45 +1,7 @@
 import assert from 'node:assert/strict';
-import { randomStream } from '#core/base/random';
-import { design, type Outcome, simulate, survive } from '#core/index';
+import { design, simulate } from '#core/index';
 import { zoned } from '../../cluster-of';
-
-const [hourMs, yearHours] = [3_600_000, 8760];
-
-function resultOf<Value>(answer: Outcome<Value>): Value {
-  assert.ok(answer.ok);
-  return answer.result;
-}
-
-const filesOf = (text: string, plan: string) => [
-  { path: 'topology.yaml', text },
-  { path: 'topology.plan.yaml', text: `version: v8.5.0\n${plan}\n` },
-];
-const yearOf = (text: string, plan: string) => resultOf(survive(filesOf(text, plan))).yearly;
-
-function assertNear(actual: number | null | undefined, expected: number, tolerance: number): void {
-  assert.ok(
-    Math.abs((actual ?? Number.NaN) - expected) <= tolerance * expected,
-    `${actual} is not near ${expected}`,
-  );
-}
-
-/** Returns a topology with a PD on every machine of the first seven, so that the data decides most of the outage. */
-function topologyOf(
-  zones: number,
-  hosts: number,
-  replicas: number,
-  settings: Record<string, string> = {},
-): string {
-  const members = Array.from(
-    { length: pdCount(zones, hosts) },
-    (_, index) => `  - host: 10.0.${(index % zones) + 1}.${Math.floor(index / zones) + 1}\n`,
-  );
-  return zoned(zones, hosts, { 'replication.max-replicas': replicas, ...settings }).replace(
-    /(?<=pd_servers:\n).*(?=tidb_servers)/s,
-    members.join(''),
-  );
-}
-const pdCount = (zones: number, hosts: number) => Math.min(7, zones * hosts);
+import { assertNear, filesOf, hourMs, resultOf, topologyOf, yearHours, yearOf } from './year';
 
 describe('a year of failures', () => {
   // A machine is down for this fraction of the time.
@@ -142,81 +104,4 @@ describe('a year of failures', () => {
     const outages = (12 * 0.01 * 8 * 0.01 * rebuildMs) / (yearHours * hourMs);
     assertNear(yearOf(text, plan)?.outageMs, outages * (240 * hourMs - rebuildMs / 2), 0.15);
   });
-
-  for (const [zones, hosts, replicas, hostRate, zoneRate] of [
-    [3, 1, 3, 4, 0],
-    [5, 1, 3, 4, 0],
-    [3, 2, 3, 3, 0],
-    [3, 3, 3, 2, 1],
-    [7, 1, 5, 8, 0],
-  ] as const)
-    it(`agrees with a Monte Carlo simulation of ${replicas} replicas on ${zones} × ${hosts} machines`, () => {
-      const settings = {
-        'replication.isolation-level': 'zone',
-        'schedule.max-store-down-time': `${rebuildHours}h`,
-      };
-      const plan = `workload: { data: 50 GB }\nfailures: { host: ${hostRate}/year, zone: ${zoneRate}/year, repair: ${repairHours} h }`;
-      const expected = simulatedShare(zones, hosts, replicas, hostRate, zoneRate) * yearHours * hourMs;
-      assertNear(yearOf(topologyOf(zones, hosts, replicas, settings), plan)?.outageMs, expected, 0.15);
-    });
 });
-
-const [rebuildHours, repairHours] = [12, 48];
-
-/**
- * Plays random failures against one Region for each possible placement, and returns the fraction of the time without
- * service. Machine `m` is in zone `m % zones`. A copy moves back as soon as its own machine returns.
- */
-function simulatedShare(
-  zones: number,
-  hosts: number,
-  replicas: number,
-  hostRate: number,
-  zoneRate: number,
-): number {
-  const random = randomStream(1, 'failures');
-  const machines = Array.from({ length: zones * hosts }, (_, machine) => machine);
-  const isApart = (copies: number[]) => new Set(copies.map((machine) => machine % zones)).size === replicas;
-  const homes = Array.from({ length: 2 ** machines.length }, (_, bits) =>
-    machines.filter((machine) => (bits >> machine) & 1),
-  ).filter((copies) => copies.length === replicas && isApart(copies));
-  const regions = homes.map((home) => ({ home, copies: home }));
-  const rate = machines.length * hostRate + zones * zoneRate;
-  const states = machines.map(() => ({ rebuildAt: 0, backAt: 0 }));
-  let [now, failureAt, stoppedHours] = [0, 0, 0];
-  const isUp = (machine: number) => (states[machine]?.backAt ?? 0) <= now;
-  const hasMajority = (members: number[]) => 2 * members.filter(isUp).length > members.length;
-  for (let failures = 0; failures < 15_000; ) {
-    if (now === failureAt) {
-      const [isZone, chosen] = [random.unit() * rate < zones * zoneRate, random.below(machines.length)];
-      for (const [machine, state] of states.entries()) {
-        if (isZone ? machine % zones !== chosen % zones : machine !== chosen) continue;
-        if (isUp(machine)) state.rebuildAt = now + rebuildHours;
-        state.backAt = now + repairHours;
-      }
-      failureAt -= (Math.log(1 - random.unit()) * yearHours) / rate;
-      failures++;
-    }
-    const hasPd = hasMajority(machines.slice(0, pdCount(zones, hosts)));
-    const overdue = machines.filter((machine) => !isUp(machine) && (states[machine]?.rebuildAt ?? 0) <= now);
-    for (const region of regions) {
-      if (!hasPd || !hasMajority(region.copies)) continue;
-      if (region.home.every(isUp)) region.copies = region.home;
-      for (const lost of overdue) {
-        if (!region.copies.includes(lost)) continue;
-        const others = region.copies.filter((machine) => machine !== lost);
-        const spare = machines.find(
-          (machine) => isUp(machine) && others.every((other) => other % zones !== machine % zones),
-        );
-        region.copies = [...others, spare ?? lost];
-      }
-    }
-    let next = failureAt;
-    for (const { rebuildAt, backAt } of states)
-      if (backAt > now) next = Math.min(next, rebuildAt > now ? rebuildAt : backAt);
-    if (!hasPd || !machines.slice(0, zones).some(isUp) || !regions.every(({ copies }) => hasMajority(copies)))
-      stoppedHours += next - now;
-    now = next;
-  }
-  return stoppedHours / now;
-}

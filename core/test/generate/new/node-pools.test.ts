@@ -1,24 +1,9 @@
 import { strict as assert } from 'node:assert';
 import { gib } from '#core/base/units/factors';
 import { describeWritten } from '#core/generate/new/cluster-files';
-import { starterPools, starterTopology } from '#core/generate/new/files';
 import { onPools } from '#core/generate/new/node-pools';
 import { pendingPodsOf } from '#core/model/description/pods/pending';
-import { assertStarts } from './on-pools';
-
-function written(machines: number, zones: number) {
-  const wishes = {
-    platform: 'kubernetes',
-    machines: { count: machines },
-    zones: { count: zones },
-    survive: 'machine',
-    data: '100 GB',
-  } as const;
-  return {
-    file: { path: 'db.yaml', text: starterTopology(wishes, 'db.yaml', 'en') },
-    pools: starterPools(wishes),
-  };
-}
+import { assertStarts, written } from './on-pools';
 
 describe('the node pools of `new`', () => {
   // In cores/GiB, PD requests 4/8, TiDB 8/16 and TiKV 15/57.
@@ -42,14 +27,6 @@ describe('the node pools of `new`', () => {
       assert.deepEqual(shown, expected);
       assertStarts([file], pools);
     });
-
-  it('start all Pods on up to 30 machines in up to 4 zones', () => {
-    for (let zones = 1; zones <= 4; zones++)
-      for (let machines = zones; machines <= 30; machines++) {
-        const { file, pools } = written(machines, zones);
-        assertStarts([file], pools);
-      }
-  });
 
   it('are listed in the manifest, with room for Kubernetes', () => {
     // Of 89 GiB, GKE reserves 2.6 + 6 % of 73, and DaemonSets take 1. That leaves 81.02.

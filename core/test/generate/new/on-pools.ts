@@ -3,10 +3,26 @@
 import { strict as assert } from 'node:assert';
 import type { Outcome } from '#core/engines/scheduler/outcome';
 import { describeWritten } from '#core/generate/new/cluster-files';
+import { starterPools, starterTopology } from '#core/generate/new/files';
 import { onPools } from '#core/generate/new/node-pools';
 import { discoveryRefusalOf, podOutcomeOf } from '#core/input/formats/operator/pod-outcomes';
 import type { NodePool } from '#core/model/results/design-result';
 import type { InputFile } from '#core/workspace/files';
+
+/** Returns the manifest that `new` writes for these numbers of machines and zones, and its pools. */
+export function written(machines: number, zones: number) {
+  const wishes = {
+    platform: 'kubernetes',
+    machines: { count: machines },
+    zones: { count: zones },
+    survive: 'machine',
+    data: '100 GB',
+  } as const;
+  return {
+    file: { path: 'db.yaml', text: starterTopology(wishes, 'db.yaml', 'en') },
+    pools: starterPools(wishes),
+  };
+}
 
 /** Asserts that in every placement all Pods start, and no two of a component share a Node. */
 export function assertStarts(files: readonly InputFile[], pools: readonly NodePool[]): void {

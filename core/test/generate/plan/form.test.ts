@@ -1,44 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { check } from '#core/check/check';
-import { answerForm } from '#core/generate/plan/form';
-import type { InputFile } from '#core/workspace/files';
-import { openWorkspace } from '#core/workspace/workspace';
-import { chipsIn, pasted, read } from './pasted';
-
-type Answers = Record<string, string>;
-
-const path = 'topology.plan.yaml';
-
-const twoEach = [1, 2, 3].flatMap((host) =>
-  [0, 1].map((at) => `  - { host: 10.0.0.${host}, port: ${at + 1}, data_dir: /data${at}/kv }\n`),
-);
-const topologies = {
-  ...pasted,
-  'two kinds of TiFlash': () => [
-    {
-      path: 'topology.yaml',
-      text: `tikv_servers: [{ host: k }]
-tiflash_servers:
-  - { host: w, config: { flash.disaggregated_mode: tiflash_write } }
-  - { host: c, config: { flash.disaggregated_mode: tiflash_compute } }
-`,
-    },
-  ],
-  'two stores each': () => [{ path: 'topology.yaml', text: `tikv_servers:\n${twoEach.join('')}` }],
-};
-
-function filled(text: string, answers: Answers, topology: keyof typeof topologies = 'all components') {
-  const others = topologies[topology]().filter((file) => file.path !== path);
-  const withPlan = (own: string): InputFile[] => [...others, { path, text: own }];
-  const workspace = openWorkspace(withPlan(text));
-  const [cluster] = workspace.clusters;
-  assert.ok(cluster);
-  const options = { plan: { path, text }, answers, today: '2027-01-02', language: 'en' } as const;
-  const form = answerForm(cluster, workspace, options);
-  const problems = form.fields.flatMap(({ problem }) => problem ?? []).join(' ');
-  const field = (id: string) => form.fields.find((one) => one.id === id);
-  return { ...form, problems, field, files: withPlan(form.text) };
-}
+import { type Answers, filled, type topologies } from './filled';
+import { chipsIn, read } from './pasted';
 
 const tiflash = 'workload.tables[].tiflash';
 const [machine, disk] = ['hardware.tikv.memory', 'hardware.tikv.disk'];
@@ -183,17 +146,4 @@ describe('the form for sizing', () => {
     const { text, field } = filled('', { [disk]: '2T' }, 'TidbCluster');
     assert.deepEqual([text, field(disk)?.suggested, field(disk)?.isFixed], ['', '1 TiB', true]);
   });
-
-  for (const name of Object.keys(pasted) as (keyof typeof pasted)[])
-    it(`has a field for each chip of “${name}”, and gives the cluster a price`, () => {
-      const { fields, files, problems } = filled(
-        'workload: { data: 1 TB, qps: 9k }',
-        { prices: 'aws' },
-        name,
-      );
-      const ids = fields.map(({ id }) => id);
-      const keys = chipsIn(files).map(({ key }) => key.replace(/\.cpu$/, '.memory'));
-      assert.deepEqual([problems, keys.filter((key) => !ids.includes(key))], ['', []]);
-      assert.notEqual(read(files).size.bill.length, 0);
-    });
 });

@@ -1,5 +1,4 @@
 import { strict as assert } from 'node:assert';
-import stringWidth from 'string-width';
 import { padEnd, padStart, width, wrapped } from '#core/model/results/width';
 
 describe('the width of a text in a terminal', () => {
@@ -21,18 +20,11 @@ describe('the width of a text in a terminal', () => {
     it(`${JSON.stringify(text)}: ${columns}`, () => assert.equal(width(text), columns));
   }
 
-  it('agrees with string-width on its fast path', () => {
-    // A regular expression of string-width is slow, so only `npm run test:all` tries every character.
-    const texts = [...Array(0x10000).keys()].map((code) => String.fromCharCode(code));
-    assert.deepEqual(
-      texts.filter((text) => width(text) !== stringWidth(text)),
-      [],
-    );
-  });
-
   const lines: readonly (readonly [text: string, columns: number, lines: readonly string[]])[] = [
     ['', 10, ['']],
     ['one two three', 7, ['one two', 'three']],
+    ['is 53 % of 1.5 TB, for 18 s', 6, ['is', '53 %', 'of', '1.5 TB,', 'for', '18 s']],
+    ['has 3 stores', 6, ['has 3', 'stores']],
     ['unbreakable', 4, ['unbreakable']],
     ['存放输出的目录，优先于文件', 16, ['存放输出的目录，', '优先于文件']],
     ['存放 pd-ctl 输出', 8, ['存放', 'pd-ctl', '输出']],

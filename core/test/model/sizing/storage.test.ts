@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert';
+import { once } from '#core/base/collections/remembered';
 import type { SizeResult } from '#core/model/results/size-result';
 import { steadyLsm } from '#core/model/sizing/lsm/steady';
 import { fillLsm } from '../../../../tools/conformance/lsm-filling';
@@ -72,9 +73,10 @@ hardware: { tikv: { disks: [{ size: 4 TB, bandwidth: 1 GB/s }] } }`;
     ['rocksdb.defaultcf.titan.min-blob-size: 1KiB', 1.39 / 1.11, 'less'],
     ['raft-engine.enable: false', 1, 'more'],
   ];
+  const withDefaults = once(() => sized(plan));
   for (const [setting, space, work] of rows) {
     it(`${setting}: ${space.toFixed(2)} times the space, ${work} disk traffic`, () => {
-      const [usual, set] = [sized(plan), sized(plan, `tikv: { ${setting} }`)];
+      const [usual, set] = [withDefaults(), sized(plan, `tikv: { ${setting} }`)];
       near(value(set, 'storage.perStore') / value(usual, 'storage.perStore'), space);
       assert.equal(
         Math.sign(value(set, 'tikv.diskWork') - value(usual, 'tikv.diskWork')),

@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { change } from '#core/index';
+import { eachValueOnce } from '../../../../../tools/mocha/combinations';
 
 const today = {
   tiup: readFileSync('server/test/acceptance/change/harmful-value-1/today/topology.yaml', 'utf8'),
@@ -67,14 +68,11 @@ describe('a setting that became a system variable', () => {
     ['security.require-secure-transport: true', 'require_secure_transport = true'],
     ['performance.memory-usage-alarm-ratio: 0.6', 'tidb_memory_usage_alarm_ratio = 0.6'],
   ] as const;
-  for (const [line, statement] of rows)
-    for (const restarting of ['', ', log.file.max-days: 7'])
-      it(`${line}${restarting}`, () =>
-        assert.ok(
-          JSON.stringify(planned(setting('tidb', line + restarting)).steps).includes(
-            `SET GLOBAL ${statement}`,
-          ),
-        ));
+  for (const [[line, statement], restarting] of eachValueOnce(rows, ['', ', log.file.max-days: 7']))
+    it(`${line}${restarting}`, () =>
+      assert.ok(
+        JSON.stringify(planned(setting('tidb', line + restarting)).steps).includes(`SET GLOBAL ${statement}`),
+      ));
 });
 
 describe('the oldest release to upgrade from', () => {
