@@ -34,11 +34,9 @@ const examples = pagesOf(documentedRules).map(({ code, example }) => ({
 }));
 
 describe('no fix does harm', () => {
-  const all = [...samples, ...examples];
-  const part = all;
   let made = 0;
 
-  for (const { name, files } of part) {
+  for (const { name, files } of [...samples, ...examples]) {
     if (!hasFixes(analyse(files, { language: 'en' }))) continue;
     it(name, () => {
       for (const { name: fix, after, harms } of eachFix(files)) {
@@ -48,5 +46,5 @@ describe('no fix does harm', () => {
     });
   }
 
-  after(() => assert.ok(made > (150 * part.length) / all.length, `${made} fixes`));
+  after(() => assert.ok(made > 150, `${made} fixes`));
 });

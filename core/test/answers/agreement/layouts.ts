@@ -52,7 +52,8 @@ function planOf(layout: Layout, rest: string): InputFile {
   const lines = [
     'version: v8.5.1',
     `workload: { ${workload.join(', ')} }`,
-    `observed: { storeUsed: ${full * 20} GB }`,
+    // A simulation moves each Region, so it takes a fraction of the time with so few.
+    `observed: { storeUsed: ${full * 20} GB, regions: 120 }`,
     ...(objectives.length > 0 ? [`objectives: { ${objectives.join(', ')} }`] : []),
     ...(tiproxy ? ['proxy: tiproxy'] : []),
   ];

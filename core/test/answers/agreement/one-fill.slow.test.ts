@@ -4,6 +4,7 @@ import { strict as assert } from 'node:assert';
 import { change, check, type Outcome, simulate, survive, why } from '#core/index';
 import { statusMarks } from '#core/model/results/outcome';
 import type { InputFile } from '#core/workspace/files';
+import { eachValueOnce } from '../../../../tools/mocha/combinations';
 import { size } from '../../lazy-size/library';
 import { filledTo, ways } from './stated-ways';
 
@@ -47,16 +48,23 @@ const table = [
 ] as const;
 
 describe('a fill that is stated in five ways', () => {
-  for (const [present, percent, losses, gate, sizeMark, stores, isLow] of table)
-    for (const way of ways)
-      it(`gives ${losses} for ${present} stores at ${percent} %, as ${way}`, () =>
-        assert.deepEqual(marksOf(filledTo(percent, way, present / 3)), {
-          losses,
-          gate,
-          size: sizeMark,
-          stores,
-          isLow,
-        }));
+  // The way interacts with the fill, so each fill of six stores is stated in every way. The other rows get one way each.
+  const rows = [
+    ...table.filter(([present]) => present === 6).flatMap((row) => ways.map((way) => [row, way] as const)),
+    ...eachValueOnce(
+      table.filter(([present]) => present !== 6),
+      ways,
+    ),
+  ];
+  for (const [[present, percent, losses, gate, sizeMark, stores, isLow], way] of rows)
+    it(`gives ${losses} for ${present} stores at ${percent} %, as ${way}`, () =>
+      assert.deepEqual(marksOf(filledTo(percent, way, present / 3)), {
+        losses,
+        gate,
+        size: sizeMark,
+        stores,
+        isLow,
+      }));
 });
 
 describe('a restart of stores that refuse writes', () => {

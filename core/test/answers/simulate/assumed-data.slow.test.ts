@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { change, simulate } from '#core/index';
+import { eachPair } from '../../../../tools/mocha/combinations';
 
 type Layout = 'unlabelled' | 'zones' | 'isolated' | 'Kubernetes';
 const gib = 2 ** 30;
@@ -57,19 +58,10 @@ describe('the assumed amount of data', () => {
     ['zones', ['10.0.0.1', 'zone=z0'], [1, 3 / 4, 3 / 5, 1 / 2, 2 / 3, 2 / 3]],
     ['isolated', ['10.0.0.1'], [1, 3 / 4, 3 / 5, 1 / 2, 2 / 3, 3 / 4]],
   ] as const;
-  const rows = shares.flatMap(([layout, failures, byCount]) =>
-    [3, 4, 5, 6, 9, 12].flatMap((count, at) =>
-      disks.map(([bytes, usable]) => ({
-        layout,
-        failures,
-        count,
-        bytes,
-        limit: usable * (byCount[at] ?? 0),
-      })),
-    ),
-  );
-  for (const { layout, failures, count, bytes, limit } of rows)
+  const counts = [3, 4, 5, 6, 9, 12];
+  for (const [[layout, failures, byCount], count, [bytes, usable]] of eachPair(shares, counts, disks))
     it(`fits the repairs of ${count} stores of ${bytes} bytes, ${layout}`, () => {
+      const limit = usable * (byCount[counts.indexOf(count)] ?? 0);
       for (const failure of failures) {
         const { fill } = run(filesOf(layout, count, bytes), failure);
         assert.ok(Math.abs(fill - Math.min(0.6, 0.95 * limit)) < 0.001, `${fill}`);

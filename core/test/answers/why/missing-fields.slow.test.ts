@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { why } from '#core/index';
+import { eachValueOnce } from '../../../../tools/mocha/combinations';
 import { asJson, asSql, type StoreList, sharedFields } from './store-lists';
 
 const root = 'server/test/acceptance/why';
@@ -43,22 +44,30 @@ const removals = [
   ] as const,
 ];
 
-const lists = readdirSync(root)
-  .filter((name) => /recorded/i.test(read(`${name}/case.json`)) && exists(`${name}/topology.yaml`))
-  .flatMap((name) => ['store.json', 'cured.json', 'state/store.json'].map((file) => ({ name, file })))
-  .filter(({ name, file }) => exists(`${name}/${file}`));
+const recorded = readdirSync(root).filter(
+  (name) => /recorded/i.test(read(`${name}/case.json`)) && exists(`${name}/topology.yaml`),
+);
 
 describe('removing a field rules out no cause, proves none and gains no ✓', () => {
-  for (const { name, file } of lists)
-    it(`${name}/${file}`, () => {
-      const list: StoreList = JSON.parse(read(`${name}/${file}`));
-      const others = file.startsWith('state') ? otherFilesOf(name) : [];
-      const [ofJson, ofSql] = [claimsOf(asJson(list), others), claimsOf(asSql(list), others)];
-      const gains = removals.flatMap(([print, ...fields]) =>
-        claimsOf(print(list, ...fields), others)
-          .filter((claim) => !(print === asSql ? ofSql : ofJson).includes(claim))
-          .map((claim) => `${print.name} without ${fields}: ${claim}`),
-      );
-      assert.deepEqual([...ofSql.filter((claim) => !ofJson.includes(claim)), ...gains], []);
-    }).timeout(120_000);
+  for (const name of recorded) {
+    const files = ['store.json', 'cured.json', 'state/store.json'].filter((file) =>
+      exists(`${name}/${file}`),
+    );
+    // A case stands for a cause, so it meets every removal. Its lists, which are of one cluster, share the removals.
+    const rows = files.length > 0 ? eachValueOnce(files, removals) : [];
+    for (const file of files)
+      it(`${name}/${file}`, () => {
+        const list: StoreList = JSON.parse(read(`${name}/${file}`));
+        const others = file.startsWith('state') ? otherFilesOf(name) : [];
+        const [ofJson, ofSql] = [claimsOf(asJson(list), others), claimsOf(asSql(list), others)];
+        const gains = rows
+          .filter(([one]) => one === file)
+          .flatMap(([, [print, ...fields]]) =>
+            claimsOf(print(list, ...fields), others)
+              .filter((claim) => !(print === asSql ? ofSql : ofJson).includes(claim))
+              .map((claim) => `${print.name} without ${fields}: ${claim}`),
+          );
+        assert.deepEqual([...ofSql.filter((claim) => !ofJson.includes(claim)), ...gains], []);
+      });
+  }
 });

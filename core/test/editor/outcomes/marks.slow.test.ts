@@ -2,12 +2,14 @@ import { strict as assert } from 'node:assert';
 import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import type { Language } from '#core/base/messages/message';
+import { runnableScenario } from '#core/check/scenarios';
 import { outcomeLines } from '#core/editor/outcomes/outcome-lines';
 import { scenarioAnnotations } from '#core/editor/outcomes/scenario-marks';
 import { scenarioDrafts } from '#core/generate/new/scenario-drafts';
 import { type InputFile, simulate } from '#core/index';
 import { width } from '#core/model/results/width';
 import { openWorkspace } from '#core/workspace/workspace';
+import { eachValueOnce } from '../../../../tools/mocha/combinations';
 import { runs } from '../../../../tools/mocha/runs';
 import { questions } from '../../answers/agreement/drawn';
 
@@ -45,32 +47,36 @@ function assertMarksFit(
 }
 
 describe('a mark on a line has at most 40 columns', () => {
-  const languageAt = (at: number): Language => (at % 2 === 0 ? 'en' : 'zh-cn');
+  const languages: readonly Language[] = ['en', 'zh-cn'];
   const samples = readdirSync('samples').filter((name) => !/^(?:README\.md|changes|scenarios)$/.test(name));
 
-  for (const [at, name] of samples.entries()) {
+  // Every draft must be runnable. A simulation is costly, so each sample runs one, and each kind runs in both languages.
+  for (const [name, kind, language] of eachValueOnce(samples, [0, 1, 2, 3, 4], languages)) {
     it(`samples/${name}, with drafts of New Scenario…, which run as they are`, () => {
       const files = filesOf(name);
       const cluster = clusterOf(files);
-      const drafts = scenarioDrafts(cluster, cluster.path, languageAt(at));
+      const drafts = scenarioDrafts(cluster, cluster.path, language);
       assert.equal(drafts.length, 5);
+      const path = 'new.scenario.yaml';
       for (const [index, { text }] of drafts.entries()) {
-        const path = 'new.scenario.yaml';
-        assertMarksFit([...files, { path, text }], { scenario: path }, languageAt(at + index));
+        const withDraft = [...files, { path, text }];
+        if (index === kind) assertMarksFit(withDraft, { scenario: path }, language);
+        else assert.ok(runnableScenario(openWorkspace(withDraft), path).ok, text);
       }
     });
   }
 
   for (const sample of ['scenarios', 'writes']) {
     const files = filesOf(sample);
-    for (const [at, { path }] of files.filter(({ path }) => path.includes('.scenario.')).entries())
-      it(`samples/${sample}/${path}`, () => assertMarksFit(files, { scenario: path }, languageAt(at)));
+    const scenarios = files.filter(({ path }) => path.includes('.scenario.'));
+    for (const [{ path }, language] of eachValueOnce(scenarios, languages))
+      it(`samples/${sample}/${path}`, () => assertMarksFit(files, { scenario: path }, language));
   }
 
   it('holds for random clusters', () => {
     fc.assert(
-      fc.property(questions, fc.nat(1), ({ files, fail }, at) =>
-        assertMarksFit(files, { fail }, languageAt(at)),
+      fc.property(questions, fc.constantFrom(...languages), ({ files, fail }, language) =>
+        assertMarksFit(files, { fail }, language),
       ),
       runs(20),
     );

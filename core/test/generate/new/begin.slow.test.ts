@@ -43,7 +43,7 @@ describe('a new cluster', () => {
   for (const platform of ['tiup', 'kubernetes']) {
     for (const zones of [1, 2, 3, 4, 5]) {
       it(`has no finding and survives what was asked for, on ${platform} in ${zones} zones`, () => {
-        for (const machines of [1, 2, 3, 4, 5, 6, 7, 8, 9, 10].slice(zones - 1)) {
+        for (let machines = zones; machines <= 10; machines++) {
           const possible = machines < 3 ? ['nothing'] : zones < 3 ? ['machine'] : ['machine', 'zone'];
           for (const survival of possible) {
             const data = machines < 3 ? '100 GB' : amounts[machines % amounts.length];

@@ -69,10 +69,8 @@ describe('the draft of a plan', () => {
     );
 
   it('adds no finding to the samples or to the wrong examples of rules', () => {
-    const all = [...samples, ...examples];
-    const part = all;
     let made = 0;
-    for (const { name, files } of part) {
+    for (const { name, files } of [...samples, ...examples]) {
       const plans = drafts(files);
       if (plans.length === 0 || files.some(({ path }) => path.endsWith('.plan.yaml'))) continue;
       made += plans.length;
@@ -80,7 +78,7 @@ describe('the draft of a plan', () => {
       const news = told([...files, ...plans]).filter((finding) => !before.has(finding));
       assert.deepEqual(news, [], `${name}\n${plans.map(({ text }) => text).join('\n')}`);
     }
-    assert.ok(made > (50 * part.length) / all.length, `${made} plans`);
+    assert.ok(made > 50, `${made} plans`);
   });
 
   it('has its comments in the language of the reader', () => {

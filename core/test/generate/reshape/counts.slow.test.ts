@@ -82,7 +82,7 @@ describe('the ordered number of nodes', () => {
     ['many times the present stores', short([1, 1, 1], { plan: planFor('25 TB') })],
     ['TiDB', short([4, 4, 4], { plan: planFor('1 TB', 90_000) }), 'tidb'],
   ];
-  for (const [title, files, role = 'tikv'] of [...rows.slice(0, 4), ...rows.slice(4)])
+  for (const [title, files, role = 'tikv'] of rows)
     it(`ends the shortage in the same places as an order, on the slider and by \`add\`: ${title}`, () => {
       const orderIn = (some: readonly InputFile[]) =>
         ordersOf(describedIn(some)).find(({ component }) => component === role) ?? assert.fail();

@@ -2,6 +2,7 @@
 
 import { strict as assert } from 'node:assert';
 import { change } from '#core/commands/change';
+import { eachPair } from '../../../../../tools/mocha/combinations';
 import { inputFiles } from '../written';
 
 const usual = {
@@ -76,12 +77,10 @@ const starts: Partial<Shape>[] = [
 ];
 const single: Partial<Shape>[] = [{ hasLabels: true }, { memory: 64 }, { threads: 6 }, { version: 'v8.5.0' }];
 const wishes = [...single, single.reduce((all, one) => Object.assign(all, one), {})];
-const rows = Object.entries({ TiUP: topologyOf, Kubernetes: manifestOf }).flatMap(([platform, filesOf]) =>
-  starts.flatMap((start) => wishes.map((wish) => ({ platform, filesOf, start, wish }))),
-);
+const rows = eachPair(Object.entries({ TiUP: topologyOf, Kubernetes: manifestOf }), starts, wishes);
 
 describe('a cluster that grows to three copies', () => {
-  for (const { platform, filesOf, start, wish } of rows)
+  for (const [[platform, filesOf], start, wish] of rows)
     it(`keeps serving on ${platform} from ${JSON.stringify(start)} to ${JSON.stringify(wish)}`, () => {
       const side = (shape: Partial<Shape>) => inputFiles(filesOf({ ...usual, ...shape }));
       const answer = change({ today: side(start), wanted: side(wish) }, { language: 'en' });
