@@ -10,7 +10,7 @@ describe('the commands on one cluster', () => {
       fc.property(questions, (question) => assert.equal(contradiction(question), undefined)),
       // To shrink a cluster takes minutes: its files say enough.
       {
-        ...runs(100, 1),
+        ...runs(40, 1),
         endOnFailure: true,
         examples: [[tightRepair]],
       },

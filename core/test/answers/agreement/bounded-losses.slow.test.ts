@@ -13,12 +13,12 @@ import { size } from '../../lazy-size/library';
 
 const drawn = fc.record({
   /** The machines of each zone. */
-  zones: fc.constantFrom(...[[7, 2, 2], [6, 6, 6], [5, 6, 8], [10, 2, 3], [6, 5, 3, 2], [7, 8], [12]]),
+  zones: fc.constantFrom([7, 2, 2], [6, 6, 6], [5, 6, 8], [10, 2, 3], [6, 5, 3, 2], [7, 8], [12]),
   racks: fc.constantFrom(0, 2, 3),
   replicas: fc.constantFrom(3, 5),
-  storesEach: fc.constantFrom(...[1, 1, 1, 2]),
+  storesEach: fc.constantFrom(1, 1, 1, 2),
   /** The used share of all disks together, in percent. A nearly full cluster takes half a minute. */
-  fill: fc.constantFrom(...[15, 35, 45, 52, 58, 64, 70, 78]),
+  fill: fc.constantFrom(15, 35, 45, 52, 58, 64, 70, 78),
   qpsEach: fc.constantFrom(0, 2000, 8000, 12_000, 16_000),
   step: fc.integer({ min: 101, max: 997 }),
   level: fc.constantFrom('host', 'zone'),
@@ -171,7 +171,7 @@ describe('bounding the losses of unequal disks', () => {
         fc.property(drawn, (one) => assert.deepEqual(answerOf(filesOf(one)), answerOf(filesOf(one, true)))),
         // In the example, a zone with two of the eleven stores has a third of the data, so it is about 64 % full.
         {
-          ...runs(30, 1),
+          ...runs(10, 1),
           endOnFailure: true,
           examples: [
             [

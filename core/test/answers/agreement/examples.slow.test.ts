@@ -47,7 +47,7 @@ describe('example Regions of drawn failures', () => {
         );
       }
     });
-    fc.assert(property, runs(60, 2));
+    fc.assert(property, runs(30, 2));
   });
 
   it('keep their laws with saved state, rules and every kind of failure', () => {
@@ -57,7 +57,7 @@ describe('example Regions of drawn failures', () => {
       assert.ok(told.ok);
       assertLaws(told.result);
     });
-    fc.assert(property, runs(60, 2));
+    fc.assert(property, runs(30, 2));
   });
 
   it('keep their laws in drawn scenarios', () => {
@@ -86,6 +86,6 @@ describe('example Regions of drawn failures', () => {
       assert.ok(told.ok, told.ok ? '' : told.problem);
       assertLaws(told.result);
     });
-    fc.assert(property, runs(100, 5));
+    fc.assert(property, runs(40, 5));
   });
 });

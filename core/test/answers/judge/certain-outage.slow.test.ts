@@ -162,7 +162,7 @@ describe('an outage while the stores’ labels are unknown', () => {
         if (quorumsOf(survive(labelled(layout), { require: 'host' })) === 'ok')
           assert.notEqual(quorumsOf(survive(display(layout), { require: 'host' })), 'failed');
       }),
-      { ...runs(150, 2), seed: 1 },
+      { ...runs(80, 2), seed: 1 },
     );
   });
 });

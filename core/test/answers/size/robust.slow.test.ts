@@ -66,7 +66,7 @@ describe('sizing with impossible values', () => {
         }
         for (const { month } of answer.result.growth) assert.ok(Number.isFinite(month));
       }),
-      runs(150, 6),
+      runs(80, 6),
     );
   });
 

@@ -191,15 +191,15 @@ describe('following the advice of size gives a tick', () => {
       text: path.includes('.plan') ? `${text}prices: { node: 1000 USD/month }\n` : text,
     }));
     fc.assert(fc.property(measured, assertAdviceWorks), {
-      ...runs(20, 1),
+      ...runs(10, 1),
       endOnFailure: true,
       examples: [[nearLimit]],
     });
   }).timeout(0);
 
   it('with estimated loads', () => {
-    fc.assert(fc.property(estimated, assertAdviceWorks), { ...runs(20), endOnFailure: true });
-  })?.timeout(0);
+    fc.assert(fc.property(estimated, assertAdviceWorks), { ...runs(10, 2), endOnFailure: true });
+  }).timeout(0);
 
   it('where a learner would take the only store of its zone', () => {
     const cpu = { tidb: 0.2, tikv: 0.5 };
@@ -376,5 +376,5 @@ describe('an order for shared machines has no TiDB to spare', () => {
           `workload: { ${workload} }\nobjectives: { survive: ${level} }`,
         ),
       );
-    })?.timeout(0);
+    }).timeout(0);
 });

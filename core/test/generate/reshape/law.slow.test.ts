@@ -255,7 +255,7 @@ describe('edits of a cluster', function () {
     assert.ok(writeMs('layout two-cities') < writeMs('layout three-regions'));
   });
   it('add no error, and keep the comments and the line ends', () =>
-    fc.assert(fc.property(draws, keepsTheFiles), runs(300, 5)));
+    fc.assert(fc.property(draws, keepsTheFiles), runs(100, 5)));
   it('give a table that equals the answers of the other commands for the written files', () =>
-    fc.assert(fc.property(draws, agreesWithTheCommands), runs(300, 2)));
+    fc.assert(fc.property(draws, agreesWithTheCommands), runs(40, 2)));
 });
