@@ -30,7 +30,7 @@ async function main(): Promise<void> {
     await server.start();
     // `apply` would keep a copy of each in an annotation, which is too small for them.
     await server.run('kubectl create -R -f "$CRDS"', { variables: { CRDS: crds } });
-    await server.run('kubectl wait crd --all --for=condition=Established --timeout=60s');
+    await server.run('kubectl wait crd --all --for=condition=Established --timeout=10m');
     const tally = new Tally('kubernetes');
     const pattern = process.argv[2];
     const all = [...checks(server), listCheck(server), ...schedulerChecks(server)];

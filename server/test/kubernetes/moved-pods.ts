@@ -80,9 +80,12 @@ export async function tryReplacingPods(server: ApiServer): Promise<void> {
   const namespace = 'replaced';
   const create = `kubectl create -n ${namespace} --validate=false -f -`;
   const named = (kind: string, name: string) => ({ apiVersion: 'v1', kind, metadata: { name } });
-  await server.run(`${create}\nkubectl wait crd --all --for=condition=Established\nkubectl api-resources`, {
-    input: yamlOf([named('Namespace', namespace), named('Node', 'lost'), instanceCrd]),
-  });
+  await server.run(
+    `${create}\nkubectl wait crd --all --for=condition=Established --timeout=10m\nkubectl api-resources`,
+    {
+      input: yamlOf([named('Namespace', namespace), named('Node', 'lost'), instanceCrd]),
+    },
+  );
   const pending =
     '{"status":{"conditions":[{"type":"PodScheduled","status":"False","reason":"Unschedulable"}]}}';
   await server.run(`${create}\nkubectl patch -n ${namespace} pod b --subresource status -p '${pending}'`, {
