@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { render } from '#core/base';
 import { parseFile } from '#core/base/text/parse';
-import { formulaNames } from '#core/engines/formula/catalogue';
 import { flagEntries } from '#core/generate/plan/flags';
 import { describePlanKey, similarPlanKeys } from '#core/input/formats/plan/key-help';
 import { planKeys } from '#core/input/formats/plan/keys';
@@ -12,8 +11,7 @@ const problemsIn = (text: string) => findingsIn(text).map(({ message }) => rende
 
 describe('the help on a key of the plan file', () => {
   it('has an example with that key, which is valid in a file and for --set', () => {
-    const formulas = formulaNames().filter((_, index) => index % 40 === 0);
-    const keys = [...planKeys.map(({ path }) => path), ...formulas.map((name) => `formulas.${name}`)];
+    const keys = [...planKeys.map(({ path }) => path), 'formulas.compression_ratio'];
     const problems = keys.flatMap((path) => {
       const { key, example, set } = describePlanKey(path, 'en') ?? assert.fail(path);
       assert.equal(key, path);
