@@ -55,7 +55,11 @@ export async function whatFails(workbench: Workbench, editor: Editor, tally: Tal
     await workbench.lenses(/destroys\sdata/);
     await choose('Show what fails');
     await headline('22.6 % of the data is offline').waitFor();
-    await workbench.lenses(/Simulated/);
+    // A busy editor has kept its old lenses here. It asks for new ones whenever its text gets the focus back.
+    await workbench.repeatUntil(
+      () => workbench.goTo(11, 6),
+      page.locator('.codelens-decoration', { hasText: 'Simulated' }),
+    );
     await page.locator('.notification-toast').waitFor({ state: 'hidden' });
     await showStep('Before', /^$/, /^$/, 1500);
     await showStep('New leaders', /✕ down · data offline/, /leaders/, 4000);
