@@ -20,6 +20,7 @@ export const size: typeof wholeSize = (files, options) => {
   const fields = lazyFields({
     outcome: () => withFields(answer.result.outcome, headlines),
     remedies: () => whole().remedies,
+    leadingRemedy: () => whole().leadingRemedy,
     saving: () => (answer.result.outcome.status === 'ok' ? whole().saving : null),
     noRemedy: () => whole().noRemedy,
   });
