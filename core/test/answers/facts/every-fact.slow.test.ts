@@ -18,8 +18,11 @@ function isCalledIdle(answers: Answers, path: string): boolean {
   });
 }
 
-/** One of the keys that the answers once ignored. */
-const onceIgnored = /hotData/;
+/** The gauges that follow the number of Regions, which a row with one of them must therefore leave to the estimate. */
+const ofRegions = /regions\.count|simulate\.(repair|hottest)|hotShare/;
+
+/** A simulation moves each Region, so it takes a fraction of the time with so few. */
+const fewRegions: Facts = { 'observed.regions': 120 };
 
 describe('every stated fact counts', () => {
   const known = new Map<string, Answers>();
@@ -35,11 +38,16 @@ describe('every stated fact counts', () => {
   const cases = Object.entries(rows).flatMap(([path, some]) =>
     [some].flat().map((row) => ({ path, ...row })),
   );
-  const part = cases;
-  for (const { path, from, to, beside, along, layout, up = [], down = [], idle = false } of part)
+  for (const { path, from, to, beside, along, layout, up = [], down = [], idle = false } of cases)
     it(`${path}: ${to} ${idle ? 'is reported as idle' : 'moves its answers'}`, () => {
       assert.ok(idle || up.length + down.length > 0, 'the row expects nothing');
-      const facts = { ...usualFacts, ...beside, ...(from !== undefined && { [path]: from }) };
+      const needsEstimate = [...up, ...down].some((gauge) => ofRegions.test(gauge));
+      const facts = {
+        ...usualFacts,
+        ...(!needsEstimate && fewRegions),
+        ...beside,
+        ...(from !== undefined && { [path]: from }),
+      };
       const usual = sharedAnswers(facts, layout);
       const extreme = answersFor({ ...facts, ...along, [path]: to }, layout, usual.plan);
       const unmoved = (gauges: readonly Gauge[], sign: number) =>
