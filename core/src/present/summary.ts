@@ -54,10 +54,8 @@ export interface Value {
   readonly bar?: number;
   /** True for the cells of the row that counts. They are printed in bold. */
   readonly isStrong?: boolean;
-  /** True for a note that the first screen shows in full. */
+  /** True for a note that the first screen always shows. */
   readonly isEssential?: boolean;
-  /** True for a note that the first screen leaves out if it cannot show all of it. */
-  readonly isNeverCut?: boolean;
   /** True if the text only qualifies the answer. The report may fold such a text away. */
   readonly isCaveat?: boolean;
   /** The file and the line, starting at 0, that the report links the text to. */

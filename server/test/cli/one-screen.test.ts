@@ -5,36 +5,59 @@ import { runs } from '../../../tools/mocha/runs';
 import { assertFits, print } from './one-screen';
 
 describe('an answer in the terminal', () => {
-  it('fits one screen whatever the length of its parts', () => {
-    const text = fc
-      .nat(120)
-      .chain((count) => fc.constantFrom('word ', '副本', 'x').map((one) => one.repeat(count)));
-    const value = fc.record({ text, note: text });
+  const sentence = fc.nat(10).map((count) => `Start ${'word '.repeat(count)}end.`);
+  const text = fc.array(sentence, { maxLength: 12, size: 'max' }).map((sentences) => sentences.join(' '));
+  const columns = [0, 1, 2].map(() => ({ title: 'Title', align: 'left' as const }));
+  const countOf = (word: string, screen: string) => screen.split(word).length - 1;
+
+  it('fits one screen however many sentences its parts have, and cuts none', () => {
     const step = fc.record({
-      title: fc.nat(60).map((count) => 'do it '.repeat(count)),
+      title: text,
       commands: fc.array(fc.constantFrom('tiup '.repeat(30).trim(), 'cat <<EOF\na\nEOF'), { maxLength: 30 }),
     });
-    const columns = [0, 1, 2].map(() => ({ title: 'Title', align: 'left' as const }));
-    const rows = fc.array(fc.tuple(value, value, value), { maxLength: 40, size: 'max' });
+    const rows = fc.array(fc.constant(['a', '副本', 'b']), { maxLength: 40, size: 'max' });
     const figures = fc.array(fc.record({ label: fc.constant('Downtime'), text, note: text }), {
       maxLength: 4,
     });
     const summaries = fc.record({
       outcome: fc.constant({ status: 'ok', headline: 'Survives' } as const),
-      subject: fc.array(text),
-      notes: fc.array(value),
+      subject: fc.array(sentence),
+      notes: fc.array(fc.record({ text })),
       next: fc.array(step),
-      sections: fc.array(fc.record({ id: fc.constant('id'), title: text, contents: text })),
+      sections: fc.array(
+        fc.record({
+          id: fc.constant('id'),
+          title: sentence,
+          contents: fc.nat().map((count) => `${count} events`),
+        }),
+      ),
     });
     const bodies = fc.oneof(
       fc.record({ figures }),
       fc.record({ figures, table: rows.map((own) => ({ columns, rows: own })) }),
     );
     fc.assert(
-      fc.property(summaries, bodies, (summary, body) => assertFits({ ...summary, ...body }, 'en')),
+      fc.property(summaries, bodies, (summary, body) => {
+        assertFits({ ...summary, ...body }, 'en');
+        const screen = print({ ...summary, ...body });
+        assert.equal(countOf('Start', screen), countOf('end.', screen), screen);
+      }),
       runs(200),
     );
   });
+
+  it('wraps the long cells of a table, and loses no word', () =>
+    fc.assert(
+      fc.property(fc.tuple(text, text, text), (row) => {
+        const screen = print({ ...steps(), table: { columns, rows: [row] } });
+        assert.equal(countOf('word', screen), countOf('word', row.join()), screen);
+        assert.ok(
+          screen.split('\n').every((line) => line.length <= 100),
+          screen,
+        );
+      }),
+      runs(200),
+    ));
 
   const steps = (...counts: number[]): Summary => ({
     outcome: { status: 'failed', headline: 'Service does not return by itself' },
@@ -77,4 +100,9 @@ describe('the last note of a screen', () => {
     sections: [],
   };
   it('is not cut while the screen has room', () => assert.match(print(summary), /word end\.\n\n--all/));
+
+  it('leaves whole sentences to --all if the screen has no room', () => {
+    const long = [{ text: `First. Second ${'word '.repeat(600)}end.` }, { text: 'Left out.' }];
+    assert.match(print({ ...summary, notes: long }), /\n\nFirst\.\n\n--all/);
+  });
 });

@@ -33,12 +33,14 @@ export function padStart(text: string, columns: number): string {
   return ' '.repeat(Math.max(0, columns - width(text))) + text;
 }
 
+// A word is either one Chinese character with the punctuation after it, or a run of other characters. It includes leading
+// spaces, and a figure includes its unit or its role, as in `3 PD`.
+const wordPattern =
+  / *(?:[\u3041-\u9fff][，。；：、）”！？]*| [\u3041-\u9fff]|(?:\d (?=%|(?:[kKMGTP]?i?B|ms|s|min|h|Ti[A-Z]\w+|PD)\b)|[^ \u3041-\u9fff])+)/gu;
+
 /** Wraps a text into lines of at most `columns` columns, breaking at spaces and between Chinese characters. */
 export function wrapped(text: string, columns: number): string[] {
-  // A word is either one Chinese character with the punctuation after it, or a run of non-Chinese characters. It
-  // includes leading spaces.
-  const words =
-    text.match(/ *(?:[\u3041-\u9fff][，。；：、）”！？]*| [\u3041-\u9fff]|[^ \u3041-\u9fff]+)/gu) ?? [];
+  const words = text.match(wordPattern) ?? [];
   const lines: string[] = [];
   let line = '';
   for (const word of words) {

@@ -144,7 +144,6 @@ export function designSummary(answer: DesignResult, options: DesignSummaryOption
             text,
             isCaveat: ![...disks, ...offers, ...margins].includes(text),
             isEssential: essentials.includes(text),
-            isNeverCut: !result.doubts.includes(text),
           })),
           next: result.designs.some(({ nodes }) => nodes.some(({ added }) => added > 0))
             ? [

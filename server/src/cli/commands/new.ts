@@ -116,7 +116,7 @@ async function run({ paths, flags, language, terminal }: Call): Promise<ExitCode
   if (isRefusal(start)) return start;
   const { files: newFiles, pools, outcome, notes = [] } = start;
   const verdictLines = outcome
-    ? [formatOutcome(outcome), ...notes.flatMap((note) => wrapParagraph(note, {}))]
+    ? [formatOutcome(outcome), ...notes.flatMap((note) => wrapParagraph(note))]
     : [];
   const verdict = verdictLines.map((line) => `${line}\n`).join('');
   if (isPrinted) {

@@ -7,7 +7,7 @@ import { formatIn, joinList, punctuation, sanitizeLine, tr, translate } from '#c
 import { type NextStep, padEnd, width } from '#core/model';
 import { type ListItem, nextBlock, pasteBlocks, type Section, type Summary, toValue } from '#core/present';
 import { outcomeLine } from '../text/outcome';
-import { screen, wrapParagraph } from '../text/screen';
+import { screen, sentencesOf, wrapFirstParts, wrapParagraph } from '../text/screen';
 import { fittedTable, fullTable, withWrappedLastColumn } from '../text/summary-table';
 import type { PrintOptions } from './check-text';
 
@@ -83,16 +83,22 @@ function oneScreenBlocks(summary: Summary, print: PrintOptions): Block[] {
   // If not even the first step fits, show its title without its commands.
   const steps =
     shownStepCount === 0 && firstStep
-      ? stepLines({ title: firstStep.title, commands: [] }, 0, print).slice(
-          0,
-          freeLines - reservedNoteLines - 1,
-        )
+      ? titleLines(firstStep, print, freeLines - reservedNoteLines - 1)
       : linesByStep.slice(0, shownStepCount < 0 ? undefined : shownStepCount).flat();
   const notes = noteLines(summary, print, freeLines - heightOf([steps]) - 1, maxNoteLines);
   return [...head, notes, steps, footer(summary, shownStepCount < 0 ? undefined : shownStepCount, print)];
 }
 
-/** Counts the lines of the notes that the first screen must show in full. */
+/** Returns as many sentences of a step's title as fit into `maxLines` lines, without its commands. */
+function titleLines({ title }: NextStep, print: PrintOptions, maxLines: number): string[] {
+  const sentences = sentencesOf(title);
+  const forms = sentences.map((_, index) =>
+    stepLines({ title: sentences.slice(0, index + 1).join(''), commands: [] }, 0, print),
+  );
+  return forms.findLast(({ length }) => length <= maxLines) ?? [];
+}
+
+/** Counts the lines of the notes that the first screen must show. */
 function essentialLineCount({ notes }: Summary): number {
   return notes.flatMap(({ text, isEssential }) => (isEssential ? wrapParagraph(text) : [])).length;
 }
@@ -152,46 +158,46 @@ function headBlocks(
   print: PrintOptions,
   showsAll: boolean,
 ): Block[] {
-  const maxRows = showsAll ? Number.POSITIVE_INFINITY : 12;
+  const limited = (limit: number) => (showsAll ? Number.POSITIVE_INFINITY : limit);
+  const maxRows = limited(12);
   // The lines not used by the table's rows are divided equally among the figures.
   const linesPerFigure =
     table && Math.floor((tableAndFigureLines - Math.min(maxRows, table.rows.length)) / figures.length);
-  const maxLinesPerFigure = showsAll ? Number.POSITIVE_INFINITY : Math.min(3, linesPerFigure ?? 2);
+  const maxLinesPerFigure = limited(Math.min(3, linesPerFigure ?? 2));
   const { style, language } = print;
   const labelWidth = Math.max(0, ...figures.map(({ label }) => width(label)));
   const figureLines = figures.flatMap(({ label, text, note, status }) => {
-    const textWithNote = note === undefined ? text : text + punctuation(language).remark(note);
+    const parts = [...sentencesOf(text), ...(note === undefined ? [] : [punctuation(language).remark(note)])];
     const paint = (line: string, index: number) =>
       index === 0 && line.startsWith(text)
         ? style.status(status)(text) + style.faint(line.slice(text.length))
         : style.faint(line);
-    return wrapParagraph(textWithNote, { indent: labelWidth + 4, lines: maxLinesPerFigure }).map(
+    return wrapFirstParts(parts, { indent: labelWidth + 4, lines: maxLinesPerFigure }).map(
       (line, index) => `  ${padEnd(index === 0 ? label : '', labelWidth)}  ${paint(line, index)}`,
     );
   });
-  const explanationLines =
-    explanation === undefined ? [] : wrapParagraph(explanation, { indent: 2, lines: showsAll ? maxRows : 3 });
-  const leadLines = lead ? wrapParagraph(lead, { indent: 2, lines: showsAll ? maxRows : 4 }) : [];
-  const subjectLines = wrapParagraph(subject.join(' · '), { indent: 2, lines: 1 }).map(
-    (line) => `  ${style.faint(line)}`,
-  );
+  const paragraphLines = (text: string | undefined, lines: number) =>
+    text ? wrapFirstParts(sentencesOf(text), { indent: 2, lines: limited(lines) }) : [];
+  const subjectLines = wrapFirstParts(subject, { indent: 2, lines: limited(2) }, (shown) =>
+    shown.join(' · '),
+  ).map((line) => `  ${style.faint(line)}`);
   const diffLines = diff.map(({ text, status }) => `  ${style.status(status)(sanitizeLine(text))}`);
   return [
     [
       outcomeLine(outcome, style),
-      ...[...explanationLines, ...leadLines].map((line) => `  ${line}`),
+      ...[...paragraphLines(explanation, 3), ...paragraphLines(lead, 4)].map((line) => `  ${line}`),
       ...(subject.length > 0 ? subjectLines : []),
     ],
     diffLines,
     choices === undefined ? [] : choiceLines(choices, print),
-    orders ? fittedTable(orders, print, showsAll ? maxRows : maxOrderRows) : [],
+    orders ? fittedTable(orders, print, limited(maxOrderRows)) : [],
     table ? fittedTable(table, print, maxRows) : [],
     figureLines,
     comparison ? fittedTable(comparison, print, maxRows) : [],
   ];
 }
 
-/** Returns at most `maxLines` lines. No note begins after `enoughLines`, but one that has begun may end. */
+/** Returns at most `maxLines` lines. No note begins after `enoughLines`, and the last may leave sentences to `--all`. */
 function noteLines(
   { notes }: Summary,
   { style }: PrintOptions,
@@ -199,10 +205,12 @@ function noteLines(
   enoughLines = maxLines,
 ): string[] {
   const lines: string[] = [];
-  for (const { text, status, isNeverCut } of notes) {
+  for (const { text, status } of notes) {
     const freeLines = maxLines - lines.length;
-    if (lines.length >= enoughLines || (isNeverCut && wrapParagraph(text).length > freeLines)) break;
-    lines.push(...wrapParagraph(text, { lines: freeLines }).map(style.status(status)));
+    const shown = wrapFirstParts(sentencesOf(text), { lines: freeLines });
+    if (lines.length >= enoughLines || shown.length > freeLines) break;
+    lines.push(...shown.map(style.status(status)));
+    if (wrapParagraph(text).length > freeLines) break;
   }
   return lines;
 }
@@ -250,9 +258,13 @@ function footer(
       : [format(hiddenStepCount === 1 ? messages.oneStep : messages.steps, { count: hiddenStepCount })]),
     ...new Set(sections.flatMap(({ contents }) => contents ?? [])),
   ];
-  const contents = joinList(parts, language) || format(messages.rest);
   const paint = shownStepCount === undefined ? style.faint : style.strong;
-  return wrapParagraph(format(messages.allShows, { contents }), { lines: 1 }).map(paint);
+  const sentenceOf = (shown: readonly string[]) => {
+    const isComplete = parts.length > 0 && shown.length === parts.length;
+    const contents = joinList(isComplete ? shown : [...shown, format(messages.rest)], language);
+    return format(messages.allShows, { contents });
+  };
+  return wrapFirstParts(parts, { lines: 1 }, sentenceOf).map(paint);
 }
 
 function sectionLines({ title, text, items = [], table }: Section, print: PrintOptions): string[] {
@@ -282,13 +294,8 @@ function choiceLines({ title, options }: NonNullable<Summary['choices']>, { styl
     const facts = option.facts.join(' · ');
     const row = `${padEnd(option.title, titleWidth)}  ${facts}`.trimEnd();
     const [first, ...rest] =
-      indent + width(row) <= screen.columns
-        ? [row]
-        : wrapParagraph(`${option.title} · ${facts}`, { indent, lines: 3 });
-    const below = [
-      ...rest,
-      ...wrapParagraph(option.note, { indent, lines: 3 }).filter(Boolean).map(style.faint),
-    ];
+      indent + width(row) <= screen.columns ? [row] : wrapParagraph(`${option.title} · ${facts}`, { indent });
+    const below = [...rest, ...wrapParagraph(option.note, { indent }).filter(Boolean).map(style.faint)];
     return [`  ${index + 1}  ${first}`, ...below.map((line) => ' '.repeat(indent) + line)];
   });
   return [`  ${style.faint(title)}`, ...lines];

@@ -1,13 +1,13 @@
 /** This module formats the tables of a summary for a terminal. */
 
 import { punctuation, sanitizeLine } from '#core/base';
-import { shortened, width } from '#core/model';
+import { width, wrapped } from '#core/model';
 import { type Table, toValue } from '#core/present';
 import type { PrintOptions } from '../output/check-text';
 import { screen, wrapParagraph } from './screen';
 import { formatTable } from './table';
 
-/** Formats a table to fit the screen, by shortening its widest columns. A cell's note is printed inside the cell. */
+/** Formats a table to fit the screen, by wrapping the cells of its widest columns. A cell's note is printed inside the cell. */
 export function fittedTable(
   { columns, rows }: Table,
   { style, language }: PrintOptions,
@@ -20,22 +20,57 @@ export function fittedTable(
       status,
     })),
   );
-  const widths = columns.map(({ title }, column) =>
-    Math.max(width(title), ...cells.map((row) => width(row[column]?.text ?? ''))),
-  );
-  for (
-    let excessWidth = widths.reduce((sum, columnWidth) => sum + columnWidth + 2, 0) - screenColumns;
-    excessWidth > 0;
-    excessWidth--
-  ) {
-    const widest = Math.max(...widths);
-    widths[widths.lastIndexOf(widest)] = widest - 1;
-  }
-  const colouredRows = cells.map((row) =>
-    row.map(({ text, status }, column) => style.status(status)(shortened(text, widths[column] ?? 0))),
-  );
+  const textsByColumn = columns.map((_, column) => cells.map((row) => row[column]?.text ?? ''));
+  const widths = fittedWidths(columns, textsByColumn, screenColumns);
+  const colouredRows = cells.flatMap((row) => {
+    const linesByCell = row.map(({ text, status }, column) =>
+      cellLines(text, widths[column] ?? 0).map(style.status(status)),
+    );
+    const height = Math.max(...linesByCell.map(({ length }) => length));
+    return Array.from({ length: height }, (_, line) => linesByCell.map((lines) => lines[line] ?? ''));
+  });
   const lines = [...formatTable(columns, colouredRows, style.faint), ...(rows.length > maxRows ? ['…'] : [])];
   return lines.map((line) => `  ${line}`);
+}
+
+/** The further lines of a cell are indented, so that they do not look like another row. */
+const cellIndent = '  ';
+
+function cellLines(text: string, columns: number): string[] {
+  if (width(text) <= columns) return [text];
+  const [first = ''] = wrapped(text, columns);
+  const rest = text.slice(first.length).trimStart();
+  return [
+    first,
+    ...(rest ? wrapped(rest, columns - cellIndent.length) : []).map((line) => cellIndent + line),
+  ];
+}
+
+/** Narrows the widest columns until the table fits. No column gets narrower than its title or its longest word. */
+function fittedWidths(
+  columns: Table['columns'],
+  textsByColumn: readonly (readonly string[])[],
+  screenColumns: number,
+): number[] {
+  const sizes = columns.map(({ title }, column) => {
+    const widthAt = (limit: number) =>
+      Math.max(
+        width(title),
+        ...(textsByColumn[column] ?? []).flatMap((text) => cellLines(text, limit)).map(width),
+      );
+    return { now: widthAt(Number.POSITIVE_INFINITY), widthAt };
+  });
+  let excess = sizes.reduce((sum, { now }) => sum + now + 2, 0) - screenColumns;
+  const narrowable = excess > 0 ? sizes.map((size) => ({ size, least: size.widthAt(1) })) : [];
+  for (; excess > 0; excess--) {
+    const widest = narrowable
+      .filter(({ size, least }) => size.now > least)
+      .sort((a, b) => a.size.now - b.size.now)
+      .at(-1);
+    if (widest === undefined) break;
+    widest.size.now--;
+  }
+  return sizes.map(({ now }) => now);
 }
 
 /** Continues each plain text of the last column in further rows, so that the table fits the screen after `indent` columns. */
