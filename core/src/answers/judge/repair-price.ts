@@ -43,6 +43,7 @@ const messages = {
   offline: tr('The loss of that {level} then takes them offline.'),
   replace: tr('Replace it in {place}.'),
   store: tr('a store'),
+  cutOff: tr('the side that is cut off'),
   own: tr('its own {level}'),
 };
 
@@ -175,7 +176,9 @@ function overflowPrice(model: SurvivalModel, failed: FailedDomains, overflow: Ov
 }
 
 function lostName([only, other]: FailedDomains) {
-  return only && !other ? partName(only.path) : message(messages.store);
+  if (only === undefined || other) return message(messages.store);
+  // A partition may cut off the rest of the cluster, which has no path.
+  return only.path === '' ? message(messages.cutOff) : partName(only.path);
 }
 
 function placesOf(nodes: ReadonlySet<Node>, level: string): string[] {
