@@ -4,7 +4,13 @@ import { join } from 'node:path';
 import Ajv from 'ajv';
 import { type GeneratorName, generators } from './generators';
 
+export const ownCases = 'server/test/acceptance';
 export const caseFile = 'case.json';
+export const screensFile = 'screens.txt';
+
+/** What a case may store besides its first screens: the whole answers, the Chinese screens, or what an editor shows. */
+export const extraScreens = ['all', 'zh-cn', 'editor'] as const;
+export type ExtraScreen = (typeof extraScreens)[number];
 
 export const severities = ['hint', 'information', 'warning', 'error'] as const;
 export type Severity = (typeof severities)[number];
@@ -14,6 +20,7 @@ export interface Case {
   readonly because: string;
   /** Inputs that are too large to commit: the generator of each path. */
   readonly generate?: Readonly<Record<string, GeneratorName>>;
+  readonly alsoStores?: readonly ExtraScreen[];
   readonly runs: readonly Run[];
 }
 
@@ -91,11 +98,12 @@ const run = only(
   'args',
 );
 const generate = { type: 'object', additionalProperties: { enum: Object.keys(generators) } };
+const alsoStores = listOf({ enum: extraScreens });
 const runs = { ...listOf(run), minItems: 1 };
 
 const ajv = new Ajv();
 const isCase = ajv.compile<Case>(
-  only({ asks: text, because: text, generate, runs }, 'asks', 'because', 'runs'),
+  only({ asks: text, because: text, generate, alsoStores, runs }, 'asks', 'because', 'runs'),
 );
 
 /** Parses the text of a `case.json`. Throws if it does not have the format. */
@@ -116,4 +124,9 @@ export function caseFolders(folder: string): string[] {
     .filter((entry) => entry.isDirectory())
     .flatMap(({ name }) => caseFolders(join(folder, name)))
     .sort();
+}
+
+/** Returns the time after which a run counts as hanging. */
+export function limitMsOf({ seconds = 60 }: Pick<Run, 'seconds'>): number {
+  return 1000 * seconds;
 }

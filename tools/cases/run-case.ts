@@ -1,44 +1,79 @@
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { basename, dirname, join, resolve } from 'node:path';
-import { type Case, caseFile, readCase } from './case';
-import type { Command } from './commands';
-import { generators } from './generators';
+/** Runs one acceptance case: it judges the expectations, and checks the screens. */
+import { readFileSync, statSync } from 'node:fs';
+import { resolve } from 'node:path';
+import type { Outcome } from '../../server/test/cli/in-process';
+import { type Case, limitMsOf, type Run, readCase } from './case';
+import { inCopyOf } from './copy';
 import { missesOf } from './judge';
+import type { Product } from './products';
+import { faultsOfScreens, firstScreenArgs, furtherScreens, screenOf } from './screens';
 
-const env = { PATH: process.env.PATH, NO_COLOR: '1', LC_ALL: 'C.UTF-8' };
-const usualSeconds = 60;
+export type ScreensUse = 'compare' | 'rewrite' | 'ignore';
+
 const shownCharacters = 400;
 
-/** Runs a case in a copy of its folder. Returns the lines that explain its failure, and none if it passes. */
-export async function runCase(folder: string, command: Command): Promise<string[]> {
-  const cwd = mkdtempSync(join(tmpdir(), 'regionwise-case-'));
+/** These commands print their text and their JSON from the same result. `survive` and `design` compute less for the text. */
+const haveOneResult = ['change', 'compare', 'import', 'simulate', 'size', 'why'];
+
+/** Returns the lines that explain the failure of a case, and none if it passes. */
+export async function runCase(folder: string, product: Product, use: ScreensUse): Promise<string[]> {
   try {
     const spec = readCase(folder);
-    writeInputs(spec, folder, cwd);
-    const lines: string[] = [];
-    for (const run of spec.runs) {
-      const args = run.text ? run.args : [...run.args, '--format', 'json'];
-      const outcome = await command({ args, cwd, env }, 1000 * (run.seconds ?? usualSeconds));
-      const misses = missesOf(run, outcome, (path, line) => linesOf(resolve(cwd, path))[line] ?? '');
-      if (misses.length > 0) lines.push(`regionwise ${args.join(' ')}`);
-      for (const { wanted, got } of misses)
-        lines.push(`  wanted ${wanted}`, `  got    ${got.trim().slice(0, shownCharacters)}`);
-    }
-    return lines.length === 0 ? [] : [spec.asks, ...lines, `because: ${spec.because}`];
+    const misses: string[] = [];
+    const screens: string[] = [];
+    await inCopyOf(folder, spec, async (cwd) => {
+      for (const run of spec.runs) {
+        const { judged, shown } = await outcomesOf(run, cwd, product, use !== 'ignore');
+        misses.push(...missLines(run, judged, cwd));
+        if (shown) screens.push(screenOf(firstScreenArgs(run), shown));
+      }
+    });
+    const lines = explained(spec, misses);
+    if (use === 'ignore') return lines;
+    screens.push(...(await furtherScreens(folder, spec, product)));
+    return [...lines, ...faultsOfScreens(folder, screens, use === 'rewrite')];
   } catch (error) {
     return [String(error)];
-  } finally {
-    rmSync(cwd, { recursive: true, force: true });
   }
 }
 
-function writeInputs({ generate = {} }: Case, folder: string, cwd: string): void {
-  cpSync(folder, cwd, { recursive: true, filter: (path) => basename(path) !== caseFile });
-  for (const [path, name] of Object.entries(generate)) {
-    mkdirSync(dirname(join(cwd, path)), { recursive: true });
-    writeFileSync(join(cwd, path), generators[name]());
+/** Returns the outcome that the expectations judge, and that of the first screen. One run gives both where it can. */
+async function outcomesOf(
+  run: Run,
+  cwd: string,
+  product: Product,
+  wantsScreen: boolean,
+): Promise<{ readonly judged: Outcome; readonly shown?: Outcome }> {
+  const [args, limitMs] = [firstScreenArgs(run), limitMsOf(run)];
+  const runJudged = () => product({ args: judgedArgs(run), cwd }, limitMs);
+  if (!wantsScreen) return { judged: await runJudged() };
+  const needsOneRun = run.text
+    ? args.length === run.args.length
+    : haveOneResult.includes(args[0] ?? '') && !args.includes('--brief');
+  if (!needsOneRun) {
+    // The command may write files, which the judged run must not find there.
+    const shown = await inCopyOf(cwd, {}, (copy) => product({ args, cwd: copy }, limitMs));
+    return { shown, judged: await runJudged() };
   }
+  const shown = await product({ args, cwd, wantsJson: !run.text }, limitMs);
+  return { shown, judged: run.text ? shown : { ...shown, out: shown.json ?? '' } };
+}
+
+function judgedArgs({ args, text }: Run): readonly string[] {
+  return text ? args : [...args, '--format', 'json'];
+}
+
+function missLines(run: Run, outcome: Outcome, cwd: string): string[] {
+  const misses = missesOf(run, outcome, (path, line) => linesOf(resolve(cwd, path))[line] ?? '');
+  return misses.flatMap(({ wanted, got }, at) => [
+    ...(at === 0 ? [`regionwise ${judgedArgs(run).join(' ')}`] : []),
+    `  wanted ${wanted}`,
+    `  got    ${got.trim().slice(0, shownCharacters)}`,
+  ]);
+}
+
+function explained({ asks, because }: Case, misses: readonly string[]): string[] {
+  return misses.length === 0 ? [] : [asks, ...misses, `because: ${because}`];
 }
 
 function linesOf(path: string): string[] {

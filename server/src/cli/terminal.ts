@@ -21,6 +21,8 @@ export interface Terminal {
   readonly showMeanwhile?: ((...lines: string[]) => void) | undefined;
   /** Shows the progress in place. Absent unless standard error is a terminal that can erase it. */
   readonly ticker?: Pick<Ticker, 'start' | 'report' | 'setPaused'> | undefined;
+  /** Receives the result from which an answer is printed, so that a test can check both without a second run. */
+  readonly onResult?: ((result: object) => void) | undefined;
   /** Prints the text of a file. The text is unchanged unless standard output is a terminal. */
   readonly printFileText: (text: string) => void;
   /** Opens standard input. */

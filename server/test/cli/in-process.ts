@@ -10,8 +10,12 @@ export interface Invocation {
   readonly stdin?: Uint8Array;
   /** Replaces the clock's date. */
   readonly today?: () => string;
+  /** Replaces the clock that measures how long the work takes. */
+  readonly nowMs?: () => number;
   /** Told of each write to standard output. */
   readonly onOut?: (text: string) => void;
+  /** Receives the result from which the answer is printed. */
+  readonly onResult?: (result: object) => void;
   /** Makes the terminal one that can show an early answer. */
   readonly showMeanwhile?: (...lines: string[]) => void;
 }
@@ -30,7 +34,9 @@ export async function runInProcess({
   env,
   stdin = new Uint8Array(),
   today = clock,
+  nowMs = () => performance.now(),
   onOut,
+  onResult,
   showMeanwhile,
 }: Invocation): Promise<Outcome> {
   const out: string[] = [];
@@ -41,6 +47,7 @@ export async function runInProcess({
     interactive: false,
     columns: 120,
     showMeanwhile,
+    onResult,
     out: (text) => {
       out.push(printable(text));
       onOut?.(text);
@@ -49,7 +56,7 @@ export async function runInProcess({
     printFileText: (text) => void out.push(text),
     stdin: () => Readable.from([stdin]),
     today,
-    nowMs: () => performance.now(),
+    nowMs,
   }).catch((error: unknown) => {
     err.push(`crashed: ${error instanceof Error ? error.stack : String(error)}`);
     return null;

@@ -30,6 +30,8 @@ export interface ClientOptions {
   readonly alone?: boolean;
   /** Always runs the server inside the test's process. */
   readonly here?: boolean;
+  /** Replaces the clock's date in a server that runs inside the test's process. */
+  readonly today?: () => string;
   /** The script of another server, to be measured beside ours. */
   readonly script?: string;
   /** What stands between the script and `--stdio`. */
@@ -133,7 +135,7 @@ export class LanguageClient {
   static async ready(options: ClientOptions = {}): Promise<LanguageClient> {
     const client =
       options.here || (sharesProcess && !options.alone && options.script === undefined)
-        ? new LanguageClient(serverHere(), options)
+        ? new LanguageClient(serverHere(options.today), options)
         : LanguageClient.spawn(options);
     await client.initialize();
     return client;

@@ -11,14 +11,14 @@ import { lifeCycle } from '#server/lsp/life-cycle';
 import { nodeHost } from '#server/lsp/node';
 import { serve } from '#server/lsp/server';
 import { WorkerProgram } from '#server/lsp/work/program';
-import { today } from '#server/today';
+import { today as clock } from '#server/today';
 import type { RunningServer } from './server-process';
 
 /** Holds true while the code of a worker runs. */
 export const insideWorker = new AsyncLocalStorage<boolean>();
 
 /** Starts a server. After `end`, none of its timers, jobs and watchers runs any more. */
-export function serverHere(): RunningServer {
+export function serverHere(today = clock): RunningServer {
   const [input, output] = [new PassThrough(), new PassThrough()];
   const connection = createConnection(new StreamMessageReader(input), new StreamMessageWriter(output), {
     messageStrategy: lifeCycle(),

@@ -83,6 +83,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   });
   if (!answer.ok) return refuse(answer.problem);
   const result = { ...answer.result, from, to };
+  terminal.onResult?.(result);
   printWarnings(result, call);
   const linkTo = (path: string) =>
     (flags.text('link-base') ?? '') + path.split('/').map(encodeURIComponent).join('/');

@@ -129,6 +129,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const { result } = answer.result;
   const written = await writeOutputs(answer.result, day, call);
   if (isRefusal(written)) return written;
+  terminal.onResult?.(result);
   printWarnings({ warnings: [...new Set(result.options.flatMap(({ warnings = [] }) => warnings))] }, call);
   const format = flags.text('format');
   const summary = compareSummary(result, language, {

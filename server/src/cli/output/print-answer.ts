@@ -56,6 +56,7 @@ export class AnswerPrinter<Result extends Warned> {
   /** Prints the rest of the answer. If the final text does not begin with the printed head, prints the whole text. */
   finish(result: Result): void {
     const { call, showsAll, printedHead } = this;
+    call.terminal.onResult?.(result);
     printWarnings(
       { warnings: (result.warnings ?? []).filter((one) => !this.printedWarnings.includes(one)) },
       call,

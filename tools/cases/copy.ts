@@ -1,0 +1,25 @@
+import { cpSync, mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, dirname, join } from 'node:path';
+import { type Case, caseFile, screensFile } from './case';
+import { generators } from './generators';
+
+/** Calls `work` with a temporary folder that holds the input files of a case, because its commands may write there. */
+export async function inCopyOf<Result>(
+  folder: string,
+  { generate = {} }: Pick<Case, 'generate'>,
+  work: (cwd: string) => Promise<Result>,
+): Promise<Result> {
+  const cwd = realpathSync(mkdtempSync(join(tmpdir(), 'regionwise-case-')));
+  try {
+    const isInput = (path: string) => ![caseFile, screensFile].includes(basename(path));
+    cpSync(folder, cwd, { recursive: true, filter: isInput });
+    for (const [path, name] of Object.entries(generate)) {
+      mkdirSync(dirname(join(cwd, path)), { recursive: true });
+      writeFileSync(join(cwd, path), generators[name]());
+    }
+    return await work(cwd);
+  } finally {
+    rmSync(cwd, { recursive: true, force: true });
+  }
+}
