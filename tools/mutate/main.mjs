@@ -1,10 +1,12 @@
 // npm run mutate -- [--seed N] [--count N] [--areas A,B] [--cap SECONDS] [--tests PATH]… [FILE[:LINE[:COLUMN]]…]
-// Plants small bugs one at a time, and reports which of them the quick tests catch. See docs/internals/tests.md.
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+// Plants small bugs one at a time, and reports which of them the quick tests and the acceptance cases catch.
+// See docs/internals/tests.md.
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { bundle, isSlow, testFiles } from '../mocha/bundle.mjs';
 import { areas, drawn, named, switches } from './mutants.mjs';
+import { countsByArea, decisive, isCaught, scoreOf } from './outcomes.mjs';
 import { cpuSeconds, runnerOf } from './runner.mjs';
 
 const { values: flags, positionals: places } = parseArgs({
@@ -12,8 +14,8 @@ const { values: flags, positionals: places } = parseArgs({
     seed: { type: 'string', default: '1' },
     count: { type: 'string', default: '40' },
     areas: { type: 'string', default: Object.keys(areas).join(',') },
-    cap: { type: 'string', default: '10' },
-    tests: { type: 'string', multiple: true, default: ['core/test'] },
+    cap: { type: 'string', default: '60' },
+    tests: { type: 'string', multiple: true, default: ['core/test', 'server/test/acceptance'] },
   },
   allowPositionals: true,
 });
@@ -31,31 +33,47 @@ const chosen =
       );
 const mutants = [...new Map(chosen.map((mutant) => [mutant.name, mutant])).values()];
 const files = testFiles(flags.tests, (file) => !isSlow(file));
+const cases = flags.tests
+  .filter((path) => statSync(path).isDirectory())
+  .flatMap((path) => readdirSync(path, { recursive: true }).map((file) => join(path, file)))
+  .filter((file) => basename(file) === 'case.json')
+  .sort();
 
 mkdirSync('out', { recursive: true });
 const folder = resolve(mkdtempSync('out/mutants-'));
 const bundlePath = join(folder, 'tests.cjs');
 const runner = runnerOf({ bundlePath, operators: mutants.map(({ operator }) => operator) });
 try {
-  await bundle(files, bundlePath, { plugins: [switches(mutants)], sourcemap: false });
-  const records = await recorded();
+  await bundle([...files, 'tools/mutate/case-test.ts'], bundlePath, {
+    plugins: [switches(mutants)],
+    sourcemap: false,
+  });
+  const quickRecords = await recorded(files, 'test file');
+  let caseRecords;
   const results = [];
   for (const [index, { area, name, change }] of mutants.entries()) {
-    const { outcome, detail } = await tried(index, records);
+    let result = await tried(index, quickRecords);
+    if (!isCaught(result)) {
+      // Recording the cases takes minutes, so it waits for the first bug that needs them.
+      caseRecords ??= await recorded(cases, 'acceptance case');
+      result = decisive(result, await tried(index, caseRecords));
+    }
+    const { outcome, detail } = result;
     console.log(`${outcome.padEnd(9)}  ${name}  ${change}  (${detail})`);
     results.push({ area, outcome });
   }
-  printSummary(results);
+  console.table(countsByArea(results));
+  console.log(`${scoreOf(results)}\nThat took ${Math.round(cpuSeconds())} s of CPU.`);
 } finally {
   await runner.stop();
   rmSync(folder, { recursive: true, force: true });
 }
 
 /** Runs each file without a mutant. Returns those that pass, with their cost and the mutants that would change a value. */
-async function recorded() {
+async function recorded(files, kind) {
   const records = [];
   for (const [at, file] of files.entries()) {
-    if (at % 50 === 0) console.log(`Running test file ${at + 1} of ${files.length} without a bug.`);
+    if (at % 50 === 0) console.log(`Running ${kind} ${at + 1} of ${files.length} without a bug.`);
     const record = await runner.run({ file });
     if (record.failure === undefined) records.push(record);
     else console.log(`${file} is left out, because it fails without a bug: ${record.failure}`);
@@ -99,17 +117,4 @@ async function tried(index, records) {
     if (control.failure === undefined) return { outcome: 'caught', detail: part.file };
   }
   return { outcome: 'survived', detail: `${candidates.length} files ran` };
-}
-
-function printSummary(results) {
-  const table = {};
-  for (const { area, outcome } of results) {
-    table[area] ??= { caught: 0, endless: 0, survived: 0, capped: 0, unreached: 0 };
-    table[area][outcome] += 1;
-  }
-  console.table(table);
-  const noticed = results.filter(({ outcome }) => outcome === 'caught' || outcome === 'endless').length;
-  console.log(
-    `The tests caught ${noticed} of ${results.length} bugs, in ${Math.round(cpuSeconds())} s of CPU.`,
-  );
 }

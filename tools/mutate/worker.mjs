@@ -1,4 +1,4 @@
-// Runs one test file for each message, with one mutant switched on or with none.
+// Runs one test file or one `case.json` for each message, with one mutant switched on or with none.
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, resolve } from 'node:path';
@@ -61,7 +61,8 @@ function run(file, titles) {
     if (titles)
       mocha.grep(new RegExp(`^(?:${titles.map((title) => title.replace(/\W/g, '\\$&')).join('|')})$`));
     mocha.suite.emit('pre-require', globalThis, file, mocha);
-    tests[resolve(file)]();
+    if (file.endsWith('.json')) tests[resolve('tools/mutate/case-test.ts')]().declareCase(dirname(file));
+    else tests[resolve(file)]();
     endStep();
     mocha
       .run(() => {
