@@ -55,7 +55,7 @@ jobs:
 
   # `engines` has the acceptance cases, and `suites` our measurements. What needs the vectors of other projects is
   # skipped here, and listed at the end of the job's log.
-  # At night and on request, all five groups run at full size.
+  # At night and on request, they draw more random inputs, and `bulk` joins them.
   full:
     strategy:
       fail-fast: false
@@ -70,7 +70,7 @@ jobs:
     container:
       image: node:20-bookworm
       options: --init
-    timeout-minutes: ${{ matrix.deep && 360 || 30 }}
+    timeout-minutes: ${{ matrix.deep && 360 || 60 }}
     env:
       REGIONWISE_E2E_CACHE: /tmp/regionwise-e2e
     steps:

@@ -13,10 +13,10 @@ require.extensions['.ts'] = (_, path) => {
 };
 
 exports.mochaHooks = {
-  // Mocha lists the failures only at the end, which a full run reaches after an hour.
+  // Mocha lists the failures only at the end, which the slow tests reach after many minutes.
   afterEach() {
     const test = this.currentTest;
-    if (process.env.PROPERTY_FACTOR && test?.isFailed())
+    if (process.env.TESTS_ARE_SLOW && test?.isFailed())
       console.error(`\nFAILED ${file}: ${test.fullTitle()}\n${test.err?.message}\n${test.err?.cause ?? ''}`);
   },
   afterAll() {

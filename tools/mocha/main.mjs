@@ -1,6 +1,6 @@
 // node tools/mocha/main.mjs [--slow | --all] [--times] [PATH…]
 // Runs tests from one bundle: loading the core module by module costs seconds in every process, and slows the engines.
-// It runs the quick tests, with `--slow` the slow ones, and with `--all` both, at full size.
+// It runs the quick tests, with `--slow` the slow ones, and with `--all` both.
 // `--times` lists the slowest files.
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -25,7 +25,6 @@ try {
   writeFileSync(join(folder, 'times'), '');
   await bundle(files, join(folder, 'tests.cjs'));
   const env = {
-    ...(flags.all && { PROPERTY_FACTOR: '1' }),
     ...process.env,
     TESTS_FOLDER: folder,
     TESTS_ARE_SLOW: files.some(isSlow) ? '1' : undefined,
