@@ -28,8 +28,15 @@ describe('a file that a command writes', () => {
   const at = (path: string) => join(desk.folder, path);
   const text = (path: string) => readFileSync(at(path), 'utf8');
 
+  /** Runs a writer in a process that may let no file grow, as on a disk that is full. */
+  const assertRefusedWhenFull = (writer: string, file: string) => {
+    const { code, err } = desk.shell(`ulimit -f 0; regionwise ${writer.replace('FILE', file)}`);
+    assert.equal(code, 2, err);
+    assert.match(err, new RegExp(`^regionwise: ${file}: cannot be written \\(EFBIG\\)$`, 'm'));
+    assert.deepEqual(readdirSync(at('out')), ['old']);
+  };
+
   for (const writer of writers) {
-    const to = (file: string) => `regionwise ${writer.replace('FILE', file)}`;
     // A baseline replaces only a baseline.
     const old = writer.includes('--write-baseline')
       ? `{"schema": "regionwise/baseline/1"${oldText}`
@@ -37,24 +44,18 @@ describe('a file that a command writes', () => {
 
     it(`is written whole or not at all: ${writer}`, () => {
       desk.write({ 'out/old': old });
-      // No file may grow, as on a disk that is full.
-      const { code, err } = desk.shell(
-        `ulimit -f 0; ${to('out/old')} | cat >/dev/null; ${to('out/new')} >&2`,
-      );
-      assert.equal(code, 2, err);
-      assert.match(err, /^regionwise: out\/old: cannot be written \(EFBIG\)$/m);
-      assert.match(err, /^regionwise: out\/new: cannot be written \(EFBIG\)$/m);
+      assertRefusedWhenFull(writer, 'out/old');
       assert.equal(text('out/old'), old);
-      assert.deepEqual(readdirSync(at('out')), ['old']);
     });
 
     it(`replaces the old file, keeps its mode and follows its links: ${writer}`, () => {
       desk.write({ 'out/old': old });
+      // The umask would take a part of this mode from a new file.
       chmodSync(at('out/old'), 0o666);
       symlinkSync('out/old', at('link'));
       symlinkSync('out/new', at('ahead'));
-      const { err } = desk.shell(`umask 077; ${to('link')}; ${to('ahead')}; ${to('far/off/new')}`);
-      assert.doesNotMatch(err, /cannot/);
+      for (const file of ['link', 'ahead', 'far/off/new'])
+        assert.doesNotMatch(desk.run(writer.replace('FILE', file).split(' ')).err, /cannot/);
       const written = text('out/old');
       assert.ok(written.length > 100 && !written.includes('the old content'));
       assert.equal(statSync(at('out/old')).mode & 0o777, 0o666);
@@ -63,6 +64,10 @@ describe('a file that a command writes', () => {
       assert.deepEqual(readdirSync(at('out')).sort(), ['new', 'old']);
     });
   }
+
+  // All writers end in the same function, so one of them stands for the others from here on.
+  it('is not begun if it is new and cannot be written whole', () =>
+    assertRefusedWhenFull('check a.yaml --output json=FILE', 'out/new'));
 
   it('may be a pipe, a device or standard output, which keeps what else is printed', () => {
     const output = 'regionwise check a.yaml --format markdown --output json';
