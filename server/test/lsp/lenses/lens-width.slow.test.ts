@@ -6,6 +6,7 @@ import { groupBy } from '#core/base/collections/maps';
 import type { InputFile } from '#core/index';
 import { width } from '#core/model/results/width';
 import { questions, tightRepair } from '../../../../core/test/answers/agreement/drawn';
+import { eachPair } from '../../../../tools/mocha/combinations';
 import { runs } from '../../../../tools/mocha/runs';
 import { LanguageClient } from '../language-client';
 
@@ -16,6 +17,12 @@ function filesOf(sample: string): InputFile[] {
 }
 
 const withoutPlans = (files: readonly InputFile[]) => files.filter(({ path }) => !path.includes('.plan.'));
+
+const languages = ['en', 'zh-cn'];
+const samples = readdirSync('samples').filter((name) => name !== 'README.md');
+
+/** Each sample is shown in both languages, once with its plan and once without. */
+const sampleRows = eachPair(samples, languages, [true, false]);
 
 // One server has both languages, so that it starts and warms up once.
 describe('language server: a line of lenses has at most 70 columns', () => {
@@ -33,7 +40,7 @@ describe('language server: a line of lenses has at most 70 columns', () => {
     await client.stop();
   });
 
-  for (const language of ['en', 'zh-cn']) {
+  for (const language of languages) {
     const save = (files: readonly InputFile[]): string => {
       folders += 1;
       for (const { path, text } of files) saved.set(`file:///${language}/${folders}/${path}`, text);
@@ -72,14 +79,9 @@ describe('language server: a line of lenses has at most 70 columns', () => {
       );
     };
 
-    const samples = readdirSync('samples').filter((name) => name !== 'README.md');
-    for (const name of samples) {
-      it(`samples/${name}, with and without its plan (${language})`, async () => {
-        const files = filesOf(name);
-        await assertFit(files);
-        if (withoutPlans(files).length < files.length) await assertFit(withoutPlans(files));
-      });
-    }
+    for (const [name, , hasPlan] of sampleRows.filter((row) => row[1] === language))
+      it(`samples/${name}${hasPlan ? '' : ', without a plan'} (${language})`, () =>
+        assertFit(hasPlan ? filesOf(name) : withoutPlans(filesOf(name))));
 
     it(`holds for random clusters (${language})`, () =>
       fc.assert(
@@ -111,6 +113,7 @@ describe('language server: a line of lenses has at most 70 columns', () => {
         client.edit(uri, text('today'), text('replace-machine'));
         let lines: string[] = [];
         while (!lines.some((line) => line.startsWith('Δ'))) {
+          // Each request starts the server’s pause of 400 ms again.
           await new Promise((resume) => setTimeout(resume, 450));
           lines = await checkedLines(uri);
         }
