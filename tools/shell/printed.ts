@@ -83,13 +83,12 @@ function nextScripts(answer: Result<WhyResult | SimulateResult>): string[] {
 describe('shellcheck', function () {
   this.timeout(0);
   const drawn = fc.sample(pairs, runs(40, 6));
-  const allClusters = [
+  const clusters = [
     ...readdirSync('samples')
       .filter((name) => !['README.md', 'changes', 'scenarios'].includes(name))
       .map((name) => sample(name)),
     ...drawn.slice(0, 6).map(([today]) => runningFilesOf(today)),
   ].map(inputFiles);
-  const clusters = allClusters;
 
   it('passes the plans of change, with their rollbacks', () => {
     const side = (name: string) => sample('changes', (path) => path.startsWith(`${name}.`));
@@ -136,7 +135,7 @@ describe('shellcheck', function () {
   });
 
   it('passes the script of collect', () => {
-    const answers = [[], ...allClusters].map((files) => collect(files, { language, folder: 'my state' }));
+    const answers = [[], ...clusters].map((files) => collect(files, { language, folder: 'my state' }));
     assertClean(answers.flatMap((answer) => (answer.ok ? answer.result.script : [])));
   });
 

@@ -9,6 +9,7 @@ import { changePage } from '#server/report/change-page';
 import { importPage } from '#server/report/import-page';
 import { reportPage } from '#server/report/page';
 import { withoutCommandLineAdvice } from '#server/report/sentences';
+import { eachValueOnce } from '../../../tools/mocha/combinations';
 import { display } from '../pasted';
 import { reportData, textOf, topologyText } from './fixture';
 
@@ -22,8 +23,8 @@ const read = (path: string) => ({ path, text: readFileSync(path, 'utf8') });
 
 describe('the editor names no command of Regionwise', () => {
   const folders = readdirSync('samples', { withFileTypes: true }).filter((entry) => entry.isDirectory());
-  for (const [at, { name }] of folders.filter(({ name }) => name !== 'changes').entries()) {
-    const language = at % 2 === 0 ? 'en' : 'zh-cn';
+  const samples = folders.map(({ name }) => name).filter((name) => name !== 'changes');
+  for (const [name, language] of eachValueOnce(samples, ['en', 'zh-cn'] as const)) {
     it(`in the report and the diagnostics of ${name}, in ${language}`, () => {
       const files = readdirSync(`samples/${name}`, { recursive: true, encoding: 'utf8' })
         .filter((path) => /\.(?:yaml|json|sql)$/.test(path) && !/scenario|scale-out/.test(path))
