@@ -15,6 +15,7 @@ import type { ImportResult } from '#core/model/results/import-result';
 import { drawMigration } from '../../../tools/fuzz/migrations';
 import { runs } from '../../../tools/mocha/runs';
 import { Desk } from '../cli/command';
+import { patienceMs } from './servers/run';
 
 const schema = `
 CREATE DATABASE shop CHARACTER SET utf8mb4; USE shop;
@@ -83,7 +84,8 @@ function asFlywayFiles(statements: readonly string[]) {
     .sort((a, b) => (a.path < b.path ? -1 : 1));
 }
 
-describe('import from a real MariaDB', () => {
+describe('import from a real MariaDB', function () {
+  this.timeout(patienceMs);
   let folder = '';
   let server: ChildProcess | undefined;
   // Debian has the server in /usr/sbin.

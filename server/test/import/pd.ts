@@ -6,9 +6,10 @@ import { Desk } from '../cli/command';
 import { type Handler, serve, type TestServer } from './servers/http';
 import { madeUpPd, regionOf } from './servers/made-up-pd';
 import { hasRecordings, recordedPd, recordings } from './servers/recorded-pd';
-import { run } from './servers/run';
+import { patienceMs, run } from './servers/run';
 
-describe('import --pd', () => {
+describe('import --pd', function () {
+  this.timeout(patienceMs);
   let desk: Desk;
   let servers: TestServer[];
   beforeEach(() => {

@@ -8,7 +8,7 @@ import { serve, type TestServer } from './servers/http';
 import { madeUpPd } from './servers/made-up-pd';
 import { plantedHistory, plantedTopology, withStep } from './servers/planted';
 import { type History, type Prometheus, startPrometheus } from './servers/prometheus';
-import { run } from './servers/run';
+import { patienceMs, run } from './servers/run';
 
 const oddName = 'a"} or vector(1) #\\';
 
@@ -63,7 +63,8 @@ function assertNear(value: number | undefined, expected: number, tolerance: numb
   assert.ok(Math.abs(Number(value) / expected - 1) <= tolerance, `${value} is not near ${expected}`);
 }
 
-describe('import --prometheus', () => {
+describe('import --prometheus', function () {
+  this.timeout(patienceMs);
   let prometheus: Prometheus;
   let pd: TestServer;
   let desk: Desk;
