@@ -42,8 +42,8 @@ export async function acts(workbench: Workbench, editor: Editor, tally: Tally): 
     await workbench.repeatUntil(() => button('zones by subnet').press('Enter'), certainVerdict);
     assert.match(readFileSync(plan, 'utf8'), /10\.9\.3\.8:\s+labels:\s+zone: z3/);
     await workbench.screenshot('chips');
-    const notice = page.locator('.notification-list-item', { hasText: 'pasted.plan.yaml' });
-    await workbench.clickUntil(notice.getByRole('button', { name: 'Undo' }), button('zones by subnet'));
+    await workbench.undoInNotification('pasted.plan.yaml');
+    await button('zones by subnet').waitFor();
     assert.equal(existsSync(plan), false);
     await workbench.save();
     await workbench.closeAll();

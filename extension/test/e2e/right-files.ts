@@ -61,7 +61,7 @@ export async function rightFiles(workbench: Workbench, editor: Editor, tally: Ta
     await untilSaved();
     for (const [index, text] of onDisk('test').entries()) assert.notEqual(text, before[index]);
     await workbench.screenshot('apply-saved');
-    await notice('Changed').getByRole('button', { name: 'Undo' }).click();
+    await workbench.undoInNotification('Changed');
     await workbench.eventually(() => assert.deepEqual(onDisk('test'), before));
     assert.deepEqual(onDisk('prod'), original);
     await untilSaved();

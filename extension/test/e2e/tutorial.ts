@@ -56,9 +56,7 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.lenses(quoted('Keep disks below 70 %'));
     await drawnHint(workbench, '✓ data now survives a lost zone');
     await workbench.goTo(topology.split('\n').indexOf('tikv_servers:') + 1, 3);
-    const hover = page.locator('.monaco-hover', { hasText: /7.1\sTB.*9.4\sTB.*10.6\sTB/s });
-    await workbench.runCommand('Show or Focus Hover');
-    await hover.waitFor();
+    await workbench.hover(/7.1\sTB.*9.4\sTB.*10.6\sTB/s);
     await workbench.screenshot('tutorial-limits');
     await page.keyboard.press('Escape');
     assert.equal(existsSync(planPath), false);

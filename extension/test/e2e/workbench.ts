@@ -332,6 +332,13 @@ export class Workbench {
     return this.page.locator('.tab', { hasText: title }).first();
   }
 
+  /** Clicks *Undo* in a notification. It opens their list, because a toast hides itself after some seconds. */
+  async undoInNotification(words: string): Promise<void> {
+    await this.runCommand('Notifications: Show Notifications');
+    const notice = this.page.locator('.notifications-center .notification-list-item', { hasText: words });
+    await notice.getByRole('button', { name: 'Undo' }).first().click();
+  }
+
   /** Shows or hides the side bar, whatever the walk before has left. */
   async setSideBar(state: 'visible' | 'hidden'): Promise<void> {
     const sideBar = this.page.locator('.part.sidebar');
