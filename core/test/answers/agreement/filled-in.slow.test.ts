@@ -46,7 +46,7 @@ describe('writing out what the deployer fills in', () => {
   it('changes no answer for a bare cluster, with any part of the defaults', () => {
     const kinds = fc.subarray([...defaultKinds], { minLength: 1 });
     fc.assert(fc.property(bare, kinds, assertSameAnswers), { ...runs(40, 3), endOnFailure: true });
-  })?.timeout(0);
+  }).timeout(0);
 
   for (const [written, other] of [
     ['max-backups: 3', 'max-backups: 0'],
