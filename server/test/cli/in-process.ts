@@ -10,8 +10,6 @@ export interface Invocation {
   readonly stdin?: Uint8Array;
   /** Replaces the clock's date. */
   readonly today?: () => string;
-  /** Replaces the clock that measures how long the work takes. */
-  readonly nowMs?: () => number;
   /** Told of each write to standard output. */
   readonly onOut?: (text: string) => void;
   /** Receives the result from which the answer is printed. */
@@ -34,7 +32,6 @@ export async function runInProcess({
   env,
   stdin = new Uint8Array(),
   today = clock,
-  nowMs = () => performance.now(),
   onOut,
   onResult,
   showMeanwhile,
@@ -56,7 +53,8 @@ export async function runInProcess({
     printFileText: (text) => void out.push(text),
     stdin: () => Readable.from([stdin]),
     today,
-    nowMs,
+    // No time passes, so that a busy machine adds no line of progress to the output.
+    nowMs: () => 0,
   }).catch((error: unknown) => {
     err.push(`crashed: ${error instanceof Error ? error.stack : String(error)}`);
     return null;
