@@ -90,7 +90,7 @@ export function runInThread(errand: Omit<Errand, 'done'>): Outcome {
   port.postMessage({ ...errand, done });
   Atomics.wait(done, 0, 0, patienceMs);
   const outcome = receiveMessageOnPort(port)?.message as Outcome | undefined;
-  return withoutProgress(outcome ?? { code: null, out: '', err: 'the command did not end' });
+  return outcome ?? { code: null, out: '', err: 'the command did not end' };
 }
 
 /** A folder of its own with files in it, and the command run there as a user runs it. */

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { linkSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Desk, topologyText, withoutProgress } from '../command';
+import { Desk, topologyText } from '../command';
 import { runInProcess } from '../in-process';
 
 const topology = topologyText(3, 1);
@@ -43,8 +43,7 @@ describe('an output of a command', () => {
   });
   afterEach(() => desk.clear());
   const at = (path: string) => join(desk.folder, path);
-  const run = (line: string) =>
-    runInProcess({ args: line.split(' '), cwd: desk.folder, env: {} }).then(withoutProgress);
+  const run = (line: string) => runInProcess({ args: line.split(' '), cwd: desk.folder, env: {} });
   const contents = () =>
     readdirSync(desk.folder, { recursive: true, encoding: 'utf8' })
       .sort()

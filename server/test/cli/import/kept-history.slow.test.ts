@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Desk, topologyText, withoutProgress } from '../command';
+import { Desk, topologyText } from '../command';
 import { runInProcess } from '../in-process';
 
 const history = 'date,bytes\n2027-01-01,5990000000000\n2027-01-02,6000000000000\n';
@@ -17,7 +17,7 @@ async function run(command: string, more: Readonly<Record<string, string>> = {})
   const desk = new Desk().write({ ...files, ...more });
   const invocation = { args: command.split(' '), cwd: desk.folder, env: {}, today: () => '2027-01-02' };
   try {
-    const outcome = withoutProgress(await runInProcess(invocation));
+    const outcome = await runInProcess(invocation);
     return {
       ...outcome,
       page: command.includes('--html') ? readFileSync(join(desk.folder, 'page.html'), 'utf8') : '',
