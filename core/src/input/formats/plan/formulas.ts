@@ -83,14 +83,19 @@ function unknownFormula({ name, key }: WrittenFormula, names: readonly string[])
   return { ...finding, fixes: [fixTo(key, near)] };
 }
 
-/** Checks an expression against every profile that has a formula called `name`. */
 function checkFormulaScalar(scalar: ScalarNode, name: string): Finding[] {
+  const problem = problemOfOverride(name, scalar.text);
+  return problem === undefined ? [] : [problemFinding(scalar, problem)];
+}
+
+/** Returns why an expression cannot replace the formula `name`. It must be valid in every profile that has that formula. */
+export function problemOfOverride(name: string, expression: string): FormulaProblem | undefined {
   for (const profile of profilesOf(name)) {
     const scope = dimensionsByName(formulasByProfile[profile], allInputs.values());
-    const checked = checkExpression(scalar.text, name, scope);
-    if (!checked.ok) return [problemFinding(scalar, checked.problem)];
+    const checked = checkExpression(expression, name, scope);
+    if (!checked.ok) return checked.problem;
   }
-  return [];
+  return undefined;
 }
 
 function profilesOf(name: string): readonly Profile[] {

@@ -3,8 +3,10 @@
 import { nearest } from '../../../base/findings/nearest';
 import { type Language, translate } from '../../../base/messages/message';
 import { formulaNames, formulasByProfile } from '../../../engines/formula/catalogue';
+import type { Formula } from '../../../engines/formula/formula';
 import { exampleKeys, exampleOf } from '../schema/example';
 import { childOf, descendants, type KeyNode, stepsOf, type ValueType } from '../schema/key-spec';
+import { problemOfOverride } from './formulas';
 import { intendedKeyName, keyPath, pathsOfKey, planKeyAt, printKeyPath } from './key-paths';
 import { planKeys, planTree } from './keys';
 
@@ -54,8 +56,7 @@ export function describePlanKey(typed: string, language: Language): KeyHelp | un
     ? [...formulasByProfile.physical, ...formulasByProfile.textbook].find(({ name }) => name === steps[1])
     : undefined;
   if (isFormula && formula === undefined) return undefined;
-  const expression =
-    formula && (typeof formula.expression === 'string' ? formula.expression : formula.expression.mid);
+  const expression = formula && exampleExpression(formula);
   const { keys, value } = expression ? { keys: steps, value: expression } : assignmentOf(planTree, steps);
   const lines = keys.map((key, depth) => `${'  '.repeat(depth)}${key}:`);
   const besides = steps
@@ -72,6 +73,13 @@ export function describePlanKey(typed: string, language: Language): KeyHelp | un
     set: `${keys.join('.')}=${value}`,
     keys: listPlanKeys(language, node),
   };
+}
+
+/** Returns a formula's own expression. If that has names which the other profile lacks, returns a figure in its unit. */
+function exampleExpression({ name, unit, expression }: Formula): string {
+  const own = typeof expression === 'string' ? expression : expression.mid;
+  if (problemOfOverride(name, own) === undefined) return own;
+  return { B: '1 TB', count: '3', share: '0.5', factor: '0.5' }[unit] ?? `1 ${unit}`;
 }
 
 /** Returns the keys that an unknown or ambiguous one may mean, the likeliest first. */

@@ -6,7 +6,7 @@ import { describePlanKey } from '#core/input/formats/plan/key-help';
 import { readPlan } from '#core/input/formats/plan/read';
 
 describe('the help on a formula', () => {
-  it('has an example with that formula, which is valid in a file and for --set unless the profiles differ', () => {
+  it('has an example with that formula, which is valid in a file and for --set', () => {
     const refused = formulaNames().filter((name) => {
       const { key, example, set } = describePlanKey(`formulas.${name}`, 'en') ?? assert.fail(name);
       assert.equal(key, `formulas.${name}`);
@@ -15,17 +15,6 @@ describe('the help on a formula', () => {
         readPlan(parseFile('t.plan.yaml', example)).findings.length > 0 || !flagEntries({ set: [set] }).ok
       );
     });
-    // This is a known fault. An override must be valid in both profiles, but these examples name formulas of `physical` alone.
-    assert.deepEqual(refused, [
-      'disk_per_byte',
-      'storage_provisioned',
-      'storage_per_store_with_headroom',
-      'usable_share',
-      'stored_copies',
-      'stored_data',
-      'tiflash_live_data',
-      'tidb_servers_for_load',
-      'tidb_use',
-    ]);
+    assert.deepEqual(refused, []);
   });
 });
