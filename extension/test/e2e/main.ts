@@ -10,6 +10,7 @@ import { acts } from './acts';
 import { bare } from './bare';
 import { purchases } from './capacity/purchases';
 import { quarterly } from './capacity/quarterly';
+import { whatIf } from './capacity/what-if';
 import { changes } from './changes';
 import { closedFiles } from './closed-files';
 import { clusterView } from './cluster-view';
@@ -34,7 +35,6 @@ import { sampleRows } from './sample-rows';
 import { fullCluster, oddStore, pods } from './saved-state';
 import { scenarios } from './scenarios';
 import { tutorial } from './tutorial';
-import { whatIf } from './what-if';
 import { Workbench } from './workbench';
 
 const screenshots = 'out/screenshots';

@@ -8,9 +8,9 @@ import { sizeSummary } from '#core/present/summaries/size';
 import { surviveSummary } from '#core/present/summaries/survive';
 import { whySummary } from '#core/present/summaries/why';
 import type { Summary } from '#core/present/summary';
-import { questions, tightRepair } from '../../../core/test/answers/agreement/drawn';
-import { eachValueOnce } from '../../../tools/mocha/combinations';
-import { runs } from '../../../tools/mocha/runs';
+import { questions, tightRepair } from '../../../../core/test/answers/agreement/drawn';
+import { eachValueOnce } from '../../../../tools/mocha/combinations';
+import { runs } from '../../../../tools/mocha/runs';
 import { assertFits } from './one-screen';
 
 /** Asks all four commands. `fail`: by default the worst failure of the coarsest level. */

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import type { Summary } from '#core/present/summary';
-import { runs } from '../../../tools/mocha/runs';
+import { runs } from '../../../../tools/mocha/runs';
 import { assertFits, print } from './one-screen';
 
 describe('an answer in the terminal', () => {

@@ -1,10 +1,10 @@
 import { strict as assert } from 'node:assert';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { audit, everyRule } from '../../../server/test/browser/audit';
-import type { Tally } from '../../../tools/ci/tally';
-import type { Editor } from './editor';
-import type { Workbench } from './workbench';
+import { audit, everyRule } from '../../../../server/test/browser/audit';
+import type { Tally } from '../../../../tools/ci/tally';
+import type { Editor } from '../editor';
+import type { Workbench } from '../workbench';
 
 /** Tests *What if* in a folder without git: move a slider, apply the values, get a change plan, and undo. */
 export async function whatIf(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
