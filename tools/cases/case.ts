@@ -126,7 +126,7 @@ export function caseFolders(folder: string): string[] {
     .sort();
 }
 
-/** Returns the time after which a run counts as hanging. */
+/** Returns the time after which a run counts as hanging. Beside the editor's tests, a run may get only a fifth of a core. */
 export function limitMsOf({ seconds = 60 }: Pick<Run, 'seconds'>): number {
-  return 1000 * seconds;
+  return 5 * 1000 * seconds;
 }
