@@ -70,7 +70,8 @@ function oneScreenBlocks(summary: Summary, print: PrintOptions): Block[] {
   // Reserve the last line for the footer, which says what is left out.
   const freeLines = screen.lines - 1 - heightOf(head);
   const leastNoteLines = Math.max(essentialLineCount(summary), summary.reasons?.length ? 1 : minNoteLines);
-  const reservedNoteLines = heightOf([noteLines(summary, print, leastNoteLines)]);
+  const wholeNotes = noteLines(summary, print, Number.POSITIVE_INFINITY, leastNoteLines);
+  const reservedNoteLines = heightOf([wholeNotes.slice(0, leastNoteLines)]);
   const linesByStep = summary.next.map((step, index) => stepLines(step, index, print));
   // The number of steps to show, or -1 for all. The list ends before the first step that does not fit, or before a
   // fallback step: one that is needed only if the failed nodes never come back.

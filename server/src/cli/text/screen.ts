@@ -27,5 +27,5 @@ export function wrapFirstParts(
 
 /** Splits a text after each sentence. The parts keep their spaces, so that they join to the same text. */
 export function sentencesOf(text: string): string[] {
-  return text.split(/(?<=\.)(?= +[A-Z`“])|(?<=。)(?![）”])/);
+  return text.split(/(?<=\.)(?= +[A-Z\d`“])|(?<=。)(?![）”])/);
 }

@@ -105,4 +105,11 @@ describe('the last note of a screen', () => {
     const long = [{ text: `First. Second ${'word '.repeat(600)}end.` }, { text: 'Left out.' }];
     assert.match(print({ ...summary, notes: long }), /\n\nFirst\.\n\n--all/);
   });
+
+  it('keeps three lines, so that no further step takes the place of a reason', () => {
+    const long = (word: string) => ({ text: `${word}. 1 ${'word '.repeat(25)}end.` });
+    // The head takes 3 lines, the steps 2 + 20 + 1 and the footer 1, which would leave only two lines for notes.
+    const next = [1, 19].map((count) => ({ title: 'Act.', commands: Array(count).fill('run') }));
+    assert.match(print({ ...summary, notes: [long('First'), long('Reason')], next }), /^Reason\./m);
+  });
 });
