@@ -9,8 +9,8 @@ export const caseFile = 'case.json';
 export const screensFile = 'screens.txt';
 
 /** What a case may store besides its first screens: the whole answers, the Chinese screens, or what an editor shows. */
-export const extraScreens = ['all', 'zh-cn', 'editor'] as const;
-export type ExtraScreen = (typeof extraScreens)[number];
+const extraScreens = ['all', 'zh-cn', 'editor'] as const;
+type ExtraScreen = (typeof extraScreens)[number];
 
 export const severities = ['hint', 'information', 'warning', 'error'] as const;
 export type Severity = (typeof severities)[number];

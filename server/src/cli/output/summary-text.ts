@@ -207,11 +207,13 @@ function noteLines(
 ): string[] {
   const lines: string[] = [];
   for (const { text, status } of notes) {
+    if (lines.length >= enoughLines) break;
     const freeLines = maxLines - lines.length;
-    const shown = wrapFirstParts(sentencesOf(text), { lines: freeLines });
-    if (lines.length >= enoughLines || shown.length > freeLines) break;
-    lines.push(...shown.map(style.status(status)));
-    if (wrapParagraph(text).length > freeLines) break;
+    const whole = wrapParagraph(text);
+    const fitsWhole = whole.length <= freeLines;
+    const shown = fitsWhole ? whole : wrapFirstParts(sentencesOf(text), { lines: freeLines });
+    if (shown.length <= freeLines) lines.push(...shown.map(style.status(status)));
+    if (!fitsWhole) break;
   }
   return lines;
 }
