@@ -1,6 +1,7 @@
 /** Opens the files, chooses one cluster and runs a command on it. The commands share these steps. */
 
 import { figureDaysOf } from '../answers/conditions/figure-days';
+import { shortfallSentence } from '../answers/conditions/missing-replicas';
 import { withFields } from '../base/collections/lazy-fields';
 import { syntaxRefusal } from '../base/findings/broken-text';
 import { type Language, message, render, tr } from '../base/messages/message';
@@ -12,6 +13,7 @@ import { undeployedStores } from '../input/cluster/as-running';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesOf } from '../input/cluster/described-in';
 import type { Plan } from '../input/formats/plan/plan';
+import { mayHaveShortfall } from '../model/description/counted-copies';
 import { describeCluster } from '../model/description/describe';
 import type { InputFileResult, Warned } from '../model/results/results';
 import { scaledSizeNotes } from '../model/sizing/data-unit';
@@ -102,7 +104,9 @@ export function answerOn<T extends Warned>(
     return { ok: false, problem: syntaxRefusal(clusterFiles) ?? answer.problem };
   }
   const { path, base, proposed, running } = cluster;
+  const shortfall = mayHaveShortfall(cluster) && describeCluster(cluster, plan).shortfall;
   const remarks = [
+    ...(shortfall ? [shortfallSentence(shortfall)] : []),
     ...(base === undefined
       ? []
       : [

@@ -158,6 +158,7 @@ export { driftStoreUnlisted } from './state/drift-store-unlisted';
 export { driftVersion } from './state/drift-version';
 export { stateLowSpace } from './state/low-space';
 export { memberDown } from './state/member-down';
+export { missingReplicas } from './state/missing-replicas';
 export { nodeDown } from './state/node-down';
 export { offlineNow } from './state/offline-now';
 export { storeNotUp } from './state/store-not-up';

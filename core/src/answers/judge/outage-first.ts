@@ -1,5 +1,6 @@
 /** Puts an ongoing outage first in every answer, together with its recovery steps. */
 
+import { withFields } from '../../base/collections/lazy-fields';
 import { unhashed } from '../../base/findings/fingerprint';
 import { type Message, message, tr } from '../../base/messages/message';
 import { abbreviatedList } from '../../base/messages/name-lists';
@@ -14,6 +15,7 @@ import { type Headline, headlineOf, nowCondition } from '../../model/results/out
 import type { Warned } from '../../model/results/results';
 import { trouble, withCheck } from '../../model/results/verdict';
 import { pdCommand } from '../actions/pd-ctl';
+import { withShortfall } from '../conditions/missing-replicas';
 import { locationStep } from '../diagnosis/advice/collect';
 import { commandTargetOf } from '../diagnosis/advice/command-target';
 import { commandsWithSetup } from '../diagnosis/advice/next-steps';
@@ -104,14 +106,17 @@ export function outageWords({
 
 /**
  * Returns the answer with an ongoing outage added in three ways: as the headline, as a condition of the verdict, and
- * in the field `now`. Without an outage the answer is unchanged.
+ * in the field `now`. Without an outage, only missing replicas change the answer.
  */
 export function withOutageFirst<Result extends Unrendered<Warned>>(
   result: Result,
   cluster: Description,
 ): Result {
   const outage = outageNow(cluster);
-  if (outage === undefined) return result;
+  if (outage === undefined)
+    return cluster.shortfall
+      ? withFields(result, { outcome: withShortfall(result.outcome, cluster) })
+      : result;
   const { unavailable, lost, basis, stores, removed: removedStoreIds, members: downPdMembers } = outage;
   const { isCertain, headline, cause } = outageWords(outage);
   const check = { what: nowCondition, trouble: trouble(isCertain ? 'failed' : 'unknown', headline) } as const;
@@ -185,7 +190,7 @@ export function restartSteps(cluster: Description): readonly Unrendered<NextStep
   });
 }
 
-/** Returns true if a verdict's headline only says that nodes are down or leaving. */
+/** Returns true if a verdict's headline only says that nodes are down or leaving, or that replicas are missing. */
 export function isAboutAbsentNodes({ decidedBy }: Headline): boolean {
-  return decidedBy === 'states' || decidedBy === nowCondition;
+  return decidedBy === 'states' || decidedBy === 'replicas' || decidedBy === nowCondition;
 }

@@ -23,7 +23,7 @@ const messages = {
     'It is not known how full the disks are. {fill} is assumed, and the shares of unequal disks depend on it.',
   ),
   fewCopies: tr(
-    'By the stores’ counts, the number of replicas of each Region is only {count}. `pd-ctl region` shows where they are.',
+    'By the stores’ counts, the mean number of replicas of a Region is only {count}. `pd-ctl region` shows where they are.',
   ),
   counted: tr('Shares are counted over the {count} Regions in the pd-ctl output, by their peers and roles.'),
   manyDomains: tr(

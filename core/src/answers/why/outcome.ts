@@ -29,7 +29,6 @@ const messages = {
   noQuorum: tr('PD cannot repair Regions that have no quorum'),
   unreported: tr('Some Regions have not reported a leader, as after a restart of PD'),
   stuck: tr('PD cannot place {share} of the Regions as the rules ask'),
-  fewCopies: tr('The Regions have only {count} of the {wanted} replicas that PD keeps by default'),
   blocked: tr('Something blocks PD’s scheduling'),
   unknown: tr('Cannot tell: the location of some nodes is unknown'),
   room: tr('Cannot tell whether the repair fits: the data or the disks are unknown'),
@@ -133,14 +132,6 @@ export function whyOutcome(
       (store?.share?.isEmpty
         ? trouble('warning', message(messages.empty, { store: store.address }))
         : undefined) ??
-      (cluster.fewCopies &&
-        trouble(
-          'warning',
-          message(messages.fewCopies, {
-            count: cluster.fewCopies.count,
-            wanted: cluster.view.config.replication.maxReplicas,
-          }),
-        )) ??
       troubleIf(
         isUnseen && !hasNodeNotUp,
         'unknown',

@@ -32,7 +32,7 @@ import { logicalData } from '../sizing/workload';
 import { applicationOf, commitsInOneRegion, leaderDistanceOf } from './application';
 import { classesOf, type DataClass } from './classes';
 import { type ColocatedBytes, colocatedBytesOf, withColocatedBytes } from './colocated';
-import { type FewCopies, fewCopiesOf } from './counted-copies';
+import { type FewCopies, fewCopiesOf, type Shortfall, shortfallOf } from './counted-copies';
 import { copiesOf, type Data, dataOf, tiflashCopiesOf } from './data';
 import { type Standings, standingsOf } from './facts';
 import { hardwareOf, type NodeHardware } from './hardware';
@@ -123,6 +123,8 @@ export interface Description {
   /** The Regions from a dump, if there is one. */
   readonly regions: RegionSource | undefined;
   readonly fewCopies: FewCopies | undefined;
+  /** Set if the list of stores shows that replicas are missing. */
+  readonly shortfall: Shortfall | undefined;
   readonly raftstore: RaftstoreSettings;
   /** How long TiDB retries and waits for a request. */
   readonly requests: Requests;
@@ -274,6 +276,7 @@ function describeAnew(written: Cluster, plan: Plan | undefined): Description {
     ...unlistedAssumption(tables),
     ...spreadAssumption(minUnlabelledReplicas, nodes, config.replication.locationLabels),
   ];
+  const shortfall = shortfallOf(cluster, classes, standings);
   const isolation = cluster.replication.isolationLevel.value;
   return {
     source: { cluster: written, plan },
@@ -309,7 +312,8 @@ function describeAnew(written: Cluster, plan: Plan | undefined): Description {
     data,
     demand,
     hardware: hardwareOf(cluster, plan),
-    fewCopies: fewCopiesOf(cluster, standings),
+    fewCopies: fewCopiesOf(cluster, standings, shortfall),
+    shortfall,
     regions: regionDump === undefined ? undefined : regionSource(regionDump, hasAllRegions),
     raftstore: raftstoreOf(cluster),
     requests: requestsOf(cluster, plan),

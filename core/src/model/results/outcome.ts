@@ -50,6 +50,7 @@ export type ConditionName =
   | 'pods'
   | 'now'
   | 'states'
+  | 'replicas'
   | 'zones'
   // These are about what the user demands.
   | 'level'

@@ -129,10 +129,10 @@ describe('the standing of facts, in the files that an import has written', () =>
       const { outcome, overall } = resultOf(why(files));
       const losses = [resultOf(survive(files)), resultOf(simulate(files, { fail: `machine=${hosts[0]}` }))];
       const isShort = copies < wanted;
-      // The list has no sizes, so it cannot show that nothing else is odd.
+      // The list has no sizes, so it cannot show that nothing else is odd. Nor is it known what PD wants.
       assert.deepEqual(
-        [outcome.status, overall?.regions.well === 0],
-        [isShort ? 'warning' : 'unknown', isShort],
+        [outcome.status, outcome.decidedBy === 'replicas', overall?.regions.well === 0],
+        ['unknown', isShort, isShort],
       );
       for (const {
         outcome: { status, headline },

@@ -1,6 +1,7 @@
 import { remembered } from '../../../base/collections/remembered';
 import { message, tr } from '../../../base/messages/message';
 import { printNumber } from '../../../base/units/print';
+import { shortfallHeadline } from '../../conditions/missing-replicas';
 import { symptomOf } from './cause';
 import { repairCauses } from './causes/repairs';
 import type { EvidenceOf } from './evidence';
@@ -12,7 +13,7 @@ const shortRegionCount = remembered(({ cluster: { regions, view } }: EvidenceOf<
   return starts.filter((start, index) => (starts[index + 1] ?? Infinity) - start < maxReplicas).length;
 });
 
-/** Regions lack peers that PD cannot add, although no store is down or leaving. */
+/** The counts show that replicas are missing, or Regions lack peers that PD cannot add, although no store is down or leaving. */
 export const tooFewPeers = symptomOf({
   what: 'not-repaired',
   has: 'less',
@@ -20,13 +21,14 @@ export const tooFewPeers = symptomOf({
   fields: ['regionCount'],
   find: (evidence) =>
     evidence.tikv.every(({ state, store }) => state === 'Up' || store.regionCount === 0) &&
-    shortRegionCount(evidence) > 0 &&
-    evidence.stuck().length > 0
+    (evidence.cluster.shortfall || (shortRegionCount(evidence) > 0 && evidence.stuck().length > 0))
       ? evidence.up.slice(0, 1)
       : [],
   describe: (evidence) =>
-    message(tr('Replicas are missing in {count} of the Regions'), {
-      count: printNumber(shortRegionCount(evidence)),
-    }),
+    evidence.cluster.shortfall && !evidence.cluster.regions?.isWhole
+      ? shortfallHeadline(evidence.cluster.shortfall)
+      : message(tr('Replicas are missing in {count} of the Regions'), {
+          count: printNumber(shortRegionCount(evidence)),
+        }),
   causes: repairCauses,
 });
