@@ -38,9 +38,7 @@ export const workspaceDisk: Disk<Uri> = {
  * JSON, SQL, TOML, a saved table of kubectl or the kept history.
  */
 export async function readFile({ uri, bytesMost }: ReadFileParams): Promise<ReadFileAnswer> {
-  if (
-    !/\.(?:ya?ml|json|sql|toml)$|\/state\/(?:[^/]*(?:pods|nodes|kubectl)[^/]*\.txt|history\.csv)$/i.test(uri)
-  )
+  if (!/\.(?:ya?ml|json|sql|toml)$|(?:pods|nodes|kubectl)[^/]*\.txt$|\/state\/history\.csv$/i.test(uri))
     return null;
   return (await readText(workspaceDisk, Uri.parse(uri, true), bytesMost)) ?? null;
 }
@@ -49,7 +47,7 @@ export async function readFile({ uri, bytesMost }: ReadFileParams): Promise<Read
 export async function listFolder({ uri }: ListFolderParams): Promise<ListFolderAnswer> {
   try {
     const entries = await workspace.fs.readDirectory(Uri.parse(uri, true));
-    return { names: entries.filter(([, type]) => type !== FileType.Directory).map(([name]) => name) };
+    return { names: entries.map(([name, type]) => (type === FileType.Directory ? `${name}/` : name)) };
   } catch {
     return null;
   }

@@ -65,7 +65,7 @@ export interface GitEntry {
   /** True if the path is a symbolic link that leaves the repository or is dangling. */
   readonly isBrokenLink: boolean;
   /**
-   * The files below the entry if it is a folder, and otherwise all files in the same folder as the entry. `id` is the
+   * The files below the entry if it is a folder, and otherwise those of the entry's folder. `id` is the
    * hash of the content. For a link, it is the hash of the target's content.
    */
   readonly files: readonly { readonly path: string; readonly id: string }[];
@@ -85,9 +85,9 @@ export class Git {
 
   /**
    * Looks up a path in a revision. The path is relative to `this.folder`, or to the repository root if it starts with
-   * `/`.
+   * `/`. For a file, `below` has the wanted files of its subfolders, relative to its folder. The default is all.
    */
-  async entry(revision: string, givenPath: string): Promise<GitEntry> {
+  async entry(revision: string, givenPath: string, below?: readonly string[]): Promise<GitEntry> {
     const folderInRepository = String(await this.run(['rev-parse', '--show-prefix'])).trim();
     const path = posix.resolve('/', folderInRepository, givenPath.replaceAll('\\', '/')).slice(1);
     // This throws git's error message if the path does not exist.
@@ -95,19 +95,20 @@ export class Git {
     const target = await this.resolveLinks(revision, path);
     const isFolder = target?.type === 'tree';
     const listedFolder = isFolder ? path : path.replace(/\/?[^/]*$/, '');
-    const listing = await this.run([
-      'ls-tree',
-      '--full-tree',
-      '-z',
-      ...(isFolder ? ['-r'] : []),
-      '--',
-      isFolder ? target.id : `${revision}:${listedFolder}`,
-    ]);
+    const tree = isFolder ? target.id : `${revision}:${listedFolder}`;
+    const list = (flags: readonly string[], paths: readonly string[] = []) =>
+      this.run(['ls-tree', '--full-tree', '-z', ...flags, '--', tree, ...paths]);
+    const listing = [
+      await list(isFolder || below === undefined ? ['-r'] : []),
+      below?.length ? await list(['-r'], below) : '',
+    ].join('');
     const files: GitEntry['files'][number][] = [];
-    for (const line of String(listing).split('\0')) {
+    for (const line of listing.split('\0')) {
       const [, mode, id, name] = /^(\d+) blob (\w+)\t(.*)$/s.exec(line) ?? [];
       // Skip a name with `..`, which could lead out of the folder.
       if (id === undefined || name === undefined || /(?:^|[/\\])\.\.[/\\]/.test(name)) continue;
+      // Each link takes a run of git, and a repository may have many that concern no cluster.
+      if (mode === linkMode && name.includes('/') && !/\.(?:ya?ml|json|sql)$/i.test(name)) continue;
       const file = posix.join(listedFolder, name);
       const content = mode === linkMode ? await this.resolveLinks(revision, file) : { id, type: 'blob' };
       if (content?.type === 'blob') files.push({ id: content.id, path: file });

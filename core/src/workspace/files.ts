@@ -70,7 +70,7 @@ export interface ReadFile {
   readonly inSubfolder?: true | undefined;
   readonly state?: true | undefined;
   readonly isAmbiguous?: true | undefined;
-  /** True for a found file whose rules or policies may apply to a cluster in another folder. */
+  /** True for a found file whose rules or policies may apply to a cluster whose folder does not contain it. */
   readonly reachesTree?: boolean;
 }
 

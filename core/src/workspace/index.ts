@@ -1,6 +1,7 @@
 /** Turns a set of files into clusters. It joins each topology with its plan, dumps, policies and scale-out files. */
 
 export { isKubectlName } from '../input/import/kubectl/file-names';
+export { isFoundList } from '../input/import/kubectl/found';
 export { isClusterFile } from './cluster-file';
 export type { Governed, InputFile } from './files';
 export { filesAbout } from './files-about';
@@ -16,7 +17,6 @@ export {
   maxRelatedFiles,
   mayBelong,
   mayConcernCluster,
-  toReadWith,
 } from './neighbours';
 export { isKustomizeInput } from './overlays';
 export { isSameName, nameOf, relativePath, resolvePath, sameFolder } from './paths';
@@ -29,13 +29,14 @@ export { type Renaming, renamingOf } from './rename/rename';
 export { nearestSetting, type SettingsByPath, settingsAmong } from './settings';
 export {
   candidatesFor,
-  dumpFoldersOf,
   type FileView,
   namedTopologies,
   neighbourhoodOf,
   referencesIn,
+  toReadWith,
   withNeighbours,
 } from './tree/neighbourhood';
+export { alternativesSuffix, isSearchedFolder, namesAmong } from './tree/subfolders';
 export { unanswerable } from './unanswerable';
 export { templateRefusal } from './unfilled';
 export { unreadParts } from './unread';

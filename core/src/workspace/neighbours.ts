@@ -18,6 +18,7 @@ import { isSettings } from '../input/formats/settings/read';
 import { hasOurKeys, mayBeOurs, serverOfFile } from '../input/formats/sniff';
 import { historyPath } from '../input/import/history/history';
 import { isKubectlName, kubectlFileNames } from '../input/import/kubectl/file-names';
+import { isFoundList } from '../input/import/kubectl/found';
 import type { ReadFile } from './files';
 import { baseDirective } from './files';
 import { isKustomization } from './overlays';
@@ -146,7 +147,7 @@ export function isLocalYaml(name: string): boolean {
 }
 
 /** Returns true if a file may hold placement rules, which are JSON, or placement policies, which are SQL. */
-function isPlacementName(name: string): boolean {
+export function isPlacementName(name: string): boolean {
   return /\.(?:json|sql)$/i.test(name);
 }
 
@@ -156,9 +157,9 @@ export function mayBelong(name: string): boolean {
   return /\.ya?ml$/i.test(name) && !isScenarioName(name) && !isSettings(name);
 }
 
-/** Returns true if a file's text may be a plan, a topology, a scale-out file, a manifest, rules or policies. */
+/** Returns true if a file's text may be a plan, a topology, a scale-out file, a manifest, rules, policies or a list of kubectl. */
 export function isWorthReading(name: string, text: string): boolean {
-  return text.length <= maxCharacters && mayConcernCluster(name, text);
+  return (text.length <= maxCharacters && mayConcernCluster(name, text)) || isFoundList(name, text);
 }
 
 /** Returns false for a file that has nothing to do with TiDB, without parsing it. */
@@ -229,7 +230,10 @@ function hostsOf({ read }: ReadFile): string[] {
  * Returns the files that describe the same cluster as `mainFile`. If `mainFile` describes no cluster, returns the
  * files of the cluster that it refers to. If `mainFile` names a base, returns only that.
  */
-function clusterFilesFor<F extends ReadFile>(mainFile: ReadFile, siblings: readonly F[]): readonly F[] {
+export function clusterFilesFor<F extends ReadFile>(
+  mainFile: ReadFile,
+  siblings: readonly F[],
+): readonly F[] {
   const { kind, clusters } = mainFile.read;
   const base = baseDirective(mainFile.parsed);
   if (base !== undefined)
@@ -265,12 +269,7 @@ function placementFor<F extends ReadFile>(
   siblings: readonly F[],
   clusterFiles: readonly F[],
 ): readonly F[] {
-  const ownClusters = [mainFile, ...clusterFiles].flatMap(({ read }) => read.clusters);
-  const isVersion = ({ read }: ReadFile) =>
-    read.clusters.every((cluster) => ownClusters.some((own) => areVersions(own, cluster)));
-  const isOnlyCluster = siblings.every(
-    (file) => clusterFiles.includes(file) || !describesCluster(file) || isVersion(file),
-  );
+  const isOnlyCluster = !hasOtherCluster([mainFile, ...clusterFiles], siblings);
   const clusterPaths = new Set([mainFile, ...clusterFiles].map(({ parsed }) => parsed.path));
   return siblings.filter((file) => {
     if (!isPlacement(file)) return false;
@@ -281,8 +280,16 @@ function placementFor<F extends ReadFile>(
   });
 }
 
+/** Returns true if one of `files` describes a cluster that is neither that of `ownFiles` nor another version of it. */
+export function hasOtherCluster(ownFiles: readonly ReadFile[], files: readonly ReadFile[]): boolean {
+  const ownClusters = ownFiles.flatMap(({ read }) => read.clusters);
+  const isVersion = ({ read }: ReadFile) =>
+    read.clusters.every((cluster) => ownClusters.some((own) => areVersions(own, cluster)));
+  return files.some((file) => !ownFiles.includes(file) && describesCluster(file) && !isVersion(file));
+}
+
 /** Returns true if a file describes all or part of a cluster. A scale-out file does not count. */
-function describesCluster(file: ReadFile): boolean {
+export function describesCluster(file: ReadFile): boolean {
   return file.read.clusters.length > 0 && !isScaleOut(file);
 }
 
@@ -290,7 +297,7 @@ function isScaleOut({ read, parsed }: ReadFile): boolean {
   return read.kind === 'tiup-scale-out' || read.clusters.some((cluster) => isPart(cluster, parsed));
 }
 
-function isPlacement({ read }: ReadFile): boolean {
+export function isPlacement({ read }: ReadFile): boolean {
   return read.rules !== undefined || read.sql !== undefined;
 }
 
@@ -299,15 +306,12 @@ function lowerCasePlanPath({ parsed }: ReadFile): string {
 }
 
 /** Returns the names of a folder whose files are searched by their content. */
-export const namesToSearch = remembered((listing: readonly string[]): readonly string[] =>
-  listing.filter(mayBelong).sort().slice(0, maxRelatedFiles),
-);
-
-/** Returns the files of a folder to read with `path`: the file itself, its plan, and those that are searched. */
-export function toReadWith<F extends { readonly path: string }>(path: string, folder: readonly F[]): F[] {
-  const paths = new Set([path, planPath(path), ...namesToSearch(folder.map((file) => file.path))]);
-  return folder.filter((file) => paths.has(file.path));
-}
+export const namesToSearch = remembered((listing: readonly string[]): readonly string[] => [
+  ...new Set([
+    ...listing.filter(mayBelong).sort().slice(0, maxRelatedFiles),
+    ...listing.filter(isKubectlName).sort().slice(0, maxRelatedFiles),
+  ]),
+]);
 
 /**
  * Returns the names by which Kubernetes clusters are matched across files: each cluster's own name, and the name of

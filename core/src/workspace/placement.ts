@@ -88,7 +88,7 @@ export function clustersFor(
   file: ReadFile,
   { clusters, files }: { readonly clusters: readonly Cluster[]; readonly files: readonly ReadFile[] },
 ): Cluster[] {
-  const { parsed, read, inFolder, reachesTree, isAmbiguous } = file;
+  const { parsed, read, companion, inFolder, reachesTree, isAmbiguous } = file;
   if (isAmbiguous) return [];
   const { path } = parsed;
   const base = baseDirective(parsed)?.value;
@@ -105,11 +105,13 @@ export function clustersFor(
           (cluster) => resolvePath(cluster.path, 'state') === folderOf(path) && !isTemplateName(cluster.path),
         )
       : [],
-    inFolder ? inScope : deployed,
+    inFolder ? inScope : companion && !file.state ? [] : deployed,
   ];
   const nearest = nearestFirst.find((found) => found.length > 0);
-  if (nearest === undefined)
-    return ofOneCluster(reachesTree ? possibleOwners(file, { clusters, files }) : []);
+  if (nearest === undefined) {
+    const inTree = ofOneCluster(possibleOwners(file, { clusters, files }));
+    return inTree.filter((cluster) => reachesTree || path.startsWith(commonFolder([cluster.path])));
+  }
   const owners = ofOneCluster(nearest);
   if (owners.length > 0 || !isNamed(file)) return owners;
   // Among several clusters, a named file belongs to the one that the user named with it.

@@ -85,7 +85,7 @@ export async function pods(workbench: Workbench, editor: Editor, tally: Tally): 
   });
 
   await tally.step('saved Nodes show the Pod that cannot start', async () => {
-    cpSync('samples/kubernetes/nodes.json', join(folder, 'state/nodes.json'));
+    cpSync('samples/kubernetes/tight/nodes.json', join(folder, 'state/nodes.json'));
     await workbench.problems(/1 of 6 TiKV would stay Pending/);
     await workbench.lenses(/Pending/);
     await workbench.screenshot('pods-pending');

@@ -4,7 +4,14 @@
  */
 
 import { limits, type Message, message, tr } from '#core/base';
-import { type InputFile, isDumpName, isHistoryName, isPlanName } from '#core/workspace';
+import {
+  type InputFile,
+  isDumpName,
+  isHistoryName,
+  isKubectlName,
+  isPlanName,
+  nameOf,
+} from '#core/workspace';
 import type { FileRead, Unreadable } from './read-text';
 
 const mebibyte = 1024 * 1024;
@@ -20,7 +27,12 @@ export const fileMessages = {
 
 /** Returns the size up to which a file beside a topology is read. */
 export function maxBytesOf(path: string): number {
-  return isDumpName(path) ? maxDumpBytes : limits.fileLength;
+  return isSavedOutput(path) ? maxDumpBytes : limits.fileLength;
+}
+
+/** Returns true if a path is that of a dump or of a list of kubectl. */
+export function isSavedOutput(path: string): boolean {
+  return isDumpName(path) || isKubectlName(nameOf(path));
 }
 
 /**
@@ -31,7 +43,7 @@ export function maxBytesOf(path: string): number {
 export function toRelatedFile(path: string, read: FileRead | undefined): InputFile | undefined {
   if (read === undefined) return undefined;
   if ('text' in read) return { path, ...read };
-  if (!isPlanName(path) && !isDumpName(path) && !isHistoryName(path)) return undefined;
+  if (!isPlanName(path) && !isSavedOutput(path) && !isHistoryName(path)) return undefined;
   return { path, text: '', unreadable: whyUnreadable(path, read, maxBytesOf(path)) };
 }
 

@@ -1,3 +1,4 @@
+import type { Dirent } from 'node:fs';
 import { lstat, readFile, stat } from 'node:fs/promises';
 import type { Disk } from './read-text';
 
@@ -11,3 +12,8 @@ export const nodeDisk: Disk<string> = {
   },
   read: (path) => readFile(path),
 };
+
+/** Returns the name of a folder's entry as the search for related files takes it: a subfolder ends with `/`. */
+export function listedName(entry: Dirent): string {
+  return entry.isDirectory() ? `${entry.name}/` : entry.name;
+}

@@ -153,7 +153,7 @@ function updateWatchers({ documents, watchers }: Session): string[] {
   if (watchers === undefined) return [];
   const recognisedDocuments = documents.all().filter(({ kind }) => kind !== undefined && kind !== 'none');
   const files = recognisedDocuments.flatMap((document) =>
-    documents.neighbours(document).map(({ uri }) => uri),
+    [...documents.neighbours(document), ...documents.listedFiles(document)].map(({ uri }) => uri),
   );
   return watchers.watchOnly(new Set(files.map(folderUri)));
 }

@@ -19,7 +19,7 @@ export interface Host {
   readonly onUncaughtError?: (report: (error: unknown) => void) => void;
   /** Reads a file. The server uses this if the client cannot read files. Absent without a file system. */
   readonly readFile?: (uri: string, maxBytes: number) => Promise<FileRead | undefined>;
-  /** Lists the files of a folder. The server uses this if the client cannot read files. */
+  /** Lists a folder, with a `/` after the name of each subfolder. The server uses this if the client cannot read files. */
   readonly listFolder?: (uri: string) => Promise<readonly string[] | undefined>;
   /**
    * Watches a folder until the returned function is called. The server uses this if the client cannot read files. A

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { createConnection } from 'vscode-languageserver/node';
-import { nodeDisk } from '../files/node-disk';
+import { listedName, nodeDisk } from '../files/node-disk';
 import { readText } from '../files/read-text';
 import { Git } from '../git';
 import type { ServerRuntime } from './host';
@@ -32,7 +32,7 @@ export const nodeHost: ServerRuntime['host'] = {
   listFolder: async (uri) => {
     if (!uri.startsWith('file:')) return undefined;
     const entries = await readdir(fileURLToPath(uri), { withFileTypes: true });
-    return entries.filter((entry) => !entry.isDirectory()).map(({ name }) => name);
+    return entries.map(listedName);
   },
   watchFolder: (uri, onChanged) => {
     try {

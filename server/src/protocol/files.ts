@@ -29,5 +29,5 @@ export interface ListFolderParams {
   readonly uri: string;
 }
 
-/** The names of the files directly in the folder. Null if the folder does not exist. */
+/** The names of the files directly in the folder, and those of its subfolders, each with a `/` at its end. Null if the folder does not exist. */
 export type ListFolderAnswer = { readonly names: readonly string[] } | null;

@@ -13,7 +13,7 @@ import { Tally } from '../../../tools/ci/tally';
 import { course } from './course';
 import { playground } from './playground';
 import { reports } from './reports';
-import { commandLine, failureOf, filesIn, listsIn, samples, withoutTime } from './samples';
+import { commandLine, failureOf, filesIn, samples, withoutTime } from './samples';
 import { scenarioReports } from './scenario-reports';
 import { serveBundles } from './site';
 import type { WorkerAnswer, WorkerRequest } from './worker';
@@ -56,7 +56,7 @@ async function sameAnswers(
     return {
       id,
       command,
-      files: [...filesIn(folder), ...(command === 'check' ? [] : listsIn(folder))],
+      files: filesIn(folder),
       options,
     };
   });

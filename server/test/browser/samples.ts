@@ -1,6 +1,5 @@
 import { strict as assert } from 'node:assert';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { isKubectlName } from '#core/input/import/kubectl/file-names';
 import type { CheckResult } from '#core/model/results/check-result';
 import type { SurviveResult } from '#core/model/results/results';
 import type { InputFile } from '#core/workspace/files';
@@ -42,14 +41,6 @@ export function filesIn(folder: string): InputFile[] {
     ...files.map(({ path }) => textOf(path)),
     ...[...new Set(dumps)].map((path) => ({ ...textOf(path), companion: true, state: true }) as const),
   ];
-}
-
-/** Returns the lists of kubectl that lie directly in a folder. Every command but `check` reads them. */
-export function listsIn(folder: string): InputFile[] {
-  return readdirSync(folder)
-    .filter(isKubectlName)
-    .map((name) => `${folder}/${name}`)
-    .map((path) => ({ path, text: readFileSync(path, 'utf8'), companion: true, governed: [] }));
 }
 
 /** A failure of a sample to be played: the first domain that `survive` names, else the one that all our samples have. */

@@ -14,6 +14,7 @@ import type {
   WorkspaceEdit,
 } from 'vscode-languageserver';
 import { TextDocument } from 'vscode-languageserver-textdocument';
+import { namesAmong } from '#core/workspace';
 import type { StatusParams } from '#server/protocol/requests';
 import { BatchingWriter } from './batching-writer';
 import { serverHere } from './server-here';
@@ -120,7 +121,7 @@ export class LanguageClient {
     connection.onRequest('regionwise/listFolder', ({ uri }: { uri: string }) => {
       const below = [...(options.files?.keys() ?? [])].filter((file) => file.startsWith(uri));
       const names = below.map((file) => decodeURIComponent(file.slice(uri.length)));
-      return { names: names.filter((name) => !name.includes('/')) };
+      return { names: namesAmong(names, '') };
     });
     connection.onRequest(() => null);
     connection.listen();

@@ -68,9 +68,8 @@ export class Editors {
   /** The names of the files that are directly in a folder. The alternatives of a cluster have folders of their own. */
   namesIn(folderUri: string): string[] {
     const prefix = this.nameOf(folderUri.replace(/\/?$/, '/'));
-    return this.open
-      .flatMap(({ name }) => (name.startsWith(prefix) ? name.slice(prefix.length) : []))
-      .filter((name) => !name.includes('/'));
+    const below = this.open.flatMap(({ name }) => (name.startsWith(prefix) ? name.slice(prefix.length) : []));
+    return [...new Set(below.map((name) => name.replace(/\/.*/, '/')))];
   }
 
   /** Returns the path of a file within the cluster's folder. */

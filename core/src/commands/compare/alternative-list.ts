@@ -2,9 +2,7 @@
 
 import { type Wanted, whatIfKeys } from '../../generate/what-if/control-definition';
 import { remedyKinds } from '../../model/results/remedy';
-
-/** The alternatives of `shop.yaml` are kept in the folder `shop.alternatives`. */
-export const alternativesSuffix = '.alternatives';
+import { alternativesSuffix } from '../../workspace/tree/subfolders';
 
 /** The name of the list in that folder. */
 export const alternativeListName = 'list.json';

@@ -5,6 +5,7 @@ import type { Message } from '../../base/messages/message';
 import type { Inventory } from '../../input/import/inventory';
 import { hasKubectlOutput, isKubectlOutput } from '../../input/import/kubectl/detect';
 import { isKubectlName } from '../../input/import/kubectl/file-names';
+import { isFailedList } from '../../input/import/kubectl/found';
 import { readPasted } from '../../input/import/read';
 import type { InputFile } from '../files';
 import { nameOf } from '../paths';
@@ -20,8 +21,10 @@ export interface KubectlOutput {
 
 /** Returns the content of a file, or undefined if it has nothing from kubectl. */
 export const kubectlOutputOf = remembered(
-  ({ path, text, state, inFolder }: InputFile): KubectlOutput | undefined => {
-    const isExpected = state && /^(?:pods|nodes)\b/.test(nameOf(path)) && isKubectlName(nameOf(path));
+  ({ path, text, state, companion, inFolder }: InputFile): KubectlOutput | undefined => {
+    const isExpected = state
+      ? /^(?:pods|nodes)\b/.test(nameOf(path)) && isKubectlName(nameOf(path))
+      : companion && isFailedList(path, text);
     if (!isExpected && (inFolder || !hasKubectlOutput(path, text))) return undefined;
     const read = readPasted(text);
     const parts = read?.ok ? read.result : [];

@@ -121,12 +121,12 @@ export function brokenList(file: AnalysedFile): FileEntry | undefined {
 
 /** A Git hook names every manifest and document, and only a list among them is surely saved output. */
 function findingOf(
-  { path, state, kubectl, parsed }: AnalysedFile,
+  { path, state, companion, kubectl, parsed }: AnalysedFile,
   code: string,
   severity: 'error' | 'warning',
 ) {
   const isReported =
-    state || !/\.(?:ya?ml|md)$/i.test(path) || (kubectl?.broken && /^items:/m.test(parsed.text));
+    state || companion || !/\.(?:ya?ml|md)$/i.test(path) || (kubectl?.broken && /^items:/m.test(parsed.text));
   return isReported && { finding: { code, severity } };
 }
 

@@ -3,21 +3,33 @@
  * and a revision in git differ only in how they reach the files.
  */
 
+import { remembered } from '../../base/collections/remembered';
+import { isToml } from '../../base/text/toml/toml-file';
 import type { Directive } from '../../base/text/tree/node';
 import type { Scenario } from '../../input/formats/scenario/scenario';
 import { isKubectlName } from '../../input/import/kubectl/file-names';
-import type { InputFile, ReadFile } from '../files';
+import { isFoundList } from '../../input/import/kubectl/found';
+import { baseDirective, type InputFile, type ReadFile } from '../files';
 import {
   baseInOtherFolder,
+  clusterFilesFor,
+  describesCluster,
+  hasOtherCluster,
+  isDumpName,
+  isPlacement,
+  isPlacementName,
   isUnassignedPlacement,
   isWorthReading,
+  mayBelong,
   namesToSearch,
   neighboursOf,
   relatedByContent,
   topologiesOf,
 } from '../neighbours';
-import { isSameName, nameOf, resolvePath, sameFolder } from '../paths';
+import { commonFolder, isSameName, resolvePath, sameFolder } from '../paths';
+import { planPath } from '../plans';
 import { analyseFile } from '../workspace';
+import { filesBelow, namesAmong } from './subfolders';
 
 interface Located {
   readonly path: string;
@@ -33,17 +45,19 @@ export interface References {
 export interface FileView<F extends Located> {
   /** Returns the file that `from` calls `name`, or undefined if there can be none. */
   locate(from: F, name: string): F | undefined;
-  /** Returns the names in the folder of a file. */
+  /** Returns the names in the folder of a file. The name of a subfolder ends with `/`. */
   namesBeside(file: F): readonly string[];
   /** Returns the names in that folder whose texts are at hand, and so are searched however large the folder is. */
   openBeside?(file: F): readonly string[];
+  /** Returns true if the file was found in a folder that the user named, whose subfolders have been read too. */
+  isInNamedFolder?(file: F): boolean;
   referencesOf(file: F): References | undefined;
   analysed(file: F): ReadFile | undefined;
 }
 
 export interface Candidate<F> {
   readonly file: F;
-  /** A file is `named` in a text, has a name `implied` by convention, or is only `listed` in the same folder. */
+  /** A file is `named` in a text, has a name `implied` by convention, or is only `listed` in a folder. */
   readonly link: 'named' | 'implied' | 'listed';
   /** True for listed rules or policies if the folder has several clusters. They are read only to be accounted for. */
   readonly isAmbiguous?: true;
@@ -70,19 +84,71 @@ export function candidatesFor<F extends Located>(main: F, view: FileView<F>): Ca
       add(view.locate(from, named ? name : asListed(name, listing)), named ? 'named' : 'implied');
   }
   // The lists of kubectl have no fixed names, so each folder of dumps is searched for more.
-  for (const dump of dumpFoldersOf([...byPath.values()].map(({ file }) => file))) {
+  for (const { file: dump } of [...byPath.values()].filter(({ file }) => isStoreDump(file))) {
     for (const name of view.namesBeside(dump).filter(isKubectlName)) add(view.locate(dump, name), 'implied');
   }
   for (const from of [main, ...topologies]) {
     for (const name of [...namesToSearch(view.namesBeside(from)), ...(view.openBeside?.(from) ?? [])])
       add(view.locate(from, name), 'listed');
+    for (const file of candidatesBelow(from, view)) add(file, 'listed');
   }
+  const { searched, owner } = clusterAbove(main, view);
+  for (const file of searched) add(file, 'listed');
+  for (const { file, link } of owner ? forPlacement(candidatesFor(owner, view)) : []) add(file, link);
   return [...byPath.values()];
 }
 
-/** Returns one file of each folder of dumps among the candidates. The names beside it are needed too. */
-export function dumpFoldersOf<F extends Located>(candidates: readonly F[]): F[] {
-  return candidates.filter(({ path }) => /(?:^|\/)state\/store\.json$/.test(path));
+function isStoreDump({ path }: Located): boolean {
+  return /(?:^|\/)state\/store\.json$/.test(path);
+}
+
+/** Returns the names in a folder whose path is relative to `from`, and ends with `/`. */
+function namesIn<F extends Located>(folder: string, from: F, view: FileView<F>): readonly string[] {
+  const inside = folder === '' ? from : view.locate(from, `${folder}topology.yaml`);
+  return inside === undefined ? [] : view.namesBeside(inside);
+}
+
+/** Returns what may be rules or policies in the subfolders. Only if there are some, it matters whose they are. */
+function candidatesBelow<F extends Located>(from: F, view: FileView<F>): F[] {
+  if (isToml(from.path) || view.isInNamedFolder?.(from)) return [];
+  const { placement, topologies } = filesBelow((folder) => namesIn(folder, from, view));
+  const locate = (name: string) => view.locate(from, name) ?? [];
+  const files = placement.flatMap(locate);
+  return analysedAmong(files, view).some(isPlacement) ? [...files, ...topologies.flatMap(locate)] : files;
+}
+
+function analysedAmong<F extends Located>(files: readonly F[], view: FileView<F>): ReadFile[] {
+  return files.flatMap((file) => view.analysed(file) ?? []);
+}
+
+/**
+ * Searches the folders above rules or policies that have neither a base nor a cluster beside them. `owner` describes the
+ * nearest cluster. The search never leaves the working folder, to which the paths are relative.
+ */
+function clusterAbove<F extends Located>(main: F, view: FileView<F>): { searched: F[]; owner?: F } {
+  const searched: F[] = [];
+  const isInside = isPlacementName(main.path) && !/^(?:\.\.\/|\/|\w+:)/.test(main.path);
+  const file = isInside && !isDumpName(main.path) ? view.analysed(main) : undefined;
+  if (file === undefined || !isUnassignedPlacement(file)) return { searched };
+  for (let up = 0; up < main.path.split('/').length; up++) {
+    const folder = '../'.repeat(up);
+    const files = namesToSearch(namesIn(folder, main, view))
+      .filter((name) => mayBelong(name) && !isPlacementName(name))
+      .flatMap((name) => view.locate(main, folder + name) ?? []);
+    searched.push(...files);
+    const owner = files.find((one) => analysedAmong([one], view).some(describesCluster));
+    if (owner !== undefined) return up === 0 ? { searched } : { searched, owner };
+  }
+  return { searched };
+}
+
+/** Returns those of a cluster's files that its rules and policies need. They get no findings of their own. */
+function forPlacement<F extends Located>(candidates: readonly Candidate<F>[]): Candidate<F>[] {
+  return candidates.flatMap((candidate): Candidate<F>[] => {
+    const { path } = candidate.file;
+    if (isDumpName(path)) return [candidate];
+    return mayBelong(path) ? [{ ...candidate, link: 'listed' }] : [];
+  });
 }
 
 /** Spells a guessed name as its folder does. On a disk that ignores case, two spellings would read one file twice. */
@@ -96,18 +162,68 @@ export function neighbourhoodOf<F extends Located>(main: F, view: FileView<F>): 
   const candidates = candidatesFor(main, view);
   const linked = candidates.filter(({ link }) => link !== 'listed');
   if (!candidates.some(({ file, link }) => link === 'listed' && view.analysed(file))) return linked;
-  const related = [main, ...namedTopologies(main, view)].flatMap((from) => {
-    const anchor = view.analysed(from);
-    const siblings = candidates.flatMap(({ file }) =>
-      file.path !== from.path && sameFolder(file.path, from.path) ? (view.analysed(file) ?? []) : [],
-    );
-    return anchor === undefined ? [] : relatedByContent(anchor, siblings).map(({ parsed }) => parsed.path);
-  });
+  const { owner } = clusterAbove(main, view);
+  const ofOwner = owner
+    ? forPlacement([{ file: owner, link: 'listed' }, ...neighbourhoodOf(owner, view)])
+    : [];
+  if (ofOwner.some(({ file }) => file.path === main.path))
+    return ofOwner.filter(({ file }) => file.path !== main.path);
+  const files = candidates.map(({ file }) => file);
+  const related = [main, ...namedTopologies(main, view)].flatMap((from) =>
+    relatedTo(from, files, view).map(({ parsed }) => parsed.path),
+  );
   return candidates.flatMap((candidate): Candidate<F>[] => {
     if (candidate.link !== 'listed' || related.includes(candidate.file.path)) return [candidate];
-    const file = view.analysed(main)?.read.clusters.length ? view.analysed(candidate.file) : undefined;
+    const isBesideCluster =
+      view.analysed(main)?.read.clusters.length && !isBelow(candidate.file.path, main.path);
+    const file = isBesideCluster ? view.analysed(candidate.file) : undefined;
     return file && isUnassignedPlacement(file) ? [{ ...candidate, isAmbiguous: true }] : [];
   });
+}
+
+const isList = remembered(({ path, text }: ReadFile['parsed']) => isFoundList(path, text));
+
+/** Returns true if a file lies in a subfolder of the folder of `other`. */
+function isBelow(path: string, other: string): boolean {
+  return !sameFolder(path, other) && commonFolder([path, other]) === commonFolder([other]);
+}
+
+/**
+ * Returns the candidates that concern the cluster of `from` by their content. Nothing tells whose the lists of kubectl
+ * and the policies in subfolders are, so they need a folder with only one cluster.
+ */
+function relatedTo<F extends Located>(from: F, candidates: readonly F[], view: FileView<F>): ReadFile[] {
+  const anchor = view.analysed(from);
+  if (anchor === undefined) return [];
+  const filesWhere = (isWanted: (path: string, other: string) => boolean) =>
+    analysedAmong(
+      candidates.filter(({ path }) => path !== from.path && isWanted(path, from.path)),
+      view,
+    );
+  const siblings = filesWhere(sameFolder);
+  const related = relatedByContent(anchor, siblings);
+  const described = [anchor, ...related].filter(describesCluster);
+  const first = described.find(({ parsed }) => !baseDirective(parsed)) ?? described[0];
+  if (first === undefined) return [...related];
+  const own = [first, ...clusterFilesFor(first, [anchor, ...siblings])];
+  const isAlone = !hasOtherCluster(own, [anchor, ...siblings]);
+  const readsLists =
+    first.read.clusters.some(({ kubernetes }) => kubernetes) && (isAlone || view.isInNamedFolder?.(from));
+  const below = filesWhere((path, other) => isBelow(path, other) && !isDumpName(path));
+  const ownsTree = isAlone && !hasOtherCluster(own, below);
+  const isOwn = ({ parsed }: ReadFile) => {
+    const base = baseDirective(parsed);
+    if (base) return own.some((file) => file.parsed.path === resolvePath(parsed.path, base.value));
+    // Another version of the cluster may lie nearer to the file, and then owns it.
+    const isNearer = (file: ReadFile) =>
+      commonFolder([file.parsed.path, parsed.path]) !== commonFolder([from.path]);
+    return ownsTree && !below.filter(describesCluster).some(isNearer);
+  };
+  return [
+    ...related,
+    ...(readsLists ? siblings.filter(({ parsed }) => isList(parsed)) : []),
+    ...below.filter((file) => isPlacement(file) && isOwn(file)),
+  ];
 }
 
 /** Returns the references of a file that is parsed already. */
@@ -122,21 +238,35 @@ export function referencesIn(file: ReadFile | undefined): References | undefined
 export function withNeighbours(path: string, folder: readonly InputFile[]): InputFile[] {
   const main = folder.find((file) => file.path === path);
   if (main === undefined) return [];
-  const files = folder.filter((file) => file === main || isWorthReading(file.path, file.text));
-  const analyses = new Map(files.map((file) => [file, analyseFile(file.path, file.text)]));
-  const neighbours = neighbourhoodOf(main, {
-    locate: (from, name) => files.find((file) => file.path === resolvePath(from.path, name)),
-    namesBeside: (from) =>
-      files.flatMap((file) => (sameFolder(file.path, from.path) ? nameOf(file.path) : [])),
-    referencesOf: (file) => referencesIn(analyses.get(file)),
-    analysed: (file) => analyses.get(file),
+  // An old list of kubectl does not describe the running cluster.
+  const files = folder.filter(
+    (file) => file === main || (isWorthReading(file.path, file.text) && !isFoundList(file.path, file.text)),
+  );
+  const analyses = new Map(files.map(({ path, text }) => [path, analyseFile(path, text)]));
+  const neighbours = neighbourhoodOf<Located>(main, {
+    locate: (from, name) => ({ path: resolvePath(from.path, name) }),
+    namesBeside: (from) => namesAmong([...analyses.keys()], commonFolder([from.path])),
+    referencesOf: (file) => referencesIn(analyses.get(file.path)),
+    analysed: (file) => analyses.get(file.path),
   });
   return [
     main,
-    ...neighbours.map(({ file, isAmbiguous }) => ({
-      ...file,
-      companion: true as const,
-      ...(isAmbiguous && { isAmbiguous }),
-    })),
+    ...neighbours.flatMap(({ file: { path }, isAmbiguous }) =>
+      files
+        .filter((file) => file.path === path)
+        .map((file) => ({ ...file, companion: true as const, ...(isAmbiguous && { isAmbiguous }) })),
+    ),
   ];
+}
+
+/** Returns the files of a tree that the search may read with `path`, judging only by their names. */
+export function toReadWith<F extends Located>(path: string, tree: readonly F[]): F[] {
+  const [folder, paths] = [commonFolder([path]), tree.map((file) => file.path)];
+  const { placement, topologies } = filesBelow((below) => namesAmong(paths, folder + below));
+  const names = [
+    ...namesToSearch(namesAmong(paths, folder)).filter(mayBelong),
+    ...(placement.length > 0 ? [...placement, ...topologies] : []),
+  ];
+  const wanted = new Set([path, planPath(path), ...names.map((name) => folder + name)]);
+  return tree.filter((file) => wanted.has(file.path));
 }

@@ -1,6 +1,5 @@
 import { type Call, type Refusal, refuse } from '../command';
 import type { Terminal } from '../terminal';
-import { withFoundLists } from './found-lists';
 import { type InputSet, readInput } from './read';
 import { readStateFiles } from './state';
 
@@ -17,7 +16,7 @@ export async function readForAnswer(
   const [unreadable] = input.refusals;
   if (unreadable !== undefined) return refuse(unreadable);
   for (const error of input.folderErrors) reportSkippedInput(error);
-  return withFoundLists(input);
+  return input;
 }
 
 /** Reads the files of a command and, if `stateFolder` is given, the dumps in that folder. With false, reads no dumps. */

@@ -6,9 +6,17 @@
 import { readdir, stat } from 'node:fs/promises';
 import { basename, dirname, isAbsolute, join, relative } from 'node:path';
 import { limits, type Message, message, nearest } from '#core/base';
-import { alternativesSuffix } from '#core/commands';
 import { looksPasted } from '#core/input';
-import { analyseFile, type Governed, type InputFile, isDumpName, isPlanName } from '#core/workspace';
+import {
+  analyseFile,
+  type Governed,
+  type InputFile,
+  isDumpName,
+  isFoundList,
+  isKubectlName,
+  isPlanName,
+  isSearchedFolder,
+} from '#core/workspace';
 import { decode, decodeText } from '../../files/decode';
 import { whyUnreadable } from '../../files/input-file';
 import { nodeDisk } from '../../files/node-disk';
@@ -186,9 +194,9 @@ async function withRelatedFiles(
   const absoluteByPath = new Map(
     [...readableFiles, ...relatedFiles].map(({ file, absolute }) => [file.path, absolute]),
   );
-  const dumpPaths = new Set(relatedFiles.flatMap(({ file }) => (file.state ? file.path : [])));
+  const relatedPaths = new Set(relatedFiles.map(({ file }) => file.path));
   const allFiles = [
-    ...files.filter(({ path }) => !dumpPaths.has(path)),
+    ...files.filter(({ path }) => !relatedPaths.has(path)),
     ...relatedFiles.map(({ file }) => file),
   ];
   const lookup = new SettingsLookup([cwd, ...roots]);
@@ -234,9 +242,12 @@ async function readRelatedFiles(
   withDumps: boolean,
 ): Promise<{ readonly files: LocatedFile[]; readonly hasLeftLink: boolean }> {
   // The search of a folder also finds `state/rules.json`. Beside a topology, that is a dump and no file of rules.
-  const givenFiles = new Map(
-    [...filesByAbsolutePath].filter(([, file]) => !(withDumps && file?.inFolder && isDumpName(file.path))),
-  );
+  // Likewise, only its manifest makes `pods.json` a list of kubectl.
+  const isOutput = (absolute: string, file: InputFile | undefined) =>
+    file === undefined
+      ? isKubectlName(basename(absolute))
+      : file.inFolder && (isDumpName(file.path) ? withDumps : isFoundList(file.path, file.text));
+  const givenFiles = new Map([...filesByAbsolutePath].filter((entry) => !isOutput(...entry)));
   const loader = new RelatedFileLoader(givenFiles, withDumps);
   const relatedFiles: LocatedFile[] = [];
   for (const [absolute, file] of givenFiles) {
@@ -282,7 +293,7 @@ async function walk(folder: string, entries: readonly Entry[], expansion: Operan
     if (!isFolder) {
       if (await isCandidateInput(path)) expansion.files.push(path);
       else if (isYamlName(name)) expansion.hasUnrelatedYaml = true;
-    } else if (name !== 'node_modules' && name !== '.git' && !name.endsWith(alternativesSuffix)) {
+    } else if (isSearchedFolder(name)) {
       try {
         await walk(path, await listFolderEntries(path), expansion);
       } catch (error) {

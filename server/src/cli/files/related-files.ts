@@ -19,7 +19,7 @@ import {
   resolvePath,
 } from '#core/workspace';
 import { maxBytesOf, toRelatedFile } from '../../files/input-file';
-import { nodeDisk } from '../../files/node-disk';
+import { listedName, nodeDisk } from '../../files/node-disk';
 import { readText } from '../../files/read-text';
 import { absolutePath } from './location';
 
@@ -108,7 +108,13 @@ export class RelatedFileLoader implements FileView<Location> {
       // Most guessed names do not exist, which the listing tells without an attempt to read them.
       const [first = ''] = name.split('/');
       const names = this.namesBeside(from);
-      if (/^[^.]/.test(first) && !names.includes(first) && !names.some((one) => isSameName(one, first)))
+      const isListed = (one: string) => isSameName(one.replace(/\/$/, ''), first);
+      if (
+        /^[^.]/.test(first) &&
+        !names.includes(first) &&
+        !names.includes(`${first}/`) &&
+        !names.some(isListed)
+      )
         return undefined;
       const absolute = absolutePath(folder, name);
       this.hasLeftLink ||= absolute !== resolve(folder, name);
@@ -119,11 +125,15 @@ export class RelatedFileLoader implements FileView<Location> {
   namesBeside({ absolute }: Location): readonly string[] {
     return cached(this.listings, dirname(absolute), () => {
       try {
-        return readdirSync(dirname(absolute));
+        return readdirSync(dirname(absolute), { withFileTypes: true }).map(listedName);
       } catch {
         return [];
       }
     });
+  }
+
+  isInNamedFolder({ absolute }: Location): boolean {
+    return this.givenFiles.get(absolute)?.inFolder === true;
   }
 
   referencesOf({ absolute }: Location) {

@@ -6,7 +6,8 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { message, tr } from '#core/base';
-import { mayBelong, toReadWith } from '#core/workspace';
+import { isFoundList, mayBelong, toReadWith } from '#core/workspace';
+import { decode } from '../../files/decode';
 import { Git } from '../../git';
 import { type Refusal, refuse } from '../command';
 import type { Terminal } from '../terminal';
@@ -33,8 +34,8 @@ export function parseRevisionOperand(
 
 /**
  * Reads a file or a folder at a revision. The path is relative to the current folder, or else to the repository root.
- * The files are copied to a temporary folder, so that related files are found as usual. Dumps (`state/`) are skipped,
- * because old dumps do not describe the running cluster.
+ * The files are copied to a temporary folder, so that related files are found as usual. Dumps (`state/`) and kubectl's lists
+ * are skipped, because old ones do not describe the running cluster.
  */
 export async function readRevision(
   revision: string,
@@ -54,8 +55,10 @@ export async function readRevision(
         )
       : toReadWith(entry.path, entry.files);
     for (const file of filesToCopy) {
+      const bytes = await git.readBlob(file.id);
+      if (file.path !== entry.path && isFoundList(file.path, decode(bytes))) continue;
       await mkdir(dirname(join(temporaryFolder, file.path)), { recursive: true });
-      await writeFile(join(temporaryFolder, file.path), await git.readBlob(file.id));
+      await writeFile(join(temporaryFolder, file.path), bytes);
     }
     return await readInput([`./${entry.path}`], { ...terminal, cwd: temporaryFolder });
   } catch (error) {

@@ -4,9 +4,9 @@
  */
 
 import { formatIn, tr } from '#core/base';
-import { alternativeListName, alternativesSuffix, type ListEntry, parseList, wantedOf } from '#core/commands';
+import { alternativeListName, type ListEntry, parseList, wantedOf } from '#core/commands';
 import { type Cluster, clusterId } from '#core/input';
-import { nameOf } from '#core/workspace';
+import { alternativesSuffix, nameOf } from '#core/workspace';
 import { languageOf, type Session } from '../session';
 import type { Alternative, Alternatives } from '../work/proposal/alternatives';
 import type { OpenDocument } from './document';

@@ -4,7 +4,7 @@
  */
 
 import { message, type Result, type Template, tr, translate } from '#core/base';
-import { type InputFile, isPlanName, resolvePath, toReadWith } from '#core/workspace';
+import { type InputFile, isPlanName, relativePath, resolvePath, toReadWith } from '#core/workspace';
 import { decodeText } from '../../files/decode';
 import type { ChangeParams, Deployed, DeployedAnswer } from '../../protocol/requests';
 import { languageOf, type Session } from '../session';
@@ -106,13 +106,17 @@ async function readFromGit(
   const baseName = (file: string) => file.slice(file.lastIndexOf('/') + 1);
   try {
     const git = host.gitIn(folderUri(uri), client.gitPaths);
-    const entry = await git.entry(revision, baseName(path));
+    // A listing of all subfolders would be slow in a large repository, so only those of today's files are read.
+    const below = document.inputFiles
+      .flatMap((file) => (file.state ? [] : relativePath(path, file.path)))
+      .filter((name) => /^[^./].*\/.*\.(?:sql|json)$/i.test(name));
+    const entry = await git.entry(revision, baseName(path), below);
     const texts = new Map<string, string>();
     const folderFiles: InputFile[] = [];
     for (const file of toReadWith(entry.path, entry.files)) {
       const text = gitTextCache.get(document)?.get(file.id) ?? decodeText(await git.readBlob(file.id)).text;
       texts.set(file.id, text);
-      folderFiles.push({ path: resolvePath(path, baseName(file.path)), text });
+      folderFiles.push({ path: resolvePath(path, relativePath(entry.path, file.path)), text });
     }
     gitTextCache.set(document, texts);
     return { ok: true, result: { folder: folderFiles } };

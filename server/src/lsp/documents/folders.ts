@@ -3,7 +3,7 @@ import type { Host } from '../host';
 import { waitWithTimeout } from '../read-timeout';
 import { resolveUri } from './neighbours';
 
-/** Returns the names in a folder, or undefined if it cannot be listed. The URI ends with a slash. */
+/** Returns the names in a folder, with a `/` after each subfolder, or undefined if it cannot be listed. The URI ends with a slash. */
 export type ListFolder = (uri: string) => Promise<readonly string[] | undefined>;
 
 /**
@@ -50,7 +50,7 @@ export class FolderListingCache {
   /** Lists a cached folder again if its listing lacks this file. */
   relistIfNew(uri: string): void {
     const listing = this.listings.get(folderUri(uri));
-    if (listing?.every((name) => resolveUri(uri, name) !== uri)) this.list(folderUri(uri));
+    if (listing?.every((name) => resolveUri(uri, name.replace(/\/$/, '')) !== uri)) this.list(folderUri(uri));
   }
 
   /** Drops the folders that contain none of these documents. */
@@ -78,7 +78,7 @@ export class FolderListingCache {
         this.pending.delete(folder);
         this.listings.set(
           folder,
-          names.filter((name) => /\.(?:ya?ml|json|sql|toml)$/i.test(name) || isKubectlName(name)),
+          names.filter((name) => /\.(?:ya?ml|json|sql|toml)$|\/$/i.test(name) || isKubectlName(name)),
         );
         this.onListed(folder, Math.max(0, names.filter(mayBelong).length - maxRelatedFiles));
       });

@@ -28,6 +28,12 @@ export function kubectlErrorIn(lines: readonly Line[]): Message | undefined {
   return line === undefined ? undefined : message(messages.failed, { line });
 }
 
+/** Returns true if a line is an error of kubectl or, in a table, a row about a Pod or a Node. */
+export function hasKubectlRemains(lines: readonly Line[], isTable: boolean): boolean {
+  const patterns = isTable ? [errorLine, looseLines.pods, looseLines.nodes, /^(?:pod|node)\//] : [errorLine];
+  return lines.some(({ text }) => patterns.some((pattern) => pattern.test(text)));
+}
+
 /**
  * Replaces each `listing` among the parts by the Pods of each cluster and by the Nodes. `unreadLines` belong to no output.
  * A `gap` says where a list of Pods or Nodes should have been.
