@@ -24,6 +24,7 @@ export {
   type NodePool,
   type ObjectiveCost,
   printLikelihood,
+  recommendedShare,
   shownDesigns,
 } from './results/design-result';
 export type { ImportResult } from './results/import-result';

@@ -4,8 +4,9 @@
  */
 
 import { fewest } from '../../base/collections/fewest';
-import { groupBy } from '../../base/collections/maps';
-import { once, remembered } from '../../base/collections/remembered';
+import { cached, groupBy } from '../../base/collections/maps';
+import { once, remembered, rememberedPair } from '../../base/collections/remembered';
+import { queryRoles } from '../../base/facts/query-costs';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import type { Fleet } from '../../model/capacity/fleet';
 import { beyondLimits, exceedsAnyLimit, needsNodes, type Shortfall } from '../../model/capacity/judge';
@@ -16,6 +17,7 @@ import type { Design } from '../../model/results/design-result';
 import type { Component } from '../../model/results/resource';
 import type { Demand } from '../../model/sizing/demand';
 import { futuresOf } from '../../model/sizing/forecast/futures';
+import { isCpuGuessed } from '../../model/sizing/measured/query-class';
 
 export const futureCount = 128;
 
@@ -27,7 +29,20 @@ export function allowedMisses(share: number): number {
 /** How many months ahead to search for the first shortfall, unless the horizon is longer. */
 const maxMonths = 120;
 
-export const futuresFor = remembered((demand: Demand) => futuresOf(demand, futureCount));
+/**
+ * What a query costs in the futures: `any` cost within its range, or the `assumed` middle of that range. The two differ
+ * only where that cost is a guess.
+ */
+export type QueryCosts = 'any' | 'assumed';
+
+const futuresByFixedNames = remembered((_: Demand) => new Map<string, Demand[]>());
+
+/** Returns the sampled futures of a demand. Equal futures are the same list, so they share their judgements. */
+export function futuresFor(demand: Demand, costs: QueryCosts = 'any'): Demand[] {
+  const roles = costs === 'any' ? [] : queryRoles.filter((role) => isCpuGuessed(demand.subject, role));
+  const names = roles.flatMap((role) => [`${role}_cost`, `${role}_query_factor`]);
+  return cached(futuresByFixedNames(demand), names.join(), () => futuresOf(demand, futureCount, names));
+}
 
 /** Returns the shortfalls that more or larger machines would fix, with all nodes up or after a failure. Worst first. */
 export function shortfallsOf(fleet: Fleet, demand: Demand, month: number): Shortfall[] {
@@ -41,24 +56,34 @@ function needsMachines(usage: Usage): boolean {
 
 /**
  * Returns two lazy functions per future, which judge the cluster in the given month. `holds` is faster than
- * `shortfalls`, because it stops at the first shortfall. The month is a string because it is a cache key.
+ * `shortfalls`, because it stops at the first shortfall.
  */
-const judgesIn = remembered((cluster: Description, monthKey: string) =>
-  futuresFor(cluster.demand).map((future) => {
-    const [fleet, demand, month] = [placedFleetOf(cluster), withoutGuessedDisks(future), Number(monthKey)];
-    const holds = once(() => !exceedsAnyLimit(fleet, demand, { month, end: 'mid' }, needsMachines));
-    return { holds, shortfalls: once(() => (holds() ? [] : shortfallsOf(fleet, demand, month))) };
-  }),
-);
+function judgesIn(cluster: Description, month: number, costs?: QueryCosts): Judge[] {
+  const futures = futuresFor(cluster.demand, costs);
+  return cached(judgesByMonth(cluster, futures), month, () =>
+    futures.map((future) => {
+      const [fleet, demand] = [placedFleetOf(cluster), withoutGuessedDisks(future)];
+      const holds = once(() => !exceedsAnyLimit(fleet, demand, { month, end: 'mid' }, needsMachines));
+      return { holds, shortfalls: once(() => (holds() ? [] : shortfallsOf(fleet, demand, month))) };
+    }),
+  );
+}
+
+interface Judge {
+  readonly holds: () => boolean;
+  readonly shortfalls: () => Shortfall[];
+}
+
+const judgesByMonth = rememberedPair((_: Description, _futures: Demand[]) => new Map<number, Judge[]>());
 
 /** Returns the shortfalls of each future in `month`. */
-function shortfallsByFuture(cluster: Description, month: number): Shortfall[][] {
-  return judgesIn(cluster, `${month}`).map(({ shortfalls }) => shortfalls());
+function shortfallsByFuture(cluster: Description, month: number, costs?: QueryCosts): Shortfall[][] {
+  return judgesIn(cluster, month, costs).map(({ shortfalls }) => shortfalls());
 }
 
 /** Returns the fraction of the futures in which the nodes are enough for `horizon` months. */
-export function holdingShareOf(cluster: Description, horizon: number): number {
-  return judgesIn(cluster, `${horizon}`).filter(({ holds }) => holds()).length / futureCount;
+export function holdingShareOf(cluster: Description, horizon: number, costs?: QueryCosts): number {
+  return judgesIn(cluster, horizon, costs).filter(({ holds }) => holds()).length / futureCount;
 }
 
 /**
@@ -70,11 +95,11 @@ export function unlikelyEstimateOf(
   horizon: number,
 ): Pick<Shortfall, 'component' | 'resource'> | undefined {
   let holding = 0;
-  for (const { holds } of judgesIn(cluster, `${horizon}`)) {
+  for (const { holds } of judgesIn(cluster, horizon)) {
     if (holds()) holding++;
     if (2 * holding >= futureCount) return undefined;
   }
-  const failing = judgesIn(cluster, `${horizon}`).filter(({ holds }) => !holds());
+  const failing = judgesIn(cluster, horizon).filter(({ holds }) => !holds());
   // Stop once the remaining futures cannot put another resource first.
   for (let judged = Math.ceil(failing.length / 2); ; judged++) {
     const [first, second] = shortagesAmong(failing.slice(0, judged).map(({ shortfalls }) => shortfalls()));
@@ -84,15 +109,20 @@ export function unlikelyEstimateOf(
 }
 
 /** Returns in how many futures the nodes of one component are not enough for `horizon` months. */
-export function countMissedFutures(cluster: Description, horizon: number, component: Component): number {
-  return shortfallsByFuture(cluster, horizon).filter((shortfalls) =>
+export function countMissedFutures(
+  cluster: Description,
+  horizon: number,
+  component: Component,
+  costs?: QueryCosts,
+): number {
+  return shortfallsByFuture(cluster, horizon, costs).filter((shortfalls) =>
     shortfalls.some((shortfall) => shortfall.component === component),
   ).length;
 }
 
 /** Returns the resources that run short in some futures, the most frequent first. */
-export function shortagesOf(cluster: Description, horizon: number): Design['shortages'] {
-  return shortagesAmong(shortfallsByFuture(cluster, horizon));
+export function shortagesOf(cluster: Description, horizon: number, costs?: QueryCosts): Design['shortages'] {
+  return shortagesAmong(shortfallsByFuture(cluster, horizon, costs));
 }
 
 function shortagesAmong(futures: readonly Shortfall[][]): Design['shortages'] {

@@ -112,12 +112,14 @@ export class Sheet {
 
   /**
    * Returns `count` samples, each with one exact value for every name. A name gets the same random draws in every
-   * sheet. A value that is not finite in a sample falls back to its middle value.
+   * sheet. A value that is not finite in a sample falls back to its middle value. The names in `atMiddle` have their
+   * middle value in every sample, however uncertain the values are from which they are computed.
    */
-  samples(count: number): Values[] {
+  samples(count: number, atMiddle: readonly string[] = []): Values[] {
     const { formulas, inputs, given, overrides, sampling } = this;
     // `Sampling.samples` is the number of samples minus one.
     const sampled = new Sheet(formulas, inputs, given, overrides, { ...sampling, samples: count - 1 });
+    for (const name of atMiddle) sampled.columns.samples.set(name, this.column(name, 'middle'));
     const sampledCache = new Map<string, { middle: Value; column: Column; factor: number } | null>();
     const sampleName = (name: string) => {
       const middle = this.value(name);

@@ -50,6 +50,7 @@ export interface FoundDesign extends Accepted {
     | 'name'
     | 'durations'
     | 'holds'
+    | 'holdsAtAssumedCost'
     | 'shortages'
     | 'isForProduction'
     | 'risks'

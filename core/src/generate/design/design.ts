@@ -1,10 +1,10 @@
 /**
- * Implements `design`: turns a workload and objectives into the cluster to buy, and its files. It shows up to four
- * designs: the cheapest, the recommended, a safer one that survives more, and one with fewer stores. The recommended
- * design should be sound, which means that it is likely to last the horizon and that its machines are fit for production.
+ * Implements `design`: turns a workload and objectives into the cluster to buy, and its files. It shows up to five
+ * designs: the cheapest, the recommended, a safer one that survives more, one with a margin for heavier queries, and one
+ * with fewer stores. The recommended design should be sound, which means that it is likely to last the horizon and that
+ * its machines are fit for production.
  */
 
-import { holdingShareOf } from '../../answers/size/futures';
 import { expectedOf } from '../../answers/size/schedule/expected';
 import { workloadText } from '../../answers/size/workload-text';
 import { type Message, message, render, tr } from '../../base/messages/message';
@@ -31,11 +31,25 @@ import { sentenceOf } from './outcome';
 import { priceSourcesOf } from './price-notes';
 import { fewerStoresDesign, fewerStoresOffer } from './recommend/fewer-stores';
 import { gradeProblemsOf, unacceptedGradeProblems, wantedGrade } from './recommend/grades';
-import { isSound, lastingDesign, nearestDesign, soundDesign } from './recommend/recommend';
+import {
+  cpuMarginDesign,
+  isSound,
+  lastingDesign,
+  nearestDesign,
+  soundDesign,
+  withCpuMargin,
+} from './recommend/recommend';
 import { replicaYearNotes } from './recommend/replica-years';
 import { designOf, judgementOf } from './shown-design';
 import { designSharedCluster, sharedLayoutOffer, testClusterOffer } from './small-layouts';
-import { type DesignOptions, readWish, survivedLevelOf, type Wish, withPlanChanges } from './wish';
+import {
+  type DesignOptions,
+  likelihoodOf,
+  readWish,
+  survivedLevelOf,
+  type Wish,
+  withPlanChanges,
+} from './wish';
 
 const messages = {
   noData: tr(
@@ -144,10 +158,9 @@ function* saferDesign(
   cheapest: FoundDesign,
   recommended: FoundDesign,
 ): Steps<FoundDesign | undefined> {
-  const { horizon } = wish.options;
   const minLikelihood = Math.max(
-    holdingShareOf(cheapest.cluster, horizon),
-    holdingShareOf(recommended.cluster, horizon),
+    likelihoodOf(wish, cheapest.cluster),
+    likelihoodOf(wish, recommended.cluster),
   );
   // Accept machines that are fit only for tests if the recommended design also misses the wanted grade of machines.
   const grade = gradeProblemsOf(wish, recommended).length === 0 ? wantedGrade(wish) : 'tests';
@@ -201,6 +214,9 @@ function* searchDesigns(givenTask: Task): Steps<Designed> {
   const suggestions = isSound(wish, recommended)
     ? []
     : yield* changesForSoundDesign(task, cheapest, soundAttempt);
+  const margin = yield* cpuMarginDesign(wish, recommended, search);
+  const marginDesign =
+    margin && (yield* designOf('cpu-margin', { wish: withCpuMargin(wish), search }, margin, recommended));
   const fewer = yield* fewerStoresDesign(wish, cheapest, recommended);
   const fewerDesign =
     fewer && (yield* designOf('fewer-stores', { wish: fewer.wish, search }, fewer.found, recommended));
@@ -216,11 +232,13 @@ function* searchDesigns(givenTask: Task): Steps<Designed> {
   ];
   const renderText = (one: Message) => render(one, language);
   const writtenDesign =
-    { cheapest, 'least-regret': recommended, safer, 'fewer-stores': fewer?.found }[written] ?? recommended;
+    { cheapest, 'least-regret': recommended, safer, 'cpu-margin': margin, 'fewer-stores': fewer?.found }[
+      written
+    ] ?? recommended;
   return {
     result: {
       ...earlyResult,
-      designs: fewerDesign ? [...designs, fewerDesign] : designs,
+      designs: [...designs, ...[marginDesign, fewerDesign].flatMap((one) => one ?? [])],
       ...(writtenDesign !== recommended && {
         written: { name: written, ...(yield* judgementOf(wish, writtenDesign)) },
       }),
@@ -236,7 +254,7 @@ function* searchDesigns(givenTask: Task): Steps<Designed> {
       rejected,
       instead: suggestions.map(renderText),
     },
-    files: [...files, ...[safer, fewer?.found].flatMap((found) => (found ? [found.files] : []))],
+    files: [...files, ...[safer, margin, fewer?.found].flatMap((found) => (found ? [found.files] : []))],
   };
 }
 

@@ -3,7 +3,7 @@
  * sound: its machines are fit for their use, and it is likely to last the horizon.
  */
 
-import { holdingShareOf, shortagesOf } from '../../answers/size/futures';
+import { shortagesOf } from '../../answers/size/futures';
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { isCompanion } from '../../base/facts/hardware';
@@ -19,7 +19,7 @@ import { componentNames, roleOf } from '../../model/sizing/components';
 import { costMessage, type FoundDesign } from './attempt';
 import { largerRegionsAdvice } from './pd-limit';
 import { gradeProblemsOf, unacceptedGradeProblems } from './recommend/grades';
-import type { Wish } from './wish';
+import { likelihoodOf, type Wish } from './wish';
 
 const messages = {
   nodes: tr('{count} {name}'),
@@ -51,8 +51,9 @@ export function isAboutRegionLimit({ code }: Finding): boolean {
 /** Returns why a design is not sound: unsuitable machines, or a low chance of lasting. Empty if the design is sound. */
 export function risksOf(wish: Wish, found: FoundDesign): Message[] {
   const { horizon } = wish.options;
-  const likelihood = holdingShareOf(found.cluster, horizon);
-  const shortages = likelihood < recommendedShare ? shortagesOf(found.cluster, horizon).slice(0, 1) : [];
+  const likelihood = likelihoodOf(wish, found.cluster);
+  const shortages =
+    likelihood < recommendedShare ? shortagesOf(found.cluster, horizon, wish.costs).slice(0, 1) : [];
   return [
     ...unacceptedGradeProblems(wish, found).map(({ reason }) => reason),
     ...shortages.map(({ component, resource }) =>
@@ -106,7 +107,7 @@ export function designOutcome(wish: Wish, found: FoundDesign, simulationProblem?
     condition
       ? trouble('warning', ...(warningHeadlines.length > 0 ? warningHeadlines : headlines))
       : undefined;
-  const likelihood = holdingShareOf(cluster, horizon);
+  const likelihood = likelihoodOf(wish, cluster);
   const nodes = nodesOf(design, 'count');
   const unlikelyHeadlines = messages.unlikelyToLast.map((template) =>
     message(template, { nodes, share: printLikelihood(likelihood), horizon }),

@@ -102,6 +102,7 @@ export function* designOf(
     ...design,
     simulated: worst.simulated,
     holds: holdingShareOf(cluster, horizon),
+    holdsAtAssumedCost: holdingShareOf(cluster, horizon, 'assumed'),
     ...(yearly && { yearly: rendered<Yearly>(yearly, language) }),
     shortages: shortagesOf(cluster, horizon),
     isForProduction: gradeProblemsOf(wish, found).length === 0,

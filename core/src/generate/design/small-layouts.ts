@@ -3,7 +3,7 @@
  * test cluster. Source of the former: TiDB documentation, three-nodes-hybrid-deployment.
  */
 
-import { futureCount, holdingShareOf } from '../../answers/size/futures';
+import { futureCount } from '../../answers/size/futures';
 import { cached } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { type Message, message, tr } from '../../base/messages/message';
@@ -18,7 +18,7 @@ import { costOf, hasAtLeastResourcesOf, mayRun } from './catalogue';
 import { checkCandidate, designNewCluster } from './new-cluster';
 import { machinesOfWantedGrade } from './recommend/grades';
 import { nodesPerMachineOf } from './sharing';
-import { forTests, isForTests, type Wish } from './wish';
+import { forTests, isForTests, likelihoodOf, type Wish } from './wish';
 
 const messages = {
   shared: tr(
@@ -65,8 +65,7 @@ export function* designSharedCluster(wish: Wish): Steps<FoundDesign | undefined>
       machine,
       count,
     );
-    const missed =
-      found && wish.odds ? futureCount * (1 - holdingShareOf(found.cluster, wish.options.horizon)) : 0;
+    const missed = found && wish.odds ? futureCount * (1 - likelihoodOf(wish, found.cluster)) : 0;
     if (found && missed <= (wish.odds?.misses ?? 0))
       return overBudget(wish, found.design.costPerMonth) ? undefined : found;
     tooSmall.push({ machine, count });
@@ -131,10 +130,10 @@ export function* testClusterOffer(wish: Wish, recommended: FoundDesign): Steps<M
 }
 
 /** Returns the cost of a design, if it is cheaper than the recommended one and likely to last. */
-function lowerCost({ options }: Wish, found: FoundDesign | undefined, recommended: FoundDesign) {
+function lowerCost(wish: Wish, found: FoundDesign | undefined, recommended: FoundDesign) {
   if (found === undefined || found.design.costPerMonth >= recommended.design.costPerMonth) return undefined;
   const { costPerMonth, costUnit } = found.design;
-  return holdingShareOf(found.cluster, options.horizon) >= recommendedShare
+  return likelihoodOf(wish, found.cluster) >= recommendedShare
     ? costMessage(costPerMonth, costUnit)
     : undefined;
 }

@@ -3,6 +3,7 @@
  * machines to choose from.
  */
 
+import { holdingShareOf, type QueryCosts } from '../../answers/size/futures';
 import { awsPlanPrices } from '../../base/facts/aws';
 import type { Finding } from '../../base/findings/finding';
 import { syntaxFindings } from '../../base/findings/syntax';
@@ -27,6 +28,7 @@ import {
 import { readPlan } from '../../input/formats/plan/read';
 import { planCodes } from '../../input/formats/plan/reader';
 import { readParsed } from '../../input/formats/read';
+import type { Description } from '../../model/description/describe';
 import type { Design } from '../../model/results/design-result';
 import { levelWord } from '../../model/results/names';
 import { keepsBackups } from '../../model/sizing/backups/inputs';
@@ -87,6 +89,11 @@ export interface Wish {
    * all resources together, while `reserve` applies the same limit to each resource separately.
    */
   readonly odds?: Odds;
+  /**
+   * The costs of a query for which a design keeps a margin. It is `assumed` except for the design `cpu-margin`, because
+   * the middle of a guessed cost is already that of an untuned application.
+   */
+  readonly costs: QueryCosts;
   /** True if the search may add or remove TiDB servers to meet `odds` at a lower total cost. */
   readonly tradesTidb?: boolean;
   /** The lowest grade that a new cluster's machines may have. By default, any machine is allowed. */
@@ -148,7 +155,13 @@ export function readWish(file: InputFile | undefined, options: DesignOptions): R
   if (contradiction !== undefined) return { ok: false, problem: contradiction.message };
   const machines = plan.catalogue.length > 0 ? plan.catalogue : builtInMachines(plan);
   const { horizon = horizonOf(plan), platform = 'tiup' } = options;
-  const baseWish = { plan, machines, options: { ...options, horizon, platform }, problemAt };
+  const baseWish: Wish = {
+    plan,
+    machines,
+    options: { ...options, horizon, platform },
+    costs: 'assumed',
+    problemAt,
+  };
   // With `--from`, the list prices are added later, so that the prices in today's plan take precedence.
   const wish = options.from === undefined ? withListPrices(baseWish) : baseWish;
   if (survivalOf(wish).unit === 'nothing' && plan.objectives.rto !== undefined)
@@ -157,6 +170,11 @@ export function readWish(file: InputFile | undefined, options: DesignOptions): R
   return plan.objectives.budget === undefined || hasPrices(wish) || options.from !== undefined
     ? { ok: true, result: wish }
     : { ok: false, problem: problemAt(({ objectives }) => objectives.budget?.at, message(messages.budget)) };
+}
+
+/** Returns the fraction of the futures in which a cluster is enough for the wish's horizon, at the wish's `costs`. */
+export function likelihoodOf({ options, costs }: Wish, cluster: Description): number {
+  return holdingShareOf(cluster, options.horizon, costs);
 }
 
 /** Applies `changes` to the wish's plan. Keeps the machines, but decides again which list prices the plan needs. */

@@ -10,7 +10,7 @@ import type { Warned, Yearly } from './results';
 import type { Expected } from './size/deadline';
 import type { BillLine, Bottleneck, Component, Duration, NodeMachine } from './size-result';
 
-/** The fraction of the futures in which a design must be enough to be recommended without a warning. */
+/** The least `holdsAtAssumedCost` with which a design is recommended without a warning. */
 export const recommendedShare = 0.8;
 
 export interface DesignResult extends Warned {
@@ -70,6 +70,8 @@ export interface Guess {
    * designs.
    */
   readonly costPerMonth: number;
+  /** True for a guessed cost of a query, for which the recommended design keeps no margin. */
+  readonly hasNoMargin?: true;
   /** The saving once a measurement confirms the middle value. Absent if the saving is small. */
   readonly savesPerMonth?: number;
   /** The shell commands that measure it from a sample of rows, if the data is in MySQL. */
@@ -82,9 +84,10 @@ export interface Design {
    * The kind of design:
    * - `least-regret` has more spare capacity than `cheapest`. It is listed only if it is the recommended one.
    * - `safer` survives the next wider level of failure, or else has five replicas.
+   * - `cpu-margin` also keeps a margin for a guessed cost of a query, so that its `holds` is at least 0.8.
    * - `fewer-stores` is the recommended design with one TiKV machine less in each zone, and no room kept for a repair.
    */
-  readonly name: 'cheapest' | 'least-regret' | 'safer' | 'fewer-stores';
+  readonly name: 'cheapest' | 'least-regret' | 'safer' | 'cpu-margin' | 'fewer-stores';
   readonly replicas: number;
   /** The sum of the middle values of `bill`. */
   readonly costPerMonth: number;
@@ -113,6 +116,8 @@ export interface Design {
   readonly survives: string;
   /** The fraction of sampled futures in which the nodes are enough until the horizon, from 0 to 1. */
   readonly holds: number;
+  /** That fraction if a guessed cost of a query is at its middle. Without such a guess, it equals `holds`. */
+  readonly holdsAtAssumedCost: number;
   /** Present if the plan states rates of failures. */
   readonly yearly?: Yearly;
   /** The resources that run short in the futures in which the nodes are not enough, most frequent first. */
@@ -189,6 +194,8 @@ export interface Purchase {
   readonly machineCostPerMonth: number;
   /** The fraction of sampled futures in which the nodes are enough until `untilMonth`. */
   readonly holds: number;
+  /** That fraction if a guessed cost of a query is at its middle. */
+  readonly holdsAtAssumedCost: number;
 }
 
 /** What an objective costs: the difference between the cheapest designs with and without it. */

@@ -19,6 +19,7 @@ export const designNames: Readonly<Record<Design['name'], Template>> = {
   cheapest: tr('Cheapest'),
   'least-regret': tr('Recommended'),
   safer: tr('Safer'),
+  'cpu-margin': tr('CPU margin'),
   'fewer-stores': tr('Fewer TiKV'),
 };
 
@@ -40,6 +41,7 @@ const messages = {
   holds: tr('Lasts {horizon} months'),
   holdsWithoutGrowth: tr('Enough without growth'),
   likely: tr('{share} likely'),
+  range: tr('{low}–{share} likely'),
   disks: tr('Disk use'),
   risk: tr('Main risk'),
   shortage: tr('{name} {resource}'),
@@ -96,8 +98,7 @@ export function comparisonOf(result: DesignResult, format: Format): Table {
       [
         designTitle(design, result, format),
         costOf(design),
-        // `holds` is the chance that the design lasts until the horizon.
-        format(messages.likely, { share: printLikelihood(design.holds) }),
+        likelihoodText(design, format),
         design.disks ? format(verbatim('{share}'), { share: printShare(design.disks.fill, 'rough') }) : '',
         riskText(design, format),
         // The machine for monitoring only follows the others, and would crowd them out.
@@ -139,8 +140,10 @@ function differenceOf(
     ...(nodeSize.cores === otherNodes.each.cores ? [] : [format(messages.cores, { cores: nodeSize.cores })]),
     ...(nodeSize.diskBytes === otherNodes.each.diskBytes ? [] : [printBytes(nodeSize.diskBytes, 'decimal')]),
   ].join('/');
+  // The name of a machine is long, so it is given only if nothing else differs.
+  const withoutSize = otherNodes.count === count ? messages.nodesOn : messages.nodes;
   return [
-    format(sizeDifferences === '' ? messages.nodesOn : messages.nodesOf, { ...args, size: sizeDifferences }),
+    format(sizeDifferences === '' ? withoutSize : messages.nodesOf, { ...args, size: sizeDifferences }),
   ];
 }
 
@@ -150,7 +153,7 @@ export function designComparisonFigures(
   format: Format,
   period: Pick<DesignResult, 'horizon' | 'isSteady'>,
 ): Record<'survives' | 'limit' | 'holds', SummaryFigure> {
-  const { survives: level, replicas, holds } = design;
+  const { survives: level, replicas } = design;
   const survives =
     level === 'none' ? messages.none : replicas === 5 ? messages.levelWithFiveReplicas : messages.level;
   return {
@@ -158,9 +161,15 @@ export function designComparisonFigures(
     limit: { label: format(messages.limit), text: limitText(design, format) },
     holds: {
       label: format(holdsTitle(period), { horizon: period.horizon }),
-      text: format(messages.likely, { share: printLikelihood(holds) }),
+      text: likelihoodText(design, format),
     },
   };
+}
+
+/** Words the likelihood. It is a range if the assumed cost of a query gives a higher one than all its costs do. */
+function likelihoodText({ holds, holdsAtAssumedCost }: Design, format: Format): string {
+  const args = { share: printLikelihood(holdsAtAssumedCost), low: Math.floor(100 * holds) };
+  return format(holds < holdsAtAssumedCost ? messages.range : messages.likely, args);
 }
 
 /** Names the resource that runs out first, and the month in which it does. It is empty if none runs out. */

@@ -54,13 +54,16 @@ const messages = {
   rejectedContents: tr('what was rejected'),
   reason: tr('{what}: {reason}.'),
   write: tr('Write the topology and its plan file.'),
-  choose: tr('Write the recommended design. For another, use --choose {names}.'),
+  choose: tr('Write the recommended design, or use --choose {names}.'),
   check: tr('Replace the example addresses and names in {folder} with yours, and check the files.'),
   change: tr('Give the new nodes in {folder} their real addresses, and plan the steps.'),
   margin: tr(
     '{fewer} of the {all} {name} carry the expected load. The rest is margin for the guess at {key}.',
   ),
   plainMargin: tr('{fewer} of the {all} {name} carry the expected load. The rest is margin.'),
+  assumedCost: tr(
+    'The higher likelihood assumes the middle cost of a query. The lower allows for its whole range.',
+  ),
   guess: tr('Guess: {sentence}'),
   guesses: tr('Smaller guesses'),
   recommendedGuesses: tr('Guesses of the recommended design'),
@@ -97,8 +100,14 @@ export function designSummary(answer: DesignResult, options: DesignSummaryOption
   const offers = result.written ? [] : (result.offers ?? []);
   const disks = leading ? diskNotes(leading, language) : [];
   const repairs = leading ? repairNotes(leading, language, result.designs[0]) : [];
-  const essentials = [...disks, ...repairs, ...offers];
-  const guesses = result.guesses.map(({ sentence }) => sentence);
+  // A guess for which the design would need more nodes, and keeps no margin, comes before the others.
+  const uncovered = result.guesses.filter(({ hasNoMargin, costPerMonth }) => hasNoMargin && costPerMonth > 0);
+  const guesses = [...new Set([...uncovered, ...result.guesses])].map(({ sentence }) => sentence);
+  const guessNotes = guesses.slice(0, guessNoteCount).map((sentence) => format(messages.guess, { sentence }));
+  const costNotes = guessNotes.slice(0, uncovered.length);
+  const hasRanges = result.designs.some(({ holds, holdsAtAssumedCost }) => holds < holdsAtAssumedCost);
+  const rangeNotes = hasRanges ? [format(messages.assumedCost)] : [];
+  const essentials = [...costNotes, ...disks, ...repairs, ...offers];
   const horizonText = format(messages.horizon, { horizon: result.horizon });
   const objectiveCosts = result.objectiveCosts.map(({ text }) => format(messages.sentence, { text }));
   // If no design is possible, show the first reason, and the changes to the plan that would help (`result.instead`).
@@ -132,7 +141,8 @@ export function designSummary(answer: DesignResult, options: DesignSummaryOption
             ...result.instead,
             ...essentials,
             ...margins,
-            ...guesses.slice(0, guessNoteCount).map((sentence) => format(messages.guess, { sentence })),
+            ...rangeNotes,
+            ...guessNotes.slice(uncovered.length),
             ...billNotes(leading, language),
             ...result.notes.filter((note) => !result.doubts.includes(note) && !offers.includes(note)),
             ...result.priceSources.map((source) => format(priceSourceText, { ...source })),
@@ -142,7 +152,7 @@ export function designSummary(answer: DesignResult, options: DesignSummaryOption
             ...limitRemark(leading, result, format),
           ].map((text) => ({
             text,
-            isCaveat: ![...disks, ...offers, ...margins].includes(text),
+            isCaveat: ![...costNotes, ...disks, ...offers, ...margins, ...rangeNotes].includes(text),
             isEssential: essentials.includes(text),
           })),
           next: result.designs.some(({ nodes }) => nodes.some(({ added }) => added > 0))
@@ -187,6 +197,7 @@ function marginNotes(
     // The count to start with says more about TiKV's margin. One store for each replica would also repair less.
     if (machines === 0 || (component === 'tikv' && (firstLoad || needed <= replicas))) return [];
     const [largest] = guesses
+      .filter(({ hasNoMargin }) => !hasNoMargin)
       .flatMap(({ key, loads }) =>
         loads.flatMap((load) => (load.component === component ? { key, ...load } : [])),
       )

@@ -159,7 +159,7 @@ describe('the recommended design for random requirements', function () {
     it(`holds in the other commands, and more costs no less: ${Object.values(wish).join(' ')}`, () => {
       const { cheapest, recommended, files, all } = offersFor(wish);
       for (const [design, own] of all) assertSameFigures(design, own);
-      assert.ok(recommended.holds >= 0.8);
+      assert.ok(recommended.holdsAtAssumedCost >= 0.8);
       assertHolds(files, recommended.survives, recommended.simulated?.failure);
       const larger = firstOffers({ ...wish, [wish.more]: wish[wish.more] + step[wish.more] });
       const costs = (name: string, less: number, more: number) =>

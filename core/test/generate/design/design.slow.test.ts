@@ -86,10 +86,10 @@ describe('design', () => {
     );
   });
 
-  it('offers the next level of safety as the last design', () => {
+  it('offers the next level of safety', () => {
     const levels = (plan: string) =>
       designed(plan, { onlyCheapest: false })
-        .result.designs.filter(({ name }) => name !== 'least-regret')
+        .result.designs.filter(({ name }) => name === 'cheapest' || name === 'safer')
         .map(({ survives, replicas }) => `${survives} ${replicas}`);
     assert.deepEqual(levels(workload), ['host 3', 'zone 3']);
     assert.deepEqual(levels(workload + zone), ['zone 3', 'zone 5']);

@@ -14,7 +14,7 @@ import { ask, catalogue } from './wishes';
 
 const plan = (text: string): InputFile => ({ path: 'shop.plan.yaml', text });
 const zone = 'objectives: { survive: zone }\n';
-const growing = `workload: { data: 3 TB, qps: 10k, growth: 40 %/year }\n${zone}${catalogue}`;
+const growing = `workload: { data: 3 TB, qps: 10k, growth: 40 %/year, costPerQuery: heavy }\n${zone}${catalogue}`;
 
 /** The cheapest design, not simulated. */
 function cheapest(text: string) {

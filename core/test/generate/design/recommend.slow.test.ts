@@ -25,7 +25,7 @@ function searched(text: string, tradesTidb = false) {
   return { wish, cheapest, best };
 }
 
-const unsure = 'workload: { data: { low: 2 TB, mid: 3 TB, high: 6 TB }, qps: 30k }\n';
+const unsure = 'workload: { data: { low: 2 TB, mid: 3 TB, high: 6 TB }, qps: 30k, costPerQuery: heavy }\n';
 const store = (name: string, hardware: string, usd: number) =>
   `  - { name: ${name}, ${hardware}, price: ${usd} USD/month, for: [tikv] }\n`;
 const withoutStores = catalogue.replace(/.*name: store.*\n/, '');
@@ -34,7 +34,10 @@ const toy = store('toy', 'cpu: 4, memory: 16 GiB, disk: 1 TB', 50);
 describe('the recommended design', () => {
   it('is enough in 80 % of the futures, unlike cheaper counts of TiKV and TiDB', () => {
     const { wish, cheapest, best } = searched(unsure + catalogue, true);
-    assert.ok(holdingShareOf(cheapest.cluster, 12) < 0.8 && holdingShareOf(best.cluster, 12) >= 0.8);
+    assert.ok(
+      holdingShareOf(cheapest.cluster, 12, 'assumed') < 0.8 &&
+        holdingShareOf(best.cluster, 12, 'assumed') >= 0.8,
+    );
     assert.ok(best.candidate);
     const { nodes } = best.candidate;
     // A store costs 1,000 USD, and a TiDB server 400.
@@ -46,7 +49,7 @@ describe('the recommended design', () => {
       const tikv = { ...nodes.tikv, count: nodes.tikv.count + stores };
       const tidb = { ...nodes.tidb, count: Math.max(1, nodes.tidb.count + servers) };
       const cheaper = describeCandidate(wish, { ...best.candidate, nodes: { ...nodes, tikv, tidb } });
-      assert.ok(holdingShareOf(cheaper, 12) < 0.8, `${tikv.count} TiKV, ${tidb.count} TiDB`);
+      assert.ok(holdingShareOf(cheaper, 12, 'assumed') < 0.8, `${tikv.count} TiKV, ${tidb.count} TiDB`);
     }
   });
 
@@ -84,7 +87,7 @@ describe('the recommended design', () => {
       );
       const { tikv, tidb } = best.candidate?.nodes ?? {};
       assert.deepEqual([tikv?.count, tidb?.count], [stores, servers]);
-      assert.ok(holdingShareOf(best.cluster, 12) >= 0.8);
+      assert.ok(holdingShareOf(best.cluster, 12, 'assumed') >= 0.8);
     });
 
   it('gives TiDB the same servers for the same queries, whatever the data', () => {
@@ -137,7 +140,7 @@ describe('the recommended design', () => {
   it('stays within the budget, has no tick below 80 %, and names the budget that would be enough', () => {
     const enough = searched(unsure + catalogue, true).best.design.costPerMonth;
     const traded = searched(`${unsure}objectives: { budget: ${enough} USD/month }\n${catalogue}`).best;
-    assert.ok(holdingShareOf(traded.cluster, 12) >= 0.8);
+    assert.ok(holdingShareOf(traded.cluster, 12, 'assumed') >= 0.8);
     const plan = `${unsure}objectives: { budget: ${enough - 100} USD/month }\n${catalogue}`;
     const { result } = designed(plan, { onlyCheapest: false });
     const [best, cheapest] = shownDesigns(result);

@@ -2,7 +2,7 @@ import { stat } from 'node:fs/promises';
 import { limits, message, toEnd, tr } from '#core/base';
 import { designing, platforms } from '#core/generate';
 import { builtInCatalogues, environments } from '#core/input';
-import type { DesignResult } from '#core/model';
+import { type Design, type DesignResult, recommendedShare } from '#core/model';
 import { designNames, designSummary } from '#core/present';
 import { designPage } from '../../report/design/page';
 import { designRequest } from '../../report/design/request';
@@ -25,11 +25,17 @@ const messages = {
   platformWithFrom: tr('--from keeps the platform of its topology. Leave out --platform.'),
   chooseWithoutOutput: tr('--choose says which design to write. Add --output DIR or --format markdown.'),
   safer: tr('No safer design was found, so nothing was written. Leave out --choose.'),
+  'cpu-margin': tr(
+    'No design with more margin for the CPU was found, so nothing was written. Leave out --choose.',
+  ),
   'fewer-stores': tr('No design with fewer stores is enough, so nothing was written. Leave out --choose.'),
 } as const;
 
 /** The result's name for the recommended design. On the command line, it is `--choose recommended`. */
 const recommendedName = 'least-regret';
+
+/** The designs that an answer may lack. */
+const optionalNames = ['safer', 'cpu-margin', 'fewer-stores'] as const;
 
 /** The flags that state the requirements for the design. */
 const wishFlags: readonly Flag[] = [
@@ -99,7 +105,7 @@ export const design: Command = {
       values: ['recommended', ...Object.keys(designNames)],
       placeholder: 'DESIGN',
       about: tr(
-        'recommended, cheapest, safer or fewer-stores (default: cheapest with --output, else recommended)',
+        'recommended, cheapest, safer, cpu-margin or fewer-stores (default: cheapest with --output, else recommended)',
       ),
     },
     formatFlag('text', 'json', 'markdown'),
@@ -123,8 +129,8 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   if (fromPath !== undefined && flags.has('platform')) return refuse(message(messages.platformWithFrom));
   const isRequest = flags.text('format') === 'markdown';
   const choice = flags.text('choose') ?? (outputFolder === undefined ? 'recommended' : 'cheapest');
-  const chosenName =
-    choice === 'cheapest' || choice === 'safer' || choice === 'fewer-stores' ? choice : recommendedName;
+  const optionalName = optionalNames.find((name) => name === choice);
+  const chosenName = optionalName ?? (choice === 'cheapest' ? choice : recommendedName);
   if (flags.has('choose') && outputFolder === undefined && !isRequest)
     return refuse(message(messages.chooseWithoutOutput));
   // Read no dumps: they describe the running cluster, and are not part of the files that are written.
@@ -182,11 +188,9 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   });
   if (!answer.ok) return refuse(answer.problem);
   const { result } = answer.result;
-  const foundIndex = result.designs.findIndex(({ name }) => name === chosenName);
-  if (result.ok && foundIndex < 0 && (chosenName === 'safer' || chosenName === 'fewer-stores'))
-    return refuse(message(messages[chosenName]));
-  // If the recommended design is the cheapest one, it has no entry of its own. The cheapest has index 0.
-  const chosenIndex = Math.max(0, foundIndex);
+  const chosenIndex = indexOfChoice(result, chosenName);
+  if (result.ok && chosenIndex < 0 && optionalName !== undefined)
+    return refuse(message(messages[optionalName]));
   const chosenFiles = answer.result.files[chosenIndex] ?? [];
   const newFiles = outputFolder === undefined ? [] : filesIn(outputFolder, chosenFiles, terminal.cwd);
   const makePage = () =>
@@ -204,4 +208,12 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     terminal.out(designRequest(chosen, result, language));
   } else printer.finish(result);
   return result.ok ? exitCode.clean : exitCode.findings;
+}
+
+/** Returns the index of the design with this name, or −1. A design that has two names is listed only under the first. */
+function indexOfChoice({ designs, recommended }: DesignResult, chosenName: Design['name']): number {
+  const index = designs.findIndex(({ name }) => name === chosenName);
+  const isAlsoChosen = ({ holds }: Design) =>
+    chosenName === recommendedName || (chosenName === 'cpu-margin' && holds >= recommendedShare);
+  return index >= 0 ? index : designs.findIndex((one) => one.name === recommended && isAlsoChosen(one));
 }

@@ -57,7 +57,7 @@ main { max-width: 1440px; }
 .cheapest { --design: var(--purple); }
 .leading { --design: var(--blue); }
 .fewer-stores { --design: var(--faint); }
-.safer { --design: var(--green); }
+.safer, .cpu-margin { --design: var(--green); }
 .designs { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 230px), 1fr)); gap: 12px; margin-top: 16px; }
 .design { display: grid; grid-row: span 6; grid-template-rows: subgrid; grid-template-columns: minmax(0, 1fr); gap: 10px; padding: 12px 14px;
   border: 1px solid var(--line); border-top: 3px solid var(--design); border-radius: 8px; font-size: 13px; }

@@ -31,6 +31,7 @@ const messages = {
   total: tr('Total'),
   why: trAs('heading', 'Why'),
   lasts: tr('The cluster is {share} likely to last {horizon} months.'),
+  anyCost: tr('That assumes the middle cost of a query. Over the whole range of that cost, it is {share}.'),
   alternatives: tr('Alternatives'),
   alternative: tr('{name}: {cost} for the whole cluster, {share} likely to last.'),
   changes: tr('What could change this'),
@@ -55,7 +56,7 @@ export function designRequest(design: Design, result: DesignResult, language: La
     .map((other) =>
       format(messages.alternative, {
         ...designWords(other, result, language),
-        share: printLikelihood(other.holds),
+        share: printLikelihood(other.holdsAtAssumedCost),
       }),
     );
   const pools = design.pools && poolList(design.pools, language);
@@ -69,7 +70,10 @@ export function designRequest(design: Design, result: DesignResult, language: La
     `## ${format(messages.why)}`,
     paragraph(
       workload,
-      format(messages.lasts, { share: printLikelihood(design.holds), horizon }),
+      format(messages.lasts, { share: printLikelihood(design.holdsAtAssumedCost), horizon }),
+      ...(design.holds < design.holdsAtAssumedCost
+        ? [format(messages.anyCost, { share: printLikelihood(design.holds) })]
+        : []),
       ...repairNotes(design, language),
     ),
     ...(alternatives.length === 0 ? [] : [`## ${format(messages.alternatives)}`, list(alternatives)]),

@@ -19,7 +19,7 @@ import { type Candidate, type Choice, nodeGroupsOf } from '../candidate';
 import { candidateFiles } from '../files';
 import { FutureLoads } from '../recommend/future-loads';
 import { nodesPerMachineOf } from '../sharing';
-import type { Wish } from '../wish';
+import { likelihoodOf, type Wish } from '../wish';
 import { roundedUpForCloseReads } from './close-reads';
 
 /**
@@ -55,7 +55,7 @@ export function* purchasesOf(wish: Wish, found: FoundDesign, search: Search): St
   const steps = [next];
   // The steps are computed backwards from the full design. If that design is enough in at least `recommendedShare` of
   // the futures, every step must reach that share too. Otherwise the steps are sized for the middle estimates.
-  const isLikelyToLast = holdingShareOf(found.cluster, horizon) >= recommendedShare;
+  const isLikelyToLast = likelihoodOf(wish, found.cluster) >= recommendedShare;
   for (const untilMonth of new Set(quarterEnds.filter((month) => month < horizon))) {
     for (const share of isLikelyToLast ? coveredShares : [undefined]) {
       const trial: Wish = {
@@ -66,11 +66,11 @@ export function* purchasesOf(wish: Wish, found: FoundDesign, search: Search): St
         reserve:
           share === undefined
             ? (demand) => demand
-            : new FutureLoads(found.cluster.demand, untilMonth).reserve(allowedMisses(share)),
+            : new FutureLoads(found.cluster.demand, untilMonth, wish.costs).reserve(allowedMisses(share)),
       };
       const step = yield* smallerStep(trial, found, next, search);
       if (step === undefined) break;
-      if (isLikelyToLast && holdingShareOf(step.cluster, untilMonth) < recommendedShare) continue;
+      if (isLikelyToLast && likelihoodOf(trial, step.cluster) < recommendedShare) continue;
       next = { ...step, untilMonth };
       steps.unshift(next);
       break;
@@ -164,6 +164,7 @@ function purchaseOf(
     }),
     machineCostPerMonth: cents(sum(costs)),
     holds: holdingShareOf(cluster, untilMonth),
+    holdsAtAssumedCost: holdingShareOf(cluster, untilMonth, 'assumed'),
   };
 }
 

@@ -24,6 +24,7 @@ import { type OpenGuess, openGuesses } from './open-guesses';
 
 const messages = {
   nodes: tr('{count} {name}'),
+  moreNodes: tr('{count} more {name}'),
   more: tr('it takes at least {nodes}'),
   traffic: tr('traffic costs {usd} USD a month more'),
   both: tr('it takes at least {nodes}, and traffic costs {usd} USD a month more'),
@@ -62,14 +63,23 @@ export function* guessesOf(
 ): Steps<WeighedGuess[]> {
   const baseline = needsOf(designed, designed.cluster.demand, horizon);
   const ranked: WeighedGuess[] = [];
-  for (const { key, demand, names, template, args, needsTraffic } of openGuesses(designed.cluster)) {
+  for (const { key, demand, names, template, args, needsTraffic, hasNoMargin } of openGuesses(
+    designed.cluster,
+  )) {
     const atHighEnd = needsOf(designed, demand, horizon);
     const [extraTrafficCost, usedSpareCost] = [
       atHighEnd.traffic - baseline.traffic,
       atHighEnd.usedCapacityCost - baseline.usedCapacityCost,
     ];
     const costPerMonth = cents(Math.max(0, atHighEnd.machineCost - baseline.machineCost) + extraTrafficCost);
-    const effect = effectOf(atHighEnd.lacking, extraTrafficCost);
+    const lacking = atHighEnd.components
+      .filter(({ needed, present }) => needed > present)
+      .map(({ name, needed, present }) =>
+        hasNoMargin
+          ? message(messages.moreNodes, { count: needed - present, name })
+          : message(messages.nodes, { count: needed, name }),
+      );
+    const effect = effectOf(lacking, extraTrafficCost);
     const sentence = render(message(template, { ...args, key, effect }), language);
     const format = formatIn(language);
     const needsTrial = needsTraffic && isNewCluster(designed.cluster);
@@ -83,6 +93,7 @@ export function* guessesOf(
           key,
           loads,
           costPerMonth,
+          ...(hasNoMargin && { hasNoMargin }),
           sentence: needsTraffic
             ? format(needsTrial ? messages.trial : messages.measure, { sentence })
             : sentence,
@@ -105,8 +116,7 @@ export function* guessesOf(
  * - `machineCost`: the monthly cost of the design's machines, and of any further machines that are needed.
  * - `usedCapacityCost`: the monthly cost of the share of the design's machines that is in use.
  * - `traffic`: the monthly cost of the traffic.
- * - `components`: each component with its highest use, as a share of the limit.
- * - `lacking`: a phrase with the needed number of nodes, for each component that has too few.
+ * - `components`: each component with its needed and present nodes, and its highest use as a share of the limit.
  */
 function needsOf({ cluster, design }: DesignedCluster, demand: Demand, month: number) {
   const outlook = { month, end: 'mid' } as const;
@@ -137,9 +147,6 @@ function needsOf({ cluster, design }: DesignedCluster, demand: Demand, month: nu
     ),
     usedCapacityCost: sum(components.map(({ use, cost }) => use * cost)),
     traffic: demand.sheet.with(billedMonthInputs(demand, month)).value('traffic_cost')?.mid ?? 0,
-    lacking: components
-      .filter(({ needed, present }) => needed > present)
-      .map(({ name, needed }) => message(messages.nodes, { count: needed, name })),
   };
 }
 

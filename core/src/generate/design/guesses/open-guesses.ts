@@ -17,6 +17,7 @@ import { defaultSampling } from '../../../engines/formula/sampling';
 import type { Growth } from '../../../input/formats/plan/plan';
 import type { Description } from '../../../model/description/describe';
 import { type Demand, demandOf } from '../../../model/sizing/demand';
+import { isCpuGuessed } from '../../../model/sizing/measured/query-class';
 
 export interface OpenGuess {
   /** The key of the plan that settles the guess. */
@@ -30,6 +31,8 @@ export interface OpenGuess {
   readonly args: Message['args'];
   /** True if only the application's real traffic can settle the guess. */
   readonly needsTraffic?: true;
+  /** True if the recommended design keeps no margin for the guess. */
+  readonly hasNoMargin?: boolean;
 }
 
 /** An input that is known only as a range from low to high. */
@@ -154,5 +157,6 @@ function queryCostGuess(cluster: Description): OpenGuess[] {
   };
   // Once the class of the queries is stated, only a measurement narrows the range.
   const key = subject.plan?.workload.costPerQuery ? `observed.${role}Cpu` : 'workload.costPerQuery';
-  return [{ key, demand, names, template: queryCostSentences.guess, args, needsTraffic: true }];
+  const hasNoMargin = queryRoles.some((one) => isCpuGuessed(subject, one));
+  return [{ key, demand, names, template: queryCostSentences.guess, args, needsTraffic: true, hasNoMargin }];
 }

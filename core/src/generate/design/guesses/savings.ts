@@ -47,7 +47,10 @@ export function* withSavings(
   // `names` are the formulas or inputs that a measurement would make certain. `usedSpareCost` is the monthly cost of
   // the spare capacity that the guess would use up at its high end.
   const measurable = weighed
-    .filter(({ names, usedSpareCost }) => names.length > 0 && usedSpareCost > minSaving / 2)
+    .filter(
+      ({ guess, names, usedSpareCost }) =>
+        !guess.hasNoMargin && names.length > 0 && usedSpareCost > minSaving / 2,
+    )
     .sort((a, b) => b.usedSpareCost - a.usedSpareCost);
   for (const { guess, names, sentenceWithSaving } of measurable.slice(0, maxTries)) {
     const saved = yield* savingOf(wish, cheapest, recommended, names);
@@ -75,7 +78,7 @@ function* savingOf(
   const { subject } = cheapest.cluster.demand;
   const sampling = { ...defaultSampling, pinned: new Set(names) };
   const demand = demandOf(subject, subject.profile, sampling);
-  const futureLoads = new FutureLoads(demand, wish.options.horizon);
+  const futureLoads = new FutureLoads(demand, wish.options.horizon, wish.costs);
   // `misses` is the number of futures in which a recommended design may be too small.
   const odds = { futureLoads, misses: allowedMisses(recommendedShare) };
   // Keep the candidate's arrangement, and choose its machines again.

@@ -3,7 +3,6 @@
  * machine in each. Three stores keep no such room, so the recommendation goes from three stores straight to nine.
  */
 
-import { holdingShareOf } from '../../../answers/size/futures';
 import { type Message, message, tr } from '../../../base/messages/message';
 import type { Steps } from '../../../base/steps';
 import { printMostShare } from '../../../base/units/print';
@@ -11,7 +10,7 @@ import { type Design, recommendedShare } from '../../../model/results/design-res
 import type { FoundDesign } from '../attempt';
 import { costOf } from '../catalogue';
 import { checkCandidate } from '../new-cluster';
-import { type Wish, withPlanChanges } from '../wish';
+import { likelihoodOf, type Wish, withPlanChanges } from '../wish';
 import { disksOf } from './disks';
 
 const messages = {
@@ -29,7 +28,7 @@ const minSaving = 0.1;
 /** Disks that start below this fill look nearly empty to their buyer, so the step below is shown whatever it saves. */
 const nearlyEmpty = 1 / 3;
 
-/** Below this likelihood, `size` warns that the nodes may not last. */
+/** Below this likelihood, the nodes are more likely to run short than to last. */
 const evenOdds = 0.5;
 
 /**
@@ -53,7 +52,7 @@ export function* fewerStoresDesign(
   const wish = withPlanChanges(given, { 'objectives.repair': 'replace' });
   const found = yield* checkCandidate(wish, { ...candidate, nodes: { ...nodes, tikv } });
   if ('cause' in found || found.design.costPerMonth === cheapest.design.costPerMonth) return undefined;
-  const likelihood = holdingShareOf(found.cluster, wish.options.horizon);
+  const likelihood = likelihoodOf(wish, found.cluster);
   return likelihood >= (fillsGap ? evenOdds : recommendedShare) ? { wish, found } : undefined;
 }
 

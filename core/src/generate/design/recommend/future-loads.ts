@@ -3,7 +3,7 @@
  * exceeds its middle estimate. A design *misses* a future if it is too small for that future's load.
  */
 
-import { allowedMisses, futuresFor } from '../../../answers/size/futures';
+import { allowedMisses, futuresFor, type QueryCosts } from '../../../answers/size/futures';
 import { cached, groupBy } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
 import { recommendedShare } from '../../../model/results/design-result';
@@ -55,7 +55,7 @@ export class FutureLoads {
 
   private readonly reserveCache = new Map<number, Reserve>();
 
-  constructor(demand: Demand, horizon: number) {
+  constructor(demand: Demand, horizon: number, costs: QueryCosts) {
     const { stores } = demand.subject;
     // Divide by the limit, because the limit may be uncertain too.
     const loadOf = (works: readonly Work[]) =>
@@ -66,7 +66,7 @@ export class FutureLoads {
       shareByCopies: middle.length === 1 ? inFuture[0]?.shareByCopies : undefined,
     });
     const middleWorksByKey = [...groupBy(demand.works, keyOf)];
-    const changesByFuture = futuresFor(demand).map(({ works }) => {
+    const changesByFuture = futuresFor(demand, costs).map(({ works }) => {
       const worksByKey = groupBy(works, keyOf);
       return new Map(middleWorksByKey.map(([key, middle]) => [key, changeOf(middle, worksByKey.get(key))]));
     });

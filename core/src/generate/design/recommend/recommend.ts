@@ -3,30 +3,28 @@
  * its machines are fit for production. A design "misses" a future if some resource is too small in that future.
  */
 
-import {
-  allowedMisses,
-  countMissedFutures,
-  futureCount,
-  holdingShareOf,
-} from '../../../answers/size/futures';
+import { allowedMisses, countMissedFutures, futureCount } from '../../../answers/size/futures';
+import { cached } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
+import { queryRoles } from '../../../base/facts/query-costs';
 import type { Steps } from '../../../base/steps';
 import { recommendedShare } from '../../../model/results/design-result';
+import { isCpuGuessed } from '../../../model/sizing/measured/query-class';
 import type { Attempt, FoundDesign, Search } from '../attempt';
-import { grades, type Wish } from '../wish';
+import { grades, likelihoodOf, type Wish } from '../wish';
 import { FutureLoads, type Odds } from './future-loads';
 import { gradeProblemsOf, unacceptedGradeProblems, wantedGrade } from './grades';
 
 /** The amount by which `nearestDesign` lowers the required share of the futures after each failed search. */
 const shareStep = 0.05;
 
-/**
- * Returns the futures of a design's demand. The result is cached, and `horizon` is a string because the cache needs a
- * string as its key.
- */
-const futureLoadsOf = remembered(
-  ({ cluster }: FoundDesign, horizon: string) => new FutureLoads(cluster.demand, Number(horizon)),
-);
+const knownFutureLoads = remembered((_: FoundDesign) => new Map<string, FutureLoads>());
+
+/** Returns the futures of a design's demand, for the horizon and the query costs of the wish. */
+function futureLoadsOf({ options: { horizon }, costs }: Wish, found: FoundDesign): FutureLoads {
+  const make = () => new FutureLoads(found.cluster.demand, horizon, costs);
+  return cached(knownFutureLoads(found), `${horizon} ${costs}`, make);
+}
 
 /**
  * Searches for a design that is large enough in the given `share` of the futures. If that fails for a new cluster (no
@@ -39,8 +37,8 @@ export function* lastingDesign(
   share: number,
   search: Search,
 ): Steps<Attempt> {
-  const { horizon, from } = wish.options;
-  const futureLoads = futureLoadsOf(cheapest, `${horizon}`);
+  const { from } = wish.options;
+  const futureLoads = futureLoadsOf(wish, cheapest);
   const odds = { futureLoads, misses: allowedMisses(share) };
   const attempt = yield* searchWithinOdds(wish, odds, search);
   const isFinal = attempt.found || from || wish.tradesTidb;
@@ -49,13 +47,12 @@ export function* lastingDesign(
 
 /** Searches for a design that is too small in at most `odds.misses` futures. */
 function* searchWithinOdds(wish: Wish, odds: Odds, search: Search): Steps<Attempt> {
-  const { horizon } = wish.options;
   // Check each result, and repeat the search with fewer allowed misses until the result is good enough. A design may
   // miss more futures than the search aimed at, for two reasons: `--from` sizes each resource separately, and
   // different hardware changes the futures slightly.
   for (let stride = 1, { misses } = odds; ; stride *= 2) {
     const attempt = yield* search(withOdds(wish, { ...odds, misses }));
-    const missed = attempt.found ? futureCount * (1 - holdingShareOf(attempt.found.cluster, horizon)) : 0;
+    const missed = attempt.found ? futureCount * (1 - likelihoodOf(wish, attempt.found.cluster)) : 0;
     if (missed <= odds.misses) return attempt;
     if (misses === 0) return { rejected: [] };
     misses = Math.max(0, misses - Math.max(stride, Math.floor((missed - odds.misses) / 2)));
@@ -69,10 +66,8 @@ export function withOdds(wish: Wish, odds: Odds): Wish {
 
 /** Returns true if a design meets all requirements for a recommendation. */
 export function isSound(wish: Wish, found: FoundDesign): boolean {
-  const { horizon } = wish.options;
   return (
-    unacceptedGradeProblems(wish, found).length === 0 &&
-    holdingShareOf(found.cluster, horizon) >= recommendedShare
+    unacceptedGradeProblems(wish, found).length === 0 && likelihoodOf(wish, found.cluster) >= recommendedShare
   );
 }
 
@@ -80,13 +75,10 @@ export function isSound(wish: Wish, found: FoundDesign): boolean {
 export function* soundDesign(wish: Wish, cheapest: FoundDesign, search: Search): Steps<Attempt> {
   const { horizon, from } = wish.options;
   const cheapestIfSound = isSound(wish, cheapest) ? { found: cheapest, rejected: [] } : undefined;
-  const tidbMisses = countMissedFutures(cheapest.cluster, horizon, 'tidb');
+  const tidbMisses = countMissedFutures(cheapest.cluster, horizon, 'tidb', wish.costs);
   // TiDB may cause only a part of the allowed misses. If it causes more in a new cluster, search for another design
   // even though the cheapest is sound.
-  if (
-    cheapestIfSound &&
-    (from || tidbMisses === 0 || tidbMisses <= futureLoadsOf(cheapest, `${horizon}`).tidbMisses)
-  )
+  if (cheapestIfSound && (from || tidbMisses === 0 || tidbMisses <= futureLoadsOf(wish, cheapest).tidbMisses))
     return cheapestIfSound;
   const attempt = yield* lastingDesign(
     { ...wish, grade: wantedGrade(wish) },
@@ -101,6 +93,27 @@ export function* soundDesign(wish: Wish, cheapest: FoundDesign, search: Search):
 }
 
 /**
+ * Returns the design that also keeps a margin for a guessed cost of a query. It is undefined if the recommended design
+ * has that margin already, or if the machines or the budget allow none.
+ */
+export function* cpuMarginDesign(
+  wish: Wish,
+  recommended: FoundDesign,
+  search: Search,
+): Steps<FoundDesign | undefined> {
+  const { subject } = recommended.cluster.demand;
+  const isGuessed = queryRoles.some((role) => isCpuGuessed(subject, role));
+  if (!isGuessed || likelihoodOf(wish, recommended.cluster) < recommendedShare) return undefined;
+  const { found } = yield* soundDesign(withCpuMargin(wish), recommended, search);
+  return found === recommended ? undefined : found;
+}
+
+/** Returns the wish with a margin for a guessed cost of a query. */
+export function withCpuMargin(wish: Wish): Wish {
+  return { ...wish, costs: 'any' };
+}
+
+/**
  * Returns the best fallback when the catalogue or the budget allows no sound design. It accepts these compromises, in
  * order:
  * 1. machines that are fit only for tests;
@@ -108,9 +121,8 @@ export function* soundDesign(wish: Wish, cheapest: FoundDesign, search: Search):
  * 3. machines that are too small even for tests.
  */
 export function* nearestDesign(wish: Wish, cheapest: FoundDesign, search: Search): Steps<FoundDesign> {
-  const { horizon } = wish.options;
   const gradeProblems = gradeProblemsOf(wish, cheapest);
-  const cheapestLikelihood = holdingShareOf(cheapest.cluster, horizon);
+  const cheapestLikelihood = likelihoodOf(wish, cheapest.cluster);
   const isTooSmallForTests = gradeProblems.some(({ grade }) => grade === 'any');
   // Skip the best grade of machines, `production`. That leaves `tests` and `any`.
   for (const grade of grades.slice(1)) {
@@ -118,7 +130,7 @@ export function* nearestDesign(wish: Wish, cheapest: FoundDesign, search: Search
     const baseline = isTooSmallForTests && grade === 'tests' ? (yield* search(relaxedWish)).found : cheapest;
     if (baseline === undefined) continue;
     const baselineLikelihood =
-      baseline === cheapest ? cheapestLikelihood : holdingShareOf(baseline.cluster, horizon);
+      baseline === cheapest ? cheapestLikelihood : likelihoodOf(wish, baseline.cluster);
     // Lower the required share of the futures step by step, as long as it is above the baseline's share.
     for (let share = recommendedShare; share > baselineLikelihood; share -= shareStep) {
       const { found } = yield* lastingDesign(relaxedWish, cheapest, share, search);

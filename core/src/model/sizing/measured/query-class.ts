@@ -1,5 +1,6 @@
 /** Decides which kind of queries a cluster is sized for. `queryFactors` has the cost of each kind. */
 
+import type { SizedRole } from '../../../base/facts/hardware';
 import type { CostPerQuery, QueryClass, QueryRole } from '../../../base/facts/query-costs';
 import type { Subject } from '../subject';
 
@@ -13,6 +14,25 @@ export function queryClassOf(subject: Subject, role: QueryRole): QueryClass {
   const { costPerQuery, statements } = subject.plan?.workload ?? {};
   const isCounted = statements !== undefined || subject.isTikvAlone || !isCpuEstimated(subject, role);
   return costPerQuery?.value ?? (isCounted ? 'counted' : 'unknown');
+}
+
+/** Returns true if the plan replaces a formula that gives the role's whole CPU. */
+export function hasCpuFormula(plan: Subject['plan'], role: SizedRole): boolean {
+  const names = ['cost', 'cores_modelled', 'cores_needed', 'servers_for_load'].map(
+    (name) => `${role}_${name}`,
+  );
+  return plan?.formulas.some(({ name }) => names.includes(name)) === true;
+}
+
+/** Returns true if the user gave no figure for the role's CPU time of a query. */
+export function isCpuGuessed(subject: Subject, role: QueryRole): boolean {
+  const { plan, profile } = subject;
+  return (
+    queryClassOf(subject, role) === 'unknown' &&
+    profile !== 'textbook' &&
+    !hasCpuFormula(plan, role) &&
+    !plan?.formulas.some(({ name }) => name === `${role}_query_factor`)
+  );
 }
 
 /** Returns the subject as if its plan stated this `costPerQuery`. A subject without a plan stays as it is. */
