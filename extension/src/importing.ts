@@ -9,7 +9,7 @@ import {
 } from '../../server/src/protocol/import';
 import { applyChanges } from '../webview/acts/editor-host';
 import type { Session } from './client';
-import { pickChoice } from './commands/pick';
+import { escapeIcons, pickChoice } from './commands/pick';
 
 type Imported = Exclude<ImportAnswer, { readonly problem: string }>;
 
@@ -20,6 +20,22 @@ export async function requestImport(session: Session, params: ImportParams): Pro
     () => session.request<ImportAnswer | null>(importRequest, params),
   );
   if (answer !== null && 'files' in answer) return answer;
+  if (answer?.asks === 'force') {
+    const isSure = await window.showErrorMessage(answer.problem, l10n.t('Import anyway'));
+    return isSure === undefined ? undefined : requestImport(session, { ...params, force: true });
+  }
+  if (answer?.asks === 'columns') {
+    const picked = await window.showQuickPick(
+      (answer.columns ?? []).map((name) => ({ label: escapeIcons(name), name })),
+      {
+        placeHolder: l10n.t('Which columns add up to the used space of all TiKV?'),
+        canPickMany: true,
+        ignoreFocusOut: true,
+      },
+    );
+    const columns = picked?.map(({ name }) => name) ?? [];
+    return columns.length > 0 ? requestImport(session, { ...params, columns }) : undefined;
+  }
   if (answer?.asks !== 'dateOrder')
     return void window.showErrorMessage(
       answer?.problem ?? l10n.t('The import failed. The log of Regionwise has the cause.'),

@@ -10,6 +10,10 @@ export interface ImportParams {
   readonly name?: string;
   /** The user's answer to `asks: 'dateOrder'`: the day comes first, or the month. */
   readonly dateOrder?: 'dmy' | 'mdy';
+  /** The user's answer to `asks: 'columns'`: the headers of the columns with the used space. */
+  readonly columns?: readonly string[];
+  /** The user's answer to `asks: 'force'`: take the history although it does not fit the cluster. */
+  readonly force?: boolean;
   /** True to receive null instead of a problem for unrecognised text. This suits a client that asks after every paste. */
   readonly quiet?: boolean;
   /**
@@ -37,7 +41,9 @@ export type ImportAnswer =
   | {
       readonly problem: string;
       /** The parameter that the client should ask the user for, and then send with the same text. */
-      readonly asks?: 'dateOrder';
+      readonly asks?: 'dateOrder' | 'columns' | 'force';
+      /** The headers among which the user can choose. */
+      readonly columns?: readonly string[];
     }
   | {
       /**

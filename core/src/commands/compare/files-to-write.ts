@@ -9,9 +9,11 @@ import { isFaithful, withTakenOver } from '../../generate/copy/taken-over';
 import { leaderFileNames } from '../../generate/new/leader-files';
 import { leaderScriptOf } from '../../generate/reshape/leader-rules';
 import { baseOf } from '../../input/cluster/described-in';
+import { historyPath } from '../../input/import/history/history';
 import type { InputFile } from '../../workspace/files';
 import { nameOf, resolvePath } from '../../workspace/paths';
 import { type OpenedCluster, type Proposal, proposalOf } from '../../workspace/proposal/proposal';
+import { keptHistoryOf } from '../../workspace/tree/history';
 import { openWorkspace } from '../../workspace/workspace';
 
 /**
@@ -61,10 +63,16 @@ export function wholeCluster(
   const cluster = workspace.clusters.find(
     (one) => one.path === path && (!one.kubernetes || one.name === version.cluster.name),
   );
-  if (cluster === undefined) return { files, isFaithful: false };
+  // The next review goes on from the history, also if it is another version's.
+  const [history] = [version, ...('today' in version ? [today, firstOption] : [])].flatMap((one) => {
+    const kept = one && keptHistoryOf(one.cluster, one.workspace);
+    return kept?.text ? { path: resolvePath(path, historyPath), text: kept.text, copyOf: kept.path } : [];
+  });
+  const withHistory = (others: readonly InputFile[]) => (history ? [...others, history] : others);
+  if (cluster === undefined) return { files: withHistory(files), isFaithful: false };
   const start = proposalOf(workspace, baseOf(cluster, workspace.clusters) ?? cluster);
   const base = baseOf(version.cluster, version.workspace.clusters);
   const todaysPlan = base ? version.workspace.plans.get(base) : 'today' in version ? today?.plan : undefined;
   const copy = withTakenOver({ ...start, files, options: {} }, whole, todaysPlan);
-  return { files: copy.files, isFaithful: isFaithful(copy, whole) };
+  return { files: withHistory(copy.files), isFaithful: isFaithful(copy, whole) };
 }

@@ -38,6 +38,7 @@ const messages = {
 const news = {
   held: [tr('The last forecast held'), tr('the last forecast held')],
   faster: [tr('The data grew faster than expected'), tr('the data grew faster than expected')],
+  doubtful: [tr('The history does not fit the earlier figures'), tr('check the history first')],
   slower: [tr('The data grew less than expected'), tr('the data grew less than expected')],
 } as const;
 
@@ -76,12 +77,14 @@ export function withReview(result: ImportResult, versions: Versions, options: An
   );
   const leading = daysLeftOf(found) < daysLeftOf(planned) ? found : planned;
   const short = leading && lacksCapacity(leading.outcome) ? leading.outcome : undefined;
-  const isRelieved = oldSize && lacksCapacity(oldSize.outcome) && leading && !leading.unread;
+  const isRelieved =
+    oldSize && lacksCapacity(oldSize.outcome) && leading && !leading.unread && !history.isInDoubt;
   const order = short ? (short.short ?? short.headline) : isRelieved && message(messages.noOrder);
-  const reason = leading === planned ? course && news[course][1] : messages.tooLow;
+  const told = history.isInDoubt && course !== 'faster' ? 'doubtful' : course;
+  const reason = leading === planned ? told && news[told][1] : messages.tooLow;
   const headlines = [
     ...(order && reason ? [message(messages.order, { order, news: message(reason) })] : []),
-    short ? message(verbatim(short.headline)) : course ? message(news[course][0]) : imported,
+    short ? message(verbatim(short.headline)) : told ? message(news[told][0]) : imported,
   ];
   const check =
     expected &&
@@ -132,7 +135,7 @@ function spaceOf({ cluster, plan }: OpenedFolder, { to }: ImportedHistory): Expe
 /** Compactions move the used space by about this share within a day, so a smaller miss says nothing. */
 const noiseShare = 0.01;
 
-function courseOf({ bytes: { low, mid, high } }: ExpectedSpace, found: number): keyof typeof news {
+function courseOf({ bytes: { low, mid, high } }: ExpectedSpace, found: number): 'held' | 'faster' | 'slower' {
   if (found > Math.max(high, mid * (1 + noiseShare))) return 'faster';
   return found < Math.min(low, mid * (1 - noiseShare)) ? 'slower' : 'held';
 }

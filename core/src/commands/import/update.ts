@@ -11,11 +11,10 @@ import { updatePlan } from '../../generate/import/update';
 import { historyPath } from '../../input/import/history/history';
 import { readKeptHistory } from '../../input/import/history/kept';
 import { splitRows } from '../../input/import/rows/excerpts';
-import { describeCluster } from '../../model/description/describe';
-import { measurableNodes } from '../../model/sizing/measured/measured-on';
 import type { InputFile } from '../../workspace/files';
 import { planPath } from '../../workspace/plans';
 import { openFolder, withWritten } from './folder';
+import { knownPastOf } from './known-past';
 import { withReview } from './review';
 
 const messages = {
@@ -23,7 +22,10 @@ const messages = {
   damaged: tr('{problem} Nothing was updated. Mend or delete that file.'),
 };
 
-export type UpdateOptions = Pick<ImportOptions, 'language' | 'today' | 'dateOrder' | 'parts' | 'sources'>;
+export type UpdateOptions = Pick<
+  ImportOptions,
+  'language' | 'today' | 'dateOrder' | 'columns' | 'force' | 'parts' | 'sources'
+>;
 
 /**
  * Returns the files that change, relative to the folder. Saved output is added only to an earlier import. A history or
@@ -62,15 +64,8 @@ function remeasure(folder: EarlierImport, sources: readonly InputFile[], options
   const keptText = textOf(folder, historyPath);
   const kept = keptText.trim() === '' ? undefined : readKeptHistory(keptText);
   const opened = openFolder(folder, options);
-  const subject = opened.proposal && describeCluster(opened.proposal.cluster, opened.plan).demand.subject;
-  const past = {
-    days: kept?.ok ? kept.result : [],
-    stores:
-      subject &&
-      [subject.measuredOn.tikv.count, measurableNodes(subject.cluster, 'tikv').length].filter(Boolean),
-    replicas: subject?.replicas,
-    asOf: (opened.plan?.workload.data ?? opened.plan?.observed.storeUsed) && opened.plan?.asOf?.value,
-  };
+  const path = planPath(folder.topology);
+  const past = { ...knownPastOf(opened, textOf(folder, path)), days: kept?.ok ? kept.result : [] };
   const answer = importFiles(sources, { ...options, past });
   if (!answer.ok) return answer;
   const imported = answer.result;
@@ -82,7 +77,6 @@ function remeasure(folder: EarlierImport, sources: readonly InputFile[], options
   );
   if (new Set(clusterIds).size > 1)
     return { ok: false, problem: message(messages.otherCluster, { path: members }) };
-  const path = planPath(folder.topology);
   const updated = (text: string) =>
     updatePlan(path, text, textOf(imported, 'topology.plan.yaml'), imported.asOf);
   const update = updated(textOf(folder, path));

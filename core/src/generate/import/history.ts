@@ -1,17 +1,32 @@
 /** Turns the histories of an import into the amount and the growth of the plan, and into `state/history.csv`. */
 
-import { medianOf } from '../../base/collections/statistics';
 import { type Message, message, tr } from '../../base/messages/message';
 import { abbreviatedList } from '../../base/messages/name-lists';
-import { type Result, refused } from '../../base/result';
+import { paragraph } from '../../base/messages/punctuation';
+import type { Result } from '../../base/result';
 import { type Day, daysBetween } from '../../base/units/day';
 import { printBytes } from '../../base/units/print';
 import { printDay } from '../../base/units/print-day';
 import type { Interval } from '../../base/units/quantity';
 import { shownPerStatedByte } from '../../input/formats/plan/other-sizes';
-import { namesStore } from '../../input/import/history/csv/used-series';
-import { type HistoryDay, historyPath, type MeasuredHistory } from '../../input/import/history/history';
+import {
+  conflict,
+  coverage,
+  fall,
+  otherAmount,
+  otherCluster,
+  stoppedStores,
+} from '../../input/import/history/checks';
+import {
+  type HistoryDay,
+  historyPath,
+  lastDateOf,
+  type MeasuredHistory,
+  sourceNameOf,
+} from '../../input/import/history/history';
 import { joinedHistory } from '../../input/import/history/kept';
+import { type KnownPast, tikvOf } from '../../input/import/history/known';
+import { otherFilesOf } from '../../input/import/history/other-files';
 import { trendRemarks } from '../../input/import/history/remarks';
 import { trendOf } from '../../input/import/history/trend';
 import type { Measurement } from '../../input/import/inventory';
@@ -24,29 +39,11 @@ const messages = {
   growth: tr('{rate} since {since}'),
   scaled: tr('{what}, scaled from {replicas} replicas to 3'),
   leftOut: tr('Not counted as used space: {names}.'),
-  fewerStores: tr(
-    '{path} has only {count} of the {stores} stores. In Grafana, export it with “Series joined by time”. If these are all stores that run, add a column Total.',
-  ),
-  oneStore: tr(
-    'The history has only one store, {name}. If the cluster has more, export it with “Series joined by time”.',
-  ),
-  otherCount: tr('The total adds up {count} columns, but the cluster has {stores} TiKV stores. Check it.'),
-  disagrees: tr(
-    '{path} has {bytes} on {day}, but {other} has {otherBytes}. Each history must have all stores of the same cluster. Remove the one that is wrong.',
-  ),
+  otherFiles: tr('the size of the disks − available − used'),
+  force: tr('If the history is right, add --force.'),
   future: tr('The history ends on {day}, which is after today. Check its dates.'),
   outdated: tr('The history ends on {day}. The amount in the plan file is newer, and stays.'),
 };
-
-/** What is known of the cluster before the import. */
-export interface KnownPast {
-  readonly days?: readonly HistoryDay[] | undefined;
-  /** The numbers of TiKV stores that a complete history may have. They differ while some are not deployed yet. */
-  readonly stores?: readonly number[] | undefined;
-  readonly replicas?: number | undefined;
-  /** The day of the plan's amount of data. */
-  readonly asOf?: Day | undefined;
-}
 
 export interface HistoryImport {
   readonly result: ImportedHistory;
@@ -58,18 +55,15 @@ export interface HistoryImport {
   readonly notes: readonly Message[];
 }
 
-const lastDateOf = ({ days }: MeasuredHistory) => days.at(-1)?.date ?? '';
-const nameOf = ({ file }: MeasuredHistory) => file?.path ?? 'Prometheus';
-
 /**
- * Joins the histories with the kept one. Refuses a file that clearly lacks stores, and histories that contradict one
- * another, because too small a total would give a tick.
+ * Joins the histories with the kept one. Refuses one that does not fit what is known of the cluster. With `force`, that
+ * is a warning.
  */
 export function importHistory(
   histories: readonly MeasuredHistory[],
   past: KnownPast,
-  today: Day | undefined,
-): Result<HistoryImport | undefined> {
+  { today, force }: { readonly today?: Day | undefined; readonly force?: boolean | undefined },
+): Result<HistoryImport | undefined> & { readonly asks?: 'force' } {
   // Prometheus has the present, so it comes last.
   const oldestFirst = histories.toSorted(
     (a, b) => Number(!a.file) - Number(!b.file) || daysBetween(lastDateOf(b), lastDateOf(a)),
@@ -81,17 +75,30 @@ export function importHistory(
   const newerDay =
     newest.file && [past.asOf, days.at(-1)?.date].find((day = '') => day > lastDate && day <= (today ?? day));
   // The cluster may have had fewer stores when an old file ended.
-  const coverage = coverageDoubts(
-    newest,
-    (newerDay && daysBetween(lastDate, newerDay) > 7 ? [] : past.stores) ?? [],
-  );
-  if (!coverage.ok) return coverage;
-  for (const [index, history] of oldestFirst.entries()) {
+  const present = newerDay && daysBetween(lastDate, newerDay) > 7 ? {} : past;
+  const strangers = histories.flatMap((history) => otherCluster(history, past) ?? []);
+  const uncovered = coverage(newest, present);
+  const conflicts = oldestFirst.flatMap((history, index) => {
     const previous = oldestFirst[index - 1];
-    const conflict = conflictOf(history, days, previous ? nameOf(previous) : historyPath);
-    if (conflict) return { ok: false, problem: conflict };
+    const found =
+      conflict(history, days, previous ? sourceNameOf(previous) : historyPath) ?? otherAmount(history, past);
     days = joinedHistory(days, history.days);
-  }
+    return found ?? [];
+  });
+  const [stopDate] = stoppedStores(newest, present)
+    .map((store) => store.lastDate)
+    .sort();
+  const wholeBytes = newest.days.findLast(({ date }) => stopDate && date < stopDate)?.bytes ?? 0;
+  const newestBytes = Math.max(newest.lastBytes, wholeBytes);
+  const fallen = newerDay || conflicts.length > 0 ? undefined : fall(days, newestBytes, past);
+  const objections = [...strangers, uncovered, ...conflicts, fallen].flatMap((one) => one ?? []);
+  const refusal = objections.find(({ wayOut }) => wayOut);
+  if (refusal?.wayOut && !force)
+    return {
+      ok: false,
+      problem: paragraph([refusal.problem, refusal.wayOut, message(messages.force)]),
+      asks: 'force',
+    };
   const daysAhead = today && newest.file ? daysBetween(today, lastDate) : 0;
   const future = message(messages.future, { day: printDay(lastDate) });
   // A slip in the year of one row would stay in the kept history for good.
@@ -99,10 +106,10 @@ export function importHistory(
     return { ok: false, problem: future };
   const doubts = [
     ...histories.flatMap((one) => one.doubts ?? []),
-    ...coverage.result,
+    ...objections.map(({ problem }) => problem),
     ...(daysAhead > 1 ? [future] : []),
   ];
-  const trend = trendOf(days);
+  const trend = trendOf(days, past.planned);
   const remarks = trendRemarks(trend, days);
   const to = days.at(-1)?.date ?? lastDate;
   const replicas = newest.replicas || (past.replicas ?? 3);
@@ -116,7 +123,7 @@ export function importHistory(
   const hasAmount = newest.file !== undefined && !newerDay;
   const amount = {
     key: 'workload.sizeOnDisk',
-    value: printBytes(newest.lastBytes / factor),
+    value: printBytes(newestBytes / factor),
     source: sourceOf(message(messages.lastTotal)),
     doubts,
   };
@@ -129,8 +136,14 @@ export function importHistory(
     ),
     doubts: [...doubts, ...remarks.warnings, ...remarks.notes],
   });
+  const otherFiles = hasAmount ? otherFilesOf(newest, tikvOf(past.stores)) : undefined;
+  const otherFilesSource = message(messages.source, {
+    source: 'CSV',
+    date: to,
+    what: message(messages.otherFiles),
+  });
   const leftOut = histories.flatMap(({ file }) => file?.leftOut ?? []);
-  const lastBytes = to === lastDate ? newest.lastBytes : (days.at(-1)?.bytes ?? 0);
+  const lastBytes = to === lastDate ? newestBytes : (days.at(-1)?.bytes ?? 0);
   return {
     ok: true,
     result: {
@@ -140,6 +153,8 @@ export function importHistory(
         lastBytes,
         growth: trend.growth ?? null,
         steps: trend.steps,
+        ...(trend.gaps.length > 0 && { gaps: trend.gaps }),
+        ...((refusal || fallen || conflicts.length > 0) && { isInDoubt: true }),
         expected: null,
       },
       days,
@@ -150,50 +165,17 @@ export function importHistory(
           ? [trend.growth ? amount : { ...amount, doubts: [...doubts, ...remarks.warnings] }]
           : []),
         ...(trend.growth ? [growthOf(trend.growth)] : []),
+        ...(typeof otherFiles === 'number'
+          ? [{ key: 'observed.otherFiles', value: printBytes(otherFiles), source: otherFilesSource }]
+          : []),
       ],
       warnings: [...doubts, ...remarks.warnings],
       notes: [
         ...remarks.notes,
+        ...(typeof otherFiles === 'object' ? [otherFiles] : []),
         ...(newerDay ? [message(messages.outdated, { day: printDay(lastDate) })] : []),
         ...(leftOut.length > 0 ? [message(messages.leftOut, { names: abbreviatedList(leftOut) })] : []),
       ],
     },
   };
-}
-
-/** Compares the columns of a file with the stores of the cluster. A column without a store's name may be a zone or the total. */
-function coverageDoubts({ file }: MeasuredHistory, counts: readonly number[]): Result<Message[]> {
-  const { path = '', added = [] } = file ?? {};
-  const [{ length: count }, areStores] = [added, added.every(namesStore)];
-  const stores = Math.min(...counts);
-  const doubts = (...result: Message[]) => ({ ok: true, result }) as const;
-  if (count === 0 || counts.includes(count) || (count === 1 && !areStores)) return doubts();
-  if (counts.length === 0)
-    return count === 1 ? doubts(message(messages.oneStore, { name: added.join() })) : doubts();
-  if (areStores && count < stores) return refused(messages.fewerStores, { path, count, stores });
-  return doubts(message(messages.otherCount, { count, stores: Math.max(...counts) }));
-}
-
-/** Returns a problem if a history differs by over a tenth on most days that an earlier one has too. */
-function conflictOf(
-  history: MeasuredHistory,
-  earlier: readonly HistoryDay[],
-  other: string,
-): Message | undefined {
-  const known = new Map(earlier.flatMap(({ date, bytes, isPartial }) => (isPartial ? [] : [[date, bytes]])));
-  const shared = history.days.flatMap(({ date, bytes, isPartial }) => {
-    const otherBytes = known.get(date);
-    return otherBytes && !isPartial
-      ? { date, bytes, otherBytes, error: Math.abs(bytes / otherBytes - 1) }
-      : [];
-  });
-  const last = shared.findLast(({ error }) => error > 0.1);
-  if (last === undefined || medianOf(shared.map(({ error }) => error)) <= 0.1) return undefined;
-  return message(messages.disagrees, {
-    path: nameOf(history),
-    day: printDay(last.date),
-    bytes: printBytes(last.bytes),
-    other,
-    otherBytes: printBytes(last.otherBytes),
-  });
 }

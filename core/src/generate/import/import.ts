@@ -10,11 +10,13 @@ import { rendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import { daysBetween } from '../../base/units/day';
 import { printNumber } from '../../base/units/print';
+import { isStore } from '../../input/cluster/cluster';
 import { holdsClusters } from '../../input/cluster/described-in';
 import { isDownState, stateOfWord } from '../../input/cluster/shown';
-import { readHistoryFile } from '../../input/import/history/csv/read';
+import { readHistoryFiles } from '../../input/import/history/csv/read-all';
 import { type DateOrder, historyPath } from '../../input/import/history/history';
 import { keptHistoryText } from '../../input/import/history/kept';
+import type { KnownPast } from '../../input/import/history/known';
 import { adviceForUnreadableFile } from '../../input/import/instead';
 import type { ImportedDump, ImportedTable, Inventory } from '../../input/import/inventory';
 import { type MeasuredLoad, measureServerLoad } from '../../input/import/mysql/load';
@@ -28,7 +30,7 @@ import { trouble, verdictOf } from '../../model/results/verdict';
 import type { InputFile } from '../../workspace/files';
 import { analyseFile } from '../../workspace/workspace';
 import { type DumpFacts, dumpPath, fromDump } from './from-dumps';
-import { type HistoryImport, importHistory, type KnownPast } from './history';
+import { type HistoryImport, importHistory } from './history';
 import { kubernetesFile } from './kubernetes-file';
 import { importedDay } from './measurement-day';
 import { isTombstoneNode, type MergedImport, merge } from './merge';
@@ -91,6 +93,10 @@ export interface ImportOptions {
   /** True if a filtered list of stores is enough. The topology then records that the other stores are unknown. */
   readonly allowsSomeStores?: boolean | undefined;
   readonly dateOrder?: DateOrder | undefined;
+  /** The headers or the numbers of a history's columns with the used space. */
+  readonly columns?: readonly string[] | undefined;
+  /** True to take a history that does not fit what is known of the cluster. */
+  readonly force?: boolean | undefined;
   readonly past?: KnownPast;
 }
 
@@ -107,7 +113,11 @@ export interface Imported {
 }
 
 /** A refusal with `asks` names the option that would settle it. */
-export type ImportAnswer = Result<Imported> & { readonly asks?: 'dateOrder' | undefined };
+export type ImportAnswer = Result<Imported> & {
+  readonly asks?: 'dateOrder' | 'columns' | 'force' | undefined;
+  /** The headers among which the user can choose. */
+  readonly columns?: readonly string[] | undefined;
+};
 
 function refusalAt(path: string, problem: Message, line?: number) {
   const where = line === undefined ? path : `${path}:${line}`;
@@ -183,14 +193,12 @@ export function importFiles(
   if (measuredLoad?.ok === false) return measuredLoad;
   const load = measuredLoad?.result;
   if (load !== undefined) parts.push({ measured: load.measured, warnings: load.warnings });
-  const histories = parts.flatMap(({ history }) => history ?? []);
-  for (const { path, history = '' } of options.earlier ? [] : historyFiles) {
-    const read = readHistoryFile(path, history, options.dateOrder);
-    if (!read.ok) return { ...refusalAt(path, read.problem, read.line), asks: read.asks };
-    histories.push(read.result);
-  }
   const cluster = merge(parts, schema);
-  const joined = importHistory(histories, options.past ?? pastOf(cluster), today);
+  const past = options.past ?? pastOf(cluster);
+  const read = readHistoryFiles(options.earlier ? [] : historyFiles, { ...options, stores: past.stores });
+  if ('problem' in read)
+    return { ...refusalAt(read.path, read.problem, read.line), asks: read.asks, columns: read.columns };
+  const joined = importHistory([...parts.flatMap(({ history }) => history ?? []), ...read], past, options);
   if (!joined.ok) return joined;
   const history = joined.result;
   if (history !== undefined) parts.push({ measured: history.measured, warnings: history.warnings });
@@ -242,10 +250,12 @@ export function importFiles(
 }
 
 function pastOf({ nodes, dumps }: MergedImport): KnownPast {
-  const { length: stores } = nodes.filter((node) => node.component === 'tikv' && !isTombstoneNode(node));
+  const stores = nodes.filter((node) => isStore({ role: node.component }) && !isTombstoneNode(node));
+  const tikv = stores.filter(({ component }) => component === 'tikv');
+  const running = tikv.filter(({ state }) => !isDownState(stateOfWord(state)));
   const config = dumps.find(({ kind }) => kind === 'config')?.text;
   const replicas = Number(/"max-replicas":\s*(\d+)/.exec(String(config))?.[1]);
-  return { stores: stores > 0 ? [stores] : [], replicas: replicas || undefined };
+  return { stores, counts: [tikv.length, running.length].filter(Boolean), replicas: replicas || undefined };
 }
 
 function warningsOf(parts: readonly Inventory[], { nodes, tables, schema }: MergedImport): Message[] {

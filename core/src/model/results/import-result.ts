@@ -5,7 +5,7 @@
 
 import type { Role } from '../../base/facts/roles';
 import type { Interval } from '../../base/units/quantity';
-import type { HistoryStep } from '../../input/import/history/history';
+import type { HistoryGap, HistoryStep } from '../../input/import/history/history';
 import type { ImportedTable } from '../../input/import/inventory';
 import type { ServerLoad } from '../../input/import/mysql/load';
 import type { Warned } from './results';
@@ -53,6 +53,10 @@ export interface ImportedHistory {
   /** Bytes a day. Null if the history has less than a week. */
   readonly growth: Interval | null;
   readonly steps: readonly HistoryStep[];
+  /** The spans without values that count for the growth. Absent if there are none. */
+  readonly gaps?: readonly HistoryGap[];
+  /** True if the history does not fit the cluster or its earlier amounts. The warnings say why. */
+  readonly isInDoubt?: true;
   /** When the TiKV become too few, in words. Only an update beside a topology has it. */
   readonly limit?: string;
   /** What the plan expected for the last day before it was updated. Null unless it had `asOf` and a growth. */

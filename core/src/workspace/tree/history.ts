@@ -12,6 +12,7 @@ import type { Workspace } from '../workspace';
 
 export interface KeptHistory {
   readonly path: string;
+  readonly text: string;
   readonly days: Result<readonly HistoryDay[]>;
 }
 
@@ -26,5 +27,5 @@ export function keptHistoryOf(cluster: Cluster, { files, clusters }: Workspace):
     ) ?? files.find(({ history, path }) => history && resolvePath('', path) === ownPath);
   if (file === undefined) return undefined;
   const { path, parsed, unreadable } = file;
-  return { path, days: unreadable ? { ok: false, problem: unreadable } : daysIn(parsed) };
+  return { path, text: parsed.text, days: unreadable ? { ok: false, problem: unreadable } : daysIn(parsed) };
 }

@@ -61,6 +61,18 @@ export const importCluster: Command = {
       placeholder: 'ORDER',
       about: tr('dmy or mdy, if the dates of a history can be read in two ways'),
     },
+    {
+      name: 'column',
+      type: 'text',
+      repeatable: true,
+      placeholder: 'NAME',
+      about: tr('the header or number of a history’s column with the used space; several are added up'),
+    },
+    {
+      name: 'force',
+      type: 'switch',
+      about: tr('take a history although it does not fit the cluster or its earlier amounts'),
+    },
     { ...todayFlag, about: tr('the day of the measurements, which becomes asOf (default: today)') },
     allFlag,
     formatFlag('text', 'json'),
@@ -90,6 +102,8 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     language,
     today,
     dateOrder: dateOrders.find((order) => order === flags.text('date-order')),
+    columns: flags.all('column'),
+    force: flags.has('force'),
     ...(liveSources.length > 0 && { parts: liveAnswer.result, sources: liveSources }),
   };
   const answer = earlier ? updateImport(earlier.result, files, options) : importFiles(files, options);

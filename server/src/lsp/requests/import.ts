@@ -20,7 +20,7 @@ export const pastedTextName = tr('pasted text');
  */
 export async function importText(
   session: Session,
-  { text, name, dateOrder, quiet, into }: ImportParams,
+  { text, name, dateOrder, columns, force, quiet, into }: ImportParams,
   token: CancellationToken,
 ): Promise<ImportAnswer | null> {
   if (quiet === true && pastedIn({ path: 'pasted.yaml', text }) === undefined) return null;
@@ -33,6 +33,8 @@ export async function importText(
       language,
       today: session.host.today(),
       ...((dateOrder === 'dmy' || dateOrder === 'mdy') && { dateOrder }),
+      ...(Array.isArray(columns) && { columns: columns.map(String) }),
+      force: force === true,
     },
   };
   // An update sizes the cluster twice, which takes too long for this thread.

@@ -7,7 +7,7 @@ import { type EarlierImport, importFiles } from '#core/generate';
 import { type InputFile, planPath, proposalOf, relativePath } from '#core/workspace';
 import type { ImportAnswer } from '../../protocol/import';
 import { importPage, importTitle } from '../../report/import-page';
-import { withoutCommandLineAdvice } from '../../report/sentences';
+import { withoutCommandLineAdvice, withoutLaterSentences } from '../../report/sentences';
 
 interface ImportJobParams {
   readonly file: InputFile;
@@ -42,7 +42,10 @@ export function importAnswer({ file, earlier, isChosen, options }: ImportJobPara
   const answer = isAddition ? addition : importFiles([file], options);
   if (!answer.ok) {
     const problem = withoutCommandLineAdvice(render(answer.problem, language));
-    return { problem, ...('asks' in answer && answer.asks === 'dateOrder' && { asks: answer.asks }) };
+    const { asks, columns } = answer;
+    // The client asks in place of these flags.
+    const ownWords = withoutLaterSentences(problem, (sentence) => /--(?:column|force)\b/.test(sentence));
+    return { problem: ownWords, ...(asks && { asks }), ...(columns && { columns }) };
   }
   const { result } = answer.result;
   const previousTexts = new Map(isAddition ? earlier?.files.map((file) => [file.path, file.text]) : []);

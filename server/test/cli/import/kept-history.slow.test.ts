@@ -21,6 +21,9 @@ async function run(command: string, more: Readonly<Record<string, string>> = {})
     return {
       ...outcome,
       page: command.includes('--html') ? readFileSync(join(desk.folder, 'page.html'), 'utf8') : '',
+      copy: command.includes('--output')
+        ? readFileSync(join(desk.folder, 'c/state/history.csv'), 'utf8')
+        : '',
     };
   } finally {
     desk.clear();
@@ -54,6 +57,14 @@ describe('a history in the folder of a cluster', () => {
       const named = await run(`${command} --state a/state`, folders.damaged);
       assert.deepEqual({ ...named, out: named.out.replaceAll(' --state a/state', '') }, plain);
     });
+
+  for (const command of [
+    'compare a b/next.yaml',
+    'compare a --edit replicas\t5',
+    'compare a --qps 9 --edit replicas\t5',
+  ])
+    it(`is copied by ${command} --output`, async () =>
+      assert.equal((await run(`${command} --output c`, folders.used)).copy, history));
 
   it('is listed among the files of an answer', async () => {
     const useOf = async (files: Record<string, string>) =>

@@ -37,6 +37,8 @@ export interface MeasuredHistory {
   readonly lastBytes: number;
   /** The mean number of replicas of a Region, if the source shows it. */
   readonly replicas?: number | undefined;
+  /** The series of the single stores or zones, each with the day of its last value. */
+  readonly parts?: readonly { readonly name: string; readonly lastDate: Day }[];
   /** Absent if the source is Prometheus. */
   readonly file?: HistoryFile;
   /** The reasons why the values may be wrong. The import warns of them, and writes them beside the values. */
@@ -45,10 +47,30 @@ export interface MeasuredHistory {
 
 export interface HistoryFile {
   readonly path: string;
-  /** The columns that make the newest total. Empty if the file states the total itself. */
-  readonly added: readonly string[];
+  /** True if a column states the total. */
+  readonly hasTotal: boolean;
+  /** The totals of all stores on the last day, if the file has them. */
+  readonly availableBytes?: number | undefined;
+  readonly capacityBytes?: number | undefined;
+  /** True if the file's name says that all its sizes are the available space. */
+  readonly isAvailableSpace?: boolean;
   /** The columns with other figures. */
   readonly leftOut: readonly string[];
+}
+
+export const lastDateOf = ({ days }: MeasuredHistory): Day => days.at(-1)?.date ?? '';
+export const sourceNameOf = ({ file }: MeasuredHistory) => file?.path ?? 'Prometheus';
+
+/** The days without values between two rows. */
+export interface HistoryGap {
+  readonly from: Day;
+  readonly to: Day;
+}
+
+/** The bytes on disk that an event of the plan adds on a day. They are 0 if it only changes the load. */
+export interface PlannedStep {
+  readonly date: Day;
+  readonly bytes: number;
 }
 
 /** A jump of the used space, such as a bulk load. A drop has negative bytes. */
@@ -65,6 +87,9 @@ export interface Trend {
   /** Bytes a day, which may be negative. Undefined if less than a week is usable. */
   readonly growth: Interval | undefined;
   readonly steps: readonly HistoryStep[];
+  readonly gaps: readonly HistoryGap[];
+  /** The bytes a day across the gaps, and on the measured days. Present if those differ by more than their noise. */
+  readonly rates?: { readonly gap: number; readonly measured: number } | undefined;
   /** The days on which stores came or went. */
   readonly moves: readonly Day[];
   /** The day on which the growth changed for good, and the bytes a day before it. */

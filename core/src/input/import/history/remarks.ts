@@ -24,6 +24,13 @@ const messages = {
   more: tr('{count} smaller steps'),
   loads: tr('{count} rises of about {bytes} recur, so they count as growth.'),
   drops: tr('{count} drops of about {bytes} recur, so they lower the growth.'),
+  oneLoad: tr('A rise of {bytes} seems to recur in the gap, so it counts as growth.'),
+  oneDrop: tr('A drop of {bytes} seems to recur in the gap, so it lowers the growth.'),
+  gap: tr('The history has a gap from {from} to {to}.'),
+  gaps: tr('The history has {count} gaps, the last from {from} to {to}.'),
+  gapRates: tr(
+    '{gap} The data changed by {gapRate} a day in that time, and by {measured} on the measured days without their steps. The range covers both. Let Prometheus keep 100 days to narrow it.',
+  ),
   moves: tr('Stores came or went on {days}. The days on which PD moved their data are left out.'),
 };
 
@@ -31,7 +38,7 @@ const maxNamed = 3;
 
 /** Returns the remarks on the trend of `days`. A note needs no action. */
 export function trendRemarks(
-  { since, growth, steps, moves, turn }: Trend,
+  { since, growth, steps, gaps, rates, moves, turn }: Trend,
   days: readonly HistoryDay[],
 ): { warnings: Message[]; notes: Message[] } {
   const { date: to = since, bytes: size = 0, roundingBytes = 0 } = days.at(-1) ?? {};
@@ -53,8 +60,18 @@ export function trendRemarks(
   const recurring = [1, -1].map((sign) => {
     const sizes = steps.flatMap(({ bytes, counted }) => (counted && sign * bytes > 0 ? sign * bytes : []));
     const args = { count: sizes.length, bytes: printBytes(meanOf(sizes)) };
+    if (sizes.length === 1) return message(sign > 0 ? messages.oneLoad : messages.oneDrop, args);
     return sizes.length > 0 && message(sign > 0 ? messages.loads : messages.drops, args);
   });
+  const lastGap = gaps.at(-1);
+  const gap =
+    lastGap &&
+    message(gaps.length > 1 ? messages.gaps : messages.gap, {
+      count: gaps.length,
+      from: dayOf(lastGap.from),
+      to: dayOf(lastGap.to),
+    });
+  const signed = (bytes: number) => `${bytes < 0 ? '−' : '+'}${printBytes(Math.abs(bytes))}`;
   // The rounding matters if it can hide a quarter of the growth, and that is over 2 % of the size in a year.
   const isCoarse = roundingBytes / length > Math.max(Math.abs(growth.mid) / 4, (0.02 * size) / 365);
   return {
@@ -64,6 +81,9 @@ export function trendRemarks(
       turn && message(messages.turn, { day: dayOf(turn.date), bytes: printBytes(turn.before) }),
     ].flatMap((remark) => remark || []),
     notes: [
+      gap && rates
+        ? message(messages.gapRates, { gap, gapRate: signed(rates.gap), measured: signed(rates.measured) })
+        : gap,
       named.length > 0 && message(messages.lone, { steps: listOf(named) }),
       ...recurring,
       moves.length > 0 && message(messages.moves, { days: listOf(moves.slice(-maxNamed).map(dayOf)) }),

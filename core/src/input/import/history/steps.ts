@@ -15,6 +15,8 @@ export interface Jump {
   readonly day: number;
   /** The bytes beyond the usual growth. */
   readonly bytes: number;
+  /** The days before `day` on which it may have happened too. */
+  readonly days?: number;
 }
 
 /** An unusual growth that lasts for more measurements is a change of the rate. */
@@ -62,7 +64,7 @@ export function withoutJumps(
       ...group,
       ...sides.flatMap(([next]) => (next && sign * excessOf(next) > 2 * noiseBytes ? next : [])),
     ];
-    jumps.push({ day: largest.day, bytes: sum(whole.map(excessOf)) });
+    jumps.push({ day: largest.day, days: largest.days, bytes: sum(whole.map(excessOf)) });
     for (const change of whole) evened.set(change, change.days * rate);
   }
   const usual = changes.map((change) => ({ ...change, bytes: evened.get(change) ?? change.bytes }));

@@ -52,17 +52,22 @@ export function* measureData(survey: Survey, machines?: Machines): QuerySteps<Me
   }
   yield* measureOtherFiles(survey);
   if (lastBytes <= 0) return undefined;
-  const days = dailyHistory(yield* hourlyUsedBytes(survey));
+  const stores = yield* hourlyUsedBytes(survey);
+  const days = dailyHistory(stores.map(({ samples }) => samples));
+  const parts = stores.map(({ name, samples }) => ({ name, lastDate: dateOf(samples.at(-1)?.[0] ?? 0) }));
   // A Prometheus that has just started has no hourly mean yet.
   if (days.length === 0) days.push({ date: dateOf(survey.now), bytes: lastBytes, isPartial: true });
-  return { days, lastBytes, replicas: replicas || undefined };
+  return { days, lastBytes, parts, replicas: replicas || undefined };
 }
 
 /** Returns the hourly means of each store's used bytes, each dated at the middle of its hour. */
-function* hourlyUsedBytes(survey: Survey): QuerySteps<TimeSample[][]> {
+function* hourlyUsedBytes(survey: Survey): QuerySteps<{ name: string; samples: TimeSample[] }[]> {
   const means = `avg_over_time(${survey.select(storeSizeMetric, { type: 'used' })}[${hourSeconds}s])`;
   const stores = yield* survey.histories(`max by (instance) (${means})`, hourSeconds);
-  return stores.map((samples) => samples.map(([end, bytes]) => [end - hourSeconds / 2, bytes]));
+  return [...stores].map(([name = '', samples]) => ({
+    name,
+    samples: samples.map(([end, bytes]) => [end - hourSeconds / 2, bytes]),
+  }));
 }
 
 /** The mean of the other files hides a disk on which they take more by this share of its size. */

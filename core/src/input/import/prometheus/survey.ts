@@ -50,7 +50,11 @@ export class Survey {
   }
 
   /** Queries the time since `from` in parts, at each multiple of `step` seconds. Returns the samples of each instance. */
-  *histories(query: string, step: number, from = this.start): QuerySteps<TimeSample[][]> {
+  *histories(
+    query: string,
+    step: number,
+    from = this.start,
+  ): QuerySteps<Map<string | undefined, TimeSample[]>> {
     const byInstance = new Map<string | undefined, TimeSample[]>();
     for (let start = Math.ceil(from / step) * step; start <= this.now; start += partSeconds) {
       const range = { start, end: Math.min(start + partSeconds - step, this.now), step };
@@ -62,12 +66,12 @@ export class Survey {
         byInstance.set(labels.instance, history);
       }
     }
-    return [...byInstance.values()];
+    return byInstance;
   }
 
   /** Queries the history of the sum of some rates. */
   *loadHistory(rates: string, from = this.start): QuerySteps<TimeSample[]> {
-    return (yield* this.histories(`sum(${rates})`, loadStep, from))[0] ?? [];
+    return [...(yield* this.histories(`sum(${rates})`, loadStep, from)).values()][0] ?? [];
   }
 
   /** The recorded values, each with its doubts. */

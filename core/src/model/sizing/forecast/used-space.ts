@@ -14,10 +14,16 @@ export interface ExpectedSpace {
   readonly age: number;
 }
 
-/** Returns the forecast for a day, or undefined unless the plan has a growth and an amount in bytes. */
-export function usedSpaceOn({ sheet, forecast }: Demand, day: Day): ExpectedSpace | undefined {
+/** Returns the used space on the day of the figures, or undefined unless the files give an amount in bytes. */
+export function statedSpaceOf({ sheet }: Demand): Interval | undefined {
   const stored = sheet.value('stored_copies');
-  if (!stored?.mid || !sheet.value('data')?.mid || !forecast.rates.growth) return undefined;
+  return stored?.mid && sheet.value('data')?.mid ? stored : undefined;
+}
+
+/** Returns the forecast for a day, or undefined unless the plan has a growth and an amount in bytes. */
+export function usedSpaceOn(demand: Demand, day: Day): ExpectedSpace | undefined {
+  const [{ sheet, forecast }, stored] = [demand, statedSpaceOf(demand)];
+  if (!stored || !forecast.rates.growth) return undefined;
   const { at, trend, firstDay } = forecast.data;
   const days = daysBetween(forecast.today ?? day, day);
   const bytesOf = (series: typeof at, later: number, end: End) =>

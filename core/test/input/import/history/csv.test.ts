@@ -35,6 +35,16 @@ const forms: Record<string, string> = {
   'a total and one of its parts': `date,east,Total\n${dated((gb) => [gb * 4e8, gb * 1e9])}`,
   'the columns of df': `date,Total,Used,Avail\n${dated((gb) => ['12T', `${gb}G`, `${12_000 - gb}G`])}`,
   'counts, changes and notes': `date,stores,used (GB),growth (GB),note\n${dated((gb) => [6, gb, 10, gb === 6100 ? '2 new tables' : ''])}`,
+  'a backup beside the used space': `Date,Backup (GB),Used (GB)\n${dated((gb) => [2 * gb, gb])}`,
+  'the free space in Spanish': `Fecha,Usado (GB),Libre (GB)\n${dated((gb) => [gb, 20_000 - gb])}`,
+  'a Chinese word for the used space': `日期,使用容量(GB),备份(GB)\n${dated((gb) => [gb, gb / 4])}`,
+  'a Chinese word for any size': `日期,存储容量(TB)\n${dated((gb) => [(gb / 1000).toFixed(4)])}`,
+  'a French unit': `Date,Utilisé (Go)\n${dated((gb) => [gb])}`,
+  'numbered zones and a backup': `Date,Zone 1 (GB),Zone 2 (GB),Backup (GB)\n${dated((gb) => [gb / 2, gb / 2, gb / 3])}`,
+  'stores with remarks': `Date,tikv-1 (2 TB),tikv-2 (new)\n${dated((gb) => [gb * 5e8, gb * 5e8])}`,
+  'hidden series': `Time,a:20180,b:20180,a:20180-kv_size,b:20180-kv_size\n${dated((gb) => [5e8, 5e8, 4e8, 4e8].map((one) => gb * one))}`,
+  'a new PD leader': `Time,a:20160-store-1,b:20160-store-2,a:20160-store-1 1,b:20160-store-2 1\n${dated((gb) => [gb * 5e8, gb * 5e8, ...Array(2).fill(gb === 6200 ? gb * 5e8 : '')])}`,
+  'Pods with random names': `Time,a-tikv-x7k2pq,a-tikv-mm41zd\n${dated((gb) => [gb * 5e8, gb * 5e8])}`,
   'a TiFlash': `Time,a:20160-store-1,b:20160-store-2,c:3930-store-9\n${dated((gb) => [gb * 5e8, gb * 5e8, gb * 1e8])}`,
 };
 
@@ -64,6 +74,13 @@ describe('a history as CSV', () => {
     ['an open quote', `date,bytes\n2027-02-28,"6 TB\n${plain}`, /:2: A quote/],
     ['no unit', `date,used\n${dated((gb) => [gb])}`, /Sizes need a unit/],
     ['only shares', `date,used\n${dated(() => ['55 %'])}`, /No column has the used space/],
+    [
+      'two measures',
+      `date,east,west\n${dated((gb) => [gb * 4e8, gb * 6e8])}`,
+      /east and west. Add --column NAME/,
+    ],
+    ['only the capacity', `date,capacity\n${dated(() => ['12 TB'])}`, /No column has the used space/],
+    ['days without a year', rows((day, gb) => `Mar-${day},${gb} GB`), /The time in this row/],
     ['no rows', 'date,bytes\n', /no column of times with rows/],
     ['too many series', `date${',a'.repeat(2001)}\n2027-03-01${',1 TB'.repeat(2001)}\n`, /up to 64 MiB/],
     ['the available space', plain, /By its name/, 'Available size-data-as-joinbyfield-2027-03-20.csv'],
@@ -94,6 +111,25 @@ describe('a history as CSV', () => {
       assert.match(String(answer.result.files[0]?.text), doubt);
       assert.doesNotMatch(String(answer.result.files[0]?.text), /: [-−]/);
     });
+
+  for (const month of ['2026-#', '2026/#', '#/2026', '2026.#', '2026#', '2026年#月', 'M-26', 'M 2026'])
+    it(`reads months such as ${month}`, () => {
+      const lines = ['Oct', 'Nov', 'Dec'].map(
+        (name, at) => `${month.replace('#', `${10 + at}`).replace('M', name)},${6000 + 305 * at}\n`,
+      );
+      const answer = importOf(`Month,Used (GB)\n${lines.join('')}`);
+      const { to, growth } = (answer.ok && answer.result.result.history) || {};
+      assert.deepEqual([to, Math.round((growth?.mid ?? 0) / 1e9)], ['2026-12-01', 10]);
+    });
+
+  it('takes the columns from the option, by header or number', () => {
+    const text = `date,east (GB),west (GB),other (GB)\n${dated((gb) => [gb / 2, gb / 4, gb / 5])}`;
+    const totals = [['East (GB)'], ['west'], ['4'], ['east', 'west'], ['north'], ['GB']].map((columns) => {
+      const answer = importOf(text, 'a.csv', { columns });
+      return answer.ok ? (answer.result.result.history?.lastBytes ?? 0) / 1e9 : answer.asks;
+    });
+    assert.deepEqual(totals, [3100, 1550, 1240, 4650, 'columns', 'columns']);
+  });
 
   it('takes the order of day and month from the option', () => {
     const ends = ['dmy', 'mdy'].map((dateOrder) => importOf(ambiguous, 'a.csv', { dateOrder }));

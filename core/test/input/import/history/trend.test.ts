@@ -72,6 +72,19 @@ describe('the trend of a history', () => {
       }
     });
 
+  it('is not widened by a step on the day of a planned event', () => {
+    const highOf = (day: number, gb: number) =>
+      trendOf(historyOf(90, from(28, 1500)), [{ date: addDays(start, day), bytes: gb * 1e9 }]).growth?.high ??
+      0;
+    // 10 GB a day and 15 %, and then 1,500 GB in 180 days.
+    assert.deepEqual(
+      [highOf(28, 1500), highOf(27, 1000), highOf(28, 0), highOf(60, 1500), highOf(28, -1500)].map((high) =>
+        Math.round(high / 1e9),
+      ),
+      [12, 12, 12, 20, 20],
+    );
+  });
+
   it('has no growth with less than a week', () =>
     assert.equal(trendOf(historyOf(6, from(0, 0))).growth, undefined));
 
@@ -100,6 +113,66 @@ describe('the trend of a history', () => {
       );
       assert.deepEqual([Math.round((growth?.mid ?? 0) / 1e9), steps, moves], [10, [], ['2027-01-24']]);
     });
+});
+
+describe('a history with gaps', () => {
+  /** Returns the days that reviews on day 30 and `apart` days later see. */
+  const reviewed = (gbOn: (day: number) => number, kept: number, apart = 92) =>
+    historyOf(30 + apart, (day) => ((day <= 30 ? 30 : 30 + apart) - day <= kept ? gbOn(day) : Number.NaN));
+  const monthly = (day: number, phase: number) => Math.floor((day + phase) / 30);
+  const phases = Array.from({ length: 10 }, (_, at) => 3 * at);
+
+  // What happens, the GB on each day, the GB a day in the range, and the bounds of the middle.
+  for (const [name, gbOn, covered, [least, most]] of [
+    ['a steady growth', from(0, 0), [10], [9.5, 10.5]],
+    ['a monthly load', (day: number, phase: number) => day + 270 * monthly(day, phase), [10], [8, 12.5]],
+    ['a weekly load', (day: number) => 3 * day + 119 * Math.floor(day / 7), [20], [18, 22]],
+    ['a drop in the gap', from(60, -400), [5, 10], [9.5, 10.5]],
+    ['a load in the gap', from(60, 400), [10, 15], [12.5, 14.5]],
+    [
+      'a monthly drop',
+      (day: number, phase: number) => 30 * day - 900 * monthly(day, phase),
+      [0, 30],
+      [0, 31],
+    ],
+  ] as const)
+    for (const [kept, apart] of [
+      [15, 92],
+      [30, 92],
+      [15, 130],
+    ] as const)
+      it(`covers ${name}, with ${kept} days kept and reviews ${apart} days apart`, () => {
+        for (const phase of phases) {
+          const { growth, gaps, steps } = trendOf(reviewed((day) => gbOn(day, phase), kept, apart));
+          const [low = 0, mid = 0, high = 0] = [growth?.low, growth?.mid, growth?.high].map(
+            (one = 0) => one / 1e9,
+          );
+          const found = `${low} ${mid} ${high}, phase ${phase}`;
+          const slack = apart > 92 || name === 'a monthly drop' ? 2.5 : 0;
+          assert.ok(
+            least <= mid && mid <= most && covered.every((gb) => low - slack <= gb && gb <= high + slack),
+            found,
+          );
+          assert.deepEqual(gaps, [{ from: addDays(start, 30), to: addDays(start, 30 + apart - kept) }]);
+          assert.ok(steps.every(({ date }) => date !== gaps[0]?.to));
+        }
+      });
+
+  it('counts monthly drops that it has seen', () => {
+    for (const phase of [10, 15, 20])
+      assert.ok(
+        (trendOf(reviewed((day) => 30 * day - 900 * monthly(day, phase), 30)).growth?.mid ?? 1e11) < 6e9,
+      );
+  });
+
+  it('leaves out a planned load in the gap, and is not misled by stores that came in it', () => {
+    const days = reviewed(from(60, 1500), 15).map((day, index) => ({ ...day, stores: index <= 15 ? 6 : 9 }));
+    const { growth, moves } = trendOf(days, [{ date: addDays(start, 60), bytes: 15e11 }]);
+    assert.deepEqual(
+      [Math.round((growth?.mid ?? 0) / 1e9), (growth?.high ?? 0) < 14e9, moves],
+      [10, true, []],
+    );
+  });
 });
 
 describe('the daily means', () => {

@@ -2,14 +2,23 @@
 
 import { sum } from '../../../../base/collections/sum';
 import { message, tr } from '../../../../base/messages/message';
+import { abbreviatedList } from '../../../../base/messages/name-lists';
+import { dayAt } from '../../../../base/units/day';
 import { daySeconds } from '../../../../base/units/factors';
 import { fileName } from '../../schema/order';
 import { dailyHistory } from '../daily';
 import type { DateOrder, MeasuredHistory, TimeSample } from '../history';
+import type { KnownStore } from '../known';
 import { keptNotesOf } from './kept-notes';
 import { seriesOf } from './series';
 import { type HistoryProblem, problemAt, readTimeTable } from './table';
-import { namesOtherSpace, namesUsedSpace, type SizeSeries, usedSeriesOf } from './used-series';
+import {
+  namesAvailableSpace,
+  namesCapacity,
+  namesUsedSpace,
+  type SizeSeries,
+  usedSeriesOf,
+} from './used-series';
 
 const messages = {
   otherSpace: tr(
@@ -18,6 +27,13 @@ const messages = {
   otherPanel: tr(
     'By its name, this is the panel {panel}. Only Store size and Store used have the used space.',
   ),
+  withTiflash: tr(
+    'PD’s panel {panel} includes TiFlash. If the cluster has one, export Store size of TiKV-Details.',
+  ),
+  whichColumn: tr(
+    'It is not clear which of these columns has the used space of all TiKV: {names}. Add --column NAME, once for each column to add up.',
+  ),
+  noColumn: tr('{chosen} does not name one column with sizes. The file has {names}.'),
   noSizes: tr(
     'No column has the used space. Sizes need a unit in each cell or in the header, as in “Used (GB)”, unless they are bytes. Rows of a table need its CREATE TABLE.',
   ),
@@ -31,30 +47,48 @@ const messages = {
 /** Captures the panel in the name of a file that Grafana has saved. */
 const grafanaName = /^(.+?)-data-(?:as-\w+-)?\d/;
 
+/** Returns the refusal of a file that has only the capacity or the available space. */
+export const otherSpace = () => problemAt(undefined, messages.otherSpace);
+
+export interface ReadOptions {
+  readonly dateOrder?: DateOrder | undefined;
+  /** The headers or the numbers of the columns with the used space. */
+  readonly columns?: readonly string[] | undefined;
+  readonly stores?: readonly KnownStore[] | undefined;
+}
+
 /** Returns the history in a file. It refuses a file with an unreadable value, because a wrong total could give a tick. */
 export function readHistoryFile(
   path: string,
   text: string,
-  order?: DateOrder,
+  { dateOrder, columns = [], stores = [] }: ReadOptions = {},
 ): { readonly ok: true; readonly result: MeasuredHistory } | HistoryProblem {
-  const table = readTimeTable(text, order);
+  const table = readTimeTable(text, dateOrder);
   if ('problem' in table) return table;
   const notes = keptNotesOf(table);
   const read = seriesOf(notes ? { ...table, columns: table.columns.slice(0, 1) } : table);
   if ('problem' in read) return read;
   const { times, series, doubts } = read;
-  const { added, total } = usedSeriesOf(series);
-  if (added.length === 0) return problemAt(undefined, messages.noSizes);
-  const bad = series.find((one) => one.badLine !== undefined && added.includes(one));
+  const { added, parts, total, available, capacity, choices } = usedSeriesOf(series, stores, columns);
+  if (added.length === 0) {
+    if (choices.length === 0) return problemAt(undefined, messages.noSizes);
+    const args = { names: abbreviatedList(choices, 12), chosen: `--column ${columns.join(', ')}` };
+    const problem = problemAt(undefined, columns.length > 0 ? messages.noColumn : messages.whichColumn, args);
+    return { ...problem, asks: 'columns', columns: choices };
+  }
+  const bad = added.find(({ badLine }) => badLine !== undefined);
   if (bad) return problemAt(bad.badLine, messages.badSize, { name: bad.name });
   if (!/[\r\n]$/.test(text) && added.some(endsInPartOfNumber))
     return problemAt(table.lines.at(-1), messages.truncated);
-  if (!added.every(({ name }) => namesUsedSpace(name))) {
-    if (namesOtherSpace(fileName(path).replace(/capacity[-_ ]?plan|容量规划/i, '')))
-      return problemAt(undefined, messages.otherSpace);
-    const panel = grafanaName.exec(fileName(path))?.[1];
-    if (panel && !/stor(?:ag)?e.size|used/i.test(panel)) doubts.push(message(messages.otherPanel, { panel }));
-  }
+  // The name of the file matters only if neither the headers nor the user say what the sizes are.
+  const title = columns.length > 0 || added.every(({ name }) => namesUsedSpace(name)) ? '' : fileName(path);
+  const isAvailableSpace = namesAvailableSpace(title);
+  if (!isAvailableSpace && namesCapacity(title.replace(/capacity[-_ ]?plan|容量规划/i, '')))
+    return otherSpace();
+  const panel = grafanaName.exec(title)?.[1] ?? '';
+  if (panel && !/stor(?:ag)?e.size|used/i.test(panel)) doubts.push(message(messages.otherPanel, { panel }));
+  const mayHaveTiflash = stores.length === 0 || stores.some(({ component }) => component === 'tiflash');
+  if (/storage.size/i.test(panel) && mayHaveTiflash) doubts.push(message(messages.withTiflash, { panel }));
   const days = dailyHistory(added.map((one) => samplesOf(one, times)));
   const lastDate = days.at(-1)?.date;
   if (lastDate === undefined) return problemAt(undefined, messages.noWholeDay);
@@ -63,10 +97,21 @@ export function readHistoryFile(
     times.findIndex((time) => time >= start),
     times.findLastIndex((time) => time < start + daySeconds),
   ];
-  const newest = added.flatMap((one) => {
-    const bytes = one.bytes.subarray(from, to + 1).findLast((value) => value > 0);
-    return bytes ? { ...one, bytes } : [];
-  });
+  const newestOf = (some: readonly SizeSeries[]) =>
+    some.flatMap((one) => {
+      const bytes = one.bytes.subarray(from, to + 1).findLast((value) => value > 0);
+      return bytes ? { ...one, bytes } : [];
+    });
+  const lastTotalOf = (some: readonly SizeSeries[]) =>
+    Math.round(sum(newestOf(some).map(({ bytes }) => bytes)));
+  const newest = newestOf(added);
+  // The figures of some stores say nothing about all.
+  const wholeTotalOf = (some: readonly SizeSeries[]) =>
+    (some.length === 1 || newestOf(some).length === newestOf(parts).length) &&
+    !some.some((one) => added.includes(one))
+      ? lastTotalOf(some) || undefined
+      : undefined;
+  const counted = new Set([...added, ...parts, ...(total ? [total] : [])].map(({ name }) => name));
   // Equal stores pass a rounding step together, so their errors add up. Less than a megabyte does not matter.
   const roundingBytes = Math.round(sum(newest.map((one) => one.roundingBytes)));
   return {
@@ -77,12 +122,21 @@ export function readHistoryFile(
         ...(roundingBytes >= 1e6 && { roundingBytes }),
         ...notes?.get(day.date),
       })),
-      lastBytes: Math.round(sum(newest.map(({ bytes }) => bytes))),
+      lastBytes: lastTotalOf(added),
       doubts,
+      parts: parts.map(({ name, bytes }) => ({
+        name,
+        lastDate: dayAt(1000 * (times[bytes.findLastIndex((value) => value > 0)] ?? 0)),
+      })),
       file: {
         path,
-        added: total ? [] : newest.map(({ name }) => name),
-        leftOut: series.flatMap((one) => (added.includes(one) || one === total ? [] : one.name)),
+        hasTotal: total !== undefined,
+        availableBytes: wholeTotalOf(available),
+        capacityBytes: wholeTotalOf(capacity),
+        isAvailableSpace,
+        leftOut: series.flatMap(({ name }) =>
+          counted.has(name) || counted.has(name.replace(/ \d+$/, '')) ? [] : name,
+        ),
       },
     },
   };

@@ -17,11 +17,6 @@ const messages = {
 const seriesHeader =
   /^(?:series|metric|instance|address|host|node|store(?:[ _]?id)?|tikv|zone|type|实例|节点)$/i;
 
-export interface ReadSeries extends SizeSeries {
-  /** The first line with a figure that is no size. */
-  readonly badLine: number | undefined;
-}
-
 /** Returns the series, which are either columns, or rows with a name as in the exports of Grafana 6. */
 export function seriesOf({
   columns,
@@ -29,7 +24,7 @@ export function seriesOf({
   lines,
   title,
   delimiter,
-}: TimeTable): { times: Float64Array; series: ReadSeries[]; doubts: Message[] } | HistoryProblem {
+}: TimeTable): { times: Float64Array; series: SizeSeries[]; doubts: Message[] } | HistoryProblem {
   const times = Float64Array.from(seconds)
     .sort()
     .filter((time, at, all) => time !== all[at - 1]);
@@ -54,7 +49,7 @@ export function seriesOf({
     delimiter,
   );
   let differingRows = 0;
-  const series = figures.flatMap(({ name, cells }) => {
+  const series = figures.flatMap(({ name, number, cells }) => {
     const sizes = reader.read(cells, unitOf(name) ?? unitOf(title));
     return [...groups].map(([group, rows]) => {
       const [totals, counts] = [new Float64Array(times.length), new Uint32Array(times.length)];
@@ -70,6 +65,7 @@ export function seriesOf({
       }
       return {
         name: group === '' ? name : `${group} ${name.replace(/^value$/i, '')}`.trim(),
+        column: { name, number },
         bytes: totals.map((total, at) => total / (counts[at] ?? 0)),
         roundingBytes: sizes.roundingAt(newest),
         badLine: lines[badRow],

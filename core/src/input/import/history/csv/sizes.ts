@@ -4,17 +4,20 @@ import { cached } from '../../../../base/collections/maps';
 import { parseQuantity } from '../../../../base/units/parse-quantity';
 
 /** Captures the digits with their marks, the exponent and the unit. */
-const sizePattern = /^(\d(?:[\d.,'’_\s]{0,30}\d)?)(?:e\+?(\d\d?))?\s*([kmgtp]i?b?|b|bytes)?$/i;
+const sizePattern = /^(\d(?:[\d.,'’_\s]{0,30}\d)?)(?:e\+?(\d\d?))?\s*([kmgtp]i?[bo]?|b|bytes)?$/i;
 /** Matches a number whose only mark may separate either decimals or thousands. */
 const ambiguous = /^[1-9]\d{0,2}[.,]\d{3}$/;
 /** Matches the unit in a header such as `Used (GB)` or `used_gib`, but not the disk in `tikv-1 (2 TB)`. */
-const unitInName = /(?<![a-z\d]|[([]\d[\d.]* )([kmgtp]i?b)(?![a-z\d-])|[([（]([mgt])[)\]）]/i;
+const unitInName = /(?<![a-z\d]|[([]\d[\d.]* )([kmgtp]i?b)(?![a-z\d-])|[([（:：] ?([mgt])[)\]）]/i;
+/** Matches a French unit, as in `Utilisé (Go)` or `Taille en To`. */
+const octets = /(?:[([]|\ben )([KMGTP]i?o)\b/;
 
 export const isSize = (cell: string) => sizePattern.test(cell);
 
 /** Returns the unit that a header or a title names. */
 export function unitOf(name: string): string | undefined {
-  const [, unit, letter] = unitInName.exec(name) ?? /[a-z]([KMGTP]i?B)$/.exec(name) ?? [];
+  const [, unit, letter] =
+    unitInName.exec(name) ?? /[a-z]([KMGTP]i?B)$/.exec(name) ?? octets.exec(name) ?? [];
   return unit ?? letter;
 }
 
@@ -90,7 +93,10 @@ export class SizeReader {
 
   private factorOf(unit: string): number {
     return cached(this.factors, unit, () => {
-      const parsed = parseQuantity(`1 ${unit.toLowerCase().replace(/^b.*/, 'B')}`, 'bytes');
+      const parsed = parseQuantity(
+        `1 ${unit.toLowerCase().replace(/^b.*/, 'B').replace(/o$/, 'b')}`,
+        'bytes',
+      );
       return parsed.ok ? parsed.value.mid : Number.NaN;
     });
   }

@@ -34,7 +34,9 @@ export interface HistoryProblem {
   readonly ok: false;
   readonly problem: Message;
   readonly line?: number;
-  readonly asks?: 'dateOrder';
+  readonly asks?: 'dateOrder' | 'columns';
+  /** The headers among which the user can choose. */
+  readonly columns?: readonly string[];
 }
 
 export function problemAt(line: number | undefined, template: Template, args = {}): HistoryProblem {
@@ -56,7 +58,11 @@ export interface TimeTable {
   readonly seconds: readonly number[];
   readonly lines: readonly number[];
   /** The other columns. A column without a header has its number as its name. */
-  readonly columns: readonly { readonly name: string; readonly cells: readonly string[] }[];
+  readonly columns: readonly {
+    readonly name: string;
+    readonly number: number;
+    readonly cells: readonly string[];
+  }[];
 }
 
 interface Layout {
@@ -158,6 +164,7 @@ export function readTimeTable(text: string, order: DateOrder | undefined): TimeT
   const columns = header
     .map((name, column) => ({
       name: name.replace(/\s+/g, ' ').slice(0, 200) || `#${column + 1}`,
+      number: column + 1,
       cells: rows.map((row) => row[column] ?? ''),
     }))
     .toSpliced(timeColumn, timeWidth);

@@ -13,7 +13,20 @@ const weekday = /^(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*\.?,? /i;
 const spreadsheetEpoch = 25_569;
 const [earliest, latest] = [Date.UTC(firstYear, 0) / 1000, Date.UTC(lastYear, 0) / 1000];
 
+/** Matches a month with a short year, such as `Oct-26`. That may also be a day without its year. */
+const shortMonth = /^([a-z]{3,9})[-/. ']+(\d\d)$/i;
+
+/** Returns the first day of a month such as `2026-10`, `10/2026`, `Oct-26` or `202610`, or no day for any other text. */
+function readingsOfMonth(date: string): Day[] {
+  const text = date.replace(shortMonth, '$1 20$2');
+  const [, year, month] = /^(\d{4})(?:[-/年] ?|\.?(?=\d\d$))(\d\d?|[a-z]+)月?$/i.exec(text) ?? [];
+  const [, firstMonth = month, lastYear = year] = /^(\d\d?|[a-z]+)[-/. ]+(\d{4})$/i.exec(text) ?? [];
+  return firstMonth ? readingsOfDay(`${lastYear}-${firstMonth}-1`) : [];
+}
+
 function readingsOf(date: string): Day[] {
+  const month = readingsOfMonth(date);
+  if (month.length > 0) return month;
   const withCentury = date.replace(/^(\d\d?[-/. ](?:\d\d?|[a-z]{3})[-/. ])(\d\d),?$/i, '$120$2');
   return date.length > 40 ? [] : readingsOfDay(withCentury.replace(weekday, ''));
 }
@@ -46,10 +59,18 @@ export function readTimes(
     const hours = half ? (Number(hour) % 12) + (/p|下/i.test(half) ? 12 : 0) : Number(hour);
     clockSeconds[index] = hours * 3600 + Number(minute) * 60 + Number(second);
     const date = cell.slice(0, clock?.index).trim();
-    return /^(?!\d{8}$)\d*(?:[.,]\d+)?$/.test(date)
+    return /^(?!\d{8}$|20\d\d\.?\d\d$|\d\d?\.20\d\d$)\d*(?:[.,]\d+)?$/.test(date)
       ? undefined
       : cached(readingsByDate, date, () => readingsOf(date));
   });
+  // `Oct-26` and `Oct-27` in neighbouring rows are days, whose year is unknown.
+  const monthOf = (cell = '') => shortMonth.exec(cell)?.[1];
+  if (
+    cells.some(
+      (cell, row) => monthOf(cell) && cell !== cells[row - 1] && monthOf(cell) === monthOf(cells[row - 1]),
+    )
+  )
+    return cells.map(() => Number.NaN);
   const shownOrders = new Set(
     [...readingsByDate].flatMap(([date, days]) => (days.length === 1 && orderShownBy(date)) || []),
   );
