@@ -8,10 +8,10 @@ import { textOf } from '../../report/fixture';
 import { LanguageClient } from '../language-client';
 
 const topology = topologyText(3, 2);
-const stores = [1, 2, 3, 4, 5, 6];
+const stores = [1, 2, 3].flatMap((zone) => [`${zone}.1`, `${zone}.2`]);
 /** Each of six stores grows by 2 GB a day, and has 1 TB today. */
 const exported = [
-  ['"Time"', ...stores.map((store) => `"10.0.0.${store}:20180"`)],
+  ['"Time"', ...stores.map((store) => `"10.0.${store}:20180"`)],
   ...Array.from({ length: 31 }, (_, day) => [
     Date.parse(addDays(today(), day - 30)),
     ...stores.map(() => (940 + 2 * day) * 1e9),
