@@ -26,6 +26,7 @@ const messages = {
   drops: tr('{count} drops of about {bytes} recur, so they lower the growth.'),
   oneLoad: tr('A rise of {bytes} seems to recur in the gap, so it counts as growth.'),
   oneDrop: tr('A drop of {bytes} seems to recur in the gap, so it lowers the growth.'),
+  underMonth: tr('The history covers less than a month, so it may miss a monthly load.'),
   gap: tr('The history has a gap from {from} to {to}.'),
   gaps: tr('The history has {count} gaps, the last from {from} to {to}.'),
   gapRates: tr(
@@ -84,6 +85,7 @@ export function trendRemarks(
       gap && rates
         ? message(messages.gapRates, { gap, gapRate: signed(rates.gap), measured: signed(rates.measured) })
         : gap,
+      length < 28 && message(messages.underMonth),
       named.length > 0 && message(messages.lone, { steps: listOf(named) }),
       ...recurring,
       moves.length > 0 && message(messages.moves, { days: listOf(moves.slice(-maxNamed).map(dayOf)) }),
