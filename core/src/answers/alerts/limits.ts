@@ -19,6 +19,7 @@ import { type Demand, demandOf } from '../../model/sizing/demand';
 import { placeholderBytesOn } from '../../model/sizing/reserve';
 import { withQps } from '../../model/sizing/scaled';
 import { reserveShortageOf } from '../conditions/reserve-shortage';
+import { fileSystemAssumptions, fileSystemNoteOf } from '../size/disk-contents/file-system';
 import { qpsLimitOf } from '../size/headroom';
 import { nodesWithoutCores, storesWithoutDisk } from '../size/holds/assumed-hardware';
 import { assumedHeadroomOf } from '../size/holds/holds';
@@ -49,6 +50,9 @@ const risks = {
 const notes = {
   equalDisks: tr(
     'No file gives the size of TiKV’s disks, so the limit assumes that they are equal and of the recommended size.',
+  ),
+  available: tr(
+    'The disk alerts go by the available space, so they may fire before the date that `size` gives.',
   ),
   equalCores: tr('No file gives the cores of {name}, so the limit assumes that its nodes are equal.'),
   lastTidb: tr('One failure can stop every TiDB, whatever the load. No alert warns of that.'),
@@ -86,10 +90,13 @@ export function diskLimitOf(cluster: Description): Result<Limit> {
   const placeholderOn = (bytes: number) => (hasPlaceholders ? 0 : placeholderBytesOn(subject.cluster, bytes));
   const otherBytes = sum(room.allUp.map((one) => one.count * (one.otherBytes + placeholderOn(one.bytes))));
   const effect = room.found.usage.failure === undefined ? risks.full : risks.repair;
+  const unmeasured = fileSystemAssumptions(cluster).map((assumption) =>
+    paragraph([fileSystemNoteOf(cluster) ?? assumption, message(notes.available)]),
+  );
   const result = {
     share: rounded((room.usedBytes + otherBytes) / room.diskBytes),
     risk: paragraph([limitSentence(equipped, room), ...(room.fullest.length > 0 ? [message(effect)] : [])]),
-    assumptions: guessed > 0 ? [message(notes.equalDisks)] : [],
+    assumptions: [...(guessed > 0 ? [message(notes.equalDisks)] : []), ...unmeasured],
   };
   return { ok: true, result };
 }

@@ -20,6 +20,7 @@ import { isCpuEstimated, queryClassOf } from '../../model/sizing/measured/query-
 import { statedFillOf } from '../../model/sizing/measured/stated-fill';
 import { hasTiFlashTables, hasWorkload, isDisaggregated, type Subject } from '../../model/sizing/subject';
 import { knowsTiflashCpu } from '../../model/sizing/tiflash/queries';
+import { fileSystemAssumptions } from './disk-contents/file-system';
 import { unpricedMachineCount } from './prices/machines';
 
 /** The largest number of Regions with published experience. TiDB's documentation mentions tens of millions. */
@@ -81,6 +82,7 @@ export function assumptionsOf(described: Description, sheet: Sheet): Message[] {
     unknown: unknownDiskCount,
     all: shapes.tikv.count,
   });
+  messages.push(...fileSystemAssumptions(described));
   const { groups, tolerance, nodesWithAssumedDomain, rules } = placedFleetOf(described);
   addIf(tolerance.missingLevel !== undefined, assumptionTexts.unknownSurviveLevel, {
     level: tolerance.missingLevel ?? '',

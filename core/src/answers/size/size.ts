@@ -39,6 +39,7 @@ import { assumptionsOf } from './assumption-list';
 import { bottleneckOf } from './bottleneck';
 import { countedInputs, countersOf } from './count-nodes';
 import { diskContentsIfShort } from './disk-contents/contents';
+import { fileSystemNoteOf } from './disk-contents/file-system';
 import { withShownHeadline } from './disk-contents/headline';
 import { capacityFigures, existingNodeFigures } from './figures/capacity';
 import { type FigureContext, figureContextOf } from './figures/figure';
@@ -192,6 +193,7 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
   const ifFaster = unread ? undefined : fasterGrowthText(described, additions[0]?.daysLeft ?? 0, today);
   const queryCost = unread || problem ? undefined : doubtedQueryCostOf(described, orders, horizon);
   const diskContents = unread ? undefined : diskContentsIfShort(described, orders, horizon);
+  const fileSystemNote = unread ? undefined : fileSystemNoteOf(described);
   const expected = expectedOf(described.demand, orders);
   const laterOrder = unread ? undefined : laterOrderOf(described, needs, horizon, today);
   const result: Unrendered<EagerFields> = {
@@ -231,6 +233,7 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
     budgets: mergedBudgets(budgetsOf(described, horizon)),
     budgetsToday: mergedBudgets(budgetsOf(described, 0)),
     ...(diskContents && { diskContents }),
+    ...(fileSystemNote && { fileSystemNote }),
     memoryUse: memoryUseOf(described),
     ...(memoryBasis && { memoryBasis }),
     dataUnit: dataUnitOf(described.demand),

@@ -1,5 +1,6 @@
 /** Checks the last forecast against a new history, and asks `size` what must be ordered now. */
 
+import { fileSystemAssumptions } from '../../answers/size/disk-contents/file-system';
 import { lacksCapacity } from '../../answers/size/outcome';
 import { present } from '../../base/collections/present';
 import { type Message, message, render, tr, verbatim } from '../../base/messages/message';
@@ -99,7 +100,12 @@ export function withReview(result: ImportResult, versions: Versions, options: An
     ...result,
     outcome: rendered(outcomeOf(headlines, warnings.length > 0 || course === 'faster', short), language),
     warnings,
-    notes: [...(result.notes ?? []), ...(isContradicted ? [] : remarks)],
+    notes: [
+      ...(result.notes ?? []),
+      ...(leading?.fileSystemNote ? [leading.fileSystemNote] : []),
+      ...(isContradicted ? [] : remarks),
+    ],
+    assumptions: assumptionsOf(after).map((one) => render(one, language)),
     history: {
       ...history,
       expected: check ?? null,
@@ -111,6 +117,11 @@ export function withReview(result: ImportResult, versions: Versions, options: An
       }),
     },
   };
+}
+
+/** Returns what the limit of a folder's cluster leaves out. Without a topology, there is no limit. */
+function assumptionsOf({ proposal }: OpenedFolder): Message[] {
+  return proposal ? fileSystemAssumptions(describeCluster(proposal.cluster, proposal.plan)) : [];
 }
 
 const daysLeftOf = (size: SizeResult | undefined) =>

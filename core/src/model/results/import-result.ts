@@ -37,6 +37,8 @@ export interface ImportResult extends Warned {
   readonly changes?: readonly { readonly key: string; readonly before?: string; readonly after: string }[];
   /** What `load` and `history` leave out. */
   readonly notes?: readonly string[];
+  /** What the limit of an update does not count. */
+  readonly assumptions?: readonly string[];
   /**
    * The facts that the input lacks. `what` names a fact, and `how` says how to supply it. `command` is a line for a
    * shell or a SQL client that shows the fact.

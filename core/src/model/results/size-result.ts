@@ -130,6 +130,8 @@ export interface SizeResult extends Warned {
   readonly notes?: readonly Words[];
   /** On which nodes the measurements count as made, if that decides the answer. */
   readonly measuredNotes?: readonly Words[];
+  /** Says that the file system may keep a part of each disk, if that is unmeasured and the disks are near their limit. */
+  readonly fileSystemNote?: Words;
   /** The price of a repair that needs other zones. Absent if the replicas stay as far apart as before. */
   readonly repairPrice?: Words;
   /** Says that a zone which stays down fills the other disks, if the plan keeps no room to rebuild one. */

@@ -11,9 +11,9 @@ import { formatIn, type Language, render, tr } from '../../base/messages/message
 import { printBytes, printDuration, printNumber, printShare } from '../../base/units/print';
 import { sizeKeys } from '../../input/formats/plan/other-sizes';
 import type { ImportResult } from '../../model/results/import-result';
-import type { Summary, SummaryFigure } from '../summary';
+import type { Section, Summary, SummaryFigure } from '../summary';
 import { historySummary } from './import-history';
-import { leftColumn, rightColumn } from './parts';
+import { assumptionSection, leftColumn, rightColumn } from './parts';
 
 const messages = {
   component: tr('Component'),
@@ -184,7 +184,8 @@ export function importSummary(result: ImportResult, language: Language, isWritte
         contents: format(messages.allMeasured),
         items: measured.map(({ key, value, source }) => ({ text: `${key}: ${value}`, note: source })),
       },
-    ].filter(({ table, items }) => (table?.rows ?? items ?? []).length > 0),
+      assumptionSection(result.assumptions ?? [], language),
+    ].filter(({ table, items }: Section) => (table?.rows ?? items ?? []).length > 0),
   };
 }
 

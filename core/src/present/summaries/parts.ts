@@ -98,13 +98,6 @@ export function summaryOf(
   const { assumptions, errors, outcome, now: currentOutage } = result;
   const { notes = [], next = [], sections = [] } = parts;
   const format = formatIn(options.language);
-  const count = assumptions.length;
-  const assumptionSection: Section = {
-    id: 'assumptions',
-    title: format(messages.assumptions),
-    contents: format(count === 1 ? messages.oneAssumption : messages.someAssumptions, { count }),
-    items: assumptions,
-  };
   const fixErrorsStep: NextStep = {
     title: format(messages.fixErrors),
     commands: [commandForSameCluster(result, options, 'check')],
@@ -129,12 +122,23 @@ export function summaryOf(
       ...(outcome.assumes === undefined ? [] : [{ text: outcome.assumes, isCaveat: true }]),
     ],
     next: currentOutage?.next ?? (skipsFixStep ? next : [fixErrorsStep]),
-    sections: [...sections, assumptionSection, inputFilesSection(result.inputFiles ?? [], format)].filter(
+    sections: [
+      ...sections,
+      assumptionSection(assumptions, options.language),
+      inputFilesSection(result.inputFiles ?? [], format),
+    ].filter(
       // A table may be costly, so it is read only for a section that has nothing else.
       (section) =>
         Boolean(section.text) || Boolean(section.items?.length) || Boolean(section.table?.rows.length),
     ),
   };
+}
+
+/** Returns the folded section with the assumptions of an answer. */
+export function assumptionSection(items: readonly string[], language: Language): Section {
+  const [format, count] = [formatIn(language), items.length];
+  const contents = format(count === 1 ? messages.oneAssumption : messages.someAssumptions, { count });
+  return { id: 'assumptions', title: format(messages.assumptions), contents, items };
 }
 
 /** Returns the step that samples rows, if a sample settles the largest unknown, which is the first. */

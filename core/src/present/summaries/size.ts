@@ -117,6 +117,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
   const doubts = [...(result.measuredNotes ?? []), ...estimates.map(({ sentence }) => sentence)];
   const { figures, overflow } = firstScreenLines(result, language);
   const notes: Value[] = [
+    ...(result.fileSystemNote ? [{ text: result.fileSystemNote, isEssential: true }] : []),
     ...repairPriceNotes(result),
     ...(result.manyRegions ? [{ text: result.manyRegions, status: 'warning' as const }] : []),
     ...[...limits, ...(result.outageRoom ? [result.outageRoom.sentence] : []), ...doubts].map((text) => ({

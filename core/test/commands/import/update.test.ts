@@ -174,3 +174,22 @@ describe('an update with a history', () => {
       assert.match(answer.ok ? '' : render(answer.problem, 'en'), cause);
     });
 });
+
+describe('an update whose export lacks the available space', () => {
+  // Five points of the six disks are 600 GB, so the limit of 7.9 TB is near from 7.3 TB on.
+  for (const [gb, observed, isNoted, isAssumed] of [
+    [7000, '', false, true],
+    [7400, '', true, true],
+    [7400, 'observed: { otherFiles: 0 }\n', false, false],
+  ] as const)
+    it(`${isAssumed ? 'names' : 'does not name'} the file system’s share at ${gb} GB`, () => {
+      const { notes, assumptions } = update(
+        { 'prod.yaml': topology, 'prod.plan.yaml': disks + observed },
+        csv(gb),
+      );
+      assert.deepEqual(
+        [`${notes}`.includes('ext4'), `${assumptions}`.includes('ext4')],
+        [isNoted, isAssumed],
+      );
+    });
+});

@@ -45,7 +45,7 @@ export function diskContentsOf(
 }
 
 /** Returns true if the used space comes from a running cluster. An estimate has no GC and no files to look at. */
-function isUseMeasured({ dumps, demand: { subject } }: Description): boolean {
+export function isUseMeasured({ dumps, demand: { subject } }: Description): boolean {
   const { observed, workload } = subject.plan ?? {};
   return (
     dumps.includes('store') ||

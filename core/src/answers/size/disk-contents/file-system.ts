@@ -1,0 +1,53 @@
+/**
+ * Names the space that a file system may keep for itself. PD and TiKV go by the available space, which lacks it. Grafana's
+ * `used` does not show it, so no limit, mark or date counts it until the available space is measured.
+ */
+
+import { type Message, message, tr } from '../../../base/messages/message';
+import { printShare } from '../../../base/units/print';
+import type { Description } from '../../../model/description/describe';
+import { storeDisks } from '../../../model/disks/account/store-disks';
+import { diskFills } from '../../../model/disks/fills';
+import { assumedHeadroomOf } from '../holds/holds';
+import { roomOf } from '../holds/room';
+import { isUseMeasured } from './contents';
+
+/** A plain `mkfs.ext4`, as in TiDB's manual (check-before-deployment), keeps this share of a disk. Source: mke2fs(8), `-m`. */
+const keptShare = 0.05;
+
+const messages = {
+  assumed: tr(
+    'The file system may keep {share} of each TiKV disk, as a plain ext4 does. Limits and dates do not count that, unless it is in observed.otherFiles.',
+  ),
+  near: tr(
+    'The disks are near their limit, and the file system may keep another {share}, as ext4 does. Set observed.otherFiles to Grafana’s capacity − available − used for one store.',
+  ),
+};
+
+/** Returns true if the cluster has TiKV, and nothing has measured the available space of their disks. */
+function lacksAvailableSpace(cluster: Description): boolean {
+  const { plan, shapes, cluster: files } = cluster.demand.subject;
+  if (shapes.tikv.count === 0 || plan?.observed.otherFiles !== undefined || files.otherBytes?.size)
+    return false;
+  return !cluster.stores.some(
+    ({ node }) => node.role === 'tikv' && storeDisks(cluster).get(node.id)?.isMeasured,
+  );
+}
+
+/** Returns the assumption that the file system keeps nothing, unless the available space was measured. */
+export function fileSystemAssumptions(cluster: Description): Message[] {
+  return lacksAvailableSpace(cluster) ? [message(messages.assumed, { share: printShare(keptShare) })] : [];
+}
+
+/** Returns the note for the first screen, if a measured fill is so near its limit that the file system's share may decide. */
+export function fileSystemNoteOf(cluster: Description): Message | undefined {
+  if (!isUseMeasured(cluster) || !lacksAvailableSpace(cluster)) return undefined;
+  const fullest = diskFills(cluster).find(({ node }) => node.role === 'tikv');
+  if (fullest === undefined) return undefined;
+  const room = roomOf(assumedHeadroomOf(cluster).equipped);
+  // If another resource limits the data, the disks have only PD's limit.
+  const limit = room?.fullest.length ? room.fill : fullest.limits.lowSpace;
+  return Math.abs(fullest.fill - limit) <= keptShare
+    ? message(messages.near, { share: printShare(keptShare) })
+    : undefined;
+}
