@@ -44,7 +44,7 @@ export { isSettings } from './formats/settings/read';
 export { isNamedAfterServer, isTemplateName, mayBeOurs } from './formats/sniff';
 export { looksLikeHistory } from './import/history/csv/table';
 export { type DateOrder, dateOrders, historyPath, maxHistoryBytes } from './import/history/history';
-export { adviceForUnreadableFile } from './import/instead';
+export { adviceForOtherForm, adviceForUnreadableFile } from './import/instead';
 export type { ImportedDump, ImportResult, Inventory } from './import/inventory';
 export { isKubectlOutput } from './import/kubectl/detect';
 export { asPartial, type MeasureOptions, measureCluster } from './import/prometheus/measure';

@@ -12,6 +12,9 @@ const messages = {
   tikvCluster: tr(
     '{path} has a TikvCluster of the archived TiKV Operator, which Regionwise does not read. Describe the cluster as a TidbCluster without `spec.tidb`.',
   ),
+  otherForm: tr(
+    '{path} is {form}, which Regionwise does not read. Save the output of `pd-ctl store`, which works for any deployment, and give that file instead.',
+  ),
   status: tr(
     '{path} has the load of a MySQL. `regionwise import` writes it into a plan file, which `design` reads.',
   ),
@@ -23,7 +26,32 @@ const messages = {
   ),
 };
 
-/** Returns the advice for Helm values, for a TikvCluster, for the status of a MySQL, for a history or for an unknown paste. */
+/** The ways to deploy TiDB that have no reader. A text must match all patterns of its form. */
+const otherForms = [
+  {
+    form: tr('an Ansible inventory'),
+    patterns: [
+      /^\[tikv[_-]servers\]|^\[tikv\]\s+[\w.-]+(?:[ \t]+\w+=|[ \t]*\r?$)|^ *tikv(?:[_-]\w+)?:\s+hosts:/m,
+    ],
+  },
+  {
+    form: tr('a Docker Compose file'),
+    patterns: [/^services:/m, /^ +image:.*\b(?:tikv|pingcap\/pd)\b/m],
+  },
+  {
+    form: tr('a KubeBlocks manifest'),
+    patterns: [/^apiVersion:[ \t]*["']?apps\.kubeblocks\.io\//m, /\b(?:tidb|tikv)\b/],
+  },
+];
+
+/** Returns the advice for a file that deploys TiDB in a form without a reader. */
+export function adviceForOtherForm(path: string, text: string): Message | undefined {
+  if (text.includes('pingcap.com/v1') || text.includes('core.pingcap.com/')) return undefined;
+  const found = otherForms.find(({ patterns }) => patterns.every((pattern) => pattern.test(text)));
+  return found && message(messages.otherForm, { path, form: message(found.form) });
+}
+
+/** Returns the advice for another form of deployment, for the status of a MySQL, for a history or for an unknown paste. */
 export function adviceForUnreadableFile(path: string, text: string): Message | undefined {
   const hasKey = (key: string) => new RegExp(`^${key}:[ \\t]*(?:#.*)?\\r?$`, 'm').test(text);
   if (hasKey('pd') && hasKey('tikv') && /^ +(?:replicas|image|storageClassName):/m.test(text))
@@ -32,6 +60,7 @@ export function adviceForUnreadableFile(path: string, text: string): Message | u
   const pasted = /\bQuestions\b/i.test(text) ? readPasted(text) : undefined;
   if (pasted?.ok && pasted.result.some(({ statuses }) => statuses)) return message(messages.status, { path });
   return (
+    adviceForOtherForm(path, text) ??
     adviceForHistory(path, text) ??
     (isUnknownPaste(path, text) ? message(messages.unknownPaste, { path }) : undefined)
   );

@@ -16,7 +16,7 @@ import { withPodsAndNodes } from './kubectl/gather';
 import { listingOf } from './kubectl/objects';
 import { readKubectlTable } from './kubectl/table';
 import { readKubectlYaml, readWholeYaml } from './kubectl/yaml';
-import { readStatus } from './mysql/status';
+import { readBareStatus, readStatus } from './mysql/status';
 import { readDdl } from './schema/ddl';
 import { readTableSizes } from './schema/sizes';
 import { readBox } from './tables/box';
@@ -166,6 +166,7 @@ function readBlock(position: PastePosition, usedDatabase: string): OutputBlock |
   return (
     readDisplay(position) ??
     readKubectlTable(position) ??
+    readBareStatus(position) ??
     readBox(position, readerFor) ??
     readVertical(position, readerFor) ??
     readDelimited(position, readerFor)

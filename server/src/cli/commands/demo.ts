@@ -14,6 +14,7 @@ import { htmlFlag } from '../flags';
 import { cliMessages } from '../messages';
 import { demoText } from '../output/demo-text';
 import { reportTitle, reportWrittenMessage } from '../output/messages';
+import { readTodayFlag, todayFlag } from '../time-flag';
 import { runTour } from './demo-tour';
 
 /**
@@ -28,6 +29,7 @@ export const demo: Command = {
   examples: [],
   flags: [
     htmlFlag,
+    todayFlag,
     {
       name: 'tour',
       type: 'switch',
@@ -49,6 +51,8 @@ export const demo: Command = {
 async function run(call: Call): Promise<ExitCode | Refusal> {
   const { paths, flags, language, terminal, style } = call;
   if (paths.length === 0) return refuse(message(cliMessages.noPaths, { command: 'demo' }));
+  const today = readTodayFlag(call) ?? terminal.today();
+  if (isRefusal(today)) return today;
   const input = await readForAnswer(call);
   if (isRefusal(input)) return input;
   const excludedFolder = flags.text('without');
@@ -56,11 +60,13 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     ({ path }) => excludedFolder === undefined || !path.startsWith(posix.join(excludedFolder, '/')),
   );
   const htmlPath = flags.text('html');
-  const tourResult = flags.has('tour') ? runTour(files, call) : undefined;
+  const tourResult = flags.has('tour')
+    ? runTour(files, { ...call, terminal: { ...terminal, today: () => today } })
+    : undefined;
   if (isRefusal(tourResult)) return tourResult;
   const analysis = analyse(tourResult?.files ?? files, {
     language,
-    today: call.terminal.today(),
+    today,
     keepsFoldersApart: false,
   });
   // The report shows the command line that made it.
@@ -69,6 +75,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     ...paths,
     ...(tourResult === undefined ? [] : ['--tour']),
     ...(excludedFolder === undefined ? [] : ['--without', excludedFolder]),
+    ...(flags.has('today') ? ['--today', today] : []),
     ...(htmlPath === undefined ? [] : ['--html', htmlPath]),
   ]);
   const reportData = report(analysis, {

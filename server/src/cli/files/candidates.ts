@@ -4,7 +4,13 @@ import { open } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { limits } from '#core/base';
 import { isPlainTopology } from '#core/commands';
-import { adviceForUnreadableFile, isNamedAfterServer, isTemplateName, mayBeOurs } from '#core/input';
+import {
+  adviceForOtherForm,
+  adviceForUnreadableFile,
+  isNamedAfterServer,
+  isTemplateName,
+  mayBeOurs,
+} from '#core/input';
 import { isKustomizeInput, mayConcernCluster } from '#core/workspace';
 import { decode } from '../../files/decode';
 
@@ -17,13 +23,14 @@ export function isYamlName(path: string): boolean {
 
 /**
  * Returns true if a file may be about TiDB, without parsing it. YAML that is too large or cannot be opened counts, so
- * that the attempt to read it decides.
+ * that the attempt to read it decides. `other-form` stands for a deployment that we do not read, such as a Compose file.
  */
-export async function isCandidateInput(absolutePath: string): Promise<boolean> {
+export async function isCandidateInput(absolutePath: string): Promise<boolean | 'other-form'> {
   const name = basename(absolutePath);
   if (/\.toml$/i.test(name)) return mayBeOurs(name, '') || isNamedAfterServer(name);
   const isYaml = isYamlName(name);
-  if (!isYaml && !isTemplateName(name) && !/\.(?:json|sql)$/i.test(name)) return false;
+  const isInventory = /\.ini$|^(?:hosts|inventory)$/i.test(name);
+  if (!isYaml && !isInventory && !isTemplateName(name) && !/\.(?:json|sql)$/i.test(name)) return false;
   // An empty or broken file of this name is a failed export, which its owner should hear of.
   if (/^topology\.ya?ml$/i.test(name)) return true;
   try {
@@ -32,6 +39,8 @@ export async function isCandidateInput(absolutePath: string): Promise<boolean> {
     const text = decode(
       /\.json$/i.test(name) ? await readFirstBytes(absolutePath, headBytes) : readFileSync(absolutePath),
     );
+    if (adviceForOtherForm(name, text) !== undefined) return 'other-form';
+    if (isInventory) return false;
     // An empty kustomization changes nothing.
     if (!/^[ \t]*(?!---)[^#\s]/m.test(text)) return mayBeOurs(name, '');
     return (

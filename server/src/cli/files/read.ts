@@ -262,6 +262,8 @@ interface OperandExpansion {
   readonly files: string[];
   /** True if YAML was skipped, so that the folder does not count as empty. */
   hasUnrelatedYaml?: true;
+  /** The first file that deploys TiDB in a form that we do not read. It matters only if there is nothing else. */
+  otherForm?: string;
   /** The subfolders that cannot be listed. */
   readonly unreadableFolders: { readonly folder: string; readonly error: unknown }[];
 }
@@ -272,6 +274,7 @@ async function expandOperand(path: string, absolute: string): Promise<OperandExp
     if (stats.isDirectory()) {
       const expansion: OperandExpansion = { isFolder: true, files: [], unreadableFolders: [] };
       await walk(absolute, await listFolderEntries(absolute), expansion);
+      if (expansion.files.length === 0 && expansion.otherForm) expansion.files.push(expansion.otherForm);
       const isEmpty = expansion.files.length + expansion.unreadableFolders.length === 0;
       return isEmpty && !expansion.hasUnrelatedYaml ? message(cliMessages.emptyFolder, { path }) : expansion;
     }
@@ -291,7 +294,9 @@ async function walk(folder: string, entries: readonly Entry[], expansion: Operan
   for (const { name, isFolder } of entries) {
     const path = join(folder, name);
     if (!isFolder) {
-      if (await isCandidateInput(path)) expansion.files.push(path);
+      const isCandidate = await isCandidateInput(path);
+      if (isCandidate === 'other-form') expansion.otherForm ??= path;
+      else if (isCandidate) expansion.files.push(path);
       else if (isYamlName(name)) expansion.hasUnrelatedYaml = true;
     } else if (isSearchedFolder(name)) {
       try {

@@ -3,7 +3,7 @@
 import { message, tr } from '../../../base/messages/message';
 import type { ImportResult } from '../inventory';
 import { cellOf, numberOf, type Table, valueColumnOf } from '../tables/table';
-import { importedResult, importProblem } from '../terminal/block';
+import { importedResult, importProblem, type OutputBlock, type PastePosition } from '../terminal/block';
 import { type Counter, type Counters, counterNames } from './counters';
 
 const messages = {
@@ -14,6 +14,9 @@ const messages = {
     '{counter} is not a whole number with all its digits. Give the output as the client printed it.',
   ),
   joined: tr('{counter} occurs twice in one table. Give each output whole, with its header.'),
+  differences: tr(
+    'This output has differences, as `mysqladmin -r` prints them. Take two outputs without -r.',
+  ),
   session: tr(
     'This output counts only one connection, as SHOW STATUS does without GLOBAL. Run SHOW GLOBAL STATUS.',
   ),
@@ -52,11 +55,26 @@ export function readStatus({ columns, rows }: Table, command: string): ImportRes
     const counter = Questions === undefined ? 'Questions' : 'Uptime';
     return importProblem(message(messages.lacks, { counter }), rows.at(-1)?.line);
   }
+  // The client that asks is a connection itself, so a true count is at least 1.
+  if (counters.Max_used_connections === 0) return importProblem(message(messages.differences), rows[0]?.line);
   if (sessionQuery.test(command) || isOfOneSession(Questions, counters))
     return importProblem(message(messages.session), rows[0]?.line);
   const poolLoad = named.find(({ name }) => name === 'innodb_buffer_pool_load_status')?.cells.get(column);
   const startMark = /completed at (.+)/.exec(poolLoad ?? '')?.[1]?.replace(/\D/g, '');
   return importedResult({ statuses: [{ counters: { ...counters, Questions, Uptime }, startMark }] });
+}
+
+/** Reads the output of `mysql -NB`, which has no header. Every server prints Aborted_clients first. */
+export function readBareStatus({ lines, lineIndex, command }: PastePosition): OutputBlock | undefined {
+  const isFirst = (index: number) => /^Aborted_clients\s+\d+$/.test(lines[index]?.text ?? '');
+  if (!isFirst(lineIndex)) return undefined;
+  let end = lineIndex + 1;
+  while (/^[A-Za-z]\w*(?:\s|$)/.test(lines[end]?.text ?? '') && !isFirst(end)) end++;
+  const rows = lines.slice(lineIndex, end).map(({ text, number }) => {
+    const [, name = '', value = ''] = /^(\w+)\s*(.*)/.exec(text) ?? [];
+    return { line: number, cells: new Map(Object.entries({ variable_name: name, value })) };
+  });
+  return { end, content: readStatus({ columns: ['variable_name', 'value'], rows }, command) };
 }
 
 /**
