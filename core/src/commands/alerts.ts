@@ -3,6 +3,7 @@
 import { shellWord } from '../answers/actions/shell';
 import { type AlertOptions, alertsOf } from '../answers/alerts/alerts';
 import { readMatchers } from '../answers/alerts/matchers';
+import { type Selection, selectionOf } from '../answers/alerts/selection';
 import { groupBy } from '../base/collections/maps';
 import { message, render, tr } from '../base/messages/message';
 import { listOf } from '../base/messages/punctuation';
@@ -35,12 +36,13 @@ export function alertsOn(workspace: Workspace, cluster: Cluster, options: Option
   const { language, selector = [] } = options;
   const matchers = readMatchers(selector);
   if (!matchers.ok) return matchers;
-  const commands = commandsFor(workspace, cluster, options);
+  const selection = selectionOf(cluster, matchers.result);
+  const commands = commandsFor(workspace, cluster, selection, options);
   const answer = answerOn(
     workspace,
     cluster,
     language,
-    (_, plan) => alertsOf(describeCluster(cluster, plan), { language, commands, matchers: matchers.result }),
+    (_, plan) => alertsOf(describeCluster(cluster, plan), { language, commands, selection }),
     { showsAmount: true },
   );
   if (!answer.ok) return answer;
@@ -56,7 +58,12 @@ export function alertsOn(workspace: Workspace, cluster: Cluster, options: Option
   return { ok: true, result: { ...answer.result, ...(warnings.length > 0 && { warnings }) } };
 }
 
-function commandsFor(workspace: Workspace, cluster: Cluster, options: Options): AlertOptions['commands'] {
+function commandsFor(
+  workspace: Workspace,
+  cluster: Cluster,
+  { monitoredName }: Selection,
+  options: Options,
+): AlertOptions['commands'] {
   const { folder = folderOf(cluster.path), selector = [], set = [] } = options;
   const flags = (name: string, values: readonly string[]) => values.flatMap((value) => [name, value]);
   const line = (...words: string[]) => ['regionwise', ...words].map(shellWord).join(' ');
@@ -67,7 +74,15 @@ function commandsFor(workspace: Workspace, cluster: Cluster, options: Options): 
   const path = [folder, isOneOfMany ? name : ''].filter(Boolean).join('/') || '.';
   const input = [path, ...flags('--cluster', chosen), ...flags('--set', set)];
   return {
-    measure: line('import', '--prometheus', 'URL', '--output', folder || '.', '--update'),
+    measure: line(
+      'import',
+      '--prometheus',
+      'URL',
+      ...flags('--cluster', monitoredName ? [monitoredName] : []),
+      '--output',
+      folder || '.',
+      '--update',
+    ),
     size: line('size', ...input),
     alerts: line('alerts', ...input, ...flags('--selector', selector)),
   };

@@ -192,6 +192,32 @@ describe('the alerts in promtool', function () {
     });
   });
 
+  for (const [namespace, fired] of [
+    ['prod', 'DiskLimit'],
+    ['test', 'PlanOutdated'],
+  ] as const)
+    it(`of a manifest in ${namespace} fire ${fired} for full disks in prod, beside a second cluster`, () => {
+      const text = `apiVersion: pingcap.com/v1alpha1
+kind: TidbCluster
+metadata: { name: orders, namespace: ${namespace} }
+spec:
+  pd: { replicas: 3, requests: { storage: 10Gi } }
+  tikv: { replicas: 6, requests: { storage: 1Ti } }
+  tidb: { replicas: 3 }
+`;
+      const answer = alerts([{ path: 'orders.yaml', text }]);
+      assert.ok(answer.ok);
+      const story = { ...hours(25), fill: steady(0.71) };
+      const labels = (name: string) =>
+        `,kubernetes_namespace="${name}",cluster="orders",tidb_cluster="${name}-orders"`;
+      assertFired(printRuleFile(answer.result, 'en'), story, [fired], {
+        input_series: [
+          ...seriesOf(story, labels('prod')),
+          ...seriesOf({ ...story, fill: steady(0.1, 3) }, labels('dev')),
+        ],
+      });
+    });
+
   it('keep odd names as text, also after TiUP has put in the cluster’s name', () => {
     const odd = '订单 {{{ $x }} `a\' "} #, env: x" cluster: y",';
     const matcher = `tidb_cluster=${JSON.stringify(`${odd}\\\n`)}`;

@@ -19,7 +19,8 @@ import { trouble, verdictOf } from '../../model/results/verdict';
 import { unreadForCounts } from '../conditions/unread';
 import { Expressions } from './expressions';
 import { cpuLimitOf, diskLimitOf, type Limit } from './limits';
-import type { Matcher } from './matchers';
+import { type Matcher, printMatchers } from './matchers';
+import type { Selection } from './selection';
 
 const texts = {
   disk: tr('TiKV’s disks in {cluster} are more than {limit} full on average'),
@@ -29,6 +30,7 @@ const texts = {
   wrongLimits: tr(
     'The other alerts may come too early, too late or never. If no store has come or gone, check --selector.',
   ),
+  noMatch: tr('If the value is 0, no TiKV has metrics with {selector}, and no other alert can fire.'),
   review: tr('To see what to add, run `{measure}`, and then `{size}`.'),
   renew: tr('Otherwise update the topology, run `{measure}`, and install the output of `{alerts}`.'),
 };
@@ -50,14 +52,16 @@ const leastDaysAhead = 60;
 
 export interface AlertOptions {
   readonly language: Language;
-  readonly matchers: readonly Matcher[];
+  readonly selection: Selection;
   /** The shell commands that measure the cluster, size it, and print these rules. */
   readonly commands: Readonly<Record<'measure' | 'size' | 'alerts', string>>;
 }
 
 /** Returns the rules for the nodes that are in service. */
 export function alertsOf(described: Description, options: AlertOptions): Result<AlertsResult> {
-  const { language, matchers, commands } = options;
+  const { language, selection, commands } = options;
+  const { matchers, namespace } = selection;
+  const selector = printMatchers(matchers);
   const { plan } = described.source;
   const { groups } = fleetInService(described);
   const count = nodeCount(groups, 'tikv');
@@ -113,7 +117,11 @@ export function alertsOf(described: Description, options: AlertOptions): Result<
     severity: 'warning',
     expr: `${expressions.stores()}\n!= ${count}`,
     summary: message(texts.outdated, { cluster, count }),
-    description: paragraph([message(texts.wrongLimits), message(texts.renew, commands)]),
+    description: paragraph([
+      ...(selector ? [message(texts.noMatch, { selector })] : []),
+      message(texts.wrongLimits),
+      message(texts.renew, commands),
+    ]),
     limit: count,
   });
 
@@ -124,9 +132,11 @@ export function alertsOf(described: Description, options: AlertOptions): Result<
     path: described.path,
     outcome: verdictOf([{ what: 'limits', trouble: unknown }], [message(messages.known)]),
     rules,
+    ...(selector && { selector }),
+    ...(namespace && { namespace }),
     labels: labelsOf(cluster, matchers),
     omitted,
-    assumptions: withoutRepeats(assumptions),
+    assumptions: withoutRepeats([...selection.assumptions, ...assumptions]),
   };
   return { ok: true, result: rendered<AlertsResult>(result, language) };
 }

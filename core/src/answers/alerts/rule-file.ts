@@ -1,32 +1,62 @@
-/** Prints the alerts as a rule file of Prometheus. */
+/** Prints the alerts as a rule file of Prometheus, or as a PrometheusRule of Prometheus Operator. */
 
 import { type Language, tr, translate } from '../../base/messages/message';
 import { sanitizeLine } from '../../base/messages/sanitize';
 import { stringText } from '../../base/text/edit/render';
 import type { AlertRule, AlertsResult } from '../../model/results/size/alerts-result';
 
-const header = [
-  tr('Prometheus alerts with this cluster’s own limits, written by `regionwise alerts`.'),
-  tr('The file’s name must end in .rules.yml. Write it again when the nodes or the objectives change.'),
-  tr('TiUP’s rule_dir and a TidbMonitor’s ruleConfigRef replace the stock rules, so copy those beside it.'),
-];
+const title = tr('Prometheus alerts with this cluster’s own limits, written by `regionwise alerts`.');
 
-/** TiUP and TiDB Operator load only the files whose names end in `.rules.yml`. */
-export const ruleFileName = 'regionwise.rules.yml';
+const headers = {
+  text: [
+    title,
+    tr('The file’s name must end in .rules.yml. Write it again when the nodes or the objectives change.'),
+    tr('TiUP’s rule_dir and a TidbMonitor’s ruleConfigRef replace the stock rules, so copy those beside it.'),
+  ],
+  prometheusrule: [
+    title,
+    tr('Install it with `kubectl apply -f`. Write it again when the nodes or the objectives change.'),
+    tr('Prometheus loads it only if its ruleSelector and ruleNamespaceSelector match this object.'),
+  ],
+};
+
+/** `text` is Prometheus' own format. */
+export type RuleFormat = keyof typeof headers;
+
+/** TiUP and a TidbMonitor load only the files whose names end in `.rules.yml`. */
+export const ruleFileNames = { text: 'regionwise.rules.yml', prometheusrule: 'regionwise-rules.yaml' };
 
 /** Returns the text of the file. Its first comments name what is left out and what is assumed. */
-export function printRuleFile(result: AlertsResult, language: Language): string {
+export function printRuleFile(result: AlertsResult, language: Language, format: RuleFormat = 'text'): string {
   const { cluster, rules, labels, warnings = [], assumptions } = result;
-  const comments = [...header.map((line) => translate(line, language)), ...warnings, ...assumptions];
-  return [
-    ...comments.map((line) => `# ${sanitizeLine(line)}`),
+  const comments = [...headers[format].map((line) => translate(line, language)), ...warnings, ...assumptions];
+  const groups = [
     'groups:',
     `  - name: ${scalar(`regionwise-${cluster}`)}`,
     '    interval: 1m',
     '    rules:',
     ...rules.flatMap((rule) => ruleLines(rule, labels)).map((line) => `      ${line}`),
+  ];
+  return [
+    ...comments.map((line) => `# ${sanitizeLine(line)}`),
+    ...(format === 'text' ? groups : [...objectHead(result), ...groups.map((line) => `  ${line}`)]),
     '',
   ].join('\n');
+}
+
+/** Returns the lines before a PrometheusRule's groups. The manual of TiDB Operator 2 gives its PodMonitor the same label. */
+function objectHead({ cluster, namespace }: AlertsResult): string[] {
+  const words = cluster.toLowerCase().match(/[a-z\d]+/g) ?? [];
+  return [
+    'apiVersion: monitoring.coreos.com/v1',
+    'kind: PrometheusRule',
+    'metadata:',
+    `  name: ${['regionwise', ...words].join('-')}`,
+    ...(namespace ? [`  namespace: ${stringText(namespace)}`] : []),
+    '  labels:',
+    '    monitor: tidb-cluster',
+    'spec:',
+  ];
 }
 
 function ruleLines(rule: AlertRule, shared: AlertsResult['labels']): string[] {

@@ -1,5 +1,7 @@
 import { strict as assert } from 'node:assert';
-import { sizeLazily } from '#core/commands';
+import { readFileSync } from 'node:fs';
+import { parse } from 'yaml';
+import { printRuleFile, sizeLazily } from '#core/commands';
 import { type AlertsOptions, type AlertsResult, alerts, type InputFile } from '#core/index';
 import { threeZones } from '../../three-zones';
 
@@ -173,6 +175,60 @@ describe('alerts', () => {
     ],
   ] as const)
     it(title, () => assert.match(ruleOf(alertsFor(files), name).expr, pattern));
+
+  const inProd = edited(manifest(''), 'name: orders', 'name: orders, namespace: prod');
+  const joining = edited(
+    inProd,
+    /orders(.*)(spec:).*/s,
+    'hot.1$1$2\n  cluster: { name: orders }\n  tikv: { replicas: 3, requests: { storage: 1Ti } }\n',
+  ).map((file) => ({ ...file, path: 'hot.yaml' }));
+  const groups = ['cluster.yaml', 'stores.yaml'].map((path) => ({
+    path,
+    text: readFileSync(`samples/operator-v2/${path}`, 'utf8'),
+  }));
+  // The columns are the files, the user's selector, the matchers of each metric, and the cluster that `import` reads.
+  for (const [title, files, selector, matchers, imported] of [
+    ['a topology', bare, [], undefined, undefined],
+    ['a topology with a selector', bare, ['cluster=a'], 'cluster="a"', 'a'],
+    ['a manifest', inProd, [], 'tidb_cluster="prod-orders"', 'prod-orders'],
+    ['a manifest without a namespace', manifest(''), [], 'cluster="orders"', 'orders'],
+    ['TiDB Operator 2', groups, [], 'tidb_cluster="payments-ledger"', 'payments-ledger'],
+    [
+      'joined manifests',
+      [...inProd, ...joining],
+      [],
+      'tidb_cluster=~"prod-orders|prod-hot\\\\.1"',
+      'prod-orders',
+    ],
+    ['other labels', inProd, ['namespace=prod'], 'namespace="prod"', 'prod-orders'],
+    [
+      'two sites',
+      inProd,
+      ['k8s_cluster=eu,tidb_cluster=a-b'],
+      'k8s_cluster="eu",tidb_cluster="a-b"',
+      'eu/a-b',
+    ],
+  ] as const)
+    it(`selects the cluster of ${title}`, () => {
+      const result = alertsFor(files, { selector });
+      assert.equal(result.selector, matchers);
+      for (const { expr, description } of result.rules) {
+        const metrics = expr.match(/\b(?:tikv_|tidb_server|process_)\w+(?:\{[^}]*)?/g) ?? [];
+        assert.ok(matchers === undefined || metrics.every((one) => one.includes(`{${matchers}`)), expr);
+        assert.equal(/--prometheus URL (?:--cluster (\S+) )?--output/.exec(description)?.[1], imported);
+      }
+      assert.ok(ruleOf(result, 'PlanOutdated').description.includes(matchers ?? ''));
+    });
+
+  it('prints the same rules as a PrometheusRule', () => {
+    const result = alertsFor(inProd);
+    assert.deepEqual(parse(printRuleFile(result, 'en', 'prometheusrule')), {
+      apiVersion: 'monitoring.coreos.com/v1',
+      kind: 'PrometheusRule',
+      metadata: { name: 'regionwise-orders', namespace: 'prod', labels: { monitor: 'tidb-cluster' } },
+      spec: parse(printRuleFile(result, 'en')),
+    });
+  });
 
   it('names the chosen cluster and the selector in its commands', () => {
     const files = [...bare, ...manifest('')].map((file) => ({ ...file, path: `our dbs/${file.path}` }));

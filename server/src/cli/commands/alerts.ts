@@ -23,12 +23,16 @@ export const alerts: Command = {
       about: tr('save the rule file'),
     },
     {
+      line: 'regionwise alerts tidb-cluster.yaml --format prometheusrule',
+      about: tr('for Prometheus Operator'),
+    },
+    {
       line: 'regionwise alerts topology.yaml --selector tidb_cluster=prod-orders',
       about: tr('for a Prometheus with several clusters'),
     },
   ],
   flags: [
-    formatFlag('text', 'json'),
+    formatFlag('text', 'json', 'prometheusrule'),
     {
       name: 'selector',
       type: 'text',
@@ -68,6 +72,11 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   if (!answer.ok) return refuse(answer.problem);
   const { result } = answer;
   printWarnings(result, call);
-  terminal.out(flags.text('format') === 'json' ? toJson(result) : printRuleFile(result, language));
+  const format = flags.text('format');
+  terminal.out(
+    format === 'json'
+      ? toJson(result)
+      : printRuleFile(result, language, format === 'prometheusrule' ? format : 'text'),
+  );
   return exitCode.clean;
 }

@@ -4,7 +4,7 @@ import { lstat, readFile, rename, rm } from 'node:fs/promises';
 import { type Message, message, type Result, refused, tr } from '#core/base';
 import { isPlainTopology } from '#core/commands';
 import { dumpPath, type EarlierImport, type Imported, importedPaths } from '#core/generate';
-import { type InputFile, planPath } from '#core/workspace';
+import { type InputFile, openWorkspace, planPath } from '#core/workspace';
 import { decode } from '../../files/decode';
 import { errorCodeOrMessage } from '../../files/read-text';
 import type { Call } from '../command';
@@ -61,7 +61,13 @@ async function topologiesIn(terminal: Terminal): Promise<string[]> {
   const planned = names.filter((name) => names.includes(planPath(name)));
   if (planned.length > 0 || names.includes(planPath(usualName))) return planned;
   const { files } = await readInput(names, terminal);
-  return files.flatMap((file) => (names.includes(file.path) && isPlainTopology(file) ? file.path : []));
+  // A cluster of TiDB Operator 2 may have a file for each group.
+  const grouped = openWorkspace(files).clusters.filter(
+    ({ kind, fragment }) => kind === 'operator-v2' && !fragment,
+  );
+  const isCluster = (file: InputFile) =>
+    isPlainTopology(file) || grouped.some(({ path }) => path === file.path);
+  return files.flatMap((file) => (names.includes(file.path) && isCluster(file) ? file.path : []));
 }
 
 /**

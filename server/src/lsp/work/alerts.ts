@@ -2,7 +2,7 @@
 
 import { render } from '#core/base';
 import type { Analysis } from '#core/check';
-import { alertsOn, pendingProposal, printRuleFile, ruleFileName, underPresentLoad } from '#core/commands';
+import { alertsOn, pendingProposal, printRuleFile, ruleFileNames, underPresentLoad } from '#core/commands';
 import { clusterId } from '#core/input';
 import { proposalOf } from '#core/workspace';
 import type { ReportActionAnswer } from '../../protocol/report-action';
@@ -22,7 +22,9 @@ export function* alertRules(
   const { workspace, cluster } = pending ? underPresentLoad(pending, files) : files.today;
   yield;
   const answer = alertsOn(workspace, cluster, { language, today: analysis.today });
+  // TiDB Operator 2 has no TidbMonitor, and its manual uses Prometheus Operator.
+  const format = cluster.kind === 'operator-v2' ? 'prometheusrule' : 'text';
   return answer.ok
-    ? { file: { name: ruleFileName, text: printRuleFile(answer.result, language) } }
+    ? { file: { name: ruleFileNames[format], text: printRuleFile(answer.result, language, format) } }
     : { message: render(answer.problem, language) };
 }

@@ -29,12 +29,13 @@ export function* chooseCluster(wantedName: string | undefined): QuerySteps<Monit
   const labelsByName = new Map(series.map(({ labels }) => [nameOf(labels), labels]));
   const names = [...labelsByName.keys()].sort();
   const nameList = names.map((name) => name || '""').join(', ');
-  // Look for `wantedName` among the full names first, and then among the values of the label `cluster`.
+  // Look for `wantedName` among the full names first, and then among the values of `tidb_cluster` and `cluster`.
   const [labels, secondMatch] =
     wantedName !== undefined && labelsByName.has(wantedName)
       ? [labelsByName.get(wantedName)]
       : [...labelsByName.values()].filter(
-          ({ cluster }) => wantedName === undefined || cluster === wantedName,
+          ({ cluster, tidb_cluster }) =>
+            wantedName === undefined || [tidb_cluster, cluster].includes(wantedName),
         );
   if (secondMatch !== undefined) return message(messages.severalClusters, { names: nameList });
   if (labels === undefined) {

@@ -16,6 +16,10 @@ export interface AlertsResult extends Warned {
   readonly cluster: string;
   readonly path: string;
   readonly rules: readonly AlertRule[];
+  /** The label matchers of every metric, if there are any. */
+  readonly selector?: string;
+  /** The cluster's namespace on Kubernetes, if the files tell it. */
+  readonly namespace?: string;
   /** The labels that every alert carries, beside its severity. */
   readonly labels: Readonly<Record<string, string>>;
   /** The alerts that get no rule, because their limit is unknown. `warnings` names them too. */
