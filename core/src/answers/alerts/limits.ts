@@ -19,7 +19,7 @@ import { type Demand, demandOf } from '../../model/sizing/demand';
 import { placeholderBytesOn } from '../../model/sizing/reserve';
 import { withQps } from '../../model/sizing/scaled';
 import { reserveShortageOf } from '../conditions/reserve-shortage';
-import { fileSystemAssumptions, fileSystemNoteOf } from '../size/disk-contents/file-system';
+import { fileSystemAssumptions } from '../size/disk-contents/file-system';
 import { qpsLimitOf } from '../size/headroom';
 import { nodesWithoutCores, storesWithoutDisk } from '../size/holds/assumed-hardware';
 import { assumedHeadroomOf } from '../size/holds/holds';
@@ -91,7 +91,7 @@ export function diskLimitOf(cluster: Description): Result<Limit> {
   const otherBytes = sum(room.allUp.map((one) => one.count * (one.otherBytes + placeholderOn(one.bytes))));
   const effect = room.found.usage.failure === undefined ? risks.full : risks.repair;
   const unmeasured = fileSystemAssumptions(cluster).map((assumption) =>
-    paragraph([fileSystemNoteOf(cluster) ?? assumption, message(notes.available)]),
+    paragraph([assumption, message(notes.available)]),
   );
   const result = {
     share: rounded((room.usedBytes + otherBytes) / room.diskBytes),

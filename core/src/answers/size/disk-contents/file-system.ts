@@ -17,10 +17,10 @@ const keptShare = 0.05;
 
 const messages = {
   assumed: tr(
-    'The file system may keep {share} of each TiKV disk, as a plain ext4 does. Limits and dates do not count that, unless it is in observed.otherFiles.',
+    'The file system may keep {share} of each TiKV disk, as a plain ext4 does. Limits and dates count that only if it is in observed.otherFiles, which is a store’s capacity less its available and its used space.',
   ),
   near: tr(
-    'The disks are near their limit, and the file system may keep another {share}, as ext4 does. Set observed.otherFiles to Grafana’s capacity − available − used for one store.',
+    'The file system (ext4) may keep another {share} of each disk. Measure that as observed.otherFiles.',
   ),
 };
 

@@ -22,11 +22,7 @@ const savedStores: InputFile = {
   }),
 };
 
-/** Says where some texts name the file system's share. */
-function placeIn(firstScreen: readonly string[], folded: readonly string[]): string {
-  if (firstScreen.some((text) => /near their limit.*ext4/.test(text))) return 'first screen';
-  return folded.some((text) => text.includes('ext4')) ? 'assumption' : 'nowhere';
-}
+const namesShare = (texts: readonly string[]) => texts.some((text) => /file system.* 5\s%/.test(text));
 
 describe('the share of a disk that the file system may keep', () => {
   // Three stores keep no room for a repair, so their limit is PD's 80 %, less 1 % for the placeholder file.
@@ -51,8 +47,11 @@ describe('the share of a disk that the file system may keep', () => {
       assert.ok(sized.ok && watched.ok);
       const { notes } = sizeSummary(sized.result, { language: 'en', input: [] });
       const shown = notes.flatMap(({ text, isEssential }) => (isEssential ? text : []));
-      assert.equal(placeIn(shown, sized.result.assumptions), place);
-      assert.equal(placeIn(watched.result.assumptions, watched.result.assumptions), place);
+      assert.deepEqual([shown, sized.result.assumptions, watched.result.assumptions].map(namesShare), [
+        place === 'first screen',
+        place !== 'nowhere',
+        place !== 'nowhere',
+      ]);
     });
 
   it('is not taken from the limit, which stays 80 % less 1 % for the placeholder file', () => {
