@@ -57,14 +57,21 @@ export function applyPlacement(clusters: readonly Cluster[], files: readonly Rea
       const others = rules === undefined ? [] : ruleFilesOf(cluster);
       if (sql?.hasPolicies === false || namedRivalOf(file, others)) continue;
       const outranksDump = others.some((other) => changesDump(file, other)) || undefined;
-      const { ruleFiles, policies, statesPolicies, attachments, words } =
-        placementByCluster.get(cluster) ?? noPlacement;
+      const {
+        ruleFiles,
+        policies,
+        statesPolicies,
+        attachments,
+        databases = [],
+        words,
+      } = placementByCluster.get(cluster) ?? noPlacement;
       placementByCluster.set(cluster, {
         ruleFiles:
           rules === undefined ? ruleFiles : [...ruleFiles, outranksDump ? { ...rules, outranksDump } : rules],
         policies: sql === undefined ? policies : [...policies, ...sql.policies],
         statesPolicies: statesPolicies === true || sql !== undefined,
         attachments: [...attachments, ...(sql?.attachments ?? [])],
+        databases: [...databases, ...(sql?.databases ?? [])],
         // `words` are the label keys and values that the user's files mention, so a dump adds none.
         words: rules?.isDump === true ? words : [...words, ...(rules?.words ?? []), ...(sql?.words ?? [])],
       });

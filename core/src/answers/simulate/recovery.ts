@@ -88,7 +88,9 @@ function wasInSync(ending: Ending): boolean {
 export function mayHaveLostWrites(ending: Ending): boolean {
   const { forced = 0, emptied = 0 } = recoveredOf(ending) ?? {};
   const { lastPeriod, failures } = ending;
-  const hasMajorityCrashed = lastPeriod.noQuorum > 0 && failures.some(({ how }) => how.kind === 'crash');
+  const hasMajorityCrashed =
+    lastPeriod.noQuorum > 0 &&
+    failures.some(({ how, isOutOfSpace }) => how.kind === 'crash' && !isOutOfSpace);
   return emptied > 0 || lastPeriod.lost > 0 || ((forced > 0 || hasMajorityCrashed) && !wasInSync(ending));
 }
 

@@ -16,6 +16,9 @@ const messages = {
   namesakes: tr(
     '{path} names {count} locations, and they all fail. To fail only one, give its path, such as {example}.',
   ),
+  outOfSpace: tr(
+    'TiKV keeps no reserve here, so a full disk takes it down. It needs free space to start again.',
+  ),
   leaders: tr('The leaders end up in {places}.'),
   place: tr('{name} ({share})'),
 };
@@ -35,13 +38,15 @@ export function failureRemarks(
       ? message(messages.namesakes, { path: domain.path, count: paths.length, example: paths[0] ?? '' })
       : [];
   });
+  const remarks = ending.failures.some(({ isOutOfSpace }) => isOutOfSpace)
+    ? [message(messages.outOfSpace), ...namesakes]
+    : namesakes;
   // The place of the leaders matters to someone who has chosen it by a rule or a policy.
   const choosesLeaders = cluster.classes.some(({ rules }) =>
     rules.some(({ role }) => role === 'leader' || role === 'follower'),
   );
   const [level] = cluster.levels;
-  if (!choosesLeaders || domains.length === 0 || level === undefined || isMachineLevel(level))
-    return namesakes;
+  if (!choosesLeaders || domains.length === 0 || level === undefined || isMachineLevel(level)) return remarks;
   const placeById = new Map(cluster.nodes.map((node) => [node.id, domainOf(node, level)]));
   const leadersOn = (some: typeof stores) => sum(some.map(({ after }) => after.leaders));
   const places = [...groupBy(stores, ({ address }) => placeById.get(address))].flatMap(([name, there]) =>
@@ -49,9 +54,7 @@ export function failureRemarks(
       ? message(messages.place, { name, share: printShare(leadersOn(there) / leadersOn(stores), 'rough') })
       : [],
   );
-  return places.length === 0
-    ? namesakes
-    : [...namesakes, message(messages.leaders, { places: listOf(places) })];
+  return places.length === 0 ? remarks : [...remarks, message(messages.leaders, { places: listOf(places) })];
 }
 
 /** Says how full the disks may be, if the simulation found room only with less data than is otherwise assumed. */

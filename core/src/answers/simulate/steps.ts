@@ -14,6 +14,7 @@ import { abbreviatedList } from '../../base/messages/name-lists';
 import { paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printShare } from '../../base/units/print';
+import { goesDownWhenFull } from '../../model/disks/account/limits';
 import { isBucket } from '../../model/results/bucket';
 import type { SimulateResult } from '../../model/results/results';
 import { beforeMs, type SimulatedStep } from '../../model/results/simulation/course';
@@ -61,6 +62,7 @@ const operationNames: Readonly<Record<Progress['operation']['what'], Template>> 
 const messages = {
   low: tr('The first store reaches low-space-ratio, so PD moves no more replicas to it.'),
   full: tr('TiKV starts to refuse writes for lack of space.'),
+  goesDown: tr('The first disk is full, and its TiKV goes down.'),
   noBucket: tr('TiFlash cannot reach S3. The Regions on TiKV are online.'),
   pdLeader: tr('If PD’s leader is hit, all requests wait or fail until PD has elected another.'),
   before: tr('Each Region has one leader, which needs a majority of its replicas.'),
@@ -103,7 +105,7 @@ export function stepsOf(ending: Ending, figures: Figures): Unrendered<SimulatedS
     ...scriptedSteps(ending, figures),
     ...leaderSteps(ending, figures),
     ...repairSteps(ending),
-    ...diskSteps(figures),
+    ...diskSteps(ending, figures),
   ];
   const needsEnd = isCutShort || script.writing !== undefined || found.length === 0;
   const end = needsEnd ? [{ ...step('end', horizonMs, names.end), endsMoves: true }] : [];
@@ -198,10 +200,11 @@ function scriptedSteps({ script, operations }: Ending, { events }: Figures): Can
 }
 
 /** Returns the times at which the writes fill the disks. */
-function diskSteps({ writes }: Figures): Candidate[] {
+function diskSteps({ cluster }: Ending, { writes }: Figures): Candidate[] {
+  const full = goesDownWhenFull(cluster) ? messages.goesDown : messages.full;
   const { lowSpaceMs, fullMs } = writes ?? {};
   return [
-    ...(fullMs ? [step('disk', fullMs, names.full, message(messages.full))] : []),
+    ...(fullMs ? [step('disk', fullMs, names.full, message(full))] : []),
     ...(lowSpaceMs ? [step('disk', lowSpaceMs, names.low, message(messages.low))] : []),
   ];
 }

@@ -5,6 +5,7 @@ import { type Message, message, type Template, tr } from '../../base/messages/me
 import type { Unrendered } from '../../base/messages/rendered';
 import { printBytes, printDuration, printShare } from '../../base/units/print';
 import { knowsFill } from '../../model/disks/account/known-fill';
+import { goesDownWhenFull } from '../../model/disks/account/limits';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import type { SimulatedStore } from '../../model/results/simulation/store-result';
 import type { WritesResult, WrittenResult } from '../../model/results/simulation/writes-result';
@@ -32,6 +33,10 @@ const messages = {
   ),
   few: tr('{table} has too few Regions to spread its writes over the stores.'),
   full: tr('{address} reaches storage.reserve-space after {time}, and refuses writes.'),
+  down: tr('{address} has a full disk after {time}, and goes down.'),
+  noReserve: tr(
+    'TiKV refuses writes in time only from v5.2, and only if storage.reserve-space is above 0. Here a full store goes down, so reads can fail too. The simulation only stops its writes.',
+  ),
   catchUp: tr('{address} has caught up after {time}: {byLog} Regions by log, and {bySnapshot} by snapshot.'),
   freed: tr('The space of {table} is free after {time}.'),
   held: tr('{bytes} of deleted or dropped data are still on the disks at the end.'),
@@ -50,6 +55,14 @@ const headlines = {
   full: { ...tr('A disk is full and refuses writes after {time}'), short: tr('A disk is full after {time}') },
   fullOfLog: {
     ...tr('The Raft log fills a disk after {time}, and writes are refused'),
+    short: tr('Raft log fills a disk after {time}'),
+  },
+  down: {
+    ...tr('A disk is full after {time}, and its TiKV goes down'),
+    short: tr('A disk is full after {time}'),
+  },
+  downByLog: {
+    ...tr('The Raft log fills a disk after {time}, and its TiKV goes down'),
     short: tr('Raft log fills a disk after {time}'),
   },
   limited: {
@@ -110,6 +123,7 @@ export function writesResultOf(ending: Ending): Unrendered<WrittenResult> | unde
   );
   const keptLog = keptLogOf(ending, fillsDisk);
   const notes = [...keptLogNotes(ending, keptLog), ...writeNotes(ending)];
+  if (fullMs !== null && goesDownWhenFull(cluster)) notes.unshift(message(messages.noReserve));
   return {
     series: stage.writing.series(),
     writes: {
@@ -188,7 +202,12 @@ export function writeMessages(
       : [message(record.hot?.range.part.tails === 1 ? messages.rising : messages.few, hot)]),
     ...(fullStore === undefined
       ? []
-      : [message(messages.full, { address: fullStore.address, time: time(fullMs ?? 0) })]),
+      : [
+          message(goesDownWhenFull(ending.cluster) ? messages.down : messages.full, {
+            address: fullStore.address,
+            time: time(fullMs ?? 0),
+          }),
+        ]),
     ...(lastToCatchUp === undefined
       ? []
       : [message(messages.catchUp, { ...lastToCatchUp, time: time(lastToCatchUp.endsMs) })]),
@@ -224,9 +243,10 @@ export function writesHeadline(
   if (writes === undefined || stage.writing === undefined) return undefined;
   const { disks, garbage, record } = stage.writing.writes;
   const { fullMs, lowSpaceMs, limit, hot, offeredBytes, acceptedBytes, keptLog } = writes;
+  const goesDown = goesDownWhenFull(ending.cluster);
   const [full, low] = keptLog?.fillsDisk
-    ? [headlines.fullOfLog, headlines.lowByLog]
-    : [headlines.full, headlines.low];
+    ? [goesDown ? headlines.downByLog : headlines.fullOfLog, headlines.lowByLog]
+    : [goesDown ? headlines.down : headlines.full, headlines.low];
   const answer = (status: OutcomeStatus, ...wordings: Message[]) => ({ status, headlines: wordings });
   const withTime = (template: Template, ms: number) => message(template, { time: printDuration(ms) });
   if (fullMs !== null) return answer('failed', withTime(full, fullMs));

@@ -19,7 +19,7 @@ import type { Node } from '../../model/description/nodes';
 import type { NextStep } from '../../model/results/next-step';
 import type { NodeNotUp, NodeStateName, NodeStateResult } from '../../model/results/why-result';
 import type { ClusterAccess, Command } from '../actions/action';
-import { podCommands } from '../actions/kubectl';
+import { patchObject, podCommands, workloadOf } from '../actions/kubectl';
 import { pdCommand } from '../actions/pd-ctl';
 import { bringBack, showNodes } from '../actions/processes';
 import { prune } from '../actions/tiup';
@@ -61,6 +61,10 @@ const leaving = [
   tr('{count} {role} nodes have not left yet'),
 ] as const;
 const left = [tr('{nodes} has left the cluster'), tr('{count} stores have left the cluster')] as const;
+const added = [
+  tr('A failover has added {role} {nodes}'),
+  tr('A failover has added {count} {role} Pods'),
+] as const;
 
 /** The worst states come first. */
 const states: Readonly<Record<NodeStateName, State>> = {
@@ -127,6 +131,31 @@ const states: Readonly<Record<NodeStateName, State>> = {
     },
   },
   'down-empty': { ...down, meaning: tr('The store does not answer, and PD has nothing left to rebuild.') },
+  'failover-kept': {
+    headlines: added,
+    meaning: tr(
+      'TiDB Operator adds a Pod for each entry of `failureStores` in the status, and keeps it after the failed store is back.',
+    ),
+    step: {
+      title: tr(
+        'To scale in {nodes}, set recoverFailover once all stores are Up. First check that the other stores have room, and are spread evenly over the zones.',
+      ),
+      commands: ([node], access) => {
+        const role = node?.role ?? 'tikv';
+        return [
+          patchObject(workloadOf(access, role).object, { spec: { [role]: { recoverFailover: true } } }),
+        ];
+      },
+    },
+  },
+  failover: {
+    headlines: added,
+    meaning: tr('TiDB Operator scales such a Pod in once all the original Pods are healthy.'),
+    step: {
+      title: tr('If {nodes} does not go away, look for a Pod that is not ready.'),
+      commands: (_, access) => [showNodes(access)],
+    },
+  },
   'monitoring-down': {
     ...down,
     meaning: tr('The database is not affected, but metrics or alerts are missing.'),
@@ -229,6 +258,7 @@ const entriesOf = remembered((cluster: Description): readonly Entry[] => {
   return [
     ...outOfService(cluster).flatMap((node) => memberEntry(cluster, node, instances.get(node.id)) ?? []),
     ...outsiderEntries(cluster),
+    ...failoverEntries(cluster),
   ].sort((a, b) => order.indexOf(a.what) - order.indexOf(b.what));
 });
 
@@ -263,6 +293,14 @@ function storeState(state: RunningStoreState, isEmpty: boolean, isSilent: boolea
   if (state === 'Offline') return isEmpty ? 'leaving-empty' : isSilent ? 'leaving-down' : 'leaving';
   if (state === 'Disconnected') return 'disconnected';
   return isEmpty ? 'down-empty' : 'store-down';
+}
+
+/** Describes the Pods that TiDB Operator has added for failed ones. */
+function failoverEntries({ source }: Description): Entry[] {
+  return (source.cluster.kubernetes?.podSets ?? []).flatMap(({ role, failover }) => {
+    const what = failover?.stays ? 'failover-kept' : 'failover';
+    return (failover?.added ?? []).map((address): Entry => ({ what, address, role, state: 'failover' }));
+  });
 }
 
 /** Describes the stores that have left or never joined. The description has no node for them. */

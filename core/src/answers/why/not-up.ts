@@ -12,7 +12,13 @@ import type { NodeGroup } from './node-states';
 type Answer = Unrendered<WhyResult>;
 
 /** These states do not harm the database, so any other warning comes first. */
-const mildStates: readonly NodeStateName[] = ['monitoring-down', 'tombstone', 'tombstone-record'];
+const mildStates: readonly NodeStateName[] = [
+  'failover-kept',
+  'failover',
+  'monitoring-down',
+  'tombstone',
+  'tombstone-record',
+];
 
 /** Returns true if one of the states keeps the answer from a ✓. */
 export function needsAttention(groups: readonly NodeGroup[]): boolean {

@@ -3,7 +3,7 @@
 import type { Attachment, PolicyTarget } from './placement';
 import { tableQualifier } from './table-names';
 
-export interface LastAttachment extends Attachment {
+export interface LastAttachment extends Pick<Attachment, 'policy'> {
   readonly target: PolicyTarget;
   /** The target's name, with its database if any statement gives it. */
   readonly fullName: string;

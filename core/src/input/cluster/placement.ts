@@ -108,6 +108,18 @@ export interface PolicyTarget {
 export interface Attachment {
   readonly policy: PlacedWord | undefined;
   readonly target: PolicyTarget | undefined;
+  /** The position of the clause in its file. */
+  readonly offset: number;
+}
+
+/** The policy that a database has at the end of a file. It is only the default for tables that are created later. */
+export interface DatabasePolicy {
+  readonly name: string;
+  readonly policy: PlacedWord;
+  /** True if the file creates the database, so that it has no older tables than those of the file. */
+  readonly isNew: boolean;
+  /** Its known tables. Each name has the database. */
+  readonly tables: readonly { readonly name: string; readonly hasPolicy: boolean }[];
 }
 
 /** All placement rules and policies in the files beside a cluster. */
@@ -118,6 +130,7 @@ export interface Placement {
   readonly statesPolicies?: boolean;
   /** The clauses that attach policies, in the order of the files. */
   readonly attachments: readonly Attachment[];
+  readonly databases?: readonly DatabasePolicy[];
   readonly words: readonly LabelWord[];
 }
 

@@ -30,6 +30,22 @@ export interface PodSet {
   readonly hasConfigElsewhere?: true;
   /** The configuration of the TiKV learner that runs inside TiFlash. Undefined for other roles. */
   readonly learnerConfig: MapNode | undefined;
+  readonly failover?: Failover | undefined;
+}
+
+/** The Pods that TiDB Operator has added for failed ones, according to a TidbCluster's `status`. */
+export interface Failover {
+  readonly at: Place;
+  /** The names of the Pods that failed, and of those that were added. */
+  readonly failed: readonly string[];
+  readonly added: readonly string[];
+  /** True if the added Pods stay after the failed ones are back, because the manifest does not ask for a recovery. */
+  readonly stays: boolean;
+}
+
+/** Returns true if a failover has added the Pod with this id to one of the sets. */
+export function isFailoverPod(sets: readonly PodSet[] | undefined, id: string): boolean {
+  return sets?.some(({ failover }) => failover?.added.includes(id)) === true;
 }
 
 /**

@@ -3,10 +3,11 @@
 import { type Message, message } from '../../base/messages/message';
 import { lastAttachments } from '../../input/cluster/attachments';
 import type { Cluster } from '../../input/cluster/cluster';
-import type { PlacementPolicy } from '../../input/cluster/placement';
+import type { DatabasePolicy, PlacementPolicy } from '../../input/cluster/placement';
 import { tableMatcher } from '../../input/cluster/table-names';
 import type { Plan, Table } from '../../input/formats/plan/plan';
 import { messages } from './messages';
+import { databasePoliciesOf, isOnlyOnKnownDatabases, ownPolicyTest } from './placement/database-policies';
 import { statedReplicas, type TiflashSetting, tiflashSettingOf } from './tiflash/replicas';
 
 export interface DescribedTable extends TiflashSetting {
@@ -47,7 +48,8 @@ export function tablesOf(
   plan: Plan | undefined,
   bytesOf: (table: Table) => number | undefined,
 ): readonly DescribedTable[] {
-  const policies = cluster.placement?.policies.filter(({ rules }) => rules.length > 0) ?? [];
+  const databases = databasePoliciesOf(cluster, plan);
+  const policies = withInheritingTables(cluster, databases).filter(({ rules }) => rules.length > 0);
   const policyByTable = new Map(
     policies.flatMap((policy) => policy.tables.map((name) => [name.toLowerCase(), policy])),
   );
@@ -83,7 +85,10 @@ export function tablesOf(
   const matchedNames = new Set(namesInPolicies);
   const namesOnlyInPolicies = attachedNames.filter((name) => !matchedNames.has(name.toLowerCase()));
   const unattachedPolicies = policies.filter(
-    (policy) => policy.tables.length === 0 && policy !== globalPolicy(cluster),
+    (policy) =>
+      policy.tables.length === 0 &&
+      policy !== globalPolicy(cluster) &&
+      !isOnlyOnKnownDatabases(cluster, databases, policy.name),
   );
   return [
     ...planAndTiflashTables.map((table, index) => ({
@@ -99,6 +104,21 @@ export function tablesOf(
     ...unattachedPolicies.map((policy) => ({ name: policy.name, tiflash: 0, isAssumed: true, policy })),
   ].map(({ policy, ...table }, index) => {
     return { id: firstTableId + index, ...table, ...(policy === undefined ? {} : { policy }) };
+  });
+}
+
+/** Returns the policies, also with the tables that take one from their database and that the policy's own file lacks. */
+function withInheritingTables(cluster: Cluster, databases: readonly DatabasePolicy[]): PlacementPolicy[] {
+  const hasOwnPolicy = ownPolicyTest(cluster);
+  return (cluster.placement?.policies ?? []).map((policy) => {
+    const inheriting = databases
+      .filter((database) => database.policy.text.toLowerCase() === policy.name.toLowerCase())
+      .flatMap(({ tables }) =>
+        tables.flatMap(({ name, hasPolicy }) => (hasPolicy && !hasOwnPolicy(name) ? name : [])),
+      );
+    return inheriting.length === 0
+      ? policy
+      : { ...policy, tables: [...new Set([...policy.tables, ...inheriting])] };
   });
 }
 

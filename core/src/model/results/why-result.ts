@@ -54,6 +54,8 @@ export type NodeStateName =
   | 'leaving-empty'
   | 'leaving'
   | 'down-empty'
+  | 'failover-kept'
+  | 'failover'
   | 'monitoring-down'
   | 'tombstone'
   | 'tombstone-record';

@@ -1,4 +1,5 @@
 import { tr } from '../../base/messages/message';
+import { isFailoverPod } from '../../input/cluster/pod-set';
 import { memberOf } from '../../input/formats/pd/match';
 import { standingsOf } from '../../model/description/facts';
 import { related } from '../messages';
@@ -21,7 +22,11 @@ export const driftMembers: Rule = {
       yield { at: pd.head, template: messages.noMember, args: { id: pd.id } };
     }
     for (const member of members) {
-      if (memberOfEachPd.includes(member)) continue;
+      if (
+        memberOfEachPd.includes(member) ||
+        isFailoverPod(cluster.kubernetes?.podSets, member.name.replace(/\..*/, ''))
+      )
+        continue;
       yield {
         at: sectionKey(cluster, 'pd'),
         template: messages.unlisted,

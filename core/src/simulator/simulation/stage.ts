@@ -315,7 +315,7 @@ export class Stage {
   private goneForGood(): ReadonlySet<Node> {
     const { steps } = this.script;
     const crashed = this.faults.active.flatMap(({ failure, nodes, isPlanned }) => {
-      if (isPlanned || failure.how.kind !== 'crash') return [];
+      if (isPlanned || failure.how.kind !== 'crash' || failure.isOutOfSpace) return [];
       const back = new Set(
         steps.slice(steps.indexOf(failure)).flatMap((step) => (step.kind === 'heal' ? step.nodes : [])),
       );

@@ -14,6 +14,8 @@ import { digestOf, mountedConfig } from './config/mounted';
 import { jsonType } from './decode';
 import { readConstraints } from './pod/constraints';
 import { createdPod } from './pod/created-pod';
+import { readFailover } from './pod/failover-status';
+import { podNames } from './pod/pod-names';
 import { instanceKey } from './pod-labels';
 import { configsOf, readPods } from './pods';
 import { withScheduling } from './scheduling';
@@ -71,6 +73,9 @@ export function readTidbCluster(parsed: ParsedFile, root: MapNode, place: Place)
         {
           ...{ role, name: `spec.${key}`, instances: pods.map(({ id }) => id), head: pair.key },
           countAt: scalarAt(component, 'replicas') ?? pair.key,
+          failover: readFailover(root, key, (count) =>
+            podNames(name, suffix, pods.length + count, annotations).slice(pods.length),
+          ),
           ...{
             pods: component,
             spec,

@@ -4,14 +4,15 @@
  * findings. A `PlacedWord` is a text with its place in the file.
  */
 
+import { groupBy } from '../../../base/collections/maps';
 import type { Finding } from '../../../base/findings/finding';
 import { isNearMatch } from '../../../base/findings/nearest';
 import { message } from '../../../base/messages/message';
 import type { Block, Place } from '../../../base/text/tree/node';
 import { sourceOf } from '../../../base/text/tree/place';
-import { type LastAttachment, lastAttachments } from '../../cluster/attachments';
 import type {
   Attachment,
+  DatabasePolicy,
   LabelWord,
   PlacedWord,
   PlacementPolicy,
@@ -30,6 +31,7 @@ import { type OptionName, optionNames } from './options';
 import { orderFindings } from './order';
 import { type PolicySettings, readPolicySettings } from './settings';
 import { type PolicyStatement, placementStatements } from './statements';
+import { tablePoliciesOf } from './table-policies';
 import { readTiflash } from './tiflash';
 import { tokensOf } from './tokens';
 
@@ -38,6 +40,7 @@ export interface SqlFile {
   readonly policies: readonly PlacementPolicy[];
   /** The `PLACEMENT POLICY = p` clauses, each of which attaches a policy to a table or another object. */
   readonly attachments: readonly Attachment[];
+  readonly databases: readonly DatabasePolicy[];
   /** The label keys and values that the statements mention. */
   readonly words: readonly LabelWord[];
   readonly tiflash: readonly TiflashStatement[];
@@ -59,10 +62,11 @@ export function readSql(originalBlock: Block): SqlReadResult {
   const { policies: statements, attachments, findings, tiflash } = readStatements(block);
   const hasPolicies = statements.length > 0 || attachments.length > 0;
   const policyResult = readPolicies(statements);
-  const inForce = [...lastAttachments(attachments).values()];
+  const { tables, databases } = tablePoliciesOf(tiflash.changes, attachments);
+  const tablesByPolicy = groupBy(tables, ({ policy }) => policy?.text.toLowerCase());
   const policies = policyResult.policies.map((policy) => ({
     ...policy,
-    tables: tablesOf(policy, inForce),
+    tables: tablesByPolicy.get(policy.name.toLowerCase())?.map(({ name }) => name) ?? [],
   }));
   const createdNames = [...statements].flatMap(({ kind, name }) =>
     kind === 'create' && name !== undefined ? [name] : [],
@@ -71,6 +75,7 @@ export function readSql(originalBlock: Block): SqlReadResult {
     file: {
       policies,
       attachments,
+      databases,
       words: [...labelWords(statements), ...tiflashWords(tiflash.statements)],
       tiflash: tiflash.statements,
       hasPolicies,
@@ -107,15 +112,6 @@ function readStatements(block: Block) {
   for (const { whole } of refused) isRefused.fill(1, whole.from, whole.to);
   const accepted = read(tokens.filter(({ from }) => isRefused[from] === 0));
   return { ...accepted, findings: [...accepted.findings, ...refused.map(({ finding }) => finding)] };
-}
-
-/** Returns the names of the tables that use a policy. */
-function tablesOf({ name }: PlacementPolicy, inForce: readonly LastAttachment[]): readonly string[] {
-  return inForce.flatMap(({ target: { kind, partition }, policy, fullName }) =>
-    kind === 'TABLE' && partition === undefined && policy?.text.toLowerCase() === name.toLowerCase()
-      ? fullName
-      : [],
-  );
 }
 
 /** The state of a policy after the statements that have been read so far. */

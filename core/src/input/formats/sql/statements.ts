@@ -282,7 +282,7 @@ class StatementReader extends TokenReader {
     if (policy === undefined || hasSet) return undefined;
     // `PLACEMENT POLICY = DEFAULT` and `PLACEMENT POLICY SET DEFAULT` remove the policy.
     const isDefault = ['DEFAULT', 'SET'].includes(policy.text.toUpperCase());
-    return { policy: isDefault ? undefined : policy, target: this.target };
+    return { policy: isDefault ? undefined : policy, target: this.target, offset: keywords.from };
   }
 
   /**

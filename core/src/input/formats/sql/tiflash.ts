@@ -6,13 +6,26 @@
 import type { Finding } from '../../../base/findings/finding';
 import type { Block, Place } from '../../../base/text/tree/node';
 import type { PlacedWord } from '../../cluster/placement';
-import type { SetReplicas, SqlTableName, TiflashStatement } from '../../cluster/tiflash-statements';
+import {
+  type SetReplicas,
+  type SqlTableName,
+  setsReplicas,
+  type TiflashStatement,
+} from '../../cluster/tiflash-statements';
 import { readLiteral } from './literal';
 import { messages, policyFinding, replaceTextFix } from './messages';
 import { TokenReader } from './token-reader';
 import type { Token } from './tokens';
 
+/** A statement that creates or drops a table, or creates a database. `offset` is its position in the file. */
+export type SchemaChange = { readonly offset: number } & (
+  | Exclude<TiflashStatement, SetReplicas>
+  | { readonly kind: 'database'; readonly name: string }
+);
+
 export interface TiflashReadResult {
+  /** These decide about placement policies too, so they are listed even if the text sets no replicas. */
+  readonly changes: readonly SchemaChange[];
   /** The statements that TiDB would accept. */
   readonly statements: readonly TiflashStatement[];
   /** The place of each `SET TIFLASH REPLICA` clause, including its count and labels. */
@@ -36,17 +49,22 @@ class TiflashReader extends TokenReader {
   /** The object that the current ALTER changes. */
   private altered: Pick<SetReplicas, 'kind' | 'name'> | undefined;
   private readonly statements: TiflashStatement[] = [];
+  private readonly changes: SchemaChange[] = [];
   private readonly clauses: Place[] = [];
   private readonly findings: Finding[] = [];
 
   read(): TiflashReadResult {
     while (this.tokenIndex < this.tokens.length) {
       const start = this.tokenIndex;
+      const known = this.statements.length;
       this.step();
+      for (const statement of this.statements.length > known ? this.statements.slice(known) : [])
+        if (!setsReplicas(statement))
+          this.changes.push({ offset: this.tokens[start]?.from ?? 0, ...statement });
       this.tokenIndex = Math.max(this.tokenIndex, start + 1);
     }
-    const { statements, clauses, findings } = this;
-    return { statements: clauses.length === 0 ? [] : statements, clauses, findings };
+    const { statements, changes, clauses, findings } = this;
+    return { statements: clauses.length === 0 ? [] : statements, changes, clauses, findings };
   }
 
   /** Reads the statement or clause that starts at the cursor, if it is relevant. */
@@ -59,6 +77,7 @@ class TiflashReader extends TokenReader {
     else if (word === 'USE') this.noteDatabase();
     else if (word === 'ALTER') this.alter();
     else if (word === 'CREATE' && this.take('CREATE', 'TABLE')) this.create();
+    else if (word === 'CREATE' && /^(?:DATABASE|SCHEMA)$/.test(this.peekKeyword(1))) this.createDatabase();
     else if (word === 'DROP' && this.take('DROP', 'TABLE')) this.drop();
     else if (word === 'RENAME') this.rename();
     else if (word === 'SET' && this.take('SET', 'TIFLASH', 'REPLICA')) this.setReplicas(start);
@@ -83,6 +102,13 @@ class TiflashReader extends TokenReader {
     this.takeSymbol('(');
     const like = this.take('LIKE') ? this.tableName() : undefined;
     if (name !== undefined) this.statements.push({ kind: 'create', name, like, isOptional: hasIfNotExists });
+  }
+
+  private createDatabase(): void {
+    this.tokenIndex += 2;
+    this.take('IF', 'NOT', 'EXISTS');
+    const name = this.takeIdentifier();
+    if (name !== undefined) this.changes.push({ kind: 'database', name: name.text, offset: name.at.from });
   }
 
   private drop(): void {

@@ -60,6 +60,11 @@ const keepsReserve = remembered(
   (cluster: Cluster) => reserveSettingOf(cluster) > 0 && atLeast(cluster.version.value, firstRefusingVersion),
 );
 
+/** Returns true if TiKV has no guard against a full disk, so that it goes down instead of refusing writes. */
+export function goesDownWhenFull({ demand }: Description): boolean {
+  return !keepsReserve(demand.subject.cluster);
+}
+
 /** A fill that is exactly at a limit must not land on either side by rounding. */
 const noise = 1e-12;
 

@@ -10,6 +10,8 @@ import { asLikely } from '../../../model/description/failures/failed-domain';
 import { type Layout, resolveFailure } from '../../../model/description/failures/failure-domain';
 import type { Node } from '../../../model/description/nodes';
 import { guessedMachines } from '../../../model/description/nodes';
+import { holdsRegions } from '../../../model/description/stores';
+import { goesDownWhenFull } from '../../../model/disks/account/limits';
 import { isBucket } from '../../../model/results/bucket';
 import { noPlannedWrites } from './data-change';
 import { defaultGrowthMs, type Failure, nodesIn, type Script, silences } from './script';
@@ -69,7 +71,7 @@ export function failureScript(cluster: Description, request: OneFailure): Result
   const script = { start: cluster, cluster, untilMs, expectations: [], seed, regions, ...writing };
   if (fail === '' && request.writes === true)
     return { ok: true, result: { ...script, steps: [], untilMs: untilMs ?? defaultGrowthMs } };
-  const failure = failureStep(cluster, fail, modes[how]);
+  const failure = failureStep(cluster, fail, modes[how], goesDownWhenFull(cluster));
   if (!failure.ok) return failure;
   const { named: nodes, domains } = failure.result;
   const hasBucket = domains.some(isBucket);
@@ -81,9 +83,24 @@ export function failureScript(cluster: Description, request: OneFailure): Result
   };
 }
 
-/** Returns a step that fails `subject`, such as `zone=z3`, at time 0, or a problem such as an unknown name. */
-export function failureStep(layout: Layout, subject: string, how: FailureMode): Result<Failure> {
+/**
+ * Returns a step that fails `subject`, such as `zone=z3`, at time 0, or a problem such as an unknown name. With
+ * `lacksReserve`, a full disk crashes its TiKV.
+ */
+export function failureStep(
+  layout: Layout,
+  subject: string,
+  how: FailureMode,
+  lacksReserve: boolean,
+): Result<Failure> {
   const certain = buildFailureStep((text) => resolveFailure(layout, text), layout, subject, how);
+  if (
+    certain.ok &&
+    how.kind === 'fullDisk' &&
+    lacksReserve &&
+    certain.result.named.some(({ role }) => role === 'tikv')
+  )
+    return { ok: true, result: outOfSpace(certain.result) };
   // `possibleNodes` have an unknown location, so they may be in the domain. If their subnets suggest their zones, build
   // the failure again under that guess, and attach it as `likely`.
   if (
@@ -99,6 +116,16 @@ export function failureStep(layout: Layout, subject: string, how: FailureMode): 
   if (!guessed.ok) return certain;
   const { domains, named, cut, isDeaf } = guessed.result;
   return { ok: true, result: { ...certain.result, likely: { domains, named, cut, isDeaf } } };
+}
+
+/** Returns the crash of the stores whose disks are full. The other processes of their machines keep running. */
+function outOfSpace(failure: Failure): Failure {
+  const domains = failure.domains.map(({ path, nodes, possibleNodes }) => ({
+    path,
+    nodes: nodes.filter(holdsRegions),
+    possibleNodes: possibleNodes.filter(holdsRegions),
+  }));
+  return { ...failure, how: modes.crash, isOutOfSpace: true, domains, named: nodesIn(domains) };
 }
 
 type Resolver = (text: string) => Result<readonly FailedDomain[]>;

@@ -19,6 +19,7 @@ import { type Layout, resolveFailure } from '../../../model/description/failures
 import type { Node } from '../../../model/description/nodes';
 import { gcLifeKey, storeLimitKey, withSetting } from '../../../model/description/settings/with-setting';
 import { withDataAmount, withNodesOf } from '../../../model/description/with-stores';
+import { goesDownWhenFull } from '../../../model/disks/account/limits';
 import { bucketPath, isBucket } from '../../../model/results/bucket';
 import { dataChangeOf, noPlannedWrites } from './data-change';
 import { failureStep } from './failure';
@@ -169,7 +170,12 @@ class EventResolver {
     if (event.kind === 'do') return this.operation(event);
     const { value: subject, at = event.place } = event.domains;
     if (event.kind === 'heal') return this.heal(subject, at);
-    const failure = failureStep(this.currentLayout, subject, event.how);
+    const failure = failureStep(
+      this.currentLayout,
+      subject,
+      event.how,
+      goesDownWhenFull(this.currentCluster),
+    );
     if (!failure.ok) return this.report('unknownName', at, failure.problem);
     const { named: namedNodes, domains } = failure.result;
     if (this.isBucketDown && domains.every(isBucket))

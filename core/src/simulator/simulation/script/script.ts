@@ -41,6 +41,8 @@ export interface Failure extends Timed {
   /** The failed domains. For a partition that splits the cluster in two, the side without PD's majority. */
   readonly domains: readonly FailedDomain[];
   readonly how: FailureMode;
+  /** True for a crash that a full disk causes. It leaves the data intact. */
+  readonly isOutOfSpace?: true;
   /** The nodes that `subject` names. Healing one of them ends a partition. */
   readonly named: readonly Node[];
   /** Present for a partial partition: `from` and `to` cannot reach each other, but both reach the other nodes. */
