@@ -1,11 +1,13 @@
 /** Puts an option beside today's cluster: the machines that come and go, what it gains, and what cannot be compared. */
 
 import { formatIn, type Language, tr } from '../../base/messages/message';
+import { abbreviatedList } from '../../base/messages/name-lists';
 import { listOf, punctuation } from '../../base/messages/punctuation';
 import { printBytes, printMostBytes } from '../../base/units/print';
 import { distanceLabelsOf } from '../../input/cluster/distance-labels';
 import { widestLevelAmong } from '../../model/description/application';
 import { type Description, describeCluster } from '../../model/description/describe';
+import { unmodelledSettings } from '../../model/difference/unmodelled';
 import type { ComparedOption } from '../../model/results/proposal/compare-result';
 import { settingsRatio, unsizedRatio } from '../../model/results/proposal/space-ratio';
 import { leastSpaceFactor, printFactor, settingNames } from '../../model/results/size/space-settings';
@@ -31,6 +33,7 @@ const messages = {
   measured: tr(
     'The {used} on disk would become about {scaled}, and the disks have room for {room}. Of the figures for {name}, only the room for data includes that.',
   ),
+  unmodelled: tr('The figures do not show the effect of {keys}, which Regionwise does not model.'),
   price: tr('{name}: {headline}'),
   farCommits: tr('While a zone of the main city is down, commits may have to wait for the far city.'),
 };
@@ -40,7 +43,7 @@ interface Side {
   readonly figures: OptionFigures;
 }
 
-export type AgainstToday = Pick<ComparedOption, 'added' | 'removed' | 'revealsDistances'>;
+export type AgainstToday = Pick<ComparedOption, 'added' | 'removed' | 'revealsDistances' | 'unmodelled'>;
 
 /** The fields of today itself, and of an option that cannot be read. */
 export const likeToday: AgainstToday = { added: 0, removed: 0 };
@@ -61,15 +64,18 @@ export function againstToday(
     (key) => key !== 'dataFrom',
   );
   const { repairPrice } = option.figures;
+  const unmodelled = unmodelledSettings(today.opened.cluster, option.opened.cluster);
   return {
     added: machinesOnlyIn(after, before),
     removed: machinesOnlyIn(before, after),
     ...(hidesDistances && { revealsDistances: true }),
+    ...(unmodelled.length > 0 && { unmodelled }),
     found: differencesOf(
       { ...today.figures, ...(hidesDistances && { writeMs: null, readMs: null }) },
       option.figures,
     ),
     notes: [
+      ...(unmodelled.length > 0 ? [format(messages.unmodelled, { keys: abbreviatedList(unmodelled) })] : []),
       ...spaceNotes(today, option, language),
       ...(repairPrice && !today.figures.repairPrice
         ? [format(messages.price, { name: option.name, headline: repairPrice })]

@@ -35,6 +35,7 @@ const messages = {
   counted: tr('{count} {component} instead of {before}'),
   objectives: tr('{name} differs only in its objectives'),
   workload: tr('{name} differs only in its workload'),
+  unmodelled: tr('{name} differs in settings whose effect is not modelled'),
   same: tr('{name} has as many nodes as today, and survives the same failures'),
 };
 
@@ -114,7 +115,8 @@ function mainDifference(today: ComparedOption, last: ComparedOption): readonly [
   if (difference) return [messages.one, { difference }];
   const nodes = changedCounts(today, last);
   if (nodes.length > 0) return [messages.nodes, { nodes: listOf(nodes) }];
-  return [status === today.outcome.status ? messages.same : messages.own, {}];
+  if (status !== today.outcome.status) return [messages.own, {}];
+  return [last.unmodelled ? messages.unmodelled : messages.same, {}];
 }
 
 function changedCounts(today: ComparedOption, last: ComparedOption): Message[] {

@@ -69,6 +69,9 @@ const fieldAndReaderByKey: ReadonlyMap<string, { readonly field: string; readonl
     Object.entries(keyAndReaderByField).map(([field, [key, read]]) => [`raftstore.${key}`, { field, read }]),
   );
 
+/** The keys of the section `raftstore` that the model of Raft reads. */
+export const raftstoreKeys = [...fieldAndReaderByKey.keys()];
+
 /** Returns the settings that one configuration map states. A value that TiKV would refuse counts as unset. */
 function statedIn(config: ConfigMap): StatedSettings {
   const stated = configEntries(config.map).flatMap((entry) => {

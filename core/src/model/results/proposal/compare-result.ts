@@ -47,6 +47,8 @@ export interface ComparedOption {
   readonly notes?: readonly string[];
   /** What those edits had to assume or leave open, each with the edit that settles it. */
   readonly caveats?: readonly string[];
+  /** The settings that differ from today's and that no model reads, such as `tikv.server.grpc-compression-type`. */
+  readonly unmodelled?: readonly string[];
   /** Set in an editor while some figures are still being worked out. They are null or empty until then. */
   readonly isPending?: true;
   /** The overall verdict, which the first lens of the cluster's file shows too. */
