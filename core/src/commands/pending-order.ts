@@ -4,7 +4,7 @@
  */
 
 import { lacksCapacity } from '../answers/size/outcome';
-import { boughtIn, isNewCluster } from '../answers/size/prices/purchases';
+import { boughtIn } from '../answers/size/prices/purchases';
 import { quickSize } from '../answers/size/quick-size';
 import { withFields } from '../base/collections/lazy-fields';
 import { groupBy } from '../base/collections/maps';
@@ -23,6 +23,7 @@ import { planPath } from '../input/formats/plan/edit';
 import { type PlanEntry, planNodeAt, withPlanEntries } from '../input/formats/plan/entries';
 import { measuredRoles, measuresRole } from '../input/formats/plan/plan';
 import { describeCluster } from '../model/description/describe';
+import { isNewCluster } from '../model/description/new-cluster';
 import { chosenRemedy, type Remedy, type RemedyKind } from '../model/results/remedy';
 import type { SizeResult } from '../model/results/size-result';
 import { componentOf, countedName, machineOf } from '../model/sizing/components';

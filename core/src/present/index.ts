@@ -53,7 +53,13 @@ export {
   shownExamples,
   storySpeaker,
 } from './summaries/simulate/region-table';
-export { doubtsOf, isHeadlineAboutNodeCount, printNodeHardware, sizeSummary } from './summaries/size';
+export {
+  doubtsOf,
+  guessSentences,
+  isHeadlineAboutNodeCount,
+  printNodeHardware,
+  sizeSummary,
+} from './summaries/size';
 export { shortageSections } from './summaries/size-basis';
 export {
   budgetScope,

@@ -1,9 +1,11 @@
 import type { Described } from '../base/findings/described';
 import type { Edit, Finding, Fix, Related, Severity } from '../base/findings/finding';
 import type { Arguments, Message, Template } from '../base/messages/message';
+import type { Unrendered } from '../base/messages/rendered';
 import type { Place } from '../base/text/tree/node';
 import type { Cluster, Role } from '../input/cluster/cluster';
 import type { Fact } from '../model/description/facts';
+import type { GuessNote } from '../model/results/outcome';
 import type { RuleContext } from './context';
 
 /**
@@ -59,6 +61,8 @@ export interface Violation {
   readonly severity?: Severity;
   /** Overrides the rule's `judgesLoad`. */
   readonly judgesLoad?: boolean;
+  /** Set if the fault vanishes at the low end of a guess. The finding then starts with that guess. */
+  readonly guess?: Unrendered<GuessNote> | undefined;
   /** A key for what the finding is about, usually the rule's code. The JSON result passes it on. */
   readonly topic?: string;
   /** The path of the faulty value, as TiDB Operator or the Kubernetes API server spells it in its own errors. */

@@ -4,6 +4,7 @@ import { figureDaysOf } from '../answers/conditions/figure-days';
 import { remembered } from '../base/collections/remembered';
 import type { Finding } from '../base/findings/finding';
 import { composed, message, render, tr, withParts } from '../base/messages/message';
+import { paragraph } from '../base/messages/punctuation';
 import type { Place } from '../base/text/tree/node';
 import { asDeployed } from '../input/cluster/as-running';
 import type { Cluster } from '../input/cluster/cluster';
@@ -72,9 +73,19 @@ function runRule(rule: Rule, cluster: Cluster, context: RuleContext): Finding[] 
     const finding = cachedEntry?.rule === rule ? cachedEntry.finding : toFinding(rule, violation);
     if (cachedEntry?.finding !== finding) findingCache.set(violation, { rule, finding });
     const isOfLoad = violation.judgesLoad ?? rule.judgesLoad;
-    findings.push(isOfLoad ? withFigureDays(finding, figureDaysOf(cluster, context.plan)) : finding);
+    const worded = violation.guess ? withGuessFirst(finding, violation.guess) : finding;
+    findings.push(isOfLoad ? withFigureDays(worded, figureDaysOf(cluster, context.plan)) : worded);
   }
   return findings;
+}
+
+const guessedFinding = tr('{guess} If the guess holds: {finding}');
+
+/** Names a guess and how to measure it. As with the day of the figures, that goes into the template. */
+function withGuessFirst(finding: Finding, { sentence, advice }: NonNullable<Violation['guess']>): Finding {
+  const { template, args } = finding.message;
+  const guess = composed((language) => render(paragraph([sentence, advice]), language));
+  return { ...finding, message: message(withParts(guessedFinding, { finding: template, guess }), args) };
 }
 
 const datedFinding = tr('{finding} This is based on the {days}.');

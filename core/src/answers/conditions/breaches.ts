@@ -8,11 +8,13 @@ import { type LoadAfter, mayBeOverloaded } from '../../model/capacity/serving-lo
 import { isBeyond } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
 import type { Cause } from '../../model/results/breach-result';
-import { busyShare, overloadMessage } from '../../model/results/overload';
+import { type Guess, guessMark } from '../../model/results/outcome';
+import { busyShare, type GuessedOverload, overloadMessage } from '../../model/results/overload';
 import type { Service } from '../../model/results/service';
 import { stopsMoreThanIsLost } from '../../model/results/state';
 import type { Trouble } from '../../model/results/verdict';
 import { isWorse } from '../../model/results/verdict';
+import { guessedHarm } from './guesses';
 
 /** The conditions that a loss can break. Among equally bad conditions, the first provides the headline. */
 export const lossConditions = ['quorums', 'pd', 'tidb', 'tiproxy', 'tiflash', 'load', 'repair'] as const;
@@ -63,6 +65,8 @@ export interface RepairObstacle {
   readonly component: 'tikv' | 'tiflash';
   /** The setting that turns the repair off. */
   readonly setting?: string;
+  /** Set if the disks have room without guessed files. */
+  readonly guess?: Guess;
 }
 
 /**
@@ -76,6 +80,8 @@ export interface Breach {
   readonly amount: number;
   /** The reason, as a clause without a full stop: `PD has no majority`. */
   readonly why: Message;
+  /** Set if the condition holds at the low end of a guess. */
+  readonly guess?: Guess & Partial<GuessedOverload>;
 }
 
 const messages = {
@@ -129,6 +135,11 @@ export function breachesBeforeRepair(cluster: Description, after: AfterLoss): Br
 /** Returns true if the breach stops all or part of the service. An overload only slows the service down. */
 export function isOutage({ what, status }: Breach): boolean {
   return status === 'failed' && what !== 'load';
+}
+
+/** Returns true if the breach is unknown for lack of a location or of hardware, and not for a guessed load. */
+export function isOpen({ status, guess }: Breach): boolean {
+  return status === 'unknown' && guess === undefined;
 }
 
 /** Compares two breaches so that the worst sorts first. */
@@ -220,26 +231,34 @@ function loadBreach(
   { busy, possiblyOverloadedRoles }: LoadAfter,
 ): BreachDetails | undefined {
   // The busiest resource comes first. `at` is its utilization, where 1 means fully used.
-  const [worst] = busy;
+  const worst = busy.find(({ guess }) => guess === undefined);
   if (worst !== undefined && worst.at > 1)
     return details('failed', 'overload', overloadMessage(worst), worst.at);
+  const [guessed] = busy
+    .flatMap(({ at, guess }) =>
+      guess ? { ...details(guessMark(guess), 'guessed-load', guessedHarm(guess, at), at), guess } : [],
+    )
+    .sort((a, b) => Number(isWorse(b.status, a.status)) - Number(isWorse(a.status, b.status)));
+  if (guessed?.status === 'unknown') return guessed;
   if (possiblyOverloadedRoles.length > 0)
     return details('unknown', 'overload', unknownLocationMessage(possiblyOverloadedRoles));
   if (mayBeOverloaded(cluster)) return details('unknown', 'unknown-cores', message(messages.cores), 0);
-  return worst !== undefined && isBeyond(worst.at, busyShare)
+  const isBusy = worst !== undefined && isBeyond(worst.at, busyShare);
+  return isBusy && worst.at >= (guessed?.amount ?? 0)
     ? details('warning', 'busy', overloadMessage(worst), worst.at)
-    : undefined;
+    : guessed;
 }
 
 /** Returns a breach whose `amount` ranks the causes, from the mildest to the worst. */
-function repairBreach({ cause, component, setting = '' }: RepairObstacle): BreachDetails {
+function repairBreach({ cause, component, setting = '', guess }: RepairObstacle): BreachDetails {
   const why = component === 'tiflash' && cause === 'no-room' ? messages['no-tiflash-room'] : messages[cause];
-  return details(
+  const breach = details(
     cause === 'unknown-room' ? 'unknown' : 'warning',
     cause,
     message(why, { setting }),
     ['fills-disk', 'no-room', 'repair-off'].indexOf(cause),
   );
+  return { ...breach, ...(guess && { guess }) };
 }
 
 function unknownLocationMessage(roles: readonly Role[]): Message {

@@ -12,6 +12,7 @@ import {
   type Breach,
   breachesBeforeRepair,
   breachesOf,
+  isOpen,
   isOutage,
   worstBreachFirst,
 } from './breaches';
@@ -47,15 +48,13 @@ export function likelyOutcomeOf(
 ): LikelyOutcome | undefined {
   // `likely()` recomputes a loss with the guessed zones. It is absent if no zone is guessed.
   if (!losses.some(({ likely }) => likely)) return undefined;
-  const undecidedLosses = losses.filter((after) =>
-    breachesBeforeRepair(cluster, after).some(({ status }) => status === 'unknown'),
-  );
+  const undecidedLosses = losses.filter((after) => breachesBeforeRepair(cluster, after).some(isOpen));
   if (!undecidedLosses.every(({ likely }) => likely)) return undefined;
   const likelyStates = undecidedLosses.flatMap(({ likely }) => likely?.() ?? []);
   const [worst] = likelyStates
     .flatMap(({ after, paths }) => breachesOf(cluster, after).map((breach) => ({ breach, paths })))
     .sort((a, b) => worstBreachFirst(a.breach, b.breach));
-  const staysUnknown = worst?.breach.status === 'unknown' && worst.breach.what !== 'repair';
+  const staysUnknown = worst !== undefined && isOpen(worst.breach) && worst.breach.what !== 'repair';
   if (likelyStates[0] === undefined || staysUnknown) return undefined;
   return worst ?? { breach: undefined, paths: likelyStates[0].paths };
 }

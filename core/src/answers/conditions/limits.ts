@@ -17,6 +17,7 @@ import { componentNames, roleOf } from '../../model/sizing/components';
 import { deadlineText } from '../../model/sizing/forecast/deadline';
 import type { Work } from '../../model/sizing/work';
 import { unknownSpeedCheck } from './disk-speed';
+import { judgedByStanding } from './guesses';
 import { hotRegionCheck } from './hot-region';
 
 const messages = {
@@ -53,14 +54,19 @@ export function limitChecks(
   today?: string,
 ): Check[] {
   if (cluster.demand.subject.plan === undefined) return [];
-  const checkOf = (what: keyof typeof limits) =>
-    modelledLimitCheck(cluster, what, limits[what], months, today);
+  const checkOf = (what: keyof typeof limits, one = cluster) =>
+    modelledLimitCheck(one, what, limits[what], months, today);
+  const cpuCheckOf = (what: 'tidb-cpu' | 'pd-load') => {
+    const check = checkOf(what);
+    const troubleIn = (one: Description) => (one === cluster ? check : checkOf(what, one))?.trouble;
+    return check && { ...check, trouble: judgedByStanding(cluster, ['cpu', 'tidb'], troubleIn) };
+  };
   return [
     hotRegionCheck(cluster, months, today),
     diskSpeedCheck(cluster, months, speedMonths, today),
-    checkOf('tidb-cpu'),
+    cpuCheckOf('tidb-cpu'),
     checkOf('network'),
-    checkOf('pd-load'),
+    cpuCheckOf('pd-load'),
     machinesCheck(cluster),
   ].filter((check) => check !== undefined);
 }

@@ -23,12 +23,14 @@ import {
   type AfterLoss,
   type Breach,
   breachesOf,
+  isOpen,
   isOutage,
   type LossCondition,
   lossConditions,
   worstBreachFirst,
 } from './breaches';
 import { fullDisksTrouble } from './full-disks';
+import { guessNoteOf } from './guesses';
 import { likelyHeadlines, likelyOutcomeOf, probablyHolds } from './likely';
 import { tiflashAssumptions } from './tiflash';
 
@@ -53,6 +55,7 @@ const shortWarnings: Partial<Record<Cause, Template>> = {
   'no-tiproxy': tr('Survives, but TiProxy fails'),
   'no-tiflash': tr('Survives, but TiFlash fails'),
   busy: tr('Survives with little reserve'),
+  'guessed-load': tr('Survives; measure the load'),
   'repair-off': tr('Survives, but repair is off'),
   'no-room': tr('Survives, no room to repair'),
   'unknown-room': tr('Survives, repair may not fit'),
@@ -100,7 +103,7 @@ export function lossChecks(cluster: Description, losses: readonly WordedLoss[]):
     cluster.standings.storeLabels === 'unknown' ? [{ sources: [factSources.storeLabels] }] : [];
   return lossConditions.filter(appliesToCluster).map((what) => {
     const conditionBreaches = rankedBreaches.filter(({ breach }) => breach.what === what);
-    const unknownBreach = conditionBreaches.find(({ breach }) => breach.status === 'unknown')?.breach;
+    const unknownBreach = conditionBreaches.find(({ breach }) => isOpen(breach))?.breach;
     // For an unknown breach, name the plan key that would decide it.
     const missingFact =
       unknownBreach &&
@@ -120,7 +123,7 @@ export function lossChecks(cluster: Description, losses: readonly WordedLoss[]):
       return { what, rests, trouble: fullDisks };
     if (worst === undefined) return { what, rests };
     const { breach, loss, weight } = worst;
-    if (breach.status === 'unknown' && what !== 'repair' && likelyOutcome !== undefined) {
+    if (isOpen(breach) && what !== 'repair' && likelyOutcome !== undefined) {
       const headlines = likelyHeadlines(likelyOutcome, losses[0]?.level);
       return {
         what,
@@ -135,6 +138,7 @@ export function lossChecks(cluster: Description, losses: readonly WordedLoss[]):
       breach.amount < 1 &&
       !stopsService(loss.after.service) &&
       losses.some((other) => other.weight === weight && stopsService(other.after.service));
+    const isBusy = what === 'load' && breach.status === 'warning' && breach.amount <= 1;
     // The weight decides which condition provides the verdict's headline. Only an outage keeps its weight, so it beats
     // an overload. A busy node gets -1, so other warnings, such as a blocked repair, beat it.
     return {
@@ -143,7 +147,8 @@ export function lossChecks(cluster: Description, losses: readonly WordedLoss[]):
       trouble: {
         status: breach.status,
         headlines,
-        weight: breach.cause === 'busy' ? -1 : isOutage(breach) && !isOutdone ? weight : 0,
+        weight: isBusy ? -1 : isOutage(breach) && !isOutdone ? weight : 0,
+        guess: breach.guess && guessNoteOf(cluster, breach.guess),
       },
     };
   });
@@ -155,6 +160,7 @@ export function lossChecks(cluster: Description, losses: readonly WordedLoss[]):
  */
 function headlinesOf(breach: Breach, { survives, breaks }: WordedLoss): readonly Message[] {
   const { status, cause, why } = breach;
+  if (breach.guess?.isProbable) return [why];
   const qualifiedHeadlines = (withHeadline: Template, withoutHeadline: Template) => [
     ...survives.map((headline) => message(withHeadline, { headline, why })),
     message(withoutHeadline, { why }),

@@ -1,8 +1,10 @@
 /** Decides whether a limit of the load or of the disks lies between some losses. If none does, they bound the losses between them. */
 
 import { groupBy } from '../../base/collections/maps';
+import { atLowEnd } from '../../model/capacity/guesses';
 import { roomAfter } from '../../model/capacity/room-after';
 import { hardUsagesWithout } from '../../model/capacity/serving-load';
+import type { Description } from '../../model/description/describe';
 import type { FailureDomain } from '../../model/description/failures/levels';
 import { busyShare } from '../../model/results/overload';
 import { nodesLost } from './damage';
@@ -19,21 +21,27 @@ export function haveOneState(
   judgesRepair: boolean,
 ): boolean {
   const losses = failures.map((failed) => nodesLost(model, failed));
-  const usages = losses.flatMap(({ lost, perhaps }) =>
-    [lost, new Set([...lost, ...perhaps])].flatMap((nodes, isWorstCase) =>
-      hardUsagesWithout(model.cluster, nodes).map(({ component, resource, use }) => ({
-        key: `${isWorstCase} ${component} ${resource}`,
-        use,
-      })),
-    ),
-  );
-  const hasOneLoad = [...groupBy(usages, ({ key }) => key).values()].every((ofResource) => {
-    const uses = ofResource.map(({ use }) => use);
-    const [low, high] = [Math.min(...uses), Math.max(...uses)];
-    return (
-      low === high || [busyShare, 1].every((limit) => high + loadMargin < limit || low - loadMargin > limit)
+  const usagesIn = (cluster: Description) =>
+    losses.flatMap(({ lost, perhaps }) =>
+      [lost, new Set([...lost, ...perhaps])].flatMap((nodes, isWorstCase) =>
+        hardUsagesWithout(cluster, nodes).map(({ component, resource, use }) => ({
+          key: `${isWorstCase} ${component} ${resource}`,
+          use,
+        })),
+      ),
     );
-  });
+  const usages = usagesIn(model.cluster);
+  // The mark of a busy resource also depends on the low end of a guess.
+  const lowUsages = usages.some(({ use }) => use >= busyShare) ? usagesIn(atLowEnd(model.cluster)) : [];
+  const hasOneLoad = [usages, lowUsages]
+    .flatMap((ofEnd) => [...groupBy(ofEnd, ({ key }) => key).values()])
+    .every((ofResource) => {
+      const uses = ofResource.map(({ use }) => use);
+      const [low, high] = [Math.min(...uses), Math.max(...uses)];
+      return (
+        low === high || [busyShare, 1].every((limit) => high + loadMargin < limit || low - loadMargin > limit)
+      );
+    });
   if (!hasOneLoad || !judgesRepair) return hasOneLoad;
   // Between these two states, PD's checkers or a sample decide, and their results do not follow the lost space.
   const rooms = losses.map(({ lost }) => roomAfter(model, lost, 'tikv'));

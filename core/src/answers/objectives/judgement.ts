@@ -4,7 +4,7 @@ import type { Message } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
 import type { Shortfall } from '../../model/capacity/judge';
 import type { AnswerOutcome, ObjectiveName } from '../../model/results/outcome';
-import { trouble, verdictOf } from '../../model/results/verdict';
+import { type Trouble, trouble, verdictOf } from '../../model/results/verdict';
 
 export interface Judgement {
   readonly status: 'met' | 'missed' | 'unknown';
@@ -29,14 +29,16 @@ export interface Judgement {
   readonly failure?: string | undefined;
   /** The resource that is short, for the cause `capacity`. */
   readonly shortfall?: Shortfall;
+  /** Set if the objective is missed only by a guess. This trouble then gives its mark and its words. */
+  readonly unproved?: Trouble;
 }
 
 /** Returns the verdict on one objective. */
 export function judgedOutcome(
-  { status, message }: Judgement,
+  { status, message, unproved }: Judgement,
   objective: ObjectiveName,
 ): Unrendered<AnswerOutcome> {
   const objectiveTrouble =
     status === 'met' ? undefined : trouble(status === 'missed' ? 'failed' : 'unknown', message);
-  return verdictOf([{ what: `objectives.${objective}`, trouble: objectiveTrouble }], [message]);
+  return verdictOf([{ what: `objectives.${objective}`, trouble: unproved ?? objectiveTrouble }], [message]);
 }

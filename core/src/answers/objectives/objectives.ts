@@ -3,9 +3,13 @@
 import { message, type Template, tr } from '../../base/messages/message';
 import { type JudgedObjective, judgedObjectives } from '../../input/formats/plan/plan';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
+import { atLowEnd, guessedLoadIn } from '../../model/capacity/guesses';
 import { judgeCapacity } from '../../model/capacity/judge';
+import { guessOf } from '../../model/capacity/serving-load';
 import type { Description } from '../../model/description/describe';
 import { levelWord } from '../../model/results/names';
+import { trouble } from '../../model/results/verdict';
+import { guessedTrouble } from '../conditions/guesses';
 import { type Depth, survivalWanted } from '../judge/losses';
 import { safetyQuestion } from '../survive/question';
 import { answeringSafetyWithReasons } from '../survive/survive';
@@ -44,7 +48,29 @@ const messages = {
 export function* judgingObjectives(
   cluster: Description,
   month: number,
-  { only, depth = 'simulation' }: JudgeOptions = {},
+  options: JudgeOptions = {},
+): Generator<unknown, NamedObjectiveJudgement[]> {
+  const judgements = yield* judgingAtMiddle(cluster, month, options);
+  const loadBehind = ({ status, cause, shortfall }: Judgement) =>
+    status === 'missed' && cause === 'capacity'
+      ? guessedLoadIn(cluster, shortfall?.resource ?? 'cpu', shortfall?.component ?? 'tidb')
+      : undefined;
+  const only = judgements.filter(loadBehind).map(({ objective }) => objective);
+  if (only.length === 0) return judgements;
+  const atLow = yield* judgingAtMiddle(atLowEnd(cluster), month, { ...options, only });
+  return judgements.map((judgement) => {
+    const load = loadBehind(judgement);
+    const proved = atLow.find(({ objective }) => objective === judgement.objective);
+    if (load === undefined || proved?.status === 'missed') return judgement;
+    const miss = trouble('failed', judgement.message);
+    return { ...judgement, unproved: guessedTrouble(cluster, guessOf(cluster, load), miss) };
+  });
+}
+
+function* judgingAtMiddle(
+  cluster: Description,
+  month: number,
+  { only, depth = 'simulation' }: JudgeOptions,
 ): Generator<unknown, NamedObjectiveJudgement[]> {
   const planObjectives = cluster.demand.subject.plan?.objectives;
   const objectiveNames = only ?? judgedObjectives.filter((name) => planObjectives?.[name] !== undefined);

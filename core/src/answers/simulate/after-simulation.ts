@@ -34,7 +34,7 @@ import {
 } from '../judge/losses';
 import { perhapsFailed } from '../survive/unknown-location';
 import type { Ending } from './ending';
-import { workLoadOf } from './load';
+import { busyPeaksOf, workLoadOf } from './load';
 import { recoveryHeadline } from './recovery';
 
 type SimulatedFigures = Pick<Unrendered<SimulateResult>, 'unavailable' | 'outage' | 'load' | 'repair'>;
@@ -167,7 +167,7 @@ function measuredStateOf(ending: Ending, { unavailable, outage, load, repair }: 
     service: serviceOf(ending, judgedOutage?.what),
     tiflash: worstTiflashState(script.start, stage.periods),
     load: {
-      busy: busiestFirst(peaks.map(({ scope, resource, peak }) => ({ scope, resource, at: peak }))),
+      busy: busyPeaksOf(peaks),
       possiblyOverloadedRoles: [],
     },
     repair: noRoom && { cause: 'no-room', component: noRoom.tiflash ? 'tiflash' : 'tikv' },
@@ -215,7 +215,7 @@ export function duringOperations(ending: Ending, operations: readonly Progress[]
     service: { ...first.service, pd: 'quorum', tidb: 1, tiproxy },
     tiflash: restartsRole('tiflash') ? worstTiflashState(cluster, periods) : 'serves',
     load: {
-      busy: busiestFirst(risingLoad.map(({ scope, resource, peak }) => ({ scope, resource, at: peak }))),
+      busy: busyPeaksOf(risingLoad),
       possiblyOverloadedRoles: [],
     },
     repair: undefined,

@@ -4,13 +4,20 @@ import { cached, groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { type Message, message, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
+import { atLowEnd } from '../../model/capacity/guesses';
 import { isHardLimit } from '../../model/capacity/hard-limits';
-import { overloadsByScope, servingLoad, usagesWithAllNodes } from '../../model/capacity/serving-load';
+import {
+  overloadsByScope,
+  servingLoad,
+  usagesWithAllNodes,
+  withStandings,
+} from '../../model/capacity/serving-load';
+import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
 import type { DescribedStore } from '../../model/description/stores';
 import { fillOf } from '../../model/disks/account/known-fill';
 import { diskOverloads } from '../../model/disks/fills';
-import { busyShare } from '../../model/results/overload';
+import { busiestFirst, busyShare, type Overload } from '../../model/results/overload';
 import { resourceNames } from '../../model/results/resource';
 import type { LoadResult } from '../../model/results/results';
 import { roleOf, scopeName } from '../../model/sizing/components';
@@ -20,6 +27,7 @@ import type { Ending } from './ending';
 
 const messages = {
   high: tr('{scope} needs {peak} of its {resource} (was {before}) and has little headroom.'),
+  guessed: tr('By a guess, {scope} needs {peak} of its {resource} (was {before}).'),
   over: tr('{scope} needs {peak} of its {resource} (was {before}) and cannot carry the load.'),
 };
 
@@ -31,12 +39,25 @@ export function peakLoadOf(ending: Ending, periods: readonly Period[] = ending.s
   const overfull = diskOverloads(ending.script.start).flatMap(({ scope, resource, at }) =>
     at > 1 ? { scope, resource, before: at, peak: at, atMs: 0 } : [],
   );
-  return withoutDuplicates([...workPeaks(ending, periods), ...overfull, ...diskSpacePeaks(ending)]);
+  return withoutDuplicates([...workLoadOf(ending, periods), ...overfull, ...diskSpacePeaks(ending)]);
 }
 
 /** Works like `peakLoadOf`, but leaves out the disk space, which takes longest to compute. */
 export function workLoadOf(ending: Ending, periods: readonly Period[]): LoadResult[] {
-  return withoutDuplicates(workPeaks(ending, periods));
+  const { start, cluster } = ending.script;
+  const peaksIn = (one: Description) =>
+    workPeaks([one, one === start ? cluster : atLowEnd(cluster)], ending.lastPeriod, periods).map((peak) => ({
+      ...peak,
+      at: peak.peak,
+    }));
+  return withoutDuplicates(withStandings(start, peaksIn).map(({ at: _, ...peak }) => peak));
+}
+
+/** Returns the peaks that are at least busy, in the form of the judge. */
+export function busyPeaksOf(load: readonly LoadResult[]): Overload[] {
+  return busiestFirst(
+    load.map(({ scope, resource, peak, guess }) => ({ scope, resource, at: peak, ...(guess && { guess }) })),
+  );
 }
 
 /** Removes duplicate entries. They occur because components that share a machine each report that machine. */
@@ -51,7 +72,8 @@ function withoutDuplicates(entries: readonly LoadResult[]): LoadResult[] {
  * gets another entry if it is busy, and busier than the component as a whole.
  */
 function workPeaks(
-  { script: { start, cluster }, lastPeriod }: Ending,
+  [start, cluster]: readonly [Description, Description],
+  lastPeriod: Period,
   periods: readonly Period[],
 ): LoadResult[] {
   const startUsages = usagesWithAllNodes(start).filter(isHardLimit);
@@ -176,8 +198,8 @@ function peakOf(
 export function loadMessages(load: readonly LoadResult[]): Message[] {
   return load
     .filter(({ peak }) => peak > busyShare)
-    .map(({ scope, resource, before, peak }) =>
-      message(peak > 1 ? messages.over : messages.high, {
+    .map(({ scope, resource, before, peak, guess }) =>
+      message(guess ? messages.guessed : peak > 1 ? messages.over : messages.high, {
         scope: scopeName(scope),
         resource: message(resourceNames[resource]),
         before: printShare(before),

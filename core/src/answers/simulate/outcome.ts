@@ -12,13 +12,14 @@ import type { Description } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import { knowsFill } from '../../model/disks/account/known-fill';
 import { partName } from '../../model/results/names';
-import type { AnswerOutcome, ConditionName } from '../../model/results/outcome';
+import type { AnswerOutcome, ConditionName, Guess } from '../../model/results/outcome';
 import type { SimulateResult, SimulateVerdict } from '../../model/results/results';
 import { stoppedPart, stopsService } from '../../model/results/service';
 import { usualDowntimeMs } from '../../model/results/simulation/downtime';
 import { type Check, trouble, verdictOf } from '../../model/results/verdict';
 import { roomAssumptions } from '../conditions/assumptions';
 import type { AfterLoss, Breach } from '../conditions/breaches';
+import { guessedTrouble } from '../conditions/guesses';
 import { limitChecks } from '../conditions/limits';
 import { lossChecks } from '../conditions/loss-checks';
 import { afterNamedLoss } from '../judge/losses';
@@ -99,6 +100,7 @@ export function simulateOutcome(
   ending: Ending,
   result: SimulationFigures,
   objectives: Objectives,
+  writesGuess?: Guess,
 ): Unrendered<AnswerOutcome> {
   const { script } = ending;
   const { expect } = result;
@@ -118,7 +120,7 @@ export function simulateOutcome(
     ...lossConditions.filter(({ what }) => serviceConditions.includes(what)),
     requestCheck(ending, result, lossConditions),
     ...lossConditions.filter(({ what }) => !serviceConditions.includes(what)),
-    ...(writes === undefined ? [] : [writeCheck(ending, result, writes)]),
+    ...(writes === undefined ? [] : [writeCheck(ending, result, writes, writesGuess)]),
     ...(script.writing?.isPlanned ? limitChecks(cluster, Math.floor(ending.horizonMs / monthMs)) : []),
     ...(result.operations.length === 0 ? [] : [operationCheck(ending, result)]),
     ...(expect.length === 0
@@ -184,11 +186,13 @@ function writeCheck(
   { script, lastPeriod }: Ending,
   { unavailable }: SimulationFigures,
   { status, headlines }: WritesHeadline,
+  guess: Guess | undefined,
 ): Check {
   const hasOutage = (unavailable.at(-1)?.share ?? 0) > 0 || stopsService(lastPeriod.service);
   const weight = status === 'failed' && !hasOutage ? 2 : 0;
   const writeTrouble = status === 'ok' ? undefined : { status, headlines, weight };
-  return { what: 'writes', trouble: writeTrouble, rests: roomAssumptions(script.start) };
+  const marked = writeTrouble && guess ? guessedTrouble(script.start, guess, writeTrouble) : writeTrouble;
+  return { what: 'writes', trouble: marked, rests: roomAssumptions(script.start) };
 }
 
 /** Returns the condition that every operation ends, and that the data of a scale-in is known to fit. */

@@ -14,6 +14,8 @@ import { diskLimitsOf } from '../../model/disks/account/limits';
 import type { Absence } from '../../model/results/absences';
 import { bucketPath } from '../../model/results/bucket';
 import type { NextStep } from '../../model/results/next-step';
+import type { Guess } from '../../model/results/outcome';
+import { isLikelyOverload } from '../../model/results/overload';
 import type { SimulateResult } from '../../model/results/results';
 import type { SimulatedStore } from '../../model/results/simulation/store-result';
 import { verdictSentence } from '../../model/results/verdict';
@@ -33,7 +35,7 @@ import { type Ending, selectorNames } from './ending';
 import { timeline } from './events';
 import { expectationResults } from './expectations';
 import { restartCause, rtoOf, unavailableOf } from './leaderless';
-import { loadMessages, peakLoadOf } from './load';
+import { busyPeaksOf, loadMessages, peakLoadOf } from './load';
 import { nextStepsOf } from './next';
 import { operationMessages, operationResults } from './operations';
 import { offlineByStore, outageOf, proxyGapOf } from './outage';
@@ -48,10 +50,14 @@ import { failureMessage, lossMessages } from './sentence';
 import { stepsOf } from './steps';
 import { losesWrites, storeWrites, writeMessages, writesResultOf } from './writes';
 
-/** Returns the result of a simulation. `triedSteps` are extra next steps to advise, each tested in another simulation. */
+/**
+ * Returns the result of a simulation. `triedSteps` are extra next steps to advise, each tested in another simulation.
+ * `writesGuess` is set if no write is lost at the low end of that guess.
+ */
 export function simulationResultOf(
   ending: Ending,
   triedSteps: readonly Unrendered<NextStep>[] = [],
+  writesGuess?: Guess,
 ): Unrendered<SimulateResult> {
   const { script, cluster, stage, failures, healsMs, lastPeriod } = ending;
   const stores = storesOf(ending);
@@ -79,10 +85,10 @@ export function simulationResultOf(
   // its limit. Nodes of unknown location, which may or may not have failed, are ignored here. The verdict's sentence
   // mentions that doubt instead.
   const isServed =
-    client.recoveredMs !== null && lastPeriod.noQuorum === 0 && load.every(({ peak }) => peak <= 1);
+    client.recoveredMs !== null && lastPeriod.noQuorum === 0 && !busyPeaksOf(load).some(isLikelyOverload);
   const ok =
     isServed &&
-    !(writesResult && losesWrites(writesResult.writes)) &&
+    (writesGuess ? !writesGuess.isProbable : !(writesResult && losesWrites(writesResult.writes))) &&
     [...objectives, ...expect].every((check) => check.ok) &&
     operations.every(({ endsMs }) => endsMs !== null);
   const s3 = tiflashOnS3Result(ending, client);
@@ -161,7 +167,7 @@ export function simulationResultOf(
     ...writesResult,
     assumptions: [...simulationAssumptionsOf(ending), ...(s3?.assumptions ?? [])],
   };
-  const outcome = simulateOutcome(ending, result, objectives);
+  const outcome = simulateOutcome(ending, result, objectives, writesGuess);
   const verdict = {
     ok,
     sentence: paragraph([failureMessage(ending), verdictSentence(outcome), ...details]),

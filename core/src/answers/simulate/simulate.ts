@@ -5,8 +5,11 @@ import { rendered, type Unrendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import { mapProgress, Preview } from '../../base/steps';
 import { printDuration } from '../../base/units/print';
+import { atLowEnd, guessedLoadIn, guessedLoadsOf } from '../../model/capacity/guesses';
 import { withAssumedData } from '../../model/capacity/losses/assumed-fill';
+import { guessOf } from '../../model/capacity/serving-load';
 import type { Description } from '../../model/description/describe';
+import type { Guess } from '../../model/results/outcome';
 import type { SimulateResult } from '../../model/results/results';
 import { smallerAmounts } from '../../simulator/pd/assumed-fill';
 import { layingOut } from '../../simulator/pd/layout/regions';
@@ -19,6 +22,7 @@ import { type Ending, endingOf } from './ending';
 import { cureStep, hotTableCureOf } from './hot-cure';
 import { likelyScript, withKnownMarks } from './likely';
 import { simulationResultOf } from './result';
+import { losesWrites, writesResultOf } from './writes';
 
 export interface FailureRequest extends OneFailure {
   readonly language: Language;
@@ -79,6 +83,7 @@ export function* simulatingScript(
   if (!ending.ok) return ending;
   const guessedEnding =
     guessedScript && (yield* mapProgress(runningScript(guessedScript, untilMs, maxRegions), () => undefined));
+  const writesGuess = yield* findingWritesGuess(ending.result, maxRegions);
   const finalResult = (known: Unrendered<SimulateResult>) =>
     rendered<SimulateResult>(
       guessedEnding?.ok ? withKnownMarks(simulationResultOf(guessedEnding.result), known, script) : known,
@@ -88,7 +93,7 @@ export function* simulatingScript(
   // is yielded first, as a preview.
   const cure = hotTableCureOf(ending.result);
   const { horizonMs } = ending.result;
-  if (cure !== undefined) yield new Preview(finalResult(simulationResultOf(ending.result)));
+  if (cure !== undefined) yield new Preview(finalResult(simulationResultOf(ending.result, [], writesGuess)));
   const curedRun =
     cure &&
     (yield* mapProgress(
@@ -96,7 +101,27 @@ export function* simulatingScript(
       () => undefined,
     ));
   const triedSteps = cure && curedRun?.ok ? cureStep(cure, ending.result, curedRun.result) : [];
-  return { ok: true, result: finalResult(simulationResultOf(ending.result, triedSteps)) };
+  return { ok: true, result: finalResult(simulationResultOf(ending.result, triedSteps, writesGuess)) };
+}
+
+/** Returns the guess on which a loss of writes rests. For that, the script runs again at the low ends. */
+function* findingWritesGuess(ending: Ending, maxRegions?: number): Generator<unknown, Guess | undefined> {
+  const { script, horizonMs } = ending;
+  const lostWrites = (one: Ending) => {
+    const writes = writesResultOf(one)?.writes;
+    return writes && losesWrites(writes) ? writes : undefined;
+  };
+  const lost = guessedLoadsOf(script.start).length > 0 ? lostWrites(ending) : undefined;
+  const load =
+    lost &&
+    guessedLoadIn(script.start, lost.fullMs === null ? 'cpu' : 'disk-space', lost.component ?? 'tikv');
+  if (load === undefined) return undefined;
+  const low = { ...script, start: atLowEnd(script.start), cluster: atLowEnd(script.cluster), regions: false };
+  const run = yield* mapProgress(
+    runningScript({ ...low, untilMs: horizonMs }, horizonMs, maxRegions),
+    () => undefined,
+  );
+  return run.ok && !lostWrites(run.result) ? guessOf(script.start, load) : undefined;
 }
 
 /**

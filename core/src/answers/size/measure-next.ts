@@ -6,18 +6,19 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
-import { message, type Template, tr } from '../../base/messages/message';
+import type { QueryRole } from '../../base/facts/query-costs';
+import { type Message, message, type Template, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
 import { exactly, type Interval } from '../../base/units/quantity';
 import { defaultSampling } from '../../engines/formula/sampling';
 import type { Description } from '../../model/description/describe';
-import type { Component, Measurement, Need } from '../../model/results/size-result';
+import type { Measurement, Need } from '../../model/results/size-result';
 import { componentNames } from '../../model/sizing/components';
 import { demandOf } from '../../model/sizing/demand';
 import type { Subject } from '../../model/sizing/subject';
 import { commandsToMeasure, sampleAdvice } from '../actions/measuring/sample-commands';
+import { adviceToMeasure } from '../conditions/guesses';
 import { countersOf } from './count-nodes';
-import { isNewCluster } from './prices/purchases';
 
 /** Something that the user can measure. */
 interface Measurable {
@@ -26,9 +27,10 @@ interface Measurable {
   /** The formula or input that the measurement determines. A growth has none. */
   readonly formula?: string;
   /** The only component whose count it settles, although the estimates of others have the same uncertain inputs. */
-  readonly only?: Component;
+  readonly only?: QueryRole;
   readonly estimated: Template;
-  readonly advice: Template;
+  /** How to measure it. `adviceToMeasure` decides that for the CPU. */
+  readonly advice?: Template;
 }
 
 /** The easier measurements come first. */
@@ -68,14 +70,12 @@ const measurables: readonly Measurable[] = [
     formula: 'tikv_cores_needed',
     only: 'tikv',
     estimated: tr('TiKV’s CPU is estimated'),
-    advice: tr('Measure its use at the peak.'),
   },
   {
     key: 'observed.tidbCpu',
     formula: 'tidb_cores_needed',
     only: 'tidb',
     estimated: tr('TiDB’s CPU is estimated'),
-    advice: tr('Measure its use at the peak.'),
   },
   {
     key: 'workload.analytics[].cpuTime',
@@ -119,9 +119,6 @@ const measurables: readonly Measurable[] = [
   },
 ];
 
-/** A cluster that does not exist yet has no CPU use to read. */
-const trialAdvice = tr('Measure its use in a trial with real traffic.');
-
 const messages = {
   more: tr('{estimated}, so {component} may need up to {high} nodes. {advice}'),
   moreOfIt: tr('{estimated}, so it may need up to {high} nodes. {advice}'),
@@ -153,9 +150,11 @@ export function measureNext(
       },
     );
     const how = commandsToMeasure(subject.plan, measurable.key);
-    const ownAdvice = measurable.only && isNewCluster(cluster) ? trialAdvice : measurable.advice;
-    const advice = how.commands ? sampleAdvice : ownAdvice;
-    return narrowedCounts({ ...measurable, advice }, needs, counts).map((one) => ({ ...one, ...how }));
+    const template = how.commands ? sampleAdvice : measurable.advice;
+    const advice = template
+      ? message(template)
+      : adviceToMeasure(cluster, measurable.only ?? 'tidb', 'short');
+    return narrowedCounts(measurable, advice, needs, counts).map((one) => ({ ...one, ...how }));
   };
   const measuredKeys = new Set(Object.keys(subject.plan?.observed ?? {}).map((key) => `observed.${key}`));
   const formulaMeasurements = measurables.flatMap((measurable) => {
@@ -189,7 +188,8 @@ export function measureNext(
  * the components in the same order.
  */
 function narrowedCounts(
-  { key, only, estimated, advice }: Measurable,
+  { key, only, estimated }: Measurable,
+  advice: Message,
   needs: readonly Omit<Unrendered<Need>, 'safeCount'>[],
   countsAfter: readonly Interval[],
 ): Unrendered<Measurement>[] {
@@ -200,7 +200,7 @@ function narrowedCounts(
     const more = high <= present ? messages.enough : only ? messages.moreOfIt : messages.more;
     const words = {
       estimated: message(estimated),
-      advice: message(advice),
+      advice,
       component: componentNames[component],
     };
     const sentence = message(high > mid ? more : messages.fewer, { low, high, ...words });

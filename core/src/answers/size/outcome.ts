@@ -32,6 +32,7 @@ import { roleOf, scopeName } from '../../model/sizing/components';
 import { statedFillOf } from '../../model/sizing/measured/stated-fill';
 import { listsOnlyStores } from '../../model/sizing/subject';
 import { locationAssumption, pdAssumptions, quorumAssumptions } from '../conditions/assumptions';
+import { guessedTrouble } from '../conditions/guesses';
 import { ifBySubnet } from '../conditions/likely';
 import { limitChecks } from '../conditions/limits';
 import { withUnknownLoad } from '../conditions/unknown-load';
@@ -215,7 +216,7 @@ export function sizeChecks(
   // A guess is a resource usage that rests on an assumption. Its field `missing` names the kind of information that is
   // lacking.
   const guesses = guessesOf(cluster);
-  const order = orderTrouble(needs, steps, guesses, today);
+  const order = orderTrouble(cluster, needs, steps, today);
   const question = order && ownDisksQuestion(cluster, needs, horizon);
   const missingNodes = question ? { ...order, headlines: [question.headline] } : order;
   // An unknown disk is reported by the condition `disks` instead.
@@ -310,34 +311,43 @@ export function monthsAhead({ demand }: Description, horizon: number): number | 
 
 /** Returns the trouble for nodes that are missing now or within the horizon, or undefined if none are. */
 export function orderTrouble(
+  cluster: Description,
   needs: readonly Order[],
   steps: readonly Step[],
-  guesses: readonly Usage[],
   today?: string,
 ): Trouble | undefined {
   const shortNeeds = needs.filter((need) => need.short !== null);
   if (shortNeeds.length === 0) return undefined;
-  const isDue = shortNeeds.some(({ short }) => short !== null && shortageMark(short) === 'failed');
+  const shortages = shortNeeds.flatMap(({ short }) => short ?? []);
+  const isDue = shortages.some((short) => shortageMark(short) === 'failed');
   const headlines = orderHeadlines(shortNeeds, steps, today);
+  const guesses = guessesOf(cluster);
   const isGuessed = shortNeeds.every(({ component, because }) =>
     guesses.some((guess) => guess.component === component && guess.resource === because),
   );
-  return isGuessed
-    ? trouble('unknown', ...headlines.map((headline) => message(messages.guessed, { headline })))
-    : trouble(isDue ? 'failed' : 'warning', ...headlines);
+  if (isGuessed)
+    return trouble('unknown', ...headlines.map((headline) => message(messages.guessed, { headline })));
+  const order = trouble(isDue ? 'failed' : 'warning', ...headlines);
+  // The headline is about the first order, so a guess leads it only if no proved order is due as early.
+  const [first] = shortages.toSorted(
+    (a, b) =>
+      Number(!a.guess?.isProbable) - Number(!b.guess?.isProbable) ||
+      Math.max(0, a.daysToOrder) - Math.max(0, b.daysToOrder) ||
+      Number(Boolean(a.guess)) - Number(Boolean(b.guess)),
+  );
+  return first?.guess && !isDue ? guessedTrouble(cluster, first.guess, order) : order;
 }
 
 /** Returns the condition for one objective of the plan. */
 function objectiveCheck(
   cluster: Description,
-  { objective, status, missing = 'places', message: why, likelyHolds }: NamedObjectiveJudgement,
+  { objective, status, missing = 'places', message: why, likelyHolds, unproved }: NamedObjectiveJudgement,
 ): Check {
   const what = `objectives.${objective}` as const;
-  if (status === 'missed')
-    return {
-      what,
-      trouble: trouble('failed', why, message(messages.missed, { goal: message(goalNames[objective]) })),
-    };
+  if (status === 'missed') {
+    const goal = message(goalNames[objective]);
+    return { what, trouble: unproved ?? trouble('failed', why, message(messages.missed, { goal })) };
+  }
   if (objective === 'restore' && status === 'unknown') {
     const source = missing === 'hardware' ? 'hardware.tikv.disks' : 'workload.data';
     return { what, trouble: trouble('unknown', why), rests: [{ sources: [source] }] };
@@ -392,6 +402,6 @@ export function lacksCapacity({ conditions }: AnswerOutcome): boolean {
   return conditions.some(isLackOfCapacity);
 }
 
-export function isLackOfCapacity({ what, status }: Condition): boolean {
-  return capacityConditions.includes(what) && isShortage(status);
+export function isLackOfCapacity({ what, status, guess }: Condition): boolean {
+  return capacityConditions.includes(what) && (isShortage(status) || guess !== undefined);
 }

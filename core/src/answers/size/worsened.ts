@@ -21,9 +21,10 @@ import { judgingObjectives } from '../objectives/objectives';
 import { memoryTroubles } from './memory-check';
 import { proposedOrdersOf } from './needs';
 import { needSentence } from './order';
-import { guessesOf, orderTrouble } from './outcome';
+import { orderTrouble } from './outcome';
 import { plannedMonths } from './schedule/period';
 import { findingOrders, ordersOf } from './verdict/accepted-orders';
+import { withStanding } from './verdict/guessed-orders';
 import { judgeOrders } from './verdict/judge-orders';
 import { wholeSteps } from './verdict/order-headline';
 
@@ -205,7 +206,7 @@ function breachFaults(cluster: Description, after: AfterLoss): Omit<Fault, 'isFa
     .filter(({ scope }) => cluster.nodes.some(({ role }) => role === scope))
     .flatMap((one) =>
       breachesOf(cluster, { ...after, load: { busy: [one], possiblyOverloadedRoles: [] } })
-        .filter(({ cause }) => cause === 'busy' || cause === 'overload')
+        .filter(({ cause }) => cause === 'busy' || cause === 'overload' || cause === 'guessed-load')
         .map((breach) => ({ ...breach, part: `${one.scope} ${one.resource}`, resource: one.resource })),
     );
   const overall = breachesOf(cluster, after).map((breach) =>
@@ -216,13 +217,17 @@ function breachFaults(cluster: Description, after: AfterLoss): Omit<Fault, 'isFa
 
 function* objectiveFaults(cluster: Description): Steps<Fault[]> {
   const objectives = yield* judgingObjectives(cluster, 0);
-  return objectives.flatMap(({ objective, status, shortfall, message: why }) => {
+  return objectives.flatMap(({ objective, status, shortfall, message: why, unproved }) => {
     if (status === 'met') return [];
     const what = `objectives.${objective}`;
-    const fault = faultOf(what, { status: status === 'missed' ? 'failed' : 'unknown', headlines: [why] });
+    const fault = faultOf(
+      what,
+      unproved ?? { status: status === 'missed' ? 'failed' : 'unknown', headlines: [why] },
+    );
     // The `headroom` objective is not fatal if it is missed only after a failure, because that only uses up the
     // reserve.
-    const isFatal = status === 'missed' && (objective !== 'headroom' || shortfall?.failure === undefined);
+    const isFatal =
+      fault.status === 'failed' && (objective !== 'headroom' || shortfall?.failure === undefined);
     return { ...fault, isFatal, amount: shortfall?.use ?? 0, resource: shortfall?.resource };
   });
 }
@@ -246,7 +251,11 @@ function* sizeFaults(cluster: Description): Steps<Fault[]> {
   const missingNodeFaults = needs.flatMap((need): Fault[] => {
     const { component, count, present, short } = need;
     if (short === null) return [];
-    const unmet = orderTrouble([need], wholeSteps([need]), guessesOf(cluster));
+    const unmet = orderTrouble(
+      cluster,
+      [withStanding(cluster, need, plannedMonths(cluster))],
+      wholeSteps([need]),
+    );
     if (!unmet) return [];
     // Of two equal orders, the one that is due earlier is worse.
     const amount = count.mid - present - short.month / (plannedMonths(cluster) + 1);

@@ -7,6 +7,7 @@ import { distanceLabelsOf } from '../../input/cluster/distance-labels';
 import { isMachineLevel, isZoneLevel } from '../../input/cluster/level-names';
 import type { Description } from '../../model/description/describe';
 import { partName } from '../../model/results/names';
+import { isProvedOverload } from '../../model/results/overload';
 import { stopsService } from '../../model/results/service';
 import { stopsMoreThanIsLost } from '../../model/results/state';
 import { scopeName } from '../../model/sizing/components';
@@ -89,7 +90,7 @@ export function harmHeadlines(
     level,
     share: printShare(breach.amount),
     offline: printShare(after.quorums.offline),
-    ...(harm === 'overload' && { scope: scopeName(after.load.busy[0]?.scope ?? '') }),
+    ...(harm === 'overload' && { scope: scopeName(after.load.busy.find(isProvedOverload)?.scope ?? '') }),
   };
   const paths = fatalPaths(cluster, breach, lossLevel);
   if (paths.length === 0 || paths.length > maxNamedDomains) return [message(general[harm], args)];

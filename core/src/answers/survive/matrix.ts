@@ -176,9 +176,14 @@ function worstFirst(one: JudgedClass<Effect>, other: JudgedClass<Effect>): numbe
     b.range.high - a.range.high ||
     outageRank(b) - outageRank(a) ||
     (overloadOf(b)?.at ?? 0) - (overloadOf(a)?.at ?? 0) ||
+    guessedUse(b) - guessedUse(a) ||
     b.degraded - a.degraded ||
     other.count - one.count
   );
+}
+
+function guessedUse({ overloaded }: Effect): number {
+  return overloaded.find(({ guess }) => guess)?.at ?? 0;
 }
 
 /** Ranks the state of the service: 2 if it stops, 1 if it is impaired or unknown, and 0 if it is fine. */

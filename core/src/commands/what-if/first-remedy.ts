@@ -38,7 +38,7 @@ const maxGrowthFactor = 3;
 
 /** Returns true if the headline orders more than three times the present nodes, or says that no count is enough. */
 export function isOrderOutOfProportion({ outcome, needs }: QuickSizeResult): boolean {
-  if (outcome.decidedBy !== 'nodes' || !isShortage(outcome.status)) return false;
+  if (outcome.decidedBy !== 'nodes' || !isShortage(outcome.status) || outcome.guess) return false;
   return (
     outcome.hasNoCount === true ||
     needs.some(({ present, count }) => present > 0 && count.mid > maxGrowthFactor * present)

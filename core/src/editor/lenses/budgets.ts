@@ -29,6 +29,7 @@ import type { SingleBudget } from '../../model/sizing/own-budget';
 import {
   fullestBudget,
   namedParts,
+  printBudgetUse,
   tidbMemoryText,
   unknownMemoryText,
   usedBytesOf,
@@ -127,7 +128,12 @@ export function diskFigures(context: LensContext, nodes: readonly Instance[]): L
   ];
   if (totalBytes === null)
     return [{ status, titles: [format(titles.diskNeeded, { bytes })], tooltip, explain }];
-  const lensTitles = shareTitles(context, titles.disk, usedBytesOf(today), totalBytes);
+  const { statedFill } = today;
+  const usedBytes = statedFill === undefined ? usedBytesOf(today) : statedFill * totalBytes;
+  const lensTitles = [
+    ...(statedFill === undefined ? [] : [format(titles.disk, { share: printBudgetUse(today, totalBytes) })]),
+    ...shareTitles(context, titles.disk, usedBytes, totalBytes),
+  ];
   const reasons = () => (nodes[0]?.role === 'tikv' ? roomSections(context) : []);
   return [{ status, titles: lensTitles, note: format(notes.disk, { bytes }), tooltip, explain, reasons }];
 }

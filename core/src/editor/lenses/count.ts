@@ -6,6 +6,7 @@
  * - `short` says when the current nodes become too few, and is null if they last.
  */
 
+import { guessNoteOf } from '../../answers/conditions/guesses';
 import { serversWithoutLoad } from '../../answers/conditions/unknown-load';
 import { needsSampleOf } from '../../answers/judge/losses';
 import { noSpareStore, sizingForLenses } from '../../answers/size/listed';
@@ -21,10 +22,12 @@ import { plannedMonths } from '../../answers/size/schedule/period';
 import { firstStepsOf } from '../../answers/size/schedule/steps';
 import { ordersOf } from '../../answers/size/verdict/accepted-orders';
 import { basisOf } from '../../answers/size/verdict/basis';
+import { withStanding } from '../../answers/size/verdict/guessed-orders';
 import { orderText } from '../../answers/size/verdict/order-headline';
 import { dueReplacement, serviceStatus } from '../../answers/size/verdict/out-of-service';
 import { doubtedQueryCostOf } from '../../answers/size/verdict/query-cost';
 import { message, render, tr, verbatim } from '../../base/messages/message';
+import { paragraph } from '../../base/messages/punctuation';
 import { rendered } from '../../base/messages/rendered';
 import { printShare } from '../../base/units/print';
 import { hasGrowth } from '../../model/capacity/limit/deciding';
@@ -60,6 +63,7 @@ const titles = {
 };
 
 const notes = {
+  guessed: tr('{reason}, by a guess'),
   repair: tr('no room to repair a lost {lost}'),
   limited: tr('limited by {resource}'),
   afterFailure: tr('limited by {resource} after a failure'),
@@ -95,7 +99,10 @@ export function countFigures(
     ];
   const proposed = orders.find((one) => one.component === component);
   if (proposed === undefined) return [];
-  const order = component === 'tikv' ? acceptedOrder(context, proposed) : proposed;
+  const order =
+    component === 'tikv'
+      ? acceptedOrder(context, proposed)
+      : withStanding(described, proposed, plannedMonths(described));
   if (order === undefined) return [{ status: 'unknown', titles: [format(titles.checking)] }];
   const { outOfService, because, short, larger } = order;
   const hasNeededCount = because !== null || short !== null;
@@ -158,7 +165,8 @@ function orderFigure(context: LensContext, order: Order): LensFigure | undefined
   if (short !== null) {
     const reason = shortageNote(context, order, short);
     // The lens above the note has the date.
-    const note = reason && short.month > 0 ? format(notes.later, { reason }) : reason;
+    const dated = reason && short.month > 0 ? format(notes.later, { reason }) : reason;
+    const note = dated && short.guess ? format(notes.guessed, { reason: dated }) : dated;
     const reasons = () => {
       const basis = rendered<Basis | null>(
         basisOf(described, order, plannedMonths(described), today),
@@ -172,7 +180,9 @@ function orderFigure(context: LensContext, order: Order): LensFigure | undefined
       note,
       explain: () => {
         const doubt = doubtedQueryCostOf(described, [order], plannedMonths(described))?.doubt;
-        return [...explain(), ...(doubt ? [render(doubt, language)] : [])];
+        const guessed = short.guess && guessNoteOf(described, short.guess);
+        const caveat = doubt ?? (guessed && paragraph([guessed.sentence, guessed.advice]));
+        return [...explain(), ...(caveat ? [render(caveat, language)] : [])];
       },
       reasons,
     };

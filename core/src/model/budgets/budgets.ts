@@ -45,7 +45,9 @@ export function mergedBudgets(budgets: readonly SingleBudget[]): Budget[] {
   return equalBudgets(budgets).map((group) => {
     const [{ resource, scope, components, totalBytes, limitBytes, neededBytes, leastBytes, status, parts }] =
       group;
-    const [{ advisedBytes, isAdvisedByNeed, requestedBytes, isExpected: isByEstimate }] = group;
+    const [
+      { advisedBytes, isAdvisedByNeed, requestedBytes, isExpected: isByEstimate, guessedBytes, statedFill },
+    ] = group;
     // `of` is the id of the instance that a part belongs to. `end` is the low, middle or high estimate.
     const roundedParts = parts.map(({ name, of, bytes }) => ({
       name,
@@ -66,6 +68,8 @@ export function mergedBudgets(budgets: readonly SingleBudget[]): Budget[] {
       ...(isAdvisedByNeed && { isAdvisedByNeed }),
       ...(requestedBytes && { requestedBytes }),
       ...(isByEstimate && { isExpected: isByEstimate }),
+      ...(guessedBytes && { guessedBytes: Math.round(guessedBytes) }),
+      ...(statedFill && { statedFill }),
       status,
       parts: roundedParts,
     };

@@ -6,20 +6,24 @@
  */
 
 import { cached } from '../../base/collections/maps';
-import { remembered } from '../../base/collections/remembered';
+import { once, remembered } from '../../base/collections/remembered';
+import type { GuessedLoad } from '../../base/facts/guessed-loads';
 import { isCompanion } from '../../base/facts/hardware';
+import { queryFactors } from '../../base/facts/query-costs';
 import type { Role } from '../../base/facts/roles';
 import { copyBytesOn, tiflashCopiesOf } from '../description/data';
 import type { Description } from '../description/describe';
 import type { Node } from '../description/nodes';
 import { diskLimitsOf } from '../disks/account/limits';
 import { judgedDiskWorkOf } from '../disks/account/stated-disks';
+import type { Guess } from '../results/outcome';
 import type { Overload } from '../results/overload';
-import { busiestFirst } from '../results/overload';
+import { busiestFirst, busyShare } from '../results/overload';
 import { roleOf } from '../sizing/components';
 import type { Outlook, Work } from '../sizing/work';
 import { placedFleetOf } from './assumed-domains';
 import { fleetOf, groupsWith, nodeCount } from './fleet';
+import { atLowEnd, guessedLoadIn } from './guesses';
 import { delaysQueries, hardLimits, isHardLimit } from './hard-limits';
 import { exceedsAnyLimit } from './judge';
 import { repairWayOf } from './losses/repair-way';
@@ -115,14 +119,54 @@ export function loadAfter(
   lost: ReadonlySet<Node>,
   possiblyLost: ReadonlySet<Node>,
 ): LoadAfter {
-  const worstCaseUsages =
-    possiblyLost.size === 0 ? [] : hardUsagesWithout(cluster, new Set([...lost, ...possiblyLost]));
-  return {
-    busy: busiestFirst(hardUsagesWithout(cluster, lost).flatMap(overloadsByScope)),
-    possiblyOverloadedRoles: [
-      ...new Set(worstCaseUsages.flatMap(({ use, component }) => (use > 1 ? roleOf(component) : []))),
-    ].filter((role) => [...possiblyLost].some((node) => node.role === role)),
+  const overloadedRolesIn = (one: Description) => {
+    const usages = possiblyLost.size === 0 ? [] : hardUsagesWithout(one, new Set([...lost, ...possiblyLost]));
+    return [...new Set(usages.flatMap(({ use, component }) => (use > 1 ? roleOf(component) : [])))].filter(
+      (role) => [...possiblyLost].some((node) => node.role === role),
+    );
   };
+  return {
+    busy: busiestFirst(
+      withStandings(cluster, (one) => hardUsagesWithout(one, lost).flatMap(overloadsByScope)),
+    ),
+    possiblyOverloadedRoles:
+      overloadedRolesIn(cluster).length === 0 ? [] : overloadedRolesIn(atLowEnd(cluster)),
+  };
+}
+
+/**
+ * Returns the uses that `usesIn` gives for the cluster. One that is overloaded or busy gets its `guess`, if it is not so at
+ * the low end.
+ */
+export function withStandings<Use extends Overload>(
+  cluster: Description,
+  usesIn: (cluster: Description) => readonly Use[],
+): Use[] {
+  const lowUses = once(() => usesIn(atLowEnd(cluster)));
+  return usesIn(cluster).map((use) => {
+    const { scope, resource, at } = use;
+    const load = at >= busyShare ? guessedLoadIn(cluster, resource, scope) : undefined;
+    if (load === undefined) return use;
+    // Another node may be the busiest at the low end.
+    const ofResource = lowUses().filter((one) => one.resource === resource);
+    const low =
+      ofResource.find((one) => one.scope === scope)?.at ?? Math.max(0, ...ofResource.map(({ at }) => at));
+    if (at > 1 ? low > 1 : low >= busyShare) return use;
+    // The use of the CPU is linear in the cost of a query.
+    const factors = load === 'other-files' ? undefined : queryFactors.unknown[load];
+    const high = factors && {
+      high: low + ((at - low) * (factors.high - factors.low)) / (factors.mid - factors.low),
+    };
+    return { ...use, guess: { ...guessOf(cluster, load), low, ...high } };
+  });
+}
+
+/** Returns the standing of a shortage that vanishes at the low end of `load`. */
+export function guessOf(cluster: Description, load: GuessedLoad): Guess {
+  const isProbable = usagesWithAllNodes(cluster).some(
+    ({ component, resource, use }) => component === load && resource === 'cpu' && use > 1,
+  );
+  return { load, ...(isProbable && { isProbable }) };
 }
 
 /** Returns the use of the hard limits without the `lost` nodes. */

@@ -21,7 +21,9 @@ export interface ColocatedBytes {
 export function colocatedBytesOf(cluster: DiskUsageInputs): ReadonlyMap<string, ColocatedBytes> {
   const bytesByStore = new Map<string, ColocatedBytes>();
   const knowsDisks = cluster.stores.some(({ store }) => store.capacityBytes > 0);
-  if (!knowsDisks || !sharesMachines(cluster.demand.subject.cluster.instances)) return bytesByStore;
+  const { plan, cluster: files } = cluster.demand.subject;
+  if (!knowsDisks || plan?.atLowEnds?.includes('other-files') || !sharesMachines(files.instances))
+    return bytesByStore;
   const partsOf = nonRegionPartsReader(cluster.demand, 0);
   for (const { instances, totalBytes } of usedDisks(cluster)) {
     const stores = instances.filter(holdsRegions);

@@ -8,6 +8,7 @@ import { remembered } from '../../base/collections/remembered';
 import { majority } from '../../base/facts/majority';
 import { dataMeasures } from '../../input/formats/plan/other-sizes';
 import { diskOf, diskPoolOf, foreignBytesOf } from '../capacity/fleet';
+import { atLowEnd, guessedLoadsOf } from '../capacity/guesses';
 import { fleetWithOtherBytes } from '../capacity/other-bytes';
 import { crowdedCopies, proportionalCopies } from '../capacity/placed-copies';
 import type { StoreWithCopies } from '../capacity/spread';
@@ -40,12 +41,14 @@ export interface DiskFill {
   readonly limits: DiskLimits;
   /** The data of the day of the figures, divided by what the disk can take at all. Above 1, the data does not fit. 0 if it is measured. */
   readonly need: number;
+  /** Set if the disk is low on space only with guessed files: its fill without them. */
+  readonly withoutGuess?: number;
 }
 
 /** Returns the fill of each store for which the files give one, the fullest first. A dump outranks the plan file, unless it is older. */
 export const diskFills = remembered((cluster: Description): readonly DiskFill[] => {
   const measured = measuredFills(cluster);
-  return (measured.length > 0 ? measured : plannedFills(cluster)).sort((a, b) => b.fill - a.fill);
+  return (measured.length > 0 ? measured : provedFills(cluster)).sort((a, b) => b.fill - a.fill);
 });
 
 function measuredFills(cluster: Description): DiskFill[] {
@@ -59,6 +62,23 @@ function measuredFills(cluster: Description): DiskFill[] {
       diskLimitsOf(cluster, capacityBytes, node.role),
     ];
     return { node, fill, standing: 'measured', state: diskStateAt(limits, fill), limits, need: 0 };
+  });
+}
+
+/**
+ * Returns the planned fills. Guessed files can make a disk low on space, but they prove no refusal. A disk that is too full
+ * without them gets that proved fill.
+ */
+function provedFills(cluster: Description): DiskFill[] {
+  const fills = plannedFills(cluster);
+  if (fills.every(({ state }) => state === 'fine') || !guessedLoadsOf(cluster).includes('other-files'))
+    return fills;
+  const leastByNode = new Map(diskFills(atLowEnd(cluster)).map((least) => [least.node, least]));
+  return fills.map((disk) => {
+    const least = leastByNode.get(disk.node) ?? disk;
+    if (least.state !== 'fine') return least;
+    if (disk.state === 'fine') return disk;
+    return { ...disk, state: 'low-space', need: least.need, withoutGuess: least.fill };
   });
 }
 
@@ -128,6 +148,16 @@ function statedLowShare({ demand: { subject }, data }: Description): number | un
   return amount.value.low / low / (amount.value.mid / mid);
 }
 
+/**
+ * Returns the fill of a TiKV's disk without guessed files, or that of the fullest one if `id` is undefined. The result is
+ * undefined unless the plan states the used space.
+ */
+export function fillWithoutGuess(cluster: Description, id?: string): number | undefined {
+  if (statedLowShare(cluster) === undefined) return undefined;
+  return diskFills(atLowEnd(cluster)).find(({ node }) => node.role === 'tikv' && node.id === (id ?? node.id))
+    ?.fill;
+}
+
 /** Returns the stores that are too full to accept writes. They still vote, and they serve reads. */
 export const refusingStores = remembered((cluster: Description): readonly Node[] =>
   diskFills(cluster).flatMap(({ node, state }) => (state === 'refusing' ? node : [])),
@@ -157,13 +187,16 @@ export function isOverfull(cluster: Description, role?: 'tikv' | 'tiflash'): boo
 export function diskOverloads(cluster: Description, lost: ReadonlySet<Node> = new Set()): Overload[] {
   const counted = diskFills(cluster).filter(({ node, need }) => isBeyond(need, 1) || !lost.has(node));
   return [...groupBy(counted, ({ node }) => node.role)].flatMap(([role, [fullest]]) => {
-    const { node, fill, need, state, standing } = fullest;
+    const { node, fill, need, state, standing, withoutGuess } = fullest;
     if (state === 'fine' && !isBeyond(need, 1)) return [];
     const isEven =
       standing !== 'measured' &&
       diskFills(cluster).every((other) => other.node.role !== role || !isBeyond(fill, other.fill));
     const at = isBeyond(need, 1) ? need : Math.min(1, fill);
-    return { scope: isEven ? role : node.id, resource: 'disk-space', at };
+    const guess = withoutGuess !== undefined && {
+      guess: { load: 'other-files', low: withoutGuess } as const,
+    };
+    return { scope: isEven ? role : node.id, resource: 'disk-space', at, ...guess };
   });
 }
 

@@ -5,6 +5,7 @@ import type { OutcomeStatus } from './outcome';
  * The way in which a loss breaks a condition. These values need explaining:
  * - `unwritable`: a full disk blocks writes.
  * - `no-majority`: PD has lost its quorum.
+ * - `guessed-load`: a resource runs short, but not at the low end of a guess.
  * - `unknown-cores`: an overload is possible, but the hardware is unknown.
  * - `repair-off`: a setting stops the repair.
  * - `no-room`: the rebuilt copies do not fit.
@@ -21,6 +22,7 @@ export type Cause =
   | 'no-tiflash'
   | 'overload'
   | 'busy'
+  | 'guessed-load'
   | 'unknown-cores'
   | 'repair-off'
   | 'no-room'

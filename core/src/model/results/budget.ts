@@ -60,6 +60,10 @@ export interface Budget {
   readonly requestedBytes?: number;
   /** True if only the amount that is expected today exceeds the budget, and not the figures of `asOf`. */
   readonly isExpected?: true;
+  /** For a store's disk: the bytes among `parts` that are a guess at the files of other components. */
+  readonly guessedBytes?: number;
+  /** Beside `guessedBytes`, for today: the used fraction without them, if the plan states the used space. */
+  readonly statedFill?: number;
   readonly status: OutcomeStatus;
   readonly parts: readonly BudgetPart[];
 }
@@ -92,15 +96,18 @@ export const storeComponents: readonly Component[] = ['tikv', 'tiflash', 'tiflas
 /**
  * Returns the mark to show for a budget. A full disk that holds no tables is only a warning. The sizes of its logs,
  * sort space and metrics are estimates, and filling such a disk stops no query. A disk that lacks only
- * the room for a repair is a warning too, as in the verdict. So is an excess that only an expected amount shows.
+ * the room for a repair is a warning too, as in the verdict. So is an excess that only an expected amount or guessed files show.
  */
 export function budgetMark(
-  budget: Pick<Budget, 'resource' | 'status' | 'components' | 'parts' | 'totalBytes' | 'isExpected'>,
+  budget: Pick<
+    Budget,
+    'resource' | 'status' | 'components' | 'parts' | 'totalBytes' | 'isExpected' | 'guessedBytes'
+  >,
 ): OutcomeStatus {
-  const { resource, status, components, parts, totalBytes } = budget;
+  const { resource, status, components, parts, totalBytes, guessedBytes = 0 } = budget;
   if (budget.isExpected) return 'warning';
   if (status !== 'failed' || resource !== 'disk') return status;
   const bytesWithoutRepair = sum(parts.map(({ name, bytes }) => (name === 'repair' ? 0 : bytes.mid)));
   const isDiskWithoutTables = !components.some((component) => storeComponents.includes(component));
-  return isDiskWithoutTables || bytesWithoutRepair <= (totalBytes ?? 0) ? 'warning' : status;
+  return isDiskWithoutTables || bytesWithoutRepair - guessedBytes <= (totalBytes ?? 0) ? 'warning' : status;
 }

@@ -2,6 +2,7 @@
 
 import type { Words } from '../../base/messages/rendered';
 import type { Interval } from '../../base/units/quantity';
+import type { Guess } from './outcome';
 import type { Component, Resource } from './resource';
 import type { Deadline } from './size/deadline';
 
@@ -99,6 +100,8 @@ export interface Shortage extends Deadline {
   readonly refusesWrites?: true;
   /** True if the nodes were enough on the day of the figures, so that only an estimate shows today's shortage. */
   readonly isExpected?: true;
+  /** Set if the nodes are enough at the low end of a guessed load. */
+  readonly guess?: Guess;
 }
 
 /** The arithmetic of a count. It holds that `use ≤ limit < fewer.use`. */

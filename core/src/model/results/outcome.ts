@@ -3,6 +3,7 @@
  * language, and `Unrendered` is a result whose texts are still messages.
  */
 
+import type { GuessedLoad } from '../../base/facts/guessed-loads';
 import { localized, type Message, render } from '../../base/messages/message';
 import type { Unrendered, Words } from '../../base/messages/rendered';
 import { withAcronym } from './names';
@@ -99,6 +100,8 @@ export interface Condition {
   readonly rests: readonly string[];
   /** The reason why the status is not `ok`. */
   readonly reason?: Words;
+  /** Set if the condition holds at the low end of this guessed load. */
+  readonly guess?: GuessedLoad;
 }
 
 /** The id of the condition "nothing is offline now". An answer lists this condition only if it does not hold. */
@@ -109,6 +112,24 @@ export interface AnswerOutcome extends Headline {
   readonly conditions: readonly Condition[];
   /** A sentence on the assumptions that are most likely to change the verdict. */
   readonly assumes?: Words;
+  /** Set if the mark rests on a guess. */
+  readonly guess?: GuessNote;
+}
+
+/** The standing of a shortage that vanishes at the low end of a guessed load. */
+export interface Guess {
+  readonly load: GuessedLoad;
+  /** True if the middle of the guess needs more than all of the CPU, even with all nodes up. */
+  readonly isProbable?: true;
+}
+
+/** Tells the user which load is guessed, and how to measure it. */
+export interface GuessNote {
+  readonly load: GuessedLoad;
+  readonly sentence: Words;
+  readonly advice: Words;
+  /** The key of the plan that takes the measurement. */
+  readonly key: string;
 }
 
 /** An outage that exists now, as the dumps or pasted output show: Regions without a quorum, or PD without a majority. */
@@ -134,16 +155,24 @@ export interface OutageNowResult {
   readonly next: readonly NextStep[];
 }
 
+/** Returns the mark for a shortage that rests on a guess. It is never a failure. */
+export function guessMark({ isProbable }: Guess): 'unknown' | 'warning' {
+  return isProbable ? 'unknown' : 'warning';
+}
+
 /** Returns the mark for a shortage of nodes that begins in `month`. Month 0 is today. `only` names a mild cause. */
 export function shortageMark({
   month,
   only,
   isExpected,
+  guess,
 }: {
   readonly month: number;
   readonly only?: string;
   readonly isExpected?: true;
-}): 'failed' | 'warning' {
+  readonly guess?: Guess;
+}): Exclude<OutcomeStatus, 'ok'> {
+  if (guess !== undefined) return guessMark(guess);
   return month === 0 && only === undefined && !isExpected ? 'failed' : 'warning';
 }
 

@@ -9,7 +9,7 @@ import type { BreachResult } from './breach-result';
 import type { NextStep } from './next-step';
 import type { OperationResult } from './operation-result';
 import type { AnswerOutcome, ObjectiveName, OutageNowResult } from './outcome';
-import type { Overload } from './overload';
+import type { GuessedOverload, Overload } from './overload';
 import type { Resource } from './resource';
 import type { Safety } from './safety';
 import type { Service } from './service';
@@ -312,6 +312,8 @@ export interface LoadResult {
   readonly before: number;
   readonly peak: number;
   readonly atMs: number;
+  /** Set if the peak is a shortage only by a guess. */
+  readonly guess?: GuessedOverload;
 }
 
 /** What an application sees. */

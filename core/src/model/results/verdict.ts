@@ -10,6 +10,7 @@ import {
   type AnswerOutcome,
   type Condition,
   type ConditionName,
+  type GuessNote,
   headlineOf,
   type OutcomeStatus,
 } from './outcome';
@@ -41,6 +42,8 @@ export interface Trouble {
   readonly likelyHolds?: boolean;
   /** True for a warning that leaves the database unharmed, so that a headline speaks of the database first. */
   readonly isAboutMonitoring?: boolean;
+  /** Set if the trouble rests on a guessed load. */
+  readonly guess?: Unrendered<GuessNote> | undefined;
 }
 
 /**
@@ -78,9 +81,11 @@ export function verdictOf(
   okHeadlines: readonly Message[],
 ): Unrendered<AnswerOutcome> {
   const rank = ({ status }: Trouble) => statuses.indexOf(status);
-  const [worst] = checks
+  const troubles = checks
     .flatMap((check) => (check.trouble ? { ...check.trouble, what: check.what } : []))
     .sort((a, b) => rank(b) - rank(a) || (b.weight ?? 0) - (a.weight ?? 0));
+  const [worst] = troubles;
+  const guess = troubles.find((one) => one.guess && one.status === worst?.status)?.guess;
   const clauses = checks.flatMap(({ rests = [] }) => rests).flatMap(({ clause }) => clause ?? []);
   const shownClauses =
     worst?.status === 'failed' ? [] : withoutRepeats(clauses).slice(0, maxShownAssumptions);
@@ -88,6 +93,7 @@ export function verdictOf(
     ...headlineOf(worst?.status ?? 'ok', ...(worst?.headlines ?? okHeadlines)),
     ...(worst && { decidedBy: worst.what }),
     conditions: checks.map(conditionOf),
+    ...(guess && { guess }),
     ...(shownClauses.length > 0 && {
       assumes: message(assumesTemplate, { clauses: joined(shownClauses, 'semicolon') }),
     }),
@@ -104,12 +110,13 @@ export function withCheck(
   winsTies = false,
 ): Unrendered<AnswerOutcome> {
   const conditions = [...outcome.conditions, conditionOf(check)];
-  const { status = 'ok', headlines = [] } = check.trouble ?? {};
+  const { status = 'ok', headlines = [], guess } = check.trouble ?? {};
   const givesHeadline = winsTies ? !isWorse(outcome.status, status) : isWorse(status, outcome.status);
   if (!givesHeadline || status === 'ok') return { ...outcome, conditions };
   const keptAssumptions = status !== 'failed' &&
     outcome.assumes !== undefined && { assumes: outcome.assumes };
-  return { ...headlineOf(status, ...headlines), decidedBy: check.what, conditions, ...keptAssumptions };
+  const headline = headlineOf(status, ...headlines);
+  return { ...headline, decidedBy: check.what, conditions, ...keptAssumptions, ...(guess && { guess }) };
 }
 
 /** Returns a verdict as whole sentences: the reason of each failed condition, or the headline if none has failed. */
@@ -128,5 +135,6 @@ function conditionOf({ what, trouble, rests = [] }: Check): Unrendered<Condition
     status: trouble?.status ?? 'ok',
     rests: [...new Set(rests.flatMap(({ sources }) => sources))],
     ...(reason && { reason }),
+    ...(trouble?.guess && { guess: trouble.guess.load }),
   };
 }

@@ -19,6 +19,7 @@ import { carriesLoad } from './companions';
 import { type Forecast, forecastOf } from './forecast/forecast';
 import { type GrowthFactors, growthFactorsOf } from './forecast/growing';
 import { type End, lazyInterval } from './intervals';
+import { hasCpuFormula } from './measured/query-class';
 import { statedFillWorks } from './measured/stated-fill';
 import { memoryLoadsByComponent } from './memory/loads';
 import { type FilledSheet, fillSheet } from './sheet';
@@ -200,10 +201,7 @@ function cpuWorks(source: WorkSource): Work[] {
  * plan overrides a cost formula.
  */
 function costByCores(plan: Subject['plan'], role: SizedRole, medianCores: number): Work['costFactorOn'] {
-  const costFormulas = ['cost', 'cores_modelled', 'cores_needed', 'servers_for_load'].map(
-    (name) => `${role}_${name}`,
-  );
-  if (role === 'pd' || plan?.formulas.some(({ name }) => costFormulas.includes(name))) return undefined;
+  if (role === 'pd' || hasCpuFormula(plan, role)) return undefined;
   const { idleCores } = calibration.coefficients;
   return (cores) => (1 + idleCores / cores) / (1 + idleCores / medianCores);
 }

@@ -3,6 +3,7 @@
 import { sampleAdvice } from '../../answers/actions/measuring/sample-commands';
 import { shellWord } from '../../answers/actions/shell';
 import { type Format, formatIn, type Language, render, tr } from '../../base/messages/message';
+import { punctuation } from '../../base/messages/punctuation';
 import type { NextStep } from '../../model/results/next-step';
 import { type OutcomeStatus, statusMarks } from '../../model/results/outcome';
 import type { Warned } from '../../model/results/results';
@@ -96,7 +97,17 @@ export function summaryOf(
   }: Partial<Summary> & Pick<Summary, 'subject'> & { readonly isUrgent?: boolean },
 ): Summary {
   const { assumptions, errors, outcome, now: currentOutage } = result;
-  const { notes = [], next = [], sections = [] } = parts;
+  const { notes = [], sections = [] } = parts;
+  // A guess and the way to measure it come before any other step, unless the explanation has both already.
+  const guess =
+    outcome.guess && !parts.explanation?.includes(outcome.guess.advice) ? outcome.guess : undefined;
+  const next = [
+    ...(guess ? [{ title: guess.advice, commands: [], keys: [guess.key] }] : []),
+    ...(parts.next ?? []),
+  ];
+  const explanation = [guess?.sentence, parts.explanation]
+    .filter(Boolean)
+    .join(punctuation(options.language).sentence);
   const format = formatIn(options.language);
   const fixErrorsStep: NextStep = {
     title: format(messages.fixErrors),
@@ -114,6 +125,7 @@ export function summaryOf(
     outcome,
     figures: [],
     ...parts,
+    ...(guess && { explanation }),
     subject: [...withFigureDays(parts.subject, result, options.language), result.path],
     notes: [
       ...(currentOutage === undefined && !isUrgent

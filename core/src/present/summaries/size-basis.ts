@@ -11,7 +11,7 @@ import { leftColumn, markedValue, rightColumn } from './parts';
 
 /** Returns the section of a need. Empty if it has no arithmetic. */
 export function basisSection(
-  { basis, present }: Pick<Need, 'basis' | 'present'>,
+  { basis, present, short }: Pick<Need, 'basis' | 'present' | 'short'>,
   language: Language,
 ): Section[] {
   if (basis === null) return [];
@@ -24,18 +24,23 @@ export function basisSection(
       isEnough,
     };
   });
-  return [sectionOf(rendered<Reason>({ title, sum, headings, rows, notes: note ? [note] : [] }, language))];
+  const reason = rendered<Reason>({ title, sum, headings, rows, notes: note ? [note] : [] }, language);
+  return [sectionOf(reason, short?.guess !== undefined)];
 }
 
 /** Returns the arithmetic of a remedy. Without one, it is that of the components that are short. */
 export function shortageSections(needs: readonly Need[], language: Language, remedy?: Remedy): Section[] {
+  const isGuess =
+    needs.some(({ short }) => short) && needs.every(({ short }) => short === null || short.guess);
   return (
-    remedy?.reasons?.map(sectionOf) ??
+    remedy?.reasons?.map((reason) => sectionOf(reason, isGuess)) ??
     needs.flatMap((need) => (need.short === null ? [] : basisSection(need, language)))
   );
 }
 
-function sectionOf({ title, sum, headings, rows, notes }: Reason): Section {
+/** With `isGuess`, a row beyond the limit is no failure. */
+function sectionOf({ title, sum, headings, rows, notes }: Reason, isGuess: boolean): Section {
+  const beyond = isGuess ? 'warning' : 'failed';
   const last = headings.length - 1;
   return {
     id: 'basis',
@@ -46,7 +51,7 @@ function sectionOf({ title, sum, headings, rows, notes }: Reason): Section {
         (index > 0 && index < last ? rightColumn : leftColumn)(heading),
       ),
       rows: rows.map(({ cells, isEnough }) =>
-        cells.map((cell, index) => (index === last ? markedValue(isEnough ? 'ok' : 'failed', cell) : cell)),
+        cells.map((cell, index) => (index === last ? markedValue(isEnough ? 'ok' : beyond, cell) : cell)),
       ),
     },
     items: notes,

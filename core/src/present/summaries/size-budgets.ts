@@ -3,7 +3,15 @@
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { advisedPdBytes } from '../../base/facts/hardware';
-import { formatIn, type Language, render, tr, translate } from '../../base/messages/message';
+import {
+  formatIn,
+  type Language,
+  type Message,
+  message,
+  render,
+  tr,
+  translate,
+} from '../../base/messages/message';
 import {
   naturalByteFamily,
   printBytes,
@@ -32,6 +40,7 @@ import { leftColumn, rightColumn } from './parts';
 type PartName = BudgetPart['name'];
 
 const messages = {
+  andGuessed: tr('{use} + {bytes} guessed'),
   of: tr('{used} of {total}'),
   needs: tr('needs ≥ {bytes}'),
   needsMemory: tr('needs {bytes}'),
@@ -155,6 +164,20 @@ export function usedBytesOf({ parts }: Pick<Budget, 'parts'>): number {
   return sum(parts.map(({ name, bytes }) => (name === 'repair' || name === 'reserve' ? 0 : bytes.mid)));
 }
 
+/** Prints a use such as `73 % of 2 TB`. A stated fill stays as it was stated, and guessed files stand beside it. */
+export function printBudgetUse(
+  budget: Pick<Budget, 'parts' | 'guessedBytes' | 'statedFill'>,
+  totalBytes: number,
+): Message {
+  const { guessedBytes, statedFill } = budget;
+  if (guessedBytes === undefined || statedFill === undefined)
+    return printUse(usedBytesOf(budget), totalBytes);
+  return message(messages.andGuessed, {
+    use: printUse(statedFill * totalBytes, totalBytes),
+    bytes: printBytes(guessedBytes, 'decimal', 'rough'),
+  });
+}
+
 /** Returns a cell such as `73 % of 64 GiB`. If the total is unknown, it shows the size to buy for the horizon. */
 export function budgetUseCell(result: QuickSizeResult, budget: Budget, language: Language): Cell {
   const status = budgetMark(budget);
@@ -163,7 +186,7 @@ export function budgetUseCell(result: QuickSizeResult, budget: Budget, language:
   const text =
     tidbMemoryText(budget, result.memoryUse, language) ??
     (totalBytes && isMainPartKnown(budget)
-      ? render(printUse(usedBytesOf(budget), totalBytes), language)
+      ? render(printBudgetUse(budget, totalBytes), language)
       : (unknownMemoryText(budget, later, language) ??
         printUsedOfTotal(budget, later.neededBytes.mid, language)));
   return status === 'ok' || status === 'unknown' ? text : { text: `${statusMarks[status]} ${text}`, status };

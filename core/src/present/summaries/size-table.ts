@@ -168,7 +168,8 @@ function cpuCell({ uses, needs, outcome }: QuickSizeResult, component: Component
   const cpu = uses.find((use) => use.component === component && use.resource === 'cpu');
   if (cpu === undefined) return '';
   const share = printShare(cpu.use, 'rough');
-  const cores = needs.find((need) => need.component === component)?.each.cores;
+  const own = needs.find((need) => need.component === component);
+  const [cores, guess] = [own?.each.cores, own?.short?.guess];
   const isAssumed = outcome.conditions.some(({ rests }) =>
     rests.includes(`hardware.${roleOf(component)}.cpu`),
   );
@@ -177,7 +178,7 @@ function cpuCell({ uses, needs, outcome }: QuickSizeResult, component: Component
       isAssumed && cores
         ? formatIn(language)(messages.ofCores, { share, cores: printNumber(cores) })
         : render(cpu.isEstimated && cpu.use >= 0.01 ? message(messages.about, { share }) : share, language),
-    status: cpu.month === 0 ? 'failed' : undefined,
+    status: cpu.month === 0 ? shortageMark({ month: 0, ...(guess && { guess }) }) : undefined,
   };
 }
 

@@ -85,7 +85,7 @@ const workloadKeys = ['workload.data', 'workload.qps'];
 export function sizeSummary(result: SizeResult, options: SummaryOptions): Summary {
   const { language } = options;
   const format = formatIn(language);
-  const { cluster, profile, outcome, latency, saving, queryCost } = result;
+  const { cluster, profile, outcome, latency, saving } = result;
   if (result.unread !== undefined)
     return summaryOf(withFields(result, { assumptions: [] }), options, { subject: [cluster] });
   const months = horizonMonthsOf(result);
@@ -139,7 +139,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
     result.expected?.sentence,
     result.noRemedy ?? saving?.sentence,
     result.laterOrder?.startsWith(outcome.headline) ? undefined : result.laterOrder,
-    queryCost?.doubt,
+    guessSentences(result, language),
   ].filter((sentence) => sentence !== undefined);
   const purchases = result.additions.length > 0 ? (chosenRemedy(result)?.purchases ?? []) : [];
   const parts = {
@@ -201,6 +201,16 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
   );
   const step = { title: format(messages.stateWorkload), commands: [command], keys: workloadKeys };
   return { ...summary, next: [...summary.next, step] };
+}
+
+/** Returns the sentences on the guesses that an order or the mark rests on, and on how to measure them. */
+export function guessSentences(
+  { outcome: { guess }, queryCost }: Pick<SizeResult, 'outcome' | 'queryCost'>,
+  language: Language,
+): string | undefined {
+  const doubt = queryCost?.doubt;
+  const own = guess && !doubt?.includes(guess.advice) ? [guess.sentence, guess.advice] : [];
+  return [...own, ...(doubt ? [doubt] : [])].join(punctuation(language).sentence) || undefined;
 }
 
 /** Returns the measurements of the components that may need more nodes than they have or are ordered, the best first. */

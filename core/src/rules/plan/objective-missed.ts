@@ -22,7 +22,8 @@ export const objectiveMissed: Rule = {
   title: tr('The cluster misses an objective of its plan file'),
   usesSample: true,
   check: function* (cluster, context) {
-    for (const { status, objective, cause, at, message: why } of unmetObjectives(cluster, context.plan)) {
+    for (const judgement of unmetObjectives(cluster, context.plan)) {
+      const { status, objective, cause, at, message: why, unproved } = judgement;
       // Another rule may report the same cause in more detail, or at another objective. If that rule finds something,
       // this rule skips the objective.
       const specificRule = objective === 'p99' ? p99TooLow : cause === 'quorum' ? rpoNotKept : undefined;
@@ -33,7 +34,14 @@ export const objectiveMissed: Rule = {
         cause === 'capacity' && objective !== 'p99'
           ? moreNodesRemedy(describeCluster(cluster, context.plan), context)
           : {};
-      yield { at, template: messages.missed, args: { why }, judgesLoad: cause === 'capacity', ...remedy };
+      yield {
+        at,
+        template: messages.missed,
+        args: { why },
+        judgesLoad: cause === 'capacity',
+        guess: unproved?.guess,
+        ...remedy,
+      };
     }
   },
 };

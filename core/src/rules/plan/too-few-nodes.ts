@@ -9,7 +9,7 @@ import { wantedLosses } from '../../answers/judge/losses';
 import type { Order } from '../../answers/size/order';
 import { guessesOf, orderTrouble } from '../../answers/size/outcome';
 import { ordersOf } from '../../answers/size/verdict/accepted-orders';
-import { wholeSteps } from '../../answers/size/verdict/order-headline';
+import { orderHeadlines, wholeSteps } from '../../answers/size/verdict/order-headline';
 import { unhashed } from '../../base/findings/fingerprint';
 import { tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
@@ -80,20 +80,24 @@ export const tooFewNodes: Rule = {
       : [];
     for (const order of ordersToReport) {
       const guesses = guessesOf(description);
-      const shortage = orderTrouble([order], wholeSteps([order]), guesses);
+      const shortage = orderTrouble(description, [order], wholeSteps([order]));
       // A shortage that rests on the assumed sizes of a policy's tables is a note. One on guessed hardware is left out.
       const isCertain = shortage?.status === 'failed';
       const restsOnTables = guesses.some(
         ({ component, resource, missing }) =>
           component === order.component && resource === order.because && missing === 'workload',
       );
-      const headline = isCertain || restsOnTables ? shortage?.headlines[0] : undefined;
+      const guess = shortage?.guess;
+      const [headline] = guess
+        ? orderHeadlines([order], wholeSteps([order]), undefined)
+        : ((isCertain || restsOnTables) && shortage?.headlines) || [];
       if (headline === undefined) continue;
       // The fix adds the whole order of `size`, so that it leaves no shortage.
       const fix = moreNodesFix(description, ordersOf(description), clusters);
       yield {
         at: countPlace(cluster, roleOf(order.component)),
-        severity: isCertain ? 'warning' : 'information',
+        guess,
+        severity: isCertain || guess ? 'warning' : 'information',
         judgesLoad: order.because !== 'failures',
         template: messages.order,
         args: { order: unhashed(headline) },

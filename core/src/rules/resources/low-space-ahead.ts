@@ -1,7 +1,9 @@
+import { guessNoteOf } from '../../answers/conditions/guesses';
 import { unhashed } from '../../base/findings/fingerprint';
 import { tr } from '../../base/messages/message';
 import { monthDays } from '../../base/units/day';
 import { monthMs, printDuration, printShare } from '../../base/units/print';
+import { atLowEnd, guessedLoadIn } from '../../model/capacity/guesses';
 import { diskLimitsOf } from '../../model/disks/account/limits';
 import { isAnyDiskFullerThan } from '../../model/disks/fill-date';
 import { deadlineName } from '../../model/results/size/dates';
@@ -34,8 +36,12 @@ export const lowSpaceAhead: Rule = {
     if (filled === undefined || filled.month === 0) return;
     const days = Math.max(1, filled.daysLeft);
     const ms = days < 2 * monthDays ? (days / monthDays) * monthMs : Math.floor(days / monthDays) * monthMs;
+    const load = guessedLoadIn(description, 'disk-space', 'tikv');
+    const isGuess =
+      load && !isAnyDiskFullerThan(atLowEnd(description), maxDiskFill, { month: monthsAhead, end: 'mid' });
     yield {
       at: sectionKey(cluster, 'tikv'),
+      guess: isGuess ? guessNoteOf(description, { load }) : undefined,
       // A duration would count from the day of the figures, but a reader counts from today.
       template: forecast.today
         ? tr('The disks stay below {share} until {time}. PD then puts no more replicas on them.')

@@ -1,3 +1,4 @@
+import { guessNoteOf } from '../../answers/conditions/guesses';
 import { usableBytes } from '../../answers/size/usable';
 import { tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
@@ -29,7 +30,9 @@ export const lowSpace: Rule = {
     if (sizing === undefined || disk === undefined || disk.standing === 'measured') return;
     const { description, sheet, subject, maxDiskFill } = sizing;
     const share = printShare(disk.limits.lowSpace);
-    const place = { at: sectionKey(cluster, 'tikv'), related: [relatedPlannedData(sizing)] };
+    const guess =
+      disk.withoutGuess !== undefined ? guessNoteOf(description, { load: 'other-files' }) : undefined;
+    const place = { at: sectionKey(cluster, 'tikv'), related: [relatedPlannedData(sizing)], guess };
     const isRefusing = disk.state === 'refusing';
     if (isRefusing || statedFillOf(subject)) {
       const template = isRefusing ? messages.refusing : messages.stated;

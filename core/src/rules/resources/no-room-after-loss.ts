@@ -3,6 +3,7 @@
  * copies.
  */
 
+import { guessNoteOf } from '../../answers/conditions/guesses';
 import { repairAfter } from '../../answers/judge/after-loss';
 import { modelsToJudge, wantedLosses } from '../../answers/judge/losses';
 import { message, tr } from '../../base/messages/message';
@@ -48,11 +49,11 @@ export const noRoomAfterLoss: Rule = {
       .flatMap(({ domains: [domain], after: { repair } }) =>
         repair === undefined || repair.cause === 'repair-off' || repair.cause === 'unknown-room'
           ? []
-          : { domain, cause: repair.cause, component: repair.component },
+          : { domain, cause: repair.cause, component: repair.component, guess: repair.guess },
       );
     const worst = blockedRepairs.find(({ cause }) => cause === 'no-room') ?? blockedRepairs[0];
     if (model === undefined || worst === undefined) return;
-    const { domain, cause, component } = worst;
+    const { domain, cause, component, guess } = worst;
     const roleKey = component === 'tikv' ? 'stores' : component;
     // The finding points to the first store of the lost domain. A domain lists indexes into the model's nodes.
     const firstLostNode = model.byRole[roleKey][domain[roleKey][0] ?? -1];
@@ -66,6 +67,7 @@ export const noRoomAfterLoss: Rule = {
       at:
         cluster.instances.find(({ id }) => id === firstLostNode?.id)?.head ?? sectionKey(cluster, component),
       severity: isCertain ? 'warning' : 'information',
+      guess: guess && guessNoteOf(description, guess),
       template: messages[cause],
       args: {
         failure: partName(domain.path, { withLevel: true }),

@@ -6,7 +6,7 @@
 import { punctuation, remembered, tr, translate, withFields } from '#core/base';
 import { filesHeadline } from '#core/commands';
 import type { ClusterReport, SizeResult } from '#core/model';
-import { doubtsOf, queryCostLine, sizeSummary } from '#core/present';
+import { doubtsOf, guessSentences, queryCostLine, sizeSummary } from '#core/present';
 import { chipRows, missingValuesRow } from '../acts/chips';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
@@ -53,9 +53,9 @@ function drawTab(
   const steps = html`${nextSteps(next, view)}${button && html`<p class="acts">${button}</p>`}`;
   // A date to buy by may rest on an estimate, so the way to measure it stays in view.
   const doubt = size.additions.length > 0 ? doubtsOf(size)[0]?.sentence : undefined;
-  const { queryCost } = size;
+  const guess = guessSentences(size, language);
   const leading = [
-    ...(queryCost?.doubt ? [{ text: queryCost.doubt }] : []),
+    ...(guess ? [{ text: guess }] : []),
     ...notes.filter(({ text, isEssential }) => isEssential || text === doubt),
   ];
   const costNotes = queryCostLine(size, language)

@@ -4,7 +4,7 @@
  */
 
 import { orderReasons } from '#core/answers';
-import { render, tr, translate } from '#core/base';
+import { punctuation, render, tr, translate } from '#core/base';
 import { type ClusterReport, type Headline, hasSameCause, verdictSentence } from '#core/model';
 import { surviveSummary } from '#core/present';
 import type { ReportTab } from '../../protocol/requests';
@@ -61,6 +61,9 @@ export function leadOf(cluster: ClusterReport, outcomes: TabHeadlines, view: Vie
       button: capacityView(cluster, view).button,
     };
   }
+  const { guess } = [survive?.outcome, size?.outcome].find((one) => one && hasSameCause(one, overall)) ?? {};
+  if (guess !== undefined)
+    return { outcome, reason: guess.sentence + punctuation(language).sentence + guess.advice };
   // If survival is unknown, the first suggested step says which facts are missing.
   if (outcome.status === 'unknown' && overall?.topic === 'failures' && survive !== undefined) {
     const [{ title = '', keys = [] } = {}] = surviveSummary(survive, { language, input }).next;

@@ -31,6 +31,7 @@ import {
   arePriced,
   componentName,
   doubtsOf,
+  guessSentences,
   leftColumn,
   ordersTable,
   printNodeHardware,
@@ -192,7 +193,14 @@ export function requestOf(
       ...section(messages.machines, isIdle ? machines : undefined),
       ...section(
         messages.doubts,
-        prose(unknownText, ...otherFiles, size.queryCost?.doubt, size.ifFaster, ...doubts, outcome.assumes),
+        prose(
+          unknownText,
+          ...otherFiles,
+          guessSentences(size, language),
+          size.ifFaster,
+          ...doubts,
+          outcome.assumes,
+        ),
       ),
     ],
   };
@@ -242,7 +250,7 @@ function newClusterLead({ needs }: SizeResult, language: Language): string {
 
 /** Says what runs short and from when, if nothing is done. */
 function shortageSentences(
-  { needs, additions: [first], outcome, uses, today, expected }: SizeResult,
+  { needs, additions: [first], outcome, uses, budgetsToday, today, expected }: SizeResult,
   language: Language,
 ): string[] {
   if (first === undefined)
@@ -258,11 +266,14 @@ function shortageSentences(
     const [disk, other] = isEstimated
       ? [messages.estimatedDisk, messages.estimatedUse]
       : [messages.disk, messages.use];
+    const isDisk = deciding?.resource === 'disk-space';
+    const { statedFill } =
+      (isDisk && need.component === 'tikv' && budgetsToday.find((one) => one.statedFill)) || {};
     const figure =
       deciding &&
-      format(deciding.resource === 'disk-space' ? disk : other, {
+      format(isDisk ? disk : other, {
         name: componentName(need.component, language),
-        use: printShare(deciding.use, isEstimated ? 'rough' : 'usual'),
+        use: printShare(statedFill ?? deciding.use, isEstimated ? 'rough' : 'usual'),
         resource: format(resourceNames[deciding.resource]),
       });
     return [figure ?? [], orderReasons(need, today).map((reason) => render(reason, language))].flat();

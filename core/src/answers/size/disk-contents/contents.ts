@@ -15,11 +15,15 @@ const messages = {
   both: tr('First check for other files (`du`) and for a stalled GC (`pd-ctl service-gc-safepoint`).'),
 };
 
-/** Returns what fills the fullest disks of TiKV, or that of the store at `address`. `horizon` is in months. */
+/**
+ * Returns what fills the fullest disks of TiKV, or that of the store at `address`. `horizon` is in months. With
+ * `isGuessNamed`, the answer already asks for the other files.
+ */
 export function diskContentsOf(
   cluster: Description,
   horizon: number,
   address?: string,
+  isGuessNamed = false,
 ): Unrendered<DiskContents> {
   const shown = shownDiskOf(cluster, address);
   const { account: disk, isTypical = false, otherFiles = 'unseen', wordings: [seen] = [] } = shown ?? {};
@@ -36,7 +40,7 @@ export function diskContentsOf(
   if (store === undefined || !isUseMeasured(cluster)) return { ...known, next: [] };
   return {
     ...known,
-    unseen: message(otherFiles === 'unseen' ? messages.both : messages.gc),
+    unseen: message(otherFiles === 'unseen' && !isGuessNamed ? messages.both : messages.gc),
     next: [
       ...(otherFiles === 'small' ? [] : [otherFilesStep(cluster, store, trial?.isEnoughToday)]),
       gcStep(cluster),
@@ -62,7 +66,8 @@ export function diskContentsIfShort(
   horizon: number,
 ): Unrendered<DiskContents> | undefined {
   const isShort = orders.some(isOrderForSpace) || exceedsTikvDisk(cluster, horizon);
-  return isShort ? diskContentsOf(cluster, horizon) : undefined;
+  const isGuessNamed = orders.some(({ short }) => short?.guess?.load === 'other-files');
+  return isShort ? diskContentsOf(cluster, horizon, undefined, isGuessNamed) : undefined;
 }
 
 export function isOrderForSpace({ component, short, because }: Order): boolean {

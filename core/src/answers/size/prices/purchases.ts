@@ -8,7 +8,7 @@ import type { Unrendered } from '../../../base/messages/rendered';
 import { monthDays } from '../../../base/units/day';
 import type { Instance, Resources } from '../../../input/cluster/cluster';
 import { isMachineLevel, isZoneLevel } from '../../../input/cluster/level-names';
-import { followsHardware, measuredRoles, measuresRole } from '../../../input/formats/plan/plan';
+import { followsHardware } from '../../../input/formats/plan/plan';
 import { type Description, describeCluster } from '../../../model/description/describe';
 import { domainOf } from '../../../model/description/nodes';
 import { type HardwareChange, type HardwareResource, printAmount } from '../../../model/difference/hardware';
@@ -64,17 +64,6 @@ const fieldsOf: Readonly<Record<HardwareResource, readonly (keyof Resources)[]>>
 };
 
 type Sized = Pick<Need, 'component' | 'present' | 'each' | 'short'>;
-
-/** Returns true if the plan says that the cluster does not exist yet. Dumps and measured nodes show that it does. */
-export function isNewCluster({ demand, dumps }: Description): boolean {
-  const { cluster, plan } = demand.subject;
-  return (
-    plan?.isUndeployed === true &&
-    dumps.length === 0 &&
-    cluster.base === undefined &&
-    !measuredRoles.some((role) => measuresRole(plan, role))
-  );
-}
 
 /** Returns the ids of the new nodes, and the hardware that grows. */
 export function boughtIn(proposal: Proposal): {

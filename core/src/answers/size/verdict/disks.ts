@@ -15,6 +15,7 @@ import { type Check, type Trouble, trouble } from '../../../model/results/verdic
 import { componentNames, instancesOf, roleOf } from '../../../model/sizing/components';
 import { growsByBytes } from '../../../model/sizing/forecast/rates';
 import { hasUnweighedFiles, statedFillOf } from '../../../model/sizing/measured/stated-fill';
+import { judgedByStanding } from '../../conditions/guesses';
 import { reserveShortageOf } from '../../conditions/reserve-shortage';
 
 const messages = {
@@ -96,7 +97,10 @@ export function diskCheck(
   orderedComponents: readonly Component[],
 ): Check {
   const diskSizeMessage = openBesideShare(cluster) ?? diskOrderMessages(cluster, horizon)[0];
-  const smallDisk = smallDiskTrouble(cluster, horizon, orderedComponents) ?? reserveTrouble(cluster);
+  const smallDisk =
+    judgedByStanding(cluster, ['disk-space', 'tikv'], (one) =>
+      smallDiskTrouble(one, horizon, orderedComponents),
+    ) ?? reserveTrouble(cluster);
   return {
     what: 'disks',
     trouble:

@@ -21,10 +21,10 @@ import { componentNames } from '../../../model/sizing/components';
 import { type Demand, demandOf } from '../../../model/sizing/demand';
 import { lazyInterval } from '../../../model/sizing/intervals';
 import { isCpuEstimated, queryClassOf, withCostPerQuery } from '../../../model/sizing/measured/query-class';
+import { adviceToMeasure } from '../../conditions/guesses';
 import { type Counter, countersOf } from '../count-nodes';
 import { assumedHeadroomOf } from '../holds/holds';
 import type { Order } from '../order';
-import { isNewCluster } from '../prices/purchases';
 
 const classTexts: Readonly<Record<QueryClass, Template>> = {
   unknown: tr('about {times}, assumed for an application'),
@@ -42,8 +42,6 @@ const messages = {
   order: tr('This rests on a guess: a query takes {times}.'),
   fewer: tr('With cached prepared statements, {nodes} would do.'),
   same: tr('Cached prepared statements would not lower the count.'),
-  measure: tr('Before you buy, measure the CPU use at the peak.'),
-  trial: tr('Before you buy, run a trial with real traffic.'),
 };
 
 /** Returns the assumed cost of a query. It is undefined if no figure rests on it. */
@@ -116,7 +114,8 @@ export function doubtedQueryCostOf(
     const isForCpu = cost.ms[role] && order?.short && order.because === 'cpu';
     return isForCpu && countWith('simple', role) < order.count.mid ? { role, ordered: order.count.mid } : [];
   });
-  if (guessed.length === 0) return cost;
+  const [first] = guessed;
+  if (first === undefined) return cost;
   const times = listOf(guessed.map(({ role }) => queryTimeOn(demand, role)));
   const sentences = [message(messages.order, { times })];
   if (cost.class !== 'typical') {
@@ -127,6 +126,6 @@ export function doubtedQueryCostOf(
     const isFewer = counts.some(({ count, ordered }) => count < ordered);
     sentences.push(isFewer ? message(messages.fewer, { nodes }) : message(messages.same));
   }
-  sentences.push(message(isNewCluster(described) ? messages.trial : messages.measure));
+  sentences.push(adviceToMeasure(described, first.role));
   return { ...cost, doubt: paragraph(sentences) };
 }

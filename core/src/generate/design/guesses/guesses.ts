@@ -6,7 +6,6 @@
 import { commandsToMeasure } from '../../../answers/actions/measuring/sample-commands';
 import { countersOf } from '../../../answers/size/count-nodes';
 import { cents } from '../../../answers/size/prices/bill';
-import { isNewCluster } from '../../../answers/size/prices/purchases';
 import { sum } from '../../../base/collections/sum';
 import { formatIn, type Language, type Message, message, render, tr } from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';
@@ -16,6 +15,7 @@ import { type Printed, printNumber } from '../../../base/units/print';
 import { placedFleetOf } from '../../../model/capacity/assumed-domains';
 import { judgedUsages } from '../../../model/capacity/judge';
 import type { Description } from '../../../model/description/describe';
+import { isNewCluster } from '../../../model/description/new-cluster';
 import type { Design, Guess } from '../../../model/results/design-result';
 import { billedMonthInputs } from '../../../model/sizing/billed-month';
 import { componentNames } from '../../../model/sizing/components';

@@ -3,6 +3,7 @@
  * canonical units, such as bytes and milliseconds.
  */
 
+import type { GuessedLoad } from '../../../base/facts/guessed-loads';
 import type { CostPerQuery } from '../../../base/facts/query-costs';
 import type { MapNode, Place } from '../../../base/text/tree/node';
 import type { Day } from '../../../base/units/day';
@@ -33,6 +34,8 @@ export interface Plan {
   readonly asOf?: Sourced<Day>;
   /** The day on which the plan is judged, if that is after `asOf`. `planOn` sets it. */
   readonly today?: Day;
+  /** The guesses that are taken at their low ends. No file states this: `atLowEnd` sets it. */
+  readonly atLowEnds?: readonly GuessedLoad[];
   readonly workload: Workload;
   readonly observed: Observed;
   readonly objectives: Objectives;

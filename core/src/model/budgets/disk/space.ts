@@ -12,11 +12,13 @@ import { derivedSource } from '../../../engines/formula/formula';
 import type { Sheet } from '../../../engines/formula/sheet';
 import type { Instance } from '../../../input/cluster/cluster';
 import { instanceSettings } from '../../../input/config/instance-settings';
+import { guessedLoadsOf } from '../../capacity/guesses';
 import { isBeyond } from '../../capacity/usage';
 import type { Description } from '../../description/describe';
 import { type Disk, usedDisks } from '../../description/disks';
 import { holdsRegions } from '../../description/stores';
 import { storeDisks } from '../../disks/account/store-disks';
+import { fillWithoutGuess } from '../../disks/fills';
 import { sources } from '../../sizing/assumptions';
 import { instancesOf } from '../../sizing/components';
 import type { Demand } from '../../sizing/demand';
@@ -56,7 +58,8 @@ export function spaceBudgetsOf(cluster: Description, month: number): readonly Sp
     // computed once for each combination of parts and disk size.
     const singleInstanceCache = new Map<readonly DiskPart[], Map<string, SpaceBudget[]>>();
     const budgetOf = (disk: Disk) => {
-      const computeBudget = () => diskBudget(cluster, disk, partsOf);
+      const computeBudget = () =>
+        diskBudget(cluster, disk, partsOf).map((budget) => withGuessedBytes(cluster, budget, month));
       if (disk.instances.length > 1 || storeDisks(cluster).get(disk.instances[0].id)?.isOtherMeasured)
         return computeBudget();
       const bySize = cached(
@@ -69,6 +72,16 @@ export function spaceBudgetsOf(cluster: Description, month: number): readonly Sp
     };
     return [...usedDisks(cluster).flatMap(budgetOf), ...bucketBudgets(cluster, month)];
   });
+}
+
+/** Marks the bytes of a store's disk that are a guess, and adds the fill that the plan states without them. */
+function withGuessedBytes(cluster: Description, budget: SpaceBudget, month: number): SpaceBudget {
+  const storeIds = budget.instances.filter(holdsRegions).map(({ id }) => id);
+  const guessed = budget.parts.filter(({ of }) => of !== undefined && !storeIds.includes(of));
+  if (storeIds.length === 0 || guessed.length === 0 || !guessedLoadsOf(cluster).includes('other-files'))
+    return budget;
+  const statedFill = month === 0 ? fillWithoutGuess(cluster, storeIds[0]) : undefined;
+  return { ...budget, guessedBytes: bytesIn(guessed, 'mid'), ...(statedFill && { statedFill }) };
 }
 
 /** Returns only the budgets of the disks without a store. They need no placement, so they are cheap enough for a keystroke. */
@@ -109,15 +122,17 @@ function diskBudget(
     .filter(({ isOtherMeasured }) => isOtherMeasured);
   // A dump measures how much of the disk is used by anything other than the stores. If there is such a measurement, it
   // replaces the estimates for colocated instances.
+  const stores = instances.filter(holdsRegions);
+  const hasOnlyStores =
+    measuredDisks.length > 0 || (stores.length > 0 && subject.plan?.atLowEnds?.includes('other-files'));
   const allParts: SpaceBudget['parts'] = [
-    ...(measuredDisks.length > 0 ? instances.filter(holdsRegions) : instances).flatMap((instance) =>
+    ...(hasOnlyStores ? stores : instances).flatMap((instance) =>
       partsOf(instance).map((part) => ({ of: instance.id, ...part })),
     ),
     ...otherPart(sheet, sum(measuredDisks.map(({ otherBytes }) => otherBytes))),
   ];
   // The `textbook` profile follows TiDB's guide to capacity planning, which leaves no room for a repair.
   const countedParts = allParts.filter(({ name }) => !isTextbook || name !== 'repair');
-  const stores = instances.filter(holdsRegions);
   if (isTextbook && allParts.length === 0 && stores.every(({ tiflashMode }) => tiflashMode === 'write'))
     return [];
   const isNeedKnown = allParts.length > 0 && stores.every((store) => partsOf(store).length > 0);

@@ -13,6 +13,7 @@ export function isCpuEstimated({ plan, isTikvAlone }: Subject, role: QueryRole):
 export function queryClassOf(subject: Subject, role: QueryRole): QueryClass {
   const { costPerQuery, statements } = subject.plan?.workload ?? {};
   const isCounted = statements !== undefined || subject.isTikvAlone || !isCpuEstimated(subject, role);
+  if (subject.plan?.atLowEnds?.includes(role)) return 'simple';
   return costPerQuery?.value ?? (isCounted ? 'counted' : 'unknown');
 }
 

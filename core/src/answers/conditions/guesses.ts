@@ -1,0 +1,144 @@
+/** Turns a shortage that rests on a guess into its mark, its words and the advice to measure. Every answer uses them. */
+
+import { type GuessedLoad, measuredKeys } from '../../base/facts/guessed-loads';
+import { localized, type Message, message, render, tr } from '../../base/messages/message';
+import type { Unrendered } from '../../base/messages/rendered';
+import { printBytes, printShare } from '../../base/units/print';
+import { atLowEnd, guessedLoadIn } from '../../model/capacity/guesses';
+import { guessOf } from '../../model/capacity/serving-load';
+import type { Description } from '../../model/description/describe';
+import { isNewCluster } from '../../model/description/new-cluster';
+import { storeDisks } from '../../model/disks/account/store-disks';
+import { fillWithoutGuess } from '../../model/disks/fills';
+import { type Guess, type GuessNote, guessMark } from '../../model/results/outcome';
+import type { GuessedOverload } from '../../model/results/overload';
+import type { Resource } from '../../model/results/resource';
+import { isWorse, type Trouble } from '../../model/results/verdict';
+import { componentNames } from '../../model/sizing/components';
+
+const advice = {
+  cpu: {
+    ...tr('Measure {name}’s peak CPU in Grafana, and set {key}.'),
+    short: tr('Measure its use at the peak.'),
+  },
+  newCpu: {
+    ...tr('Before you buy, measure {name}’s CPU in a trial with real traffic.'),
+    short: tr('Measure its use in a trial with real traffic.'),
+  },
+  files: tr('Measure the other files on a TiKV disk with `du`, and set {key}.'),
+  newFiles: tr('Decide how much of a TiKV disk the other components may take, and set {key}.'),
+};
+
+const messages = {
+  cpu: tr('{name}’s CPU is a guess.'),
+  cpuRange: tr('{name}’s CPU is a guess: it may need {low} to {high}.'),
+  files: tr('Logs, metrics and temporary files on TiKV’s disks are a guess: up to {bytes} on one disk.'),
+  stated: tr(
+    'TiKV fills {fill} of a disk. Logs, metrics and temporary files beside it are a guess: up to {bytes}.',
+  ),
+  overloaded: tr('{name} may be overloaded'),
+  busy: tr('{name} may have little CPU left'),
+  full: tr('other files may fill the disks'),
+  probable: { ...tr('{name} is probably overloaded'), short: tr('{name} probably overloaded') },
+  probableAnd: tr('{name} is probably overloaded. If the guess holds, {claim}'),
+  cpuFirst: tr('Measure {name}’s CPU first. If the guess holds, {claim}'),
+  filesFirst: tr('Measure the other files first. If the guess holds, {claim}'),
+  onlyCpu: {
+    ...tr('Measure {name}’s CPU first: by a guess, it runs short'),
+    short: tr('Measure {name}’s CPU'),
+  },
+  onlyFiles: {
+    ...tr('Measure the other files first: by a guess, the disks run short'),
+    short: tr('Measure the other files'),
+  },
+};
+
+function argumentsOf(load: GuessedLoad) {
+  return { name: componentNames[load === 'other-files' ? 'tikv' : load], key: measuredKeys[load] };
+}
+
+/** Returns how to measure a load. A cluster that does not exist yet has nothing to read. */
+export function adviceToMeasure(cluster: Description, load: GuessedLoad, length?: 'short'): Message {
+  const isNew = isNewCluster(cluster);
+  if (load === 'other-files') return message(isNew ? advice.newFiles : advice.files, argumentsOf(load));
+  const template = isNew ? advice.newCpu : advice.cpu;
+  return message(length ? template.short : template, argumentsOf(load));
+}
+
+/** Returns what an answer says below its headline: which load is guessed, and how to measure it. */
+export function guessNoteOf(
+  cluster: Description,
+  { load, low, high }: Guess & Partial<GuessedOverload>,
+): Unrendered<GuessNote> {
+  const args = argumentsOf(load);
+  const sentence =
+    load === 'other-files'
+      ? filesSentence(cluster)
+      : low === undefined || high === undefined
+        ? message(messages.cpu, args)
+        : message(messages.cpuRange, {
+            ...args,
+            low: printShare(low, 'rough'),
+            high: printShare(high, 'rough'),
+          });
+  return { load, sentence, advice: adviceToMeasure(cluster, load), key: args.key };
+}
+
+function filesSentence(cluster: Description): Message {
+  const disks = [...storeDisks(cluster).values()];
+  const most = Math.max(...disks.map(({ otherBytes, sharedBy }) => otherBytes * sharedBy.length));
+  const [bytes, fill] = [printBytes(most, 'decimal', 'rough'), fillWithoutGuess(cluster)];
+  return fill === undefined
+    ? message(messages.files, { bytes })
+    : message(messages.stated, { bytes, fill: printShare(fill, 'rough') });
+}
+
+/** Returns what may happen at the middle of a guess, as a clause. `use` is the used fraction there. */
+export function guessedHarm({ load, isProbable }: Guess, use: number): Message {
+  if (load === 'other-files') return message(messages.full);
+  const template = isProbable ? messages.probable : use > 1 ? messages.overloaded : messages.busy;
+  return message(template, argumentsOf(load));
+}
+
+/** Returns the trouble of a shortage that vanishes at the low end. Its headlines name the guess before their own claim. */
+export function guessedTrouble(cluster: Description, guess: Guess, unproved: Trouble): Trouble {
+  const args = argumentsOf(guess.load);
+  const [withClaim, alone] =
+    guess.load === 'other-files'
+      ? [messages.filesFirst, messages.onlyFiles]
+      : guess.isProbable
+        ? [messages.probableAnd, messages.probable]
+        : [messages.cpuFirst, messages.onlyCpu];
+  return {
+    ...unproved,
+    status: guessMark(guess),
+    headlines: [
+      ...unproved.headlines.map((claim) => message(withClaim, { ...args, claim: asClause(claim) })),
+      message(alone, args),
+    ],
+    guess: guessNoteOf(cluster, guess),
+  };
+}
+
+/** Returns a headline with a small first letter, unless it begins with a name such as TiDB. */
+function asClause(headline: Message): Message {
+  return localized((language) =>
+    render(headline, language).replace(/^[A-Z](?=[a-z]*[ ,])/, (first) => first.toLowerCase()),
+  );
+}
+
+/**
+ * Returns the trouble that `judge` finds in a use of `resource`, with the mark that its standing allows. The low end is
+ * judged only if the middle is short.
+ */
+export function judgedByStanding(
+  cluster: Description,
+  [resource, scope]: readonly [Resource, string],
+  judge: (cluster: Description) => Trouble | undefined,
+): Trouble | undefined {
+  const found = judge(cluster);
+  const load = found && found.status !== 'unknown' ? guessedLoadIn(cluster, resource, scope) : undefined;
+  if (found === undefined || load === undefined) return found;
+  const isProved = !isWorse(found.status, judge(atLowEnd(cluster))?.status ?? 'ok');
+  return isProved ? found : guessedTrouble(cluster, guessOf(cluster, load), found);
+}
