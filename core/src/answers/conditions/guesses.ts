@@ -18,7 +18,7 @@ import { componentNames } from '../../model/sizing/components';
 
 const advice = {
   cpu: {
-    ...tr('Measure {name}’s peak CPU in Grafana, and set {key}.'),
+    ...tr('Measure {name}’s peak CPU, and set {key}.'),
     short: tr('Measure its use at the peak.'),
   },
   newCpu: {

@@ -333,7 +333,8 @@ export function orderTrouble(
     (a, b) =>
       Number(!a.guess?.isProbable) - Number(!b.guess?.isProbable) ||
       Math.max(0, a.daysToOrder) - Math.max(0, b.daysToOrder) ||
-      Number(Boolean(a.guess)) - Number(Boolean(b.guess)),
+      Number(Boolean(a.guess)) - Number(Boolean(b.guess)) ||
+      Number(a.guess?.load !== 'tidb') - Number(b.guess?.load !== 'tidb'),
   );
   return first?.guess && !isDue ? guessedTrouble(cluster, first.guess, order) : order;
 }
