@@ -164,7 +164,7 @@ export function change(
 ): Outcome<ChangeResult> {
   return call('change', [today, wanted], options, (validOptions) =>
     withSetKeys(linkFiles(today), validOptions, (before) =>
-      withSetKeys(linkFiles(wanted), { ...validOptions, inheritsPlan: true }, (after) =>
+      withSetKeys(linkFiles(wanted), { ...validOptions, todaysFiles: linkFiles(today) }, (after) =>
         planChange({ today: before, wanted: after }, validOptions),
       ),
     ),

@@ -17,6 +17,7 @@ import { mayHaveShortfall } from '../model/description/counted-copies';
 import { describeCluster } from '../model/description/describe';
 import type { InputFileResult, Warned } from '../model/results/results';
 import { scaledSizeNotes } from '../model/sizing/data-unit';
+import { higherQpsOf } from '../model/sizing/measured/higher-qps';
 import { chooseCluster } from '../workspace/choose-cluster';
 import type { InputFile } from '../workspace/files';
 import type { OpenedCluster } from '../workspace/proposal/proposal';
@@ -34,7 +35,7 @@ const messages = {
     'This answer is for the cluster after the scale-out in {path}. For today’s cluster, give only {base}.',
   ),
   undeployed: tr(
-    'This answer counts {count} stores that do not run yet, because observed.nodes says that they were added later.',
+    'This answer counts {count} stores that do not run yet, because observed.nodes or their placeholder addresses show that they are new.',
   ),
   changed: tr(
     'This answer is for the cluster after the change to {path}. For today’s cluster, give only {base}.',
@@ -120,6 +121,7 @@ export function answerOn<T extends Warned>(
     ...(running?.state.mergeNote ? [running.state.mergeNote] : []),
     ...unreadParts(cluster, workspace),
     ...(showsAmount ? [] : scaledSizeNotes(describeCluster(cluster, plan).demand)),
+    ...(showsAmount ? [] : [higherQpsOf(plan)?.note ?? []].flat()),
   ];
   const warnings = remarks.map((remark) => render(remark, language));
   const result = withErrors(answer.result, cluster, workspace, language);

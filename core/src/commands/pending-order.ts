@@ -17,11 +17,10 @@ import type { Result } from '../base/result';
 import type { Steps } from '../base/steps';
 import { changeBetween } from '../base/text/edit/checked-edits';
 import { copyInFlow } from '../base/text/edit/copy-yaml';
-import { withControlEdits } from '../generate/what-if/rewrite';
+import { withTotalsOf } from '../generate/what-if/rewrite';
 import { withoutDumps } from '../generate/what-if/without-dumps';
 import { planPath } from '../input/formats/plan/edit';
 import { type PlanEntry, planNodeAt, withPlanEntries } from '../input/formats/plan/entries';
-import { measuredRoles, measuresRole } from '../input/formats/plan/plan';
 import { describeCluster } from '../model/description/describe';
 import { isNewCluster } from '../model/description/new-cluster';
 import { chosenRemedy, type Remedy, type RemedyKind } from '../model/results/remedy';
@@ -169,16 +168,10 @@ function* withRemedy(
   kind: RemedyKind | undefined,
   options: RemedyOptions,
 ): Steps<Proposal> {
-  const { subject } = describeCluster(pending.cluster, pending.plan).demand;
   const size = quickSize(describeCluster(pending.cluster, pending.plan), options);
   if (!lacksCapacity(size.outcome)) return pending;
   // The remedies are tried on the files alone, which must therefore say on which nodes the measurements were made.
-  const entries = measuredRoles.flatMap((role) =>
-    measuresRole(files.plan, role) && subject.measuredOn[role].count > 0
-      ? { path: ['observed', 'nodes', role], yaml: String(subject.measuredOn[role].count) }
-      : [],
-  );
-  const recorded = withControlEdits(files, { entries });
+  const recorded = withTotalsOf(pending, { ok: true, result: files });
   const start = recorded.ok ? recorded.result : files;
   const { tried } = yield* remediesOf(withoutDumps(start) ?? start, options);
   const remedies = tried.map(({ remedy }) => remedy);

@@ -1,6 +1,8 @@
 /** Implements the `simulate` command, for one failure or for a scenario file. */
 
+import { peakLoadCheck } from '../answers/conditions/measured-load';
 import { type FailureRequest, simulating, simulatingScript } from '../answers/simulate/simulate';
+import { withFields } from '../base/collections/lazy-fields';
 import type { Language } from '../base/messages/message';
 import { rendered } from '../base/messages/rendered';
 import type { Result } from '../base/result';
@@ -9,8 +11,10 @@ import { findingOutageMistake } from '../check/outage-mistake';
 import { runnableScenario } from '../check/scenarios';
 import type { Cluster } from '../input/cluster/cluster';
 import { describeCluster } from '../model/description/describe';
+import type { AnswerOutcome } from '../model/results/outcome';
 import type { SimulateResult } from '../model/results/results';
 import type { OutageMistake } from '../model/results/simulation/lasting';
+import { withCheck } from '../model/results/verdict';
 import { chooseCluster } from '../workspace/choose-cluster';
 import type { InputFile } from '../workspace/files';
 import { openWorkspace, type Workspace } from '../workspace/workspace';
@@ -79,7 +83,12 @@ export function* simulatingOn(
   steps: Steps<Result<SimulateResult>>,
 ): Steps<Result<SimulateResult>> {
   const withFileErrors = (answer: Result<SimulateResult>) =>
-    answerOn(workspace, cluster, language, () => answer);
+    answerOn(workspace, cluster, language, (_, plan) => {
+      const check = answer.ok && peakLoadCheck(plan, answer.result.load);
+      if (!answer.ok || !check) return answer;
+      const outcome = rendered<AnswerOutcome>(withCheck(answer.result.outcome, check), language);
+      return { ok: true, result: withFields(answer.result, { outcome }) };
+    });
   const answer = withFileErrors(
     yield* mapProgress(steps, (step) => {
       if (!(step instanceof Preview)) return step;

@@ -1,4 +1,5 @@
 import { figureDaysOf } from '../answers/conditions/figure-days';
+import { atMeasuredQps, measuredLoadCheck } from '../answers/conditions/measured-load';
 import { unreadForSafety } from '../answers/conditions/unread';
 import { asStated } from '../answers/size/schedule/expected';
 import { type SafetyRequest, safetyQuestion } from '../answers/survive/question';
@@ -16,7 +17,7 @@ import { type Description, describeCluster } from '../model/description/describe
 import type { AnswerOutcome } from '../model/results/outcome';
 import type { SurviveResult } from '../model/results/results';
 import type { Safety } from '../model/results/safety';
-import { trouble, withCheck } from '../model/results/verdict';
+import { isWorse, trouble, withCheck } from '../model/results/verdict';
 import type { InputFile } from '../workspace/files';
 import type { OpenedCluster } from '../workspace/proposal/proposal';
 import type { UnreadFile } from '../workspace/record/entry';
@@ -29,6 +30,7 @@ const messages = {
   unreadValue: tr('{key} in the plan file cannot be read'),
   byEstimate: tr('Measure again. By an estimate for today: {harm}'),
   measure: tr('Measure again: the load that is expected today does not survive a failure'),
+  higherQps: tr('the measured QPS is above workload.qps, and would overload the other nodes'),
   patches: tr('its Kustomize patches are not applied'),
 };
 
@@ -39,7 +41,11 @@ export function survive(files: readonly InputFile[], options: Options): Result<S
   return answerFrom(files, options, (cluster, plan, workspace) => {
     const refusal = unreadFiles(cluster, workspace).find(({ doubt }) => doubt.refuses === 'require');
     if (refusal !== undefined && options.require !== undefined) return { ok: false, problem: refusal.reason };
-    const answer = surviveOn(cluster, plan, options);
+    const answer = withMeasuredQps(
+      surviveOn(cluster, plan, options),
+      describeCluster(cluster, plan),
+      options,
+    );
     const { safety: judged } = answer.ok ? answer.result : {};
     const doubt = judged && doubtAbout(judged, { cluster, plan, workspace }, files, options);
     if (!answer.ok || judged === undefined || doubt === undefined) return answer;
@@ -60,6 +66,26 @@ function surviveOn(cluster: Cluster, plan: Plan | undefined, options: Options): 
   const outcome = rendered<AnswerOutcome>(withCheck(proved.result.outcome, check, true), options.language);
   const days = figureDaysOf(cluster, stated?.source.plan);
   return { ok: true, result: withFields(proved.result, { outcome, ...days }) };
+}
+
+/** Adds a warning, and withdraws “safe”, if a loss does harm only at the measured QPS. */
+function withMeasuredQps(
+  answer: Result<SurviveResult>,
+  described: Description,
+  { onStep: _, ...options }: Options,
+): Result<SurviveResult> {
+  const measured = answer.ok && !isUnsafe(answer.result) ? atMeasuredQps(described) : undefined;
+  const other = measured && surviveDescribed(measured, options);
+  if (!answer.ok || !other?.ok) return answer;
+  const [{ outcome, safety }, { outcome: atMeasured }] = [answer.result, other.result];
+  if (!isUnsafe(other.result) && !isWorse(atMeasured.status, outcome.status)) return answer;
+  const check = measuredLoadCheck(described.source.plan, [atMeasured.headline]);
+  const doubted = safety && isUnsafe(other.result) && withDoubt(safety, message(messages.higherQps));
+  const fields = {
+    outcome: rendered<AnswerOutcome>(withCheck(outcome, check, true), options.language),
+    ...(doubted && { safety: rendered<Safety>(doubted, options.language) }),
+  };
+  return { ok: true, result: withFields(answer.result, fields) };
 }
 
 function isUnsafe({ outcome, safety }: SurviveResult): boolean {

@@ -113,6 +113,7 @@ export { objectiveMissed } from './plan/objective-missed';
 export { objectiveUnknown } from './plan/objective-unknown';
 export { oneDisk } from './plan/one-disk';
 export { p99TooLow } from './plan/p99-too-low';
+export { qpsBelowMeasured } from './plan/qps-below-measured';
 export { rpoNotKept } from './plan/rpo-not-kept';
 export { sharedPlace } from './plan/shared-place';
 export { tooFewNodes } from './plan/too-few-nodes';

@@ -29,6 +29,8 @@ export interface InputFile {
   readonly inSubfolder?: true;
   /** Set for found rules or policies that may belong to another cluster of their folder, which is not among the files. */
   readonly isAmbiguous?: true;
+  /** Set for the copy of a plan file into which a flag or a proposal has written `workload.qps`. */
+  readonly triesQps?: true;
   /** Set if the file is a dump, from the folder that `--state` names or from a folder named `state`. */
   readonly state?: true;
   /** Set for the history in the folder that `--state` names. One in a folder named `state` needs no flag. */
@@ -70,6 +72,7 @@ export interface ReadFile {
   readonly inSubfolder?: true | undefined;
   readonly state?: true | undefined;
   readonly isAmbiguous?: true | undefined;
+  readonly triesQps?: true | undefined;
   /** True for a found file whose rules or policies may apply to a cluster whose folder does not contain it. */
   readonly reachesTree?: boolean;
 }

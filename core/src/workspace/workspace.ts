@@ -178,13 +178,14 @@ export function openWorkspace(
       isAmbiguous: file.isAmbiguous,
       reachesTree: file.inFolder === true && !options.keepsFoldersApart,
       pasted: file.pasted,
+      triesQps: file.triesQps,
       encoding: file.encoding,
       unreadable: file.unreadable,
     };
   });
   const joined = joinClusters(analysed, options.defaultBase);
-  const planFiles = analysed.flatMap(({ path, read }) =>
-    read.plan === undefined ? [] : [{ path, plan: read.plan }],
+  const planFiles = analysed.flatMap(({ path, read, triesQps }) =>
+    read.plan === undefined ? [] : [{ path, plan: triesQps ? { ...read.plan, triesQps } : read.plan }],
   );
   const settings = new Map(
     analysed.flatMap(({ path, read }) =>

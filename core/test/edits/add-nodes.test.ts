@@ -92,10 +92,9 @@ describe('addNodes on a running cluster', () => {
     const edits = addNodes(before, ordersOf(before));
     assert.ok(edits !== undefined && edits.length > 0);
     const after = described(edited(files, edits));
-    const orders = ordersOf(after).filter(({ short }) => short !== null);
     assert.deepEqual(
-      [orders.map(({ component }) => component), addNodes(after, orders)],
-      [['tikv'], undefined],
+      ordersOf(after).filter(({ short }) => short !== null),
+      [],
     );
   });
 });

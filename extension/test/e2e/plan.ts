@@ -118,7 +118,7 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
     await field('First day').fill('1 March 2199');
     await saveForm(/Sale <b>, 1 March 2199/);
     await workbench.screenshot('plan-basis');
-    assert.match(readFileSync(planPath, 'utf8'), /from: 2199-03-01.*storeUsed: 55 %.*asOf: /s);
+    assert.match(readFileSync(planPath, 'utf8'), /^(?=.*from: 2199-03-01)(?=.*sizeOnDisk: ).*asOf: /s);
     await workbench.clickUntil(button(/Sale <b>/), field('First day'));
     await workbench.webview().getByRole('switch', { name: 'Remove this event' }).check();
     await workbench.screenshot('event-removed');

@@ -14,6 +14,7 @@ import { nodeCount } from '../../model/capacity/fleet';
 import { fleetInService } from '../../model/capacity/in-service';
 import { outOfService } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
+import { withoutOrdered } from '../../model/description/on-order';
 import type { AlertName, AlertRule, AlertsResult } from '../../model/results/size/alerts-result';
 import { trouble, verdictOf } from '../../model/results/verdict';
 import { unreadForCounts } from '../conditions/unread';
@@ -42,6 +43,9 @@ const messages = {
   absent: tr(
     'The limits leave out the nodes that are down or leaving: {names}. While such a node still runs, Prometheus counts it, and the alerts can come late.',
   ),
+  onOrder: tr(
+    'The limits leave out the nodes with placeholder addresses. Make the rules again when those run.',
+  ),
   known: tr('Each alert has a rule'),
   unknown: tr('Some alerts have no rule, because their limits are unknown'),
 };
@@ -58,7 +62,8 @@ export interface AlertOptions {
 }
 
 /** Returns the rules for the nodes that are in service. */
-export function alertsOf(described: Description, options: AlertOptions): Result<AlertsResult> {
+export function alertsOf(whole: Description, options: AlertOptions): Result<AlertsResult> {
+  const described = withoutOrdered(whole);
   const { language, selection, commands } = options;
   const { matchers, namespace } = selection;
   const selector = printMatchers(matchers);
@@ -70,7 +75,10 @@ export function alertsOf(described: Description, options: AlertOptions): Result<
   const expressions = new Expressions(matchers, described.isKubernetes);
   const rules: Unrendered<AlertRule>[] = [];
   const omitted: { alert: AlertName; reason: Message }[] = [];
-  const assumptions = absenceNotes(described);
+  const assumptions = [
+    ...absenceNotes(described),
+    ...(described === whole ? [] : [message(messages.onOrder)]),
+  ];
 
   function watch<Found extends Limit>(
     rule: Pick<AlertRule, 'alert' | 'for' | 'severity'>,

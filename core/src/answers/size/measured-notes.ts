@@ -2,7 +2,7 @@
 
 import { sum } from '../../base/collections/sum';
 import { roleName } from '../../base/facts/roles';
-import { type Message, message, tr } from '../../base/messages/message';
+import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { printBytes, printMostShare, printShare } from '../../base/units/print';
 import { undeployedStores } from '../../input/cluster/as-running';
 import { type MeasuredRole, measuredRoles, measuresRole } from '../../input/formats/plan/plan';
@@ -12,9 +12,11 @@ import { storeDisks, storedSizeOf } from '../../model/disks/account/store-disks'
 import { diskFills, fullestInService } from '../../model/disks/fills';
 import { roleOf } from '../../model/sizing/components';
 import { coresOf } from '../../model/sizing/core-pools';
-import { countedRoles, measurableNodes } from '../../model/sizing/measured/measured-on';
+import { higherQpsOf } from '../../model/sizing/measured/higher-qps';
+import { countedRoles, runningNodes } from '../../model/sizing/measured/measured-on';
 import { wasNearlyIdle } from '../../model/sizing/measured/nearly-idle';
 import { statedFillOf } from '../../model/sizing/measured/stated-fill';
+import type { Subject } from '../../model/sizing/subject';
 import { assumedHeadroomOf } from './holds/holds';
 import { roomOf } from './holds/room';
 import type { Order } from './order';
@@ -27,9 +29,7 @@ const messages = {
   compression: tr(
     'The data of {store} compresses worse, so its disk reaches the limit first. PD then puts further replicas on the other stores.',
   ),
-  unstated: tr(
-    'The measurements are assumed to come from the {nodes} in the files. Before you add nodes by hand, write that number in observed.nodes.',
-  ),
+  unstated: tr('The measurements are assumed to come from {nodes}. If not, set observed.nodes.'),
   shared: tr('The measurements were made on {nodes}. If you measure again, correct observed.nodes.'),
   firstNodes: tr(
     'The nodes differ in cores, and the first {nodes} in the files count as the measured ones. Otherwise give observed.cores.',
@@ -75,33 +75,54 @@ export function compressionNotes(cluster: Description): Message[] {
     : [];
 }
 
-/** Returns the notes that stay in view: what an order rests on, and that the measured nodes are no longer all nodes. */
-export function measuredNodesNotes({ demand }: Description, orders: readonly Order[]): Message[] {
-  const { cluster, plan, measuredOn, measured } = demand.subject;
-  const note = (template: Message['template'], roles: readonly MeasuredRole[]) =>
-    roles.length === 0 ? [] : [message(template, { nodes: countedRoles(measuredOn, roles) })];
-  const isOrdered = (role: string) =>
-    orders.some(({ component, short }) => short && roleOf(component) === role);
+function noteOn({ measuredOn }: Subject, template: Template, roles: readonly MeasuredRole[]): Message[] {
+  return roles.length === 0 ? [] : [message(template, { nodes: countedRoles(measuredOn, roles) })];
+}
+
+function isOrderedIn(orders: readonly Order[], role: string): boolean {
+  return orders.some(({ component, short }) => short && roleOf(component) === role);
+}
+
+/** Returns the roles whose means count, split into those without `observed.nodes` and those where it differs from today. */
+function countedRolesOf({ cluster, plan, measuredOn, measured }: Subject) {
   // A dump of the stores outranks `observed.storeUsed`.
   const roles = measuredRoles.filter((role) =>
     role === 'tikv' && measured.usedBytes?.isCounted ? plan?.observed.tikvCpu : measuresRole(plan, role),
   );
-  const isStated = (role: MeasuredRole) => plan?.observed.nodes?.[role] !== undefined;
-  const outdated = roles.filter(
-    (role) => isStated(role) && measuredOn[role].count !== measurableNodes(cluster, role).length,
-  );
+  const unstated = roles.filter((role) => plan?.observed.nodes?.[role] === undefined);
+  const outdated = roles.filter((role) => measuredOn[role].count !== runningNodes(cluster, role).length);
+  return { unstated, outdated };
+}
+
+/** Returns what the first screen must say: at which QPS and on how many nodes the measurements count. */
+export function measuredPremises({ demand: { subject } }: Description, orders: readonly Order[]): Message[] {
+  const { unstated, outdated } = countedRolesOf(subject);
+  const higher = higherQpsOf(subject.plan);
+  return [
+    ...(higher ? [higher.note] : []),
+    ...noteOn(
+      subject,
+      messages.unstated,
+      unstated.filter((role) => isOrderedIn(orders, role)),
+    ),
+    ...noteOn(subject, messages.shared, outdated),
+  ];
+}
+
+/** Returns the other notes on the measurements that an order rests on. */
+export function measuredNodesNotes(
+  { demand: { subject } }: Description,
+  orders: readonly Order[],
+): Message[] {
+  const { cluster, plan } = subject;
+  const isOrdered = (role: string) => isOrderedIn(orders, role);
   const hasUnequalCores = (role: MeasuredRole) =>
     plan?.observed[`${role}Cpu`] !== undefined &&
     plan.observed.cores?.[role] === undefined &&
-    new Set(coresOf(measurableNodes(cluster.proposed?.today ?? cluster, role))).size > 1;
+    new Set(coresOf(runningNodes(cluster, role))).size > 1;
   const undeployed = undeployedStores(cluster).filter(({ role }) => isOrdered(role));
   return [
-    ...note(
-      messages.unstated,
-      cluster.proposed ? [] : roles.filter((role) => !isStated(role) && isOrdered(role)),
-    ),
-    ...note(messages.shared, outdated),
-    ...note(messages.firstNodes, outdated.filter(hasUnequalCores)),
+    ...noteOn(subject, messages.firstNodes, countedRolesOf(subject).outdated.filter(hasUnequalCores)),
     ...(wasNearlyIdle(plan) ? [message(messages.nearlyIdle)] : []),
     ...measuredRoles.flatMap((role) => {
       const skew = plan?.observed.cpuSkew?.[role]?.value.mid ?? 1;

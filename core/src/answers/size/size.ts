@@ -57,7 +57,13 @@ import { roomOf } from './holds/room';
 import { lastingShareOf, safeCountsOf } from './lasting';
 import { limitCurve } from './limit-curve';
 import { measureNext } from './measure-next';
-import { compressionNotes, measuredNodesNotes, placeholderNotes, statedFillNotes } from './measured-notes';
+import {
+  compressionNotes,
+  measuredNodesNotes,
+  measuredPremises,
+  placeholderNotes,
+  statedFillNotes,
+} from './measured-notes';
 import { littleMemoryNotes } from './memory/little-memory';
 import { newTablesNote } from './memory/new-tables';
 import { memoryBasisOf, memorySizesOf } from './memory/sizes';
@@ -69,6 +75,7 @@ import { additionsOf } from './prices/additions';
 import { billOf, priceFacts, totalOf } from './prices/bill';
 import { costOf, machineInputs, machineTypeOf } from './prices/machines';
 import { expectedOf } from './schedule/expected';
+import { onOrderOf } from './schedule/on-order';
 import { type PeriodOptions, periodOf, plannedMonths } from './schedule/period';
 import { lostQuorumOf, ordersOf, sizedRepairPrice, sizedUnaskedRepair } from './verdict/accepted-orders';
 import { basisOf } from './verdict/basis';
@@ -174,7 +181,9 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
     ...speedNotes(described, diskSpeedMonths(needs, horizon)),
   ];
   const memoryBasis = memoryBasisOf(described, orders);
+  const premises = measuredPremises(described, needs);
   const measuredNotes = [
+    ...premises,
     ...throttleNotes(described).filter((note) => note !== problem),
     ...statedFillNotes(described),
     ...scaledSizeNotes(described.demand),
@@ -196,6 +205,7 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
   const fileSystemNote = unread ? undefined : fileSystemNoteOf(described);
   const expected = expectedOf(described.demand, orders);
   const laterOrder = unread ? undefined : laterOrderOf(described, needs, horizon, today);
+  const onOrder = unread ? undefined : onOrderOf(described, horizon, today);
   const result: Unrendered<EagerFields> = {
     schema: 'regionwise/size/1',
     outcome: withUnread(withShownHeadline(outcome, described, needs, horizon), subject.plan),
@@ -204,6 +214,8 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
     profile,
     ...(today && { today }),
     ...(expected && { expected }),
+    ...(onOrder && { onOrder }),
+    ...(premises.length > 0 && { premises }),
     ...(laterOrder && { laterOrder: laterOrder.sentence }),
     answer:
       problem ??

@@ -68,7 +68,7 @@ export function* comparing(
   const todaysFiles = flagged.result;
   const flaggedOthers: (readonly InputFile[])[] = [];
   for (const other of others) {
-    const one = optionWithFlags(other, todaysFiles, { set: flags.set }, options);
+    const one = optionWithFlags(other, files, { set: flags.set }, options);
     if (!one.ok) return one;
     flaggedOthers.push(one.result);
   }
@@ -110,10 +110,10 @@ function optionWithFlags(
   options: AnswerOptions,
 ): Result<readonly InputFile[]> {
   const own = flags.set?.length ? openToday(files, options) : undefined;
-  const hasOwnValues =
-    own?.ok &&
-    (own.result.plan !== undefined || !openProposal({ today: todaysFiles, wanted: files }, options).ok);
-  return hasOwnValues ? filesWithFlags(files, flags, options, own) : { ok: true, result: files };
+  if (!own?.ok) return { ok: true, result: files };
+  const proposal = openProposal({ today: todaysFiles, wanted: files }, options);
+  if (own.result.plan === undefined && proposal.ok) return { ok: true, result: files };
+  return filesWithFlags(files, flags, options, own, proposal.ok ? proposal.result : undefined);
 }
 
 /** Returns a cluster's files with the values of the flags in their plan. `opened` saves reading them again. */
@@ -122,11 +122,12 @@ function filesWithFlags(
   flags: PlanFlags,
   options: AnswerOptions,
   opened?: Result<OpenedCluster>,
+  measured?: OpenedCluster,
 ): Result<readonly InputFile[]> {
   if (Object.values(flags).every((text) => text === undefined)) return { ok: true, result: files };
   const today = opened ?? openToday(files, options);
   const flagged = today.ok
-    ? withFlags(proposalOf(today.result.workspace, today.result.cluster), flags)
+    ? withFlags(proposalOf(today.result.workspace, today.result.cluster), flags, { measured })
     : today;
   if (!flagged.ok) return flagged;
   const own = flagged.result.files;

@@ -16,6 +16,7 @@ import { scenarioTargets } from '../../workspace/scenario-targets';
 import { unanswerable } from '../../workspace/unanswerable';
 import { openWorkspace, type Workspace } from '../../workspace/workspace';
 import type { AnswerOptions } from '../answer';
+import { openProposal } from '../open-proposal';
 import type { SetOptions } from './types';
 
 const noPlan = tr('--set needs a topology or a plan file, and none was given.');
@@ -23,8 +24,8 @@ const noPlan = tr('--set needs a topology or a plan file, and none was given.');
 interface Options extends Omit<AnswerOptions, 'onStep'>, SetOptions {
   /** True for `check`, which reports the mistakes of a plan file instead of refusing it. */
   readonly isCheck?: true;
-  /** True for the new version of a cluster. Without a plan file it uses today's, so it must not get one. */
-  readonly inheritsPlan?: true;
+  /** Today's files, for the new version of a cluster. Without a plan file it uses today's, so it must not get one. */
+  readonly todaysFiles?: readonly InputFile[];
 }
 
 /** Runs `command` on the files with the keys of `set` in each plan file. Side effects become warnings of the result. */
@@ -33,7 +34,7 @@ export function withSetKeys<T extends object>(
   options: Options,
   command: (files: readonly InputFile[]) => Result<T>,
 ): Result<T> {
-  const { set = [], language } = options;
+  const { set = [], language, todaysFiles } = options;
   if (set.length === 0) return command(files);
   const entries = flagEntries({ set });
   if (!entries.ok) return entries;
@@ -42,14 +43,17 @@ export function withSetKeys<T extends object>(
   const plans = plansOf(workspace, options);
   const edited = new Map(files.map((file) => [file.path, file]));
   const notes: Message[] = [];
+  const proposal = todaysFiles && openProposal({ today: todaysFiles, wanted: files }, options);
   for (const [path, cluster] of plans) {
     const isAsked =
       !chosen.ok ||
       path === workspace.plans.get(chosen.result)?.path ||
       [chosen.result.path, chosen.result.base].includes(cluster?.path ?? '');
+    const measured =
+      proposal?.ok && proposal.result.cluster.path === cluster?.path ? proposal.result : undefined;
     const flagged =
       cluster && !cluster.fragment && unanswerable(cluster, workspace) === undefined
-        ? withFlags(proposalOf(workspace, cluster), { set }, { keepsDumps: true })
+        ? withFlags(proposalOf(workspace, cluster), { set }, { keepsDumps: true, measured })
         : undefined;
     if (flagged?.ok === false && isAsked && !options.isCheck) return flagged;
     // Without a cluster that can be modelled, no measurement can be scaled, so the keys are only written.
@@ -63,11 +67,12 @@ export function withSetKeys<T extends object>(
     const file = edited.get(path) ?? { path, text: '', governed, ...(companion && { companion }) };
     edited.set(path, {
       ...file,
+      ...(flagged?.ok && flagged.result.plan?.triesQps && { triesQps: true }),
       text: changes.result.findLast((one) => one.path === path)?.after ?? file.text,
     });
   }
   const answer = command([...edited.values()]);
-  if (answer.ok && plans.size === 0 && !options.inheritsPlan && !options.isCheck) return refused(noPlan);
+  if (answer.ok && plans.size === 0 && !todaysFiles && !options.isCheck) return refused(noPlan);
   if (!answer.ok || notes.length === 0) return answer;
   const result: T & Pick<Warned, 'warnings'> = answer.result;
   const warnings = new Set([...(result.warnings ?? []), ...notes.map((note) => render(note, language))]);
@@ -77,7 +82,7 @@ export function withSetKeys<T extends object>(
 /** Returns the paths of the plan files to edit or create, each with its cluster if it has one. */
 function plansOf(
   { files, clusters, plans }: Workspace,
-  { inheritsPlan }: Options,
+  { todaysFiles }: Options,
 ): Map<string, Cluster | undefined> {
   const byPath = new Map<string, Cluster | undefined>(
     files.flatMap(({ path, read }) => (read.kind === 'plan' ? [[path, undefined]] : [])),
@@ -89,7 +94,7 @@ function plansOf(
   for (const cluster of clusters) {
     // A new plan file for a later state of a cluster would hide the one that this state inherits.
     const isLater =
-      inheritsPlan ||
+      todaysFiles !== undefined ||
       cluster.base !== undefined ||
       applied.some(({ base, target }) => target === cluster && base !== cluster);
     const path = plans.get(cluster)?.path ?? (isLater ? undefined : planPath(cluster.path));

@@ -2,15 +2,15 @@
 
 import { copyInFlow } from '../../base/text/edit/copy-yaml';
 import { entries, find, mapAt } from '../../base/text/tree/walk';
+import { keptTotals, scaleAmounts } from '../../edits/observed';
 import type { PlanEntry } from '../../input/formats/plan/entries';
 import { sizeKeys } from '../../input/formats/plan/other-sizes';
-import { measuredRoles, measuresRole, type Plan } from '../../input/formats/plan/plan';
+import type { Plan } from '../../input/formats/plan/plan';
 import { absentNodes } from '../../model/description/absent-nodes';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { measuredFillStep, storeDisks } from '../../model/disks/account/store-disks';
 import type { OpenedCluster, Proposal } from '../../workspace/proposal/proposal';
 import type { ControlEdits } from '../what-if/control-definition';
-import { isCloseTo } from '../what-if/read-back';
 import { withControlEdits } from '../what-if/rewrite';
 import { measurementEdits, statesMeasurements } from '../what-if/without-dumps';
 import { directiveEdit, stateEdit } from './directives';
@@ -23,13 +23,17 @@ export function withTakenOver(
   original: OpenedCluster,
   todaysPlan: Plan | undefined,
 ): Proposal {
-  const { version } = original.cluster;
+  const { version, proposed } = original.cluster;
+  const dataChange = proposed?.dataChange;
+  const getsUsedSpace =
+    lostStoreDump(original) && described(original).demand.subject.measured.usedBytes?.isCounted;
   const steps: ((one: Proposal) => ControlEdits)[] = [
     (one) => ({ edits: commentEdits(one, original) }),
     // A topology that is JSON takes no comment, so its plan states the version.
     (one) => (lacksVersion(one, original) ? { entries: [{ path: ['version'], yaml: version.value }] } : {}),
     (one) => ({ entries: loadEntries(one.plan, original.plan, todaysPlan) }),
-    (one) => ({ entries: measuredOnEntries(described(one), described(original), lostStoreDump(original)) }),
+    (one) => keptTotals(described(original), described(one), getsUsedSpace),
+    (one) => (dataChange && !getsUsedSpace ? { edits: scaleAmounts(described(one), dataChange) } : {}),
     (one) => (lostStoreDump(original) ? measurementEdits(described(original), one) : {}),
   ];
   return steps.reduce((one, step) => {
@@ -112,32 +116,4 @@ function loadEntries(own: Plan | undefined, joined: Plan | undefined, todays: Pl
       return isTakenOver ? { path: [section, key], yaml: copyInFlow(value) } : [];
     }),
   );
-}
-
-/**
- * Returns the keys which say that the plan's measurements were made on today's nodes, where the copy has others.
- * With `getsUsedSpace`, the plan is about to get that measurement from a dump.
- */
-function measuredOnEntries(copy: Description, original: Description, getsUsedSpace: boolean): PlanEntry[] {
-  const { plan, measuredOn } = copy.demand.subject;
-  const wanted = original.demand.subject.measuredOn;
-  const measuresDisks = getsUsedSpace && original.demand.subject.measured.usedBytes !== undefined;
-  const entry = (path: string[], stated: number | undefined, value: number | undefined, unit = '') =>
-    value && !isCloseTo(stated, value)
-      ? [{ path: ['observed', ...path], yaml: `${Number(value.toPrecision(6))}${unit}` }]
-      : [];
-  // A used share would mean another amount on other disks.
-  const usedGB = ({ demand: { subject } }: Description) =>
-    (subject.measured.usedBytes?.value.mid ?? 0) / subject.measuredOn.tikv.count / 1e9;
-  const isShare = plan?.observed.storeUsed?.value.dimension === 'share';
-  return measuredRoles
-    .filter((role) => (role === 'tikv' && measuresDisks) || (plan && measuresRole(plan, role)))
-    .flatMap((role) => [
-      ...entry(['nodes', role], measuredOn[role].count, wanted[role].count),
-      ...(plan?.observed[`${role}Cpu`]
-        ? entry(['cores', role], measuredOn[role].cores, wanted[role].cores)
-        : []),
-      ...(role === 'tikv' ? entry(['replicas'], measuredOn.copies, wanted.copies) : []),
-      ...(role === 'tikv' && isShare ? entry(['storeUsed'], usedGB(copy), usedGB(original), ' GB') : []),
-    ]);
 }

@@ -9,6 +9,7 @@ import { parseFile } from '../../base/text/parse';
 import type { Edit, ParsedFile, YamlNode } from '../../base/text/tree/node';
 import { asMap } from '../../base/text/tree/walk';
 import type { Day } from '../../base/units/day';
+import { parseQuantity } from '../../base/units/parse-quantity';
 import { withPlanEntries } from '../../input/formats/plan/entries';
 import { keysOutranking } from '../../input/formats/plan/key-facts';
 import { planKeyAt } from '../../input/formats/plan/key-paths';
@@ -31,9 +32,10 @@ const messages = {
   kept: tr(
     '{key} was not set to {value}, because the plan file has its own {own}. Delete that to use the measured value.',
   ),
+  raised: tr('workload.qps was raised from {before} to {value}, because the measured peak is higher.'),
 };
 
-const [amountKey, meanKey] = ['workload.sizeOnDisk', 'observed.storeUsed'];
+const [amountKey, meanKey, qpsKey] = ['workload.sizeOnDisk', 'observed.storeUsed', 'workload.qps'];
 
 const keysTiedTo = (key: string) => planKeyAt(key.split('.'))?.spec?.tiedTo ?? [];
 
@@ -41,7 +43,8 @@ const keysTiedTo = (key: string) => planKeyAt(key.split('.'))?.spec?.tiedTo ?? [
  * Copies the measured values from a new import's plan into the old plan. Replaces values that have a measurement
  * comment, and adds missing ones; all other bytes are unchanged. A value without that comment is the user's, and is
  * kept with a warning. Returns a message if the old text is not a valid YAML map, or if an edit would damage it.
- * In a plan with `asOf`, the amount of data is always replaced. With `today`, a new amount of data also moves `asOf`.
+ * In a plan with `asOf`, the amount of data is always replaced, and a higher peak always replaces the QPS.
+ * With `today`, a new amount of data also moves `asOf`.
  */
 export function updatePlan(
   path: string,
@@ -69,6 +72,10 @@ export function updatePlan(
     const before = writtenAt(oldPlan, key);
     if (before || after) changes.push({ key, ...(before && { before }), after });
   };
+  const keep = (key: string, value: string, own: string) => {
+    if (!isSameFigure(writtenAt(oldPlan, key), value))
+      warnings.push(message(messages.kept, { key, value, own }));
+  };
   // An amount with a date is a measurement, whoever has written it.
   const isOwn = (key: string) => isUserWritten(oldText, key) && !(oldPlan.asOf && amountKeys.includes(key));
   let text = oldText;
@@ -82,8 +89,7 @@ export function updatePlan(
       const own = [...rivals, ...tied].find(isOwn) ?? keysTiedTo(key).find(isStale);
       if (key !== meanKey) ownKeys.push(...[...rivals, ...tied].filter(isOwn));
       // The caller compares the user's growth with the history, and warns only if they differ.
-      if (own !== undefined && !growthKeys.includes(own))
-        warnings.push(message(messages.kept, { key, value, own }));
+      if (own !== undefined && !growthKeys.includes(own)) keep(key, value, own);
       if (own !== undefined) continue;
       const written = withValueInstead(path, text, key, rivals, value);
       if (!written.ok) return written.problem;
@@ -105,7 +111,14 @@ export function updatePlan(
         ? addKey(file, key, value, comment)
         : [{ at: { block, from: old.from, to: old.to }, newText: value + old.space + comment }];
     if (blockingKey !== undefined || edits.length === 0) {
-      warnings.push(message(messages.kept, { key, value, own: blockingKey ?? key }));
+      const raised = key === qpsKey ? withRaisedQps(path, text, value) : undefined;
+      if (raised === undefined) keep(key, value, blockingKey ?? key);
+      else if (!raised.ok) return raised.problem;
+      else {
+        text = withComment(raised.result, key, comment);
+        warnings.push(message(messages.raised, { before: writtenAt(oldPlan, key), value }));
+        record(key, value);
+      }
       continue;
     }
     const updated = checkedText(file, edits);
@@ -123,6 +136,29 @@ export function updatePlan(
   }
   const update = { text, changes, warnings, ownKeys };
   return today === undefined ? update : withMeasurementDay(path, update, today);
+}
+
+/** Returns the plan with a measured peak in place of its own QPS, or undefined if that is at least as high. */
+function withRaisedQps(path: string, text: string, peak: string): Result<string> | undefined {
+  const { workload, observed } = planOf(path, text);
+  const [planned, measured] = [workload.qps?.value.mid, parseQuantity(peak, 'rate')];
+  if (planned === undefined || !measured.ok || measured.value.mid <= planned) return undefined;
+  // A CPU use that the user wrote stays, and was measured at the old QPS.
+  const lacksQps =
+    !observed.qps && ['tidbCpu', 'tikvCpu'].some((key) => isUserWritten(text, `observed.${key}`));
+  return withPlanEntries(path, text, [
+    { path: qpsKey.split('.'), yaml: peak },
+    ...(lacksQps ? [{ path: ['observed', 'qps'], yaml: String(planned) }] : []),
+  ]);
+}
+
+/** Returns true if two values are equal, however they are spelled. A measured one has about three digits. */
+function isSameFigure(own: string, measured: string): boolean {
+  const isSameIn = (dimension: 'count' | 'bytes' | 'share') => {
+    const [one, other] = [parseQuantity(own, dimension), parseQuantity(measured, dimension)];
+    return one.ok && other.ok && Math.abs(one.value.mid - other.value.mid) <= 0.005 * other.value.mid;
+  };
+  return own === measured || (['count', 'bytes', 'share'] as const).some(isSameIn);
 }
 
 /**

@@ -4,6 +4,7 @@ import { sampleCommands } from '../../answers/actions/measuring/sample-commands'
 import { filled, type Template, tr } from '../../base/messages/message';
 import { parseQuantity } from '../../base/units/parse-quantity';
 import { printBytes } from '../../base/units/print';
+import type { PlanEntry } from '../../input/formats/plan/entries';
 import {
   type DataMeasure,
   dataMeasures,
@@ -19,6 +20,7 @@ import { describeCluster } from '../../model/description/describe';
 import { familiesOf } from '../../model/sizing/families';
 import { measurableNodes } from '../../model/sizing/measured/measured-on';
 import { choice } from '../new/question';
+import { preciseSize } from '../what-if/sizes';
 import { type FieldDefinition, removals, scaledAmount, writtenAt } from './field';
 import { type Answers, acceptWithEntries, acceptWithKey, type PlannedCluster } from './question';
 import { dataQuestion } from './workload';
@@ -150,6 +152,16 @@ function shareEntries(plan: Plan | undefined, { typed, isNew }: DataEntry) {
     typedEntry(shareKey.split('.'), typed),
     ...removals(...sizeKeys, ...earlierStores),
   );
+}
+
+/** Returns the entries that state the plan's share of the disks as a total in bytes. There are none if their size is unknown. */
+export function shareAsTotal({ cluster, plan }: PlannedCluster): PlanEntry[] {
+  const { measuredOn } = describeCluster(cluster, plan).demand.subject;
+  const share = plan?.observed.storeUsed?.value;
+  if (!measuredOn.diskBytes || share?.dimension !== 'share' || !share.mid) return [];
+  const bytes = (share.mid * measuredOn.diskBytes) / shownPerStatedByte('sizeOnDisk', measuredOn.copies);
+  const yaml = preciseSize(bytes, familiesOf(cluster, plan).data);
+  return [{ path: ['workload', 'sizeOnDisk'], yaml }, ...removals(shareKey)];
 }
 
 /** Returns the words that follow the plan's share of the disks. They give the bytes if the disks are known. */

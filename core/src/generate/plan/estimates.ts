@@ -17,6 +17,7 @@ import type { Description } from '../../model/description/describe';
 import { usualRoundTripMs } from '../../model/facts/round-trips';
 import { widestLevel } from '../../model/sizing/round-trips';
 import { type Choice, choice } from '../new/question';
+import { preciseSize } from '../what-if/sizes';
 import { preparedQuestion } from './prepared';
 import { acceptTyped, acceptWithEntries, optionalQuestion, type PlanQuestion } from './question';
 
@@ -76,7 +77,10 @@ export function estimateQuestions(cluster: Description): PlanQuestion[] {
   );
 }
 
-/** Returns the entries for a typed value. A mean over nodes also records their number, unless the plan has that. */
+/**
+ * Returns the entries for a typed value. A mean over nodes also records their number, unless the plan has that.
+ * A share of known disks is written in bytes, because it would mean another amount on other disks.
+ */
 function typedEntries({ demand }: Description, key: string, answer: string) {
   const { plan, measuredOn } = demand.subject;
   const counts = measuredRoles.flatMap((role) => {
@@ -86,7 +90,12 @@ function typedEntries({ demand }: Description, key: string, answer: string) {
       ? { path: ['observed', 'nodes', role], yaml: String(count) }
       : [];
   });
-  return acceptWithEntries(typedEntry(key.split('.'), answer), ...counts);
+  const share = key === 'observed.storeUsed' && /[%％]/.test(answer) ? readNumber(answer, 'share') : 0;
+  const bytes = share <= 1 ? (share * (measuredOn.diskBytes ?? 0)) / measuredOn.tikv.count : 0;
+  return acceptWithEntries(
+    typedEntry(key.split('.'), bytes ? preciseSize(bytes, 'decimal') : answer),
+    ...counts,
+  );
 }
 
 /** These questions are never open. The form shows them once the plan has the key, so that it can be corrected. */

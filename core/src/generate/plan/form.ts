@@ -13,7 +13,7 @@ import type { InputFile } from '../../workspace/files';
 import { filesToReopen } from '../../workspace/proposal/proposal';
 import { openWorkspace, type Workspace } from '../../workspace/workspace';
 import { withEntries } from './ask';
-import { dataEntryOf, shareHint, shareKey } from './data-fields';
+import { dataEntryOf, shareAsTotal, shareHint, shareKey } from './data-fields';
 import { answerEventForm, eventIndexOf } from './event-form';
 import { type AnswerField, type FieldDefinition, toField, writtenAt } from './field';
 import { mainFields, rareFields } from './form-fields';
@@ -101,6 +101,10 @@ export function answerForm(
       : field,
   );
   const isWritten = (key: string) => fields.some(({ id, problem }) => id === key && problem === undefined);
+  if (isShare && isNew && isWritten(dataQuestion.id)) {
+    const total = withEntries(plan.path, text, { ok: true, result: shareAsTotal(readWithCurrentText()) });
+    if (total.ok) text = total.result;
+  }
   const usedSpace = answers[shareKey]?.trim();
   const hasNewAmount =
     (isNew && isWritten(dataQuestion.id)) ||

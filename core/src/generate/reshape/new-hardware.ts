@@ -6,12 +6,10 @@ import { sum } from '../../base/collections/sum';
 import { message, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import { parseQuantity } from '../../base/units/parse-quantity';
-import { recordMeasuredCaches, recordMeasuredOn, scaleObserved } from '../../edits/observed';
 import { mountOf } from '../../input/cluster/apply-plan';
 import { type Cluster, type Instance, isStore, isTiKV } from '../../input/cluster/cluster';
 import { dataDirOf } from '../../input/cluster/data-dir';
 import type { PlanEntry } from '../../input/formats/plan/entries';
-import { measuredRoles } from '../../input/formats/plan/plan';
 import { machineOf } from '../../model/sizing/components';
 import { defaultCacheShare } from '../../model/sizing/memory/cache-bytes';
 import { cacheKey } from '../../rules/resources/memory/settings';
@@ -31,7 +29,7 @@ import {
 } from '../what-if/limits';
 import { diskYaml, plannedSize } from '../what-if/planned-sizes';
 import { sizeYaml } from '../what-if/sizes';
-import { changed, described, inTurn, type Step } from './steps';
+import { changed, inTurn, type Step } from './steps';
 
 export const hardwareKeys = ['cpu', 'memory', 'disk'] as const;
 
@@ -76,20 +74,6 @@ export function readHardware(texts: Partial<Record<HardwareResource, string>>): 
 /** Returns a figure as the plan spells it. */
 export function hardwareText(resource: HardwareResource, amount: number): string {
   return resource === 'cpu' ? String(amount) : sizeYaml(amount);
-}
-
-/** Returns the step that keeps a measured share of the cores or the disks true when these change. */
-export function keepingMeasurements(changes: Partial<Record<HardwareResource, unknown>>): Step {
-  return (proposal) => {
-    const cluster = described(proposal);
-    const isShareOfDisk = proposal.plan?.observed.storeUsed?.value.dimension === 'share';
-    return changed(proposal, {
-      edits: [
-        ...(changes.cpu ? recordMeasuredOn(cluster, measuredRoles) : recordMeasuredCaches(cluster)),
-        ...(changes.disk && isShareOfDisk ? scaleObserved(cluster, 'storeUsed', 1) : []),
-      ],
-    });
-  };
 }
 
 type Machine = readonly [Instance, ...Instance[]];

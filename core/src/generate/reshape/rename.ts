@@ -8,6 +8,7 @@ import { isStandIn, standInsOf } from '../../input/cluster/stand-ins';
 import { type NameUse, namesAround } from '../../workspace/names';
 import { type Proposal, withChanges } from '../../workspace/proposal/proposal';
 import { renamingOf, takenName } from '../../workspace/rename/rename';
+import { withTotalsOf } from '../what-if/rewrite';
 
 export interface RenameEdit {
   readonly kind: 'rename';
@@ -49,7 +50,7 @@ export function rename(proposal: Proposal, edit: RenameEdit): Result<Proposal> {
     today.cluster.instances.some(({ host }) => host?.value.toLowerCase() === edit.to.toLowerCase());
   if (runsToday || renaming.result.isTaken(edit.to)) return refused(takenName, { name: edit.to });
   const changes = renaming.result.to(edit.to);
-  return changes.ok ? withChanges(proposal, changes.result) : changes;
+  return changes.ok ? withTotalsOf(proposal, withChanges(proposal, changes.result)) : changes;
 }
 
 /** Returns an occurrence of the name that the edit means. */

@@ -12,7 +12,7 @@ import type { Proposal } from '../../workspace/proposal/proposal';
 import { type Location, locationOf, machinesOf, placeLevelsOf, storesOf } from './locations';
 import { adding, removing, type WantedMachine } from './machines';
 import { nodesNamed, withCohosted } from './named-machines';
-import { equipping, hardwareKeys, keepingMeasurements, type NewHardware, readHardware } from './new-hardware';
+import { equipping, hardwareKeys, type NewHardware, readHardware } from './new-hardware';
 import { countOf, domainsIn, maxMachines, pairsOf, wordsOf } from './operands';
 import { described, inTurn, withNotes } from './steps';
 
@@ -111,7 +111,6 @@ export function replace(proposal: Proposal, edit: ReplaceEdit): Result<Proposal>
       ? [message(messages.stay, { nodes: abbreviatedList(staying.map(({ id }) => id)) })]
       : [];
   return inTurn(
-    keepingMeasurements(edit),
     adding(wanted),
     equipping(({ id }) => !instances.has(id), edit),
     removing(old.filter((node) => !staying.includes(node))),

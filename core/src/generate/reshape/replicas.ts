@@ -2,7 +2,6 @@
 
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
-import { recordMeasuredOn } from '../../edits/observed';
 import { setReplication } from '../../edits/set-replication';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { hasOwnRules } from './leader-rules';
@@ -40,10 +39,7 @@ export function settingReplicas(count: number): Step {
     )
       return changed(proposal, {});
     const after = changed(proposal, {
-      edits: [
-        ...setReplication(cluster, 'max-replicas', count),
-        ...recordMeasuredOn(described(proposal), ['replicas']),
-      ],
+      edits: setReplication(cluster, 'max-replicas', count),
       notes: cluster.placement?.attachments.length ? [message(messages.ownRulesUnaffected)] : [],
     });
     return !after.ok || after.result.cluster.replication.maxReplicas.value === count ? after : unusualStyle;

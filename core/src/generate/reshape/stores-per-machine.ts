@@ -15,7 +15,6 @@ import type { MapNode } from '../../base/text/tree/node';
 import { asMap, entries, find, textAt } from '../../base/text/tree/walk';
 import { printHardwareBytes } from '../../base/units/print';
 import { withoutOfflineMark } from '../../edits/add-nodes';
-import { recordMeasuredOn } from '../../edits/observed';
 import { mountOf } from '../../input/cluster/apply-plan';
 import { type Instance, isTiKV } from '../../input/cluster/cluster';
 import { dataDirOf } from '../../input/cluster/data-dir';
@@ -52,8 +51,6 @@ export function storesPerMachine(proposal: Proposal, count: number): Result<Prop
   const surplus = new Set([...before.values()].flatMap((stores) => stores.slice(count).map(({ id }) => id)));
   return inTurn(
     withHostLevel,
-    // A store's cores are its part of the machine's, so a measured CPU use must keep its cores.
-    (one) => changed(one, { edits: recordMeasuredOn(described(one), ['tikv']) }),
     addingStores(count),
     removing(described(proposal).nodes.filter(({ id }) => surplus.has(id))),
     dividingMachines(proposal),

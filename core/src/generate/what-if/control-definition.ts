@@ -28,6 +28,8 @@ export type Wanted = Readonly<Partial<Record<WhatIfKey, number>>> & {
 
 /** The changes to the files for one new value. */
 export interface ControlEdits {
+  /** Set if the entries give a QPS to try. It may then be far below the measured one. */
+  readonly triesQps?: true;
   readonly edits?: readonly Edit[];
   /** The keys and values to set in the plan. The plan is created if it is missing. */
   readonly entries?: readonly PlanEntry[];

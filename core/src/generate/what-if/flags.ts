@@ -3,8 +3,12 @@
 import { unreadHeadlines } from '../../answers/conditions/unread';
 import { message, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
+import { printShare } from '../../base/units/print';
+import { scaleAmounts } from '../../edits/observed';
 import { intendedLevel, unknownRebuiltLevel } from '../../input/formats/schema/intended-word';
 import { describeCluster } from '../../model/description/describe';
+import { dataChangeOf } from '../../model/sizing/measured/data-change';
+import type { PlannedCluster } from '../../workspace/plans';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { removals } from '../plan/field';
 import { flagEntries, givesAmount, type PlanFlags, planOfEntries } from '../plan/flags';
@@ -18,20 +22,29 @@ import { dataControl, measuredToday, qpsControl } from './workload';
 const messages = {
   level: tr('{flag}: this cluster has no level “{level}”. Did you mean {near}?'),
   noAsOf: tr('Events need the day on which the figures of the plan file were true. Add --set asOf=DATE.'),
+  tables: tr('The used space was measured on today’s tables, so it is scaled to {share} of that.'),
   counted: tr(
     'The saved pd-ctl output gives the used space of the stores, so the amount of data in --set does not change it.',
   ),
 };
 
+interface FlagOptions {
+  /** If true, a refusal begins with the flag. */
+  readonly namesFlag?: boolean;
+  /** If true, a dump of the stores outranks the flags, because the answer needs the states of the stores. */
+  readonly keepsDumps?: boolean;
+  /** The same cluster as a proposal, if its files are a later version of today's. */
+  readonly measured?: PlannedCluster | undefined;
+}
+
 /**
  * Returns the proposal with the values of the flags in its plan. Measurements are scaled along, as in *What if*, because
- * they would otherwise outrank the flags. The proposal's notes say so. With `namesFlag`, a refusal begins with the flag.
- * With `keepsDumps`, a dump of the stores outranks an amount of data, because the answer needs the states of the stores.
+ * they would otherwise outrank the flags. The proposal's notes say so.
  */
 export function withFlags(
   original: Proposal,
   typed: PlanFlags,
-  { namesFlag = true, keepsDumps = false } = {},
+  { namesFlag = true, keepsDumps = false, measured }: FlagOptions = {},
 ): Result<Proposal> {
   const { flags, notes: growthNotes } = withGrowthInBytes(typed, original.plan);
   const entries = flagEntries(flags, namesFlag);
@@ -44,7 +57,10 @@ export function withFlags(
     return refused(messages.level, { flag, level: objectives.survive?.value ?? '', near });
   const unknownLevel = unknownRebuiltLevel(objectives.rebuild, original.cluster);
   if (unknownLevel !== undefined) return { ok: false, problem: unknownLevel };
-  const proposal = (workload.data && !keepsDumps && withoutDumps(original)) || original;
+  const sets = (keys: RegExp) => entries.result.some(({ path }) => keys.test(path.join('.')));
+  const isOutranked =
+    workload.data !== undefined || sets(/^workload\.tables|^(?:hardware|hosts)\..*\bdisks?$/);
+  const proposal = (isOutranked && !keepsDumps && withoutDumps(original)) || original;
   const newDay = givesAmount(entries.result) ? measuredToday(proposal, entries.result) : [];
   // The amount of a later day outranks a dump.
   const replacesDump =
@@ -66,19 +82,39 @@ export function withFlags(
     if (!written.ok) return written;
     sideEffects.push(written.result);
   }
-  const result = withControlEdits(proposal, {
-    edits: sideEffects.flatMap(({ edits = [] }) => edits),
-    notes: sideEffects.flatMap(({ notes = [] }) => notes),
-    entries: [
-      ...newDay,
-      ...sideEffects.flatMap((effect) => effect.entries ?? []).filter(({ path }) => path[0] === 'observed'),
-      ...entries.result,
-      ...(objectives.rebuild ? [] : outgrownRebuild(original.plan, objectives.survive)),
-      ...(workload.dataFrom === 'sizeOnDisk' ? removals('observed.storeUsed') : []),
-    ],
-  });
+  const flagged = withControlEdits(
+    proposal,
+    {
+      edits: sideEffects.flatMap(({ edits = [] }) => edits),
+      ...(workload.qps && { triesQps: true }),
+      notes: sideEffects.flatMap(({ notes = [] }) => notes),
+      entries: [
+        ...newDay,
+        ...sideEffects.flatMap((effect) => effect.entries ?? []).filter(({ path }) => path[0] === 'observed'),
+        ...entries.result,
+        ...(objectives.rebuild ? [] : outgrownRebuild(original.plan, objectives.survive)),
+        ...(workload.dataFrom === 'sizeOnDisk' ? removals('observed.storeUsed') : []),
+      ],
+    },
+    measured,
+  );
+  const result =
+    flagged.ok && sets(/^workload\.tables/) && !givesAmount(entries.result)
+      ? withNewTables(proposal, flagged.result)
+      : flagged;
   // The edits move the lines of the plan, so a value that is still unread is reported with its line in the user's file.
   const stillUnread = result.ok ? result.result.plan?.unread : undefined;
   const unread = original.plan?.unread.find(({ key }) => stillUnread?.some((value) => value.key === key));
   return unread === undefined ? result : { ok: false, problem: unreadHeadlines(unread)[0] };
+}
+
+/** Returns `after` with the amounts that its tables take, if the amounts of `before` were measured. */
+function withNewTables(before: Proposal, after: Proposal): Result<Proposal> {
+  const { demand } = describeCluster(before.cluster, before.plan);
+  const change = demand.subject.measured.usedBytes?.isCounted ? undefined : dataChangeOf(demand, after.plan);
+  if (change === undefined) return { ok: true, result: after };
+  return withControlEdits(after, {
+    edits: scaleAmounts(describeCluster(after.cluster, after.plan), change),
+    notes: [message(messages.tables, { share: printShare(change.stored) })],
+  });
 }

@@ -7,7 +7,6 @@
 import { followsHardware } from '../../answers/size/prices/bill';
 import { type Message, message, type Template, tr, verbatim } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
-import { recordMeasuredCaches, scaleObserved } from '../../edits/observed';
 import { type Instance, isTiKV } from '../../input/cluster/cluster';
 import { describeCluster } from '../../model/description/describe';
 import type { Proposal } from '../../workspace/proposal/proposal';
@@ -110,12 +109,8 @@ function sizeControl(
         shrinks && message(messages.shrinks),
         hasOldPrice && message(messages.priceUnchanged),
       ];
-      // A measured share of today's disks becomes bytes, so that larger disks do not seem to hold more data.
-      const isUseRelative = resource === 'disk' && plan?.observed.storeUsed?.value.dimension === 'share';
-      const useEdits = isUseRelative ? scaleObserved(describeCluster(cluster, plan), 'storeUsed', 1) : [];
-      const cacheEdits = resource === 'memory' ? recordMeasuredCaches(describeCluster(cluster, plan)) : [];
       return acceptedEdits({
-        edits: [...useEdits, ...cacheEdits, ...limitChanges.edits, ...planChanges.edits],
+        edits: [...limitChanges.edits, ...planChanges.edits],
         entries: planChanges.entries,
         notes: notes.filter((note) => note !== false),
         hasOldPrice,

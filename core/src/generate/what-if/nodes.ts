@@ -15,8 +15,7 @@ import type { Edit } from '../../base/text/tree/node';
 import { asMap, asSequence, find, resolve } from '../../base/text/tree/walk';
 import { printShare } from '../../base/units/print';
 import { addNodes, isStoreComponent, scalePodSet } from '../../edits/add-nodes';
-import { recordMeasuredOn } from '../../edits/observed';
-import { type Instance, isTiKV } from '../../input/cluster/cluster';
+import type { Instance } from '../../input/cluster/cluster';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { describeCluster } from '../../model/description/describe';
 import type { Component } from '../../model/results/size-result';
@@ -157,19 +156,12 @@ function editsToRemove(proposal: Proposal, counts: Counts): ControlEdits | undef
  * Returns the edits that remove the nodes `ids`, or undefined if the files do not list each node separately.
  */
 export function removeNodes(proposal: Proposal, ids: ReadonlySet<string>): Edit[] | undefined {
-  const { cluster, plan } = proposal;
+  const { cluster } = proposal;
   const removedInstances = cluster.instances.filter(({ id }) => ids.has(id));
   const edits =
     cluster.kubernetes === undefined ? removeServers(proposal, removedInstances) : removePods(proposal, ids);
   if (edits.length === 0) return undefined;
-  const described = describeCluster(cluster, plan);
-  const { stores, replicas } = described.demand.subject;
-  const losesCopies = stores - removedInstances.filter(isTiKV).length < replicas;
-  return [
-    ...edits,
-    ...removeHosts(proposal, ids),
-    ...recordMeasuredOn(described, losesCopies ? ['replicas'] : []),
-  ];
+  return [...edits, ...removeHosts(proposal, ids)];
 }
 
 function removeServers({ cluster, files }: Proposal, removedInstances: readonly Instance[]): Edit[] {

@@ -15,7 +15,6 @@ import { replaceScalar } from '../../base/text/edit/edit';
 import { parseKubernetesQuantity } from '../../base/units/bytes';
 import { printNumber, printShare } from '../../base/units/print';
 import { trialOf } from '../../check/trial';
-import { recordMeasuredOn } from '../../edits/observed';
 import { setReplication } from '../../edits/set-replication';
 import { describeCluster } from '../../model/description/describe';
 import { levelWord } from '../../model/results/names';
@@ -249,8 +248,6 @@ function roleEdits(
   factor: number,
   yaml: string,
 ): ControlEdits | undefined {
-  const isMeasured = resource === 'cpu' && (role === 'tidb' || role === 'tikv' || role === 'tiflash');
-  const useEdits = isMeasured ? recordMeasuredOn(describeCluster(cluster, plan), [role]) : [];
   if (cluster.kubernetes !== undefined) {
     if (resource === 'disk') return undefined;
     const sizes = cluster.kubernetes.podSets.flatMap(({ container, ...set }) =>
@@ -264,7 +261,7 @@ function roleEdits(
             `${Math.round((parseKubernetesQuantity(size.text) ?? 0) * factor * 1000) / 1000}`,
           ),
     );
-    return edits.length === 0 ? undefined : { edits: [...edits, ...useEdits] };
+    return edits.length === 0 ? undefined : { edits };
   }
   const machines = [...groupBy(cluster.instances, machineOf)].filter(([, instances]) =>
     instances.some((one) => one.role === role),
@@ -277,5 +274,5 @@ function roleEdits(
       second === undefined && origin === 'plan' && (own?.cpu ?? own?.memory ?? own?.disks[0]) === undefined
     );
   });
-  return areAlone ? { edits: useEdits, entries: [{ path: ['hardware', role, resource], yaml }] } : undefined;
+  return areAlone ? { entries: [{ path: ['hardware', role, resource], yaml }] } : undefined;
 }

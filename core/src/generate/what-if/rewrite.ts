@@ -10,10 +10,12 @@ import { changeBetween, type FileChange } from '../../base/text/edit/checked-edi
 import { isBrokenPlan, planPath } from '../../input/formats/plan/edit';
 import { type PlanEntry, withPlanEntries } from '../../input/formats/plan/entries';
 import { changedFiles, type InputFile } from '../../workspace/files';
+import type { PlannedCluster } from '../../workspace/plans';
 import { changesOf, type Proposal, textIn, withChanges } from '../../workspace/proposal/proposal';
 import { type ControlEdits, nodeKeys, type Wanted, type WhatIfKey, workloadKeys } from './control-definition';
 import { controlFor } from './control-for';
 import { readBackProblem } from './read-back';
+import { totalsEdits } from './totals';
 
 const messages = {
   noSuchControl: tr('The cluster has no value “{key}”.'),
@@ -57,20 +59,33 @@ export function withControlValue(proposal: Proposal, [key, value]: ControlValue)
 
 /**
  * Applies the changes of a control, and returns the proposal after reading its files again. `edits` replace text in any
- * file, and `entries` set keys in the plan.
+ * file, and `entries` set keys in the plan. The measurements keep the totals that they have on `measured`.
  */
-export function withControlEdits(proposal: Proposal, changes: ControlEdits): Result<Proposal> {
-  const { entries = [], notes = [], hasOldPrice } = changes;
+export function withControlEdits(
+  proposal: Proposal,
+  changes: ControlEdits,
+  measured: PlannedCluster = proposal,
+): Result<Proposal> {
+  return withTotalsOf(measured, written(proposal, changes));
+}
+
+/** Returns an edited proposal whose measurements give the same totals as on the nodes of `measured`. */
+export function withTotalsOf(measured: PlannedCluster, edited: Result<Proposal>): Result<Proposal> {
+  if (!edited.ok) return edited;
+  const kept = totalsEdits(measured, edited.result);
+  return kept.edits?.length || kept.entries?.length ? written(edited.result, kept) : edited;
+}
+
+function written(proposal: Proposal, changes: ControlEdits): Result<Proposal> {
+  const { entries = [], notes = [], hasOldPrice, triesQps } = changes;
   const textChanges = changesOf(proposal, changes.edits ?? []);
   if (!textChanges.ok) return textChanges;
   const editedFiles = changedFiles(proposal.files, textChanges.result);
-  const entryChanges = planChanges(
-    editedFiles,
-    proposal.plan?.path ?? planPath(proposal.cluster.path),
-    entries,
-  );
+  const path = proposal.plan?.path ?? planPath(proposal.cluster.path);
+  const entryChanges = planChanges(editedFiles, path, entries);
   if (!entryChanges.ok) return entryChanges;
-  const after = withChanges(proposal, [...textChanges.result, ...entryChanges.result]);
+  const files = proposal.files.map((file) => (triesQps && file.path === path ? { ...file, triesQps } : file));
+  const after = withChanges({ ...proposal, files }, [...textChanges.result, ...entryChanges.result]);
   return after.ok
     ? {
         ok: true,

@@ -8,8 +8,6 @@ import { sitesOf } from '../../answers/size/sites';
 import { groupBy } from '../../base/collections/maps';
 import { message, tr } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
-import { byteUnitOf } from '../../base/units/print';
-import type { ByteFamily } from '../../base/units/unit';
 import { measuredOnDay } from '../../edits/measured-on-day';
 import { isTiKV } from '../../input/cluster/cluster';
 import { dataDirOf } from '../../input/cluster/data-dir';
@@ -24,7 +22,7 @@ import type { WhatIfKey } from './control-definition';
 import { writePlannedSize } from './planned-sizes';
 import { isCloseTo, newError } from './read-back';
 import { withControlEdits } from './rewrite';
-import { sizeYaml } from './sizes';
+import { preciseSize, sizeYaml } from './sizes';
 
 /** The caveat of an answer for which neither today's cluster nor the proposed one has the dumps. */
 export const withoutDumpsCaveat = message(
@@ -243,12 +241,6 @@ function fitsDump(bytes: number | undefined, pair: StorePair): boolean {
 
 function dumpedBytes({ dumped }: StorePair): number {
   return dumped.store.capacityBytes;
-}
-
-/** Formats a size with five digits. With three, a deadline could move by days. */
-function preciseSize(bytes: number, family: ByteFamily = 'binary'): string {
-  const { symbol, size } = byteUnitOf(bytes, family);
-  return `${Number((bytes / size).toPrecision(5))} ${symbol}`;
 }
 
 /** Formats a size in binary units, as pd-ctl does. */

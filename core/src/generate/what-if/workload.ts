@@ -142,6 +142,7 @@ export function qpsControl(proposal: Proposal): ControlDefinition {
           { path: ['workload', 'qps'], yaml: String(qps) },
           ...(cpuLacksQps && present ? [{ path: ['observed', 'qps'], yaml: String(present) }] : []),
         ],
+        triesQps: true,
         edits: scaledMeasurements.edits,
         notes: [
           ...rangeNote('qps', workload?.qps?.value),

@@ -286,6 +286,8 @@ export interface Cluster {
    * that suggests none.
    */
   readonly formerSubnets?: ReadonlyMap<string, ReadonlyMap<string, string>>;
+  /** The stand-ins that the edits of a proposal have added. Any other stand-in is a machine on order. */
+  readonly proposedMachines?: ReadonlySet<string>;
   /** By store id, the bytes that anything but the store uses on its disk, by the plan or a dump that no longer applies. */
   readonly otherBytes?: ReadonlyMap<string, number>;
 }
@@ -301,6 +303,19 @@ export interface Proposed {
   readonly tiflashCopies: number;
   /** The same file with its dumps, if the proposal consists of that file's stores that do not run yet. */
   readonly deployed?: Cluster;
+  /** Set if the proposal has other tables or another amount of data than those that were measured. */
+  readonly dataChange?: DataChange;
+}
+
+/** The factors from today's amounts to those of a proposal. */
+export interface DataChange {
+  /** The data before compression. */
+  readonly data: number;
+  /** The used space of the stores. */
+  readonly stored: number;
+  readonly regions: number;
+  /** The amount under `workload` in the proposal's plan. */
+  readonly amount: number;
 }
 
 /** The running state of a cluster, matched with the instances of its file. */

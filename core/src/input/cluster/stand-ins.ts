@@ -3,11 +3,16 @@
  * may be someone's real machine, whereas a name below `.invalid` never resolves (RFC 6761).
  */
 
-import type { Cluster } from './cluster';
+import type { Cluster, Instance } from './cluster';
 
 /** Returns true if an address or a label's value is a stand-in. */
 export function isStandIn(name: string | undefined): boolean {
   return name !== undefined && /^new-[a-z-]+-\d+\.invalid$/.test(name);
+}
+
+/** Returns true if a node is on order: its machine has a stand-in, so it does not run yet. */
+export function isOnOrder({ host }: Instance): boolean {
+  return isStandIn(host?.value);
 }
 
 /** Returns the stand-ins among the addresses of a cluster, each once. */

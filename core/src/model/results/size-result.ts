@@ -17,7 +17,7 @@ import type { Saving } from './proposal/saving';
 import type { Remedy, RemedyKind } from './remedy';
 import type { Component, DecidingLimit, Resource } from './resource';
 import type { Warned } from './results';
-import type { Expected } from './size/deadline';
+import type { Expected, OnOrder } from './size/deadline';
 import type { DiskContents } from './size/disk-contents';
 import type { FillLimits } from './size/fill-limits';
 import type { ForecastPoint, GrowthLimit } from './size/growth';
@@ -132,6 +132,10 @@ export interface SizeResult extends Warned {
   readonly measuredNotes?: readonly Words[];
   /** Says that the file system may keep a part of each disk, if that is unmeasured and the disks are near their limit. */
   readonly fileSystemNote?: Words;
+  /** Those of `measuredNotes` that the first screen must show: at which QPS and on how many nodes the measurements count. */
+  readonly premises?: readonly Words[];
+  /** The nodes that the answer counts, although they do not run yet. */
+  readonly onOrder?: OnOrder;
   /** The price of a repair that needs other zones. Absent if the replicas stay as far apart as before. */
   readonly repairPrice?: Words;
   /** Says that a zone which stays down fills the other disks, if the plan keeps no room to rebuild one. */

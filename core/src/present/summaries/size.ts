@@ -114,10 +114,15 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
       ? []
       : sentence,
   );
-  const doubts = [...(result.measuredNotes ?? []), ...estimates.map(({ sentence }) => sentence)];
+  const essentials = [...(result.onOrder ? [result.onOrder.sentence] : []), ...(result.premises ?? [])];
+  const doubts = [
+    ...(result.measuredNotes ?? []).filter((note) => !essentials.includes(note)),
+    ...estimates.map(({ sentence }) => sentence),
+  ];
   const { figures, overflow } = firstScreenLines(result, language);
   const notes: Value[] = [
     ...(result.fileSystemNote ? [{ text: result.fileSystemNote, isEssential: true }] : []),
+    ...essentials.map((text) => ({ text, isEssential: true })),
     ...repairPriceNotes(result),
     ...(result.manyRegions ? [{ text: result.manyRegions, status: 'warning' as const }] : []),
     ...[...limits, ...(result.outageRoom ? [result.outageRoom.sentence] : []), ...doubts].map((text) => ({

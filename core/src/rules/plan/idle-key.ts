@@ -12,6 +12,7 @@ import { intendedLevel } from '../../input/formats/schema/intended-word';
 import { describeCluster } from '../../model/description/describe';
 import { keepsBackups } from '../../model/sizing/backups/inputs';
 import { requestedCompanions } from '../../model/sizing/companions';
+import { higherQpsOf } from '../../model/sizing/measured/higher-qps';
 import { hasTiFlashTables } from '../../model/sizing/subject';
 import { hasTiflashQueries, tiflashMeasures } from '../../model/sizing/tiflash/queries';
 import type { RuleContext } from '../context';
@@ -183,6 +184,11 @@ function keysWithoutTarget({ plan, hasRole, hasS3, hasLevel, distanceLabels }: F
     reasons.noQps,
   );
   const hasObservedCpu = observed.tidbCpu !== undefined || observed.tikvCpu !== undefined;
-  addIf(!hasObservedCpu && workload.qps !== undefined, 'observed', 'qps', reasons.noCpu);
+  addIf(
+    !hasObservedCpu && workload.qps !== undefined && !higherQpsOf(plan),
+    'observed',
+    'qps',
+    reasons.noCpu,
+  );
   return idle;
 }

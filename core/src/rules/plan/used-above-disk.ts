@@ -22,7 +22,8 @@ export const usedAboveDisk: Rule = {
   check: function* (cluster, context) {
     const { storeUsed, otherFiles } = context.plan?.observed ?? {};
     const subject = (storeUsed ?? otherFiles) && clusterSizingOf(cluster, context)?.subject;
-    if (!subject || subject.measured.usedBytes?.isCounted) return;
+    // The data of a proposal may well outgrow the disks. That is a shortage, and no mistake in the file.
+    if (!subject || subject.measured.usedBytes?.isCounted || cluster.proposed?.dataChange) return;
     const { tikv, diskBytes } = subject.measuredOn;
     // A measurement on another number of stores may well come from larger disks.
     if (diskBytes === undefined || tikv.count !== subject.shapes.tikv.count) return;

@@ -4,14 +4,17 @@ import { asRunning, undeployedStores, withoutOfflineMarks } from '../../input/cl
 import type { Cluster, Role } from '../../input/cluster/cluster';
 import { baseOf } from '../../input/cluster/described-in';
 import type { Placement } from '../../input/cluster/placement';
+import { isOnOrder } from '../../input/cluster/stand-ins';
 import { withFormerSubnets } from '../../input/cluster/subnets';
 import { whyTooLarge } from '../../input/formats/count-limits';
 import type { Plan } from '../../input/formats/plan/plan';
+import { describeCluster } from '../../model/description/describe';
+import { dataChangeOf } from '../../model/sizing/measured/data-change';
 import { measurableNodes } from '../../model/sizing/measured/measured-on';
 import { withSlashes } from '../paths';
 import { type PlannedCluster, type PlannedClusters, withPlanApplied } from '../plans';
 import { withTodaysPodLocations } from './pod-locations';
-import { underProposedLoad } from './proposed-plan';
+import { underProposedLoad, withChangedData } from './proposed-plan';
 import { withTodaysState } from './todays-state';
 
 /** Turns each cluster that has a base, or stores that are still to be deployed, into a proposal. */
@@ -29,7 +32,7 @@ export function withProposals(planned: PlannedClusters): PlannedClusters {
             { cluster: proposedOf(base, [...seen, cluster]), plan: plans.get(base) },
             { cluster, plan },
           );
-    if (plan !== undefined) plans.set(proposed, plan);
+    if (plan !== undefined) plans.set(proposed, withChangedData(plan, proposed));
     return proposed;
   };
   return { ...planned, clusters: planned.clusters.map((cluster) => proposedOf(cluster, [])), plans };
@@ -37,15 +40,17 @@ export function withProposals(planned: PlannedClusters): PlannedClusters {
 
 /**
  * Returns the cluster with the stores of its file that the dumps lack, if those were added later. A missing store may
- * also have been scaled in. So it only counts if `observed.nodes` gives exactly the number of stores that run.
+ * also have been scaled in. So it only counts if it is on order, or if `observed.nodes` gives exactly the number of
+ * stores that run.
  */
 function withAddedStores(today: PlannedCluster): Cluster {
   const { cluster, plan } = today;
-  const roles = new Set(undeployedStores(cluster).map(({ role }) => role));
+  const stores = undeployedStores(cluster);
+  const roles = new Set(stores.flatMap((store) => (isOnOrder(store) ? [] : store.role)));
   const wasAdded = (role: Role) =>
     (role === 'tikv' || role === 'tiflash') &&
     plan?.observed.nodes?.[role]?.value === measurableNodes(asRunning(cluster), role).length;
-  if (cluster.running === undefined || roles.size === 0 || ![...roles].every(wasAdded)) return cluster;
+  if (cluster.running === undefined || stores.length === 0 || ![...roles].every(wasAdded)) return cluster;
   const { proposed, ...after } = asProposed(today, { cluster: cluster.running.written, plan });
   return proposed === undefined ? cluster : { ...after, proposed: { ...proposed, deployed: cluster } };
 }
@@ -69,7 +74,12 @@ export function asProposed(today: PlannedCluster, stated: PlannedCluster): Clust
   };
   // A cluster above the limits is never described.
   const isTooLarge = [running.cluster, own].some((cluster) => whyTooLarge(cluster) !== undefined);
-  return isTooLarge ? written : withTodaysState(written, running);
+  if (isTooLarge) return written;
+  const hasOwnLoad = today.plan !== undefined && today.plan.workload !== stated.plan?.workload;
+  const dataChange = hasOwnLoad
+    ? dataChangeOf(describeCluster(today.cluster, today.plan).demand, stated.plan)
+    : undefined;
+  return withTodaysState(written, running, dataChange);
 }
 
 /**

@@ -10,6 +10,7 @@ import { checkEdits, type FileChange } from '../../base/text/edit/checked-edits'
 import type { Edit } from '../../base/text/tree/node';
 import type { Cluster } from '../../input/cluster/cluster';
 import { baseOf } from '../../input/cluster/described-in';
+import { standInsOf } from '../../input/cluster/stand-ins';
 import { withFormerSubnets } from '../../input/cluster/subnets';
 import { type Difference, differenceOf } from '../../model/difference/difference';
 import { changedFiles, type InputFile } from '../files';
@@ -19,7 +20,7 @@ import { type PlannedCluster, planPath, withFullLevel } from '../plans';
 import { type AnalysedFile, openWorkspace, type Workspace, type WorkspaceOptions } from '../workspace';
 import { asProposed, todayUnder, withBorrowedPlan } from './inherit';
 import { withoutNewPodsMissing } from './pod-locations';
-import { proposedPlan } from './proposed-plan';
+import { proposedPlan, withChangedData } from './proposed-plan';
 
 const clusterLost = tr('With this value the files would no longer describe a whole cluster.');
 const moreNodes = tr(
@@ -104,7 +105,10 @@ export function proposalBetween(today: OpenedCluster, stated: OpenedCluster): Pr
   });
   const { files } = stated.workspace;
   const workspace: Workspace = {
-    ...withCluster(stated.workspace, stated.cluster, { cluster, plan }),
+    ...withCluster(stated.workspace, stated.cluster, {
+      cluster,
+      plan: plan && withChangedData(plan, cluster),
+    }),
     // With the file of a borrowed plan, the errors in that plan count for the proposal too.
     files: [
       ...files,
@@ -158,6 +162,7 @@ function toInputFile({
   state,
   pasted,
   isAmbiguous,
+  triesQps,
   companion,
   governed,
   inFolder,
@@ -171,6 +176,7 @@ function toInputFile({
     ...(state && { state }),
     ...(pasted && { pasted }),
     ...(isAmbiguous && { isAmbiguous }),
+    ...(triesQps && { triesQps }),
     ...(companion && { companion }),
     ...(inFolder && { inFolder }),
     ...(inSubfolder && { inSubfolder }),
@@ -232,8 +238,11 @@ export function reopened(
   // The plan cannot state the other files of each store that a dump showed, so they stay with the proposal.
   const otherBytes = proposal.lacksDumps && proposal.cluster.otherBytes;
   const edited = withoutNewPodsMissing(otherBytes ? { ...read, otherBytes } : read, proposal.today.cluster);
+  const located = withFormerSubnets(edited, proposal.today.cluster);
+  const todays = standInsOf(proposal.today.cluster);
+  const proposedMachines = new Set(standInsOf(read).filter((address) => !todays.includes(address)));
   const planned = {
-    cluster: withFormerSubnets(edited, proposal.today.cluster),
+    cluster: proposedMachines.size > 0 ? { ...located, proposedMachines } : located,
     plan: workspace.plans.get(read),
   };
   return {

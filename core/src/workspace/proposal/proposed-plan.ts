@@ -1,8 +1,11 @@
 /** Joins the plan of a proposal with the plan of today's cluster. */
 
 import { find } from '../../base/text/tree/walk';
+import type { Interval } from '../../base/units/quantity';
 import type { Cluster } from '../../input/cluster/cluster';
+import type { Sourced } from '../../input/cluster/source';
 import type { Hardware, Plan } from '../../input/formats/plan/plan';
+import { scaled } from '../../model/sizing/intervals';
 
 /**
  * Returns the plan that applies to a proposed cluster. Without a plan of its own, that is today's. Its own plan keeps
@@ -24,8 +27,9 @@ export function proposedPlan(
     workload: find(own.root, 'workload')
       ? { ...(own.workload.data ? otherLoad : todays.workload), ...own.workload }
       : todays.workload,
-    observed: { ...measurements, ...own.observed },
+    observed: { ...measuredQps(todays, own), ...measurements, ...own.observed },
     ...daysOf(own.asOf ? own : todays),
+    ...(todays.triesQps && { triesQps: todays.triesQps }),
     unread: own.path === todays.path ? own.unread : [...own.unread, ...todays.unread.filter(isOfLoad)],
   };
   if (kind !== 'tiup-scale-out') return { ...own, ...load };
@@ -41,6 +45,37 @@ export function proposedPlan(
     hardware: joinedHardware(todays.hardware, own.hardware),
     hosts: joinedHardware(todays.hosts, own.hosts),
     unread: [...new Set([...own.unread, ...todays.unread])],
+  };
+}
+
+/** Returns the QPS at which today's CPU was measured, if the proposal has that CPU and plans for another QPS. */
+function measuredQps({ workload: { qps }, observed }: Plan, own: Plan): Pick<Plan['observed'], 'qps'> {
+  const keepsCpu = (['tidbCpu', 'tikvCpu'] as const).every(
+    (key) => own.observed[key] === undefined || own.observed[key].value.mid === observed[key]?.value.mid,
+  );
+  const plansOther = own.workload.qps !== undefined && own.workload.qps.value.mid !== qps?.value.mid;
+  return qps && keepsCpu && plansOther && (observed.tidbCpu ?? observed.tikvCpu)
+    ? { qps: { value: qps.value, origin: 'derived' } }
+    : {};
+}
+
+/** Returns the plan of a proposed cluster with the amounts that follow from its tables and its data. */
+export function withChangedData(plan: Plan, { proposed }: Cluster): Plan {
+  const change = proposed?.dataChange;
+  if (change === undefined) return plan;
+  const times = <Figure extends Sourced<Interval>>(figure: Figure, factor: number): Figure => ({
+    ...figure,
+    value: { ...figure.value, ...scaled(figure.value, factor) },
+  });
+  const [{ data }, { storeUsed, regions }] = [plan.workload, plan.observed];
+  return {
+    ...plan,
+    workload: { ...plan.workload, ...(data && { data: times(data, change.amount) }) },
+    observed: {
+      ...plan.observed,
+      ...(storeUsed && { storeUsed: times(storeUsed, change.stored) }),
+      ...(regions && { regions: times(regions, change.regions) }),
+    },
   };
 }
 

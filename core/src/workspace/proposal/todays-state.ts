@@ -42,7 +42,11 @@ function outdatedBy({ removed, redeployed, relabelled, settings, placement }: Di
  * measurements were made on today's nodes, so their use falls with more or larger nodes. If copies move, PD is assumed
  * to have balanced them.
  */
-export function withTodaysState(written: Cluster, todays: PlannedCluster): Cluster {
+export function withTodaysState(
+  written: Cluster,
+  todays: PlannedCluster,
+  dataChange = todays.cluster.proposed?.dataChange,
+): Cluster {
   const today = describeCluster(todays.cluster, todays.plan);
   const wanted = withDriftedNodes(written, todays.cluster);
   const outdated = outdatedBy(differenceOf(todays.cluster, written));
@@ -70,6 +74,7 @@ export function withTodaysState(written: Cluster, todays: PlannedCluster): Clust
   const keepsAll = (isIncluded: (one: Instance) => boolean) =>
     [...instances, ...wanted.instances].every((one) => !isIncluded(one) || stayingById.has(one.id));
   const copiesStayInPlace =
+    dataChange === undefined &&
     keepsAll(holdsRegions) &&
     !outdated.rules &&
     outdated.relabelled.size === 0 &&
@@ -118,6 +123,7 @@ export function withTodaysState(written: Cluster, todays: PlannedCluster): Clust
       today: earlier?.today ?? cluster,
       copies: earlier?.copies ?? copies,
       tiflashCopies: earlier?.tiflashCopies ?? tiflashCopies,
+      ...(dataChange && { dataChange }),
     },
   };
 }

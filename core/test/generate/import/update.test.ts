@@ -47,9 +47,9 @@ const cases: readonly (readonly [string, string, string, string?])[] = [
     `workload:\n  sizeOnDisk: 3 TB ${now}\n  growth: 5 GB/day ${now}\n`,
     `workload:\n  sizeOnDisk: 3 TB ${now}\n  growth: 5 GB/day ${now}\n`,
   ],
-  ['keeps a value without a comment', 'workload:\n  qps: 5\n', qps],
-  ['keeps a value with another comment', 'workload:\n  qps: 5 # From sales, 2026-01-01\n', qps],
-  ['keeps an interval', `workload:\n  qps: { low: 1, mid: 2, high: 3 } ${old}\n`, qps],
+  ['keeps a value without a comment', 'workload:\n  qps: 5000\n', qps],
+  ['keeps a value with another comment', 'workload:\n  qps: 5000 # From sales, 2026-01-01\n', qps],
+  ['keeps an interval', `workload:\n  qps: { low: 1k, mid: 2k, high: 3k } ${old}\n`, qps],
   ['keeps a map in braces', 'workload: { zone: z1 }\n', qps],
   [
     'keeps a map that others share',
@@ -76,6 +76,31 @@ describe('updatePlan', () => {
       );
     });
   }
+
+  const raised: readonly (readonly [before: string, after: string])[] = [
+    ['workload:\n  qps: 500\n', qps],
+    ['workload:\n  qps: 500 # sales\n', `workload:\n  qps: 900 # sales ${now}\n`],
+    ['workload: { qps: 500 }\n', 'workload: { qps: 900 }\n'],
+    ['workload:\n  qps: 500\nobserved:\n  tidbCpu: 9 %\n', `${qps}observed:\n  tidbCpu: 9 %\n  qps: 500\n`],
+  ];
+  for (const [before, after] of raised)
+    it(`raises the QPS of ${JSON.stringify(before)}, and says so`, () => {
+      const update = updatePlan('a.plan.yaml', before, qps);
+      assert.ok('text' in update);
+      assert.equal(update.text, after);
+      assert.match(update.warnings.map((one) => render(one, 'en')).join(), /raised from 500 to 900/);
+    });
+
+  it('does not warn of values that equal the measured ones', () => {
+    const own = 'workload: { qps: 0.9k }\nhardware:\n  tikv: { cpu: 16, disk: 2 TB }\n';
+    const update = updatePlan(
+      'a.plan.yaml',
+      own,
+      `${qps}hardware:\n  tikv:\n    cpu: 16 ${now}\n    disk: 1.82 TiB ${now}\n`,
+    );
+    assert.ok('text' in update);
+    assert.deepEqual([update.text, update.warnings], [own, []]);
+  });
 
   it('refuses a plan that is not valid YAML', () => {
     const update = updatePlan('a.plan.yaml', 'workload: [\n', qps);

@@ -57,6 +57,8 @@ describe('the amount of data, its growth and its day in the form', () => {
       { [data]: '40 %' },
       `observed: { storeUsed: 40 %, nodes: { tidb: 1 } }\n${now}`,
     ],
+    // The topology has six stores, so half of their disks are 6 TB.
+    ['a share of known disks', disks, { [data]: '50 %' }, `${disks}workload:\n  sizeOnDisk: 6 TB\n${now}`],
     ['a cleared share', 'observed:\n  storeUsed: 55 %\n  qps: 5\n', { [data]: '' }, 'observed:\n  qps: 5\n'],
     ['the same share', old + share, { [data]: '55%' }, old + share],
     [

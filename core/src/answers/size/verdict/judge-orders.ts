@@ -15,6 +15,7 @@ import type { Step } from '../schedule/steps';
 import { ordersOf } from './accepted-orders';
 import { laterOrderOf } from './later-order';
 import { sizeLossChecks } from './losses';
+import { measuredShortageOf } from './measured-shortage';
 
 const uncountedEvent = {
   ...tr('Cannot tell: an event adds QPS, but today’s QPS is unknown'),
@@ -62,7 +63,14 @@ export function judgeOrders(
       ? { ...check, trouble: ofTime }
       : check,
   );
-  return { outcome: sizeOutcome(described, allChecks, needs, horizon), uses, objectives, checks, losses };
+  const ofMeasuredQps = measuredShortageOf(described, needs, horizon, dated.today) ?? [];
+  return {
+    outcome: sizeOutcome(described, allChecks.concat(ofMeasuredQps), needs, horizon),
+    uses,
+    objectives,
+    checks,
+    losses,
+  };
 }
 
 /** Returns a doubt if an event adds a number of QPS, but no file says to how many. A measured CPU cannot be scaled then. */

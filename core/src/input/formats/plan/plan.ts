@@ -36,6 +36,8 @@ export interface Plan {
   readonly today?: Day;
   /** The guesses that are taken at their low ends. No file states this: `atLowEnd` sets it. */
   readonly atLowEnds?: readonly GuessedLoad[];
+  /** Set if `workload.qps` is a value that a flag or a proposal tries, and not that of the user's file. */
+  readonly triesQps?: true;
   readonly workload: Workload;
   readonly observed: Observed;
   readonly objectives: Objectives;

@@ -1,6 +1,7 @@
 /** Defines the days by which something must be ordered and be there. */
 
 import type { Words } from '../../../base/messages/rendered';
+import type { Component } from '../resource';
 
 /** Both figures count from today, which is 0. They are negative if the day has passed. */
 export interface Deadline {
@@ -34,4 +35,12 @@ export interface Expected {
   readonly sentence: Words;
   /** Says to measure again. Present if only the expected amounts show that the nodes are too few today. */
   readonly advice?: Words;
+}
+
+/** The nodes with placeholder addresses. */
+export interface OnOrder {
+  readonly nodes: readonly { readonly component: Component; readonly count: number }[];
+  /** The last day on which the running nodes are enough without them. Null if no such day is in sight. */
+  readonly neededBy: string | null;
+  readonly sentence: Words;
 }

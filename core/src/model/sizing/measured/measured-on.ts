@@ -8,12 +8,15 @@ import { roleName } from '../../../base/facts/roles';
 import type { Message } from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
+import { isOnOrder } from '../../../input/cluster/stand-ins';
 import type { MeasuredRole, Plan } from '../../../input/formats/plan/plan';
 import { instancesOf } from '../components';
 import { coresOf } from '../core-pools';
 import { diskBytesReader } from '../disk-parts';
 import { median } from '../hardware';
 import { idleNeeds } from '../memory/process-needs';
+
+type Figures = readonly (number | undefined)[];
 
 export interface MeasuredNodes {
   readonly count: number;
@@ -37,6 +40,12 @@ export function measurableNodes(cluster: Cluster, role: MeasuredRole): readonly 
   return computeNodes.length > 0 ? computeNodes : instancesOf(cluster, role);
 }
 
+/** Returns those of `measurableNodes` that run today. A node on order was never measured, unless there is no other. */
+export function runningNodes(cluster: Cluster, role: MeasuredRole): readonly Instance[] {
+  const nodes = measurableNodes(cluster.proposed?.today ?? cluster, role);
+  return nodes.every(isOnOrder) ? nodes : nodes.filter((node) => !isOnOrder(node));
+}
+
 /**
  * Returns the cluster at the time of the measurements. The plan's `observed.nodes`, `cores`, `blockCaches` and
  * `replicas` decide first. The rest comes from today's cluster if `cluster` is a proposal, and otherwise from `cluster` itself. If the files have
@@ -51,13 +60,27 @@ export function measuredOnOf(
   const { proposed } = cluster;
   const { nodes, cores, replicas, cacheHitRate, blockCaches } = plan?.observed ?? {};
   const source = proposed?.today ?? cluster;
-  const listed = (role: MeasuredRole) => measurableNodes(source, role).slice(0, nodes?.[role]?.value);
+  const listed = (role: MeasuredRole) => runningNodes(cluster, role).slice(0, nodes?.[role]?.value);
+  // A size that today's files lack describes today, also if only a proposal states it.
+  const figuresOf = (role: MeasuredRole, read: (of: Cluster, nodes: readonly Instance[]) => Figures) => {
+    const figures = read(source, listed(role));
+    const isUnknown = proposed !== undefined && figures.every((figure) => figure === undefined);
+    return isUnknown ? read(cluster, measurableNodes(cluster, role).slice(0, figures.length)) : figures;
+  };
   const ofRole = (role: MeasuredRole): MeasuredNodes => {
     const count = nodes?.[role]?.value ?? listed(role).length;
-    return { count, cores: cores?.[role]?.value.mid ?? totalOver(count, coresOf(listed(role))) };
+    return {
+      count,
+      cores:
+        cores?.[role]?.value.mid ??
+        totalOver(
+          count,
+          figuresOf(role, (_, some) => coresOf(some)),
+        ),
+    };
   };
   const tikv = ofRole('tikv');
-  const disks = listed('tikv').map(diskBytesReader(source));
+  const disks = figuresOf('tikv', (of, some) => some.map(diskBytesReader(of)));
   const isOfToday = proposed !== undefined && tikv.count === measurableNodes(source, 'tikv').length;
   const caches = () => listed('tikv').map((store) => idleNeeds(source, plan).get(store)?.cacheBytes);
   return {
@@ -78,7 +101,7 @@ export function countedRoles(measuredOn: MeasuredOn, roles: readonly MeasuredRol
 }
 
 /** Returns the total of a figure over `count` nodes. A node without a figure, or one that has been removed, has the median. */
-function totalOver(count: number, figures: readonly (number | undefined)[]): number | undefined {
+function totalOver(count: number, figures: Figures): number | undefined {
   const typical = median(figures);
   return typical && sum(figures.map((figure) => figure ?? typical)) + (count - figures.length) * typical;
 }

@@ -5,7 +5,7 @@ import { sum } from '../../../base/collections/sum';
 import { type Day, dayAt } from '../../../base/units/day';
 import { mib } from '../../../base/units/factors';
 import { exactly, type Interval } from '../../../base/units/quantity';
-import type { Cluster } from '../../../input/cluster/cluster';
+import type { Cluster, DataChange } from '../../../input/cluster/cluster';
 import {
   estimatedUsedBytes,
   peerRoles,
@@ -49,7 +49,7 @@ export function measuredOf(
   measuredOn: MeasuredOn,
   copies: number,
 ): Measured {
-  const { today = cluster, copies: countedCopies = copies } = cluster.proposed ?? {};
+  const { today = cluster, copies: countedCopies = copies, dataChange } = cluster.proposed ?? {};
   const { regions, storeUsed } = plan?.observed ?? {};
   const { tikv, diskBytes } = measuredOn;
   // If the files list no TiKV, one store is assumed for each copy.
@@ -61,7 +61,7 @@ export function measuredOf(
     ...(storeUsed && usedFactor
       ? { usedBytes: observed(storeUsed.value, usedFactor * (copies / measuredOn.copies)) }
       : {}),
-    ...withMoreCopies(counted, copies / countedCopies),
+    ...asProposed(counted, copies / countedCopies, dataChange),
     ...(day && counted.usedBytes && { day }),
   };
 }
@@ -106,13 +106,16 @@ export function measuredTiflash(cluster: Cluster, copies: number): Measured {
     : {};
 }
 
-/** Returns the measurements of the same data with `factor` times as many copies. */
-function withMoreCopies(measured: Measured, factor: number): Measured {
-  const { peers, usedBytes } = measured;
+/** Returns today's counts with `factor` times as many copies, and with the data of a proposal. */
+function asProposed(measured: Measured, factor: number, change: DataChange | undefined): Measured {
+  const { peers, usedBytes, regions, dataBytes } = measured;
+  const { data = 1, stored = 1, regions: regionFactor = 1 } = change ?? {};
   return {
     ...measured,
-    ...(peers !== undefined && { peers: peers * factor }),
-    ...(usedBytes && { usedBytes: { ...usedBytes, value: scaled(usedBytes.value, factor) } }),
+    ...(peers !== undefined && { peers: peers * factor * regionFactor }),
+    ...(usedBytes && { usedBytes: { ...usedBytes, value: scaled(usedBytes.value, factor * stored) } }),
+    ...(regions && { regions: { ...regions, value: exactly(Math.ceil(regions.value.mid * regionFactor)) } }),
+    ...(dataBytes !== undefined && { dataBytes: dataBytes * data }),
   };
 }
 

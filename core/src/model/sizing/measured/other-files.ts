@@ -2,7 +2,7 @@
 
 import type { Cluster } from '../../../input/cluster/cluster';
 import type { Plan } from '../../../input/formats/plan/plan';
-import { measurableNodes } from './measured-on';
+import { runningNodes } from './measured-on';
 
 /**
  * Returns the cluster with `observed.otherFiles` in its `otherBytes`. A dump of the stores outranks the plan, also after
@@ -11,6 +11,6 @@ import { measurableNodes } from './measured-on';
 export function withStatedOtherFiles(cluster: Cluster, plan: Plan | undefined): Cluster {
   const { otherFiles, nodes } = plan?.observed ?? {};
   if (otherFiles === undefined || cluster.otherBytes?.size || cluster.running?.state.stores) return cluster;
-  const stores = measurableNodes(cluster.proposed?.today ?? cluster, 'tikv').slice(0, nodes?.tikv?.value);
+  const stores = runningNodes(cluster, 'tikv').slice(0, nodes?.tikv?.value);
   return { ...cluster, otherBytes: new Map(stores.map(({ id }) => [id, otherFiles.value.mid])) };
 }
