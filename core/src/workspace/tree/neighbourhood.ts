@@ -79,7 +79,7 @@ export function candidatesFor<F extends Located>(main: F, view: FileView<F>): Ca
   };
   for (const topology of topologies) add(topology, 'named');
   for (const from of [main, ...topologies]) {
-    const listing = [...view.namesBeside(from), ...(view.openBeside?.(from) ?? [])];
+    const listing = [...fileNamesIn(view.namesBeside(from)), ...(view.openBeside?.(from) ?? [])];
     for (const { name, named } of neighboursOf(from.path, view.referencesOf(from)?.directives ?? [], listing))
       add(view.locate(from, named ? name : asListed(name, listing)), named ? 'named' : 'implied');
   }
@@ -97,6 +97,8 @@ export function candidatesFor<F extends Located>(main: F, view: FileView<F>): Ca
   for (const { file, link } of owner ? forPlacement(candidatesFor(owner, view)) : []) add(file, link);
   return [...byPath.values()];
 }
+
+const fileNamesIn = remembered((names: readonly string[]) => names.filter((name) => !name.endsWith('/')));
 
 function isStoreDump({ path }: Located): boolean {
   return /(?:^|\/)state\/store\.json$/.test(path);

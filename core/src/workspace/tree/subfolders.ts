@@ -56,8 +56,9 @@ export function filesBelow(namesIn: (folder: string) => readonly string[]) {
   }
   const placement: string[] = [];
   const topologies: string[] = [];
-  const add = (paths: string[], folder: string, names: readonly string[] = []) =>
-    paths.push(...names.slice(0, maxRelatedFiles - paths.length).map((name) => folder + name));
+  const add = (paths: string[], folder: string, names: readonly string[] = []) => {
+    for (const name of names) if (paths.length < maxRelatedFiles) paths.push(folder + name);
+  };
   for (const rank of [0, 1, 2])
     for (const { folder, names } of listed) add(placement, folder, names.placement[rank]);
   for (const { folder, names } of listed) add(topologies, folder, names.topologies);

@@ -90,5 +90,5 @@ export class FolderListingCache {
 }
 
 export function folderUri(uri: string): string {
-  return uri.replace(/[^/]*$/, '');
+  return uri.slice(0, uri.lastIndexOf('/') + 1);
 }
