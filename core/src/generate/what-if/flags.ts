@@ -5,6 +5,7 @@ import { message, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import { printShare } from '../../base/units/print';
 import { scaleAmounts } from '../../edits/observed';
+import { isTiKV } from '../../input/cluster/cluster';
 import { intendedLevel, unknownRebuiltLevel } from '../../input/formats/schema/intended-word';
 import { describeCluster } from '../../model/description/describe';
 import { dataChangeOf } from '../../model/sizing/measured/data-change';
@@ -15,7 +16,8 @@ import { flagEntries, givesAmount, type PlanFlags, planOfEntries } from '../plan
 import { outgrownRebuild } from '../plan/goal-fields';
 import { acceptedEdits, type ControlEdits } from './control-definition';
 import { withGrowthInBytes } from './growth-in-rows';
-import { withControlEdits } from './rewrite';
+import { isCloseTo } from './read-back';
+import { withControlEdits, withControlValue } from './rewrite';
 import { withoutDumps } from './without-dumps';
 import { dataControl, measuredToday, qpsControl } from './workload';
 
@@ -49,7 +51,7 @@ export function withFlags(
   const { flags, notes: growthNotes } = withGrowthInBytes(typed, original.plan);
   const entries = flagEntries(flags, namesFlag);
   if (!entries.ok) return entries;
-  const { asOf, workload, objectives } = planOfEntries(entries.result).plan;
+  const { asOf, workload, objectives, hardware } = planOfEntries(entries.result).plan;
   if (workload.events?.length && (asOf ?? original.plan?.asOf) === undefined) return refused(messages.noAsOf);
   const near = intendedLevel(objectives.survive, original.cluster);
   const flag = flags.survive === undefined ? '--set objectives.survive' : '--survive';
@@ -57,10 +59,11 @@ export function withFlags(
     return refused(messages.level, { flag, level: objectives.survive?.value ?? '', near });
   const unknownLevel = unknownRebuiltLevel(objectives.rebuild, original.cluster);
   if (unknownLevel !== undefined) return { ok: false, problem: unknownLevel };
-  const sets = (keys: RegExp) => entries.result.some(({ path }) => keys.test(path.join('.')));
-  const isOutranked =
-    workload.data !== undefined || sets(/^workload\.tables|^(?:hardware|hosts)\..*\bdisks?$/);
-  const proposal = (isOutranked && !keepsDumps && withoutDumps(original)) || original;
+  const setsTables = entries.result.some(({ path }) => path[0] === 'workload' && path[1] === 'tables');
+  const diskBytes = hardware.get('tikv')?.disks[0]?.size?.value.mid;
+  const proposal = keepsDumps
+    ? original
+    : pastDumps(original, workload.data !== undefined || setsTables, diskBytes);
   const newDay = givesAmount(entries.result) ? measuredToday(proposal, entries.result) : [];
   // The amount of a later day outranks a dump.
   const replacesDump =
@@ -99,13 +102,30 @@ export function withFlags(
     measured,
   );
   const result =
-    flagged.ok && sets(/^workload\.tables/) && !givesAmount(entries.result)
+    flagged.ok && setsTables && !givesAmount(entries.result)
       ? withNewTables(proposal, flagged.result)
       : flagged;
   // The edits move the lines of the plan, so a value that is still unread is reported with its line in the user's file.
   const stillUnread = result.ok ? result.result.plan?.unread : undefined;
   const unread = original.plan?.unread.find(({ key }) => stillUnread?.some((value) => value.key === key));
   return unread === undefined ? result : { ok: false, problem: unreadHeadlines(unread)[0] };
+}
+
+/**
+ * Returns the proposal without a dump of the stores, if that would outrank other data or other disks. A size within a
+ * tenth of the dumped ones describes today, because a file system has less room than its disk.
+ */
+function pastDumps(original: Proposal, changesData: boolean, diskBytes: number | undefined): Proposal {
+  const resizes =
+    diskBytes !== undefined &&
+    [...(original.cluster.running?.storeOf ?? [])].some(
+      ([store, { capacityBytes }]) =>
+        isTiKV(store) && capacityBytes?.value && !isCloseTo(capacityBytes.value, diskBytes, 0.1),
+    );
+  const proposal = changesData || resizes ? withoutDumps(original) : undefined;
+  // The plan now has the dumped size of each machine, and those would outrank the new size too.
+  const resized = proposal && resizes ? withControlValue(proposal, ['disk', diskBytes]) : undefined;
+  return resized?.ok ? resized.result : (proposal ?? original);
 }
 
 /** Returns `after` with the amounts that its tables take, if the amounts of `before` were measured. */

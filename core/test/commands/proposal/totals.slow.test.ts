@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert';
+import { readFileSync } from 'node:fs';
 import type { Result } from '#core/base/result';
 import { withEdits } from '#core/commands/compare/versions';
 import { openProposal, openToday } from '#core/commands/open-proposal';
@@ -123,6 +124,20 @@ describe('hardware or nodes that a proposal adds', () => {
   ];
   for (const [name, way, totals] of rows)
     it(`take as today’s ${name}`, () => assert.deepEqual(totalsOf(way()), totals));
+});
+
+describe('larger disks beside saved output', () => {
+  it('hold the same bytes, on every store', () => {
+    const files = ['topology.yaml', 'state/store.json'].map((path) => ({
+      path,
+      text: readFileSync(`samples/full-disk/${path}`, 'utf8'),
+      ...(path.endsWith('.json') && { state: true as const }),
+    }));
+    const { cluster, plan } = bySet(files, 'hardware.tikv.disk=4TB');
+    const sizes = describeCluster(cluster, plan).stores.map(({ store }) => store.capacityBytes);
+    // The stores use 880 + 892 + 886 + 742 GiB.
+    assert.deepEqual([totalsOf({ cluster, plan })[0], sizes], [3.65, [4e12, 4e12, 4e12, 4e12]]);
+  });
 });
 
 describe('a new index in a proposal', () => {
