@@ -96,6 +96,6 @@ describe('the purchase request', () => {
 
   it('of a design that has just been written has all its machines', () => {
     assert.equal(desk.run('design --data 500GB --qps 5k --choose safer --output new'.split(' ')).code, 0);
-    assert.match(request('new'), /\*\*Buy a new cluster of 3 TiKV, 3 TiDB,? (?:and )?3 PD/);
+    assert.match(request('new'), /\*\*Buy a new cluster of 3 TiKV, 2 TiDB,? (?:and )?3 PD/);
   });
 });
