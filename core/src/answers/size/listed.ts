@@ -9,8 +9,8 @@ import { needsSampleOf } from '../judge/losses';
 import { countersOf } from './count-nodes';
 import { proposedOrdersOf } from './needs';
 import { outOfReach } from './out-of-reach';
-import { guessesOf } from './outcome';
 import { plannedMonths } from './schedule/period';
+import { guessesOf } from './verdict/order-trouble';
 
 /**
  * Returns the proposed orders and the utilisation of each resource (`uses`). `guesses` has the utilisations that rest on an

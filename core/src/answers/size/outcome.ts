@@ -5,8 +5,6 @@
 
 import { message, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
-import { placedFleetOf } from '../../model/capacity/assumed-domains';
-import { usagesAllUp } from '../../model/capacity/judge';
 import { hasGrowth } from '../../model/capacity/limit/deciding';
 import type { Usage } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
@@ -16,7 +14,6 @@ import {
   type ConditionName,
   headlineOf,
   type OutcomeStatus,
-  shortageMark,
 } from '../../model/results/outcome';
 import { resourceNames } from '../../model/results/resource';
 import type { SizeResult } from '../../model/results/size-result';
@@ -29,14 +26,11 @@ import {
   withCheck,
 } from '../../model/results/verdict';
 import { roleOf, scopeName } from '../../model/sizing/components';
-import { statedFillOf } from '../../model/sizing/measured/stated-fill';
 import { listsOnlyStores } from '../../model/sizing/subject';
 import { locationAssumption, pdAssumptions, quorumAssumptions } from '../conditions/assumptions';
-import { guessedTrouble } from '../conditions/guesses';
 import { ifBySubnet } from '../conditions/likely';
 import { limitChecks } from '../conditions/limits';
 import { withUnknownLoad } from '../conditions/unknown-load';
-import { unknownIfGuessed } from '../objectives/capacity';
 import type { Judgement } from '../objectives/judgement';
 import { goalNames, type NamedObjectiveJudgement } from '../objectives/objectives';
 import { isLikelySurvival } from '../survive/outcome';
@@ -48,13 +42,13 @@ import { isEnough, type Order } from './order';
 import { noCountTrouble } from './out-of-reach';
 import type { Step } from './schedule/steps';
 import { diskCheck } from './verdict/disks';
-import { orderHeadlines, wholeSteps } from './verdict/order-headline';
+import { wholeSteps } from './verdict/order-headline';
+import { guessesOf, orderTrouble } from './verdict/order-trouble';
 import { stateChecks } from './verdict/out-of-service';
 import { ownDisksQuestion } from './verdict/own-disks';
 import { holdsHeadlines, needsHeadlines } from './verdict/partial-headlines';
 
 const messages = {
-  guessed: { ...tr('{headline} (assumed)'), short: tr('{headline} (assumed)') },
   but: tr('{headline}, but {why}'),
   databaseFits: tr('The database probably has enough nodes'),
   larger: tr('PD needs larger machines, with {cores} cores'),
@@ -309,36 +303,6 @@ export function monthsAhead({ demand }: Description, horizon: number): number | 
   return hasGrowth(demand) ? horizon : undefined;
 }
 
-/** Returns the trouble for nodes that are missing now or within the horizon, or undefined if none are. */
-export function orderTrouble(
-  cluster: Description,
-  needs: readonly Order[],
-  steps: readonly Step[],
-  today?: string,
-): Trouble | undefined {
-  const shortNeeds = needs.filter((need) => need.short !== null);
-  if (shortNeeds.length === 0) return undefined;
-  const shortages = shortNeeds.flatMap(({ short }) => short ?? []);
-  const isDue = shortages.some((short) => shortageMark(short) === 'failed');
-  const headlines = orderHeadlines(shortNeeds, steps, today);
-  const guesses = guessesOf(cluster);
-  const isGuessed = shortNeeds.every(({ component, because }) =>
-    guesses.some((guess) => guess.component === component && guess.resource === because),
-  );
-  if (isGuessed)
-    return trouble('unknown', ...headlines.map((headline) => message(messages.guessed, { headline })));
-  const order = trouble(isDue ? 'failed' : 'warning', ...headlines);
-  // The headline is about the first order, so a guess leads it only if no proved order is due as early.
-  const [first] = shortages.toSorted(
-    (a, b) =>
-      Number(!a.guess?.isProbable) - Number(!b.guess?.isProbable) ||
-      Math.max(0, a.daysToOrder) - Math.max(0, b.daysToOrder) ||
-      Number(Boolean(a.guess)) - Number(Boolean(b.guess)) ||
-      Number(a.guess?.load !== 'tidb') - Number(b.guess?.load !== 'tidb'),
-  );
-  return first?.guess && !isDue ? guessedTrouble(cluster, first.guess, order) : order;
-}
-
 /** Returns the condition for one objective of the plan. */
 function objectiveCheck(
   cluster: Description,
@@ -365,17 +329,6 @@ function objectiveCheck(
       ? trouble('unknown', message(messages[missing]))
       : { ...trouble('unknown', why), likelyHolds };
   return { what, trouble: unknownTrouble, rests: [missingFact, ...rests] };
-}
-
-/** Returns the usages that rest on an assumption, such as an assumed disk size. */
-export function guessesOf(cluster: Description): (Usage & Judgement)[] {
-  return usagesAllUp(placedFleetOf(cluster), cluster.demand, { month: 0, end: 'mid' }).flatMap((usage) => {
-    // A stated fill decides TiKV's disk space, whatever size is guessed for the amount of data.
-    const isOutranked = usage.isAssumed && usage.component === 'tikv' && usage.resource === 'disk-space';
-    if (isOutranked && statedFillOf(cluster.demand.subject)) return [];
-    const guess = unknownIfGuessed(cluster, usage);
-    return guess === undefined ? [] : [{ ...usage, ...guess }];
-  });
 }
 
 /** The conditions of `size` that more or larger nodes can cure. */

@@ -21,12 +21,12 @@ import { judgingObjectives } from '../objectives/objectives';
 import { memoryTroubles } from './memory-check';
 import { proposedOrdersOf } from './needs';
 import { needSentence } from './order';
-import { orderTrouble } from './outcome';
 import { plannedMonths } from './schedule/period';
 import { findingOrders, ordersOf } from './verdict/accepted-orders';
 import { withStanding } from './verdict/guessed-orders';
 import { judgeOrders } from './verdict/judge-orders';
 import { wholeSteps } from './verdict/order-headline';
+import { orderTrouble } from './verdict/order-trouble';
 
 /** A condition that does not hold, for one part of the cluster. */
 export interface Fault {

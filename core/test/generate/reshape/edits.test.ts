@@ -153,7 +153,7 @@ describe('edits of manifests', () => {
     });
 
   it('add Pods beside one that is Pending', () => {
-    const files = sample('kubernetes');
+    const files = [...sample('kubernetes'), ...sample('kubernetes/tight')];
     const text = edited(files, 'add 3 tikv').find(({ path }) => path.endsWith('tidb-cluster.yaml'))?.text;
     assert.equal(count(files, 'tikv'), 5);
     assert.match(text ?? '', /replicas: 9/);

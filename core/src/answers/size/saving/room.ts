@@ -8,7 +8,7 @@ import { unreadForCounts } from '../../conditions/unread';
 import { nodesToRemove, shrinkingSteps } from '../choice/resizing';
 import { proposedOrdersOf } from '../needs';
 import type { Order } from '../order';
-import { guessesOf } from '../outcome';
+import { guessesOf } from '../verdict/order-trouble';
 
 /** A saving leaves at least this many nodes of a component. */
 const leastNodes = 3;

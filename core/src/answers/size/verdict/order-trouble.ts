@@ -1,0 +1,59 @@
+/** Gives the mark and the headlines for missing nodes. Assumed hardware and guessed loads prove no failure. */
+
+import { message, tr } from '../../../base/messages/message';
+import { placedFleetOf } from '../../../model/capacity/assumed-domains';
+import { usagesAllUp } from '../../../model/capacity/judge';
+import type { Usage } from '../../../model/capacity/usage';
+import type { Description } from '../../../model/description/describe';
+import { shortageMark } from '../../../model/results/outcome';
+import { type Trouble, trouble } from '../../../model/results/verdict';
+import { statedFillOf } from '../../../model/sizing/measured/stated-fill';
+import { guessedTrouble } from '../../conditions/guesses';
+import { unknownIfGuessed } from '../../objectives/capacity';
+import type { Judgement } from '../../objectives/judgement';
+import type { Order } from '../order';
+import type { Step } from '../schedule/steps';
+import { orderHeadlines } from './order-headline';
+
+const assumed = { ...tr('{headline} (assumed)'), short: tr('{headline} (assumed)') };
+
+/** Returns the trouble for nodes that are missing now or within the horizon, or undefined if none are. */
+export function orderTrouble(
+  cluster: Description,
+  needs: readonly Order[],
+  steps: readonly Step[],
+  today?: string,
+): Trouble | undefined {
+  const shortNeeds = needs.filter((need) => need.short !== null);
+  if (shortNeeds.length === 0) return undefined;
+  const shortages = shortNeeds.flatMap(({ short }) => short ?? []);
+  const isDue = shortages.some((short) => shortageMark(short) === 'failed');
+  const headlines = orderHeadlines(shortNeeds, steps, today);
+  const guesses = guessesOf(cluster);
+  const isGuessed = shortNeeds.every(({ component, because }) =>
+    guesses.some((guess) => guess.component === component && guess.resource === because),
+  );
+  if (isGuessed) return trouble('unknown', ...headlines.map((headline) => message(assumed, { headline })));
+  const order = trouble(isDue ? 'failed' : 'warning', ...headlines);
+  // The headline is about the first order, so a guess leads it only if no proved order is due as early.
+  // TiDB wins a tie, because its guess is the wider one.
+  const [first] = shortages.toSorted(
+    (a, b) =>
+      Number(!a.guess?.isProbable) - Number(!b.guess?.isProbable) ||
+      Math.max(0, a.daysToOrder) - Math.max(0, b.daysToOrder) ||
+      Number(Boolean(a.guess)) - Number(Boolean(b.guess)) ||
+      Number(a.guess?.load !== 'tidb') - Number(b.guess?.load !== 'tidb'),
+  );
+  return first?.guess && !isDue ? guessedTrouble(cluster, first.guess, order) : order;
+}
+
+/** Returns the usages that rest on an assumption, such as an assumed disk size. */
+export function guessesOf(cluster: Description): (Usage & Judgement)[] {
+  return usagesAllUp(placedFleetOf(cluster), cluster.demand, { month: 0, end: 'mid' }).flatMap((usage) => {
+    // A stated fill decides TiKV's disk space, whatever size is guessed for the amount of data.
+    const isOutranked = usage.isAssumed && usage.component === 'tikv' && usage.resource === 'disk-space';
+    if (isOutranked && statedFillOf(cluster.demand.subject)) return [];
+    const guess = unknownIfGuessed(cluster, usage);
+    return guess === undefined ? [] : [{ ...usage, ...guess }];
+  });
+}
