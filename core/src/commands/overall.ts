@@ -80,14 +80,21 @@ export function overallVerdict(
     worst.status === 'unknown' &&
     verdict.decidedBy === 'disks' &&
     worst.decidedBy === 'repair';
-  const { status, headline, short, decidedBy, topic } = otherVerdicts.reduce(
+  const { status, headline, short, decidedBy, guess, topic } = otherVerdicts.reduce(
     (worst, verdict) =>
       isWorse(verdict.status, worst.status) || namesNeededDisk(verdict, worst)
         ? namedAsBase(verdict, cluster, workspace, language)
         : worst,
     { ...survival, topic: survival.decidedBy === 'files' ? 'findings' : 'failures' },
   );
-  return { status, headline, ...(short !== undefined && { short }), ...(decidedBy && { decidedBy }), topic };
+  return {
+    status,
+    headline,
+    ...(short !== undefined && { short }),
+    ...(decidedBy && { decidedBy }),
+    ...(guess && { guess }),
+    topic,
+  };
 }
 
 /**

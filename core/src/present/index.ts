@@ -36,6 +36,7 @@ export { importSummary } from './summaries/import';
 export { hasEstimatedReads, hitRateKey, memorySizesSections } from './summaries/memory-sizes';
 export {
   commandForSameCluster,
+  guessText,
   leftColumn,
   markedValue,
   rightColumn,

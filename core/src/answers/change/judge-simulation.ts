@@ -5,6 +5,7 @@ import { printShare } from '../../base/units/print';
 import { isTiKV } from '../../input/cluster/cluster';
 import { highestSafeFill } from '../../simulator/pd/assumed-fill';
 import { breachesOf } from '../conditions/breaches';
+import { withGuessNamed } from '../conditions/guesses';
 import { repairWords } from '../diagnosis/messages/repair';
 import type { MissingCopyObstacle } from '../diagnosis/repair-obstacles';
 import { duringOperations } from '../simulate/after-simulation';
@@ -108,7 +109,10 @@ function addRisks(runbook: Runbook, ending: Ending): void {
       ({ operation }) => operation.what === 'restart' && step.operations?.includes(operation),
     );
     const effect = duringOperations(ending, restarts);
-    for (const { cause, why } of effect === undefined ? [] : breachesOf(ending.cluster, effect))
-      if (cause !== 'unknown-cores') runbook.risks.push(message(duringRestart, { n: index + 1, why }));
+    for (const { cause, why, guess } of effect === undefined ? [] : breachesOf(ending.cluster, effect))
+      if (cause !== 'unknown-cores')
+        runbook.risks.push(
+          withGuessNamed(ending.cluster, guess, message(duringRestart, { n: index + 1, why })),
+        );
   }
 }

@@ -2,6 +2,7 @@
 
 import { type GuessedLoad, measuredKeys } from '../../base/facts/guessed-loads';
 import { localized, type Message, message, render, tr } from '../../base/messages/message';
+import { paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printBytes, printShare } from '../../base/units/print';
 import { atLowEnd, guessedLoadIn } from '../../model/capacity/guesses';
@@ -91,6 +92,12 @@ function filesSentence(cluster: Description): Message {
   return fill === undefined
     ? message(messages.files, { bytes })
     : message(messages.stated, { bytes, fill: printShare(fill, 'rough') });
+}
+
+/** Returns the `sentence`, followed by the guess that it rests on and by the advice to measure it. */
+export function withGuessNamed(cluster: Description, guess: Guess | undefined, sentence: Message): Message {
+  const note = guess && guessNoteOf(cluster, guess);
+  return note ? paragraph([sentence, note.sentence, note.advice]) : sentence;
 }
 
 /** Returns what may happen at the middle of a guess, as a clause. `use` is the used fraction there. */

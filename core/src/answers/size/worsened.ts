@@ -13,7 +13,9 @@ import type { FailureLevel } from '../../model/description/failures/levels';
 import { levelWord, partName } from '../../model/results/names';
 import type { Resource } from '../../model/results/resource';
 import { isWorse, type Trouble } from '../../model/results/verdict';
+import type { Breach } from '../conditions/breaches';
 import { type AfterLoss, breachesOf } from '../conditions/breaches';
+import { withGuessNamed } from '../conditions/guesses';
 import { afterLoss } from '../judge/after-loss';
 import { levelIndex, levelsFrom } from '../judge/asked-levels';
 import { judgingLosses, modelsToJudge } from '../judge/losses';
@@ -158,17 +160,14 @@ function* lossFaults(cluster: Description, name: string): Steps<Fault[]> {
     const level = levelWord(failureLevel.level);
     for (const { domains, after } of yield* judgingLosses(models, failureLevel.domains)) {
       faults.push(...likelyFaults(cluster, after, level));
-      for (const { why, ...fault } of breachFaults(cluster, after)) {
+      for (const { why, guess, ...fault } of breachFaults(cluster, after)) {
         const domain = partName(domains[0].path, { withLevel: true });
+        const template = fault.status === 'unknown' ? messages.unknownLoss : messages.loss;
         faults.push({
           ...fault,
           level,
           isFatal: fault.status === 'failed' && failureLevel === requiredLevel(cluster),
-          why: message(fault.status === 'unknown' ? messages.unknownLoss : messages.loss, {
-            level,
-            domain,
-            why,
-          }),
+          why: withGuessNamed(cluster, guess, message(template, { level, domain, why })),
         });
       }
     }
@@ -200,7 +199,10 @@ function likelyFaults(cluster: Description, after: AfterLoss, level: string): Fa
 }
 
 /** Returns the breaches as faults. `breachesOf` reports only the busiest resource, so each resource is also judged alone. */
-function breachFaults(cluster: Description, after: AfterLoss): Omit<Fault, 'isFatal'>[] {
+function breachFaults(
+  cluster: Description,
+  after: AfterLoss,
+): (Omit<Fault, 'isFatal'> & Pick<Breach, 'guess'>)[] {
   const { busy } = after.load;
   const perResource = busy
     .filter(({ scope }) => cluster.nodes.some(({ role }) => role === scope))

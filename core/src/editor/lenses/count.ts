@@ -6,7 +6,7 @@
  * - `short` says when the current nodes become too few, and is null if they last.
  */
 
-import { guessNoteOf } from '../../answers/conditions/guesses';
+import { withGuessNamed } from '../../answers/conditions/guesses';
 import { serversWithoutLoad } from '../../answers/conditions/unknown-load';
 import { needsSampleOf } from '../../answers/judge/losses';
 import { noSpareStore, sizingForLenses } from '../../answers/size/listed';
@@ -27,7 +27,6 @@ import { orderText } from '../../answers/size/verdict/order-headline';
 import { dueReplacement, serviceStatus } from '../../answers/size/verdict/out-of-service';
 import { doubtedQueryCostOf } from '../../answers/size/verdict/query-cost';
 import { message, render, tr, verbatim } from '../../base/messages/message';
-import { paragraph } from '../../base/messages/punctuation';
 import { rendered } from '../../base/messages/rendered';
 import { printShare } from '../../base/units/print';
 import { hasGrowth } from '../../model/capacity/limit/deciding';
@@ -180,9 +179,10 @@ function orderFigure(context: LensContext, order: Order): LensFigure | undefined
       note,
       explain: () => {
         const doubt = doubtedQueryCostOf(described, [order], plannedMonths(described))?.doubt;
-        const guessed = short.guess && guessNoteOf(described, short.guess);
-        const caveat = doubt ?? (guessed && paragraph([guessed.sentence, guessed.advice]));
-        return [...explain(), ...(caveat ? [render(caveat, language)] : [])];
+        const sentences = doubt
+          ? [needSentence(order, today), doubt]
+          : [withGuessNamed(described, short.guess, needSentence(order, today))];
+        return sentences.map((sentence) => render(sentence, language));
       },
       reasons,
     };

@@ -31,6 +31,8 @@ export interface Headline {
   readonly isUnlikely?: true;
   /** True if `size` has found that no number of nodes is enough. */
   readonly hasNoCount?: true;
+  /** Set if the mark rests on a guess. */
+  readonly guess?: GuessNote;
 }
 
 export type ObjectiveName = 'survive' | 'headroom' | 'rpo' | 'rto' | 'p99' | 'restore';
@@ -112,8 +114,6 @@ export interface AnswerOutcome extends Headline {
   readonly conditions: readonly Condition[];
   /** A sentence on the assumptions that are most likely to change the verdict. */
   readonly assumes?: Words;
-  /** Set if the mark rests on a guess. */
-  readonly guess?: GuessNote;
 }
 
 /** The standing of a shortage that vanishes at the low end of a guessed load. */

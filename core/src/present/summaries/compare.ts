@@ -21,7 +21,7 @@ import { differsInSpace, unsizedRatio } from '../../model/results/proposal/space
 import type { Component } from '../../model/results/resource';
 import { componentNames } from '../../model/sizing/components';
 import { type Cell, type Summary, type Table, toValue, type Value } from '../summary';
-import { expectedNotes, leftColumn, markedValue } from './parts';
+import { expectedNotes, guessText, leftColumn, markedValue } from './parts';
 
 const messages = {
   today: trAs('option', 'Today'),
@@ -300,9 +300,11 @@ export function compareSummary(
   };
 }
 
-/** Returns the sentences that stand directly under the headline, or undefined if the edits assumed nothing. */
+/** Returns the sentences that stand directly under the headline, or undefined if neither a mark nor an edit rests on a guess. */
 export function compareCaveats({ options }: CompareResult, language: Language): string | undefined {
-  return options.at(-1)?.caveats?.join(punctuation(language).sentence);
+  const guess = options.findLast(({ outcome }) => outcome.guess)?.outcome.guess;
+  const sentences = [...(guess ? [guessText(guess, language)] : []), ...(options.at(-1)?.caveats ?? [])];
+  return sentences.join(punctuation(language).sentence) || undefined;
 }
 
 /** Returns the bad verdicts that the headline does not give, each once, and why an option has no change plan. */

@@ -5,6 +5,7 @@ import { shellWord } from '../../answers/actions/shell';
 import { type Format, formatIn, type Language, render, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import type { NextStep } from '../../model/results/next-step';
+import type { GuessNote } from '../../model/results/outcome';
 import { type OutcomeStatus, statusMarks } from '../../model/results/outcome';
 import type { Warned } from '../../model/results/results';
 import type { Expected } from '../../model/results/size/deadline';
@@ -177,4 +178,9 @@ export function repairPriceNotes(result: {
   return [result.repairPrice, result.unaskedRepair].flatMap((text) =>
     text ? { text, isEssential: true } : [],
   );
+}
+
+/** Returns the two sentences that name a guess and say how to measure it. */
+export function guessText({ sentence, advice }: GuessNote, language: Language): string {
+  return sentence + punctuation(language).sentence + advice;
 }

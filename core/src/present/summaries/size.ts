@@ -29,6 +29,7 @@ import { memorySizesParts } from './memory-sizes';
 import {
   commandForSameCluster,
   detailSection,
+  guessText,
   leftColumn,
   repairPriceNotes,
   rightColumn,
@@ -214,7 +215,7 @@ export function guessSentences(
   language: Language,
 ): string | undefined {
   const doubt = queryCost?.doubt;
-  const own = guess && !doubt?.includes(guess.advice) ? [guess.sentence, guess.advice] : [];
+  const own = guess && !doubt?.includes(guess.advice) ? [guessText(guess, language)] : [];
   return [...own, ...(doubt ? [doubt] : [])].join(punctuation(language).sentence) || undefined;
 }
 

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { check, compare, type Outcome, simulate, survive } from '#core/index';
+import { change, check, compare, type Outcome, simulate, survive } from '#core/index';
 import type { OutcomeStatus } from '#core/model/results/outcome';
 import type { InputFile } from '#core/workspace/files';
 import { size } from '../../lazy-size/library';
@@ -100,6 +100,16 @@ ${rest}`,
       assert.equal(other, undefined);
       assert.equal(resultOf(size(files, { language })).outcome.status, 'warning');
     });
+
+  it('is named by compare, and among the risks of a change', () => {
+    const today = apart('qps: 31000');
+    const [option] = resultOf(compare(today, [], { language, edits: ['add 2 tidb'] })).options;
+    assert.deepEqual([option?.outcome.status, option?.outcome.guess?.key], ['warning', 'observed.tidbCpu']);
+    const upgraded = today.map((file) => ({ ...file, text: file.text.replace('v8.5.2', 'v8.5.3') }));
+    const { ok, risks } = resultOf(change(today, upgraded, { language }));
+    assert.ok(ok);
+    assert.match(risks.join(), /TiDB may be overloaded\. TiDB’s CPU is a guess.* observed\.tidbCpu/);
+  });
 
   it('does not excuse a proposal that removes nodes', () => {
     // One TiDB of 16 cores would need 125 % for 15,000 QPS, or 39 % at the low end.

@@ -4,9 +4,9 @@
  */
 
 import { orderReasons } from '#core/answers';
-import { punctuation, render, tr, translate } from '#core/base';
+import { render, tr, translate } from '#core/base';
 import { type ClusterReport, type Headline, hasSameCause, verdictSentence } from '#core/model';
-import { surviveSummary } from '#core/present';
+import { guessText, surviveSummary } from '#core/present';
 import type { ReportTab } from '../../protocol/requests';
 import { askStepButton } from '../acts/chips';
 import { capacityView, failuresView } from '../acts/views';
@@ -61,9 +61,7 @@ export function leadOf(cluster: ClusterReport, outcomes: TabHeadlines, view: Vie
       button: capacityView(cluster, view).button,
     };
   }
-  const { guess } = [survive?.outcome, size?.outcome].find((one) => one && hasSameCause(one, overall)) ?? {};
-  if (guess !== undefined)
-    return { outcome, reason: guess.sentence + punctuation(language).sentence + guess.advice };
+  if (overall?.guess !== undefined) return { outcome, reason: guessText(overall.guess, language) };
   // If survival is unknown, the first suggested step says which facts are missing.
   if (outcome.status === 'unknown' && overall?.topic === 'failures' && survive !== undefined) {
     const [{ title = '', keys = [] } = {}] = surviveSummary(survive, { language, input }).next;

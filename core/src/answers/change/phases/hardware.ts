@@ -15,6 +15,7 @@ import { replacedPods } from '../../../model/difference/pod-moves';
 import { machineOf } from '../../../model/sizing/components';
 import { stopForWork } from '../../actions/processes';
 import { breachesOf } from '../../conditions/breaches';
+import { withGuessNamed } from '../../conditions/guesses';
 import { afterMachineLoss } from '../../survive/take-down';
 import { describeNow } from '../judge/survival';
 import { allHealthy, type Phase, type RefusalKind, type Runbook, type StepKind } from '../runbook';
@@ -199,10 +200,11 @@ function addRestartStep(runbook: Runbook, changes: readonly [HardwareChange, ...
 function judgeSharedMachine(runbook: Runbook, machine: string, { at }: HardwareChange): void {
   const description = describeNow(runbook);
   const after = afterMachineLoss(description, machine);
-  for (const { what, status, why } of after === undefined ? [] : breachesOf(description, after)) {
+  for (const { what, status, why, guess } of after === undefined ? [] : breachesOf(description, after)) {
     if (what === 'quorums' && status === 'failed') runbook.refuse(costsQuorum, machine, { machine, why }, at);
     // The machine comes back, so nothing needs a repair.
-    else if (what !== 'repair') runbook.risks.push(message(whileStopped, { machine, why }));
+    else if (what !== 'repair')
+      runbook.risks.push(withGuessNamed(description, guess, message(whileStopped, { machine, why })));
   }
 }
 
