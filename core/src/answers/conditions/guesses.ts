@@ -10,7 +10,7 @@ import { guessOf } from '../../model/capacity/serving-load';
 import type { Description } from '../../model/description/describe';
 import { isNewCluster } from '../../model/description/new-cluster';
 import { storeDisks } from '../../model/disks/account/store-disks';
-import { fillWithoutGuess } from '../../model/disks/fills';
+import { diskFills, fillWithoutGuess } from '../../model/disks/fills';
 import { type Guess, type GuessNote, guessMark } from '../../model/results/outcome';
 import type { GuessedOverload } from '../../model/results/overload';
 import type { Resource } from '../../model/results/resource';
@@ -83,6 +83,13 @@ export function guessNoteOf(
             high: printShare(high, 'rough'),
           });
   return { load, sentence, advice: adviceToMeasure(cluster, load), key: args.key };
+}
+
+/** Returns that note if TiKV's disks are low on space, but only with guessed files. */
+export function guessedFullDisks(cluster: Description): Unrendered<GuessNote> | undefined {
+  const full = diskFills(cluster).filter(({ node, state }) => node.role === 'tikv' && state !== 'fine');
+  const isGuess = full.length > 0 && full.every(({ withoutGuess }) => withoutGuess !== undefined);
+  return isGuess ? guessNoteOf(cluster, { load: 'other-files' }) : undefined;
 }
 
 function filesSentence(cluster: Description): Message {

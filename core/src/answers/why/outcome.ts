@@ -20,6 +20,7 @@ import {
 } from '../conditions/assumptions';
 import type { Breach } from '../conditions/breaches';
 import { refusalTrouble } from '../conditions/full-disks';
+import { guessedFullDisks } from '../conditions/guesses';
 import { lossChecks } from '../conditions/loss-checks';
 import { afterNamedLoss } from '../judge/losses';
 import type { Hypothesis } from './hypothesis';
@@ -115,6 +116,11 @@ export function whyOutcome(
     rests: [...locationAssumptions, ...pdAssumptions(cluster)],
   };
   const isUnseen = domains.length === 0 && cluster.dumps.length === 0;
+  const blocked = troubleIf(
+    !verdict.ok && !allStuckCopiesWait,
+    'warning',
+    stuck > 0 ? messages.stuck : messages.blocked,
+  );
   const scheduling: Check = {
     what: 'scheduling',
     trouble:
@@ -122,11 +128,7 @@ export function whyOutcome(
       (afterLoss ? undefined : refusalTrouble(cluster)) ??
       troubleIf(overall?.blockedBy[0]?.reason === 'not-reported', 'warning', messages.unreported) ??
       troubleIf(cluster.openIsolation.length > 0, 'unknown', messages.unknown) ??
-      troubleIf(
-        !verdict.ok && !allStuckCopiesWait,
-        'warning',
-        stuck > 0 ? messages.stuck : messages.blocked,
-      ) ??
+      (blocked && { ...blocked, guess: guessedFullDisks(cluster) }) ??
       troubleIf(store !== undefined && dependsOnUnknownRules(cluster, store), 'unknown', messages.rules) ??
       troubleIf(cluster.refusedRules.length > 0, 'warning', messages.rulesRefused) ??
       (store?.share?.isEmpty

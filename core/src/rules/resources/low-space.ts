@@ -1,4 +1,4 @@
-import { guessNoteOf } from '../../answers/conditions/guesses';
+import { guessedFullDisks } from '../../answers/conditions/guesses';
 import { usableBytes } from '../../answers/size/usable';
 import { tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
@@ -30,8 +30,7 @@ export const lowSpace: Rule = {
     if (sizing === undefined || disk === undefined || disk.standing === 'measured') return;
     const { description, sheet, subject, maxDiskFill } = sizing;
     const share = printShare(disk.limits.lowSpace);
-    const guess =
-      disk.withoutGuess !== undefined ? guessNoteOf(description, { load: 'other-files' }) : undefined;
+    const guess = guessedFullDisks(description);
     const place = { at: sectionKey(cluster, 'tikv'), related: [relatedPlannedData(sizing)], guess };
     const isRefusing = disk.state === 'refusing';
     if (isRefusing || statedFillOf(subject)) {

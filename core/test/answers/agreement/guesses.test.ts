@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { change, check, compare, type Outcome, simulate, survive } from '#core/index';
+import { change, check, compare, type Outcome, simulate, survive, why } from '#core/index';
 import type { OutcomeStatus } from '#core/model/results/outcome';
 import type { InputFile } from '#core/workspace/files';
 import { size } from '../../lazy-size/library';
@@ -152,6 +152,16 @@ hardware: { default: { cpu: 32, memory: 256 GiB, disk: 1 TB } }`,
       );
       for (const { guess } of outcomes) assert.equal(guess?.key, isGuess ? 'observed.otherFiles' : undefined);
     });
+
+  it('is named by why and by the finding on low space', () => {
+    const files = shared('storeUsed: 76 %');
+    assert.equal(resultOf(why(files, { language })).outcome.guess?.key, 'observed.otherFiles');
+    const findings = resultOf(check(files, { language })).files.flatMap((file) => file.findings);
+    assert.match(
+      findings.find(({ code }) => code === 'resources/low-space')?.message ?? '',
+      /^TiKV fills 76 %.* a guess/,
+    );
+  });
 
   it('leaves a stated fill as it was stated', () => {
     const { budgetsToday, outcome } = resultOf(size(shared('storeUsed: 76 %'), { language }));

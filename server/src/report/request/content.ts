@@ -168,10 +168,13 @@ export function requestOf(
   const purchases = purchasesIn(plan, language);
   const machines = machinesTable(size, language);
   const isIdle = !remedy && !size.isNew && !lacksCapacity(outcome) && size.additions.length === 0;
+  // A guess on which the order rests stands before that order.
+  const guesses = guessSentences(size, language);
   const goal = remedy && !size.isNew ? plan.metGoal : undefined;
   return {
     ...head,
     order: filled(
+      outcome.guess && guesses,
       size.isNew ? machines : undefined,
       purchaseTable(purchases, size, language),
       prose(...priceSentences(size, billOf(plan, language), language), size.priceSource),
@@ -196,7 +199,7 @@ export function requestOf(
         prose(
           unknownText,
           ...otherFiles,
-          guessSentences(size, language),
+          !outcome.guess && guesses,
           size.ifFaster,
           ...doubts,
           outcome.assumes,
