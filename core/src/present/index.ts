@@ -56,7 +56,6 @@ export {
 } from './summaries/simulate/region-table';
 export {
   doubtsOf,
-  guessSentences,
   isHeadlineAboutNodeCount,
   printNodeHardware,
   sizeSummary,
@@ -74,7 +73,13 @@ export {
   tightestBudgetOf,
 } from './summaries/size-budgets';
 export { holdingSection } from './summaries/size-headroom';
-export { comparisonSection, horizonMonthsOf, queryCostLine, sizeLines } from './summaries/size-lines';
+export {
+  comparisonSection,
+  guessSentences,
+  horizonMonthsOf,
+  queryCostLine,
+  sizeLines,
+} from './summaries/size-lines';
 export { ordersTable } from './summaries/size-orders';
 export { roomSection } from './summaries/size-room';
 export { roleTable } from './summaries/size-table';

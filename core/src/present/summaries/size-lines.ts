@@ -13,6 +13,7 @@ import type { Figure, QuickSizeResult, SizeResult } from '../../model/results/si
 import { mainFiguresOf } from '../../model/results/size-result';
 import { dataAmount } from '../../model/sizing/data-unit';
 import type { Section, SummaryFigure } from '../summary';
+import { guessText } from './parts';
 import {
   budgetAtHorizon,
   componentName,
@@ -94,6 +95,16 @@ export function queryCostLine({ queryCost, needs }: SizeResult, language: Langua
   return [
     { label: formatIn(language)(messages.query), text, note, brief: doubt === undefined ? brief : undefined },
   ];
+}
+
+/** Returns the sentences on the guesses that an order or the mark rests on, and on how to measure them. */
+export function guessSentences(
+  { outcome: { guess }, queryCost }: Pick<SizeResult, 'outcome' | 'queryCost'>,
+  language: Language,
+): string | undefined {
+  const doubt = queryCost?.doubt;
+  const own = guess && !doubt?.includes(guess.advice) ? [guessText(guess, language)] : [];
+  return [...own, ...(doubt ? [doubt] : [])].join(punctuation(language).sentence) || undefined;
 }
 
 /** Returns the last month that the result covers. */

@@ -29,7 +29,6 @@ import { memorySizesParts } from './memory-sizes';
 import {
   commandForSameCluster,
   detailSection,
-  guessText,
   leftColumn,
   repairPriceNotes,
   rightColumn,
@@ -41,7 +40,7 @@ import { remedyChoices, savingSteps } from './remedies';
 import { basisSection, shortageSections } from './size-basis';
 import { budgetSection, componentName } from './size-budgets';
 import { headroomNotes, holdingSection } from './size-headroom';
-import { comparisonSection, firstScreenLines, horizonMonthsOf } from './size-lines';
+import { comparisonSection, firstScreenLines, guessSentences, horizonMonthsOf } from './size-lines';
 import { hasSchedule, ordersTable } from './size-orders';
 import { foldedRoomSection, roomSection } from './size-room';
 import { needsTable } from './size-table';
@@ -207,16 +206,6 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
   );
   const step = { title: format(messages.stateWorkload), commands: [command], keys: workloadKeys };
   return { ...summary, next: [...summary.next, step] };
-}
-
-/** Returns the sentences on the guesses that an order or the mark rests on, and on how to measure them. */
-export function guessSentences(
-  { outcome: { guess }, queryCost }: Pick<SizeResult, 'outcome' | 'queryCost'>,
-  language: Language,
-): string | undefined {
-  const doubt = queryCost?.doubt;
-  const own = guess && !doubt?.includes(guess.advice) ? [guessText(guess, language)] : [];
-  return [...own, ...(doubt ? [doubt] : [])].join(punctuation(language).sentence) || undefined;
 }
 
 /** Returns the measurements of the components that may need more nodes than they have or are ordered, the best first. */

@@ -316,11 +316,16 @@ describe('the import of SHOW GLOBAL STATUS', () => {
         }
       });
 
-      it('keeps a value of the user, and says so once', () => {
-        const answer = added(first(twoOutputs).replace(/qps: .*/, 'qps: 7000'), busier);
-        assert.match(planOf(answer), /qps: 7000\n/);
-        assert.equal(answer.result.warnings.length, 1);
-      });
+      // The second measurement has 10,000 QPS.
+      for (const [written, kept] of [
+        [17_000, 17_000],
+        [7000, 10_000],
+      ])
+        it(`makes ${kept} of the user’s ${written} QPS, and says so once`, () => {
+          const answer = added(first(twoOutputs).replace(/qps: .*/, `qps: ${written}`), busier);
+          assert.match(planOf(answer), new RegExp(`qps: ${kept}\\b`));
+          assert.equal(answer.result.warnings.length, 1);
+        });
 
       it('adds no share of reads to a mix of statements', () => {
         const plan = `${first(schema)}  statements: { pointGet: 70 %, write: 30 % }\n`;
