@@ -26,7 +26,7 @@ import { dumpPath, fromDump } from './from-dumps';
 import { type ImportAnswer, type Imported, type ImportOptions, importFiles } from './import';
 import { changedFigures, withMeasurementDay } from './measurement-day';
 import { withoutOutdatedNotes, withRenewedDirectives } from './renewed-comments';
-import { updatePlan } from './update';
+import { saysQpsWasRaised, updatePlan } from './update';
 
 const messages = {
   notImported: tr(
@@ -120,7 +120,7 @@ export function addToImport(
     else {
       const current = unsampled?.ok ? withoutEstimates(edited, textIn(unsampled.result, name), text) : edited;
       const renewed =
-        replacesLoad && name === 'topology.plan.yaml' ? withNewLoad(path, current, text) : current;
+        replacesLoad && name === 'topology.plan.yaml' ? withNewLoad(path, current, text, warnings) : current;
       const merged = mergeDocuments(path, renewed, textIn(before, name), text, warnings);
       if (typeof merged !== 'string') return { ok: false, problem: merged };
       if (name === 'topology.yaml') {
@@ -180,9 +180,11 @@ export function addToImport(
 }
 
 /** Replaces the values of an earlier measurement. The merge that follows reports errors, and the values that stay. */
-function withNewLoad(path: string, edited: string, imported: string): string {
+function withNewLoad(path: string, edited: string, imported: string, warnings: Message[]): string {
   const update = updatePlan(path, edited, imported);
-  return 'template' in update ? edited : update.text;
+  if ('template' in update) return edited;
+  warnings.push(...update.warnings.filter(saysQpsWasRaised));
+  return update.text;
 }
 
 /**

@@ -138,6 +138,11 @@ export function updatePlan(
   return today === undefined ? update : withMeasurementDay(path, update, today);
 }
 
+/** Returns true for the warning that a QPS of the user was replaced. */
+export function saysQpsWasRaised({ template }: Message): boolean {
+  return template === messages.raised;
+}
+
 /** Returns the plan with a measured peak in place of its own QPS, or undefined if that is at least as high. */
 function withRaisedQps(path: string, text: string, peak: string): Result<string> | undefined {
   const { workload, observed } = planOf(path, text);
