@@ -17,6 +17,9 @@ import type { Resource } from '../../model/results/resource';
 import { isWorse, type Trouble } from '../../model/results/verdict';
 import { componentNames } from '../../model/sizing/components';
 
+// Only the conditions may read the load, so other answers get a standing from here.
+export { guessOf };
+
 const advice = {
   cpu: {
     ...tr('Measure {name}’s peak CPU, and set {key}.'),

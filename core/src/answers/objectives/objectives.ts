@@ -5,11 +5,10 @@ import { type JudgedObjective, judgedObjectives } from '../../input/formats/plan
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { atLowEnd, guessedLoadIn } from '../../model/capacity/guesses';
 import { judgeCapacity } from '../../model/capacity/judge';
-import { guessOf } from '../../model/capacity/serving-load';
 import type { Description } from '../../model/description/describe';
 import { levelWord } from '../../model/results/names';
 import { trouble } from '../../model/results/verdict';
-import { guessedTrouble } from '../conditions/guesses';
+import { guessedTrouble, guessOf } from '../conditions/guesses';
 import { type Depth, survivalWanted } from '../judge/losses';
 import { safetyQuestion } from '../survive/question';
 import { answeringSafetyWithReasons } from '../survive/survive';

@@ -20,8 +20,8 @@ import { describeCluster } from '../../model/description/describe';
 import { familiesOf } from '../../model/sizing/families';
 import { measurableNodes } from '../../model/sizing/measured/measured-on';
 import { choice } from '../new/question';
-import { preciseSize } from '../what-if/sizes';
 import { type FieldDefinition, removals, scaledAmount, writtenAt } from './field';
+import { preciseSize } from './precise-size';
 import { type Answers, acceptWithEntries, acceptWithKey, type PlannedCluster } from './question';
 import { dataQuestion } from './workload';
 

@@ -17,7 +17,7 @@ import type { Description } from '../../model/description/describe';
 import { usualRoundTripMs } from '../../model/facts/round-trips';
 import { widestLevel } from '../../model/sizing/round-trips';
 import { type Choice, choice } from '../new/question';
-import { preciseSize } from '../what-if/sizes';
+import { preciseSize } from './precise-size';
 import { preparedQuestion } from './prepared';
 import { acceptTyped, acceptWithEntries, optionalQuestion, type PlanQuestion } from './question';
 

@@ -3,7 +3,7 @@
  * of units (GB) or to the binary family (GiB).
  */
 
-import { byteUnitOf, printBytes } from '../../base/units/print';
+import { printBytes } from '../../base/units/print';
 import type { ByteFamily } from '../../base/units/unit';
 
 /** The first two digits of the round numbers. */
@@ -48,10 +48,4 @@ const kubernetesUnits = [
 export function kubernetesSize(bytes: number): string {
   const [unit, size] = kubernetesUnits.find(([, unitBytes]) => bytes % unitBytes === 0) ?? ['Mi', 2 ** 20];
   return `${Math.floor(bytes / size)}${unit}`;
-}
-
-/** Formats a size with five digits. With three, a deadline could move by days. */
-export function preciseSize(bytes: number, family: ByteFamily = 'binary'): string {
-  const { symbol, size } = byteUnitOf(bytes, family);
-  return `${Number((bytes / size).toPrecision(5))} ${symbol}`;
 }

@@ -18,11 +18,12 @@ import { type Description, describeCluster } from '../../model/description/descr
 import type { DescribedStore } from '../../model/description/stores';
 import { measuredOtherBytes } from '../../model/disks/account/store-disks';
 import { asToday, type Proposal, reopened } from '../../workspace/proposal/proposal';
+import { preciseSize } from '../plan/precise-size';
 import type { WhatIfKey } from './control-definition';
 import { writePlannedSize } from './planned-sizes';
 import { isCloseTo, newError } from './read-back';
 import { withControlEdits } from './rewrite';
-import { preciseSize, sizeYaml } from './sizes';
+import { sizeYaml } from './sizes';
 
 /** The caveat of an answer for which neither today's cluster nor the proposed one has the dumps. */
 export const withoutDumpsCaveat = message(

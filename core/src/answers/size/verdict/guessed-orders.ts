@@ -1,10 +1,10 @@
 /** Finds the orders that only a guess makes necessary. Their counts and dates stay, and their marks change. */
 
 import { atLowEnd, guessedLoadIn } from '../../../model/capacity/guesses';
-import { guessOf } from '../../../model/capacity/serving-load';
 import type { Description } from '../../../model/description/describe';
 import { shortageMark } from '../../../model/results/outcome';
 import { roleOf } from '../../../model/sizing/components';
+import { guessOf } from '../../conditions/guesses';
 import { countersOf } from '../count-nodes';
 import { firstReasonOf, type Order } from '../order';
 import { lacksRoomForRepair } from './losses';

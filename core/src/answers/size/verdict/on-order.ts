@@ -12,7 +12,7 @@ import { dueText } from '../../../model/results/size/dates';
 import type { OnOrder } from '../../../model/results/size/deadline';
 import { componentOf, countedName, instancesOf } from '../../../model/sizing/components';
 import { isEnough } from '../order';
-import { ordersOf } from '../verdict/accepted-orders';
+import { ordersOf } from './accepted-orders';
 
 const messages = {
   nodes: tr('{more} {name}'),
