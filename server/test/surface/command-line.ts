@@ -43,6 +43,7 @@ const runs = [
   'collect samples/three-zones',
   'new',
   'design --data 500GB --qps 10k --survive zone --catalogue aws',
+  'design --data 500GB --qps 10k --survive zone --catalogue aws --set workload.costPerQuery=heavy',
   `import ${imports}/display-text-1/terminal.log --output OUT/nodes`,
   `import ${imports}/schema-mysqldump-1/schema.sql ${imports}/schema-mysqldump-1/sizes.txt --output OUT/tables`,
 ];

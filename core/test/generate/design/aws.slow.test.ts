@@ -56,14 +56,16 @@ describe('catalogue: aws', () => {
     }).result;
 
   it('recommends EBS on Kubernetes, and names the measurement that saves most', () => {
-    const result = whole('data: 4 TB, qps: 30k', 'zone', 'kubernetes');
+    // Only a stated class of queries keeps a margin that a measurement can save.
+    const workload = 'data: 4 TB, qps: 30k, costPerQuery: heavy';
+    const result = whole(workload, 'zone', 'kubernetes');
     const [best] = shownDesigns(result);
     assert.match(best?.nodes[0]?.machine ?? '', /\+gp3-/);
-    const guess = result.guesses.slice(0, 3).find(({ key }) => key === 'workload.costPerQuery');
+    const guess = result.guesses.slice(0, 3).find(({ key }) => key === 'observed.tidbCpu');
     assert.ok(guess);
-    const { tidb, tikv } = queryFactors.unknown;
+    const { tidb, tikv } = queryFactors.heavy;
     const confirmed = `formulas: { tidb_query_factor: ${tidb.mid}, tikv_query_factor: ${tikv.mid} }`;
-    const [measured] = shownDesigns(whole('data: 4 TB, qps: 30k', 'zone', 'kubernetes', confirmed));
+    const [measured] = shownDesigns(whole(workload, 'zone', 'kubernetes', confirmed));
     const saved = (best?.costPerMonth ?? 0) - (measured?.costPerMonth ?? 0);
     assert.ok(Math.abs(saved - (guess.savesPerMonth ?? 0)) < 1, `${saved} ${guess.savesPerMonth}`);
     assert.match(result.notes.join(), /Traffic is uncertain .*formulas\.query_bytes/);

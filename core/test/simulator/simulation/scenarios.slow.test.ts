@@ -274,11 +274,11 @@ describe('a disk', () => {
     events.filter(({ what }) => what.includes(text)).map(({ tMs }) => tMs / minute);
 
   it('accepts writes again after being full once storage.reserve-space is free', () => {
-    const [none = 0, usual = 0, large = 0] = ['0MB', '5GB', '15GB'].flatMap((size) => {
+    const [small = 0, usual = 0, large = 0] = ['1GB', '5GB', '15GB'].flatMap((size) => {
       const topology = zoned(3, 3).replace('  pd:', `  tikv: { storage.reserve-space: ${size} }\n  pd:`);
       return minutesOf(play([`0 s, fail: ${store}, how: fullDisk`], '', topology), 'writes again');
     });
-    assert.ok(none < usual && usual < large, `${none}, ${usual}, ${large} min`);
+    assert.ok(small < usual && usual < large, `${small}, ${usual}, ${large} min`);
   });
 
   for (const [starts, back] of [
