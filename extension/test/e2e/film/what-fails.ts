@@ -1,5 +1,6 @@
 import { cpSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Locator } from 'playwright-core';
 import type { Tally } from '../../../../tools/ci/tally';
 import { drawnHint } from '../edit-hint';
 import type { Editor } from '../editor';
@@ -28,7 +29,7 @@ export async function whatFails(workbench: Workbench, editor: Editor, tally: Tal
     const path = `out/screenshots/what-fails-${frames.length}.png`;
     frames.push({ ms, png: await page.screenshot({ path, clip }) });
   };
-  const choose = async (title: string) => {
+  const pick = async (title: string) => {
     await workbench.goTo(11, 6);
     const action = page.locator('.action-widget .monaco-list-row', { hasText: title }).first();
     await workbench.repeatUntil(async () => {
@@ -37,6 +38,14 @@ export async function whatFails(workbench: Workbench, editor: Editor, tally: Tal
     while (!(await action.evaluate((row) => row.matches('.focused')))) await page.keyboard.press('ArrowDown');
     await record(2500);
     await page.keyboard.press('Enter');
+  };
+  /** Picks a quick fix until `result` shows, because a busy editor can close the menu without running it. */
+  const choose = async (title: string, result: Locator) => {
+    const recorded = frames.length;
+    await workbench.repeatUntil(() => {
+      frames.length = recorded;
+      return pick(title);
+    }, result);
   };
   const showStep = async (name: string, ofLost: RegExp, ofSurvivor: RegExp, ms?: number) => {
     const button = report.locator('.course [data-step]', { hasText: name });
@@ -53,8 +62,7 @@ export async function whatFails(workbench: Workbench, editor: Editor, tally: Tal
     await workbench.runCommand('Regionwise: Show Report');
     await headline('Losing one zone').waitFor();
     await workbench.lenses(/destroys\sdata/);
-    await choose('Show what fails');
-    await headline('22.6 % of the data is offline').waitFor();
+    await choose('Show what fails', headline('22.6 % of the data is offline'));
     // A busy editor has kept its old lenses here. It asks for new ones whenever its text gets the focus back.
     await workbench.repeatUntil(
       () => workbench.goTo(11, 6),
@@ -68,7 +76,7 @@ export async function whatFails(workbench: Workbench, editor: Editor, tally: Tal
   await tally.step(
     'after the fix, the same failure is survived, and the marks follow its steps',
     async () => {
-      await choose('Rename');
+      await choose('Rename', page.locator('.view-line', { hasText: 'location-labels' }));
       await headline('Survives the loss of zone z1').waitFor();
       await drawnHint(workbench, 'survives');
       await workbench.lenses(/✓\sSimulated/);
