@@ -111,8 +111,8 @@ module.exports = {
     onlyJudgeUses('room', 'model/capacity/room-after'),
     onlyJudgeUses(
       'placed-copies',
-      'model/capacity/(placed-copies|sampled-copies|balance|shares|spread)',
-      'model/capacity/',
+      'model/(capacity/(placed-copies|sampled-copies|balance|shares)|mean-shares/spread)',
+      'model/(capacity|network)/',
       'model/disks/fills',
     ),
     // `why` plays the checkers to explain their decisions, and takes its marks from the judge.

@@ -2,8 +2,9 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { isAssumedDomain, placedFleetOf } from '../../model/capacity/assumed-domains';
-import { pathOf, uniqueLabelValue } from '../../model/capacity/fleet';
+import { pathOf } from '../../model/capacity/fleet';
 import type { Description } from '../../model/description/describe';
+import { uniqueLabelValue } from '../../model/mean-shares/unique-label';
 import type { Component, NewNodes } from '../../model/results/size-result';
 import { machineSteps } from './choice/steps';
 import { maxMachines } from './search';

@@ -17,9 +17,9 @@ import {
   pathOf,
   processesOf,
   subgroupOf,
-  uniqueLabelValue,
 } from '../../model/capacity/fleet';
 import { poolsOf } from '../../model/capacity/pools';
+import { uniqueLabelValue } from '../../model/mean-shares/unique-label';
 import type { Component } from '../../model/results/size-result';
 import { roleOf } from '../../model/sizing/components';
 

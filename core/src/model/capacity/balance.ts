@@ -7,9 +7,10 @@ import { cached, groupBy } from '../../base/collections/maps';
 import { rememberedPair } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import { lowSpaceFloorBytes, regionScoreV2 } from '../../engines/placement/score/region-v2';
-import { type CopyRule, onlyRuleOf } from './copy-rules';
-import { diskOf, foreignBytesOf, uniqueLabelValue } from './fleet';
-import type { StoreOfGroup, StoreWithCopies } from './spread';
+import type { CopyRule } from '../mean-shares/copy-rule';
+import { uniqueLabelValue } from '../mean-shares/unique-label';
+import { onlyRuleOf } from './copy-rules';
+import { diskOf, foreignBytesOf, type StoreOfGroup, type StoreWithCopies } from './fleet';
 
 /** A store's score at several amounts of data. Values between two points are interpolated linearly. */
 type ScoreCurve = readonly CurvePoint[];

@@ -6,7 +6,7 @@
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
-import type { CopyRule } from './copy-rules';
+import type { CopyRule } from '../mean-shares/copy-rule';
 import { type Fleet, type Group, type Labels, pathOf } from './fleet';
 
 /**

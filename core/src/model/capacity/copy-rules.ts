@@ -1,35 +1,13 @@
 /** Simplifies a cluster's placement rules to what decides each store's share of the copies and the leaders. */
 
-import { groupBy } from '../../base/collections/maps';
-import { sum } from '../../base/collections/sum';
 import { matchesConstraints } from '../../engines/placement/label-constraint';
-import type { Rule, RuleRole } from '../../engines/placement/model/rule';
+import type { Rule } from '../../engines/placement/model/rule';
 import { blankStore, type StoreLabel } from '../../engines/placement/model/store';
 import { defaultRules } from '../../engines/placement/rules/default-rules';
 import { isForTiflash } from '../description/classes';
 import type { Description } from '../description/describe';
+import { type CopyRule, leaderPriorityByRole, mergedRules } from '../mean-shares/copy-rule';
 import type { Component } from '../results/size-result';
-
-/** A rule for some copies of one class of data. */
-export interface CopyRule
-  extends Pick<Rule, 'count' | 'labelConstraints' | 'locationLabels' | 'isolationLevel'> {
-  readonly component: 'tikv' | 'tiflash';
-  /** The index of the class. Rules with the same index place the same data. */
-  readonly dataClass: number;
-  /** The class's fraction of all data, from 0 to 1. */
-  readonly share: number;
-  /** The priority for holding leaders: the live stores with the lowest number lead the Regions. Infinite for learners. */
-  readonly leaderPriority: number;
-  /** PD's rules that were merged into this one. */
-  readonly merged: readonly Rule[];
-}
-
-const leaderPriorityByRole: Readonly<Record<RuleRole, number>> = {
-  leader: 0,
-  voter: 1,
-  follower: 2,
-  learner: Number.POSITIVE_INFINITY,
-};
 
 /** Returns the rule that places all copies on TiKV, or undefined if there are several. */
 export function onlyRuleOf(rules: readonly CopyRule[]): Rule | undefined {
@@ -37,10 +15,7 @@ export function onlyRuleOf(rules: readonly CopyRule[]): Rule | undefined {
   return tikvRules.length === 1 ? tikvRules[0] : undefined;
 }
 
-/**
- * Returns the copy rules of a cluster. Rules that select the same stores are merged, because a store holds only one
- * copy of a Region.
- */
+/** Returns the copy rules of a cluster. */
 export function copyRulesOf({
   classes,
   stores,
@@ -71,21 +46,10 @@ export function copyRulesOf({
       const accepted =
         [tikvRulesOf(rules), tikvRulesOf(classes[0]?.rules)].find((list) => list.every(hasStore)) ??
         pdDefaultRules;
-      const rulesByConstraints = groupBy(
-        [...accepted, ...rules.filter(isForTiflash)],
-        ({ labelConstraints }) => JSON.stringify(labelConstraints),
-      );
-      return [...rulesByConstraints.values()].map((merged) => ({
-        component: isForTiflash(merged[0]) ? 'tiflash' : 'tikv',
-        count: sum(merged.map(({ count }) => count)),
-        labelConstraints: merged[0].labelConstraints,
-        locationLabels: merged[0].locationLabels,
-        isolationLevel: merged[0].isolationLevel,
-        dataClass,
-        share,
-        merged,
-        leaderPriority: Math.min(...merged.map(({ role }) => leaderPriorityByRole[role])),
-      }));
+      return [
+        ...mergedRules(accepted, { component: 'tikv', dataClass, share }),
+        ...mergedRules(rules.filter(isForTiflash), { component: 'tiflash', dataClass, share }),
+      ];
     })
     .filter(({ share }) => share > 0);
   return result.some(({ component }) => component === 'tiflash') ? result : [...result, fallbackTiflashRule];

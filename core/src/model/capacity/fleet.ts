@@ -13,18 +13,17 @@ import type { HostPlan } from '../../input/formats/plan/plan';
 import type { Description } from '../description/describe';
 import type { Node } from '../description/nodes';
 import { storesOnSameDisk } from '../description/stores';
+import type { CopyRule } from '../mean-shares/copy-rule';
+import { uniqueLabelValue } from '../mean-shares/unique-label';
 import type { Component } from '../results/size-result';
 import { roleOf, workloadComponentOf } from '../sizing/components';
 import { statedFillOf } from '../sizing/measured/stated-fill';
-import { type CopyRule, copyRulesOf, rulesFor } from './copy-rules';
+import { copyRulesOf, rulesFor } from './copy-rules';
 import { type NodeWithHardware, type Pool, poolsOf } from './pools';
 import { type Tolerance, toleranceOf } from './tolerance';
 
 /** Label values by key, coarse to fine. Keys are in lower case. */
 export type Labels = ReadonlyMap<string, string>;
-
-/** A placeholder for a label value that no other machine has, such as a host name. */
-export const uniqueLabelValue = '*';
 
 export interface Process {
   /** The index of the process on its machine. */
@@ -58,6 +57,20 @@ export interface Group {
   readonly merged?: readonly Group[];
   /** The nodes of each machine, by process index. Empty for machines that are still to be bought. */
   readonly machines: readonly (readonly Node[])[];
+}
+
+/** One store of a group of equal machines. It stands for the same store on each machine of the group. */
+export interface StoreOfGroup {
+  readonly group: Group;
+  readonly process: Process;
+}
+
+/**
+ * One store, repeated on every machine of a group of equal machines. `held` is its data, as a fraction of one full
+ * copy.
+ */
+export interface StoreWithCopies extends StoreOfGroup {
+  readonly held: number;
 }
 
 export interface Fleet {

@@ -7,6 +7,7 @@ import { sum } from '../../base/collections/sum';
 import { exactly, type Interval, type Quantity } from '../../base/units/quantity';
 import type { GivenValue } from '../../engines/formula/sheet';
 import type { Description } from '../description/describe';
+import { spreadCopies, spreadLeaders } from '../mean-shares/spread';
 import { sources } from '../sizing/assumptions';
 import { givenValue } from '../sizing/given';
 import { times } from '../sizing/intervals';
@@ -14,7 +15,6 @@ import { copiesServingReads } from '../sizing/memory/hot-reads';
 import { idleNeeds } from '../sizing/memory/process-needs';
 import { placedFleetOf } from './assumed-domains';
 import { processesOf } from './fleet';
-import { spreadCopies, spreadLeaders } from './spread';
 
 /**
  * Returns the inputs, or none if the plan has no `workload.hotData` and there is no `fallback` for it. An unknown input is omitted, so the formulas that need it

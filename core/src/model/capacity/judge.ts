@@ -12,22 +12,21 @@ import { sum } from '../../base/collections/sum';
 import { companionRoles } from '../../base/facts/hardware';
 import type { RepairWay } from '../../input/formats/plan/plan';
 import { diskLimitsOf } from '../disks/account/limits';
+import type { CopyRule } from '../mean-shares/copy-rule';
 import type { Component } from '../results/size-result';
 import { carriesLoad } from '../sizing/companions';
 import { type Demand, diskWorkOf, knowsLoad } from '../sizing/demand';
 import { hasWorkload } from '../sizing/subject';
 import type { Outlook } from '../sizing/work';
 import { coarsenedFleet } from './coarsen';
-import type { CopyRule } from './copy-rules';
 import { isRebuilt, singleFailures } from './failures';
-import { type Fleet, type Group, nodeCount, storesMatching } from './fleet';
+import { type Fleet, type Group, nodeCount, type StoreWithCopies, storesMatching } from './fleet';
 import { leastNodes } from './least-nodes';
 import { displacesVoters } from './losses/displaced-voters';
 import { repairableData, repairWayOf } from './losses/repair-way';
 import { maxSkewOf, placedCopies, proportionalCopies } from './placed-copies';
 import { sampledCopies } from './sampled-copies';
 import { type Share, type Situation, situationOf } from './shares';
-import type { StoreWithCopies } from './spread';
 import { isBeyond, type Load, loadsOf, staysWithinLimits, type Usage, usagesBeyond, usagesOf } from './usage';
 
 /**

@@ -2,11 +2,11 @@
 
 import { cached } from '../../base/collections/maps';
 import { remembered, rememberedPair } from '../../base/collections/remembered';
+import type { CopyRule } from '../mean-shares/copy-rule';
+import { spreadCopies } from '../mean-shares/spread';
 import { balancedBytes } from './balance';
-import type { CopyRule } from './copy-rules';
-import type { Group } from './fleet';
+import type { Group, StoreOfGroup, StoreWithCopies } from './fleet';
 import { storesIn, totalCopiesOf } from './shares';
-import { type StoreOfGroup, type StoreWithCopies, spreadCopies } from './spread';
 
 /** What PD's region score depends on, apart from the disks. */
 export interface ScoreInputs {

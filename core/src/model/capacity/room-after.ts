@@ -18,14 +18,13 @@ import { componentOf } from '../sizing/components';
 import type { Demand } from '../sizing/demand';
 import { statedFillOf } from '../sizing/measured/stated-fill';
 import type { Outlook } from '../sizing/work';
-import { diskOf, foreignBytesOf, groupsWith } from './fleet';
+import { diskOf, foreignBytesOf, groupsWith, type StoreOfGroup, type StoreWithCopies } from './fleet';
 import { endsInAnyOrder } from './losses/any-order';
 import { type Overflow, overflowOf } from './losses/overflow';
 import { repairableData } from './losses/repair-way';
 import { fleetWithOtherBytes } from './other-bytes';
 import { crowdedCopies, placedCopies } from './placed-copies';
 import { sampledCopies, staysBelowInAnySample } from './sampled-copies';
-import type { StoreOfGroup, StoreWithCopies } from './spread';
 import { isBeyond } from './usage';
 
 type StoreComponent = 'tikv' | 'tiflash';

@@ -4,10 +4,10 @@
  */
 
 import type { RepairWay } from '../../input/formats/plan/plan';
+import type { CopyRule } from '../mean-shares/copy-rule';
+import { type Holding, spreadCopies, spreadLeaders } from '../mean-shares/spread';
 import type { Component } from '../results/size-result';
-import type { CopyRule } from './copy-rules';
-import type { Group, Process } from './fleet';
-import { type Holding, type StoreOfGroup, spreadCopies, spreadLeaders } from './spread';
+import type { Group, Process, StoreOfGroup } from './fleet';
 
 /** The share of one process. Copies are counted so that 1 is one copy of all data. */
 export interface Share {

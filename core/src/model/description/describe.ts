@@ -22,6 +22,7 @@ import { withPodZones } from '../../input/formats/operator/places/pod-places';
 import { withDumpedMembers } from '../../input/formats/pd/dumped-members';
 import type { Plan } from '../../input/formats/plan/plan';
 import { handlesSurplusAsModelled } from '../facts/pd-versions';
+import { type Network, networkOf } from '../network/network';
 import { type Demand, demandOf } from '../sizing/demand';
 import { isWholeDump, measuredOf } from '../sizing/measured/measured';
 import { measuredOnOf } from '../sizing/measured/measured-on';
@@ -39,6 +40,7 @@ import { hardwareOf, type NodeHardware } from './hardware';
 import { likelyCluster, unknownFactMessages } from './likely';
 import { messages } from './messages';
 import { deadMembers, guessedMachines, type Node, nodesOf } from './nodes';
+import { networkFactsOf } from './placement/network-facts';
 import { schedulingAssumptions } from './pods/assumptions';
 import { withoutPendingPods } from './pods/pending';
 import { type Crowding, sharedNodesOf } from './pods/shared-nodes';
@@ -128,6 +130,8 @@ export interface Description {
   readonly raftstore: RaftstoreSettings;
   /** How long TiDB retries and waits for a request. */
   readonly requests: Requests;
+  /** The sites and links, and where the application and the leaders are. */
+  readonly network: Network;
   readonly snapshotBytesPerSecond: number;
   /** `tidb_gc_life_time`, if a scenario has set it. */
   readonly gcLifeMs?: number;
@@ -218,6 +222,10 @@ function describeAnew(written: Cluster, plan: Plan | undefined): Description {
   const hasAllRegions =
     regionDump !== undefined && isWholeDump(regionDump, cluster.running?.state.stores ?? []);
   const copies = copiesOf(classes, tikvCount, storesWithLabels);
+  const requests = requestsOf(cluster, plan);
+  const network = networkOf(
+    networkFactsOf(cluster, plan, { nodes, config, classes, areSharesAssumed, requests }),
+  );
   // `wanted` (for TiKV) and `tiflash` count the copies that the rules ask for. `held` and `tiflashHeld` count the
   // copies for which there are enough stores.
   const subject = subjectOf(
@@ -231,6 +239,7 @@ function describeAnew(written: Cluster, plan: Plan | undefined): Description {
     },
     measuredUnder(classes),
     {
+      network,
       application: applicationOf(plan, nodes, classes),
       leaderDistance: leaderDistanceOf(plan, nodes, classes, distanceLabelsOf(cluster).region),
       commitsInOneRegion: commitsInOneRegion(nodes, classes, distanceLabelsOf(cluster).region),
@@ -316,7 +325,8 @@ function describeAnew(written: Cluster, plan: Plan | undefined): Description {
     shortfall,
     regions: regionDump === undefined ? undefined : regionSource(regionDump, hasAllRegions),
     raftstore: raftstoreOf(cluster),
-    requests: requestsOf(cluster, plan),
+    requests,
+    network,
     snapshotBytesPerSecond: snapshotBytesPerSecond(cluster),
     dumps,
     ...(isolation === statedConfig.replication.isolationLevel ? {} : { refusedIsolation: isolation }),

@@ -9,6 +9,7 @@ import type { Cluster } from '../../input/cluster/cluster';
 import { mergeBytes } from '../../input/config/merge-size';
 import { regionSplitBytes, statedSplitBytes } from '../../input/config/region-size';
 import type { Plan } from '../../input/formats/plan/plan';
+import type { Network } from '../network/network';
 import { type Domains, domainsOf, type WantedDomains, wantedDomains } from './domains';
 import { type StatedShape, statedShapes } from './hardware';
 import { type Measured, measuredOf, measuredTiflash } from './measured/measured';
@@ -49,6 +50,7 @@ export interface Subject {
   /** True if the topology sets the Region size, instead of using the version's default. */
   readonly statesRegionSize: boolean;
   readonly workload: WorkloadInputs;
+  readonly network: Network;
   readonly application: Application | undefined;
   /** The widest level between the application and a store that may lead. Undefined if any store may lead. */
   readonly leaderDistance?: 'host' | 'zone' | 'region' | undefined;
@@ -82,7 +84,7 @@ export function subjectOf(
   plan: Plan | undefined,
   copies: Copies,
   measuredOn: MeasuredOn,
-  distances: Pick<Subject, 'application' | 'leaderDistance' | 'commitsInOneRegion'>,
+  distances: Pick<Subject, 'network' | 'application' | 'leaderDistance' | 'commitsInOneRegion'>,
 ): Subject {
   const shapes = statedShapes(cluster, plan);
   const replicas = Math.max(1, copies.wanted);

@@ -4,9 +4,10 @@ import { majority } from '../../base/facts/majority';
 import { tr } from '../../base/messages/message';
 import { printQuantity } from '../../base/units/print';
 import { distanceLabelsOf } from '../../input/cluster/distance-labels';
-import type { Network, Plan, Planned } from '../../input/formats/plan/plan';
+import type { Plan, Planned } from '../../input/formats/plan/plan';
 import type { Description } from '../../model/description/describe';
 import { describeCluster } from '../../model/description/describe';
+import type { DistanceLevel } from '../../model/network/links';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { votersBy } from './voters';
@@ -36,7 +37,7 @@ export const p99TooLow: Rule = {
 
 /** The plan's round-trip time between two failure domains of a level. */
 interface RoundTrip {
-  readonly level: keyof Network;
+  readonly level: DistanceLevel;
   readonly time: Planned<'duration'>;
 }
 

@@ -60,7 +60,7 @@ export interface Plan {
   readonly proxy?: Sourced<string>;
   /** `production` or `test`. It decides which machines a design may use. */
   readonly environment?: Sourced<string>;
-  readonly network: Network;
+  readonly network: PlannedNetwork;
   readonly failures: Failures;
   readonly prices: Prices;
   /** The daily schedule of TiFlash's Compute Nodes. */
@@ -325,10 +325,21 @@ export interface CatalogueMachine {
 }
 
 /** The round-trip times between hosts of one zone, between zones and between regions, and the bandwidth of a machine. */
-export interface Network {
+export interface PlannedNetwork {
   readonly host?: Planned<'duration'>;
   readonly zone?: Planned<'duration'>;
   readonly region?: Planned<'duration'>;
+  /** The bandwidth of one machine. */
+  readonly bandwidth?: Planned<'byteRate'>;
+  readonly links: readonly PlannedLink[];
+}
+
+/** An entry of `network.links`, as it is written. `model/network/links.ts` decides which sites it means. */
+export interface PlannedLink {
+  /** The names of its ends. A usable entry has two. */
+  readonly between: readonly Sourced<string>[];
+  readonly roundTrip?: Planned<'duration'>;
+  /** The bandwidth in each direction. */
   readonly bandwidth?: Planned<'byteRate'>;
 }
 

@@ -30,6 +30,7 @@ import type {
   Hardware,
   HostPlan,
   Plan,
+  PlannedLink,
   PlannedZone,
   ScheduledNodes,
   Statements,
@@ -296,6 +297,13 @@ function readNetwork(reader: TypedMapReader): Plan['network'] {
     zone: reader.quantity('zone', 'duration'),
     region: reader.quantity('region', 'duration'),
     bandwidth: reader.quantity('bandwidth', 'byteRate'),
+    links: reader.items('links', (link) =>
+      present<PlannedLink>({
+        between: link.texts('between'),
+        roundTrip: link.quantity('roundTrip', 'duration'),
+        bandwidth: link.quantity('bandwidth', 'byteRate'),
+      }),
+    ),
   });
 }
 

@@ -2,7 +2,7 @@
 
 import type { MapNode, YamlNode } from '../../../base/text/tree/node';
 import { booleanOf } from '../../../base/text/tree/scalar';
-import { asMap, entries, find, itemsAt, mapAt, scalarAt } from '../../../base/text/tree/walk';
+import { asMap, asScalar, entries, find, itemsAt, mapAt, scalarAt } from '../../../base/text/tree/walk';
 import { type Day, readingsOfDay } from '../../../base/units/day';
 import type { DimensionName } from '../../../base/units/dimension';
 import type { Quantity } from '../../../base/units/quantity';
@@ -64,6 +64,14 @@ export class TypedMapReader {
     if (type?.kind === 'text' && type.pattern !== undefined && !type.pattern.test(scalar.text))
       return undefined;
     return fromPlan(scalar.text, scalar);
+  }
+
+  /** Reads the texts of a list. */
+  texts(key: string): PlacedValue<string>[] {
+    return itemsAt(this.map, key).flatMap((item) => {
+      const scalar = asScalar(item);
+      return scalar === undefined || scalar.text === '' ? [] : [fromPlan(scalar.text, scalar)];
+    });
   }
 
   /** Reads a text that must be one of `words`. */

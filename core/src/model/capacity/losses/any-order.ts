@@ -4,9 +4,10 @@
  */
 
 import { sum } from '../../../base/collections/sum';
-import { type CopyRule, onlyRuleOf } from '../copy-rules';
-import { processesOf, uniqueLabelValue } from '../fleet';
-import type { StoreWithCopies } from '../spread';
+import type { CopyRule } from '../../mean-shares/copy-rule';
+import { uniqueLabelValue } from '../../mean-shares/unique-label';
+import { onlyRuleOf } from '../copy-rules';
+import { processesOf, type StoreWithCopies } from '../fleet';
 
 /**
  * Returns true if every Region is sure to find a store. `freeBytes` gives a store's room below PD's limit, before the

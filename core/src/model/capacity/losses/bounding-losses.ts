@@ -6,7 +6,8 @@
 import { cached, groupBy } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
 import { sum } from '../../../base/collections/sum';
-import { type Fleet, type Group, type Process, pathOf, uniqueLabelValue } from '../fleet';
+import { uniqueLabelValue } from '../../mean-shares/unique-label';
+import { type Fleet, type Group, type Process, pathOf } from '../fleet';
 import { storesIn } from '../shares';
 import { matchesLocation } from '../tolerance';
 

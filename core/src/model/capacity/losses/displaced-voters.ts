@@ -2,7 +2,8 @@
 
 import { groupBy } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
-import { type CopyRule, placesTikvLearners } from '../copy-rules';
+import type { CopyRule } from '../../mean-shares/copy-rule';
+import { placesTikvLearners } from '../copy-rules';
 import { type Fleet, type Group, storesMatching } from '../fleet';
 import { domainPath } from '../tolerance';
 

@@ -2,11 +2,10 @@
 
 import { groupBy } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
+import type { CopyRule } from '../../mean-shares/copy-rule';
 import { isAssumedDomain } from '../assumed-domains';
-import type { CopyRule } from '../copy-rules';
-import type { Group } from '../fleet';
+import type { Group, StoreWithCopies } from '../fleet';
 import { crowdedCopies, proportionalCopies } from '../placed-copies';
-import type { StoreWithCopies } from '../spread';
 import { isBeyond } from '../usage';
 
 export interface Overflow {

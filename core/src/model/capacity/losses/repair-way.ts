@@ -9,8 +9,8 @@ import type { Cluster } from '../../../input/cluster/cluster';
 import { type RepairWay, wantedRepairWay } from '../../../input/formats/plan/plan';
 import { type Description, describeCluster } from '../../description/describe';
 import { stopsWritesFirst } from '../../disks/account/limits';
+import type { CopyRule } from '../../mean-shares/copy-rule';
 import type { Subject } from '../../sizing/subject';
-import type { CopyRule } from '../copy-rules';
 
 /** Returns the way that is judged for `wanted`. It is `in-place` instead of `anywhere` if no repair may fill a disk. */
 export function repairWayOf(subject: Subject, wanted = wantedRepairWay(subject.plan)): RepairWay {

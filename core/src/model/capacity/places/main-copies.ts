@@ -3,8 +3,8 @@
 import { sum } from '../../../base/collections/sum';
 import { rejectsLeader } from '../../../engines/placement/filter/store-state';
 import type { Description } from '../../description/describe';
+import { spreadCopies, spreadLeaders } from '../../mean-shares/spread';
 import { fleetOf, processesOf } from '../fleet';
-import { spreadCopies, spreadLeaders } from '../spread';
 
 export interface MainCopies {
   /** The mean number of copies of a Region on the store. */

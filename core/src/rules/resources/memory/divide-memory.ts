@@ -9,8 +9,8 @@ import { configContextOf } from '../../../input/config/maps';
 import { horizonOf } from '../../../input/formats/plan/period';
 import type { Plan } from '../../../input/formats/plan/plan';
 import { memoryBudgetsOf } from '../../../model/budgets/memory/loaded';
-import { divideToEqualFill } from '../../../model/capacity/level-out';
 import { describeCluster } from '../../../model/description/describe';
+import { divideToEqualFill } from '../../../model/mean-shares/level-out';
 import { scopeName } from '../../../model/sizing/components';
 import { defaultCacheShare, partitionedShare } from '../../../model/sizing/memory/cache-bytes';
 import {

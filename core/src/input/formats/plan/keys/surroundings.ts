@@ -133,6 +133,40 @@ export const networkKeySpecs: readonly KeySpec[] = [
     example: '10 Gbit/s',
     decides: 'capacity',
   },
+  {
+    path: 'network.links',
+    type: { kind: 'list' },
+    description: tr('The links between sites that differ from `network.zone` and `network.region`.'),
+  },
+  {
+    path: 'network.links[]',
+    type: { kind: 'map' },
+    description: tr('One link. All zones of two regions share the link between those regions.'),
+    requiredKeys: ['between'],
+  },
+  {
+    path: 'network.links[].between',
+    type: { kind: 'list' },
+    description: tr('The two regions, zones or data centers that the link joins.'),
+  },
+  {
+    path: 'network.links[].between[]',
+    type: { kind: 'text' },
+    description: tr('A region, a zone or a data center, as the labels name it.'),
+    example: 'east',
+  },
+  {
+    path: 'network.links[].roundTrip',
+    type: durationUpTo('1 min'),
+    description: tr('Round-trip time of the link.'),
+    example: '30 ms',
+  },
+  {
+    path: 'network.links[].bandwidth',
+    type: { ...byteRateType, context: 'network' },
+    description: tr('Bandwidth of the link in each direction.'),
+    example: '1 Gbit/s',
+  },
 ];
 
 export const failureKeySpecs: readonly KeySpec[] = [

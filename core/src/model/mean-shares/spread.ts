@@ -7,22 +7,20 @@
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { maxCopiesPerChild } from '../../engines/placement/copies-per-child';
-import type { CopyRule } from './copy-rules';
-import { type Group, type Process, uniqueLabelValue } from './fleet';
+import type { CopyRule } from './copy-rule';
 import { divideToEqualFill, type Taker } from './level-out';
+import { uniqueLabelValue } from './unique-label';
 
-/** One store of a group of equal machines. It stands for the same store on each machine of the group. */
-export interface StoreOfGroup {
-  readonly group: Group;
-  readonly process: Process;
-}
-
-/**
- * One store, repeated on every machine of a group of equal machines. `held` is its data, as a fraction of one full
- * copy.
- */
-export interface StoreWithCopies extends StoreOfGroup {
-  readonly held: number;
+/** `group.count` equal stores, each on a machine of its own. Stores with the same `group` share their machines. */
+export interface EqualStores {
+  readonly group: { readonly count: number };
+  readonly process: {
+    /** The label values by their key in lower case. */
+    readonly labels: ReadonlyMap<string, string>;
+    /** The indexes of the rules that may put copies on the store. */
+    readonly rules: readonly number[];
+    readonly diskWeight: number;
+  };
 }
 
 /** What one store holds, by rule. */
@@ -40,7 +38,7 @@ export interface SpreadOptions {
 }
 
 /** A store with the copies assigned so far. `held` is the sum of `holding`, and `weight` is its relative size. */
-interface Leaf extends StoreOfGroup {
+interface Leaf extends EqualStores {
   readonly weight: number;
   readonly holding: Holding;
   held: number;
@@ -72,7 +70,7 @@ const roundingError = 1e-9;
 
 /** Returns the copies on each of these stores. Copies for which a rule has no store are left out. */
 export function spreadCopies(
-  stores: readonly StoreOfGroup[],
+  stores: readonly EqualStores[],
   rules: readonly CopyRule[],
   options: SpreadOptions,
 ): Holding[] {
@@ -304,7 +302,7 @@ function withoutSaturated(
  * data classes with the fewest possible leader stores are divided first.
  */
 export function spreadLeaders(
-  stores: readonly StoreOfGroup[],
+  stores: readonly EqualStores[],
   holdings: readonly Holding[],
   rules: readonly CopyRule[],
 ): number[] {

@@ -1,0 +1,57 @@
+/** Collects what the model of the network needs to know of a cluster. */
+
+import { matchesConstraints } from '../../../engines/placement/label-constraint';
+import type { Config } from '../../../engines/placement/model/config';
+import type { Rule } from '../../../engines/placement/model/rule';
+import { defaultRules } from '../../../engines/placement/rules/default-rules';
+import type { Cluster } from '../../../input/cluster/cluster';
+import { distanceLabelsOf } from '../../../input/cluster/distance-labels';
+import type { Plan } from '../../../input/formats/plan/plan';
+import type { NetworkFacts } from '../../network/network';
+import { type DataClasses, isForTiflash } from '../classes';
+import type { Node } from '../nodes';
+import type { Requests } from '../settings/requests';
+
+interface Known extends DataClasses {
+  readonly nodes: readonly Node[];
+  readonly config: Config;
+  readonly requests: Pick<Requests, 'pdLeader' | 'drAutoSync'>;
+}
+
+export function networkFactsOf(cluster: Cluster, plan: Plan | undefined, known: Known): NetworkFacts {
+  const { nodes, config, requests } = known;
+  return {
+    nodes,
+    plan,
+    version: cluster.version.value,
+    keys: {
+      levels: config.replication.locationLabels.map((level) => level.toLowerCase()),
+      city: distanceLabelsOf(cluster).region?.toLowerCase(),
+      centre: requests.drAutoSync?.labelKey.toLowerCase(),
+    },
+    rules: rulesOfMostData(known),
+    rejectLeader: config.labelProperty['reject-leader'] ?? [],
+    pdLeader: requests.pdLeader,
+    drAutoSync: requests.drAutoSync,
+  };
+}
+
+/**
+ * Returns the rules of the data without a policy, or those of the largest class if policies are known to hold most of
+ * the data. PD refuses rules that match no store.
+ */
+function rulesOfMostData({ classes, areSharesAssumed, nodes, config }: Known): readonly Rule[] {
+  const [main] = classes;
+  const largest = classes.reduce((a, b) => (a === undefined || b.share > a.share ? b : a), main);
+  const hasStore = ({ labelConstraints }: Rule) =>
+    nodes.some(({ role, labels, domains }) => {
+      const located = [...labels, ...[...domains].map(([key, value]) => ({ key, value }))];
+      return role === 'tikv' && matchesConstraints({ labels: located }, labelConstraints);
+    });
+  return (
+    [areSharesAssumed || (main?.share ?? 0) >= 0.5 ? main : largest, main]
+      .map((dataClass) => dataClass?.rules.filter((rule) => !isForTiflash(rule)) ?? [])
+      .find((rules) => rules.some(({ role }) => role !== 'learner') && rules.every(hasStore)) ??
+    defaultRules(config.replication, false)
+  );
+}

@@ -1,0 +1,142 @@
+/** Decides how far apart two sites are, and which lines their traffic takes. No other code calculates from `plan.network`'s round trips. */
+
+import { cached } from '../../base/collections/maps';
+import { once } from '../../base/collections/remembered';
+import type { Interval } from '../../base/units/quantity';
+import type { PlannedLink, PlannedNetwork } from '../../input/formats/plan/plan';
+import { usualRoundTripMs } from '../facts/round-trips';
+import { byName, isNamed, namesOf, type Site } from './sites';
+
+/** `host` is the distance within one site. */
+export type DistanceLevel = keyof typeof usualRoundTripMs;
+
+export interface Distance {
+  readonly level: DistanceLevel;
+  readonly roundTripMs: Interval;
+  /** True if the plan states no round trip, so that the usual one for `level` counts. */
+  readonly isAssumed: boolean;
+}
+
+/** A line between two sites, or between two regions. All sites of those regions share it. */
+export interface Link extends Distance {
+  /** The names of the ends, in alphabetical order. */
+  readonly between: readonly [string, string];
+  /** The sites at each end, in the order of `between`. */
+  readonly ends: readonly [readonly Site[], readonly Site[]];
+  /** The bytes per second in each direction. It is never assumed. */
+  readonly bandwidth: number | undefined;
+  /** The entry of `network.links`, if there is one. */
+  readonly entry: PlannedLink | undefined;
+}
+
+/** An entry of `network.links` that counts for nothing. `unknown` has a name that no site has. */
+export interface UnusedEntry {
+  readonly entry: PlannedLink;
+  readonly reason: 'not-two-ends' | 'unknown' | 'equal-ends' | 'repeated';
+}
+
+export interface Links {
+  /** Returns the entries of the plan, and a link for each pair of sites that no entry covers, in alphabetical order. */
+  readonly all: () => readonly Link[];
+  readonly unused: readonly UnusedEntry[];
+  /** Returns the distance of two sites, or that within a site. The narrowest entry with a round trip counts. */
+  readonly distance: (one: Site, other: Site) => Distance;
+}
+
+type Stated = Pick<Link, 'between' | 'ends'> & { readonly entry: PlannedLink };
+
+/** Returns the links between these sites. */
+export function linksOf(sites: readonly Site[], planned: PlannedNetwork | undefined): Links {
+  const { stated, unused } = readEntries(sites, planned?.links ?? []);
+  const distanceAnew = (one: Site, other: Site, entries: readonly Stated[]): Distance => {
+    const level = levelBetween(one, other);
+    const entry = entries.find((link) => link.entry.roundTrip && joins(link, one, other))?.entry;
+    const given = (entry?.roundTrip ?? planned?.[level])?.value;
+    const { low, mid, high } = given ?? usualRoundTripMs[level];
+    return { level, roundTripMs: { low, mid, high }, isAssumed: given === undefined };
+  };
+  const distances = new Map<Site, Map<Site, Distance>>();
+  const distance = (one: Site, other: Site) =>
+    cached(
+      cached(distances, one, () => new Map<Site, Distance>()),
+      other,
+      () => distanceAnew(one, other, stated),
+    );
+  const all = once(() => {
+    const pairs = sites.flatMap((one, index) => sites.slice(index + 1).map((other) => [one, other] as const));
+    // An entry without a round trip takes that of the wider entries, which follow it.
+    const entries = stated.flatMap((link, index): Link[] =>
+      pairs
+        .filter(([one, other]) => joins(link, one, other))
+        .slice(0, 1)
+        .map(([one, other]) => ({
+          bandwidth: link.entry.bandwidth?.value.mid,
+          ...link,
+          ...distanceAnew(one, other, stated.slice(index)),
+        })),
+    );
+    const others = pairs
+      .filter(([one, other]) => !stated.some((link) => joins(link, one, other)))
+      .map(
+        ([one, other]): Link => ({
+          between: [one.name, other.name],
+          ends: [[one], [other]],
+          bandwidth: undefined,
+          entry: undefined,
+          ...distance(one, other),
+        }),
+      );
+    return [...entries, ...others].sort(
+      ({ between: a }, { between: b }) => byName(a[0], b[0]) || byName(a[1], b[1]),
+    );
+  });
+  return { all, unused, distance };
+}
+
+/** Returns `region` for sites in different cities, `zone` for other sites, and `host` within one site. */
+export function levelBetween(one: Site, other: Site): DistanceLevel {
+  if (one === other) return 'host';
+  return one.city !== other.city && one.city !== '' && other.city !== '' ? 'region' : 'zone';
+}
+
+/** Returns true if bytes from one site to another take this link, in the order of `between`. */
+export function leads({ ends }: Pick<Link, 'ends'>, from: Site, to: Site): boolean {
+  return from !== to && ends[0].includes(from) && ends[1].includes(to);
+}
+
+/** Returns true if the traffic between two sites takes this link, in either direction. */
+export function joins(link: Pick<Link, 'ends'>, one: Site, other: Site): boolean {
+  return leads(link, one, other) || leads(link, other, one);
+}
+
+/** Returns the name of a link in JSON and on the command line, such as `east:west`. */
+export function linkName({ between }: Pick<Link, 'between'>): string {
+  return between.join(':');
+}
+
+/** Returns the usable entries with their sites, the narrowest first. Of two entries for one pair, the first counts. */
+function readEntries(sites: readonly Site[], entries: readonly PlannedLink[]) {
+  const stated: Stated[] = [];
+  const unused: UnusedEntry[] = [];
+  const spellings = entries.length > 0 ? sites.flatMap(namesOf) : [];
+  const endOf = (written: string) => ({
+    name: spellings.find((name) => byName(name, written) === 0) ?? written,
+    sites: sites.filter((site) => isNamed(site, written)),
+  });
+  const areSame = (a: readonly Site[], b: readonly Site[]) =>
+    a.length === b.length && a.every((site) => b.includes(site));
+  for (const entry of entries) {
+    const [one, other, third] = entry.between
+      .map(({ value }) => endOf(value))
+      .sort((a, b) => byName(a.name, b.name));
+    const isRepeatOf = ({ ends }: Stated) =>
+      [one, other].every((end) => ends.some((earlier) => areSame(earlier, end?.sites ?? [])));
+    if (one === undefined || other === undefined || third) unused.push({ entry, reason: 'not-two-ends' });
+    else if (one.sites.length === 0 || other.sites.length === 0) unused.push({ entry, reason: 'unknown' });
+    else if (areSame(one.sites, other.sites)) unused.push({ entry, reason: 'equal-ends' });
+    else if (stated.some(isRepeatOf)) unused.push({ entry, reason: 'repeated' });
+    else stated.push({ entry, between: [one.name, other.name], ends: [one.sites, other.sites] });
+  }
+  const widthOf = ({ ends }: Stated) => ends[0].length * ends[1].length;
+  return { stated: stated.sort((a, b) => widthOf(a) - widthOf(b)), unused };
+}

@@ -1,0 +1,112 @@
+/**
+ * Builds the network of a cluster: its sites and links, and at which sites the application, PD's leader and the Regions
+ * are. Waits, traffic, elections, rules and the drawing all start from it.
+ */
+
+import type { DrAutoSyncConfig } from '../../engines/placement/dr-auto-sync/status';
+import type { Plan } from '../../input/formats/plan/plan';
+import { type DistanceLevel, type Links, levelBetween, linksOf } from './links';
+import { type PlacementFacts, type RegionPlace, regionPlacesOf } from './region-places';
+import {
+  isNamed,
+  type LocatedNode,
+  type Site,
+  type SiteKeys,
+  type SiteShare,
+  type Sites,
+  sharesBySite,
+  sitesOf,
+} from './sites';
+
+export interface NetworkFacts extends PlacementFacts {
+  readonly keys: SiteKeys;
+  readonly plan: Plan | undefined;
+  readonly version: string;
+  /** The id of the PD member that leads, if a file names it. */
+  readonly pdLeader: string | undefined;
+  readonly drAutoSync: DrAutoSyncConfig | undefined;
+}
+
+/** The sites at which something is, and how that is known. The list is empty if all its nodes are down. */
+export interface Whereabouts<Standing> {
+  readonly places: readonly SiteShare[];
+  readonly standing: Standing;
+}
+
+export interface Network {
+  readonly facts: NetworkFacts;
+  readonly sites: Sites;
+  readonly links: Links;
+  /** The Regions that have a majority. */
+  readonly regions: readonly RegionPlace[];
+  /** Each site's share of the Regions' leaders. */
+  readonly leaders: readonly SiteShare[];
+  /** True if a site has stores that are up, but no leaders. */
+  readonly areLeadersRestricted: boolean;
+  /** Each site's share of the TiDB servers that are up. Without any TiDB in the files, clients may be at any site. */
+  readonly servers: readonly SiteShare[];
+  /** PD's leader is the `known` member, one `beside` the restricted leaders of the Regions, or `any` member. */
+  readonly pdLeader: Whereabouts<'known' | 'beside' | 'any'>;
+  /** The application uses the TiDB at its `stated` site, those `beside` the restricted leaders, or `any`. */
+  readonly application: Whereabouts<'stated' | 'beside' | 'any'>;
+}
+
+/** Returns the network of a cluster. */
+export function networkOf(facts: NetworkFacts): Network {
+  const sites = sitesOf(facts.nodes, facts.keys);
+  return placed(facts, sites, linksOf(sites.all, facts.plan?.network));
+}
+
+/** Returns the network after these nodes have failed and new leaders are elected, before any repair. */
+export function withNodesDown({ facts, sites, links }: Network, ids: ReadonlySet<string>): Network {
+  const nodes = facts.nodes.map((node) => (ids.has(node.id) ? { ...node, isDown: true } : node));
+  return placed({ ...facts, nodes }, sites, links);
+}
+
+/**
+ * Returns the network with the leaders of TiKV and of PD at a site. The replicas and the application stay where they
+ * are. `regions` is empty if the site has no voter.
+ */
+export function withLeadersAt({ facts, sites, links, application }: Network, site: Site): Network {
+  return { ...placed({ ...facts, pdLeader: undefined }, sites, links, [site]), application };
+}
+
+function placed(facts: NetworkFacts, sites: Sites, links: Links, leaderSites?: readonly Site[]): Network {
+  const regions = regionPlacesOf(facts, sites, leaderSites);
+  const leaders = sharesBySite(regions.map(({ leader, share }) => [leader, share]));
+  const hasLeaders = (site: Site) => leaders.some((one) => one.site === site);
+  /** Spreads the nodes that are up over their possible sites. A role without any node may be at any site. */
+  const placesOf = (role: LocatedNode['role'], counts = (_: Site) => true, id?: string) => {
+    const nodes = facts.nodes.filter((node) => node.role === role);
+    const up = nodes.filter((node) => !node.isDown && (id === undefined || node.id === id));
+    const choices = (nodes.length > 0 ? up.map(sites.of) : [sites.all]).map((own) => own.filter(counts));
+    return sharesBySite(choices.flatMap((own) => own.map((site) => [site, 1 / own.length] as const)));
+  };
+  const areLeadersRestricted = leaders.length > 0 && placesOf('tikv').some(({ site }) => !hasLeaders(site));
+  const servers = placesOf('tidb');
+  const zone = facts.plan?.workload.zone?.value;
+  const beside = (role: 'pd' | 'tidb') => (areLeadersRestricted ? placesOf(role, hasLeaders) : []);
+  const pdLeader = firstFound<Network['pdLeader']['standing']>([
+    ['known', facts.pdLeader === undefined ? [] : placesOf('pd', undefined, facts.pdLeader)],
+    ['beside', beside('pd')],
+  ]) ?? { standing: 'any', places: placesOf('pd') };
+  const application = firstFound<Network['application']['standing']>([
+    ['stated', zone === undefined ? [] : placesOf('tidb', (site) => isNamed(site, zone))],
+    ['beside', beside('tidb')],
+  ]) ?? { standing: 'any', places: servers };
+  return { facts, sites, links, regions, leaders, areLeadersRestricted, servers, pdLeader, application };
+}
+
+function firstFound<Standing>(
+  candidates: readonly (readonly [Standing, readonly SiteShare[]])[],
+): Whereabouts<Standing> | undefined {
+  const found = candidates.find(([, places]) => places.length > 0);
+  return found && { standing: found[0], places: found[1] };
+}
+
+/** Returns the widest level on which some of these sites differ. */
+export function widestLevelAmong(sites: readonly Site[]): DistanceLevel {
+  const first = sites.find(({ city }) => city !== '') ?? sites[0];
+  const levels = first === undefined ? [] : sites.map((site) => levelBetween(first, site));
+  return (['region', 'zone'] as const).find((level) => levels.includes(level)) ?? 'host';
+}
