@@ -9,13 +9,12 @@ import { filled, message, type Template, tr } from '../../base/messages/message'
 import { parseQuantity } from '../../base/units/parse-quantity';
 import { printNumber } from '../../base/units/print';
 import { levelNamed } from '../../input/cluster/level-names';
-import { instanceLocations } from '../../input/cluster/location';
 import { lacksKey } from '../../input/formats/plan/key-facts';
 import { meansByRole, measuredRoles } from '../../input/formats/plan/plan';
 import { typedEntry } from '../../input/formats/plan/typed';
 import type { Description } from '../../model/description/describe';
 import { usualRoundTripMs } from '../../model/facts/round-trips';
-import { widestLevel } from '../../model/sizing/round-trips';
+import { widestLevelAmong } from '../../model/network/network';
 import { type Choice, choice } from '../new/question';
 import { preciseSize } from './precise-size';
 import { preparedQuestion } from './prepared';
@@ -257,26 +256,23 @@ function cpuQuestions({ demand: { subject } }: Description): EstimateQuestion[] 
 }
 
 /** Returns the questions that matter only for the latency objective, `objectives.p99`. */
-function latencyQuestions({ demand: { subject } }: Description): EstimateQuestion[] {
-  const { plan, cluster } = subject;
-  const level = widestLevel(subject);
-  if (plan?.objectives.p99 === undefined || level === undefined) return [];
-  const zones = new Set(
-    [...instanceLocations(cluster).values()].flatMap((location) => location.value('zone') ?? []),
-  );
-  const defaultMs = usualRoundTripMs[level].mid;
+function latencyQuestions({ source: { plan }, network }: Description): EstimateQuestion[] {
+  if (plan?.objectives.p99 === undefined) return [];
+  const { sites, links } = network;
+  const level = widestLevelAmong(sites.all);
+  if (level === 'host') return [];
   return [
     {
       id: `network.${level}`,
       title: filled(messages.trip, { level }),
-      example: `${2 * defaultMs} ms`,
-      isOpen: plan.network[level] === undefined,
+      example: `${2 * usualRoundTripMs[level].mid} ms`,
+      isOpen: links.all().some((link) => link.level === level && link.isAssumed),
     },
     {
       id: 'workload.zone',
       title: messages.zone,
-      choices: [...zones].map((zone) => choice(zone)),
-      isOpen: zones.size > 1 && plan.workload.zone === undefined,
+      choices: sites.all.map(({ name }) => choice(name)),
+      isOpen: plan.workload.zone === undefined,
     },
   ];
 }
