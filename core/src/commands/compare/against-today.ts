@@ -4,14 +4,12 @@ import { formatIn, type Language, tr } from '../../base/messages/message';
 import { abbreviatedList } from '../../base/messages/name-lists';
 import { listOf, punctuation } from '../../base/messages/punctuation';
 import { printBytes, printMostBytes } from '../../base/units/print';
-import { distanceLabelsOf } from '../../input/cluster/distance-labels';
-import { widestLevelAmong } from '../../model/description/application';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { unmodelledSettings } from '../../model/difference/unmodelled';
+import { type Network, networkOf, widestLevelAmong } from '../../model/network/network';
 import type { ComparedOption } from '../../model/results/proposal/compare-result';
 import { settingsRatio, unsizedRatio } from '../../model/results/proposal/space-ratio';
 import { leastSpaceFactor, printFactor, settingNames } from '../../model/results/size/space-settings';
-import { widestLevel } from '../../model/sizing/round-trips';
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
 import { differencesOf } from './differences';
 import { differingKeys } from './one-goal';
@@ -131,23 +129,26 @@ function showsWiderDistances(before: Description, after: Description): boolean {
   // A Pod keeps its name when it is replaced in another zone.
   if (after.isKubernetes) return false;
   const ids = new Set(before.nodes.flatMap(({ role, id }) => (role === 'tikv' ? id : [])));
-  const [stated, shown] = [before, after].map(({ nodes, source }) =>
-    widestLevelAmong(
-      nodes.filter(({ id }) => ids.has(id)),
-      distanceLabelsOf(source.cluster).region,
-    ),
+  const [stated, shown] = [before, after].map(({ network: { facts, sites } }) =>
+    widestLevelAmong(facts.nodes.filter(({ id }) => ids.has(id)).flatMap(sites.of)),
   );
   return shown !== stated && shown !== 'host' && stated !== 'region';
 }
 
 /** Returns true if the option states a round trip for which today's latency uses an assumed one. Knowing it is no gain. */
-function statesAssumedTrip(before: Description, after: Description): boolean {
-  const levels = ['host', 'zone', 'region'] as const;
-  return levels
-    .slice(0, levels.indexOf(widestLevel(before.demand.subject) ?? 'host') + 1)
-    .some((level) => after.source.plan?.network[level] && !before.source.plan?.network[level]);
+function statesAssumedTrip({ network: { facts, sites, links } }: Description, after: Description): boolean {
+  const restated = networkOf({ ...facts, plan: after.source.plan });
+  const statedIn = (network: Pick<Network, 'sites' | 'links'>) =>
+    network.sites.all.flatMap((one) =>
+      network.sites.all.map((other) => !network.links.distance(one, other).isAssumed),
+    );
+  const known = statedIn({ sites, links });
+  return statedIn(restated).some((isStated, index) => isStated && !known[index]);
 }
 
-function hasFarMinority({ demand: { subject } }: Description): boolean {
-  return subject.commitsInOneRegion && widestLevel(subject) === 'region';
+function hasFarMinority({ network }: Description): boolean {
+  return (
+    widestLevelAmong(network.sites.all) === 'region' &&
+    widestLevelAmong(network.leaders.map(({ site }) => site)) !== 'region'
+  );
 }

@@ -5,17 +5,17 @@ import { balanceOf } from '../../answers/size/prices/balance';
 import { priceFacts } from '../../answers/size/prices/bill';
 import { unpricedMachineCount } from '../../answers/size/prices/machines';
 import { workloadText } from '../../answers/size/workload-text';
+import { groupBy } from '../../base/collections/maps';
 import { formatIn, type Message, message, render, tr } from '../../base/messages/message';
 import { rendered, type Words } from '../../base/messages/rendered';
 import { toEnd } from '../../base/steps';
 import { printDuration } from '../../base/units/print';
 import { describeCluster } from '../../model/description/describe';
-import { usualRoundTripMs } from '../../model/facts/round-trips';
+import type { Network } from '../../model/network/network';
 import { levelWord } from '../../model/results/names';
 import { addedCost } from '../../model/results/proposal/added-cost';
 import type { BalanceLine, OptionBrief } from '../../model/results/proposal/option-brief';
 import { assumptionTexts } from '../../model/sizing/assumptions';
-import { widestLevel } from '../../model/sizing/round-trips';
 import type { Subject } from '../../model/sizing/subject';
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
 import type { ProspectOptions } from '../what-if/prospects';
@@ -78,7 +78,7 @@ export function briefOf(
         prospects.survival.assumes,
         prospects.size.outcome.assumes,
         prospects.mostQps !== null && !isCpuMeasured && message(messages.benchmarks),
-        ...(prospects.writeMs ? roundTrips(subject) : []),
+        ...(prospects.writeMs ? roundTrips(described.network) : []),
         priceFacts(described).priceSource,
         unpriced > 0 && message(assumptionTexts.unpriced, { count: unpriced }),
       ].flatMap((one) => one || []),
@@ -114,13 +114,12 @@ function keepsPrice(lines: readonly BalanceLine[]): boolean {
 }
 
 /** Names the distances that the latency rests on. */
-function roundTrips(subject: Subject): Message[] {
-  const widest = widestLevel(subject);
-  return (['zone', 'region'] as const)
-    .filter((level) => level === widest || (widest === 'region' && subject.commitsInOneRegion))
-    .map((level) => {
-      const stated = subject.plan?.network[level]?.value;
-      const time = printDuration((stated ?? usualRoundTripMs[level]).mid);
-      return message(stated ? messages.statedTrip : messages.assumedTrip, { level: levelWord(level), time });
-    });
+function roundTrips({ links }: Network): Message[] {
+  const byFigure = groupBy(links.all(), (link) => [link.level, link.isAssumed, link.roundTripMs.mid].join());
+  return [...byFigure.values()].map(([{ level, isAssumed, roundTripMs }]) =>
+    message(isAssumed ? messages.assumedTrip : messages.statedTrip, {
+      level: levelWord(level),
+      time: printDuration(roundTripMs.mid),
+    }),
+  );
 }

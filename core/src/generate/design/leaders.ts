@@ -4,8 +4,8 @@ import { modelledLatency } from '../../answers/objectives/latency';
 import { type Message, message, tr } from '../../base/messages/message';
 import { printDuration } from '../../base/units/print';
 import type { Description } from '../../model/description/describe';
+import { widestLevelAmong } from '../../model/network/network';
 import type { Design } from '../../model/results/design-result';
-import { widestLevel } from '../../model/sizing/round-trips';
 import type { InputFile } from '../../workspace/files';
 import { describeWritten } from '../new/cluster-files';
 import { storeLabel } from '../new/kubernetes-file';
@@ -21,7 +21,6 @@ const messages = {
   crossRegionP99: tr(
     'Across regions, the p99 is about {p99}. If the application runs in one zone, name it in workload.zone to keep the leaders there.',
   ),
-  trip: tr('Every write waits for another region, at least {trip} (network.region).'),
   gain: tr('The p99 is then about {near}. With leaders in every zone it is about {spread}.'),
 };
 
@@ -77,9 +76,7 @@ function p99Of(cluster: Description): number | null {
  * cluster spans cloud regions, returns a note on its latency instead.
  */
 export function leaderNotes({ leaders }: Pick<Design, 'leaders'>, cluster: Description): Message[] {
-  const { subject } = cluster.demand;
-  if (!leaders)
-    return (subject.leaderDistance ?? widestLevel(subject)) === 'region' ? [crossRegionNote(cluster)] : [];
+  if (!leaders) return crossRegionNotes(cluster);
   const { zone, p99Ms, spreadP99Ms } = leaders;
   return [
     message(messages.runScript, { script: leaderFileNames.script, zone }),
@@ -94,11 +91,8 @@ export function leaderNotes({ leaders }: Pick<Design, 'leaders'>, cluster: Descr
   ];
 }
 
-function crossRegionNote(cluster: Description): Message {
-  const p99 = p99Of(cluster);
-  return p99 === null
-    ? message(messages.trip, {
-        trip: printDuration(cluster.demand.sheet.value('leader_trip')?.mid ?? 0, 'exact'),
-      })
-    : message(messages.crossRegionP99, { p99: printDuration(p99, 'exact') });
+function crossRegionNotes(cluster: Description): Message[] {
+  const isSpread = widestLevelAmong(cluster.network.leaders.map(({ site }) => site)) === 'region';
+  const p99 = isSpread ? p99Of(cluster) : null;
+  return p99 === null ? [] : [message(messages.crossRegionP99, { p99: printDuration(p99, 'exact') })];
 }
