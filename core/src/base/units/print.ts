@@ -141,6 +141,14 @@ export function printDuration(ms: number, precision?: 'exact'): Printed {
   return printed(unit, printNumber(precision === 'exact' ? value : rounded(value, wholeFrom)));
 }
 
+const milliseconds = verbatim('{value} ms');
+
+/** Prints a wait or a round trip on the network, always in ms so that rows can be compared: `0.4 ms`, `27 ms`. */
+export function printWait(ms: number): Printed {
+  const value = rounded(ms, 10);
+  return printed(milliseconds, value === 0 && ms > 0 ? '<0.1' : printNumber(value));
+}
+
 /** Prints a fraction as `70 %` or `33.3 %`. Unless `exact`, a value near 0 is `<0.1 %` and a value near 1 is `>99.9 %`. */
 export function printShare(share: number, precision: Precision = 'usual'): Printed {
   if (precision === 'exact') return printed(percent, printNumber(100 * share));

@@ -10,6 +10,7 @@ import { type PlacementFacts, type RegionPlace, regionPlacesOf } from './region-
 import {
   isNamed,
   type LocatedNode,
+  nodesAt,
   type Site,
   type SiteKeys,
   type SiteShare,
@@ -75,11 +76,17 @@ function placed(facts: NetworkFacts, sites: Sites, links: Links, leaderSites?: r
   const regions = regionPlacesOf(facts, sites, leaderSites);
   const leaders = sharesBySite(regions.map(({ leader, share }) => [leader, share]));
   const hasLeaders = (site: Site) => leaders.some((one) => one.site === site);
+  const lost = lostSites(facts, sites);
+  /** A node that is up, and whose location is unknown, is not at a site that is lost. */
+  const withoutLost = (own: readonly Site[]) =>
+    own.every((site) => lost.includes(site)) ? own : own.filter((site) => !lost.includes(site));
   /** Spreads the nodes that are up over their possible sites. A role without any node may be at any site. */
   const placesOf = (role: LocatedNode['role'], counts = (_: Site) => true, id?: string) => {
     const nodes = facts.nodes.filter((node) => node.role === role);
     const up = nodes.filter((node) => !node.isDown && (id === undefined || node.id === id));
-    const choices = (nodes.length > 0 ? up.map(sites.of) : [sites.all]).map((own) => own.filter(counts));
+    const choices = (nodes.length > 0 ? up.map(sites.of) : [sites.all]).map((own) =>
+      withoutLost(own).filter(counts),
+    );
     return sharesBySite(choices.flatMap((own) => own.map((site) => [site, 1 / own.length] as const)));
   };
   const areLeadersRestricted = leaders.length > 0 && placesOf('tikv').some(({ site }) => !hasLeaders(site));
@@ -95,6 +102,12 @@ function placed(facts: NetworkFacts, sites: Sites, links: Links, leaderSites?: r
     ['beside', beside('tidb')],
   ]) ?? { standing: 'any', places: servers };
   return { facts, sites, links, regions, leaders, areLeadersRestricted, servers, pdLeader, application };
+}
+
+/** Returns the sites at which all nodes are down. */
+function lostSites({ nodes }: NetworkFacts, sites: Sites): Site[] {
+  if (!nodes.some(({ isDown }) => isDown)) return [];
+  return sites.all.filter((site) => nodesAt(nodes, sites, site).every(({ isDown }) => isDown));
 }
 
 function firstFound<Standing>(

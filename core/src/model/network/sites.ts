@@ -94,6 +94,11 @@ export function sitesOf(nodes: readonly LocatedNode[], keys: SiteKeys): Sites {
   return { all, of: (node) => (all.length === 1 ? all : cached(sitesByPath, pathOf(node), sitesAt)) };
 }
 
+/** Returns the nodes that can be at no other site than this one. */
+export function nodesAt<Node extends LocatedNode>(nodes: readonly Node[], sites: Sites, site: Site): Node[] {
+  return nodes.filter((node) => sites.of(node).every((own) => own === site));
+}
+
 /**
  * Returns one path for each site. A shorter path that agrees with a longer one names the same site. The stores come
  * first, and decide which labels tell the sites apart.

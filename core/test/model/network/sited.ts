@@ -1,7 +1,7 @@
 /** Writes the files of a small cluster with several sites, for the tests of the network. */
 
 import { strict as assert } from 'node:assert';
-import { describeCluster } from '#core/model/description/describe';
+import { type Description, describeCluster } from '#core/model/description/describe';
 import type { Network } from '#core/model/network/network';
 import type { Site } from '#core/model/network/sites';
 import { openWorkspace } from '#core/workspace/workspace';
@@ -57,10 +57,14 @@ ${each((subnet, labels) => store(subnet, labels, 11) + store(subnet, labels, 12)
   ];
 }
 
-export function sitedNetwork(sited: Sited): Network {
+export function sitedCluster(sited: Sited): Description {
   const { clusters, plans } = openWorkspace(sitedFiles(sited), {});
   assert.ok(clusters[0]);
-  return describeCluster(clusters[0], plans.get(clusters[0])).network;
+  return describeCluster(clusters[0], plans.get(clusters[0]));
+}
+
+export function sitedNetwork(sited: Sited): Network {
+  return sitedCluster(sited).network;
 }
 
 export function siteNamed({ sites }: Network, name: string): Site {
