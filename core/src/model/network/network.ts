@@ -72,6 +72,11 @@ export function withLeadersAt({ facts, sites, links, application }: Network, sit
   return { ...placed({ ...facts, pdLeader: undefined }, sites, links, [site]), application };
 }
 
+/** Returns the network with PD's leader at a site. Everything else stays where it is. */
+export function withPdLeaderAt(network: Network, site: Site): Network {
+  return { ...network, pdLeader: { standing: 'known', places: [{ site, share: 1 }] } };
+}
+
 function placed(facts: NetworkFacts, sites: Sites, links: Links, leaderSites?: readonly Site[]): Network {
   const regions = regionPlacesOf(facts, sites, leaderSites);
   const leaders = sharesBySite(regions.map(({ leader, share }) => [leader, share]));
