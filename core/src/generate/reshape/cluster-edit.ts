@@ -7,6 +7,7 @@ import type { Component } from '../../model/results/resource';
 import { componentNames, scopeName } from '../../model/sizing/components';
 import { layoutNames, namedLayouts } from '../new/named-layouts';
 import { type LayoutEdit, parseLayout } from './layout';
+import { type LinkEdit, linkTitle, parseLink } from './link';
 import { assignmentTitle, hardwareTitle } from './menu/value-titles';
 import { hardwareKeys, hardwareText } from './new-hardware';
 import {
@@ -39,6 +40,7 @@ export type ClusterEdit =
   | { readonly kind: 'replicas' | 'racks' | 'stores-per-machine'; readonly count: number }
   | { readonly kind: 'leaders'; readonly place: string }
   | LayoutEdit
+  | LinkEdit
   | RenameEdit
   | { readonly kind: 'set'; readonly assignment: string };
 
@@ -59,6 +61,7 @@ const forms: Readonly<Record<ClusterEdit['kind'], readonly [form: string, exampl
   racks: ['racks N', 'racks 2'],
   'stores-per-machine': ['stores-per-machine N', 'stores-per-machine 2'],
   layout: [`layout ${layoutNames.join('|')} [far=Z]`, 'layout two-cities'],
+  link: ['link A:B [roundTrip=] [bandwidth=]', 'link east:west roundTrip=30ms bandwidth=1Gbps'],
   rename: ['rename OLD NEW', 'rename new-tikv-1.invalid 10.0.1.7'],
   set: ['set KEY=VALUE', 'set workload.data=3TB'],
 };
@@ -156,6 +159,8 @@ function parseWords(text: string): Result<ClusterEdit> {
     }
     case 'layout':
       return parseLayout(operandsOf(words)) ?? malformed;
+    case 'link':
+      return parseLink(words) ?? malformed;
     case 'rename':
       return parseRename(words) ?? malformed;
     case 'set': {
@@ -240,6 +245,8 @@ export function editTitle(edit: ClusterEdit): Message {
       return edit.far === undefined
         ? message(namedLayouts[edit.name].title)
         : message(titles.far, { place: edit.far });
+    case 'link':
+      return linkTitle(edit);
     case 'rename':
       return message(titles.rename, { key: lastValue(edit.from), to: edit.to });
     case 'set':

@@ -109,7 +109,7 @@ export function pairsOf<Key extends string>(
         .join(' ')
         .split(/ (?=\S+=)/)) {
     const [, name, value] = /^(\w+)=(.+)$/.exec(text) ?? [];
-    const key = keys.find((one) => one === name?.toLowerCase());
+    const key = keys.find((one) => one.toLowerCase() === name?.toLowerCase());
     if (key === undefined || value === undefined || key in pairs) return undefined;
     pairs[key] = value;
   }

@@ -16,6 +16,7 @@ import { withFarTimeouts } from './layouts/settings';
 import { renewingScript, withRenewedRules } from './leader-rules';
 import { leaders } from './leaders';
 import { endingImitation } from './levels';
+import { link } from './link';
 import { move } from './move';
 import { place } from './place';
 import { podZones } from './pod-zones';
@@ -34,7 +35,7 @@ import { tiflashS3 } from './tiflash-s3';
 const messages = {
   part: tr('This file describes only a part of a cluster. Edit its whole topology.'),
   manifest: tr(
-    'A manifest has no single machines, so it takes only `add`, `remove N`, `replicas`, `set` and `layout three-zones`. For any other change, edit a copy and run `regionwise compare today/ wanted/`.',
+    'A manifest has no single machines, so it takes only `add`, `remove N`, `replicas`, `link`, `set` and `layout three-zones`. For any other change, edit a copy and run `regionwise compare today/ wanted/`.',
   ),
   noHost: tr('An instance has no `host`. Correct that first: `regionwise check` shows the line.'),
   error: tr('{path} would get an error: {error}'),
@@ -82,7 +83,7 @@ export function editableProposal(proposal: Proposal): Result<Proposal> {
 
 /** Returns why the cluster cannot take an edit of this kind at all, or undefined if it may. */
 export function kindRefusal({ cluster }: Pick<Proposal, 'cluster'>, edit: ClusterEdit): Message | undefined {
-  if (edit.kind === 'set') return undefined;
+  if (edit.kind === 'set' || edit.kind === 'link') return undefined;
   if (!cluster.kubernetes && cluster.instances.some(({ host }) => host === undefined))
     return message(messages.noHost);
   const fitsManifest =
@@ -150,6 +151,8 @@ function made(proposal: Proposal, edit: ClusterEdit): Result<Proposal> {
       return storesPerMachine(proposal, edit.count);
     case 'layout':
       return proposal.cluster.kubernetes ? podZones(proposal) : layout(proposal, edit);
+    case 'link':
+      return link(proposal, edit);
     case 'rename':
       return rename(proposal, edit);
     case 'set':

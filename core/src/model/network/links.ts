@@ -35,10 +35,18 @@ export interface UnusedEntry {
   readonly reason: 'not-two-ends' | 'unknown' | 'equal-ends' | 'repeated';
 }
 
+/** One end of a link. `sites` is empty if no site has that name. */
+export interface End {
+  readonly name: string;
+  readonly sites: readonly Site[];
+}
+
 export interface Links {
   /** Returns the entries of the plan, and a link for each pair of sites that no entry covers, in alphabetical order. */
   readonly all: () => readonly Link[];
   readonly unused: readonly UnusedEntry[];
+  /** Returns the link between two ends, also if no entry has them. Undefined if the ends are the same place. */
+  readonly between: (one: End, other: End) => Link | undefined;
   /** Returns the distance of two sites, or that within a site. The narrowest entry with a round trip counts. */
   readonly distance: (one: Site, other: Site) => Distance;
 }
@@ -90,7 +98,18 @@ export function linksOf(sites: readonly Site[], planned: PlannedNetwork | undefi
       ({ between: a }, { between: b }) => byName(a[0], b[0]) || byName(a[1], b[1]),
     );
   });
-  return { all, unused, distance };
+  const between = (one: End, other: End): Link | undefined => {
+    if (areSameSites(one.sites, other.sites)) return undefined;
+    const listed = all().find((link) => hasEnds(link, one, other));
+    if (listed !== undefined) return listed;
+    const link = lineBetween(one, other);
+    const wider = stated.filter((earlier) => widthOf(earlier) >= widthOf(link));
+    const [pair] = one.sites.flatMap((a) => other.sites.flatMap((b) => (a === b ? [] : { a, b })));
+    return (
+      pair && { bandwidth: undefined, entry: undefined, ...link, ...distanceAnew(pair.a, pair.b, wider) }
+    );
+  };
+  return { all, unused, between, distance };
 }
 
 /** Returns `region` for sites in different cities, `zone` for other sites, and `host` within one site. */
@@ -114,29 +133,44 @@ export function linkName({ between }: Pick<Link, 'between'>): string {
   return between.join(':');
 }
 
+/** Returns the sites that a name means, with that name as the labels spell it. */
+export function endNamed(sites: readonly Site[], written: string): End {
+  const named = sites.filter((site) => isNamed(site, written));
+  return {
+    name: named.flatMap(namesOf).find((name) => byName(name, written) === 0) ?? written,
+    sites: named,
+  };
+}
+
+export function areSameSites(one: readonly Site[], other: readonly Site[]): boolean {
+  return one.length === other.length && one.every((site) => other.includes(site));
+}
+
+function hasEnds({ ends }: Pick<Link, 'ends'>, one: End, other: End): boolean {
+  return [one, other].every(({ sites }) => ends.some((end) => areSameSites(end, sites)));
+}
+
+function lineBetween(one: End, other: End): Pick<Link, 'between' | 'ends'> {
+  const [first, second] = byName(one.name, other.name) <= 0 ? [one, other] : [other, one];
+  return { between: [first.name, second.name], ends: [first.sites, second.sites] };
+}
+
+/** Returns the number of pairs of sites that share a link. */
+function widthOf({ ends }: Pick<Link, 'ends'>): number {
+  return ends[0].length * ends[1].length;
+}
+
 /** Returns the usable entries with their sites, the narrowest first. Of two entries for one pair, the first counts. */
 function readEntries(sites: readonly Site[], entries: readonly PlannedLink[]) {
   const stated: Stated[] = [];
   const unused: UnusedEntry[] = [];
-  const spellings = entries.length > 0 ? sites.flatMap(namesOf) : [];
-  const endOf = (written: string) => ({
-    name: spellings.find((name) => byName(name, written) === 0) ?? written,
-    sites: sites.filter((site) => isNamed(site, written)),
-  });
-  const areSame = (a: readonly Site[], b: readonly Site[]) =>
-    a.length === b.length && a.every((site) => b.includes(site));
   for (const entry of entries) {
-    const [one, other, third] = entry.between
-      .map(({ value }) => endOf(value))
-      .sort((a, b) => byName(a.name, b.name));
-    const isRepeatOf = ({ ends }: Stated) =>
-      [one, other].every((end) => ends.some((earlier) => areSame(earlier, end?.sites ?? [])));
+    const [one, other, third] = entry.between.map(({ value }) => endNamed(sites, value));
     if (one === undefined || other === undefined || third) unused.push({ entry, reason: 'not-two-ends' });
     else if (one.sites.length === 0 || other.sites.length === 0) unused.push({ entry, reason: 'unknown' });
-    else if (areSame(one.sites, other.sites)) unused.push({ entry, reason: 'equal-ends' });
-    else if (stated.some(isRepeatOf)) unused.push({ entry, reason: 'repeated' });
-    else stated.push({ entry, between: [one.name, other.name], ends: [one.sites, other.sites] });
+    else if (areSameSites(one.sites, other.sites)) unused.push({ entry, reason: 'equal-ends' });
+    else if (stated.some((link) => hasEnds(link, one, other))) unused.push({ entry, reason: 'repeated' });
+    else stated.push({ entry, ...lineBetween(one, other) });
   }
-  const widthOf = ({ ends }: Stated) => ends[0].length * ends[1].length;
   return { stated: stated.sort((a, b) => widthOf(a) - widthOf(b)), unused };
 }

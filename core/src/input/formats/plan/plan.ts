@@ -336,6 +336,7 @@ export interface PlannedNetwork {
 
 /** An entry of `network.links`, as it is written. `model/network/links.ts` decides which sites it means. */
 export interface PlannedLink {
+  readonly at: MapNode;
   /** The names of its ends. A usable entry has two. */
   readonly between: readonly Sourced<string>[];
   readonly roundTrip?: Planned<'duration'>;

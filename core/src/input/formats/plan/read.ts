@@ -297,8 +297,9 @@ function readNetwork(reader: TypedMapReader): Plan['network'] {
     zone: reader.quantity('zone', 'duration'),
     region: reader.quantity('region', 'duration'),
     bandwidth: reader.quantity('bandwidth', 'byteRate'),
-    links: reader.items('links', (link) =>
+    links: reader.items('links', (link, at) =>
       present<PlannedLink>({
+        at,
         between: link.texts('between'),
         roundTrip: link.quantity('roundTrip', 'duration'),
         bandwidth: link.quantity('bandwidth', 'byteRate'),

@@ -1,0 +1,104 @@
+/** Reads the names of links that users type, and says what is wrong with a name or with an entry of `network.links`. */
+
+import { nearest } from '../../base/findings/nearest';
+import { type Message, message, tr } from '../../base/messages/message';
+import { abbreviatedList } from '../../base/messages/name-lists';
+import { type Result, refused } from '../../base/result';
+import { areSameSites, endNamed, type Link, type UnusedEntry } from './links';
+import type { Network } from './network';
+import { byName, namesOf, type Site } from './sites';
+
+const messages = {
+  oneSite: tr(
+    'The cluster has only one site, so it has no links. Labels such as `zone` and `region` say where its machines are.',
+  ),
+  form: tr('Name the two ends of the link, as in `{example}`.'),
+  near: tr('The cluster has no site “{name}”. Did you mean “{near}”?'),
+  unknown: tr('The cluster has no site “{name}”. Its sites are {names}.'),
+  equalEnds: tr('“{one}” and “{other}” are the same place, but a link joins two different places.'),
+  notTwoEnds: tr('A link has exactly two ends. Write one entry for each link, as in `between: [{example}]`.'),
+  repeated: tr(
+    'An earlier entry already describes the link between {one} and {other}, so this one is ignored.',
+  ),
+};
+
+/** The most names that a message lists. */
+const maxNames = 12;
+
+/** Returns every name that may stand for an end of a link, in alphabetical order. */
+export function endNames(sites: readonly Site[]): string[] {
+  return [...new Set(sites.flatMap(namesOf))].sort(byName);
+}
+
+/** Returns the name that an unknown end was probably meant to be. The link's `other` end is no candidate. */
+export function intendedEnd(sites: readonly Site[], name: string, other = ''): string | undefined {
+  const taken = endNamed(sites, other).sites;
+  return nearest(
+    name,
+    endNames(sites).filter((one) => !areSameSites(endNamed(sites, one).sites, taken)),
+  );
+}
+
+/** Returns the ends of an entry that name no site. */
+export function unknownEnds(sites: readonly Site[], { entry }: Pick<UnusedEntry, 'entry'>) {
+  return entry.between.filter(({ value }) => endNamed(sites, value).sites.length === 0);
+}
+
+/** Says that a name is no site. It names the nearest known one, or else lists them all. */
+export function unknownEndMessage(sites: readonly Site[], name: string, other?: string): Message {
+  if (sites.length < 2) return message(messages.oneSite);
+  const near = intendedEnd(sites, name, other);
+  return near === undefined ? listingSites(sites, name) : message(messages.near, { name, near });
+}
+
+function listingSites(sites: readonly Site[], name: string): Message {
+  return message(messages.unknown, { name, names: abbreviatedList(endNames(sites), maxNames) });
+}
+
+/** Says why an entry of `network.links` counts for nothing. */
+export function unusedEntryMessage({ sites: { all } }: Pick<Network, 'sites'>, unused: UnusedEntry): Message {
+  const [one = '', other = ''] = unused.entry.between.map(({ value }) => value);
+  switch (unused.reason) {
+    case 'not-two-ends':
+      return message(messages.notTwoEnds, { example: exampleEnds(all).join(', ') });
+    case 'unknown':
+      return endNamed(all, one).sites.length === 0
+        ? unknownEndMessage(all, one, other)
+        : unknownEndMessage(all, other, one);
+    case 'equal-ends':
+      return message(messages.equalEnds, { one, other });
+    case 'repeated':
+      return message(messages.repeated, { one, other });
+  }
+}
+
+function exampleEnds(sites: readonly Site[]): string[] {
+  return sites.length < 2 ? ['east', 'west'] : sites.slice(0, 2).map(({ name }) => name);
+}
+
+/**
+ * Returns the link that a text such as `east:west` means. The ends may stand in either order, and may be regions.
+ * Refuses an unknown end by listing the known ones.
+ */
+export function linkNamed(
+  { sites: { all }, links }: Pick<Network, 'sites' | 'links'>,
+  text: string,
+): Result<Link> {
+  if (all.length < 2) return refused(messages.oneSite);
+  // A name may contain a colon itself, so each colon is tried.
+  const readings = [...text.matchAll(/:/g)].map(
+    ({ index }) =>
+      [endNamed(all, text.slice(0, index).trim()), endNamed(all, text.slice(index + 1).trim())] as const,
+  );
+  const ends =
+    readings.find((pair) => pair.every(({ sites }) => sites.length > 0)) ??
+    (readings.length === 1 ? readings[0] : undefined);
+  if (ends === undefined || ends.some(({ name }) => name === ''))
+    return refused(messages.form, { example: exampleEnds(all).join(':') });
+  const unknown = ends.find(({ sites }) => sites.length === 0);
+  if (unknown !== undefined) return { ok: false, problem: listingSites(all, unknown.name) };
+  const link = links.between(...ends);
+  return link === undefined
+    ? refused(messages.equalEnds, { one: ends[0].name, other: ends[1].name })
+    : { ok: true, result: link };
+}
