@@ -165,7 +165,8 @@ describe('an update with a history', () => {
       csv(),
       /history.csv:3: .* Nothing was updated/,
     ],
-    [{ 'prod.yaml': topology }, '', /^a.csv is in no known format/],
+    [{ 'prod.yaml': topology }, '', /^a.csv is empty/],
+    [{ 'prod.yaml': topology }, '\r\n \n', /^a.csv is empty\./],
     [{ 'prod.yaml': topology }, 'week,used\nW1,5 TB\n', /^a.csv is in no known/],
     [{ 'prod.plan.yaml': 'workload: [' }, csv(), /not a plan file in valid YAML/],
   ] as const)

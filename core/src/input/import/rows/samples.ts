@@ -14,6 +14,7 @@ import { headerOf } from './records';
 import { typicalRowOf } from './typical-row';
 
 const messages = {
+  empty: tr('{path} is empty. Save or export it again.'),
   noTable: tr(
     '{path} is in no known format, or has rows that fit no single table. Rows need a header and the table’s CREATE TABLE. Name the file after the table.',
   ),
@@ -34,8 +35,10 @@ export function withSamples(schema: Schema, files: readonly SplitFile[]): Result
     for (const excerpt of excerpts) {
       const entry = tableOf(schema.catalogue, { path, excerpt });
       if (entry?.definition) cached(excerptsByTable, entry, () => []).push({ path, excerpt });
-      else if (excerpt.name === undefined) return { ok: false, problem: message(messages.noTable, { path }) };
-      else hasUnmatched ||= !isSystemSchema(excerpt.name.database);
+      else if (excerpt.name === undefined) {
+        const isEmpty = excerpt.runs.every(({ text }) => textOf(text).trim() === '');
+        return { ok: false, problem: message(isEmpty ? messages.empty : messages.noTable, { path }) };
+      } else hasUnmatched ||= !isSystemSchema(excerpt.name.database);
     }
     if (hasUnmatched) warnings.push(message(messages.unmatched, { path }));
     if (unreadFrom !== undefined) warnings.push(message(messages.unread, { path, line: unreadFrom }));
