@@ -32,7 +32,7 @@ export {
   verbatim,
   withTerms,
 } from './messages/message';
-export { commaList, joinList, listOf, punctuation } from './messages/punctuation';
+export { asClause, commaList, joinList, listOf, punctuation } from './messages/punctuation';
 export { rendered, type Unrendered } from './messages/rendered';
 export { sanitize, sanitizeLine } from './messages/sanitize';
 export { type Result, refused } from './result';

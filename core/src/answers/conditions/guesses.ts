@@ -2,7 +2,7 @@
 
 import { type GuessedLoad, measuredKeys } from '../../base/facts/guessed-loads';
 import { localized, type Message, message, render, tr } from '../../base/messages/message';
-import { paragraph } from '../../base/messages/punctuation';
+import { asClause, paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printBytes, printShare } from '../../base/units/print';
 import { atLowEnd, guessedLoadIn } from '../../model/capacity/guesses';
@@ -130,18 +130,13 @@ export function guessedTrouble(cluster: Description, guess: Guess, unproved: Tro
     ...unproved,
     status: guessMark(guess),
     headlines: [
-      ...unproved.headlines.map((claim) => message(withClaim, { ...args, claim: asClause(claim) })),
+      ...unproved.headlines.map((claim) =>
+        message(withClaim, { ...args, claim: localized((language) => asClause(render(claim, language))) }),
+      ),
       message(alone, args),
     ],
     guess: guessNoteOf(cluster, guess),
   };
-}
-
-/** Returns a headline with a small first letter, unless it begins with a name such as TiDB. */
-function asClause(headline: Message): Message {
-  return localized((language) =>
-    render(headline, language).replace(/^[A-Z](?=[a-z]*[ ,])/, (first) => first.toLowerCase()),
-  );
 }
 
 /**

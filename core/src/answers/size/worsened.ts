@@ -25,7 +25,7 @@ import { proposedOrdersOf } from './needs';
 import { needSentence } from './order';
 import { plannedMonths } from './schedule/period';
 import { findingOrders, ordersOf } from './verdict/accepted-orders';
-import { withStanding } from './verdict/guessed-orders';
+import { markedIfGuessed } from './verdict/guessed-orders';
 import { judgeOrders } from './verdict/judge-orders';
 import { wholeSteps } from './verdict/order-headline';
 import { orderTrouble } from './verdict/order-trouble';
@@ -255,7 +255,7 @@ function* sizeFaults(cluster: Description): Steps<Fault[]> {
     if (short === null) return [];
     const unmet = orderTrouble(
       cluster,
-      [withStanding(cluster, need, plannedMonths(cluster))],
+      [markedIfGuessed(cluster, need, plannedMonths(cluster))],
       wholeSteps([need]),
     );
     if (!unmet) return [];

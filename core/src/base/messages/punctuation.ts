@@ -84,6 +84,11 @@ export function joined(parts: readonly Wording[], sign: keyof typeof signs): Mes
   );
 }
 
+/** Returns a sentence with a small first letter, to stand inside another. A name such as TiDB keeps its capital. */
+export function asClause(sentence: string): string {
+  return sentence.replace(/^[A-Z](?=[a-z]*(?:[ ,]|$))/, (first) => first.toLowerCase());
+}
+
 /** Returns whole sentences as one paragraph. */
 export function paragraph(sentences: readonly Wording[]): Message {
   return joined(sentences, 'sentence');

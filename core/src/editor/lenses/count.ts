@@ -22,7 +22,7 @@ import { plannedMonths } from '../../answers/size/schedule/period';
 import { firstStepsOf } from '../../answers/size/schedule/steps';
 import { ordersOf } from '../../answers/size/verdict/accepted-orders';
 import { basisOf } from '../../answers/size/verdict/basis';
-import { withStanding } from '../../answers/size/verdict/guessed-orders';
+import { markedIfGuessed } from '../../answers/size/verdict/guessed-orders';
 import { orderText } from '../../answers/size/verdict/order-headline';
 import { dueReplacement, serviceStatus } from '../../answers/size/verdict/out-of-service';
 import { doubtedQueryCostOf } from '../../answers/size/verdict/query-cost';
@@ -101,7 +101,7 @@ export function countFigures(
   const order =
     component === 'tikv'
       ? acceptedOrder(context, proposed)
-      : withStanding(described, proposed, plannedMonths(described));
+      : markedIfGuessed(described, proposed, plannedMonths(described));
   if (order === undefined) return [{ status: 'unknown', titles: [format(titles.checking)] }];
   const { outOfService, because, short, larger } = order;
   const hasNeededCount = because !== null || short !== null;

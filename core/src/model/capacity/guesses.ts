@@ -41,7 +41,7 @@ function countOf({ instances }: Cluster, role: Role): number {
 }
 
 /** Returns true if the stores' disks hold an estimate for the files of other components, and nothing has measured any. */
-export function areOtherFilesGuessed(cluster: Description): boolean {
+function areOtherFilesGuessed(cluster: Description): boolean {
   if (cluster.colocated.size === 0 || cluster.demand.subject.plan === undefined) return false;
   const disks = [...storeDisks(cluster).values()];
   return disks.some(({ otherBytes }) => otherBytes > 0) && !disks.some((disk) => disk.isOtherMeasured);

@@ -5,6 +5,7 @@
 
 import { lacksCapacity, orderReasons } from '#core/answers';
 import {
+  asClause,
   formatIn,
   joinList,
   type Language,
@@ -187,7 +188,7 @@ export function requestOf(
           ...reasons,
           goal &&
             format(messages.metGoal, {
-              goal: goal.replace(/^[A-Z](?=[a-z])/, (first) => first.toLowerCase()),
+              goal: asClause(goal),
             }),
         ),
         ...shortageSections(size.needs, language, remedy),

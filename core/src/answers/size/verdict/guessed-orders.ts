@@ -13,7 +13,7 @@ import { lacksRoomForRepair } from './losses';
  * Returns the order with `short.guess` if the present nodes are enough at the low end of the guess. A shortage of today
  * is tried for today, and a later one for the `horizon`, which is in months.
  */
-export function withStanding(cluster: Description, order: Order, horizon: number): Order {
+export function markedIfGuessed(cluster: Description, order: Order, horizon: number): Order {
   const { component, short } = order;
   const resource = firstReasonOf(order);
   if (short === null || resource === null || resource === 'failures' || order.costsQuorum) return order;
