@@ -64,6 +64,12 @@ export function printBytes(bytes: number, family: ByteFamily = 'decimal', precis
   return `${printNumber(bytes / size)} ${symbol}`;
 }
 
+/** Prints bytes per second as lines are sold: `40 Mbit/s`, `2.5 Gbit/s`. */
+export function printBandwidth(bytesPerSecond: number): string {
+  const megabits = bytesPerSecond / 125_000;
+  return megabits < 999.5 ? `${printNumber(megabits)} Mbit/s` : `${printNumber(megabits / 1000)} Gbit/s`;
+}
+
 /**
  * Prints how much of a disk or of a machine's memory is used: `53 % of 3 TB`. The total is printed in decimal or
  * binary units, whichever gives a round number.

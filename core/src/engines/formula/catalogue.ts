@@ -5,6 +5,7 @@ import { backupFormulas, backupInputs } from './catalogue/backups';
 import { companionFormulas } from './catalogue/companions';
 import { physicalCpuFormulas, sharedCpuFormulas, textbookCpuFormulas } from './catalogue/compute';
 import { costFormulas, costInputs } from './catalogue/cost';
+import { crossingFormulas, crossingInputs } from './catalogue/crossing';
 import {
   diskInputs,
   physicalDiskFormulas,
@@ -50,6 +51,7 @@ const sharedFormulas = [
   ...sharedCpuFormulas,
   ...nodeCountFormulas,
   ...trafficFormulas,
+  ...crossingFormulas,
   ...costFormulas,
   ...failureFormulas,
   ...tikvMemoryFormulas,
@@ -76,6 +78,7 @@ export const allInputs: ReadonlyMap<string, Input> = new Map([
     ...diskInputs,
     ...regionInputs,
     ...trafficInputs,
+    ...crossingInputs,
     ...costInputs,
     ...tiflashInputs,
     ...hotDataInputs,

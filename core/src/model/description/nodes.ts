@@ -12,7 +12,7 @@ import { isDownState } from '../../input/cluster/shown';
 import { locationsBySubnet } from '../../input/cluster/subnets';
 import { observedLocation } from '../../input/formats/operator/places/node-places';
 import { memberOf } from '../../input/formats/pd/match';
-import { computeCacheBytes } from '../sizing/compute-cache';
+import { computeCacheBytes } from '../sizing/tiflash/compute-cache';
 import type { Node } from './node';
 import { withEnclosingPlaces } from './planned-places';
 

@@ -160,6 +160,13 @@ function widthOf({ ends }: Pick<Link, 'ends'>): number {
   return ends[0].length * ends[1].length;
 }
 
+/** Returns the next higher bandwidth that has two digits in bits per second, and is at least 1 Mbit/s. */
+export function roundedUpBandwidth(bytesPerSecond: number): number {
+  const bits = 8 * bytesPerSecond;
+  const step = Math.max(1e6, 10 ** (Math.floor(Math.log10(bits)) - 1));
+  return ((Math.floor(bits / step + 1e-9) + 1) * step) / 8;
+}
+
 /** Returns the usable entries with their sites, the narrowest first. Of two entries for one pair, the first counts. */
 function readEntries(sites: readonly Site[], entries: readonly PlannedLink[]) {
   const stated: Stated[] = [];

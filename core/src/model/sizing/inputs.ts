@@ -11,9 +11,8 @@ import type { Interval } from '../../base/units/quantity';
 import type { Profile } from '../../engines/formula/catalogue';
 import { printFigure } from '../../engines/formula/derivation';
 import type { GivenValue } from '../../engines/formula/sheet';
-import { isWithinZone, isZoneLevel, rankOf } from '../../input/cluster/level-names';
+import { rankOf } from '../../input/cluster/level-names';
 import { instanceLocations } from '../../input/cluster/location';
-import { scheduledZoneCount } from '../../input/formats/operator/domains';
 import { statedPrice } from '../../input/formats/plan/plan';
 import { assumptionTexts, sources } from './assumptions';
 import { backupInputs } from './backups/inputs';
@@ -22,6 +21,7 @@ import { meanConnectionLimit } from './connections';
 import { givenValue, type Inputs } from './given';
 import type { StatedShape } from './hardware';
 import { scaled, sumIntervals } from './intervals';
+import { crossingInputs } from './link-traffic';
 import { roundTripInputs } from './round-trips';
 import { storageInputs } from './storage-inputs';
 import { isDisaggregated, type Subject } from './subject';
@@ -43,6 +43,7 @@ export function inputsOf(subject: Subject, profile: Profile): Inputs {
         : [['machine_bandwidth', givenValue(bandwidth, sources.plan)] as const]),
       ...connectionInputs(subject),
       ...roundTripInputs(subject),
+      ...crossingInputs(subject),
       ...priceInputs(subject),
       ...failureInputs(subject),
       ...backupInputs(subject),
@@ -148,12 +149,8 @@ function survivalInputs({ plan, survivalDomains }: Subject): [string, GivenValue
  * Returns the inputs for prices. S3 and traffic cost nothing if they have no price. A role gets an input only if
  * the plan states its price for a period.
  */
-function priceInputs({ cluster, plan, domains, application }: Subject): [string, GivenValue][] {
-  const { prices, workload } = plan ?? {};
-  const zones = zoneCount(cluster, domains);
-  // The leaders are near if the placement rules keep all of them in the application's zone.
-  const areLeadersNear = application?.areLeadersNear === true;
-  const areReadsLocal = workload?.replicaRead?.value.startsWith('closest') === true || areLeadersNear;
+function priceInputs({ plan }: Subject): [string, GivenValue][] {
+  const { prices } = plan ?? {};
   const priced = (price: Interval | undefined) =>
     givenValue(price ?? 0, price === undefined ? sources.assumption : sources.plan);
   return [
@@ -163,33 +160,7 @@ function priceInputs({ cluster, plan, domains, application }: Subject): [string,
     }),
     ['s3_price', priced(prices?.s3?.value)],
     ['traffic_price', priced(prices?.traffic?.value)],
-    // These inputs determine the traffic between zones:
-    // - `crossing_share` is the chance that a copy or a leader is outside a given zone.
-    // - `crossing_writes` is 1 if writes cross zones to reach their leaders, but reads stay local.
-    // - `crossing_reads` is 1 if reads cross zones too.
-    ['crossing_share', givenValue((zones - 1) / Math.max(1, zones), sources.topology)],
-    ['crossing_writes', givenValue(areReadsLocal && !areLeadersNear ? 1 : 0, sources.plan)],
-    ['crossing_reads', givenValue(areReadsLocal ? 0 : 1, areReadsLocal ? sources.plan : sources.assumption)],
   ];
-}
-
-/**
- * Returns the number of zones that have TiKV, whichever failure the plan must survive. Without a label for zones, the
- * `widest` domains count unless they are smaller: clouds charge for traffic between zones, not between racks.
- */
-function zoneCount(cluster: Subject['cluster'], widest: Subject['domains']): number {
-  const stores = cluster.instances.filter(({ role }) => role === 'tikv');
-  const locations = instanceLocations(cluster);
-  const keys = [
-    ...cluster.replication.locationLabels.value,
-    ...(stores[0]?.labels.map(({ key }) => key) ?? []),
-  ];
-  const label = keys.find(isZoneLevel) ?? 'zone';
-  const zones = new Set(stores.flatMap((store) => locations.get(store)?.value(label)?.toLowerCase() ?? []));
-  return Math.max(
-    zones.size || scheduledZoneCount(cluster),
-    widest.level !== undefined && !isWithinZone(widest.level) ? widest.domains.length : 1,
-  );
 }
 
 /**

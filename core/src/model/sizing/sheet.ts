@@ -8,6 +8,7 @@ import { compressedShare, compressionExpression } from '../../base/facts/compres
 import { shapeSource } from '../../base/facts/hardware';
 import { type CostPerQuery, queryFactors, queryRoles } from '../../base/facts/query-costs';
 import type { Message } from '../../base/messages/message';
+import { exactly } from '../../base/units/quantity';
 import { allInputs, formulasByProfile, type Profile } from '../../engines/formula/catalogue';
 import { tunedSpaceExpression } from '../../engines/formula/catalogue/storage';
 import { constantExpression } from '../../engines/formula/formula';
@@ -24,6 +25,7 @@ import { measuredCores, measuredFormulas } from './measured/formulas';
 import { queryClassOf } from './measured/query-class';
 import { hotReadOverrides } from './memory/hot-reads';
 import type { Subject } from './subject';
+import { indexCount, meanOverRows } from './tables/bytes';
 import { analyticOverrides } from './tiflash/queries';
 
 export interface FilledSheet {
@@ -69,6 +71,7 @@ function overridesOf(subject: Subject, profile: Profile): Override[] {
       source: sources.plan,
     })),
     ...statedQueries(subject),
+    ...statedIndexes(subject),
     ...hotReadOverrides(subject),
     ...changefeedOverrides(subject),
     ...analyticOverrides(plan),
@@ -112,6 +115,12 @@ function statedQueries(subject: Subject): Override[] {
   return [...costOverrides, ...memoryOverrides];
 }
 
+/** Returns the Regions that a row and its index entries are in, if the plan lists its tables. */
+function statedIndexes({ plan }: Subject): Override[] {
+  const regions = meanOverRows(plan?.workload.tables ?? [], (table) => exactly(1 + indexCount(table)));
+  return regions ? [{ name: 'regions_per_row', expression: `${regions.mid}`, source: sources.plan }] : [];
+}
+
 /**
  * Returns the overrides for values that the plan omits. For example, an unknown load is assumed to use no cores and to
  * write only the new data.
@@ -119,14 +128,22 @@ function statedQueries(subject: Subject): Override[] {
 function fallbackOverrides({ cluster, plan, shapes, workload }: Subject): Override[] {
   const overrides: Override[] = [];
   if (!workload.knowsQueries) {
-    const zeroLoad = { tikv_cores_needed: '0 cores', tidb_traffic: '0 B/s', disk_reads: '0 / 1 s' };
+    const zeroLoad = {
+      tikv_cores_needed: '0 cores',
+      tidb_traffic: '0 B/s',
+      statement_rate: '0 / 1 s',
+      disk_reads: '0 / 1 s',
+    };
     for (const [name, expression] of Object.entries(zeroLoad)) {
       overrides.push({ name, expression, source: sources.assumption });
     }
     if (plan?.observed.ingest === undefined) {
       overrides.push({ name: 'write_rate', expression: 'new_data', source: sources.assumption });
+      overrides.push({ name: 'idle_traffic', expression: '0 B/s', source: sources.assumption });
     }
   }
+  if (!workload.knowsData)
+    overrides.push({ name: 'raft_heartbeats', expression: '0 / 1 s', source: sources.assumption });
   // All writes count as inserts, unless the plan has a growth rate or a measured ingest rate to suggest otherwise.
   if ((plan?.workload.growth ?? plan?.observed.ingest) === undefined)
     overrides.push({ name: 'insert_share', expression: '100 %', source: sources.assumption });

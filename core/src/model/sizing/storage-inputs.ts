@@ -6,12 +6,12 @@ import { message, type Template, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import { sources } from './assumptions';
 import { instancesOf } from './components';
-import { computeCacheBytes } from './compute-cache';
 import { engineOf } from './engine';
 import { givenValue, type Inputs } from './given';
 import { minReserveShare, raisedReserveShare } from './reserve';
 import { diskSpeed } from './store-speeds';
 import type { Subject } from './subject';
+import { computeCacheBytes } from './tiflash/compute-cache';
 
 const messages = {
   settings: tr('TiKV’s settings'),

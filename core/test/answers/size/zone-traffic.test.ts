@@ -15,12 +15,13 @@ const withLabel = (levels: string, label: string) =>
   zoned(3, 1, { 'replication.location-labels': levels }).replace(/\{ zone: (z\d)/g, `{ ${label}, zone: $1`);
 
 describe('the traffic between zones', () => {
-  // Of 30 MB/s to TiDB and 3 copies of 10 MB/s, all but the share of one zone cross.
+  // With three zones, 2/3 of the 30 MB/s to TiDB cross, and 2 copies of 10 MB/s. With two zones, half of the 30 MB/s
+  // cross. Two of three leaders then send one copy across, and the third sends two: 15 + 4/3 × 10.
   const load =
-    'workload: { data: 1 TB, qps: 1000 }\nformulas: { tidb_traffic: 30 MB/s, write_rate: 10 MB/s }\n';
+    'workload: { data: 1 TB, qps: 1000 }\nformulas: { tidb_traffic: 30 MB/s, write_rate: 10 MB/s, overhead_factor: 0 }\n';
   for (const [title, text, plan, expected] of [
     ['3 zones', zoned(3, 1), load, '40 MB/s'],
-    ['2 zones', zoned(2, 2), load, '30 MB/s'],
+    ['2 zones', zoned(2, 2), load, '28.3 MB/s'],
     ['3 zones of one region', withLabel('[region, zone, host]', 'region: r'), load, '40 MB/s'],
     [
       '3 zones that must survive a rack',

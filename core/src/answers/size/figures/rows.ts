@@ -6,6 +6,7 @@
 import type { Sheet } from '../../../engines/formula/sheet';
 import type { Figure } from '../../../model/results/size-result';
 import { keepsBackups } from '../../../model/sizing/backups/inputs';
+import { knowsTraffic } from '../../../model/sizing/link-traffic';
 import { usableFigure } from './capacity';
 import { type FigureContext, figure } from './figure';
 
@@ -170,10 +171,7 @@ function hasInputsFor({ name, needs }: FigureRow, { subject }: FigureContext, sh
     case 'queries':
       return subject.workload.knowsQueries;
     case 'zones':
-      return (
-        (subject.workload.knowsQueries || subject.plan?.observed.ingest !== undefined) &&
-        (sheet.value('crossing_share')?.mid ?? 0) > 0
-      );
+      return knowsTraffic(subject) && subject.network.sites.all.length > 1;
     case 'backups':
       return keepsBackups(subject.plan);
     case 'backup-price':

@@ -5,13 +5,14 @@
 import { tr } from '../../../base/messages/message';
 import { assumedSource, derivedSource, type Formula } from '../formula';
 import { latencyFormulas } from './latency';
-import { statementCostFormulas } from './statement-costs';
+import { autocommitFormulas, statementCostFormulas } from './statement-costs';
 
 /** The highest CPU utilisation to plan for, as a fraction. */
 export const cpuLimit = 0.8;
 
 /** The formulas that both profiles share. */
 export const sharedCpuFormulas: readonly Formula[] = [
+  ...autocommitFormulas,
   {
     name: 'tso_rate',
     unit: '/s',

@@ -118,13 +118,6 @@ const inputList: readonly Input[] = [
   { name: 'machine_disks', unit: 'B', title: tr('Disks of the machines') },
   { name: 'object_bytes', unit: 'B', title: tr('Data in S3') },
   { name: 's3_price', unit: 'USD/GB/month', title: tr('Price of S3') },
-  // "Crossing" traffic goes from one zone to another.
-  { name: 'crossing_share', unit: 'share', title: tr('Share of replicas and leaders in another zone') },
-  {
-    name: 'crossing_reads',
-    unit: 'share',
-    title: tr('Reads that go to the leader'),
-  },
   {
     name: 'traffic_price',
     unit: 'USD/GB',

@@ -14,6 +14,30 @@ const { coefficients } = calibration;
 
 const applicationsSource = tr('measured applications, and TiDB documentation: performance-tuning-practices');
 
+/** The traffic between zones also uses these, so both profiles have them. */
+export const autocommitFormulas: readonly Formula[] = [
+  {
+    name: 'autocommit_share',
+    unit: 'share',
+    expression: { low: '0 %', mid: '0 %', high: '100 %' },
+    title: tr('Share of the writes in autocommit'),
+    explanation: tr(
+      'Each of them is a transaction of its own. workload.autocommit in the plan file replaces this estimate.',
+    ),
+    source: assumedSource,
+  },
+  {
+    name: 'keys_in_autocommit',
+    unit: 'factor',
+    expression: { low: '1.5', mid: '2.5', high: '3.5' },
+    title: tr('Rows and index entries of a write in autocommit'),
+    explanation: tr(
+      'An update of a plain column has 1, an insert with one index 2, an update of an indexed column 3.',
+    ),
+    source: 'sysbench: oltp_update_non_index, oltp_insert, oltp_update_index',
+  },
+];
+
 export const statementCostFormulas: readonly Formula[] = [
   {
     name: 'release_factor',
@@ -40,26 +64,6 @@ export const statementCostFormulas: readonly Formula[] = [
       'Mixed benchmarks cost more than their parts. In all of them, at most half of the queries are writes.',
     ),
     source: fittedSource,
-  },
-  {
-    name: 'autocommit_share',
-    unit: 'share',
-    expression: { low: '0 %', mid: '0 %', high: '100 %' },
-    title: tr('Share of the writes in autocommit'),
-    explanation: tr(
-      'Each of them is a transaction of its own. workload.autocommit in the plan file replaces this estimate.',
-    ),
-    source: assumedSource,
-  },
-  {
-    name: 'keys_in_autocommit',
-    unit: 'factor',
-    expression: { low: '1.5', mid: '2.5', high: '3.5' },
-    title: tr('Rows and index entries of a write in autocommit'),
-    explanation: tr(
-      'An update of a plain column has 1, an insert with one index 2, an update of an indexed column 3.',
-    ),
-    source: 'sysbench: oltp_update_non_index, oltp_insert, oltp_update_index',
   },
   {
     name: 'keys_per_write',

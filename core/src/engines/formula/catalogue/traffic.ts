@@ -1,7 +1,7 @@
 /**
- * Defines the formulas for the network traffic and the disk I/O of queries. In their names, `crossing` means from one
- * zone to another, and `work` is the bytes of disk I/O for each byte that is written. Expressions also use the names
- * of formulas and inputs from the other files in this folder.
+ * Defines the formulas for the network traffic and the disk I/O of queries. In their names, `work` is the bytes of
+ * disk I/O for each byte that is written. Expressions also use the names of formulas and inputs from the other files in
+ * this folder.
  */
 import { tr } from '../../../base/messages/message';
 import { assumedSource, derivedSource, type Formula, type Input } from '../formula';
@@ -13,11 +13,6 @@ export const trafficInputs: readonly Input[] = [
     title: tr('A row with its index entries'),
   },
   { name: 'new_data', unit: 'B/s', title: tr('Growth of the data today') },
-  {
-    name: 'crossing_writes',
-    unit: 'share',
-    title: tr('Writes that may cross zones although reads stay local'),
-  },
   {
     name: 'log_work',
     unit: 'factor',
@@ -117,17 +112,6 @@ export const trafficFormulas: readonly Formula[] = [
     expression: 'tidb_traffic + write_rate * (replicas - 1)',
     title: tr('What TiKV sends'),
     explanation: tr('To TiDB, and to the other replicas.'),
-    source: derivedSource,
-  },
-  {
-    name: 'crossing_traffic',
-    unit: 'B/s',
-    expression:
-      'crossing_share * (tidb_traffic * crossing_reads + write_rate * (replicas + crossing_writes))',
-    title: tr('Traffic between zones'),
-    explanation: tr(
-      'With three equal zones, two of three replicas are outside the leader’s zone, and two of three leaders are outside the TiDB server’s zone.',
-    ),
     source: derivedSource,
   },
   {

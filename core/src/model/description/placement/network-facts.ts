@@ -6,6 +6,8 @@ import type { Rule } from '../../../engines/placement/model/rule';
 import { defaultRules } from '../../../engines/placement/rules/default-rules';
 import type { Cluster } from '../../../input/cluster/cluster';
 import { distanceLabelsOf } from '../../../input/cluster/distance-labels';
+import { isZoneLevel } from '../../../input/cluster/level-names';
+import { scheduledZoneCount, scheduledZonesOf } from '../../../input/formats/operator/domains';
 import type { Plan } from '../../../input/formats/plan/plan';
 import type { NetworkFacts } from '../../network/network';
 import { type DataClasses, isForTiflash } from '../classes';
@@ -21,7 +23,7 @@ interface Known extends DataClasses {
 export function networkFactsOf(cluster: Cluster, plan: Plan | undefined, known: Known): NetworkFacts {
   const { nodes, config, requests } = known;
   return {
-    nodes,
+    nodes: inScheduledZones(cluster, nodes),
     plan,
     version: cluster.version.value,
     keys: {
@@ -34,6 +36,18 @@ export function networkFactsOf(cluster: Cluster, plan: Plan | undefined, known: 
     pdLeader: requests.pdLeader,
     drAutoSync: requests.drAutoSync,
   };
+}
+
+/** Gives the Pods the zones over which their manifests spread them, if no store has a label for its zone. */
+function inScheduledZones(cluster: Cluster, nodes: readonly Node[]): readonly Node[] {
+  const hasZone = ({ role, domains }: Node) => role === 'tikv' && [...domains.keys()].some(isZoneLevel);
+  if (cluster.kubernetes === undefined || nodes.some(hasZone) || scheduledZoneCount(cluster) < 2)
+    return nodes;
+  const zones = scheduledZonesOf(cluster);
+  return nodes.map((node) => {
+    const zone = zones.get(node.id);
+    return zone === undefined ? node : { ...node, likelyDomains: new Map([['zone', zone], ...node.domains]) };
+  });
 }
 
 /**
