@@ -25,17 +25,20 @@ import type {
   CheckOptions,
   CompareOptions,
   DesignOptions,
+  NetworkOptions,
   Outcome,
   SimulateOptions,
   SizeOptions,
   SurviveOptions,
   WhyOptions,
 } from './commands/library/types';
+import { network as networkOf } from './commands/network/network';
 import { simulate as simulateFailure, simulateScenario } from './commands/simulate';
 import { why as explain } from './commands/why';
 import { designing } from './generate/design/design';
 import type { CheckResult } from './model/results/check-result';
 import type { DesignResult } from './model/results/design-result';
+import type { NetworkResult } from './model/results/network/network-result';
 import type { ChangeResult } from './model/results/proposal/change-result';
 import type { CompareResult } from './model/results/proposal/compare-result';
 import type { SimulateResult, SurviveResult } from './model/results/results';
@@ -52,6 +55,7 @@ export type {
   CompareResult,
   DesignResult,
   InputFile,
+  NetworkResult,
   SimulateResult,
   SizeResult,
   SurviveResult,
@@ -110,6 +114,15 @@ export function simulate(files: readonly InputFile[], options: SimulateOptions):
 /** Calculates how many machines the workload in the cluster's plan needs. */
 export function size(files: readonly InputFile[], options: SizeOptions = {}): Outcome<SizeResult> {
   return sizeLazily(files, options, (result) => plainSize(result, options));
+}
+
+/** Reports what the requests from each site wait on the network, what each link carries, and where the leaders belong. */
+export function network(files: readonly InputFile[], options: NetworkOptions = {}): Outcome<NetworkResult> {
+  return call('network', [files], options, (validOptions) =>
+    withPasted(files, validOptions, (preparedFiles) =>
+      withSetKeys(preparedFiles, validOptions, (edited) => networkOf(edited, validOptions)),
+    ),
+  );
 }
 
 /** Makes alerting rules for Prometheus from the limits that `size` finds. */

@@ -14,6 +14,7 @@ describe('the library', () => {
       'check',
       'compare',
       'design',
+      'network',
       'simulate',
       'size',
       'survive',

@@ -34,6 +34,7 @@ export { diskContentsText } from './summaries/disk-contents/account';
 export { repairCell, repairNote, serviceCell } from './summaries/failure-cells';
 export { importSummary } from './summaries/import';
 export { hasEstimatedReads, hitRateKey, memorySizesSections } from './summaries/memory-sizes';
+export { networkSummary } from './summaries/network/summary';
 export {
   commandForSameCluster,
   guessText,

@@ -9,6 +9,7 @@ import { design } from './commands/design';
 import { explain } from './commands/explain';
 import { importCluster } from './commands/import';
 import { lsp } from './commands/lsp';
+import { network } from './commands/network';
 import { newCluster } from './commands/new';
 import { simulate } from './commands/simulate';
 import { size } from './commands/size';
@@ -24,6 +25,7 @@ export const commands: readonly Command[] = [
   size,
   survive,
   simulate,
+  network,
   why,
   compare,
   change,

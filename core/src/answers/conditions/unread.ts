@@ -55,7 +55,7 @@ const groups: Readonly<Record<Decided, { readonly names: Names; readonly onlyWit
   capacity: { names: capacity },
   service: { names: [...capacity, ...service] },
   future: { names: capacity, onlyWith: ['nodes', 'writes'] },
-  latency: { names: ['objectives.p99', 'objectives.rto'] },
+  latency: { names: ['objectives.p99', 'objectives.rto', 'waits'] },
   // An unread objective has no condition yet. It gets one in the answers that would have judged it.
   p99: { names: ['objectives.p99'], onlyWith: ['nodes'] },
   rpo: { names: ['objectives.rpo'], onlyWith: ['nodes', 'requests'] },

@@ -7,6 +7,7 @@ import { nodesByRole } from '../../model/description/failures/nodes-by-role';
 import { type Network, withNodesDown } from '../../model/network/network';
 import { nodesAt, type Site } from '../../model/network/sites';
 import { isServing, meanWaitsOf, type Waits } from '../../model/network/waits';
+import type { LeadersResult } from '../../model/results/network/network-result';
 import { breachesBeforeRepair, isOutage } from '../conditions/breaches';
 import { afterLoss } from '../judge/after-loss';
 import { modelsToJudge } from '../judge/losses';
@@ -46,4 +47,9 @@ export function worstSiteLoss(
       return isServing(left) ? { site, ...meanWaitsOf(left) } : [];
     })
     .sort((a, b) => b.writeMs - a.writeMs)[0];
+}
+
+/** Returns a loss as the JSON has it. */
+export function lossResult(loss: SiteLoss | undefined): LeadersResult['afterLoss'] {
+  return loss ? { ...loss, site: loss.site.name } : null;
 }

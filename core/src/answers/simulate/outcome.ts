@@ -153,6 +153,16 @@ export function lossOutcome(
   cluster: Description,
   domains: readonly FailedDomain[],
 ): Unrendered<AnswerOutcome> | undefined {
+  const judged = judgedLoss(cluster, domains);
+  return judged && withOutageFirst({ outcome: verdictOf(judged.checks, judged.survives) }, cluster).outcome;
+}
+
+/** Returns those conditions of `lossOutcome` that say whether service continues. */
+export function serviceChecks(cluster: Description, domains: readonly FailedDomain[]): Check[] | undefined {
+  return judgedLoss(cluster, domains)?.checks.filter(({ what }) => serviceConditions.includes(what));
+}
+
+function judgedLoss(cluster: Description, domains: readonly FailedDomain[]) {
   const after = afterNamedLoss(cluster, domains);
   if (after === undefined) return undefined;
   const survives = [survivesLoss(cluster, domains), message(messages.survivesThis)];
@@ -160,11 +170,10 @@ export function lossOutcome(
     (role) => perhapsFailed(domains, role).length > 0,
   );
   const breaks = (breach: Breach) => lossHeadlines(breach, after, survives, rolesOfUnknownLocation);
-  const outcome = verdictOf(
-    lossChecks(cluster, [{ after, survives, breaks }]).map(preferring(stoppedPart(after.service))),
-    survives,
+  const checks = lossChecks(cluster, [{ after, survives, breaks }]).map(
+    preferring(stoppedPart(after.service)),
   );
-  return withOutageFirst({ outcome }, cluster).outcome;
+  return { checks, survives };
 }
 
 /** Returns why `rpo` is missed. If the simulation had to guess where the copies are, that is as unknown as the quorums. */

@@ -44,13 +44,8 @@ export function safetyQuestion(
   cluster: Description,
   { down = [], require: wantedLevel = 'machine' }: SafetyRequest,
 ): Result<SafetyQuestion> {
-  const failedDomains: FailedDomain[] = [];
-  for (const expression of down) {
-    const resolved = resolveFailure(cluster, expression);
-    if (!resolved.ok) return resolved;
-    if (resolved.result.some(isBucket)) return { ok: false, problem: message(s3IsNoNode) };
-    failedDomains.push(...resolved.result);
-  }
+  const failed = downDomains(cluster, down);
+  if (!failed.ok) return failed;
   const choices = levelChoices(cluster);
   // PD may know the zones of listed Nodes under another name, such as `az`.
   const isSynonym = ({ level }: { level: string }) =>
@@ -61,9 +56,21 @@ export function safetyQuestion(
     choices.find(({ level }) =>
       [level, levelWord(level)].some((name) => name.toLowerCase() === wantedLevel.toLowerCase()),
     ) ?? choices.find(isSynonym);
-  if (chosen !== undefined) return { ok: true, result: { ...chosen, down: failedDomains } };
+  if (chosen !== undefined) return { ok: true, result: { ...chosen, down: failed.result } };
   const availableLevels = [...new Set(choices.map(({ level }) => level))].join(', ');
   return { ok: false, problem: message(noLevel, { level: wantedLevel, known: availableLevels }) };
+}
+
+/** Resolves the values of `--down`. */
+export function downDomains(cluster: Description, down: readonly string[]): Result<FailedDomain[]> {
+  const failedDomains: FailedDomain[] = [];
+  for (const expression of down) {
+    const resolved = resolveFailure(cluster, expression);
+    if (!resolved.ok) return resolved;
+    if (resolved.result.some(isBucket)) return { ok: false, problem: message(s3IsNoNode) };
+    failedDomains.push(...resolved.result);
+  }
+  return { ok: true, result: failedDomains };
 }
 
 /** Returns the levels that a request may name. If two have the same name, the first is used. */

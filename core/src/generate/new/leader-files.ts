@@ -8,7 +8,7 @@ import { commandTargetOf } from '../../answers/diagnosis/advice/command-target';
 import { type Language, message, render, tr } from '../../base/messages/message';
 import { rendered, type Words } from '../../base/messages/rendered';
 import { sanitizeLine } from '../../base/messages/sanitize';
-import type { RuleRole } from '../../engines/placement/model/rule';
+import type { Rule, RuleRole } from '../../engines/placement/model/rule';
 import type { StoreLabel } from '../../engines/placement/model/store';
 import type { Description } from '../../model/description/describe';
 import { leaderPrioritiesOf, leaderPriority } from '../../model/description/placement/leader-priorities';
@@ -36,28 +36,35 @@ export const leaderRuleIds = {
   far: 'far',
 } as const;
 
-/** Returns the text of the rules, for `pd-ctl config placement-rules save`. */
-export function leaderRulesText(cluster: RuledCluster, places: LeaderPlaces): string {
+/** Returns the rules that keep the leaders in these places. */
+export function leaderRulesOf(cluster: RuledCluster, places: LeaderPlaces): Rule[] {
   const { copies } = cluster;
   const { leader, leaderArea, besideLeader, far } = leaderPlacementOf(cluster, places);
   const constraint = (op: 'in' | 'notIn', label: StoreLabel | undefined) =>
     label === undefined ? [] : [{ key: label.key, op, values: [label.value] }];
-  const rule = (id: string, role: RuleRole, count: number, constraints: readonly object[]) => ({
-    group_id: 'pd',
+  const rule = (
+    id: string,
+    role: RuleRole,
+    count: number,
+    labelConstraints: Rule['labelConstraints'],
+  ): Rule => ({
+    groupId: 'pd',
     id,
-    start_key: '',
-    end_key: '',
+    index: 0,
+    startKey: '',
+    endKey: '',
     role,
+    isWitness: false,
     count,
-    label_constraints: constraints,
-    location_labels: cluster.locationLabels,
+    labelConstraints,
+    locationLabels: cluster.locationLabels,
     // A single copy leaves none for `default`, so the leader's rule must disable PD's own.
-    ...(id === leaderRuleIds.leader && copies === 1 && { override: true }),
+    override: id === leaderRuleIds.leader && copies === 1,
     // PD never adds the first peer of a rule with an isolation level, and a rule of one peer needs none.
-    ...(id === leaderRuleIds.others && { isolation_level: cluster.isolationLevel }),
+    isolationLevel: id === leaderRuleIds.others ? cluster.isolationLevel : '',
   });
   const [leaders, farCopies] = [Number(leader !== undefined), Number(far !== undefined)];
-  const rules = [
+  return [
     rule(leaderRuleIds.leader, 'leader', leaders, constraint('in', leader)),
     rule(leaderRuleIds.beside, 'voter', besideLeader, constraint('in', leader)),
     rule(leaderRuleIds.others, 'voter', copies - leaders - besideLeader - farCopies, [
@@ -65,12 +72,24 @@ export function leaderRulesText(cluster: RuledCluster, places: LeaderPlaces): st
       ...constraint('notIn', far),
     ]),
     rule(leaderRuleIds.far, 'follower', farCopies, constraint('in', far)),
-  ];
-  return `${JSON.stringify(
-    rules.filter(({ count }) => count > 0),
-    null,
-    2,
-  )}\n`;
+  ].filter(({ count }) => count > 0);
+}
+
+/** Returns the text of the rules, for `pd-ctl config placement-rules save`. */
+export function leaderRulesText(cluster: RuledCluster, places: LeaderPlaces): string {
+  const rules = leaderRulesOf(cluster, places).map((rule) => ({
+    group_id: rule.groupId,
+    id: rule.id,
+    start_key: '',
+    end_key: '',
+    role: rule.role,
+    count: rule.count,
+    label_constraints: rule.labelConstraints,
+    location_labels: rule.locationLabels,
+    ...(rule.override && { override: true }),
+    ...(rule.id === leaderRuleIds.others && { isolation_level: rule.isolationLevel }),
+  }));
+  return `${JSON.stringify(rules, null, 2)}\n`;
 }
 
 /** Returns the script that saves the rules of the cluster, and gives each PD member the priority that they imply. */

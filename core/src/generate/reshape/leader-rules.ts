@@ -15,7 +15,7 @@ import { pdHas } from '../../model/facts/pd-versions';
 import { resolvePath } from '../../workspace/paths';
 import { type OpenedCluster, type Proposal, textIn, withChanges } from '../../workspace/proposal/proposal';
 import { leaderFileNames, leaderRuleIds, leaderRulesText, leaderScriptText } from '../new/leader-files';
-import type { LeaderPlaces } from '../new/leader-placement';
+import type { LeaderPlaces, RuledCluster } from '../new/leader-placement';
 import { locationOf, nodesIn, storesOf } from './locations';
 import { changed, described, inTurn, type Step } from './steps';
 
@@ -77,22 +77,19 @@ export function hasOwnRules(proposal: Proposal): boolean {
 /** The refusal of an edit that would contradict the user's own rules. */
 export const contradictsRules: Result<never> = refused(messages.ownRules);
 
-/** Returns the text of the rules for the cluster as it is now. A place without stores is dropped. */
-function rulesTextOf(proposal: Proposal, places: LeaderPlaces): string {
+/** Returns what the rules need to know of the cluster as it is now. */
+export function ruledClusterOf(proposal: Proposal): RuledCluster {
   const cluster = described(proposal);
   const { levels } = cluster;
   const { maxReplicas, isolationLevel } = proposal.cluster.replication;
   const copies = maxReplicas.value;
-  return leaderRulesText(
-    {
-      copies,
-      locationLabels: levels,
-      isolationLevel: fittingIsolation(cluster, isolationLevel.value, copies),
-      stores: storesOf(cluster).map((store) => locationOf(store, levels)),
-      survived: proposal.plan?.objectives.survive?.value,
-    },
-    places,
-  );
+  return {
+    copies,
+    locationLabels: levels,
+    isolationLevel: fittingIsolation(cluster, isolationLevel.value, copies),
+    stores: storesOf(cluster).map((store) => locationOf(store, levels)),
+    survived: proposal.plan?.objectives.survive?.value,
+  };
 }
 
 /** Brings `leaders.json` in line with the replicas, the levels and the stores, if the cluster has that file. */
@@ -149,7 +146,7 @@ export function followingMove(before: Proposal): Step {
 
 function withRulesText(proposal: Proposal, places: LeaderPlaces): Result<Proposal> {
   const path = rulesPathOf(proposal);
-  const [before, after] = [textIn(proposal.files, path), rulesTextOf(proposal, places)];
+  const [before, after] = [textIn(proposal.files, path), leaderRulesText(ruledClusterOf(proposal), places)];
   const isSame = before.replace(/\s/g, '') === after.replace(/\s/g, '');
   return isSame ? changed(proposal, {}) : withChanges(proposal, [changeBetween(path, before, after)]);
 }

@@ -1,11 +1,21 @@
 /** The edit `leaders zone=Z`: placement rules keep TiKV's leaders in Z, and PD's priorities follow them. */
 
-import { message, tr } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
+import type { Rule } from '../../engines/placement/model/rule';
 import type { Proposal } from '../../workspace/proposal/proposal';
-import { contradictsRules, hasOwnRules, leaderPlacesOf, placingLeaders } from './leader-rules';
+import { directiveEdit } from '../copy/directives';
+import { leaderRulesOf } from '../new/leader-files';
+import type { LeaderPlaces } from '../new/leader-placement';
+import {
+  contradictsRules,
+  hasOwnRules,
+  leaderPlacesOf,
+  placingLeaders,
+  ruledClusterOf,
+} from './leader-rules';
 import { finestLabelOf, isIn, locationOf, nodesIn, readPlace, storesOf } from './locations';
-import { described, withNotes } from './steps';
+import { changed, described, inTurn, type Step, withNotes } from './steps';
 
 const messages = {
   noStores: tr('{place} has no TiKV, so it cannot have the leaders.'),
@@ -18,6 +28,22 @@ const messages = {
 };
 
 export function leaders(proposal: Proposal, placeText: string): Result<Proposal> {
+  const read = readLeaderPlaces(proposal, placeText);
+  if (!read.ok) return read;
+  const { places, notes } = read.result;
+  return inTurn(placingLeaders(places), withoutPdLeader)(withNotes(proposal, ...notes));
+}
+
+/** Returns the rules that the edit would write, or undefined if it refuses the place. It edits no file. */
+export function rulesOfLeadersEdit(proposal: Proposal, placeText: string): readonly Rule[] | undefined {
+  const read = readLeaderPlaces(proposal, placeText);
+  return read.ok ? leaderRulesOf(ruledClusterOf(proposal), read.result.places) : undefined;
+}
+
+function readLeaderPlaces(
+  proposal: Proposal,
+  placeText: string,
+): Result<{ places: LeaderPlaces; notes: readonly Message[] }> {
   const cluster = described(proposal);
   const place = readPlace(cluster, placeText);
   if (!place.ok) return place;
@@ -30,10 +56,22 @@ export function leaders(proposal: Proposal, placeText: string): Result<Proposal>
   if (stores.length === storesOf(cluster).length) return refused(messages.allStores, args);
   const { far } = leaderPlacesOf(proposal);
   if (far && isIn(locationOf(store, [far.key]), { [far.key]: far.value })) return refused(messages.far, args);
-  const leader = finestLabelOf(locationOf(store, Object.keys(place.result)), cluster.levels);
+  const location = locationOf(store, Object.keys(place.result));
+  // The rule has one label. If another region has a zone of the same name, the label of the region may do instead.
+  const isExact = ([key, value]: readonly [string, string]) =>
+    storesOf({ nodes: nodesIn(cluster, { [key]: value }) }).length === stores.length;
+  const exact = Object.entries(location).filter(isExact);
+  const leader = finestLabelOf(exact.length > 0 ? Object.fromEntries(exact) : location, cluster.levels);
   const notes = [
     ...(residents.some(({ role }) => role === 'pd') ? [] : [message(messages.noPd, args)]),
     ...(proposal.plan?.workload.zone === undefined ? [message(messages.application, args)] : []),
   ];
-  return placingLeaders({ leader, far })(withNotes(proposal, ...notes));
+  return { ok: true, result: { places: { leader, far }, notes } };
 }
+
+/** Removes the comment that names PD's leader, because the new priorities elect another. */
+const withoutPdLeader: Step = (proposal) => {
+  const file = proposal.workspace.files.find(({ path }) => path === proposal.cluster.path)?.parsed;
+  const isNamed = file?.directives.some(({ name }) => name === 'pd-leader');
+  return changed(proposal, file && isNamed ? { edits: [directiveEdit(file, 'pd-leader', undefined)] } : {});
+};

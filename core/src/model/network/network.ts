@@ -26,6 +26,8 @@ export interface NetworkFacts extends PlacementFacts {
   /** The id of the PD member that leads, if a file names it. */
   readonly pdLeader: string | undefined;
   readonly drAutoSync: DrAutoSyncConfig | undefined;
+  /** Set by `withLeadersAt`: the site of the leaders, and where the application was before. */
+  readonly kept?: Pick<Network, 'application'> & { readonly site: Site };
 }
 
 /** The sites at which something is, and how that is known. The list is empty if all its nodes are down. */
@@ -65,11 +67,15 @@ export function withNodesDown({ facts, sites, links }: Network, ids: ReadonlySet
 }
 
 /**
- * Returns the network with the leaders of TiKV and of PD at a site. The replicas and the application stay where they
- * are. `regions` is empty if the site has no voter.
+ * Returns the network with the leaders of TiKV and of PD at a site. The application stays where it is, and so do the
+ * replicas unless other `rules` are given. `regions` is empty if the site has no voter.
  */
-export function withLeadersAt({ facts, sites, links, application }: Network, site: Site): Network {
-  return { ...placed({ ...facts, pdLeader: undefined }, sites, links, [site]), application };
+export function withLeadersAt(
+  { facts, sites, links, application }: Network,
+  site: Site,
+  rules = facts.rules,
+): Network {
+  return placed({ ...facts, rules, pdLeader: undefined, kept: { site, application } }, sites, links);
 }
 
 /** Returns the network with PD's leader at a site. Everything else stays where it is. */
@@ -77,11 +83,13 @@ export function withPdLeaderAt(network: Network, site: Site): Network {
   return { ...network, pdLeader: { standing: 'known', places: [{ site, share: 1 }] } };
 }
 
-function placed(facts: NetworkFacts, sites: Sites, links: Links, leaderSites?: readonly Site[]): Network {
+function placed(facts: NetworkFacts, sites: Sites, links: Links): Network {
+  const { kept } = facts;
+  const lost = lostSites(facts, sites);
+  const leaderSites = kept && !lost.includes(kept.site) ? [kept.site] : undefined;
   const regions = regionPlacesOf(facts, sites, leaderSites);
   const leaders = sharesBySite(regions.map(({ leader, share }) => [leader, share]));
   const hasLeaders = (site: Site) => leaders.some((one) => one.site === site);
-  const lost = lostSites(facts, sites);
   /** A node that is up, and whose location is unknown, is not at a site that is lost. */
   const withoutLost = (own: readonly Site[]) =>
     own.every((site) => lost.includes(site)) ? own : own.filter((site) => !lost.includes(site));
@@ -104,7 +112,12 @@ function placed(facts: NetworkFacts, sites: Sites, links: Links, leaderSites?: r
   ]) ?? { standing: 'any', places: placesOf('pd') };
   const application = firstFound<Network['application']['standing']>([
     ['stated', zone === undefined ? [] : placesOf('tidb', (site) => isNamed(site, zone))],
-    ['beside', beside('tidb')],
+    kept
+      ? [
+          kept.application.standing,
+          placesOf('tidb', (site) => kept.application.places.some((one) => one.site === site)),
+        ]
+      : ['beside', beside('tidb')],
   ]) ?? { standing: 'any', places: servers };
   return { facts, sites, links, regions, leaders, areLeadersRestricted, servers, pdLeader, application };
 }

@@ -91,7 +91,8 @@ export type ConditionName =
   | 'scheduling'
   | 'symptoms'
   | 'limits'
-  | 'sources';
+  | 'sources'
+  | 'waits';
 
 /** One thing that must hold for a tick. */
 export interface Condition {

@@ -25,9 +25,17 @@ interface Outdated {
   readonly pdSettings: readonly string[];
   /** True if the placement rules change. */
   readonly rules: boolean;
+  /** True if the rules keep the leaders in a new place. PD's leader follows them. */
+  readonly pdLeader: boolean;
 }
 
-function outdatedBy({ removed, redeployed, relabelled, settings, placement }: Difference): Outdated {
+function outdatedBy({
+  removed,
+  redeployed,
+  relabelled,
+  settings,
+  placement,
+}: Difference): Omit<Outdated, 'pdLeader'> {
   const pdSettings = settings.flatMap(({ role, key }) => (role === 'pd' ? key : []));
   return {
     replaced: new Set([...removed, ...redeployed.map(([old]) => old)].map(({ id }) => id)),
@@ -49,7 +57,10 @@ export function withTodaysState(
 ): Cluster {
   const today = describeCluster(todays.cluster, todays.plan);
   const wanted = withDriftedNodes(written, todays.cluster);
-  const outdated = outdatedBy(differenceOf(todays.cluster, written));
+  const outdated = {
+    ...outdatedBy(differenceOf(todays.cluster, written)),
+    pdLeader: movesLeaders(todays.cluster, written),
+  };
   const { subject } = today.demand;
   const { running, placement, instances } = subject.cluster;
   const stayingById = new Map(
@@ -105,7 +116,7 @@ export function withTodaysState(
     instances: wanted.instances.map((one) =>
       withTodaysMark(holdsRegions(one) && !copiesStayInPlace ? withMeasuredDiskAndLabels(one) : one),
     ),
-    shown: shownAfter(today, wanted, stayingById),
+    shown: shownAfter(today, wanted, stayingById, outdated),
   };
   const keepsMembers = keepsAll(({ role }) => role === 'pd');
   const state = running && stateAfter(running.state, outdated, copiesStayInPlace, keepsMembers);
@@ -128,14 +139,23 @@ export function withTodaysState(
   };
 }
 
+/** Returns true if `wanted` has a rule that keeps the leaders somewhere, and today's cluster has none for that place. */
+function movesLeaders(today: Cluster, wanted: Cluster): boolean {
+  const placesOf = ({ placement }: Cluster) =>
+    (placement?.ruleFiles ?? [])
+      .flatMap(({ rules }) => rules)
+      .flatMap(({ rule }) => (rule.role === 'leader' ? JSON.stringify(rule.labelConstraints) : []));
+  return placesOf(wanted).some((place) => !placesOf(today).includes(place));
+}
+
 function diskBytesOf({ resources }: Instance): number | undefined {
   return resources.diskBytes?.value;
 }
 
 /** Returns the dumps without the parts that the change outdates. */
 function stateAfter(
-  { stores, regions, members, config, rulesOff, ...rest }: RunningState,
-  { pdSettings }: Outdated,
+  { stores, regions, members, config, rulesOff, leader, ...rest }: RunningState,
+  { pdSettings, pdLeader }: Outdated,
   copiesStayInPlace: boolean,
   keepsMembers: boolean,
 ): RunningState {
@@ -144,6 +164,7 @@ function stateAfter(
     ...(copiesStayInPlace && stores && { stores }),
     ...(copiesStayInPlace && regions && { regions }),
     ...(keepsMembers && members && { members }),
+    ...(!pdLeader && leader !== undefined && { leader }),
     ...(config && { config: withoutKeys(config, pdSettings) }),
     ...(rulesOff && !pdSettings.includes('replication.enable-placement-rules') && { rulesOff }),
   };
@@ -167,6 +188,7 @@ function shownAfter(
   today: Description,
   wanted: Cluster,
   stayingById: ReadonlyMap<string, Instance>,
+  { pdLeader }: Outdated,
 ): Shown | undefined {
   const { silent, leaving } = absentNodes(today);
   const states = new Map<string, ShownState>();
@@ -176,5 +198,11 @@ function shownAfter(
   }
   const shown = wanted.shown ?? today.demand.subject.cluster.shown;
   if (shown === undefined && states.size === 0) return undefined;
-  return { unseen: new Set(), seenRoles: new Set(), ...shown, states };
+  return {
+    unseen: new Set(),
+    seenRoles: new Set(),
+    ...shown,
+    states,
+    ...(pdLeader && { pdLeader: undefined }),
+  };
 }

@@ -1,0 +1,79 @@
+/** Lists the conditions of `network`. The length of a wait is none of them. */
+
+import { message, tr } from '../../base/messages/message';
+import { printShare, printWait } from '../../base/units/print';
+import type { Description } from '../../model/description/describe';
+import type { FailedDomain } from '../../model/description/failures/failed-domain';
+import { unknownEnds } from '../../model/network/link-names';
+import type { Network } from '../../model/network/network';
+import { isNamed } from '../../model/network/sites';
+import { type Assumption, type Check, type Trouble, trouble } from '../../model/results/verdict';
+import { busyLinkMessage, isBusyLink, type LinkTraffic } from '../../model/sizing/link-traffic';
+import { serviceChecks } from '../simulate/outcome';
+
+const messages = {
+  notJudged: tr('Cannot tell whether service survives this loss'),
+  notServing: tr('Cannot tell the waits: no request would be served'),
+  unknownSite: tr('network.links names the unknown site “{name}”, so that entry is ignored'),
+  unknownZone: tr('workload.zone names the unknown site “{name}”, so it is ignored'),
+  ignored: tr('An entry of network.links is ignored'),
+  busy: tr('The traffic between {one} and {other} takes {use} of their link'),
+  region: tr('a round trip between regions takes {time} (`network.links`)'),
+  zone: tr('a round trip between zones takes {time} (`network.links`)'),
+  host: tr('a round trip between two machines takes {time} (`network.host`)'),
+};
+
+/** Returns the judge's conditions on whether service continues without the domains `down`. */
+export function downChecks(cluster: Description, down: readonly FailedDomain[]): Check[] {
+  if (down.length === 0) return [];
+  const notJudged: Check = { what: 'quorums', trouble: trouble('unknown', message(messages.notJudged)) };
+  return serviceChecks(cluster, down) ?? [notJudged];
+}
+
+/** Returns the conditions that the waits rest on what the plan says, and that no link is busy. */
+export function linkChecks(network: Network, traffic: readonly LinkTraffic[], serves: boolean): Check[] {
+  const notServing = { ...trouble('unknown', message(messages.notServing)), weight: -1 };
+  const waits: Check = {
+    what: 'waits',
+    trouble: serves ? ignoredKey(network) : notServing,
+    rests: assumedRoundTrip(network),
+  };
+  const [busiest] = (serves ? traffic : [])
+    .filter(({ use }) => use !== undefined)
+    .sort((a, b) => (b.use ?? 0) - (a.use ?? 0));
+  if (busiest === undefined) return [waits];
+  const [one, other] = busiest.link.between;
+  const short = message(messages.busy, { one, other, use: printShare(busiest.use ?? 0, 'rough') });
+  const busy = isBusyLink(busiest) ? trouble('warning', busyLinkMessage(busiest), short) : undefined;
+  return [{ what: 'network', trouble: busy }, waits];
+}
+
+/** Returns a warning if an entry of `network.links`, or `workload.zone`, counts for nothing. */
+export function ignoredKey(network: Network): Trouble | undefined {
+  const { sites, links, facts } = network;
+  const [name] = links.unused.flatMap((unused) => unknownEnds(sites.all, unused)).map(({ value }) => value);
+  const [unused] = links.unused;
+  if (unused !== undefined)
+    return trouble(
+      'warning',
+      ...(name === undefined ? [] : [message(messages.unknownSite, { name })]),
+      message(messages.ignored),
+    );
+  const zone = facts.plan?.workload.zone?.value;
+  return zone === undefined || sites.all.length === 1 || sites.all.some((site) => isNamed(site, zone))
+    ? undefined
+    : trouble('warning', message(messages.unknownZone, { name: zone }));
+}
+
+/** Returns the longest assumed round trip, because that one carries most of the waits. */
+function assumedRoundTrip({ sites, links }: Network): Assumption[] {
+  const distances = sites.all.length > 1 ? links.all() : sites.all.map((site) => links.distance(site, site));
+  return distances
+    .filter(({ isAssumed }) => isAssumed)
+    .sort((a, b) => b.roundTripMs.mid - a.roundTripMs.mid)
+    .slice(0, 1)
+    .map(({ level, roundTripMs }) => ({
+      sources: [`network.${level}`],
+      clause: message(messages[level], { time: printWait(roundTripMs.mid) }),
+    }));
+}

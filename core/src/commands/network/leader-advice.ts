@@ -1,0 +1,124 @@
+/** Advises where the leaders should be. The advice is tried with the edit `leaders`, and promises what that edit gives. */
+
+import { setLeaderPriority } from '../../answers/actions/pd-settings';
+import { commandTargetOf } from '../../answers/diagnosis/advice/command-target';
+import { commandsWithSetup } from '../../answers/diagnosis/advice/next-steps';
+import { ignoredKey } from '../../answers/network/checks';
+import { message, tr } from '../../base/messages/message';
+import type { Unrendered } from '../../base/messages/rendered';
+import { printWait } from '../../base/units/print';
+import { type Description, describeCluster } from '../../model/description/describe';
+import { leaderPriority } from '../../model/description/placement/leader-priorities';
+import { usualRoundTripMs } from '../../model/facts/round-trips';
+import { type Network, withPdLeaderAt } from '../../model/network/network';
+import { nodesAt, type SiteShare } from '../../model/network/sites';
+import { isServing, meanWaitsOf } from '../../model/network/waits';
+import type { LeaderAdvice } from '../../model/results/network/network-result';
+import type { OpenedCluster } from '../../workspace/proposal/proposal';
+import { withEdits } from '../compare/versions';
+import { versionOf } from '../open-proposal';
+import { leaderPriceOf, leadingStoresMessage, lostLevels } from './leader-price';
+import { type LeaderTable, leaderTableOf, type SiteLeaderRow } from './leader-table';
+
+const messages = {
+  leaders: tr('With the leaders in {place}, a write waits {write}.'),
+  ifBeside: tr(
+    'With the leaders in {place}, a write waits {write}, if the application uses only the TiDB there.',
+  ),
+  pdLeader: tr('With PD’s leader in {place}, beside the leaders of the Regions, a write waits {write}.'),
+  byHand: tr(
+    'The edit `leaders` does not apply to these files. Keep the leaders there with a placement policy or with rules, and give a PD member there the highest leader_priority.',
+  ),
+};
+
+type Advice = Unrendered<LeaderAdvice>;
+
+/** Returns true if a write gets faster by a fifth, and by at least 2 ms. */
+function isWorthIt(todayMs: number, newMs: number): boolean {
+  return todayMs - newMs >= Math.max(2, todayMs / 5);
+}
+
+/** Returns the advice, or undefined if no place is clearly better. Zones at the usual distance get none. */
+export function leaderAdviceOf(
+  opened: OpenedCluster,
+  table: LeaderTable | undefined = leaderTableOf(opened),
+): Advice | undefined {
+  const [best] = table?.sites ?? [];
+  if (table === undefined || best === undefined) return undefined;
+  const { network, writeMs } = table.today;
+  if (network.links.all().every(({ roundTripMs }) => roundTripMs.mid <= usualRoundTripMs.zone.mid))
+    return undefined;
+  // An entry that is ignored or unread may hide the longest link.
+  const isUnread = opened.plan?.unread.some(({ key }) => key.startsWith('network'));
+  if (isUnread || ignoredKey(network) !== undefined) return undefined;
+  const origins = originsAfter(best);
+  const expected = meanWaitsOf(best.network, origins);
+  if (!isWorthIt(writeMs, expected.writeMs)) return undefined;
+  const cluster = describeCluster(opened.cluster, opened.plan);
+  const { name } = best.site;
+  const args = { place: name, write: printWait(expected.writeMs) };
+  if (network.leaders.every(({ site }) => site === best.site) && network.pdLeader.standing === 'known')
+    return pdLeaderAdvice(cluster, best);
+  const trial = tried(opened, best.place, name);
+  if (trial === undefined) {
+    const sentence = message(moves(network, origins) ? messages.ifBeside : messages.leaders, args);
+    const price = [leadingStoresMessage(best.network, name)];
+    return { site: name, edit: null, ...expected, sentence, price, byHand: message(messages.byHand) };
+  }
+  // Leaders in one zone of a region leave room for a second replica in that region. Leaders in the whole region do not.
+  const [[key, city] = [], zone] = best.site.path;
+  const losesLevel = ({ after }: Trial) => lostLevels(cluster, after).length > 0;
+  const wider = zone && city && losesLevel(trial) ? tried(opened, `${key}=${city}`, city) : undefined;
+  const chosen = [...(wider && !losesLevel(wider) ? [wider] : []), trial].find(({ after }) =>
+    isWorthIt(writeMs, meanWaitsOf(after.network).writeMs),
+  );
+  return chosen && triedAdvice(cluster, chosen);
+}
+
+interface Trial {
+  readonly edit: string;
+  readonly name: string;
+  readonly after: Description;
+}
+
+/** Makes the edit as `compare --edit` does. Returns undefined if it is refused. */
+function tried(today: OpenedCluster, place: string, name: string): Trial | undefined {
+  const edit = `leaders ${place}`;
+  const edited = withEdits(today, [edit], 'en');
+  if (!edited.ok) return undefined;
+  const { cluster, plan } = versionOf(today, edited.result);
+  const after = describeCluster(cluster, plan);
+  return isServing(after.network) ? { edit, name, after } : undefined;
+}
+
+function triedAdvice(before: Description, { edit, name, after }: Trial): Advice {
+  const waits = meanWaitsOf(after.network);
+  const template = moves(before.network, after.network.application.places)
+    ? messages.ifBeside
+    : messages.leaders;
+  const sentence = message(template, { place: name, write: printWait(waits.writeMs) });
+  return { site: name, edit, ...waits, sentence, price: leaderPriceOf(before, after, name) };
+}
+
+/** Returns the advice for a cluster in which only PD's leader is far from the leaders of the Regions. */
+function pdLeaderAdvice(cluster: Description, { site }: SiteLeaderRow): Advice | undefined {
+  const { network, nodes } = cluster;
+  const members = nodesAt(nodes, network.sites, site).filter(({ role, isDown }) => role === 'pd' && !isDown);
+  const waits = meanWaitsOf(withPdLeaderAt(network, site));
+  if (members.length === 0 || !isWorthIt(meanWaitsOf(network).writeMs, waits.writeMs)) return undefined;
+  const actions = members.map(({ name }) => setLeaderPriority(name, leaderPriority.besideLeaders));
+  const sentence = message(messages.pdLeader, { place: site.name, write: printWait(waits.writeMs) });
+  const commands = commandsWithSetup(actions, commandTargetOf(cluster, []));
+  return { site: site.name, edit: null, ...waits, sentence, price: [], ...commands };
+}
+
+/** Returns the sites of the application after the move. Without `workload.zone`, it follows the leaders. */
+function originsAfter({ site, network: { application, servers } }: SiteLeaderRow): readonly SiteShare[] {
+  const follows = application.standing !== 'stated' && servers.some((one) => one.site === site);
+  return follows ? [{ site, share: 1 }] : application.places;
+}
+
+/** Returns true if the application uses a site today that is not among `origins`. */
+function moves({ application }: Network, origins: readonly SiteShare[]): boolean {
+  return application.places.some(({ site }) => origins.every((one) => one.site.name !== site.name));
+}

@@ -1,0 +1,201 @@
+/** Builds the summary of the `network` command. */
+
+import { hopTitle, kindTitle } from '../../../answers/network/names';
+import { type Format, formatIn, render, tr, trAs } from '../../../base/messages/message';
+import { joinList, punctuation } from '../../../base/messages/punctuation';
+import { printBandwidth, printShare, printWait } from '../../../base/units/print';
+import { type RequestKind, requestKinds } from '../../../model/network/hops';
+import { partName } from '../../../model/results/names';
+import type { LinkResult, NetworkResult, SiteWaits } from '../../../model/results/network/network-result';
+import type { NextStep } from '../../../model/results/next-step';
+import { isBusyLink } from '../../../model/sizing/link-traffic';
+import type { Cell, Section, Summary, Table } from '../../summary';
+import { commandForSameCluster, leftColumn, rightColumn, type SummaryOptions, summaryOf } from '../parts';
+
+const messages = {
+  without: tr('without {failed}'),
+  from: trAs('a site', 'From'),
+  anyTidb: tr('any TiDB'),
+  link: trAs('between sites', 'Link'),
+  roundTrip: tr('Round trip'),
+  traffic: tr('Traffic'),
+  assumed: tr('{time}, assumed'),
+  about: tr('about {traffic}'),
+  use: tr('{share} of {total}'),
+  range: tr('{low} to {high}'),
+  hopsTitle: tr('What each request waits for'),
+  hopsContents: tr('the hops of each request'),
+  hopsText: tr(
+    'Each figure is the mean over the places of the leaders. The range goes from the best place to the worst.',
+  ),
+  best: tr('Range'),
+  request: tr('Request'),
+  leadersTitle: tr('Where the leaders could be'),
+  leadersContents: tr('each place for the leaders'),
+  leadersText: tr(
+    'The leaders of TiKV and of PD move together. The application keeps using the TiDB in {sites}.',
+  ),
+  leadersIn: tr('Leaders in'),
+  asNow: tr('where they are now'),
+  afterLoss: tr('Write after the worst loss of a site'),
+  lossOf: tr('{time} without {site}'),
+  linksTitle: trAs('between sites', 'Links'),
+  linksContents: tr('{count} links'),
+};
+
+/** The kinds of request that the first screen shows. */
+const mainKinds: readonly RequestKind[] = ['read', 'write', 'transaction'];
+
+/** The lines that the two tables may take together. With more, the links are folded away. */
+const maxTableRows = 10;
+
+export function networkSummary(result: NetworkResult, options: SummaryOptions): Summary {
+  const { language } = options;
+  const format = formatIn(language);
+  const { outcome, application, sites, links, down } = result;
+  const failed = joinList(
+    down.map((path) => partName(path)),
+    language,
+  );
+  const showsLinks = links.length > 0 && sites.length + links.length <= maxTableRows;
+  const stop = punctuation(language).stop;
+  const reasons = outcome.conditions.flatMap(({ status, reason }) =>
+    status === 'warning' && reason !== undefined && reason !== outcome.headline && !result.errors
+      ? { text: reason + stop, status }
+      : [],
+  );
+  return summaryOf(result, options, {
+    explanation: application && outcome.status !== 'ok' ? application.sentence + stop : undefined,
+    subject: [result.cluster, ...(down.length > 0 ? [format(messages.without, { failed })] : [])],
+    ...(sites.length > 0 && { table: waitTable(sites, options) }),
+    ...(showsLinks && { comparison: linkTable(links, format) }),
+    notes: [...reasons, ...result.notes.map((text) => ({ text }))],
+    next: adviceSteps(result, options),
+    sections: [
+      ...(showsLinks
+        ? []
+        : [
+            {
+              id: 'links',
+              title: format(messages.linksTitle),
+              contents: format(messages.linksContents, { count: links.length }),
+              table: linkTable(links, format),
+            },
+          ]),
+      hopSection(sites, options),
+      leaderSection(result, options),
+    ],
+  });
+}
+
+const waitText = (ms: number) => printWait(ms).text;
+
+function waitTable(sites: readonly SiteWaits[], { language }: SummaryOptions): Table {
+  const format = formatIn(language);
+  return {
+    columns: [
+      leftColumn(format(messages.from)),
+      ...mainKinds.map((kind) => rightColumn(render(kindTitle(kind), language))),
+    ],
+    rows: sites.map(({ site, waits }) => [
+      site || format(messages.anyTidb),
+      ...waits.flatMap(({ kind, ms }) => (mainKinds.includes(kind) ? waitText(ms.mid) : [])),
+    ]),
+  };
+}
+
+/** Returns the table of the links. Without a workload, it has no column of traffic. */
+function linkTable(links: readonly LinkResult[], format: Format): Table {
+  const hasTraffic = links.some(({ bytesPerSecond }) => bytesPerSecond !== null);
+  return {
+    columns: [messages.link, messages.roundTrip, ...(hasTraffic ? [messages.traffic] : [])].map((title) =>
+      leftColumn(format(title)),
+    ),
+    rows: links.map((link) => [
+      link.between.replace(':', '–'),
+      link.assumed
+        ? format(messages.assumed, { time: printWait(link.roundTripMs) })
+        : waitText(link.roundTripMs),
+      ...(hasTraffic ? [trafficCell(link, format)] : []),
+    ]),
+  };
+}
+
+function trafficCell({ bytesPerSecond, bandwidth, use }: LinkResult, format: Format): Cell {
+  if (bytesPerSecond === null) return '';
+  if (bandwidth === null || use === null)
+    return format(messages.about, { traffic: printBandwidth(bytesPerSecond.mid) });
+  const text = format(messages.use, { share: printShare(use, 'rough'), total: printBandwidth(bandwidth) });
+  return { text, status: isBusyLink({ use }) ? 'warning' : undefined };
+}
+
+function adviceSteps(result: NetworkResult, options: SummaryOptions): NextStep[] {
+  if (result.advice === undefined) return [];
+  const { sentence, price, byHand, edit, setup = [], commands = [] } = result.advice;
+  const title = [sentence, ...price, ...(byHand ? [byHand] : [])].join(
+    punctuation(options.language).sentence,
+  );
+  const compare = edit === null ? [] : [commandForSameCluster(result, options, 'compare', '--edit', edit)];
+  return [{ title, setup, commands: [...compare, ...commands] }];
+}
+
+/** Returns a table with one column for each site. Each kind of request has its total, its range and its hops. */
+function hopSection(sites: readonly SiteWaits[], { language }: SummaryOptions): Section {
+  const format = formatIn(language);
+  const rows = requestKinds.flatMap((kind): Cell[][] => {
+    const waits = sites.flatMap((site) => site.waits.filter((wait) => wait.kind === kind));
+    const [first] = waits;
+    if (first === undefined) return [];
+    const totals = [render(kindTitle(kind), language), ...waits.map(({ ms }) => waitText(ms.mid))];
+    const ranges = waits.map(({ ms }) => {
+      const [low, high] = [waitText(ms.low), waitText(ms.high)];
+      return low === high ? high : format(messages.range, { low: low.replace(/ ms$/, ''), high });
+    });
+    return [
+      totals.map((text) => ({ text, isStrong: true })),
+      ...first.hops.map(({ what }, index) => [
+        `  ${render(hopTitle(what), language)}`,
+        ...waits.map(({ hops }) => waitText(hops[index]?.ms ?? 0)),
+      ]),
+      [`  ${format(messages.best)}`, ...ranges],
+    ];
+  });
+  const columns = [
+    leftColumn(format(messages.request)),
+    ...sites.map(({ site }) => rightColumn(site || format(messages.anyTidb))),
+  ];
+  return {
+    id: 'hops',
+    title: format(messages.hopsTitle),
+    contents: format(messages.hopsContents),
+    ...(rows.length > 0 && { text: format(messages.hopsText), table: { columns, rows } }),
+  };
+}
+
+function leaderSection({ leaders, application }: NetworkResult, { language }: SummaryOptions): Section {
+  const format = formatIn(language);
+  const head = {
+    id: 'leaders',
+    title: format(messages.leadersTitle),
+    contents: format(messages.leadersContents),
+  };
+  if (application === null || leaders.length === 0) return head;
+  const all = [{ site: format(messages.asNow), ...application }, ...leaders];
+  const hasLosses = all.some(({ afterLoss }) => afterLoss !== null);
+  const columns = [
+    leftColumn(format(messages.leadersIn)),
+    ...(['read', 'write'] as const).map((kind) => rightColumn(render(kindTitle(kind), language))),
+    ...(hasLosses ? [leftColumn(format(messages.afterLoss))] : []),
+  ];
+  const rows = all.map(({ site, readMs, writeMs, afterLoss: loss }) => [
+    site,
+    waitText(readMs),
+    waitText(writeMs),
+    ...(loss ? [format(messages.lossOf, { time: printWait(loss.writeMs), site: loss.site })] : []),
+  ]);
+  return {
+    ...head,
+    text: format(messages.leadersText, { sites: joinList(application.sites, language) }),
+    table: { columns, rows },
+  };
+}
