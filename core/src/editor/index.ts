@@ -29,6 +29,7 @@ export { findingLossOf, mayCostQuorum } from './outcomes/finding-loss';
 export { outcomeLines } from './outcomes/outcome-lines';
 export { scenarioAnnotations } from './outcomes/scenario-marks';
 export { planHover } from './plan/formulas';
+export { linkHover } from './plan/links';
 export { planOffers } from './plan/offers';
 export { planValueHover } from './plan/values';
 export { policySummary } from './policy-summary';

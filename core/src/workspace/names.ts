@@ -9,12 +9,12 @@ import { absolute } from '../base/text/tree/place';
 import { asMap, asScalar, asSequence, itemsAt, mapAt, scalarAt } from '../base/text/tree/walk';
 import type { Cluster } from '../input/cluster/cluster';
 import type { WrittenLabel } from '../input/cluster/label';
-import { isZoneLevel } from '../input/cluster/level-names';
 import type { LabelWord } from '../input/cluster/placement';
 import { configMapsOf } from '../input/config/maps';
 import { findAll, findBelow } from '../input/formats/keys';
 import type { Plan } from '../input/formats/plan/plan';
 import { tiflashWords } from '../input/formats/sql/label-words';
+import { siteWordsOf } from './rename/site-names';
 import type { Workspace } from './workspace';
 
 export type NameKind = 'host' | 'label-key' | 'label-value' | 'pd-member';
@@ -30,6 +30,8 @@ export interface NameUse {
   readonly defines: boolean;
   /** Set if a rename must not add quotes around the name, as inside an SQL string. */
   readonly bare?: true;
+  /** Set if this occurrence means the name in any case, as the name of a site in a plan does. */
+  readonly ignoresCase?: true;
 }
 
 /** Returns all occurrences of names in a cluster and its plan. If a place is found twice, the first occurrence is kept. */
@@ -83,10 +85,11 @@ function eachPlaceOnce(uses: readonly NameUse[]): NameUse[] {
   });
 }
 
-/** Returns true if two occurrences have the same name. As in PD, case is ignored only in label keys. */
+/** Returns true if two occurrences have the same name. As in PD, case is ignored in label keys. */
 export function sameName(one: NameUse, other: NameUse): boolean {
   if (one.kind !== other.kind || one.of?.toLowerCase() !== other.of?.toLowerCase()) return false;
-  if (one.kind === 'label-key') return one.name.toLowerCase() === other.name.toLowerCase();
+  if (one.kind === 'label-key' || one.ignoresCase || other.ignoresCase)
+    return one.name.toLowerCase() === other.name.toLowerCase();
   return one.name === other.name;
 }
 
@@ -99,14 +102,13 @@ function planHosts(plan: Plan | undefined): NameUse[] {
   return [...(plan?.hosts ?? [])].map(([name, { key }]) => ({ kind: 'host', name, at: key, defines: true }));
 }
 
-/** Returns the labels in the plan, also those that an instance's own labels hide, and the application's zone. */
-function planLabels({ replication }: Cluster, plan: Plan | undefined): NameUse[] {
-  const [zone, zoneLevel] = [plan?.workload.zone, replication.locationLabels.value.find(isZoneLevel)];
+/** Returns the labels in the plan, also those that an instance's own labels hide, and its names of sites. */
+function planLabels(cluster: Cluster, plan: Plan | undefined): NameUse[] {
   return [
     ...[...(plan?.hosts.values() ?? [])].flatMap(({ labels }) => labels.flatMap(labelUses)),
-    ...(zone?.at && zoneLevel
-      ? [{ kind: 'label-value', name: zone.value, of: zoneLevel, at: zone.at, defines: false } as const]
-      : []),
+    ...siteWordsOf(cluster, plan).map(
+      (word): NameUse => ({ kind: 'label-value', defines: false, ignoresCase: true, ...word }),
+    ),
   ];
 }
 

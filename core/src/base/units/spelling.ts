@@ -8,9 +8,10 @@ import { units } from './unit';
  * What a figure describes, where that decides the meaning of a short unit.
  * - `memory`: `64G` is 64 GiB, as memory is sold. Elsewhere a letter alone is decimal, as disks are sold.
  * - `network`: `10G` is 10 Gbit/s.
+ * - `link`: as `network`, but `100M` may be bits or bytes. A time without a unit probably lacks `ms`.
  * - `calendar`: `m` is a month. Elsewhere it is a minute.
  */
-export type FigureContext = 'memory' | 'network' | 'calendar';
+export type FigureContext = 'memory' | 'network' | 'link' | 'calendar';
 
 /** Matches a number and the text after it. */
 export const numberAndUnit = new RegExp(`^(${numberPattern.source})\\s*(.*)$`, 's');
@@ -129,10 +130,18 @@ function standardUnit(unit: string, dimension: DimensionName, context: FigureCon
     : standard.replace(/^[a-z]{3}\b/i, (currency) => currency.toUpperCase());
 }
 
-/** Returns the unit of a rate that is clearly in bits: `Mbps`, `Gb/s`, and for a network also `10G` and `25GbE`. */
+/**
+ * Returns the unit of a rate that is clearly in bits: `Mbps`, `Gb/s`, and for a network also `10G` and `25GbE`. A
+ * machine's `100M` is its Ethernet port, but a link's may as well be what a copy over it achieved in bytes.
+ */
 function bitRateUnit(unit: string, context: FigureContext | undefined): string | undefined {
-  const pattern = context === 'network' ? /^(?:[MG]b\/s|[MGmg](?:bps|bit|b[Ee])?)$/ : /^[MG]b(?:ps|\/s)$/;
+  if (context === 'link' && /^m$/i.test(unit)) return undefined;
+  const pattern = isOfNetwork(context) ? /^(?:[MG]b\/s|[MGmg](?:bps|bit|b[Ee])?)$/ : /^[MG]b(?:ps|\/s)$/;
   return pattern.test(unit) ? `${unit.charAt(0).toUpperCase()}bit/s` : undefined;
+}
+
+function isOfNetwork(context: FigureContext | undefined): boolean {
+  return context === 'network' || context === 'link';
 }
 
 function standardWord(word: string, context: FigureContext | undefined): string {
@@ -146,7 +155,7 @@ function standardWord(word: string, context: FigureContext | undefined): string 
 function sizeUnit(word: string, context: FigureContext | undefined): string | undefined {
   const [, letter, binary, byte] = /^([kmgtp])(i)?(b)?$/i.exec(word) ?? [];
   if (units.get(word)?.family !== undefined) return word;
-  if (letter === undefined || /^[A-Z]b$/.test(word) || (context === 'network' && !binary)) return undefined;
+  if (letter === undefined || /^[A-Z]b$/.test(word) || (isOfNetwork(context) && !binary)) return undefined;
   const isBinary = binary !== undefined || (byte === undefined && context === 'memory');
   return `${letter.toUpperCase()}${isBinary ? 'iB' : 'B'}`;
 }

@@ -41,6 +41,8 @@ const currencyBySign: Readonly<Record<string, string>> = {
   '₴': 'UAH',
 };
 
+const prefixOf = (unit: string) => unit.charAt(0).toUpperCase().replace('K', 'k');
+
 /** Returns the units that a wrong or missing unit may stand for. */
 function likelyUnits(
   unit: string,
@@ -48,6 +50,9 @@ function likelyUnits(
   context: FigureContext | undefined,
 ): readonly string[] {
   const knownUnits: readonly string[] = dimensions[dimension].units;
+  if (context === 'link' && dimension === 'duration' && unit === '') return ['ms'];
+  if (context === 'link' && dimension === 'byteRate' && /^(?:m|k|kb|kbps|t)?$/i.test(unit))
+    return unit === '' ? ['Mbit/s', 'Gbit/s'] : ['bit/s', 'B/s'].map((end) => prefixOf(unit) + end);
   if (unit === '') {
     if (dimension === 'bytes') return context === 'memory' ? ['GiB'] : ['GB', 'GiB'];
     return dimension === 'duration' && context === 'calendar' ? ['months', 'years'] : knownUnits.slice(0, 2);

@@ -22,6 +22,7 @@ import {
 import type { Cursor } from '../cursor/cursor';
 import { cursorAt } from '../cursor/find';
 import { planCompletions } from './formulas';
+import { siteOffers } from './links';
 
 const messages = {
   workload: tr('data, its growth, queries'),
@@ -47,9 +48,10 @@ export function planOffers(
   const general = planCompletions(text, offset, language);
   const cursor = cursorAt(text, offset);
   if (cursor === undefined) return general;
-  const fromCluster = offersAt(cursor, cluster, language).map((offer) =>
-    completionOf(offer, { from: cursor.from, to: offset }),
-  );
+  const fromCluster = [
+    ...offersAt(cursor, cluster, language),
+    ...(cluster ? siteOffers(text, cursor, cluster, language) : []),
+  ].map((offer) => completionOf(offer, { from: cursor.from, to: offset }));
   const offeredLabels = new Set(fromCluster.map(({ label }) => label));
   // Hide the schema's example if the cluster supplies values. Once a number is typed, its units are still needed.
   const hidesExample = fromCluster.length > 0 && cursor.side === 'value' && cursor.typed === '';

@@ -6,6 +6,7 @@ import type { Result } from '../../base/result';
 import { flowText } from '../../base/text/edit/render';
 import { asMap, asSequence } from '../../base/text/tree/walk';
 import { newItem, type PlanEntry, planNodeAt } from '../../input/formats/plan/entries';
+import type { PlannedLink } from '../../input/formats/plan/plan';
 import { typedEntry } from '../../input/formats/plan/typed';
 import { linkNamed } from '../../model/network/link-names';
 import type { Proposal } from '../../workspace/proposal/proposal';
@@ -60,22 +61,30 @@ export function linkTitle(edit: LinkEdit): Message {
   return message(titles.link, { between: edit.between.replace(':', ' – '), values: joined(values, 'comma') });
 }
 
+function itemsOf({ plan }: Proposal) {
+  return asSequence(planNodeAt(plan?.root, listPath))?.items ?? [];
+}
+
+/** Returns the path of an entry in the proposal's plan file, or that of a new entry if the file does not have it. */
+export function pathOfEntry(proposal: Proposal, entry: PlannedLink | undefined): PlanEntry['path'] {
+  const index = itemsOf(proposal).findIndex((item) => entry !== undefined && asMap(item) === entry.at);
+  return [...listPath, index < 0 ? newItem : index];
+}
+
 export function link(proposal: Proposal, edit: LinkEdit): Result<Proposal> {
   const named = linkNamed(described(proposal).network, edit.between);
   if (!named.ok) return named;
   const { between, entry } = named.result;
-  const items = asSequence(planNodeAt(proposal.plan?.root, listPath))?.items ?? [];
-  const index = items.findIndex((item) => entry !== undefined && asMap(item) === entry.at);
-  const path = [...listPath, index < 0 ? newItem : index];
+  const path = pathOfEntry(proposal, entry);
   const figures = figureKeys.flatMap((key) => (edit[key] === undefined ? [] : { key, yaml: edit[key] }));
   const writing = (pairs: readonly { key: string; yaml: string }[]): PlanEntry[] =>
     pairs.map(({ key, yaml }) => ({ path: [...path, key], yaml }));
   const keepsFigure = figureKeys.some((key) => edit[key] ?? entry?.[key]);
-  if (index >= 0)
+  if (path.at(-1) !== newItem)
     return changed(proposal, { entries: keepsFigure ? writing(figures) : [{ path, yaml: '' }] });
   if (!keepsFigure) return changed(proposal, {});
   const pairs = [{ key: 'between', yaml: flowText(between) }, ...figures.filter(({ yaml }) => yaml !== '')];
   const oneLine = { path, yaml: `{ ${pairs.map(({ key, yaml }) => `${key}: ${yaml}`).join(', ')} }` };
   // A new entry is written like the one before it.
-  return changed(proposal, { entries: asMap(items.at(-1))?.flow ? [oneLine] : writing(pairs) });
+  return changed(proposal, { entries: asMap(itemsOf(proposal).at(-1))?.flow ? [oneLine] : writing(pairs) });
 }

@@ -28,6 +28,7 @@ import { replace } from './replace';
 import { replicas } from './replicas';
 import { set } from './set';
 import { withoutStaleComments } from './stale-comments';
+import { withoutStaleLinks } from './stale-links';
 import { changed, described, inTurn, type Step } from './steps';
 import { storesPerMachine } from './stores-per-machine';
 import { tiflashS3 } from './tiflash-s3';
@@ -107,6 +108,7 @@ export function withEdit(proposal: Proposal, edit: ClusterEdit, language: Langua
     withRenewedRules,
     withFarTimeouts(proposal),
     withoutStaleComments(proposal),
+    withoutStaleLinks(proposal),
     renewingScript(proposal, language),
   )(proposal);
   if (!after.ok) return after;

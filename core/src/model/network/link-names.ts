@@ -40,7 +40,7 @@ export function intendedEnd(sites: readonly Site[], name: string, other = ''): s
 }
 
 /** Returns the ends of an entry that name no site. */
-export function unknownEnds(sites: readonly Site[], { entry }: Pick<UnusedEntry, 'entry'>) {
+export function unknownEnds(sites: readonly Site[], entry: UnusedEntry['entry']) {
   return entry.between.filter(({ value }) => endNamed(sites, value).sites.length === 0);
 }
 

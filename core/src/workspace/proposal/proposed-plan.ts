@@ -1,16 +1,17 @@
 /** Joins the plan of a proposal with the plan of today's cluster. */
 
-import { find } from '../../base/text/tree/walk';
+import { find, mapAt } from '../../base/text/tree/walk';
 import type { Interval } from '../../base/units/quantity';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { Sourced } from '../../input/cluster/source';
-import type { Hardware, Plan } from '../../input/formats/plan/plan';
+import type { Hardware, Plan, PlannedLink } from '../../input/formats/plan/plan';
 import { scaled } from '../../model/sizing/intervals';
 
 /**
  * Returns the plan that applies to a proposed cluster. Without a plan of its own, that is today's. Its own plan keeps
  * each key of today's workload and measurements that it does not state. The plan of a scale-out file is a part like that
- * file, so it also keeps each objective, each figure of hardware and each other section that it lacks.
+ * file, so it also keeps each objective, each figure of hardware or of the network, and each other section that it lacks.
+ * Any other plan keeps today's links unless it has the key `network.links`.
  */
 export function proposedPlan(
   todays: Plan | undefined,
@@ -32,7 +33,13 @@ export function proposedPlan(
     ...(todays.triesQps && { triesQps: todays.triesQps }),
     unread: own.path === todays.path ? own.unread : [...own.unread, ...todays.unread.filter(isOfLoad)],
   };
-  if (kind !== 'tiup-scale-out') return { ...own, ...load };
+  if (kind !== 'tiup-scale-out') {
+    if (find(mapAt(own.root, 'network'), 'links')) return { ...own, ...load };
+    const unread = [
+      ...new Set([...load.unread, ...todays.unread.filter(({ key }) => key.startsWith('network.links'))]),
+    ];
+    return { ...own, ...load, unread, network: { ...own.network, links: todays.network.links } };
+  }
   const statedSections = Object.entries(own).filter(([section]) => find(own.root, section) !== undefined);
   return {
     ...todays,
@@ -44,6 +51,11 @@ export function proposedPlan(
     objectives: { ...todays.objectives, ...own.objectives },
     hardware: joinedHardware(todays.hardware, own.hardware),
     hosts: joinedHardware(todays.hosts, own.hosts),
+    network: {
+      ...todays.network,
+      ...own.network,
+      links: joinedLinks(todays.network.links, own.network.links),
+    },
     unread: [...new Set([...own.unread, ...todays.unread])],
   };
 }
@@ -90,6 +102,17 @@ function joinedHardware<Entry extends Hardware>(
     joined.set(name, { ...entry, ...todays.get(name), ...Object.fromEntries(stated) });
   }
   return joined;
+}
+
+/** Joins the links of two plans. If both have an entry for the same ends, each figure of `own` replaces today's. */
+function joinedLinks(todays: readonly PlannedLink[], own: readonly PlannedLink[]): PlannedLink[] {
+  const endsOf = ({ between }: PlannedLink) =>
+    JSON.stringify(between.map(({ value }) => value.toLowerCase()).sort());
+  const sameAs = (link: PlannedLink) => (other: PlannedLink) => endsOf(other) === endsOf(link);
+  return [
+    ...own.map((link) => ({ ...todays.find(sameAs(link)), ...link })),
+    ...todays.filter((link) => !own.some(sameAs(link))),
+  ];
 }
 
 /** Returns the days that belong to the load of a plan. */

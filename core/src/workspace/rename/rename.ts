@@ -9,11 +9,16 @@ import { isValidNameFor, type NameUse, namesAround, renameEdit, sameName } from 
 import type { Workspace } from '../workspace';
 import { isAddress, isUseOfMachine, machineEdits } from './machine';
 import { renameRefusal } from './refusal';
+import { widensLink } from './site-names';
 
 const badName = tr('“{name}” cannot be a name here');
 
 const badAddress = tr(
   '“{name}” is neither a whole IP address nor a host name. Give one of these, without a port.',
+);
+
+const widenedLink = tr(
+  'Another site or region is named “{name}” too, so an entry of `network.links` would join other sites than it does now. Choose another name.',
 );
 
 export const takenName = tr('The cluster has “{name}” already. Choose a name that is not in use.');
@@ -49,6 +54,13 @@ export function renamingOf(use: NameUse, cluster: Cluster, workspace: Workspace)
     if (isMachine && !isAddress(name)) return refused(badAddress, { name });
     if (!isMachine && !isValidNameFor(use.kind, name)) return refused(badName, { name });
     if (isNewMachine && isTaken(name)) return refused(takenName, { name });
+    // Two values of one label may be merged. A repeated pair or equal ends then get a finding.
+    if (
+      use.kind === 'label-value' &&
+      !isTaken(name) &&
+      widensLink(cluster, workspace.plans.get(cluster), use.name, name)
+    )
+      return refused(widenedLink, { name });
     return checkEdits(
       isMachine ? machineEdits(cluster, uses, use.name, name) : uses.flatMap((one) => renameEdit(one, name)),
       workspace.files.map(({ parsed }) => parsed),

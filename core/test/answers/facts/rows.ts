@@ -167,6 +167,7 @@ const goals: Rows = {
   'backups.log': { to: '1 year', beside: { 'prices.s3': '1 USD/GB/month', 'backups.snapshots': 1 }, up: ['size.cost', 'design.cost'] },
 };
 
+const link = { 'network.links[].between': ['z1', 'z2'] };
 const schedule = { ...inTiflash, 'schedule.computeNodes': [{ hours: '0-1', replicas: 10 }] };
 
 // biome-ignore format: One row a line is easier to check.
@@ -174,6 +175,9 @@ const surroundings: Rows = {
   'network.host': { to: '1 s', beside: p99, up: latency },
   'network.zone': { to: '1 s', beside: p99, up: latency },
   'network.region': { to: '1 s', beside: { ...p99, 'objectives.survive': 'region' }, layout: 'in regions', up: latency },
+  'network.links[].between[]': { from: 'z9', to: 'z2', beside: { ...p99, 'network.links': [{ between: ['z9', 'z1'], roundTrip: '1 s' }] }, up: ['size.figure:latency.p99'] },
+  'network.links[].roundTrip': { from: '1 ms', to: '1 s', beside: { ...p99, ...link }, up: ['size.figure:latency.p99', ...shortage] },
+  'network.links[].bandwidth': { from: '100 Gbit/s', to: '1 Mbit/s', beside: link, up: ['size.trouble'] },
   'network.bandwidth': [
     { to: '10 Mbit/s', up: ['design.cost', ...overload], down: ['simulate.written'] },
     { to: '10 Mbit/s', beside: noQueries, up: ['size.figure:restore.time', ...copying] },

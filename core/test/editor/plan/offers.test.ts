@@ -41,6 +41,17 @@ describe('completion in a plan, from its topology', () => {
     ['hardware: { tidb: { memory: |', ['48 GB · recommended by TiDB’s documentation']],
     ['hardware: { tidb: { memory: 8|', ['48 GB · recommended by TiDB’s documentation', '8 GB', '8 TB']],
     ['workload:\n  data: 500|', ['500 GB', '500 TB', '500 MB']],
+    ['workload:\n  zone: |', ['z1', 'z2']],
+    ['network:\n  links:\n    - between: [|', ['z1', 'z2']],
+    ['network:\n  links:\n    - { between: [z1, |] }', ['z1', 'z2']],
+    ['network:\n  links:\n    - between:\n        - |', ['z1', 'z2']],
+    ['network:\n  links:\n    - between: |', ['[…, …]']],
+    [
+      'network:\n  links:\n    - |',
+      ['between … · the round trip and the bandwidth between two sites', 'between · [east, west]'],
+    ],
+    ['network:\n  links:\n    |', ['between … · the round trip and the bandwidth between two sites']],
+    ['network:\n  |', ['links … · the round trip and the bandwidth between two sites', 'host · 0.2 ms']],
     ['version: |', ltsReleases.slice(0, 2)],
   ];
   for (const [plan, offered] of rows) {

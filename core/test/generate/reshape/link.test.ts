@@ -78,6 +78,25 @@ describe('the edit `link`', () => {
     assert.match(after.ok ? '' : render(after.problem, 'en'), /only one site/);
   });
 
+  const link = (ends: string) => `    - { between: [${ends}], roundTrip: 2 ms }\n`;
+  const followers = [
+    ['rename z1 fra', link('Z1, z2') + link('near, far3'), link('fra, z2') + link('near, far3')],
+    ['rename near eu', link('z1, z2') + link('near, far3'), link('z1, z2') + link('eu, far3')],
+    ['rename z1 no', link('z1, z2'), link('"no", z2')],
+    [
+      'remove zone=z3',
+      link('z1, z3') + link('z1, z2') + link('near, far3') + link('z1, typo'),
+      link('z1, z2') + link('z1, typo'),
+    ],
+  ] as const;
+  for (const [edit, before, after] of followers)
+    it(`follows ${edit}`, () => assert.equal(planAfter(list + before, edit), list + after));
+
+  it('keeps a zone from taking a name that would widen its link', () => {
+    const after = tryEdits(withPlan(list + link('z1, z3')), ['rename z1 near']);
+    assert.match(after.ok ? '' : render(after.problem, 'en'), /would join other sites/);
+  });
+
   it('has a title', () => {
     const edit = parseEdit('link east:west roundTrip=30ms bandwidth=none');
     assert.equal(

@@ -73,7 +73,7 @@ export const simulate: Command = {
       type: 'text',
       placeholder: 'DOMAIN',
       about: tr(
-        'what fails, coarse to fine: zone=z1/host=h2, machine=ADDR, store=ADDR:PORT, pd=NAME or pd=ADDR:PORT, tidb=ADDR:PORT, s3; separate several with commas',
+        'what fails, coarse to fine: zone=z1/host=h2, machine=ADDR, store=ADDR:PORT, pd=NAME or pd=ADDR:PORT, tidb=ADDR:PORT, s3, link=A:B; separate several with commas',
       ),
     },
     timeFlag('for', tr('how long it lasts (default: forever)')),

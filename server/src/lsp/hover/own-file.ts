@@ -2,8 +2,8 @@
 
 import type { CancellationToken, Position } from 'vscode-languageserver';
 import { sizeFigures } from '#core/answers';
-import { formatIn } from '#core/base';
-import { growing, type Hover, type Passage, passage, planValueHover } from '#core/editor';
+import { absolute, formatIn } from '#core/base';
+import { growing, type Hover, linkHover, type Passage, passage, planValueHover } from '#core/editor';
 import { type JudgedObjective, judgedObjectives } from '#core/input';
 import type { ObjectiveCost } from '#core/model';
 import { describeCluster } from '#core/model';
@@ -82,7 +82,7 @@ async function objectiveCostParagraphs(
 async function clusterEffectParagraphs(
   session: Session,
   document: OpenDocument,
-  { schemaKey: hoveredKey }: Hover,
+  { at, schemaKey: hoveredKey }: Hover,
   token: CancellationToken,
 ): Promise<string[]> {
   const { analysis } = session.documents.read(document);
@@ -92,7 +92,10 @@ async function clusterEffectParagraphs(
   const verdictParagraphs =
     objective === undefined ? [] : await objectiveVerdictParagraphs(session, document, objective, token);
   const language = languageOf(session, document.uri);
-  const size = sizeFigures(describeCluster(cluster, agedTo(analysis, analysis.today).plans.get(cluster)), {
+  const described = describeCluster(cluster, agedTo(analysis, analysis.today).plans.get(cluster));
+  if (hoveredKey.key.startsWith('network.links[]'))
+    return linkHover(described.network, absolute(at).from, language).map(escapeKeepingBullets);
+  const size = sizeFigures(described, {
     language,
     today: analysis.today,
   });

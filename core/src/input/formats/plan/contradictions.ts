@@ -36,7 +36,11 @@ export function checkContradictions(plan: Plan, codes: Codes): Finding[] {
   if (
     zone?.at &&
     zones.length > 0 &&
-    !zones.some((siteZone) => siteZone.toLowerCase() === zone.value.toLowerCase())
+    !sites.some((site) =>
+      [site.zone, site.region, `${site.region}/${site.zone}`].some(
+        (name) => name?.toLowerCase() === zone.value.toLowerCase(),
+      ),
+    )
   )
     findings.push(
       schemaError(codes.value, zone.at, messages.unknownZone, { zone: zone.value, zones: zones.join(', ') }),

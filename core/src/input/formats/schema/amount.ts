@@ -114,7 +114,11 @@ function problemFinding(
   if (example !== undefined)
     return schemaError(codes.quantity, node, messages.rows, { text: node.text, example });
   const code = problem.kind === 'wrong-dimension' ? codes.dimension : codes.quantity;
-  const { template, args } = problemMessage(problem, type.dimension);
+  const [bits, bytes] = problem.suggestions;
+  const { template, args } =
+    type.context === 'link' && bits?.endsWith('bit/s') && bytes?.endsWith('B/s')
+      ? message(messages.bitsOrBytes, { text: node.text, bits, bytes })
+      : problemMessage(problem, type.dimension);
   return {
     ...schemaError(code, node, template, args),
     fixes: problem.suggestions.map((text) => fixTo(node, text)),

@@ -96,10 +96,20 @@ export interface KeySpec {
 /**
  * A group of conditions that depend on a key. Each of `nodes`, `memory`, `load`, `capacity` and `service` includes the
  * one before it. `future` is `capacity` in the answers that look ahead. The others are objectives, and `latency` is both
- * `p99` and `rto`.
+ * `p99` and `rto`. `links` is `latency` and what a link's bandwidth limits.
  */
 export type Decided =
-  'nodes' | 'memory' | 'load' | 'capacity' | 'service' | 'future' | 'latency' | 'p99' | 'rpo' | 'rto';
+  | 'nodes'
+  | 'memory'
+  | 'load'
+  | 'capacity'
+  | 'service'
+  | 'future'
+  | 'links'
+  | 'latency'
+  | 'p99'
+  | 'rpo'
+  | 'rto';
 
 /** A node of the tree of key specifications. Validation walks this tree in parallel with the YAML tree of a file. */
 export interface KeyNode {

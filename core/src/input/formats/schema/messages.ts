@@ -75,6 +75,7 @@ export const messages = {
   rows: tr(
     'How large is a row with its indexes? Multiply “{text}” by that size. With rows of 1 kB, write “{example}”',
   ),
+  bitsOrBytes: tr('Is “{text}” in bits or in bytes? Write “{bits}” or “{bytes}”'),
   ambiguous: tr('“{text}” is read as {used}, but may mean {other}. Write one of these'),
   splitNumber: tr('Inside braces, YAML ends the value at the comma of “{text}”. Write it without a comma'),
   onlyUsd: tr('“{text}” is not in USD. Only the keys of `prices` take other currencies'),
@@ -100,6 +101,7 @@ export const messages = {
   badComparison: tr('“{text}” is not an expectation; write an operator and a value, such as "< {example}"'),
   wantedMap: tr('{where} must be a map of keys and values'),
   wantedList: tr('{where} must be a list (“- …” or “[…]”)'),
+  wantedItems: tr('{where} must be a list. Write `{list}`'),
   wantedScalar: tr('{where} must be one value, not a map or list'),
   empty: tr('“{key}” has no value; an example: {example}'),
 } as const;

@@ -5,6 +5,7 @@
 
 import type { Finding } from '../../../base/findings/finding';
 import { fixTo } from '../../../base/findings/finding';
+import { flowText } from '../../../base/text/edit/render';
 import type { MapNode, Pair, Place, ScalarNode, YamlNode } from '../../../base/text/tree/node';
 import { asMap, entries, resolve } from '../../../base/text/tree/walk';
 import { dimensions } from '../../../base/units/dimension';
@@ -92,8 +93,7 @@ export function validateValue(
     case 'list':
       if (resolved.kind === 'scalar' && type.words !== undefined)
         return type.words.includes(resolved.text) ? [] : [badWordError(resolved, type.words, codes)];
-      if (resolved.kind !== 'sequence')
-        return [schemaError(codes.type, resolved, messages.wantedList, { where: key })];
+      if (resolved.kind !== 'sequence') return [noListError(resolved, keyNode, codes, key)];
       return resolved.items.flatMap((item) =>
         keyNode.item ? validateValue(pair, item, keyNode.item, codes) : [],
       );
@@ -103,6 +103,21 @@ export function validateValue(
     default:
       return validateScalar(resolved, type, keyNode, codes, key);
   }
+}
+
+/** Reports a value that is no list. If it has several names, as `east:west` has, the fix makes a list of them. */
+function noListError(value: YamlNode, { item }: KeyNode, codes: Codes, where: string): Finding {
+  const isOfNames =
+    value.kind === 'scalar' &&
+    item?.spec?.type.kind === 'text' &&
+    /^(?:plain|single|double)$/.test(value.style);
+  const names = isOfNames ? value.text.split(/ - |<?->|[\s,:，、：–↔]/).filter(Boolean) : [];
+  if (names.length < 2) return schemaError(codes.type, value, messages.wantedList, { where });
+  const list = flowText(names);
+  return {
+    ...schemaError(codes.type, value, messages.wantedItems, { where, list }),
+    fixes: [fixTo(value, list)],
+  };
 }
 
 type ScalarType = Exclude<ValueType, { readonly kind: 'quantity' | 'map' | 'list' | 'formula' | 'any' }>;

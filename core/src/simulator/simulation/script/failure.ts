@@ -13,6 +13,7 @@ import { guessedMachines } from '../../../model/description/nodes';
 import { holdsRegions } from '../../../model/description/stores';
 import { goesDownWhenFull } from '../../../model/disks/account/limits';
 import { isBucket } from '../../../model/results/bucket';
+import { sidesOfLink } from './cut-link';
 import { noPlannedWrites } from './data-change';
 import { defaultGrowthMs, type Failure, nodesIn, type Script, silences } from './script';
 
@@ -71,16 +72,32 @@ export function failureScript(cluster: Description, request: OneFailure): Result
   const script = { start: cluster, cluster, untilMs, expectations: [], seed, regions, ...writing };
   if (fail === '' && request.writes === true)
     return { ok: true, result: { ...script, steps: [], untilMs: untilMs ?? defaultGrowthMs } };
-  const failure = failureStep(cluster, fail, modes[how], goesDownWhenFull(cluster));
+  const sides = sidesOfLink(cluster, fail, (request.how ?? 'partition') === 'partition');
+  if (sides?.ok === false) return sides;
+  const failure = sides
+    ? cutStep(cluster, sides.result)
+    : failureStep(cluster, fail, modes[how], goesDownWhenFull(cluster));
   if (!failure.ok) return failure;
-  const { named: nodes, domains } = failure.result;
+  const { named: nodes, domains, subject } = failure.result;
   const hasBucket = domains.some(isBucket);
   const heals =
-    healsMs === undefined ? [] : [{ kind: 'heal', atMs: healsMs, subject: fail, nodes, hasBucket } as const];
+    healsMs === undefined ? [] : [{ kind: 'heal', atMs: healsMs, subject, nodes, hasBucket } as const];
   return {
     ok: true,
     result: { ...script, steps: [failure.result, ...heals] },
   };
+}
+
+/** Returns the partition between two sides. If it splits the cluster in two, its subject is the side that is cut off. */
+function cutStep(
+  layout: Layout,
+  { from, to }: { readonly from: string; readonly to: string },
+): Result<Failure> {
+  const how = { kind: 'partition', oneWay: false, from, to } as const;
+  const step = failureStep(layout, from, how, false);
+  const isFromAffected =
+    !step.ok || step.result.named.some((node) => nodesIn(step.result.domains).includes(node));
+  return isFromAffected ? step : failureStep(layout, to, how, false);
 }
 
 /**

@@ -101,6 +101,8 @@ export const machineKeySpecs: readonly KeySpec[] = [
   },
 ];
 
+const roundTripType = { ...durationUpTo('1 min'), context: 'link' } as const;
+
 export const networkKeySpecs: readonly KeySpec[] = [
   {
     path: 'network',
@@ -110,19 +112,19 @@ export const networkKeySpecs: readonly KeySpec[] = [
   },
   {
     path: 'network.host',
-    type: durationUpTo('1 min'),
+    type: roundTripType,
     description: tr('Round-trip time between machines of one zone.'),
     example: '0.2 ms',
   },
   {
     path: 'network.zone',
-    type: durationUpTo('1 min'),
+    type: roundTripType,
     description: tr('Round-trip time between zones.'),
     example: '1 ms',
   },
   {
     path: 'network.region',
-    type: durationUpTo('1 min'),
+    type: roundTripType,
     description: tr('Round-trip time between geographic regions.'),
     example: '30 ms',
   },
@@ -137,17 +139,19 @@ export const networkKeySpecs: readonly KeySpec[] = [
     path: 'network.links',
     type: { kind: 'list' },
     description: tr('The links between sites that differ from `network.zone` and `network.region`.'),
+    decides: 'links',
   },
   {
     path: 'network.links[]',
     type: { kind: 'map' },
     description: tr('One link. All zones of two regions share the link between those regions.'),
-    requiredKeys: ['between'],
+    requiredKeys: ['between', 'roundTrip|bandwidth'],
   },
   {
     path: 'network.links[].between',
     type: { kind: 'list' },
     description: tr('The two regions, zones or data centers that the link joins.'),
+    example: '[east, west]',
   },
   {
     path: 'network.links[].between[]',
@@ -157,13 +161,14 @@ export const networkKeySpecs: readonly KeySpec[] = [
   },
   {
     path: 'network.links[].roundTrip',
-    type: durationUpTo('1 min'),
+    type: roundTripType,
     description: tr('Round-trip time of the link.'),
     example: '30 ms',
+    decides: 'latency',
   },
   {
     path: 'network.links[].bandwidth',
-    type: { ...byteRateType, context: 'network' },
+    type: { ...byteRateType, min: '1 kbit/s', context: 'link' },
     description: tr('Bandwidth of the link in each direction.'),
     example: '1 Gbit/s',
   },

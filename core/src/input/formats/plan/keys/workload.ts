@@ -193,9 +193,9 @@ const dataAndQueryKeys: readonly KeySpec[] = [
   },
   {
     path: 'workload.zone',
-    type: { kind: 'text', pattern: /^[A-Za-z0-9][-A-Za-z0-9_.]*$/ },
+    type: { kind: 'text', pattern: /^[A-Za-z0-9][-A-Za-z0-9_./]*$/ },
     description: tr(
-      'The zone in which the application runs. It uses the TiDB servers there while any is up, and `design` keeps the leaders there.',
+      'The zone, data center or region in which the application runs. It uses the TiDB servers there while any is up, and `design` keeps the leaders there.',
     ),
     example: 'z1',
   },

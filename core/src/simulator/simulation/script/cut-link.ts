@@ -1,0 +1,44 @@
+/** Turns the failure `link=A:B` into the partition between A and B. */
+
+import { tr } from '../../../base/messages/message';
+import { type Result, refused } from '../../../base/result';
+import type { Description } from '../../../model/description/describe';
+import { resolveFailure } from '../../../model/description/failures/failure-domain';
+import { linkNamed } from '../../../model/network/link-names';
+import { byName, type Site } from '../../../model/network/sites';
+
+const alone = tr('A link can only be cut by itself. Name one link, and leave out how it fails.');
+
+const linkPattern = /(?:^|,)\s*link\s*=/i;
+
+/**
+ * Returns the two sides of the link that `fail` names, as failure domains. Returns undefined if it names no link.
+ * `isCut` is false if the user asked for another kind of failure than a partition.
+ */
+export function sidesOfLink(
+  cluster: Description,
+  fail: string,
+  isCut: boolean,
+): Result<{ readonly from: string; readonly to: string }> | undefined {
+  // A cluster may have a label of that name.
+  if (!linkPattern.test(fail) || resolveFailure(cluster, fail).ok) return undefined;
+  if (!isCut || /=.*=|,.*=/.test(fail)) return refused(alone);
+  const link = linkNamed(cluster.network, fail.replace(linkPattern, ''));
+  if (!link.ok) return link;
+  const { between, ends } = link.result;
+  // If a region has the other end in it, the link leads to the region's other sites.
+  const sideOf = (name: string, own: readonly Site[], others: readonly Site[]) =>
+    others.every((site) => own.includes(site))
+      ? own.flatMap((site) => (others.includes(site) ? [] : domainNamed(site, site.name))).join()
+      : [...new Set(own.map((site) => domainNamed(site, name)))].join();
+  return {
+    ok: true,
+    result: { from: sideOf(between[0], ...ends), to: sideOf(between[1], ends[1], ends[0]) },
+  };
+}
+
+/** Returns the failure domain that a name of a site means, such as `region=east` or `region=east/zone=z1`. */
+function domainNamed({ path }: Site, name: string): string {
+  const label = [...path].find(([, value]) => byName(value, name) === 0);
+  return (label ? [label] : [...path]).map((step) => step.join('=')).join('/');
+}
