@@ -25,11 +25,17 @@ export {
   isEqualRow,
   pendingFigure,
 } from './summaries/compare';
+export { compareWaits } from './summaries/compare/waits';
 export { type DesignSummaryOptions, designSummary, machineSize, priceSourceText } from './summaries/design';
 export { purchaseNotes, serviceCosts } from './summaries/design/bill';
 export { diskFigures, diskNotes, repairNotes } from './summaries/design/disks';
 export { poolLines, poolList } from './summaries/design/pools';
-export { designComparisonFigures, designNames, designTitle } from './summaries/design-comparison';
+export {
+  designComparisonFigures,
+  designNames,
+  designTitle,
+  waitFigures,
+} from './summaries/design-comparison';
 export { diskContentsText } from './summaries/disk-contents/account';
 export { repairCell, repairNote, serviceCell } from './summaries/failure-cells';
 export { importSummary } from './summaries/import';

@@ -3,15 +3,15 @@
 import { formatIn, type Language, tr } from '../../base/messages/message';
 import { abbreviatedList } from '../../base/messages/name-lists';
 import { listOf, punctuation } from '../../base/messages/punctuation';
-import { printBytes, printMostBytes } from '../../base/units/print';
+import { printBytes, printMostBytes, printWait } from '../../base/units/print';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { unmodelledSettings } from '../../model/difference/unmodelled';
-import { type Network, networkOf, widestLevelAmong } from '../../model/network/network';
 import type { ComparedOption } from '../../model/results/proposal/compare-result';
 import { settingsRatio, unsizedRatio } from '../../model/results/proposal/space-ratio';
 import { leastSpaceFactor, printFactor, settingNames } from '../../model/results/size/space-settings';
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
 import { differencesOf } from './differences';
+import { revealedWaits } from './latency';
 import { differingKeys } from './one-goal';
 import type { OptionFigures } from './option';
 import type { Weighed } from './weighed';
@@ -33,7 +33,9 @@ const messages = {
   ),
   unmodelled: tr('The figures do not show the effect of {keys}, which Regionwise does not model.'),
   price: tr('{name}: {headline}'),
-  farCommits: tr('While a zone of the main city is down, commits may have to wait for the far city.'),
+  restated: tr(
+    'Today’s files do not state these round trips. With them, a write waits {time} today, and gains and drawbacks count from there.',
+  ),
 };
 
 interface Side {
@@ -55,9 +57,14 @@ export function againstToday(
   const format = formatIn(language);
   const before = describeCluster(today.opened.cluster, today.opened.plan);
   const after = describeCluster(option.opened.cluster, option.opened.plan);
+  const revealed = revealedWaits(before, after);
+  // Without a p99, the table has a row on latency only if sites are far apart.
   const hidesDistances =
-    today.figures.writeMs !== null &&
-    (showsWiderDistances(before, after) || statesAssumedTrip(before, after));
+    revealed !== undefined &&
+    (today.figures.writeMs !== null || [today, option].some(({ figures }) => figures.distantSites));
+  const distanceNote = revealed?.waits
+    ? format(messages.restated, { time: printWait(revealed.waits.writeMs) })
+    : format(messages.distances);
   const keys = differingKeys(today.opened.plan?.workload, option.opened.plan?.workload).filter(
     (key) => key !== 'dataFrom',
   );
@@ -68,10 +75,7 @@ export function againstToday(
     removed: machinesOnlyIn(before, after),
     ...(hidesDistances && { revealsDistances: true }),
     ...(unmodelled.length > 0 && { unmodelled }),
-    found: differencesOf(
-      { ...today.figures, ...(hidesDistances && { writeMs: null, readMs: null }) },
-      option.figures,
-    ),
+    found: differencesOf({ ...today.figures, ...revealed }, option.figures),
     notes: [
       ...(unmodelled.length > 0 ? [format(messages.unmodelled, { keys: abbreviatedList(unmodelled) })] : []),
       ...spaceNotes(today, option, language),
@@ -79,8 +83,7 @@ export function againstToday(
         ? [format(messages.price, { name: option.name, headline: repairPrice })]
         : []),
       ...(keys.length > 0 ? [format(messages.workload, { name: option.name, keys: listOf(keys) })] : []),
-      ...(hidesDistances ? [format(messages.distances)] : []),
-      ...(hasFarMinority(after) && !hasFarMinority(before) ? [format(messages.farCommits)] : []),
+      ...(hidesDistances ? [distanceNote] : []),
     ],
   };
 }
@@ -122,33 +125,4 @@ function machinesOnlyIn(one: Description, other: Description): number {
     new Set(nodes.map(({ id, machineName }) => (isKubernetes ? id : machineName)));
   const known = namesIn(other);
   return [...namesIn(one)].filter((name) => !known.has(name)).length;
-}
-
-/** Returns true if the option shows that stores which run today are farther apart than today's files say. */
-function showsWiderDistances(before: Description, after: Description): boolean {
-  // A Pod keeps its name when it is replaced in another zone.
-  if (after.isKubernetes) return false;
-  const ids = new Set(before.nodes.flatMap(({ role, id }) => (role === 'tikv' ? id : [])));
-  const [stated, shown] = [before, after].map(({ network: { facts, sites } }) =>
-    widestLevelAmong(facts.nodes.filter(({ id }) => ids.has(id)).flatMap(sites.of)),
-  );
-  return shown !== stated && shown !== 'host' && stated !== 'region';
-}
-
-/** Returns true if the option states a round trip for which today's latency uses an assumed one. Knowing it is no gain. */
-function statesAssumedTrip({ network: { facts, sites, links } }: Description, after: Description): boolean {
-  const restated = networkOf({ ...facts, plan: after.source.plan });
-  const statedIn = (network: Pick<Network, 'sites' | 'links'>) =>
-    network.sites.all.flatMap((one) =>
-      network.sites.all.map((other) => !network.links.distance(one, other).isAssumed),
-    );
-  const known = statedIn({ sites, links });
-  return statedIn(restated).some((isStated, index) => isStated && !known[index]);
-}
-
-function hasFarMinority({ network }: Description): boolean {
-  return (
-    widestLevelAmong(network.sites.all) === 'region' &&
-    widestLevelAmong(network.leaders.map(({ site }) => site)) !== 'region'
-  );
 }

@@ -46,7 +46,7 @@ export function briefOf(
   const base = version && today.ok ? sideOf(today.result, options) : undefined;
   const { described, prospects } = own;
   const { subject } = described.demand;
-  const { notes = [], warnings = [] } = result.options[index] ?? {};
+  const { notes = [], warnings = [], distantSites } = result.options[index] ?? {};
   // The notes of the edits are about addresses, files and settings. They are for the person who makes the change.
   const editNotes = version ? notesOf(version, language) : [];
   const isCpuMeasured = (['tidb', 'tikv'] as const).every((role) =>
@@ -78,7 +78,7 @@ export function briefOf(
         prospects.survival.assumes,
         prospects.size.outcome.assumes,
         prospects.mostQps !== null && !isCpuMeasured && message(messages.benchmarks),
-        ...(prospects.writeMs ? roundTrips(described.network) : []),
+        ...(prospects.writeMs || distantSites ? roundTrips(described.network) : []),
         priceFacts(described).priceSource,
         unpriced > 0 && message(assumptionTexts.unpriced, { count: unpriced }),
       ].flatMap((one) => one || []),

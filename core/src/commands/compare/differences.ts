@@ -2,7 +2,7 @@
 
 import { formatIn, type Language, message, render, tr } from '../../base/messages/message';
 import { monthDays } from '../../base/units/day';
-import { printDuration, printShare } from '../../base/units/print';
+import { printShare } from '../../base/units/print';
 import { maxLimitSearchMonths } from '../../model/capacity/limit/deciding';
 import type { ComparedOption } from '../../model/results/proposal/compare-result';
 import { buysOnlyRepair, notableShare } from '../../model/results/proposal/room-text';
@@ -10,6 +10,7 @@ import { differsInSettings } from '../../model/results/proposal/space-ratio';
 import { componentNames, roleOf } from '../../model/sizing/components';
 import { harmSteps } from './harm';
 import { harmWords } from './harm-words';
+import { waitDifferences } from './latency';
 import type { OptionFigures } from './option';
 import { roomDifference } from './room-difference';
 import { synchronyDifference } from './store-loss';
@@ -27,8 +28,6 @@ const messages = {
   onlyUntil: tr('lasts only until {until}'),
   moreQps: tr('can serve {share} more QPS'),
   fewerQps: tr('can serve {share} fewer QPS'),
-  write: tr('writes in {time} instead of {before}'),
-  read: tr('reads in {time} instead of {before}'),
   cheaper: tr('costs {share} less'),
   dearer: tr('costs {share} more'),
 };
@@ -53,7 +52,7 @@ export function differencesOf(today: OptionFigures, option: OptionFigures): Weig
     ...capacity(today, option),
     componentsOnlyIn(option, today, true),
     componentsOnlyIn(today, option, false),
-    latency(today, option),
+    waitDifferences(today, option),
     cost(today, option),
   ];
   return [
@@ -184,22 +183,4 @@ function cost(today: OptionFigures, option: OptionFigures): Weighed | undefined 
       words: message(moved.rises ? messages.dearer : messages.cheaper, moved.args),
     }
   );
-}
-
-/** Reads are named only if they do not move with the writes. */
-function latency(today: OptionFigures, option: OptionFigures): Weighed[] {
-  const [write, read] = (['write', 'read'] as const).map((kind): Weighed | undefined => {
-    const [before = 0, after = 0] = [today, option].map((one) => one[`${kind}Ms`]?.mid);
-    const moved = movement(before, after);
-    const args = { time: printDuration(after), before: printDuration(before) };
-    return (
-      moved && {
-        what: 'latency',
-        isGain: !moved.rises,
-        ratio: moved.ratio,
-        words: message(messages[kind], args),
-      }
-    );
-  });
-  return [write ?? [], read && read.isGain !== write?.isGain ? read : []].flat();
 }

@@ -1,5 +1,6 @@
 /** Says in a few words what an edit does to a cluster. The figures and their words are those of `compare`. */
 
+import { waitSentences } from '../../answers/network/application-waits';
 import { advisedShapes } from '../../base/facts/hardware';
 import { formatIn, type Language, message, render, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
@@ -18,6 +19,7 @@ import type { OpenedCluster } from '../../workspace/proposal/proposal';
 import { proposalFor } from '../open-proposal';
 import { differencesOf, throughput } from './differences';
 import { isFatalAlone } from './harm';
+import { drawbacksToName, revealedWaits } from './latency';
 import { underBothGoals, withGoalOf } from './one-goal';
 import { type OptionFigures, quickFiguresOf } from './option';
 import type { Weighed } from './weighed';
@@ -47,7 +49,7 @@ export interface EditEffect {
 }
 
 /**
- * Returns what the `edited` cluster gains and loses in survival, room for data, QPS and cost. Returns undefined if that is
+ * Returns what the `edited` cluster gains and loses in survival, waits, room for data, QPS and cost. Returns undefined if that is
  * nothing. A new error hides all but fatal news, and that too if the file cannot be deployed.
  * `edited` must have no dumps. The figures of `today` are cached.
  */
@@ -74,13 +76,26 @@ export function* editEffect(
     countOf(before, 'tidb') === countOf(after, 'tidb')
       ? undefined
       : throughput(before.holds?.qps?.mid, after.holds?.qps?.mid);
-  const all = [...differences, ...(qps ? [qps] : []), ...(isFutile ? [noMoreRoom] : [])]
+  const named = drawbacksToName({
+    ...after,
+    gains: differences.filter(({ isGain }) => isGain),
+    drawbacks: differences.filter(({ isGain }) => !isGain),
+  });
+  // A wait that the edit only reveals is no drawback, so it never gives the mark.
+  const isRevealed = (one: Weighed | undefined) =>
+    one?.what === 'latency' && revealedWaits(describedOf(today), describedOf(option)) !== undefined;
+  const all = [
+    ...differences.filter((one) => one.isGain || named.includes(one)),
+    ...(qps ? [qps] : []),
+    ...(isFutile ? [noMoreRoom] : []),
+  ]
     .filter(({ what }) => what !== 'component')
     .sort((a, b) => rankOf(a) - rankOf(b) || Number(a.isGain) - Number(b.isGain));
-  const [first] = all;
+  const first = all.find((one) => !isRevealed(one));
   if (first === undefined || (newErrors.length > 0 && !isFatalNews(first))) return undefined;
-  const parts = partsOf(first, all);
-  const { kind } = dataUnitOf(describeCluster(option.cluster, option.plan).demand);
+  const [lead, second] = partsOf(first, all);
+  const parts: Parts = isRevealed(lead) ? [first, lead] : [lead, second];
+  const { kind } = dataUnitOf(describedOf(option).demand);
   return {
     status: statusOf(parts[0]),
     label: labelOf(parts, kind === 'sizeOnDisk', language),
@@ -98,13 +113,15 @@ export function* editEffect(
   };
 }
 
+const describedOf = ({ cluster, plan }: OpenedCluster) => describeCluster(cluster, plan);
+
 const noMoreRoom: Weighed = { what: 'capacity', isGain: false, words: message(messages.noMore) };
 
 function isFatalNews({ isGain, loss }: Weighed): boolean {
   return !isGain && isFatalAlone(loss);
 }
 
-/** The order of a hint is: destroyed data or stopped service, a shortage today, other survival, room, repair and cost. */
+/** The order of a hint is: destroyed data or stopped service, a shortage today, other survival, a wait, room, repair and cost. */
 function rankOf(one: Weighed): number {
   const { what, loss, isShortage } = one;
   const isRepair = loss?.harm === 'no-repair';
@@ -112,6 +129,7 @@ function rankOf(one: Weighed): number {
     isFatalNews(one),
     isShortage,
     what === 'survival' && !isRepair,
+    what === 'latency',
     what === 'capacity' && one !== noMoreRoom,
     isRepair,
     one === noMoreRoom,
@@ -152,7 +170,14 @@ function labelOf([lead, second]: Parts, isUnitOnDisk: boolean, language: Languag
     return `${statusMarks[statusOf(lead)]} ${texts.join(' · ')}`;
   };
   const both = second ? [lead, second] : [lead];
-  const labels = [print(both, isUnitOnDisk), print(both, false), print([lead], isUnitOnDisk)];
+  const { hint } = lead;
+  const briefLead = hint?.template.short && { ...lead, hint: message(hint.template.short, hint.args) };
+  const labels = [
+    print(both, isUnitOnDisk),
+    print(both, false),
+    ...(briefLead && second?.what === 'latency' ? [print([briefLead, second], false)] : []),
+    print([lead], isUnitOnDisk),
+  ];
   return labels.find((label) => width(label) <= maxHintColumns) ?? print([lead], false);
 }
 
@@ -189,6 +214,7 @@ function reasonsFor(
 ): string[] {
   const format = formatIn(language);
   if (what === 'cost') return [format(messages.cost, { cost: addedCostText(before, after, language) ?? 0 })];
+  if (what === 'latency') return waitSentences(after, language);
   const isAssumed = [before, after].some(({ holds }) => holds && assumesDisks(holds));
   const size = printBytes(advisedShapes.physical.tikv.diskBytes);
   return [after.holds?.limit ?? [], isAssumed ? format(messages.assumed, { size }) : []].flat();

@@ -7,13 +7,20 @@ import { statusMarks } from '../../model/results/outcome';
 import type { ComparedOption } from '../../model/results/proposal/compare-result';
 import type { HarmStep, Harms } from './harm';
 
+/** These hints take their short form if the label also names a wait. */
+const levelHint: Template = { ...tr('now survives a lost {level}'), short: tr('survives a {level}') };
+const dataHint: Template = {
+  ...tr('data now survives a lost {level}'),
+  short: tr('data survives a {level}'),
+};
+
 /** The first text follows the name of an option. The second stands alone in a hint. */
 type Texts = readonly [Template, Template];
 
 const gains = {
-  level: [tr('also survives any one {level}'), tr('now survives a lost {level}')],
-  data: [tr('keeps its data if one {level} is lost'), tr('data now survives a lost {level}')],
-  quorums: [tr('keeps its data online if one {level} is lost'), tr('data now survives a lost {level}')],
+  level: [tr('also survives any one {level}'), levelHint],
+  data: [tr('keeps its data if one {level} is lost'), dataHint],
+  quorums: [tr('keeps its data online if one {level} is lost'), dataHint],
   role: [tr('keeps {role} available if one {level} is lost'), tr('{role} now survives a lost {level}')],
   pair: [tr('also survives any two {level}s'), tr('now survives two lost {level}s')],
   pairData: [tr('keeps its data if two {level}s are lost'), tr('data now survives two lost {level}s')],

@@ -13,12 +13,14 @@ import {
 } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
+import { printWait } from '../../base/units/print';
 import { type Headline, headlineOf } from '../../model/results/outcome';
 import type { ComparedOption } from '../../model/results/proposal/compare-result';
 import { unsizedRatio } from '../../model/results/proposal/space-ratio';
 import { isWorse } from '../../model/results/verdict';
 import { componentNames } from '../../model/sizing/components';
 import { isFatalAlone } from './harm';
+import { drawbacksToName } from './latency';
 
 const messages = {
   lastOption: tr('The last option'),
@@ -36,6 +38,7 @@ const messages = {
   objectives: tr('{name} differs only in its objectives'),
   workload: tr('{name} differs only in its workload'),
   unmodelled: tr('{name} differs in settings whose effect is not modelled'),
+  revealed: tr('{name} shows that a write waits {time} on the network'),
   same: tr('{name} has as many nodes as today, and survives the same failures'),
 };
 
@@ -48,7 +51,7 @@ export function compareHeadline(today: ComparedOption, last: ComparedOption): Un
   // A long path gives way to a few words. One difference or the option's own headline may have to stand alone.
   const names = [messages.lastOption, messages.it].slice(last.edits ? 1 : 0).map((name) => message(name));
   const it = message(messages.it);
-  const [gain, drawback] = [last.gains[0], last.drawbacks[0]];
+  const [gain, drawback] = [last.gains[0], drawbacksToName(last)[0]];
   const shortGain = { ...args, name: it, gain: gain?.short ?? gain?.text ?? '' };
   const shortDrawback = drawback?.text === args.drawback && drawback?.short;
   // The gain gives way before the drawback does.
@@ -57,7 +60,7 @@ export function compareHeadline(today: ComparedOption, last: ComparedOption): Un
     template === messages.both &&
       shortDrawback &&
       message(template, { ...shortGain, drawback: shortDrawback }),
-    args.drawback && message(messages.one, { name: it, difference: args.drawback }),
+    args.drawback && message(messages.one, { name: it, difference: args.alone ?? args.drawback }),
   ];
   return headlineOf(
     statusOf(today, last),
@@ -96,7 +99,7 @@ function mainDifference(today: ComparedOption, last: ComparedOption): readonly [
   if (today.problem !== undefined) return [messages.own, {}];
   if (last.differsOnlyIn !== undefined) return [messages[last.differsOnlyIn], {}];
   const { status } = last.outcome;
-  const [worst] = last.drawbacks;
+  const [worst] = drawbacksToName(last);
   // An option that cannot carry its load fails on every level. The load is then the news, and not the widest level.
   if (last.outcome.decidedBy === 'load' && last.survives.every((one) => one.status === 'failed'))
     return [messages.own, {}];
@@ -110,12 +113,16 @@ function mainDifference(today: ComparedOption, last: ComparedOption): readonly [
   const gain = last.gains[0]?.text;
   const drawback = last.change?.ok === false ? message(messages.noWay) : worst?.text;
   if (worst && last.change?.ok === false) return [messages.twoDrawbacks, { drawback: worst.text }];
+  if (gain && worst?.what === 'latency')
+    return [messages.both, { gain, drawback: worst.short ?? worst.text, alone: worst.text }];
   if (gain && drawback) return [messages.both, { gain, drawback }];
   const difference = gain ?? drawback;
   if (difference) return [messages.one, { difference }];
   const nodes = changedCounts(today, last);
   if (nodes.length > 0) return [messages.nodes, { nodes: listOf(nodes) }];
   if (status !== today.outcome.status) return [messages.own, {}];
+  if (last.revealsDistances && last.distantSites && last.waits)
+    return [messages.revealed, { time: printWait(last.waits.writeMs) }];
   return [last.unmodelled ? messages.unmodelled : messages.same, {}];
 }
 

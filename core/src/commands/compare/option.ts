@@ -3,6 +3,7 @@
 import { isOverloadedToday } from '../../answers/judge/after-loss';
 import { modelsToJudge, storeRepairPrice, survivalWanted } from '../../answers/judge/losses';
 import { judgingSelfRepair } from '../../answers/judge/self-repair';
+import { applicationWaitsOf } from '../../answers/network/application-waits';
 import { timingCrash } from '../../answers/simulate/crash-times';
 import { quickSizing } from '../../answers/size/quick-size';
 import { asStated, provenOf } from '../../answers/size/schedule/expected';
@@ -80,7 +81,11 @@ export function* figuresOf(
   const known = knownOf(opened, keyOf(options));
   const described = describeCluster(opened.cluster, opened.plan);
   if (depth !== 'drawing' && known.figures.isPending && known.figures.survives.length === 0)
-    known.figures = { ...known.figures, ...(yield* survivalFigures(provenOf(described), options.language)) };
+    known.figures = {
+      ...known.figures,
+      ...(yield* survivalFigures(provenOf(described), options.language)),
+      ...applicationWaitsOf(described, options.language),
+    };
   if (depth === 'figures' && known.figures.isPending) {
     const { isPending: _, ...earlier } = known.figures;
     const figures = yield* withStores(earlier, described, options.language);
@@ -133,7 +138,7 @@ function* withStores(
   };
 }
 
-/** Returns only what a cluster survives, holds and costs, and whether it is short today. That is quick enough to follow each edit. */
+/** Returns only what a cluster survives, waits, holds and costs, and whether it is short today. That is quick enough to follow each edit. */
 export function* quickFiguresOf(opened: OpenedCluster, options: ProspectOptions): Steps<OptionFigures> {
   const known = knownOf(opened, keyOf(options));
   if (known.quick !== undefined) return known.quick;
@@ -210,7 +215,7 @@ function* laterFigures(opened: OpenedCluster, options: ProspectOptions) {
 const noFigures = {
   harms: { losses: [] },
   ...{ replicas: null, machines: null, nodes: [], survives: [], losses: [], downtimeMs: null, writeMs: null },
-  ...{ readMs: null, mostQps: null },
+  ...{ readMs: null, waits: null, mostQps: null },
   ...{ untilMonth: null, until: '', costPerMonth: null, currency: currencyOf(undefined), errors: null },
 } as const;
 

@@ -57,6 +57,7 @@ export interface FoundDesign extends Accepted {
     | 'runsOut'
     | 'purchases'
     | 'simulated'
+    | 'waits'
   >;
   /** The arrangement and the machines of a new cluster. Undefined if the design adds nodes to today's cluster. */
   readonly candidate?: Candidate;

@@ -19,6 +19,7 @@ import { changesOverTime } from '../../model/sizing/forecast/forecast';
 import { tableBytes } from '../../model/sizing/tables/bytes';
 import type { InputFile } from '../../workspace/files';
 import { alternativesOf } from './alternatives';
+import { siteNamesOf } from './arrangements';
 import type { Attempt, FoundDesign, Search } from './attempt';
 import { closeReadsOffer } from './bill/close-reads';
 import { designGrownCluster, readToday, wishFor, withScaledLoad } from './grown-cluster';
@@ -41,6 +42,7 @@ import {
 } from './recommend/recommend';
 import { replicaYearNotes } from './recommend/replica-years';
 import { designOf, judgementOf } from './shown-design';
+import { twoSiteNotes } from './sites/two-sites';
 import { designSharedCluster, sharedLayoutOffer, testClusterOffer } from './small-layouts';
 import {
   type DesignOptions,
@@ -314,7 +316,7 @@ function* noDesign({ wish, search }: Task, attempt: Attempt): Steps<DesignResult
     rejected,
     instead: [...new Set((yield* suggestWishChanges(wish, attempt, search)).map(renderText))],
     doubts: [],
-    notes: [],
+    notes: twoSiteNotes(attempt.rejected[0]?.cause === 'sites' ? siteNamesOf(wish) : []).map(renderText),
     guesses: [],
     assumptions: [],
   };

@@ -27,6 +27,7 @@ import { leaderFiles } from './leaders';
 import { planLines } from './plan-lines';
 import { priceComments } from './price-notes';
 import { nodesPerMachineOf, tidbMemoryBesidePd } from './sharing';
+import { linksWithin } from './sites/links';
 import { hasPrices, isOnAws, rebuildChanges, survivedLevelOf, type Wish } from './wish';
 
 export const fileNames = { topology: 'topology.yaml', plan: 'topology.plan.yaml' } as const;
@@ -67,6 +68,7 @@ export function candidateFiles(wish: Wish, candidate: Candidate): InputFile[] {
       hardware: undefined,
       hosts: undefined,
       sites: isTiUP || machines[0]?.region === undefined ? undefined : flowText(sites),
+      ...linksWithin(wish.plan, layout),
       'prices.node': undefined,
       ...priceKeys(wish, candidate, layout),
       ...(!nodes.monitoring && { 'prices.monitoring': undefined }),

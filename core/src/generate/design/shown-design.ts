@@ -1,6 +1,7 @@
 /** Computes what the result says about a design that the search has found: its figures, its verdict and its notes. */
 
 import { speedNotes } from '../../answers/conditions/disk-speed';
+import { applicationWaitsOf } from '../../answers/network/application-waits';
 import { firstShortageOf, futureCount, holdingShareOf, shortagesOf } from '../../answers/size/futures';
 import { sizeAssumptions } from '../../answers/size/size';
 import { type Message, message, render, tr } from '../../base/messages/message';
@@ -29,6 +30,7 @@ import { disksOf, repairOf } from './recommend/disks';
 import { gradeProblemsOf } from './recommend/grades';
 import { moreMemoryAdvice } from './recommend/more-memory';
 import { yearOf } from './recommend/replica-years';
+import { linkNotes } from './sites/links';
 import type { Wish } from './wish';
 import { simulatingWorst } from './worst-failure';
 
@@ -63,6 +65,7 @@ export function* judgementOf(
           ...speedNotes(cluster, horizon),
           ...found.notes,
           ...leaderNotes(design, cluster),
+          ...linkNotes(wish.plan, cluster),
           ...closeReadsNotes(wish, found),
           ...catalogueNotes(wish, design),
           ...findings.filter(isUnusedKey).map((finding) => finding.message),
@@ -100,6 +103,7 @@ export function* designOf(
   return {
     name,
     ...design,
+    ...applicationWaitsOf(cluster, language),
     simulated: worst.simulated,
     holds: holdingShareOf(cluster, horizon),
     holdsAtAssumedCost: holdingShareOf(cluster, horizon, 'assumed'),

@@ -58,7 +58,7 @@ export function networkAssumptionsOf(network: Network): Message[] {
 const namesOf = (places: readonly SiteShare[]) => places.map(({ site }) => site.name).join(', ');
 
 /** Names each default round trip between sites. The one within a site is named only if there is no other site. */
-function assumedRoundTrips({ sites, links }: Network): Message[] {
+export function assumedRoundTrips({ sites, links }: Network): Message[] {
   const distances = sites.all.length > 1 ? links.all() : sites.all.map((site) => links.distance(site, site));
   return (['region', 'zone', 'host'] as const).flatMap((level) => {
     const assumed = distances.find((distance) => distance.isAssumed && distance.level === level);

@@ -5,6 +5,7 @@ import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import type { Interval } from '../../base/units/quantity';
 import { type Hop, hopsOf, type Leg, type RequestKind, roundsOf } from './hops';
+import type { Distance } from './links';
 import type { Network } from './network';
 import { type Parties, type Route, routesOf } from './routes';
 import type { Site, SiteShare } from './sites';
@@ -123,9 +124,14 @@ export function differsNoticeably(oneMs: number, otherMs: number): boolean {
   return Math.abs(oneMs - otherMs) >= Math.max(2, 0.1 * Math.min(oneMs, otherMs));
 }
 
+/** Returns true if a round trip takes 5 ms or more. */
+export function isLong({ roundTripMs }: Distance): boolean {
+  return roundTripMs.mid >= 5;
+}
+
 /** Returns true if a link takes 5 ms or more. Screens then give the waits without being asked. */
 export function hasLongLink({ links, sites }: Network): boolean {
   return sites.all.some((one) =>
-    sites.all.some((other) => one !== other && links.distance(one, other).roundTripMs.mid >= 5),
+    sites.all.some((other) => one !== other && isLong(links.distance(one, other))),
   );
 }

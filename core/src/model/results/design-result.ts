@@ -5,6 +5,7 @@
  */
 
 import { type Printed, printShare } from '../../base/units/print';
+import type { ApplicationWaits } from './network/application-waits';
 import type { Resource } from './resource';
 import type { Warned, Yearly } from './results';
 import type { Expected } from './size/deadline';
@@ -79,7 +80,7 @@ export interface Guess {
   readonly sentence: string;
 }
 
-export interface Design {
+export interface Design extends ApplicationWaits {
   /**
    * The kind of design:
    * - `least-regret` has more spare capacity than `cheapest`. It is listed only if it is the recommended one.

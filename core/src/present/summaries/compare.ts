@@ -5,7 +5,8 @@ import { stepCount } from '../../answers/change/step-count';
 import { groupBy } from '../../base/collections/maps';
 import { formatIn, type Language, render, type Template, tr, trAs } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
-import { printDuration, printNumber } from '../../base/units/print';
+import { printDuration, printNumber, printWait } from '../../base/units/print';
+import type { Waits } from '../../model/network/waits';
 import { levelWord } from '../../model/results/names';
 import { statusMarks } from '../../model/results/outcome';
 import { addedCost } from '../../model/results/proposal/added-cost';
@@ -21,6 +22,7 @@ import { differsInSpace, unsizedRatio } from '../../model/results/proposal/space
 import type { Component } from '../../model/results/resource';
 import { componentNames } from '../../model/sizing/components';
 import { type Cell, type Summary, type Table, toValue, type Value } from '../summary';
+import { compareWaits, differsInWaits } from './compare/waits';
 import { expectedNotes, guessText, leftColumn, markedValue } from './parts';
 
 const messages = {
@@ -40,6 +42,10 @@ const messages = {
   read: tr('A read takes (p99)'),
   mostQps: tr('Highest QPS'),
   write: tr('A write takes (p99)'),
+  writeWait: tr('Network wait of a write'),
+  readWait: tr('Network wait of a read'),
+  lossWait: tr('A write with a site down'),
+  without: tr('{time} without {site}'),
   assumed: tr('{time} (assumed distances)'),
   room: tr('Room for data'),
   assumedDisks: tr('{room} (assumed disks)'),
@@ -107,12 +113,26 @@ export function compareTable({ options }: CompareResult, language: Language): Ta
       .map(({ count, level }) => [`${count} ${rowLevel(level)}`, { count, level: rowLevel(level) }]),
   );
   const planned = options.flatMap((option) => option.losses).find(({ isPlanned }) => isPlanned);
-  const latency = (key: 'writeMs' | 'readMs') => (option: ComparedOption) => {
+  const asAssumed = (option: ComparedOption, text: string) =>
+    option === options[0] && options.some(({ revealsDistances }) => revealsDistances)
+      ? format(messages.assumed, { time: text })
+      : text;
+  const latency = (key: keyof Waits) => (option: ComparedOption) => {
     const ms = option[key]?.mid;
-    if (ms === undefined) return undefined;
-    const isTooLow = option === options[0] && options.some(({ revealsDistances }) => revealsDistances);
-    return isTooLow ? format(messages.assumed, { time: time(ms) }) : time(ms);
+    return ms === undefined ? undefined : asAssumed(option, time(ms));
   };
+  const wait = (key: keyof Waits) => (option: ComparedOption) =>
+    option.waits ? asAssumed(option, printWait(option.waits[key]).text) : undefined;
+  const waitRows = [
+    ...row(messages.writeWait, wait('writeMs')),
+    ...row(messages.readWait, wait('readMs')),
+    ...row(
+      messages.lossWait,
+      ({ distantSites: { afterLoss } = {} }) =>
+        afterLoss && format(messages.without, { time: printWait(afterLoss.writeMs), site: afterLoss.site }),
+    ),
+  ];
+  const isDistant = options.some(({ distantSites }) => distantSites);
   const [today] = options;
   const inMysql =
     new Set(options.flatMap(({ replicas }) => replicas ?? [])).size > 1 ||
@@ -154,6 +174,7 @@ export function compareTable({ options }: CompareResult, language: Language): Ta
       return repair && { text: repair.effect, status: repair.status };
     });
   const rows = [
+    ...(isDistant ? waitRows : []),
     ...row(messages.machineCount, ({ machines, added, removed }) =>
       added + removed > 0
         ? format(messages.exchanged, { count: machines ?? 0, added, removed })
@@ -186,6 +207,7 @@ export function compareTable({ options }: CompareResult, language: Language): Ta
           : undefined,
     ),
     ...row(messages.outage, ({ yearlyOutageMs: ms }) => (ms === undefined ? undefined : time(ms))),
+    ...(!isDistant && options.some(differsInWaits) ? waitRows : []),
     ...row(messages.write, latency('writeMs')),
     ...row(messages.read, latency('readMs')),
     ...row(messages.mostQps, ({ mostQps }) =>
@@ -300,10 +322,15 @@ export function compareSummary(
   };
 }
 
-/** Returns the sentences that stand directly under the headline, or undefined if neither a mark nor an edit rests on a guess. */
-export function compareCaveats({ options }: CompareResult, language: Language): string | undefined {
+/** Returns the sentences that stand directly under the headline: the waits, and the guesses behind a mark or an edit. */
+export function compareCaveats(result: CompareResult, language: Language): string | undefined {
+  const { options } = result;
   const guess = options.findLast(({ outcome }) => outcome.guess)?.outcome.guess;
-  const sentences = [...(guess ? [guessText(guess, language)] : []), ...(options.at(-1)?.caveats ?? [])];
+  const sentences = [
+    ...compareWaits(result, language),
+    ...(guess ? [guessText(guess, language)] : []),
+    ...(options.at(-1)?.caveats ?? []),
+  ];
   return sentences.join(punctuation(language).sentence) || undefined;
 }
 

@@ -1,7 +1,8 @@
 /** Builds the table that compares the results of the `design` command. */
 
 import { type Format, type Template, tr, verbatim } from '../../base/messages/message';
-import { printBytes, printNumber, printShare } from '../../base/units/print';
+import { printBytes, printNumber, printShare, printWait } from '../../base/units/print';
+import { differsNoticeably } from '../../model/network/waits';
 import {
   type Design,
   type DesignNodes,
@@ -51,6 +52,9 @@ const messages = {
   nodesOf: tr('{count} {name} of {size}'),
   nodesOn: tr('{count} {name} on {machine}'),
   cores: tr('{cores} cores'),
+  writeWaits: tr('a write waits {time}'),
+  writeWait: tr('Network wait of a write'),
+  lossWait: tr('While {site} is down'),
   comma: tr(', '),
 };
 
@@ -102,10 +106,12 @@ export function comparisonOf(result: DesignResult, format: Format): Table {
         design.disks ? format(verbatim('{share}'), { share: printShare(design.disks.fill, 'rough') }) : '',
         riskText(design, format),
         // The machine for monitoring only follows the others, and would crowd them out.
-        design.nodes
-          .filter(({ component }) => component !== 'monitoring')
-          .flatMap((nodes) => differenceOf(nodes, first ?? design, format))
-          .join(format(messages.comma)),
+        [
+          ...longerWait(design, first ?? design, format),
+          ...design.nodes
+            .filter(({ component }) => component !== 'monitoring')
+            .flatMap((nodes) => differenceOf(nodes, first ?? design, format)),
+        ].join(format(messages.comma)),
       ].slice(0, columns.length),
     ),
   };
@@ -119,6 +125,30 @@ function riskText({ isForProduction, shortages: [mainShortage] }: Design, format
     name: componentNames[component],
     resource: format(resourceNames[resource]),
   });
+}
+
+/** Names the wait of a design whose sites are far apart, if it differs from that of `otherDesign`. */
+function longerWait({ waits, distantSites }: Design, otherDesign: Design, format: Format): string[] {
+  return waits && distantSites && differsNoticeably(waits.writeMs, otherDesign.waits?.writeMs ?? 0)
+    ? [format(messages.writeWaits, { time: printWait(waits.writeMs) })]
+    : [];
+}
+
+/** Returns the waits of a design whose sites are far apart, as figures for its card. */
+export function waitFigures({ waits, distantSites }: Design, format: Format): SummaryFigure[] {
+  if (!waits || !distantSites) return [];
+  const { afterLoss } = distantSites;
+  return [
+    { label: format(messages.writeWait), text: printWait(waits.writeMs).text },
+    ...(afterLoss
+      ? [
+          {
+            label: format(messages.lossWait, { site: afterLoss.site }),
+            text: printWait(afterLoss.writeMs).text,
+          },
+        ]
+      : []),
+  ];
 }
 
 /** Describes how a component differs from `otherDesign`, such as `9 TiKV of 3 TB`. Empty if it is the same. */

@@ -4,6 +4,7 @@
  */
 
 import { shellWord } from '../../answers/actions/shell';
+import { waitSentences } from '../../answers/network/application-waits';
 import { sum } from '../../base/collections/sum';
 import { type Format, formatIn, type Language, type Template, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
@@ -107,7 +108,8 @@ export function designSummary(answer: DesignResult, options: DesignSummaryOption
   const costNotes = guessNotes.slice(0, uncovered.length);
   const hasRanges = result.designs.some(({ holds, holdsAtAssumedCost }) => holds < holdsAtAssumedCost);
   const rangeNotes = hasRanges ? [format(messages.assumedCost)] : [];
-  const essentials = [...costNotes, ...disks, ...repairs, ...offers];
+  const waits = leading ? waitNotes(leading, language) : [];
+  const essentials = [...waits, ...costNotes, ...disks, ...repairs, ...offers];
   const horizonText = format(messages.horizon, { horizon: result.horizon });
   const objectiveCosts = result.objectiveCosts.map(({ text }) => format(messages.sentence, { text }));
   // If no design is possible, show the first reason, and the changes to the plan that would help (`result.instead`).
@@ -119,7 +121,7 @@ export function designSummary(answer: DesignResult, options: DesignSummaryOption
             ...(rejectedSection.items ?? [])
               .slice(0, 1)
               .map((text) => ({ text: String(text), status: 'failed' as const })),
-            ...result.instead.map((text) => ({ text })),
+            ...[...result.instead, ...result.notes].map((text) => ({ text, isEssential: true })),
           ],
           next: result.instead.length === 0 ? [] : [{ title: format(messages.relax), commands: [] }],
           sections: [rejectedSection],
@@ -152,7 +154,9 @@ export function designSummary(answer: DesignResult, options: DesignSummaryOption
             ...limitRemark(leading, result, format),
           ].map((text) => ({
             text,
-            isCaveat: ![...costNotes, ...disks, ...offers, ...margins, ...rangeNotes].includes(text),
+            isCaveat: ![...waits, ...costNotes, ...disks, ...offers, ...margins, ...rangeNotes].includes(
+              text,
+            ),
             isEssential: essentials.includes(text),
           })),
           next: result.designs.some(({ nodes }) => nodes.some(({ added }) => added > 0))
@@ -207,6 +211,11 @@ function marginNotes(
   });
 }
 
+function waitNotes(design: Design, language: Language): string[] {
+  const sentences = waitSentences(design, language);
+  return sentences.length > 0 ? [sentences.join(punctuation(language).sentence)] : [];
+}
+
 /** Returns a remark on the resource that runs out first, or none if no resource does. */
 function limitRemark(design: Design, result: DesignResult, format: Format): string[] {
   const { label, text } = designComparisonFigures(design, format, result).limit;
@@ -221,6 +230,7 @@ function otherDesignSection(design: Design, result: DesignResult, language: Lang
     contents: format(messages.others),
     items: [
       ...design.risks,
+      ...waitNotes(design, language),
       ...diskNotes(design, language),
       ...repairNotes(design, language),
       ...billNotes(design, language),

@@ -48,13 +48,15 @@ function survivalOf(text: string): Pick<OptionFigures, 'losses' | 'harms'> {
 const listsOf = (before: OptionFigures, after: OptionFigures) =>
   gainsAndDrawbacks(differencesOf(before, after), 'en');
 
+const waiting = (writeMs: number, readMs = 1) => ({ readMs, writeMs });
+
 const { problem: _, ...empty } = unreadFigures(message(verbatim('')), 'en');
 const today: OptionFigures = {
   ...empty,
   outcome: { status: 'ok', headline: '' },
   nodes: [{ component: 'tiflash', count: 2, byZone: {} }],
   ...survivalOf('machine ✓, zone ✓, 2 machine ✓'),
-  ...{ writeMs: exactly(10), costPerMonth: 1000, untilMonth: 20, until: 'in 20 months' },
+  ...{ writeMs: exactly(10), waits: waiting(10), costPerMonth: 1000, untilMonth: 20, until: 'in 20 months' },
 };
 
 describe('the gains and drawbacks of an option', () => {
@@ -114,11 +116,16 @@ describe('the gains and drawbacks of an option', () => {
 
   const rows: readonly (readonly [Partial<OptionFigures>, string, hasWay?: false])[] = [
     [
-      { costPerMonth: 1099, writeMs: exactly(9.1), untilMonth: 22 },
+      { costPerMonth: 1099, waits: waiting(8.1), writeMs: exactly(5), untilMonth: 22 },
       '✓ B has as many nodes as today, and survives the same failures',
     ],
     [{ costPerMonth: 1100, untilMonth: 23 }, '✓ B lasts 3 months longer, but costs 10 % more'],
-    [{ costPerMonth: 2000, writeMs: exactly(30) }, '✓ B writes in 30 ms instead of 10 ms'],
+    [{ costPerMonth: 2000, waits: waiting(30) }, '✓ B makes a write wait 30 ms instead of 10 ms'],
+    [{ waits: waiting(4, 9) }, '✓ B cuts a write’s wait from 10 ms to 4 ms, but a read waits 9 ms'],
+    [
+      { waits: waiting(13), ...survivalOf('machine ✓, zone ✓, region ✓') },
+      '✓ B also survives any one region',
+    ],
     [{ costPerMonth: 500, nodes: [], untilMonth: 2 }, '✓ B costs 50 % less, but has no TiFlash left'],
     [{ ...survivalOf('machine ✓, zone ✓, 2 machine ✕') }, '▲ B no longer survives the loss of two machines'],
     [{ costPerMonth: 500 }, '▲ B costs 50 % less, but has no safe change plan', false],
@@ -128,8 +135,8 @@ describe('the gains and drawbacks of an option', () => {
       '▲ B loses data for good if one zone is lost',
     ],
     [
-      { writeMs: exactly(30), ...survivalOf('machine ✓, zone ✓, region ▲') },
-      '✓ It also survives any one region, but writes in 30 ms instead of 10 ms',
+      { waits: waiting(30), distantSites: {}, ...survivalOf('machine ✓, zone ✓, region ▲') },
+      '✓ B also survives any one region (▲ TiFlash stops), but a write waits 30 ms',
     ],
   ];
   for (const [changed, headline, ok = true] of rows)

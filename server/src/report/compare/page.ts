@@ -6,7 +6,7 @@
 import { formatIn, type Language, punctuation, tr, trAs } from '#core/base';
 import { briefOf, type Comparison, optionVerdict, sheetOf } from '#core/commands';
 import { formatOutcome, type OptionSheet } from '#core/model';
-import { compareCost, compareTable, compareTroubles } from '#core/present';
+import { compareCost, compareTable, compareTroubles, compareWaits } from '#core/present';
 import { version } from '../../version';
 import { html, prose } from '../markup';
 import { wholePage } from '../page';
@@ -137,7 +137,7 @@ export function comparePage(comparison: Comparison, options: ComparePageOptions)
   const title = format(messages.title, {
     cluster: today.ok ? today.result.cluster.name : (result.options[0]?.name ?? ''),
   });
-  const about = compareCost(result, language);
+  const about = [...compareWaits(result, language), compareCost(result, language) ?? []].flat().join(' ');
   const lead =
     verdicts.length > 0
       ? html`<div class="subject"><h1>${title}</h1>${workloads}</div><ul class="verdicts">${verdicts.map(({ status, headline }) => html`<li>${statusSign(status)}<span>${prose(headline)}</span></li>`)}</ul>`

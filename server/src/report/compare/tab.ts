@@ -7,7 +7,7 @@ import { formatIn, type Language, render, tr } from '#core/base';
 import type { ProposalPart } from '#core/commands';
 import type { EditChoice, ReshapeChoices } from '#core/generate';
 import type { CompareResult, OptionSheet } from '#core/model';
-import { compareCost, compareNotes } from '#core/present';
+import { compareCost, compareNotes, compareWaits } from '#core/present';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
 import { collapsedSection, verdictHeading } from '../summary';
@@ -92,6 +92,7 @@ export function designParts(
   const caveats = result.options.at(-1)?.caveats ?? [];
   const about = hasProposal
     ? [
+        ...compareWaits(result, language),
         ...caveats.map((text) => withEditsInWords(text, language)),
         compareCost(result, language),
         format(messages.unchanged),

@@ -15,6 +15,7 @@ import {
   machineSize,
   pictureOf,
   topologyOf,
+  waitFigures,
   yearlyFigures,
 } from '#core/present';
 import type { InputFile } from '#core/workspace';
@@ -225,6 +226,7 @@ function designCard(
   const facts = [
     holds,
     survives,
+    ...waitFigures(design, format),
     ...diskFigures(design, language),
     ...yearlyFigures(design.yearly, format),
     ...(limit.text === '' ? [] : [limit]),

@@ -1,6 +1,7 @@
 /** Defines the JSON of the `compare` command. Each figure equals that of another command for the same files and objectives. */
 
 import type { Interval } from '../../../base/units/quantity';
+import type { ApplicationWaits } from '../network/application-waits';
 import type { Headline, OutcomeStatus } from '../outcome';
 import type { Component } from '../resource';
 import type { Expected } from '../size/deadline';
@@ -30,7 +31,7 @@ export interface OptionDifference {
   readonly what: 'survival' | 'capacity' | 'latency' | 'cost' | 'component';
   /** Words that can follow the option's name, such as `costs 35 % more`. */
   readonly text: string;
-  /** The same without figures or warnings. Absent if `text` has no shorter form. */
+  /** A shorter form for a headline, such as `a write waits 70 ms`. Absent if `text` has none. */
   readonly short?: string;
   /**
    * For `survival`: what the loss of `count` domains does in the worse of the two clusters. With `repairs-itself`, only
@@ -39,7 +40,7 @@ export interface OptionDifference {
   readonly loss?: { readonly level: string; readonly count: 1 | 2; readonly harm: Harm };
 }
 
-export interface ComparedOption {
+export interface ComparedOption extends ApplicationWaits {
   readonly name: string;
   /** The edits that lead from today's files to this option, in their order. */
   readonly edits?: readonly string[];
@@ -116,7 +117,7 @@ export interface ComparedOption {
   /** The p99 of a write. Null without a known QPS. */
   readonly writeMs: Interval | null;
   readonly readMs: Interval | null;
-  /** Set if this option shows that today's machines are farther apart than today's files say. Today's latency is then too low. */
+  /** Set if this option states where today's machines are or how far apart, and today's latency rests on assumptions instead. */
   readonly revealsDistances?: true;
   /** The middle estimate of the highest QPS. Null without a known QPS and known cores. */
   readonly mostQps: number | null;

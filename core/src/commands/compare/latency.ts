@@ -1,0 +1,97 @@
+/** Weighs the application's waits on the network in two clusters. They alone decide whether latency is a gain or a drawback. */
+
+import { message, type Template, tr } from '../../base/messages/message';
+import { printWait } from '../../base/units/print';
+import type { Description } from '../../model/description/describe';
+import { type Network, networkOf, widestLevelAmong } from '../../model/network/network';
+import { differsNoticeably, isServing, meanWaitsOf, type Waits } from '../../model/network/waits';
+import type { ApplicationWaits } from '../../model/results/network/application-waits';
+import type { Weighed } from './weighed';
+
+/** `longer` and `shorter` follow the name of an option. `alone` stands in a hint, and after a gain in a headline. */
+const texts: Readonly<Record<keyof Waits, Record<'longer' | 'shorter' | 'alone', Template>>> = {
+  writeMs: {
+    longer: tr('makes a write wait {time} instead of {before}'),
+    shorter: tr('cuts a write’s wait from {before} to {time}'),
+    alone: tr('a write waits {time}'),
+  },
+  readMs: {
+    longer: tr('makes a read wait {time} instead of {before}'),
+    shorter: tr('cuts a read’s wait from {before} to {time}'),
+    alone: tr('a read waits {time}'),
+  },
+};
+
+/** Returns the noticeable differences. Reads are named only if they do not move with the writes. */
+export function waitDifferences({ waits: today }: ApplicationWaits, { waits }: ApplicationWaits): Weighed[] {
+  if (!today || !waits) return [];
+  const [write, read] = (['writeMs', 'readMs'] as const).map((kind): Weighed | undefined => {
+    const [before, after] = [today[kind], waits[kind]];
+    if (!differsNoticeably(before, after)) return undefined;
+    const { longer, shorter, alone } = texts[kind];
+    const args = { time: printWait(after), before: printWait(before) };
+    return {
+      what: 'latency',
+      isGain: after < before,
+      ratio: Math.max(after / before, before / after),
+      words: message(after < before ? shorter : { ...longer, short: alone }, args),
+      hint: message(alone, args),
+    };
+  });
+  return [write ?? [], read && read.isGain !== write?.isGain ? read : []].flat();
+}
+
+/**
+ * Returns the drawbacks that a headline or a hint names. They leave out a longer wait between near sites beside a gain in
+ * survival, so that the step from one zone to three does not look like a mistake.
+ */
+export function drawbacksToName<Difference extends Pick<Weighed, 'what'>>(option: {
+  readonly gains: readonly Difference[];
+  readonly drawbacks: readonly Difference[];
+  readonly distantSites?: ApplicationWaits['distantSites'];
+}): Difference[] {
+  const isCalm = !option.distantSites && option.gains.some(({ what }) => what === 'survival');
+  return option.drawbacks.filter(({ what }) => !isCalm || what !== 'latency');
+}
+
+/**
+ * Returns today's waits in the light of what the option says about today's machines, so that knowing more is no gain and no
+ * drawback. The result is undefined if the option says nothing new, and has no waits if they cannot be compared.
+ */
+export function revealedWaits(before: Description, after: Description): ApplicationWaits | undefined {
+  if (showsWiderDistances(before, after) || onlyLocatesNodes(before.network, after.network))
+    return { waits: null };
+  const { facts } = before.network;
+  const { plan } = after.source;
+  if (plan === undefined || !isServing(before.network)) return undefined;
+  const restated = networkOf({ ...facts, plan: { ...(facts.plan ?? plan), network: plan.network } });
+  const [known, stated] = [statedPairsOf(before.network), statedPairsOf(restated)];
+  return stated.some((isStated, index) => isStated && !known[index])
+    ? { waits: meanWaitsOf(restated) }
+    : undefined;
+}
+
+function statedPairsOf({ sites: { all }, links }: Network): boolean[] {
+  return all.flatMap((one) => all.map((other) => !links.distance(one, other).isAssumed));
+}
+
+/** Returns true if today's stores are farther apart than today's files say, and the option goes no farther than that. */
+function showsWiderDistances(before: Description, after: Description): boolean {
+  // A Pod keeps its name when it is replaced in another zone.
+  if (after.isKubernetes) return false;
+  const ids = new Set(before.nodes.flatMap(({ role, id }) => (role === 'tikv' ? id : [])));
+  const [stated, shown] = [before, after].map(({ network: { facts, sites } }) =>
+    widestLevelAmong(facts.nodes.filter(({ id }) => ids.has(id)).flatMap(sites.of)),
+  );
+  const widest = widestLevelAmong(after.network.sites.all);
+  return shown !== stated && shown !== 'host' && stated !== 'region' && shown === widest;
+}
+
+/** Returns true if the option has today's nodes and leaders, and gives the site of a node that has none today. */
+function onlyLocatesNodes(before: Network, after: Network): boolean {
+  const unlocatedIn = ({ facts, sites }: Network) =>
+    facts.nodes.filter((node) => sites.of(node).length > 1).length;
+  const layoutOf = ({ facts, leaders }: Network) =>
+    [...facts.nodes.map(({ id }) => id).sort(), ...leaders.map(({ site }) => site.name)].join();
+  return unlocatedIn(after) < unlocatedIn(before) && layoutOf(after) === layoutOf(before);
+}
