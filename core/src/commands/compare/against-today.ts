@@ -11,7 +11,7 @@ import { settingsRatio, unsizedRatio } from '../../model/results/proposal/space-
 import { leastSpaceFactor, printFactor, settingNames } from '../../model/results/size/space-settings';
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
 import { differencesOf } from './differences';
-import { revealedWaits } from './latency';
+import { comparableWaits, revealedWaits } from './latency';
 import { differingKeys } from './one-goal';
 import type { OptionFigures } from './option';
 import type { Weighed } from './weighed';
@@ -75,7 +75,7 @@ export function againstToday(
     removed: machinesOnlyIn(before, after),
     ...(hidesDistances && { revealsDistances: true }),
     ...(unmodelled.length > 0 && { unmodelled }),
-    found: differencesOf({ ...today.figures, ...revealed }, option.figures),
+    found: differencesOf({ ...today.figures, ...comparableWaits(before, after) }, option.figures),
     notes: [
       ...(unmodelled.length > 0 ? [format(messages.unmodelled, { keys: abbreviatedList(unmodelled) })] : []),
       ...spaceNotes(today, option, language),

@@ -19,7 +19,7 @@ import type { OpenedCluster } from '../../workspace/proposal/proposal';
 import { proposalFor } from '../open-proposal';
 import { differencesOf, throughput } from './differences';
 import { isFatalAlone } from './harm';
-import { drawbacksToName, revealedWaits } from './latency';
+import { comparableWaits, drawbacksToName, waitDifferences } from './latency';
 import { underBothGoals, withGoalOf } from './one-goal';
 import { type OptionFigures, quickFiguresOf } from './option';
 import type { Weighed } from './weighed';
@@ -67,7 +67,9 @@ export function* editEffect(
   const options = { language, today: day };
   const before = yield* quickFiguresOf(withGoalOf(option, today), options);
   const after = yield* quickFiguresOf(option, options);
-  const { differences } = yield* underBothGoals(differencesOf(before, after), [today, option], (opened) =>
+  const comparable = comparableWaits(describedOf(today), describedOf(option));
+  const found = differencesOf({ ...before, ...comparable }, after);
+  const { differences } = yield* underBothGoals(found, [today, option], (opened) =>
     quickFiguresOf(opened, options),
   );
   const isFutile = differences.every(({ what }) => what !== 'capacity') && addsNoRoom(before, after);
@@ -76,39 +78,36 @@ export function* editEffect(
     countOf(before, 'tidb') === countOf(after, 'tidb')
       ? undefined
       : throughput(before.holds?.qps?.mid, after.holds?.qps?.mid);
-  const named = drawbacksToName({
-    ...after,
-    gains: differences.filter(({ isGain }) => isGain),
-    drawbacks: differences.filter(({ isGain }) => !isGain),
-  });
-  // A wait that the edit only reveals is no drawback, so it never gives the mark.
-  const isRevealed = (one: Weighed | undefined) =>
-    one?.what === 'latency' && revealedWaits(describedOf(today), describedOf(option)) !== undefined;
-  const all = [
-    ...differences.filter((one) => one.isGain || named.includes(one)),
-    ...(qps ? [qps] : []),
-    ...(isFutile ? [noMoreRoom] : []),
-  ]
+  const all = [...differences, ...(qps ? [qps] : []), ...(isFutile ? [noMoreRoom] : [])]
     .filter(({ what }) => what !== 'component')
     .sort((a, b) => rankOf(a) - rankOf(b) || Number(a.isGain) - Number(b.isGain));
-  const first = all.find((one) => !isRevealed(one));
+  const drawbacks = drawbacksToName({
+    ...after,
+    gains: all.filter(({ isGain }) => isGain),
+    drawbacks: all.filter(({ isGain }) => !isGain),
+  });
+  const named = all.filter((one) => one.isGain || drawbacks.includes(one));
+  const [first] = named;
   if (first === undefined || (newErrors.length > 0 && !isFatalNews(first))) return undefined;
-  const [lead, second] = partsOf(first, all);
-  const parts: Parts = isRevealed(lead) ? [first, lead] : [lead, second];
+  const [lead, second] = partsOf(first, named);
+  // A long wait that the edit only reveals is no drawback, but a gain must not look free.
+  const revealed = lead.isGain && comparable && after.distantSites ? waitDifferences(before, after) : [];
+  const parts: Parts = [lead, revealed.find(({ isGain }) => !isGain) ?? second];
   const { kind } = dataUnitOf(describedOf(option).demand);
   return {
     status: statusOf(parts[0]),
     label: labelOf(parts, kind === 'sizeOnDisk', language),
     differences: all.map(({ words }) => formatIn(language)(messages.sentence, { difference: words })),
-    reasons: [...new Set(all.flatMap((one) => (one === qps ? [] : one.what)))].flatMap((what) =>
-      what === 'survival'
-        ? changedLosses(
-            all.map(({ loss }) => loss),
-            before,
-            after,
-            language,
-          )
-        : reasonsFor(what, before, after, language),
+    reasons: [...new Set([...all, ...revealed].flatMap((one) => (one === qps ? [] : one.what)))].flatMap(
+      (what) =>
+        what === 'survival'
+          ? changedLosses(
+              all.map(({ loss }) => loss),
+              before,
+              after,
+              language,
+            )
+          : reasonsFor(what, before, after, language),
     ),
   };
 }

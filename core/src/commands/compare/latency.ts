@@ -3,7 +3,7 @@
 import { message, type Template, tr } from '../../base/messages/message';
 import { printWait } from '../../base/units/print';
 import type { Description } from '../../model/description/describe';
-import { type Network, networkOf, widestLevelAmong } from '../../model/network/network';
+import { type Network, widestLevelAmong, withLinksOf } from '../../model/network/network';
 import { differsNoticeably, isServing, meanWaitsOf, type Waits } from '../../model/network/waits';
 import type { ApplicationWaits } from '../../model/results/network/application-waits';
 import type { Weighed } from './weighed';
@@ -55,16 +55,22 @@ export function drawbacksToName<Difference extends Pick<Weighed, 'what'>>(option
 }
 
 /**
- * Returns today's waits in the light of what the option says about today's machines, so that knowing more is no gain and no
- * drawback. The result is undefined if the option says nothing new, and has no waits if they cannot be compared.
+ * Returns the waits of today against which an option counts, if they are not today's own. Files that say more or less about
+ * the same machines are no gain and no drawback.
+ */
+export function comparableWaits(before: Description, after: Description): ApplicationWaits | undefined {
+  return revealedWaits(before, after) ?? (revealedWaits(after, before) && { waits: null });
+}
+
+/**
+ * Returns the waits of `before` with what `after` says about its machines and round trips. The result is undefined if that
+ * is nothing new, and has no waits if they cannot be worked out.
  */
 export function revealedWaits(before: Description, after: Description): ApplicationWaits | undefined {
   if (showsWiderDistances(before, after) || onlyLocatesNodes(before.network, after.network))
     return { waits: null };
-  const { facts } = before.network;
-  const { plan } = after.source;
-  if (plan === undefined || !isServing(before.network)) return undefined;
-  const restated = networkOf({ ...facts, plan: { ...(facts.plan ?? plan), network: plan.network } });
+  if (!isServing(before.network)) return undefined;
+  const restated = withLinksOf(before.network, after.source.plan);
   const [known, stated] = [statedPairsOf(before.network), statedPairsOf(restated)];
   return stated.some((isStated, index) => isStated && !known[index])
     ? { waits: meanWaitsOf(restated) }

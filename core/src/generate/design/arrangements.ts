@@ -89,12 +89,6 @@ export function domainsOf(wish: Wish, level: Arrangement['level']): readonly Dom
   );
 }
 
-/** Returns the names of the plan's regions if a region must be survived, and otherwise those of its zones. */
-export function siteNamesOf(wish: Wish): string[] {
-  const level = spreadLevel(wish) === 'region' ? 'region' : 'zone';
-  return domainsOf(wish, level).flatMap((domain) => domain[level] ?? []);
-}
-
 /**
  * Returns the arrangements to try, simplest first. Returns none if there are too few failure domains to keep a
  * majority after losing one.

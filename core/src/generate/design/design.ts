@@ -19,7 +19,6 @@ import { changesOverTime } from '../../model/sizing/forecast/forecast';
 import { tableBytes } from '../../model/sizing/tables/bytes';
 import type { InputFile } from '../../workspace/files';
 import { alternativesOf } from './alternatives';
-import { siteNamesOf } from './arrangements';
 import type { Attempt, FoundDesign, Search } from './attempt';
 import { closeReadsOffer } from './bill/close-reads';
 import { designGrownCluster, readToday, wishFor, withScaledLoad } from './grown-cluster';
@@ -316,7 +315,7 @@ function* noDesign({ wish, search }: Task, attempt: Attempt): Steps<DesignResult
     rejected,
     instead: [...new Set((yield* suggestWishChanges(wish, attempt, search)).map(renderText))],
     doubts: [],
-    notes: twoSiteNotes(attempt.rejected[0]?.cause === 'sites' ? siteNamesOf(wish) : []).map(renderText),
+    notes: twoSiteNotes(wish).map(renderText),
     guesses: [],
     assumptions: [],
   };

@@ -83,6 +83,11 @@ export function withPdLeaderAt(network: Network, site: Site): Network {
   return { ...network, pdLeader: { standing: 'known', places: [{ site, share: 1 }] } };
 }
 
+/** Returns the network with the links of another plan. Everything else stays where it is. */
+export function withLinksOf(network: Network, plan: Plan | undefined): Network {
+  return { ...network, links: linksOf(network.sites.all, plan?.network) };
+}
+
 function placed(facts: NetworkFacts, sites: Sites, links: Links): Network {
   const { kept } = facts;
   const lost = lostSites(facts, sites);

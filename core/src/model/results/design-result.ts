@@ -51,7 +51,7 @@ export interface DesignResult extends Warned {
   readonly doubts: readonly string[];
   /** The sentences that offer a cheaper layout than the recommended design. They are also in `notes`. */
   readonly offers?: readonly string[];
-  /** Caveats on the answer: unused keys of the plan, and unknown facts. */
+  /** Caveats on the answer: unused keys of the plan, and unknown facts. Without a design, the layouts for two sites. */
   readonly notes: readonly string[];
   /**
    * The values that the recommended design assumes because the plan gives only a range or nothing. They are sorted by

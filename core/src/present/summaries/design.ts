@@ -69,6 +69,7 @@ const messages = {
   guesses: tr('Smaller guesses'),
   recommendedGuesses: tr('Guesses of the recommended design'),
   guessesContents: tr('smaller guesses'),
+  twoSites: tr('With two sites, a failover is always by hand. You can have one of these:'),
   relax: tr('Change the plan file as one of the lines above says.'),
 };
 
@@ -121,8 +122,11 @@ export function designSummary(answer: DesignResult, options: DesignSummaryOption
             ...(rejectedSection.items ?? [])
               .slice(0, 1)
               .map((text) => ({ text: String(text), status: 'failed' as const })),
-            ...[...result.instead, ...result.notes].map((text) => ({ text, isEssential: true })),
+            ...result.instead.map((text) => ({ text })),
           ],
+          ...(result.notes.length > 0 && {
+            reasons: [{ id: 'two-sites', title: format(messages.twoSites), items: result.notes }],
+          }),
           next: result.instead.length === 0 ? [] : [{ title: format(messages.relax), commands: [] }],
           sections: [rejectedSection],
         }

@@ -42,7 +42,9 @@ function filesOf({
     `server_configs: { pd: { replication.${key}: [${labels}], replication.isolation-level: "${isolation}", replication.max-replicas: ${replicas} } }`,
     `pd_servers: [${servers(1, pd)}]\ntidb_servers: [${servers(2, tidb)}]\ntikv_servers:`,
     ...Array.from({ length: stores }, (_, at) => {
-      const zone = labels.includes('zone') ? `zone: z${at % 3}, ` : '';
+      const zone = ['region', 'zone']
+        .map((level) => (labels.includes(level) ? `${level}: ${level[0]}${at % 3}, ` : ''))
+        .join('');
       return `  - { host: 10.${at % 3}.0.${10 + at}, config: { server.labels: { ${zone}host: h${at} } } }`;
     }),
   ];
@@ -90,6 +92,12 @@ describe('the effect of an edit', () => {
     [{}, { stores: 12 }, '✓ room 12.6 → 17.3 TB on disk · costs 20 % more'],
     [{}, { plan: 'formulas: { compression_ratio: 0.2 }' }],
     [{}, { price: 0.5 }, '✓ costs 50 % less'],
+    // Two of three leaders are a round trip away. A write takes 3.5 trips to a leader, and one to a majority.
+    [{ plan: 'network: { zone: 3 ms }' }, { plan: 'network: { zone: 30 ms }' }, '▲ a write waits 100 ms'],
+    [{ plan: 'network: { zone: 30 ms }' }, { plan: 'network: { zone: 3 ms }' }, '✓ a write waits 10 ms'],
+    [{}, { plan: 'network: { zone: 30 ms }' }],
+    [{ plan: 'network: { zone: 30 ms }' }, { plan: '' }],
+    [{}, { labels: 'region, zone, host' }, '✓ data survives a region · a write waits 100 ms'],
     [{}, { labels: 'host' }, '✕ no longer survives a lost zone'],
     [{}, { plan: 'objectives: { repair: replace }' }],
     [{}, { disk: 1000, labels: 'zone, host, a/' }],

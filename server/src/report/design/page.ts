@@ -26,7 +26,7 @@ import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
 import { wholePage } from '../page';
 import { pageStyle } from '../style';
-import { statusSign, summaryBlock, tableBlock } from '../summary';
+import { reasonBlocks, statusSign, summaryBlock, tableBlock } from '../summary';
 import { designWords } from './names';
 import { designPlot, plotStyle } from './plot';
 import { designRequest } from './request';
@@ -188,7 +188,8 @@ function designsBlock(designed: Designed, options: Options, isLive: boolean): Ma
     next: summary.next.filter(({ commands }) => input !== undefined || commands.length === 0),
   };
   const heading = html`<h2 class="unseen">${result.summary}</h2>`;
-  if (firstDesign === undefined) return html`${heading}${summaryBlock(visibleSummary, view)}`;
+  if (firstDesign === undefined)
+    return html`${heading}${summaryBlock(visibleSummary, view, html`${reasonBlocks(summary.reasons ?? [], view)}`)}`;
   const cards = html`<div class="designs">${designs.map((design, index) => designCard(design, index, designed, view, isLive))}</div>`;
   const { name } = designWords(firstDesign, result, language);
   const orderTable =

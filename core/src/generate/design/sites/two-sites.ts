@@ -4,20 +4,21 @@
  */
 
 import { type Message, message, tr } from '../../../base/messages/message';
+import { domainsOf, spreadLevel } from '../arrangements';
+import type { Wish } from '../wish';
 
-const texts = [
-  tr('With only {one} and {other}, two layouts keep a live copy of the data. Both need a failover by hand.'),
+const layouts = [
   tr(
-    'A standby cluster through TiCDC: no write waits for the other site. A failover can lose the last seconds of writes. TiDB’s documentation gives under 10 s of data and under 5 min of downtime, for a round trip under 100 ms. Regionwise does not model a standby. With `survive: host`, it designs each of the two clusters.',
+    'A standby cluster through TiCDC. No write waits for the other site, but a failover can lose the last seconds of writes. TiDB’s documentation expects under 10 s of lost writes and under 5 min of downtime, if a round trip is under 100 ms. Regionwise does not model a standby. Design each cluster with `survive: host`.',
   ),
   tr(
-    'DR auto-sync, one cluster at both sites: every write waits for the other site, so it is made for a round trip under 1.5 ms. If the primary site is lost, service stops until you recover PD and TiKV by hand. No confirmed write is lost, unless replication had turned asynchronous. If the other site is lost, writes pause for a minute or more. `design` does not write this layout, but `check` and `simulate` know it.',
+    'One cluster with DR auto-sync. Every write waits for the other site, so a round trip should be under 1.5 ms. Losing the primary site stops service until you recover it by hand, and loses writes only if replication had turned asynchronous. Losing the other site pauses writes for a minute or more. `design` does not write this layout; `simulate` can test it.',
   ),
 ];
 
-/** Returns the notes for a plan whose sites make these failure domains, or none unless there are two. */
-export function twoSiteNotes(domains: readonly string[]): Message[] {
-  const [one, other, third] = domains;
-  if (one === undefined || other === undefined || third !== undefined) return [];
-  return texts.map((text) => message(text, { one, other }));
+/** Returns a note on each layout for two sites, if the plan has exactly two on the level that it must survive. */
+export function twoSiteNotes(wish: Wish): Message[] {
+  const level = spreadLevel(wish);
+  const hasTwo = (level === 'zone' || level === 'region') && domainsOf(wish, level).length === 2;
+  return hasTwo ? layouts.map((layout) => message(layout)) : [];
 }

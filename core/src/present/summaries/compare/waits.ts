@@ -2,6 +2,7 @@
 
 import { waitSentences } from '../../../answers/network/application-waits';
 import type { Language } from '../../../base/messages/message';
+import { printWait } from '../../../base/units/print';
 import { differsNoticeably } from '../../../model/network/waits';
 import type { ComparedOption, CompareResult } from '../../../model/results/proposal/compare-result';
 
@@ -11,12 +12,15 @@ export function differsInWaits({ gains, drawbacks }: ComparedOption): boolean {
 }
 
 /** Returns the sentences on the waits of the last option, if its sites are far apart and that changes something. */
-export function compareWaits({ options }: CompareResult, language: Language): string[] {
+export function compareWaits({ options, outcome }: CompareResult, language: Language): string[] {
   const [today, last] = [options[0], options.at(-1)];
   if (!today || !last) return [];
   const [was, is] = [today, last].map(({ distantSites }) => distantSites?.afterLoss?.writeMs ?? 0);
   const differs = differsInWaits(last) && !last.revealsDistances;
   const isNews =
     differs || last.revealsDistances || !today.distantSites || differsNoticeably(was ?? 0, is ?? 0);
-  return isNews ? waitSentences(last, language, differs ? today.waits?.writeMs : undefined) : [];
+  const followsWait =
+    last.waits !== null && outcome.headline.endsWith(` ${printWait(last.waits.writeMs).text}`);
+  const todayMs = differs ? today.waits?.writeMs : undefined;
+  return isNews ? waitSentences(last, language, { todayMs, followsWait }) : [];
 }
