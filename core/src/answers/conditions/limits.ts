@@ -16,6 +16,7 @@ import { type Check, type Trouble, trouble } from '../../model/results/verdict';
 import { componentNames, roleOf } from '../../model/sizing/components';
 import { deadlineText } from '../../model/sizing/forecast/deadline';
 import type { Work } from '../../model/sizing/work';
+import { busyLinkCheck } from './busy-link';
 import { unknownSpeedCheck } from './disk-speed';
 import { judgedByStanding } from './guesses';
 import { hotRegionCheck } from './hot-region';
@@ -66,6 +67,7 @@ export function limitChecks(
     diskSpeedCheck(cluster, months, speedMonths, today),
     cpuCheckOf('tidb-cpu'),
     checkOf('network'),
+    busyLinkCheck(cluster.demand),
     cpuCheckOf('pd-load'),
     machinesCheck(cluster),
   ].filter((check) => check !== undefined);

@@ -33,7 +33,15 @@ type Names = readonly ConditionName[];
 const combined: Names = ['require', 'expect', 'objectives.survive'];
 const service: Names = ['quorums', 'pd', 'tidb', 'tiproxy', 'tiflash'];
 const counts: Names = ['nodes', 'machines', 'states', 'memory', 'least-machines'];
-const limits: Names = ['hot-region', 'disk-speed', 'tidb-cpu', 'network', 'pd-load', 'objectives.p99'];
+const limits: Names = [
+  'hot-region',
+  'disk-speed',
+  'tidb-cpu',
+  'network',
+  'links',
+  'pd-load',
+  'objectives.p99',
+];
 const load: Names = [...counts, ...limits, ...combined, 'load', 'writes', 'room'];
 const capacity: Names = [
   ...load,

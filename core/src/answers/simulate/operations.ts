@@ -11,7 +11,7 @@ import {
 } from '../../base/messages/message';
 import { abbreviatedList } from '../../base/messages/name-lists';
 import type { Unrendered } from '../../base/messages/rendered';
-import { printBytes, printDuration, printNumber } from '../../base/units/print';
+import { printBandwidth, printBytes, printDuration, printNumber } from '../../base/units/print';
 import type { ScenarioOperation } from '../../input/formats/scenario/scenario';
 import type { OperationResult } from '../../model/results/operation-result';
 import type { Limit } from '../../simulator/pd/pace';
@@ -83,12 +83,18 @@ const limitTemplates: Readonly<Record<Limit['name'], Template>> = {
   'add-peer': storeLimit,
   'remove-peer': storeLimit,
   ...speedTemplates,
+  link: tr('the link between {one} and {other} ({bandwidth}; {enough} would lift this limit)'),
   'replica-schedule-limit': operatorLimit,
   'region-schedule-limit': operatorLimit,
 };
 
 /** Returns a message with the setting or the hardware that limits how fast copies move, and its value. */
-export function limitMessage({ name, value, stores }: Limit): Message {
+export function limitMessage({ name, value, stores, link }: Limit): Message {
+  if (link !== undefined) {
+    const [one, other] = link.between;
+    const speeds = { bandwidth: printBandwidth(value), enough: printBandwidth(link.enough) };
+    return message(limitTemplates.link, { one, other, ...speeds });
+  }
   return message(limitTemplates[name], {
     name,
     stores,

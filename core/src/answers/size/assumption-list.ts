@@ -16,10 +16,12 @@ import { isUseEstimated } from '../../model/description/stores';
 import { levelWord } from '../../model/results/names';
 import { assumptionTexts } from '../../model/sizing/assumptions';
 import { instancesOf } from '../../model/sizing/components';
+import { knowsTraffic } from '../../model/sizing/link-traffic';
 import { isCpuEstimated, queryClassOf } from '../../model/sizing/measured/query-class';
 import { statedFillOf } from '../../model/sizing/measured/stated-fill';
 import { hasTiFlashTables, hasWorkload, isDisaggregated, type Subject } from '../../model/sizing/subject';
 import { knowsTiflashCpu } from '../../model/sizing/tiflash/queries';
+import { typicalStoreSettings } from '../../model/sizing/typical-settings';
 import { fileSystemAssumptions } from './disk-contents/file-system';
 import { unpricedMachineCount } from './prices/machines';
 
@@ -121,6 +123,9 @@ export function assumptionsOf(described: Description, sheet: Sheet): Message[] {
     isPhysicalProfile && workload.knowsData && !workload.knowsQueries && plan?.observed.ingest === undefined,
     assumptionTexts.noWrites,
   );
+  const crossesZones = knowsTraffic(subject) && subject.network.sites.all.length > 1;
+  const compression = crossesZones && typicalStoreSettings(cluster).word('server.grpc-compression-type');
+  addIf(compression === 'gzip' || compression === 'deflate', assumptionTexts.compressedTraffic);
   addIf(isDisaggregated(cluster), assumptionTexts.disaggregated);
   const hasUnlistedTiflashTables =
     shapes.tiflash.count > 0 && !isDisaggregated(cluster) && !hasTiFlashTables(plan);

@@ -73,7 +73,8 @@ export function withNodesOf(cluster: Description, other: Description): Descripti
     ...[...other.colocated].filter(([id]) => !existingIds.has(id)),
     ...cluster.colocated,
   ]);
-  return withStores({ ...cluster, nodes, hardware, colocated }, [...cluster.stores, ...added]);
+  const network = { ...cluster.network, later: [...(cluster.network.later ?? []), other.network] };
+  return withStores({ ...cluster, nodes, hardware, colocated, network }, [...cluster.stores, ...added]);
 }
 
 /** Returns the hardware of `other`. If its files state no bandwidth, as a scale-out file does not, that of `cluster` holds. */

@@ -52,6 +52,8 @@ export interface Network {
   readonly pdLeader: Whereabouts<'known' | 'beside' | 'any'>;
   /** The application uses the TiDB at its `stated` site, those `beside` the restricted leaders, or `any`. */
   readonly application: Whereabouts<'stated' | 'beside' | 'any'>;
+  /** The networks of the files from which nodes join during a simulation. */
+  readonly later?: readonly Network[];
 }
 
 /** Returns the network of a cluster. */

@@ -71,6 +71,7 @@ export type ConditionName =
   | 'hot-region'
   | 'tidb-cpu'
   | 'network'
+  | 'links'
   | 'pd-load'
   | 'query-load'
   | 'tiflash-load'

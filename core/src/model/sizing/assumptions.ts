@@ -47,6 +47,9 @@ export const assumptionTexts = {
   tiflashCounted: tr(
     'TiFlash’s data size is what its stores report to PD, not an estimate from the tables in the plan file.',
   ),
+  compressedTraffic: tr(
+    'The traffic between zones is counted before gRPC compresses it. In a test, gzip saved 35 % on text and nothing on random bytes.',
+  ),
   disaggregated: tr(
     'TiFlash is disaggregated: its data is in S3. Write and Compute Nodes whose load is unknown are counted as in the topology.',
   ),

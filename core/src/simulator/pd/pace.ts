@@ -1,7 +1,7 @@
 /**
  * Models how fast PD and TiKV move copies: store limits, concurrent operators, and the speed of snapshots, which
- * TiKV's setting, the network and the disks limit. Time passes in slices. A move may start if none of its limits is
- * used up for the current slice.
+ * TiKV's setting, the network, the links and the disks limit. Time passes in slices. A move may start if none of its
+ * limits is used up for the current slice.
  */
 
 import { groupBy } from '../../base/collections/maps';
@@ -15,8 +15,10 @@ import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
 import type { LimitKind } from '../../model/description/settings/store-limits';
 import type { DescribedStore } from '../../model/description/stores';
+import { roundedUpBandwidth } from '../../model/network/links';
 import type { StoreSpeed } from '../../model/sizing/store-speeds';
 import { initialSize, type RegionScale } from './holdings';
+import { Lines, type Snapshot } from './lines';
 
 /**
  * The time that an operator spends waiting for heartbeats between its steps. It is our estimate from PD's push
@@ -56,11 +58,14 @@ export interface Limit {
     | 'add-peer'
     | 'remove-peer'
     | 'snapshots'
+    | 'link'
     | StoreSpeed['limit']
     | `${MoveKind}-schedule-limit`;
   /** The value in peers per minute, bytes per second, or concurrent operators. */
   readonly value: number;
   readonly stores: number;
+  /** Only for a link: its ends, and the bytes per second from which another limit takes its place. */
+  readonly link?: { readonly between: readonly [string, string]; readonly enough: number };
 }
 
 /** Decides when operators run. Stores are identified by their index. */
@@ -79,48 +84,6 @@ export interface Timing {
 }
 
 /**
- * The approximate number of slices in which `InTurns` refills a whole store. A store can overshoot its low-space
- * threshold by the copies of one such slice.
- */
-const maxTurns = 40;
-
-/**
- * A `Timing` in which moves take no time, for when only the outcome matters. Each slice is a turn in which a store
- * may receive a few copies, because otherwise one store would receive them all.
- */
-export class InTurns implements Timing {
-  readonly maxMisses = 4;
-  private readonly receivedCounts = new Map<number, number>();
-  private readonly maxPerTurn: number;
-
-  /** `copies` is the total over all stores. */
-  constructor({ stores }: Description, copies: number) {
-    this.maxPerTurn = Math.max(1, Math.floor(copies / Math.max(1, stores.length) / maxTurns));
-  }
-
-  open(): void {
-    this.receivedCounts.clear();
-  }
-
-  canReceive(storeIndex: number): boolean {
-    return (this.receivedCounts.get(storeIndex) ?? 0) < this.maxPerTurn;
-  }
-
-  canRun(): boolean {
-    return true;
-  }
-
-  canGive(): boolean {
-    return true;
-  }
-
-  move({ target }: Move): TransferTime {
-    this.receivedCounts.set(target, (this.receivedCounts.get(target) ?? 0) + 1);
-    return { fromMs: 0, toMs: 0 };
-  }
-}
-
-/**
  * The cost of removing a peer from a down store, as a fraction of the normal cost. The Region size of 96 MiB is
  * arbitrary: only very small Regions have a different cost.
  */
@@ -135,6 +98,9 @@ export class Pace implements Timing {
   overruns = 0;
   /** The disk bandwidth that is not used by writes and is free for snapshots, by store index. */
   readonly spareBytesPerSecond: Float64Array;
+  readonly lines: Lines;
+  /** For each store, the time that its last copy took on a link. It is 0 if no link limited that copy. */
+  private readonly lineMs: Float64Array;
   private readonly down: Set<number>;
   /** The earliest times at which each store can receive, give up and send its next copy. */
   private readonly nextReceiveMs: Float64Array;
@@ -144,6 +110,8 @@ export class Pace implements Timing {
   private readonly nextOperatorMs = { replica: 0, region: 0 };
   /** The limits of each store, in peers per minute. */
   private rates: readonly Readonly<Record<LimitKind, number>>[] = [];
+  /** The number of copies that a store receives in a slice. */
+  private copiesPerSlice = 1;
   /** The time in which the quickest store receives a few copies. */
   private shortestSliceMs = 1;
   /** The same time for each store that its hardware slows down. Other stores have the shortest slice. */
@@ -172,6 +140,8 @@ export class Pace implements Timing {
     this.nextReceiveMs = new Float64Array(stores.length);
     this.nextRemoveMs = new Float64Array(stores.length);
     this.nextSendMs = new Float64Array(stores.length);
+    this.lineMs = new Float64Array(stores.length);
+    this.lines = new Lines(cluster);
     this.configure(cluster);
   }
 
@@ -192,8 +162,8 @@ export class Pace implements Timing {
     const copiesPerStore = (data.regions * 3) / Math.max(1, stores.length * this.weight);
     // A slice lasts as long as the quickest store takes to receive one copy, or several copies if a store holds many.
     const quickestMs = Math.min(...stores.map((_, storeIndex) => this.receiveMs(storeIndex, initialSize)));
-    const sliceFor = (copyMs: number) =>
-      Math.ceil(Math.max(operatorMs, copyMs * Math.max(1, Math.floor(copiesPerStore / maxSlices))));
+    this.copiesPerSlice = Math.max(1, Math.floor(copiesPerStore / maxSlices));
+    const sliceFor = (copyMs: number) => Math.ceil(Math.max(operatorMs, copyMs * this.copiesPerSlice));
     this.shortestSliceMs = sliceFor(quickestMs);
     this.sliceMsByStore = stores.map((_, storeIndex) =>
       sliceFor(Math.max(quickestMs, (data.copyBytes * this.weight * 1000) / this.hardwareRateAt(storeIndex))),
@@ -202,12 +172,17 @@ export class Pace implements Timing {
 
   /**
    * The length of the next time slice. It suits the quickest store that was receiving in the last one. Otherwise a
-   * machine that is a hundred times slower than the others would take a hundred times as many slices.
+   * machine that is a hundred times slower than the others would take a hundred times as many slices. The same holds for
+   * the stores that take turns on a link.
    */
   get sliceMs(): number {
-    const receiving = this.sliceMsByStore.filter(
-      (_, storeIndex) => (this.nextReceiveMs[storeIndex] ?? 0) > this.nowMs,
-    );
+    const isReceiving = (storeIndex: number) => (this.nextReceiveMs[storeIndex] ?? 0) > this.nowMs;
+    const onLines = this.lineMs.filter((ms, storeIndex) => ms > 0 && isReceiving(storeIndex)).length;
+    const receiving = this.sliceMsByStore
+      .map((ms, storeIndex) =>
+        Math.max(ms, Math.ceil((this.lineMs[storeIndex] ?? 0) * onLines * this.copiesPerSlice)),
+      )
+      .filter((_, storeIndex) => isReceiving(storeIndex));
     return receiving.length === 0 ? this.shortestSliceMs : Math.min(...receiving);
   }
 
@@ -256,17 +231,24 @@ export class Pace implements Timing {
     if (source >= 0)
       this.nextRemoveMs[source] = removalMs + this.limitMs(source, 'remove-peer') * size.regions;
     if (target < 0) return { fromMs: removalMs, toMs: removalMs };
+    const onLine = this.lines.send(this.snapshotOf(move), this.nowMs);
     const fromMs = Math.max(
       removalMs,
+      onLine.fromMs,
       this.nextOperatorMs[kind],
       this.nextReceiveMs[target] ?? 0,
       this.nextSendMs[sender] ?? 0,
     );
     this.nextOperatorMs[kind] += this.runMs(move);
-    this.nextReceiveMs[target] = (this.nextReceiveMs[target] ?? 0) + this.receiveMs(target, size);
+    // A store that waits for a link gets no further copies, so that PD does not run ahead of the snapshots.
+    this.nextReceiveMs[target] = Math.max(
+      (this.nextReceiveMs[target] ?? 0) + this.receiveMs(target, size),
+      onLine.fromMs + onLine.ms,
+    );
+    this.lineMs[target] = onLine.ms;
     if (sender >= 0)
       this.nextSendMs[sender] = (this.nextSendMs[sender] ?? 0) + this.copyMsAt(sender) * size.bytes;
-    return { fromMs, toMs: fromMs + this.transferMs(move) + operatorMs };
+    return { fromMs, toMs: fromMs + Math.max(this.transferMs(move), onLine.ms) + operatorMs };
   }
 
   /** True if a limit is used up for this slice. A blocked move may then succeed in a later slice. */
@@ -319,7 +301,16 @@ export class Pace implements Timing {
       ...byStore('snapshots', 'sender'),
       ...scheduleLimits,
     ];
-    return candidates.sort((a, b) => b.busyMs - a.busyMs).find(({ busyMs }) => busyMs > 0)?.limit;
+    const slowest = candidates.sort((a, b) => b.busyMs - a.busyMs).find(({ busyMs }) => busyMs > 0);
+    const line = this.lines.busiestFor(transfers.map((move) => this.snapshotOf(move)));
+    if (slowest === undefined || line === undefined || line.busyMs <= slowest.busyMs) return slowest?.limit;
+    const { between, bandwidth } = line.lane;
+    const enough = roundedUpBandwidth((bandwidth * line.busyMs) / slowest.busyMs);
+    return { name: 'link', value: bandwidth, stores: 0, link: { between, enough } };
+  }
+
+  private snapshotOf({ sender, target, size }: Move): Snapshot {
+    return { sender, target, bytes: this.cluster.data.copyBytes * this.weight * size.bytes };
   }
 
   /** Returns the bytes a second that a store's network and disk allow. A stated 0 counts as 1, to keep times finite. */

@@ -142,10 +142,12 @@ export class Absences {
 
   /**
    * Records the stores that have gone down, and starts the catch-up of those that are back. Returns the indexes of
-   * the stores that are back.
+   * the stores that are back. `ratesOf` also gets all of those.
    */
-  follow(ratesOf: (storeIndex: number) => CatchUpRates): number[] {
-    const returned: number[] = [];
+  follow(ratesOf: (storeIndex: number, returned: readonly number[]) => CatchUpRates): number[] {
+    const returned = [...this.missed.keys()]
+      .filter((index) => this.world.alive[index] === 1)
+      .sort((a, b) => a - b);
     for (const [storeIndex, isUp] of this.world.alive.entries()) {
       // Skip a store that has neither gone down nor come back since the last call.
       if ((isUp === 0) === this.missed.has(storeIndex)) continue;
@@ -155,10 +157,9 @@ export class Absences {
         for (const piece of pieces) piece.splitOffPiece = undefined;
       if (isUp === 0) this.missed.set(storeIndex, new Map());
       else {
-        this.catchUp(storeIndex, ratesOf(storeIndex));
+        this.catchUp(storeIndex, ratesOf(storeIndex, returned));
         this.catchingUp.set(storeIndex, this.missed.get(storeIndex) ?? new Map());
         this.missed.delete(storeIndex);
-        returned.push(storeIndex);
         this.returnCount++;
       }
     }

@@ -200,15 +200,18 @@ export class Writes {
 
   /** Starts the catch-up of the stores that have returned, and returns their indexes. */
   followStores(): number[] {
-    const returned = this.absences.follow((storeIndex) => {
+    const returned = this.absences.follow((storeIndex, together) => {
+      const leaders = this.disks.map((disk) => this.world.leadersOn(disk.storeIndex));
+      const lineRate = this.pace.lines.catchUpRate(storeIndex, together, leaders);
       const spareBandwidth = this.pace.spareBytesPerSecond[storeIndex] ?? Number.POSITIVE_INFINITY;
       // `hot_region_bytes` is the rate at which one thread applies the Raft log, and a store has two such threads.
       const logRate = Math.min(
         2 * this.costs.figure('hot_region_bytes'),
         this.pace.hardwareRateAt(storeIndex),
+        lineRate,
         spareBandwidth / (this.disks[storeIndex]?.traffic.trafficPerByte ?? 1),
       );
-      return { log: logRate, snapshots: this.pace.snapshotRateAt(storeIndex) };
+      return { log: logRate, snapshots: Math.min(lineRate, this.pace.snapshotRateAt(storeIndex)) };
     });
     if (returned.length > 0) this.measure();
     return returned;

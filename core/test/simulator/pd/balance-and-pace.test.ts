@@ -1,8 +1,9 @@
 import { strict as assert } from 'node:assert';
 import { toEnd } from '#core/base/steps';
 import { balancingLeaders } from '#core/simulator/pd/balance';
+import { InTurns } from '#core/simulator/pd/in-turns';
 import { layingOut } from '#core/simulator/pd/layout/regions';
-import { InTurns, Pace } from '#core/simulator/pd/pace';
+import { Pace } from '#core/simulator/pd/pace';
 import { Patrol } from '#core/simulator/pd/patrol';
 import { World } from '#core/simulator/pd/world';
 import { describedBy, zoned } from '../../cluster-of';

@@ -10,6 +10,7 @@ import {
   toFailureDomain,
 } from '../../../model/description/failures/levels';
 import { repairDelayMs } from '../../../model/description/failures/repair-delay';
+import { leastRepairMs } from '../../../model/network/lanes';
 import { initialSize } from '../../../simulator/pd/holdings';
 import { Pace } from '../../../simulator/pd/pace';
 import type { Models } from '../../judge/after-loss';
@@ -104,18 +105,22 @@ function copyingMs(model: SurvivalModel, domain: FailureDomain): number {
   };
   const [sources, targets] = [indexesOf(domain.stores), indexesOf(receiversOf(model, domain))];
   const moves = 10 * Math.max(sources.length, targets.length);
-  const pace = new Pace(
-    cluster,
-    (cluster.data.regions * placed * sources.length) / byRole.stores.length / moves,
-  );
+  const copiesEach = (cluster.data.regions * placed) / byRole.stores.length;
+  const pace = new Pace(cluster, (copiesEach * sources.length) / moves);
   for (const source of sources) pace.setDown(source, true);
   const startOf = (turn: number) => {
     const [source = -1, target = -1] = [sources[turn % sources.length], targets[turn % targets.length]];
     return pace.move({ kind: 'replica', sender: -1, source, target, size: initialSize }).fromMs;
   };
   for (let turn = 0; turn < moves; turn++) startOf(turn);
-  // The copying ends when one more move could start.
-  return startOf(moves);
+  const nodesAt = (indexes: readonly number[]) =>
+    indexes.flatMap((index) => cluster.stores[index]?.node ?? []);
+  const bytesEach = copiesEach * cluster.data.copyBytes;
+  // The copying ends when one more move could start, unless a link takes longer.
+  return Math.max(
+    startOf(moves),
+    leastRepairMs(cluster.network, nodesAt(sources), nodesAt(targets), bytesEach),
+  );
 }
 
 /** Returns the stores that take the lost copies. Where every location has a copy, a copy stays in its location. */

@@ -13,9 +13,6 @@ import { type Wish, withPlanChanges } from '../wish';
 const messages = {
   offer: tr('`replicaRead: closest-replicas` saves {saved}: the cheapest design then costs {cost}.'),
   set: tr("Once the cluster is up, run SET GLOBAL tidb_replica_read = '{mode}'."),
-  adaptive: tr(
-    'The bill counts all reads as local. With closest-adaptive, results under 4 KiB still come from the leader.',
-  ),
   oneZone: tr('The design does not use workload.replicaRead: all its nodes are in one zone.'),
 };
 
@@ -76,10 +73,9 @@ export function closeReadsPayOff(withLeaderReads: FoundDesign, withCloseReads: F
 }
 
 /** Returns the notes for a plan with close reads, such as the SQL statement that the user has to run. */
-export function closeReadsNotes(wish: Wish, { cluster, design }: FoundDesign): Message[] {
+export function closeReadsNotes(wish: Wish, { cluster }: FoundDesign): Message[] {
   if (!usesCloseReads(wish)) return [];
   const mode = cluster.demand.subject.plan?.workload.replicaRead?.value;
   if (mode === undefined) return [message(messages.oneZone)];
-  const isOptimistic = mode === 'closest-adaptive' && costIn(design, 'traffic') > 0;
-  return [message(messages.set, { mode }), ...(isOptimistic ? [message(messages.adaptive)] : [])];
+  return [message(messages.set, { mode })];
 }
