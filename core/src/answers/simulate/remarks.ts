@@ -11,6 +11,7 @@ import { domainOf } from '../../model/description/nodes';
 import type { SimulatedStore } from '../../model/results/simulation/store-result';
 import { repairWords } from '../diagnosis/messages/repair';
 import type { Ending } from './ending';
+import { limitMessage } from './operations';
 
 const messages = {
   namesakes: tr(
@@ -19,6 +20,7 @@ const messages = {
   outOfSpace: tr(
     'TiKV keeps no reserve here, so a full disk takes it down. It needs free space to start again.',
   ),
+  link: tr('The copying is limited by {limit}.'),
   leaders: tr('The leaders end up in {places}.'),
   place: tr('{name} ({share})'),
 };
@@ -63,4 +65,11 @@ export function loweredFillRemarks(
   maxSafeFill = data.assumedFill ?? 0,
 ): Message[] {
   return data.isLowered ? [message(repairWords.room, { fill: printShare(maxSafeFill) })] : [];
+}
+
+/** Names the link that limits a repair or an operation. No setting of the cluster lifts that limit. */
+export function linkRemarks({ stage, operations }: Ending): Message[] {
+  const limits = [stage.pd.pace.limitOf(stage.ledger.repairs), ...operations.map(({ limit }) => limit)];
+  const limit = limits.find((one) => one?.link !== undefined);
+  return limit === undefined ? [] : [message(messages.link, { limit: limitMessage(limit) })];
 }

@@ -42,7 +42,7 @@ import { offlineByStore, outageOf, proxyGapOf } from './outage';
 import { longestDowntimeMs, type Objectives, type SimulationFigures, simulateOutcome } from './outcome';
 import { partialFailureMessages } from './partial-failures';
 import { mayHaveLostWrites, recoveredOf, recoveryMessages } from './recovery';
-import { failureRemarks, loweredFillRemarks } from './remarks';
+import { failureRemarks, linkRemarks, loweredFillRemarks } from './remarks';
 import { repairOf } from './repair-result';
 import { drAutoSyncOf, replicationMessages } from './replication';
 import { tiflashOnS3Result } from './s3/tiflash-result';
@@ -118,7 +118,11 @@ export function simulationResultOf(
   const recovery = recoveredOf(ending);
   const silentDomains = failures.filter(silences).flatMap(({ domains }) => domains);
   const failure = [...new Set(failures.map(({ subject }) => subject))].join(',');
-  const remarks = [...loweredFillRemarks(ending, maxSafeFill), ...failureRemarks(ending, stores)];
+  const remarks = [
+    ...loweredFillRemarks(ending, maxSafeFill),
+    ...linkRemarks(ending),
+    ...failureRemarks(ending, stores),
+  ];
   const repair = repairOf(ending, maxSafeFill);
   const repairPrice = lastingRepairPrice(ending);
   const timeAssumes = [repair, ...operations].some((one) => one?.bytes) && assumedData(ending.cluster);
