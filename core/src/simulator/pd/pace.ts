@@ -32,6 +32,12 @@ const operatorMs = 1000;
  */
 const maxSlices = 100;
 
+/**
+ * A store gets no further copies while its last one waits behind this many on a link. So PD does not run far ahead of
+ * the snapshots, and a second link to the store does not fall idle.
+ */
+const queuedCopiesMost = 10;
+
 /** The interval in which a copy is transferred, in ms from the failure. */
 export interface TransferTime {
   readonly fromMs: number;
@@ -240,10 +246,9 @@ export class Pace implements Timing {
       this.nextSendMs[sender] ?? 0,
     );
     this.nextOperatorMs[kind] += this.runMs(move);
-    // A store that waits for a link gets no further copies, so that PD does not run ahead of the snapshots.
     this.nextReceiveMs[target] = Math.max(
       (this.nextReceiveMs[target] ?? 0) + this.receiveMs(target, size),
-      onLine.fromMs + onLine.ms,
+      onLine.fromMs - queuedCopiesMost * onLine.ms,
     );
     this.lineMs[target] = onLine.ms;
     if (sender >= 0)

@@ -117,7 +117,7 @@ describe('the fixed cost of a statement between three zones', () => {
   for (const [title, kind, indexes, inserts, version, bytes] of rows)
     it(`is ${Math.round(bytes)} B for ${title}`, () => {
       const [without = 0, withCosts = 0] = [0, 1].map((factor) => {
-        const formulas = `overhead_factor: ${factor}, idle_traffic: 0 B/s, insert_share: ${inserts}`;
+        const formulas = `overhead_factor: ${factor}, idle_traffic: 0 B/s, raft_heartbeats: 0 / 1 s, insert_share: ${inserts}`;
         const { demand } = describedOf({ sites: zones, version, plan: planOf(kind, { formulas, indexes }) });
         return demand.sheet.value('crossing_traffic')?.mid;
       });

@@ -34,7 +34,7 @@ describe('the repair of a store of 1.5 TB over a link', () => {
   // At 40 Mbit/s, 1.5 TB take 300,000 s. The other store of the lost one's zone gets all replicas.
   const rows: [title: string, links: string, subnet: number, hours: number, rules?: Sited['rules']][] = [
     ['that all leaders are behind', link('east, west', 40), 3, 83.3],
-    ['that is ten times slower', link('east, west', 4), 3, 833],
+    ['that is five times slower', link('east, west', 8), 3, 417],
     ['that half of the leaders are behind', link('east, west', 40), 1, 41.7],
     ['for each zone', `${link('a, c', 20)}, ${link('b, c', 20)}`, 3, 83.3],
     ['from the zone of all leaders', `${link('a, c', 20)}, ${link('b, c', 20)}`, 3, 167, leadersInA],
@@ -42,7 +42,7 @@ describe('the repair of a store of 1.5 TB over a link', () => {
   for (const [title, links, subnet, hours, rules] of rows)
     it(`${title} takes ${hours} hours`, () => {
       const files = filesOf(links, rules);
-      const answer = simulate(files, { fail: [`host=h10.0.${subnet}.11`] });
+      const answer = simulate(files, { fail: `host=h10.0.${subnet}.11` });
       assert.ok(answer.ok);
       const { repair, remarks } = answer.result;
       const { network, nodes } = describedOf(files);
@@ -60,7 +60,7 @@ describe('the repair of a store of 1.5 TB over a link', () => {
 
   it('is as fast as without a stated link, at the bandwidth that the answer names', () => {
     const resultOf = (links: string) => {
-      const answer = simulate(filesOf(links), { fail: ['host=h10.0.3.11'] });
+      const answer = simulate(filesOf(links), { fail: 'host=h10.0.3.11' });
       assert.ok(answer.ok);
       return answer.result;
     };
