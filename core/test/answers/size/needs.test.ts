@@ -240,7 +240,7 @@ describe('the cost of the needed nodes', () => {
     [
       'traffic between zones',
       '',
-      'observed: { ingest: 30 MB/s }\nworkload: { data: 100 GB }\nprices: { node: 0, traffic: 0.01 USD/GB }\n',
+      'observed: { ingest: 30 MB/s }\nworkload: { data: 100 GB }\nprices: { node: 0, traffic: 0.01 USD/GB }\nformulas: { overhead_factor: 0 }\n',
       Math.round((60 * 0.5 * 0.01 * 730 * 3600) / 1000),
     ],
   ];
