@@ -64,7 +64,7 @@ const groups: Readonly<Record<Decided, { readonly names: Names; readonly onlyWit
   service: { names: [...capacity, ...service] },
   future: { names: capacity, onlyWith: ['nodes', 'writes'] },
   latency: { names: ['objectives.p99', 'objectives.rto', 'waits'] },
-  links: { names: ['objectives.p99', 'objectives.rto', 'waits', 'network'] },
+  links: { names: ['objectives.p99', 'objectives.rto', 'waits', 'links', 'network'] },
   // An unread objective has no condition yet. It gets one in the answers that would have judged it.
   p99: { names: ['objectives.p99'], onlyWith: ['nodes'] },
   rpo: { names: ['objectives.rpo'], onlyWith: ['nodes', 'requests'] },

@@ -1,7 +1,8 @@
 import { strict as assert } from 'node:assert';
 import { render } from '#core/base/messages/message';
+import { withEdits } from '#core/commands/compare/versions';
 import { editTitle, parseEdit } from '#core/generate/reshape/cluster-edit';
-import { edited, filesOf, tryEdits } from './clusters';
+import { edited, filesOf, opened, tryEdits } from './clusters';
 
 /** The zones z1 and z2 are in the region `near`, and z3 is in `far3`. */
 const bare = filesOf({ tikv: [1, 1, 1], levels: ['region', 'zone', 'host'] });
@@ -95,6 +96,20 @@ describe('the edit `link`', () => {
   it('keeps a zone from taking a name that would widen its link', () => {
     const after = tryEdits(withPlan(list + link('z1, z3')), ['rename z1 near']);
     assert.match(after.ok ? '' : render(after.problem, 'en'), /would join other sites/);
+  });
+
+  it('questions a short round trip to a zone that a layout has made far', () => {
+    const zones = filesOf({
+      tikv: [1, 1, 1],
+      levels: ['zone', 'host'],
+      plan: list + link('z1, z2') + link('z1, z3'),
+    });
+    const after = withEdits(opened(zones), ['layout two-cities far=z3'], 'en');
+    const caveats = after.ok ? (after.result.caveats ?? []).map((one) => render(one, 'en')) : [];
+    assert.deepEqual(
+      caveats.flatMap((text) => /^The link (\S+) now joins two regions/.exec(text)?.[1] ?? []),
+      ['z1:z3'],
+    );
   });
 
   it('has a title', () => {

@@ -13,7 +13,7 @@ const linkPattern = /(?:^|,)\s*link\s*=/i;
 
 /**
  * Returns the two sides of the link that `fail` names, as failure domains. Returns undefined if it names no link.
- * `isCut` is false if the user asked for another kind of failure than a partition.
+ * `isCut` is false if the user asked for a kind of failure that no link has, such as a slow disk.
  */
 export function sidesOfLink(
   cluster: Description,

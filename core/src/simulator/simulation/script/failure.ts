@@ -72,7 +72,7 @@ export function failureScript(cluster: Description, request: OneFailure): Result
   const script = { start: cluster, cluster, untilMs, expectations: [], seed, regions, ...writing };
   if (fail === '' && request.writes === true)
     return { ok: true, result: { ...script, steps: [], untilMs: untilMs ?? defaultGrowthMs } };
-  const sides = sidesOfLink(cluster, fail, (request.how ?? 'partition') === 'partition');
+  const sides = sidesOfLink(cluster, fail, how === 'crash' || how === 'partition');
   if (sides?.ok === false) return sides;
   const failure = sides
     ? cutStep(cluster, sides.result)
