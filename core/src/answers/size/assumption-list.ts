@@ -13,6 +13,8 @@ import { domainPath } from '../../model/capacity/tolerance';
 import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
 import { isUseEstimated } from '../../model/description/stores';
+import { networkAssumptionsOf } from '../../model/network/assumptions';
+import { hasLongLink } from '../../model/network/waits';
 import { levelWord } from '../../model/results/names';
 import { assumptionTexts } from '../../model/sizing/assumptions';
 import { instancesOf } from '../../model/sizing/components';
@@ -139,6 +141,8 @@ export function assumptionsOf(described: Description, sheet: Sheet): Message[] {
   addIf(shapes.tiflash.count > 0 && hasTiFlashTables(plan) && !knowsTiflashCpu(plan), tiflashNotes.noQueries);
   addIf((sheet.value('tiflash_write_cores')?.mid ?? 0) > 0, tiflashNotes.writes);
   if (isPhysicalProfile) messages.push(...cpuAndLatencyNotes(subject, sheet));
+  const judgesP99 = plan?.objectives.p99 !== undefined && workload.knowsQueries;
+  if (judgesP99 || hasLongLink(subject.network)) messages.push(...networkAssumptionsOf(subject.network));
   addIf(!isPhysicalProfile && plan?.objectives.p99 !== undefined, assumptionTexts.noLatency);
   // The `textbook` profile follows a published guide whose example has a wrong sum. This note points that out.
   addIf(!isPhysicalProfile, assumptionTexts.textbookMistake);
@@ -168,14 +172,9 @@ function cpuAndLatencyNotes(subject: Subject, sheet: Sheet): Message[] {
   }
   if (tidbCpu !== undefined) notes.push(...measuredCpuNotes(sheet, 'TiDB'));
   if (tikvCpu !== undefined) notes.push(...measuredCpuNotes(sheet, 'TiKV'));
-  const latencyNote = subject.application?.areLeadersNear
-    ? assumptionTexts.nearLatency
-    : subject.leaderDistance === undefined
-      ? assumptionTexts.latency
-      : assumptionTexts.ruledLatency;
   return wantedP99 === undefined || !workload.knowsQueries
     ? notes
-    : [...notes, message(latencyNote), message(assumptionTexts.latencyGuide)];
+    : [...notes, message(assumptionTexts.latency), message(assumptionTexts.latencyGuide)];
 }
 
 /** Returns a note that compares the measured cores of a role with the cores that the formulas predict. */

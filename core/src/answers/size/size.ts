@@ -49,6 +49,7 @@ import { figureOf, figureRows, figuresOf } from './figures/rows';
 import { spaceFigures } from './figures/space';
 import { storageFiguresWith } from './figures/storage';
 import { tableFigures } from './figures/tables';
+import { longWaitsOf } from './figures/waits';
 import { forecastPoints, growthOf } from './growth';
 import { headroomOf } from './headroom';
 import { holdingsOf } from './holds/holdings';
@@ -206,6 +207,7 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
   const expected = expectedOf(described.demand, orders);
   const laterOrder = unread ? undefined : laterOrderOf(described, needs, horizon, today);
   const onOrder = unread ? undefined : onOrderOf(described, horizon, today);
+  const waits = longWaitsOf(described.network);
   const result: Unrendered<EagerFields> = {
     schema: 'regionwise/size/1',
     outcome: withUnread(withShownHeadline(outcome, described, needs, horizon), subject.plan),
@@ -242,6 +244,7 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
         : localized((latencyLanguage) =>
             formatOutcome(rendered(judgedOutcome(latency, 'p99'), latencyLanguage)),
           ),
+    ...(waits && { waits }),
     budgets: mergedBudgets(budgetsOf(described, horizon)),
     budgetsToday: mergedBudgets(budgetsOf(described, 0)),
     ...(diskContents && { diskContents }),

@@ -23,6 +23,7 @@ import { isFailedOrWarning, type LensContext, type LensFigure } from './figure';
 import { hasSlowHoldings, holdingFigures, lensHoldings } from './holds';
 import { idleMemoryFigures } from './idle-memory';
 import { bucketFigures, cacheFigures } from './s3';
+import { waitFigures } from './waits';
 
 /** The lenses of one section. Their titles include the marks, such as ✓. */
 export interface SizeRow {
@@ -100,7 +101,10 @@ function rowsOf(context: LensContext, section: Section, nodes: readonly Instance
     return section.role === 'pd' || section.role === 'monitoring' ? [] : [{ section, figures }];
   }
   const isOnS3 = nodes.some(({ tiflashMode = 'coupled' }) => tiflashMode !== 'coupled');
-  const figures = isOnS3 ? s3Figures(context, nodes) : figuresOf(context, section.role, nodes);
+  const own = isOnS3 ? s3Figures(context, nodes) : figuresOf(context, section.role, nodes);
+  // The waits come second, so that a narrow editor shows them.
+  const waits = section.role === 'tidb' ? waitFigures(context) : [];
+  const figures = own.toSpliced(1, 0, ...(own.some(isFailedOrWarning) ? waits.map(optional) : waits));
   const worst = figures.find(({ status }) => status === 'failed') ?? figures.find(isFailedOrWarning);
   if (worst === undefined) {
     const needsNoRow = figures.length === 0 || section.role === 'pd' || section.role === 'monitoring';

@@ -28,6 +28,8 @@ export interface GivenValue {
    * `write_share`.
    */
   readonly restOf?: string;
+  /** Inputs with the same name here get the same random draws, so they are high or low together. */
+  readonly drawnAs?: string;
 }
 
 /** A user's replacement for a formula: an expression, or a constant with bounds. */
@@ -242,7 +244,7 @@ export class Sheet {
       this.fixedPointOf(name) ?? (mode === 'middle' || Object.is(low, high) ? 'mid' : undefined);
     const column =
       fixedAt === undefined
-        ? drawSamples({ name, unit, low, mid, high }, this.sampling)
+        ? drawSamples({ name: this.given.get(name)?.drawnAs ?? name, unit, low, mid, high }, this.sampling)
         : fixedAt === 'mid'
           ? mid
           : high;

@@ -1,5 +1,6 @@
 /** Derives the failures that a cluster must have capacity for. */
 
+import { applicationLabelsOf } from '../network/application';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { type SurviveLevel, unstatedSurvival } from '../../input/cluster/survive-objective';
 import { rebuiltLevelOf } from '../../input/formats/plan/plan';
@@ -34,12 +35,13 @@ export interface Tolerance {
 
 /** Returns the tolerance that `objectives.survive` and `objectives.rebuild` ask for. By default, one machine may fail. */
 export function toleranceOf(cluster: Description): Tolerance {
-  const { plan, application } = cluster.demand.subject;
+  const { plan } = cluster.demand.subject;
+  const application = applicationLabelsOf(cluster.network);
   const survived = plan?.objectives.survive ?? unstatedSurvival.machines;
   const rebuilt = rebuiltLevelOf(plan, 'anywhere');
   return {
     ...toleranceFor(cluster, survived),
-    ...(application && { application: application.location }),
+    ...(application && { application }),
     ...(rebuilt.value !== survived.value && {
       rebuilt: { ...toleranceFor(cluster, rebuilt), isStated: rebuilt === plan?.objectives.rebuild },
     }),

@@ -14,7 +14,6 @@ import type { RuleSet } from '../../engines/placement/rules/rule-set';
 import type { RaftstoreSettings } from '../../engines/raft/tikv/settings';
 import { asRunning, dumpedCommandsOf, isAssumedLeaving } from '../../input/cluster/as-running';
 import type { Cluster } from '../../input/cluster/cluster';
-import { distanceLabelsOf } from '../../input/cluster/distance-labels';
 import type { RunningRegions } from '../../input/cluster/running';
 import { podsWithAssumedZone, withUnnamedZones } from '../../input/formats/operator/domains';
 import { withMonitorPods } from '../../input/formats/operator/monitors';
@@ -30,7 +29,6 @@ import { withStatedOtherFiles } from '../sizing/measured/other-files';
 import { subjectOf } from '../sizing/subject';
 import { tableBytes } from '../sizing/tables/bytes';
 import { logicalData } from '../sizing/workload';
-import { applicationOf, commitsInOneRegion, leaderDistanceOf } from './application';
 import { classesOf, type DataClass } from './classes';
 import { type ColocatedBytes, colocatedBytesOf, withColocatedBytes } from './colocated';
 import { type FewCopies, fewCopiesOf, type Shortfall, shortfallOf } from './counted-copies';
@@ -238,12 +236,7 @@ function describeAnew(written: Cluster, plan: Plan | undefined): Description {
       tiflashHeld: tiflashCopiesOf(classes, nodes.filter(({ role }) => role === 'tiflash').length),
     },
     measuredUnder(classes),
-    {
-      network,
-      application: applicationOf(plan, nodes, classes),
-      leaderDistance: leaderDistanceOf(plan, nodes, classes, distanceLabelsOf(cluster).region),
-      commitsInOneRegion: commitsInOneRegion(nodes, classes, distanceLabelsOf(cluster).region),
-    },
+    network,
   );
   const demand = demandOf(subject);
   const data = dataOf(demand, splitBytes);

@@ -3,9 +3,9 @@
 import { type Message, message, tr } from '../../base/messages/message';
 import { printWait } from '../../base/units/print';
 import type { DistanceLevel } from './links';
-import { type Network, withPdLeaderAt } from './network';
+import type { Network } from './network';
 import type { SiteShare } from './sites';
-import { differsNoticeably, isServing, meanWaitsOf } from './waits';
+import { differsNoticeably, isServing, meanWaitsOf, writeWaitsByPdSite } from './waits';
 
 const pdLeaderTexts = {
   known: tr('PD’s leader is in {sites}, as the files say.'),
@@ -69,15 +69,10 @@ export function assumedRoundTrips({ sites, links }: Network): Message[] {
 /** Says what a write would wait if the farthest member led PD, if users would notice that. */
 function farPdLeader(network: Network): Message[] {
   if (!isServing(network)) return [];
-  const { facts, sites } = network;
   const nearMs = meanWaitsOf(network).writeMs;
-  const [farthest] = [
-    ...new Set(facts.nodes.flatMap((one) => (one.role === 'pd' && !one.isDown ? sites.of(one) : []))),
-  ]
-    .map((site) => ({ site: site.name, ms: meanWaitsOf(withPdLeaderAt(network, site)).writeMs }))
-    .sort((a, b) => b.ms - a.ms);
+  const farthest = writeWaitsByPdSite(network).at(-1);
   if (farthest === undefined || !differsNoticeably(farthest.ms, nearMs)) return [];
-  const args = { site: farthest.site, far: printWait(farthest.ms), near: printWait(nearMs) };
+  const args = { site: farthest.site.name, far: printWait(farthest.ms), near: printWait(nearMs) };
   return [message(texts.farPdLeader, args)];
 }
 

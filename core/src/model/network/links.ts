@@ -3,7 +3,7 @@
 import { cached } from '../../base/collections/maps';
 import { once } from '../../base/collections/remembered';
 import type { Interval } from '../../base/units/quantity';
-import type { PlannedLink, PlannedNetwork } from '../../input/formats/plan/plan';
+import type { Planned, PlannedLink, PlannedNetwork } from '../../input/formats/plan/plan';
 import { usualRoundTripMs } from '../facts/round-trips';
 import { byName, isNamed, namesOf, type Site } from './sites';
 
@@ -15,6 +15,8 @@ export interface Distance {
   readonly roundTripMs: Interval;
   /** True if the plan states no round trip, so that the usual one for `level` counts. */
   readonly isAssumed: boolean;
+  /** The figure of the plan that counts, with its position. */
+  readonly stated: Planned<'duration'> | undefined;
 }
 
 /** A line between two sites, or between two regions. All sites of those regions share it. */
@@ -59,9 +61,9 @@ export function linksOf(sites: readonly Site[], planned: PlannedNetwork | undefi
   const distanceAnew = (one: Site, other: Site, entries: readonly Stated[]): Distance => {
     const level = levelBetween(one, other);
     const entry = entries.find((link) => link.entry.roundTrip && joins(link, one, other))?.entry;
-    const given = (entry?.roundTrip ?? planned?.[level])?.value;
-    const { low, mid, high } = given ?? usualRoundTripMs[level];
-    return { level, roundTripMs: { low, mid, high }, isAssumed: given === undefined };
+    const given = entry?.roundTrip ?? planned?.[level];
+    const { low, mid, high } = given?.value ?? usualRoundTripMs[level];
+    return { level, roundTripMs: { low, mid, high }, isAssumed: given === undefined, stated: given };
   };
   const distances = new Map<Site, Map<Site, Distance>>();
   const distance = (one: Site, other: Site) =>

@@ -68,6 +68,11 @@ export function withNodesDown({ facts, sites, links }: Network, ids: ReadonlySet
   return placed({ ...facts, nodes }, sites, links);
 }
 
+/** Returns the network once the nodes that are down are back. */
+export function withAllUp({ facts, sites, links }: Network): Network {
+  return placed({ ...facts, nodes: facts.nodes.map((node) => ({ ...node, isDown: false })) }, sites, links);
+}
+
 /**
  * Returns the network with the leaders of TiKV and of PD at a site. The application stays where it is, and so do the
  * replicas unless other `rules` are given. `regions` is empty if the site has no voter.

@@ -1,5 +1,6 @@
 /** Lays a hop over the sites. Waits, percentiles and traffic all come from these routes, so they cannot disagree. */
 
+import { centreOf } from './centres';
 import type { Leg } from './hops';
 import type { Network } from './network';
 import type { RegionPlace } from './region-places';
@@ -63,7 +64,6 @@ export function lastToConfirm(
   const voters = followers
     .flatMap(({ site, isVoter }) => (isVoter ? site : []))
     .sort((a, b) => msTo(a) - msTo(b));
-  const centreOf = ({ path }: Site) => path.get(facts.keys.centre ?? '')?.toLowerCase();
-  const inOtherCentre = voters.findIndex((site) => centreOf(site) !== centreOf(leader));
+  const inOtherCentre = voters.findIndex((site) => centreOf({ facts }, site) !== centreOf({ facts }, leader));
   return voters[Math.max(confirmations - 1, inOtherCentre)];
 }

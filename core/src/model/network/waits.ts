@@ -6,7 +6,7 @@ import { sum } from '../../base/collections/sum';
 import type { Interval } from '../../base/units/quantity';
 import { type Hop, hopsOf, type Leg, type RequestKind, roundsOf } from './hops';
 import type { Distance } from './links';
-import type { Network } from './network';
+import { type Network, withPdLeaderAt } from './network';
 import { type Parties, type Route, routesOf } from './routes';
 import type { Site, SiteShare } from './sites';
 
@@ -47,8 +47,8 @@ export function routeMs({ links }: Network, route: Route, end: End = 'mid'): num
 }
 
 /** Returns the time of one hop between these parties, from its fastest route to its slowest. */
-export function hopMs(network: Network, leg: Leg, parties: Parties, end: End = 'mid'): Interval {
-  const times = routesOf(network, leg, parties).map((route) => routeMs(network, route, end));
+export function hopMs(network: Network, leg: Leg, parties: Parties): Interval {
+  const times = routesOf(network, leg, parties).map((route) => routeMs(network, route));
   const { low, mid, high } = roundsOf(leg);
   return {
     low: low * Math.min(...times),
@@ -58,11 +58,11 @@ export function hopMs(network: Network, leg: Leg, parties: Parties, end: End = '
 }
 
 /** Returns the times of the hops of a request, for each combination of its parties. */
-function timesOf(network: Network, origin: Site, kind: RequestKind, end: End) {
+function timesOf(network: Network, origin: Site, kind: RequestKind) {
   const hops = hopsOf(kind, network.facts.version);
   return partiesFrom(network, origin).map((parties) => {
     const byLeg = new Map<Leg, Interval>();
-    const times = hops.map(({ leg }) => cached(byLeg, leg, () => hopMs(network, leg, parties, end)));
+    const times = hops.map(({ leg }) => cached(byLeg, leg, () => hopMs(network, leg, parties)));
     return { share: parties.share, times };
   });
 }
@@ -72,7 +72,7 @@ const knownWaits = remembered((_: Network) => new Map<string, Wait>());
 /** Returns what a request from the TiDB at a site waits. The network must be serving. */
 export function waitOf(network: Network, origin: Site, kind: RequestKind): Wait {
   return cached(knownWaits(network), `${kind} ${origin.name}`, () => {
-    const cases = timesOf(network, origin, kind, 'mid');
+    const cases = timesOf(network, origin, kind);
     const totals = (end: End) => cases.map(({ times }) => sum(times.map((time) => time[end])));
     const hops = hopsOf(kind, network.facts.version).map(({ what }, index) => ({
       what,
@@ -95,29 +95,24 @@ export function meanWaitsOf(
   return { readMs: meanOf('read'), writeMs: meanOf('write') };
 }
 
-/**
- * Returns the wait that 99 % of the application's requests of one kind stay within. Each hop takes its slowest route.
- * The range comes from the ranges of the round trips.
- */
-export function tailWaitOf(network: Network, kind: RequestKind): Interval {
-  const at = (end: End) => {
-    const slowestFirst = network.application.places
-      .flatMap((origin) =>
-        timesOf(network, origin.site, kind, end).map(({ share, times }) => ({
-          share: share * origin.share,
-          ms: sum(times.map(({ high }) => high)),
-        })),
-      )
-      .sort((a, b) => b.ms - a.ms);
-    let slowerShare = 0;
-    for (const { share, ms } of slowestFirst) {
-      slowerShare += share;
-      if (slowerShare > 0.01) return ms;
-    }
-    return 0;
-  };
-  return { low: at('low'), mid: at('mid'), high: at('high') };
+/** Returns the application's mean wait for a write with PD's leader at each site that has a member, the fastest first. */
+export function writeWaitsByPdSite(network: Network): { readonly site: Site; readonly ms: number }[] {
+  const members = network.facts.nodes.filter(({ role, isDown }) => role === 'pd' && !isDown);
+  return [...new Set(members.flatMap(network.sites.of))]
+    .map((site) => ({ site, ms: meanWaitsOf(withPdLeaderAt(network, site)).writeMs }))
+    .sort((a, b) => a.ms - b.ms);
 }
+
+/**
+ * Returns the time of one message of an election: half the longest stated round trip between two stores, and at least
+ * 1 ms. An assumed round trip is too short to show beside timeouts of seconds.
+ */
+export const electionMessageMs = remembered(({ facts, sites, links }: Network): number => {
+  const withStores = [...new Set(facts.nodes.flatMap((node) => (node.role === 'tikv' ? sites.of(node) : [])))];
+  const longestFrom = (one: Site) =>
+    Math.max(...withStores.map((other) => links.distance(one, other).stated?.value.mid ?? 0));
+  return Math.max(2, ...withStores.map(longestFrom)) / 2;
+});
 
 /** Returns true if users would notice the difference of two waits: it is both 10 % and 2 ms. */
 export function differsNoticeably(oneMs: number, otherMs: number): boolean {

@@ -21,6 +21,7 @@ import type { Expected, OnOrder } from './size/deadline';
 import type { DiskContents } from './size/disk-contents';
 import type { FillLimits } from './size/fill-limits';
 import type { ForecastPoint, GrowthLimit } from './size/growth';
+import type { NetworkWaits } from './size/network-waits';
 import type { OutageRoom } from './size/outage-room';
 import type { QueryCost } from './size/query-cost';
 
@@ -72,6 +73,8 @@ export interface SizeResult extends Warned {
   readonly uses: readonly Use[];
   /** A sentence on whether the present nodes meet `objectives.p99`. Null without that objective. */
   readonly latency: Words | null;
+  /** What the application's requests wait on the network. Absent unless a link takes 5 ms or more. */
+  readonly waits?: NetworkWaits;
   /** What fills the memory and the disks of the present nodes at the horizon. */
   readonly budgets: readonly Budget[];
   /** What fills the memory and the disks of the present nodes today. */

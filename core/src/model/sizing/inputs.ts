@@ -22,9 +22,9 @@ import { givenValue, type Inputs } from './given';
 import type { StatedShape } from './hardware';
 import { scaled, sumIntervals } from './intervals';
 import { crossingInputs } from './link-traffic';
-import { roundTripInputs } from './round-trips';
 import { storageInputs } from './storage-inputs';
 import { isDisaggregated, type Subject } from './subject';
+import { waitInputs } from './wait-inputs';
 
 export function inputsOf(subject: Subject, profile: Profile): Inputs {
   const nodes = nodeInputs(subject, profile);
@@ -42,7 +42,7 @@ export function inputsOf(subject: Subject, profile: Profile): Inputs {
         ? []
         : [['machine_bandwidth', givenValue(bandwidth, sources.plan)] as const]),
       ...connectionInputs(subject),
-      ...roundTripInputs(subject),
+      ...waitInputs(subject.network),
       ...crossingInputs(subject),
       ...priceInputs(subject),
       ...failureInputs(subject),

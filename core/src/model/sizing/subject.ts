@@ -51,21 +51,8 @@ export interface Subject {
   readonly statesRegionSize: boolean;
   readonly workload: WorkloadInputs;
   readonly network: Network;
-  readonly application: Application | undefined;
-  /** The widest level between the application and a store that may lead. Undefined if any store may lead. */
-  readonly leaderDistance?: 'host' | 'zone' | 'region' | undefined;
-  /** True if each leader has a majority in its own cloud region. */
-  readonly commitsInOneRegion: boolean;
   /** True if the clients use TiKV's own API, as JuiceFS does, so the cluster needs no TiDB. */
   readonly isTikvAlone: boolean;
-}
-
-/** An application that uses the TiDB servers of its own zone. */
-export interface Application {
-  /** The labels of the application's zone and of the levels above. Keys are in lower case. */
-  readonly location: ReadonlyMap<string, string>;
-  /** True if the rules keep all of TiKV's leaders in the application's zone, and PD has a member there. */
-  readonly areLeadersNear: boolean;
 }
 
 /** The mean numbers of copies of a Region over all data, by the placement rules. */
@@ -84,7 +71,7 @@ export function subjectOf(
   plan: Plan | undefined,
   copies: Copies,
   measuredOn: MeasuredOn,
-  distances: Pick<Subject, 'network' | 'application' | 'leaderDistance' | 'commitsInOneRegion'>,
+  network: Network,
 ): Subject {
   const shapes = statedShapes(cluster, plan);
   const replicas = Math.max(1, copies.wanted);
@@ -103,7 +90,7 @@ export function subjectOf(
     cluster,
     plan,
     profile: plan?.profile?.value ?? 'physical',
-    ...distances,
+    network,
     isTikvAlone: isTikvAlone(cluster, plan),
     shapes,
     domains,

@@ -1,5 +1,6 @@
 /** Defines a work: what one component needs of one resource. `demand.ts` lists the works of a cluster. */
 
+import { applicationLabelsOf } from '../network/application';
 import { sum } from '../../base/collections/sum';
 import type { Interval } from '../../base/units/quantity';
 import type { Sheet, Values } from '../../engines/formula/sheet';
@@ -102,7 +103,7 @@ export function work(
       copies: options.copies ?? 1,
       limit: options.limit ?? busyShare,
       typicalCapacity: options.typicalCapacity,
-      clientLocation: component === 'tidb' ? subject.application?.location : undefined,
+      clientLocation: component === 'tidb' ? applicationLabelsOf(subject.network) : undefined,
       skew: options.skew,
       costFactorOn: options.costFactorOn,
       growth: options.growth,

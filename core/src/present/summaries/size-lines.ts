@@ -1,6 +1,6 @@
 /**
- * Builds the lines below the table of the `size` command: storage, memory, S3 and hot data. Also compares the first
- * two with the usual rules of thumb, which the `textbook` profile computes.
+ * Builds the lines below the table of the `size` command: storage, memory, waits, S3 and hot data. Also compares the
+ * first two with the usual rules of thumb, which the `textbook` profile computes.
  */
 
 import { sum } from '../../base/collections/sum';
@@ -47,6 +47,7 @@ const messages = {
   ),
   bucket: tr('{bytes} in {bucket} today'),
   bucketLater: tr('{bytes} in month {month}'),
+  network: tr('Network'),
   query: tr('Query CPU'),
   hot: tr('Hot data'),
   blockCaches: tr('TiKV’s block caches hold {share}'),
@@ -73,10 +74,11 @@ const maxFigures = 4;
 
 /** Returns the lines below the table. Those that do not fit there are in `overflow`, to be shown as notes. */
 export function firstScreenLines(result: SizeResult, language: Language) {
-  const lines = [
-    ...Object.values(sizeLines(result, language)).filter((line) => line !== undefined),
-    ...queryCostLine(result, language),
-  ];
+  const { storage, memory, s3, hot } = sizeLines(result, language);
+  const waits = result.waits && { label: formatIn(language)(messages.network), text: result.waits.sentence };
+  const lines = [storage, memory, waits, s3, hot, ...queryCostLine(result, language)].filter(
+    (line) => line !== undefined,
+  );
   const { colon } = punctuation(language);
   return {
     figures: lines.slice(0, maxFigures),

@@ -10,6 +10,7 @@ import { isMachineLevel, levelNamed } from '../../input/cluster/level-names';
 import type { Plan } from '../../input/formats/plan/plan';
 import { intendedLevel } from '../../input/formats/schema/intended-word';
 import { describeCluster } from '../../model/description/describe';
+import { applicationLabelsOf } from '../../model/network/application';
 import { keepsBackups } from '../../model/sizing/backups/inputs';
 import { requestedCompanions } from '../../model/sizing/companions';
 import { higherQpsOf } from '../../model/sizing/measured/higher-qps';
@@ -124,10 +125,11 @@ function factsOf(cluster: Cluster, plan: Plan, { ofRole }: RuleContext): Facts {
   };
 }
 
-/** Returns `workload.zone`, the application's zone, if no TiDB server is known to be in that zone. */
+/** Returns `workload.zone`, the application's zone, if no TiDB server can be in that zone. */
 function idleZone(cluster: Cluster, plan: Plan): IdleKey[] {
-  const isIdle =
-    plan.workload.zone && describeCluster(cluster, plan).demand.subject.application === undefined;
+  if (plan.workload.zone === undefined) return [];
+  const { network } = describeCluster(cluster, plan);
+  const isIdle = network.application.standing !== 'stated' && applicationLabelsOf(network) === undefined;
   return isIdle ? [{ path: ['workload', 'zone'], reason: reasons.noServer }] : [];
 }
 

@@ -3,6 +3,7 @@
  * elections. A `Loss` is the way in which the leader was lost, such as a crash or a hang.
  */
 
+import { electionMessageMs } from '../../model/network/waits';
 import { cached } from '../../base/collections/maps';
 import { majority } from '../../base/facts/majority';
 import { type RandomStream, randomStream } from '../../base/random';
@@ -126,7 +127,7 @@ export class Gaps {
    */
   private failover(voters: number, survivors: number, how: Loss): Group {
     const { raftstore: settings, requests } = this.cluster;
-    const inputs = { settings, voters, survivors, how, latencyMs: requests.latencyMs };
+    const inputs = { settings, voters, survivors, how, latencyMs: electionMessageMs(this.cluster.network) };
     if (how !== 'hang') return { gaps: [], times: electionTimes(inputs) };
     const hanging = { ...inputs, hang: requests.hang };
     const wokenTimes = electionTimes({ ...hanging, idleShare: 0 });

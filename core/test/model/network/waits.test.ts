@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert';
 import type { RequestKind } from '#core/model/network/hops';
 import { linkName } from '#core/model/network/links';
 import { withLeadersAt, withNodesDown } from '#core/model/network/network';
-import { meanWaitsOf, tailWaitOf, waitOf } from '#core/model/network/waits';
+import { meanWaitsOf, waitOf } from '#core/model/network/waits';
 import { type Sited, sitedNetwork, siteNamed } from './sited';
 
 // A trip within a site takes 1 ms. From a, b is 4 ms away and c 40 ms. From b, c is 44 ms away.
@@ -94,9 +94,6 @@ describe('the wait on the network', () => {
     const { low, high } = waitOf(network, siteNamed(network, 'a'), 'write').ms;
     assert.deepEqual([low, high], [1 + 2 + 4, 2 + 80 + 40]);
   });
-
-  it('has its 99th percentile at the worst place, with two round trips for a timestamp', () =>
-    assertClose(tailWaitOf(sitedNetwork({ ...kept, pdLeader: 'c' }), 'read').mid, 80 + 1));
 
   for (const [down, commitMs] of [
     ['c', 4],

@@ -1,5 +1,6 @@
 /** Tells the election of an example Region from one run of the Raft engine. */
 
+import { electionMessageMs } from '../../../model/network/waits';
 import { message, tr } from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';
 import type { Unrendered } from '../../../base/messages/rendered';
@@ -44,7 +45,7 @@ export function electionStory(
     survivors: up.length,
     how: loss,
     hang,
-    latencyMs: requests.latencyMs,
+    latencyMs: electionMessageMs(script.cluster.network),
   };
   const election = oneElection(question, script.seed + fromMs, Math.min(lastMs, untilMs - 1) - fromMs);
   if (election === undefined) return undefined;

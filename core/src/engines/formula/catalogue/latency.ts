@@ -4,7 +4,7 @@
  */
 
 import { tr } from '../../../base/messages/message';
-import { assumedSource, derivedSource, type Formula } from '../formula';
+import { derivedSource, type Formula } from '../formula';
 import { calibration } from '../generated/calibration';
 import { fittedCoefficient, fittedError, fittedSource } from './fitted';
 
@@ -56,8 +56,8 @@ export const latencyFormulas: readonly Formula[] = [
     unit: 'ms',
     expression: 'replicas > 1 ? commit_trip : 0 ms',
     title: tr('Round trip from a leader to its majority'),
-    explanation: tr('Some leaders have no majority in their own location.'),
-    source: assumedSource,
+    explanation: tr('A commit waits for the nearest majority, and under DR auto-sync for both sites.'),
+    source: latencyBreakdownSource,
   },
   {
     name: 'commit_phases',
@@ -65,6 +65,17 @@ export const latencyFormulas: readonly Formula[] = [
     expression: 'major_version < 5 ? 2 : 1',
     title: tr('Phases of a commit that the client waits for'),
     explanation: tr('With async commit, the second phase runs after the reply to the client.'),
+    source: latencyBreakdownSource,
+  },
+  {
+    name: 'write_wait',
+    unit: 'ms',
+    // These are the hops of a write in `model/network/hops.ts`, spelled out so that a plan can replace a part.
+    expression: 'leader_trip + commit_phases * (timestamp_wait + leader_trip + majority_trip)',
+    title: tr('Wait of a slow write on the network'),
+    explanation: tr(
+      'An update reads its row. Each phase of its commit needs a timestamp, the leader and its majority. The sites are the slowest that over 1 % of the writes have.',
+    ),
     source: latencyBreakdownSource,
   },
   {
@@ -89,22 +100,22 @@ export const latencyFormulas: readonly Formula[] = [
     name: 'read_latency',
     unit: 'ms',
     // If more than 1 % of the queries may be scans, a scan sets the 99th percentile. Otherwise a point get does.
-    expression: `host_trip + leader_trip + (range_share + read_share > 0.01 ? leader_trip : 0 ms) + \
+    expression: `host_trip + (range_share + read_share > 0.01 ? range_wait : point_wait) + \
 ((range_share + read_share > 0.01 ? range_time * scan_factor : point_time) + extra_read_time) * (1 + ${coefficients.readQueueing} * queue_length) * tail_factor`,
     title: tr('Latency of 99 % of the reads'),
     explanation: tr(
-      'A scan needs a timestamp first. A follower read still contacts the leader, so it saves traffic but no round trip.',
+      'A scan needs a timestamp first, which takes up to two round trips. A follower asks the leader before it serves a read.',
     ),
     source: latencyBreakdownSource,
   },
   {
     name: 'write_latency',
     unit: 'ms',
-    expression: `host_trip + 3 * leader_trip + commit_phases * (leader_trip + majority_trip) + \
+    expression: `host_trip + write_wait + \
 (commit_time + key_time * keys_per_write / commits_per_write + extra_write_time) * (1 + ${coefficients.writeQueueing} * queue_length) * tail_factor`,
     title: tr('Latency of 99 % of the writes'),
     explanation: tr(
-      'A write with its commit: two timestamps, a read, and in each phase the leader and its majority.',
+      'A write with its commit: the way to TiDB, the waits on the network, and the work of the servers.',
     ),
     source: latencyBreakdownSource,
   },

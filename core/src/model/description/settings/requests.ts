@@ -18,8 +18,6 @@ import { pdSetting, settingOf } from './pd-config';
 export interface Requests {
   /** The fraction of the queries that write. */
   readonly writeShare: number;
-  /** The one-way latency between the stores that are furthest apart. */
-  readonly latencyMs: number;
   /** TiDB's `enable-forwarding`: if true, TiDB reaches a leader through a follower when the direct link is cut. */
   readonly isForwarded: boolean;
   /** TiKV's `raftstore.inspect-interval`: a write that takes longer counts as slow. */
@@ -42,17 +40,12 @@ export function requestsOf(cluster: Cluster, plan: Plan | undefined): Requests {
   const interval =
     settingOf(componentMaps(cluster, 'tikv'), inspectKey) ??
     configKey('tikv', inspectKey)?.defaultIn(cluster.version.value);
-  // The plan's round trips between hosts, zones and cloud regions. At least 2 ms is assumed.
-  const roundTripsMs = (['host', 'zone', 'region'] as const).flatMap(
-    (level) => plan?.network[level]?.value.mid ?? [],
-  );
   const inspectMs = parseGoDuration(String(interval)) ?? 500;
   return {
     writeShare:
       statements === undefined
         ? 1 - (reads?.value.mid ?? defaultReadShare)
         : (statements.write?.value.mid ?? 0),
-    latencyMs: Math.max(2, ...roundTripsMs) / 2,
     isForwarded: booleanOf(settingOf(componentMaps(cluster, 'tidb'), 'enable-forwarding')) === true,
     inspectMs,
     hang: hangTimers(cluster.version.value, inspectMs),
