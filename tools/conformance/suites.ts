@@ -5,6 +5,7 @@ import { corpus } from './corpus';
 import { disks } from './disks';
 import { lsm } from './lsm';
 import { memory } from './memory';
+import { network } from './network';
 import { operator } from './operator';
 import { pd } from './pd';
 import { pdHttp } from './pd-http';
@@ -50,4 +51,5 @@ export const suites: ReadonlyMap<string, Suite> = new Map([
   ['rows', rows],
   ['tiflash', tiflash],
   ['applications', applications],
+  ['network', network],
 ]);

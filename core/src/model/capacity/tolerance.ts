@@ -1,6 +1,5 @@
 /** Derives the failures that a cluster must have capacity for. */
 
-import { applicationLabelsOf } from '../network/application';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { type SurviveLevel, unstatedSurvival } from '../../input/cluster/survive-objective';
 import { rebuiltLevelOf } from '../../input/formats/plan/plan';
@@ -9,6 +8,7 @@ import type { Description } from '../description/describe';
 import { levelKeys } from '../description/failures/levels';
 import { nodesByRole } from '../description/failures/nodes-by-role';
 import { plannedLevels } from '../description/planned-places';
+import { applicationLabelsOf } from '../network/application';
 import { levelWord } from '../results/names';
 
 export interface Tolerance {

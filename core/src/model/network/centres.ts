@@ -16,7 +16,8 @@ export function linksBetweenCentres(network: Network): {
   readonly bandwidths: readonly Planned<'byteRate'>[];
 } {
   const { facts, sites, links } = network;
-  const sitesOf = (centre = '') => sites.all.filter((site) => centreOf(network, site) === centre.toLowerCase());
+  const sitesOf = (centre = '') =>
+    sites.all.filter((site) => centreOf(network, site) === centre.toLowerCase());
   const inDr = sitesOf(facts.drAutoSync?.dr);
   const pairs = sitesOf(facts.drAutoSync?.primary).flatMap((one) =>
     inDr.flatMap((other) => (one === other ? [] : { one, other })),

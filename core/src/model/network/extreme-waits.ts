@@ -28,15 +28,21 @@ export function takenMs(network: Network, hops: readonly TakenHop[]): Interval {
  */
 export function tailHopsOf(network: Network, kind: RequestKind): TakenHop[] {
   let slowerShare = 0;
-  const slowestFirst = requestsOf(network, kind, 'high', (route) => -routeMs(network, route));
-  return slowestFirst.find(({ share }) => (slowerShare += share) > 0.01)?.hops ?? [];
+  for (const { share, hops } of requestsOf(network, kind, 'high', (route) => -routeMs(network, route))) {
+    slowerShare += share;
+    if (slowerShare > 0.01) return hops;
+  }
+  return [];
 }
 
 /**
  * Returns the least time that any of the application's requests of one kind waits, and the longest round trip in it.
  * Only the round trips that the plan states count, each with its low end.
  */
-export function leastWaitOf(network: Network, kind: RequestKind): { ms: number; longest: Distance | undefined } {
+export function leastWaitOf(
+  network: Network,
+  kind: RequestKind,
+): { ms: number; longest: Distance | undefined } {
   const statedOn = (route: Route) =>
     route.map(({ from, to }) => network.links.distance(from, to)).filter(({ isAssumed }) => !isAssumed);
   const [fastest] = requestsOf(network, kind, 'low', (route) =>
@@ -49,7 +55,12 @@ export function leastWaitOf(network: Network, kind: RequestKind): { ms: number; 
 }
 
 /** Returns a request for each combination of parties, the cheapest first. Each hop takes its cheapest route. */
-function requestsOf(network: Network, kind: RequestKind, end: 'low' | 'high', costOf: (route: Route) => number) {
+function requestsOf(
+  network: Network,
+  kind: RequestKind,
+  end: 'low' | 'high',
+  costOf: (route: Route) => number,
+) {
   return network.application.places
     .flatMap((origin) =>
       partiesFrom(network, origin.site).map((parties) => {

@@ -50,7 +50,10 @@ const hopsByKind: Readonly<Record<RequestKind, readonly Hop[]>> = {
 const hopsBeforeV5: typeof hopsByKind = {
   ...hopsByKind,
   write: [...hopsByKind.write, timestamp, ...commit],
-  transaction: [...hopsByKind.transaction.flatMap((hop) => (hop === lock ? [lock, majority] : hop)), ...commit],
+  transaction: [
+    ...hopsByKind.transaction.flatMap((hop) => (hop === lock ? [lock, majority] : hop)),
+    ...commit,
+  ],
 };
 
 /** Returns the hops of a request, in their order. */

@@ -108,7 +108,9 @@ export function writeWaitsByPdSite(network: Network): { readonly site: Site; rea
  * 1 ms. An assumed round trip is too short to show beside timeouts of seconds.
  */
 export const electionMessageMs = remembered(({ facts, sites, links }: Network): number => {
-  const withStores = [...new Set(facts.nodes.flatMap((node) => (node.role === 'tikv' ? sites.of(node) : [])))];
+  const withStores = [
+    ...new Set(facts.nodes.flatMap((node) => (node.role === 'tikv' ? sites.of(node) : []))),
+  ];
   const longestFrom = (one: Site) =>
     Math.max(...withStores.map((other) => links.distance(one, other).stated?.value.mid ?? 0));
   return Math.max(2, ...withStores.map(longestFrom)) / 2;

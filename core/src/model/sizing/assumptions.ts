@@ -69,7 +69,9 @@ export const assumptionTexts = {
     'TiDB Cloud’s sizing guide multiplies the number of nodes needed at full CPU use: by 3 (TiDB) and 4 (TiKV) for a p99 of 100 ms, and by 2 for 300 ms. This p99 estimate has not been checked against measurements, so test it under load.',
   ),
   measuredCpu: tr('By its measured CPU, {role} needs {measured} cores; the model gave {modelled}.'),
-  latency: tr('The p99 is that of one statement on the nodes present, with no lock conflicts and no waiting for disks.'),
+  latency: tr(
+    'The p99 is that of one statement on the nodes present, with no lock conflicts and no waiting for disks.',
+  ),
   noLatency: tr('The textbook profile has no latency: compare objectives.p99 with latency.p99@physical.'),
   textbookMistake: tr(
     'The capacity-planning text itself adds its example up to 66 cores and 312 GB. That is a mistake: three TiDB of 16 cores and 32 GB, three TiKV of 16 cores and 64 GB and three PD of 4 cores and 16 GB are 108 cores and 336 GB.',

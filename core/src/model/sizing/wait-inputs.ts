@@ -50,7 +50,12 @@ export const waitInputs = remembered((today: Network): [string, GivenValue][] =>
 });
 
 /** Returns the terms of a wait and their source, as in `2 × 30 ms (east–west) + 1 ms (east–north): plan file`. */
-function arithmeticOf({ links }: Network, hops: readonly TakenHop[], namesSites: boolean, language: Language) {
+function arithmeticOf(
+  { links }: Network,
+  hops: readonly TakenHop[],
+  namesSites: boolean,
+  language: Language,
+) {
   const trips = hops.flatMap(({ route, rounds }) =>
     route.map(({ from, to }) => ({ from, to, rounds, ...links.distance(from, to) })),
   );

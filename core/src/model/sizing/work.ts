@@ -1,9 +1,9 @@
 /** Defines a work: what one component needs of one resource. `demand.ts` lists the works of a cluster. */
 
-import { applicationLabelsOf } from '../network/application';
 import { sum } from '../../base/collections/sum';
 import type { Interval } from '../../base/units/quantity';
 import type { Sheet, Values } from '../../engines/formula/sheet';
+import { applicationLabelsOf } from '../network/application';
 import { busyShare } from '../results/overload';
 import type { Component, Resource } from '../results/resource';
 import { dayOfFigures, type Forecast } from './forecast/forecast';

@@ -23,11 +23,21 @@ export const slowLink: Rule = {
     const relatedToMode = [related(mode.at, tr('DR auto-sync is on here.'))];
     for (const { at, value } of roundTrips)
       if (at !== undefined && value.mid > maxRoundTripMs)
-        yield { at, template: messages.roundTrip, args: { value: printQuantity(value) }, related: relatedToMode };
+        yield {
+          at,
+          template: messages.roundTrip,
+          args: { value: printQuantity(value) },
+          related: relatedToMode,
+        };
     // No machine sends faster than its own interface, whatever the link carries.
     for (const { at, value } of [...bandwidths, plan.network.bandwidth ?? []].flat())
       if (at !== undefined && value.mid < minBytesPerSecond)
-        yield { at, template: messages.bandwidth, args: { value: printQuantity(value) }, related: relatedToMode };
+        yield {
+          at,
+          template: messages.bandwidth,
+          args: { value: printQuantity(value) },
+          related: relatedToMode,
+        };
   },
 };
 

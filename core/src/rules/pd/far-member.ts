@@ -2,15 +2,15 @@ import { tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
 import { asMap, asScalar } from '../../base/text/tree/walk';
 import { printWait } from '../../base/units/print';
-import { describeCluster } from '../../model/description/describe';
-import { differsNoticeably, isServing, meanWaitsOf, writeWaitsByPdSite } from '../../model/network/waits';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { findPath } from '../../input/formats/keys';
+import { describeCluster } from '../../model/description/describe';
+import { differsNoticeably, isServing, meanWaitsOf, writeWaitsByPdSite } from '../../model/network/waits';
 import type { RuleContext } from '../context';
 import { topPlacementLevel } from '../labels/levels';
 import { type Domain, domainName } from '../locations';
 import { related } from '../messages';
-import type { Violation, Rule } from '../rule';
+import type { Rule, Violation } from '../rule';
 
 /** Reports a PD member at a remote site that leads, or that may become the leader. */
 export const farMember: Rule = {
@@ -67,7 +67,9 @@ function memberBesideRemoteStores(cluster: Cluster, context: RuleContext): Viola
         '{member} is in {place}, whose stores are set to avoid Region leaders, but it may become PD’s leader itself. Then every timestamp comes from there. Give the near members a higher priority: pd-ctl member leader_priority <name> 5',
       ),
       args: { member: member.id, place: domainName(context.locations, domain) },
-      related: [related(raisedTimeoutPlace(domain.stores[0].instance), tr('The election timeout is raised here.'))],
+      related: [
+        related(raisedTimeoutPlace(domain.stores[0].instance), tr('The election timeout is raised here.')),
+      ],
     }
   );
 }

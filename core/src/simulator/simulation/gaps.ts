@@ -3,7 +3,6 @@
  * elections. A `Loss` is the way in which the leader was lost, such as a crash or a hang.
  */
 
-import { electionMessageMs } from '../../model/network/waits';
 import { cached } from '../../base/collections/maps';
 import { majority } from '../../base/facts/majority';
 import { type RandomStream, randomStream } from '../../base/random';
@@ -11,6 +10,7 @@ import { type ElectionTimes, evenMix } from '../../engines/elections/distributio
 import { electionTimes } from '../../engines/elections/election-times';
 import type { Loss } from '../../engines/elections/questions';
 import type { Description } from '../../model/description/describe';
+import { electionMessageMs } from '../../model/network/waits';
 import type { Election } from '../pd/outage';
 import type { Span } from './shares';
 

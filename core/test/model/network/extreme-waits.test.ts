@@ -45,12 +45,18 @@ describe('the slowest requests', () => {
 
   it('follow the formulas of a plan', () => {
     const plan = `${from('a')}\nformulas: { commit_phases: 2, majority_trip: 10 ms }`;
-    assert.equal(sheetOf({ ...kept, plan }).sheet.value('write_wait')?.mid.toFixed(1), '27.0');
+    assert.equal(
+      sheetOf({ ...kept, plan })
+        .sheet.value('write_wait')
+        ?.mid.toFixed(1),
+      '27.0',
+    );
   });
 
   it('keep the whole range of an assumed round trip', () => {
     // Five round trips between regions, of 10 to 70 ms each.
-    const { low = 0, high = 0 } = sheetOf({ sites: ['r1/a', 'r2/b', 'r3/c'] }).sheet.value('write_wait') ?? {};
+    const { low = 0, high = 0 } =
+      sheetOf({ sites: ['r1/a', 'r2/b', 'r3/c'] }).sheet.value('write_wait') ?? {};
     assert.ok(Math.abs(low - 50) < 5 && Math.abs(high - 350) < 20, `${low} to ${high}`);
   });
 

@@ -1,11 +1,11 @@
 /** Tells the election of an example Region from one run of the Raft engine. */
 
-import { electionMessageMs } from '../../../model/network/waits';
 import { message, tr } from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';
 import type { Unrendered } from '../../../base/messages/rendered';
 import { oneElection } from '../../../engines/elections/one-election';
 import type { Region } from '../../../engines/placement/model/region';
+import { electionMessageMs } from '../../../model/network/waits';
 import type { RegionLogEntry } from '../../../model/results/simulation/course';
 import type { Gap } from '../../../simulator/simulation/gaps';
 import { voterStores } from '../../../simulator/simulation/region-history';
