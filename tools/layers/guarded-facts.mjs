@@ -23,13 +23,13 @@ const guards = [
       'model/sizing/reserve.ts',
     ],
   },
-  // The plan's round trips and links, and their defaults. `network.bandwidth` is a fact of one machine, and free to read.
+  // The plan's round trips and links. `network.bandwidth` is a fact of one machine, and free to read.
   {
     instead: 'the links of core/src/model/network',
     reads:
-      /\b\w*[pP]lan\??\.network\b(?!\??\.bandwidth\b)|\bnetwork\b[^\n=]*\}(?:: Plan\b| = [\w.]*[pP]lan\b)|\busualRoundTripMs\b/,
+      /\b\w*[pP]lan\??\.network\b(?!\??\.bandwidth\b)|\bnetwork\b[^\n=]*\}(?:: Plan\b| = [\w.]*[pP]lan\b)/,
     // These read, edit or repeat what is written.
-    allowed: ['model/network/', 'model/facts/round-trips.ts', 'input/'],
+    allowed: ['model/network/', 'input/'],
   },
 ];
 

@@ -60,11 +60,12 @@ function arithmeticOf(
     route.map(({ from, to }) => ({ from, to, rounds, ...links.distance(from, to) })),
   );
   const terms = trips.map(({ from, to, rounds, roundTripMs }) => {
-    const ends = from === to ? from.name : `${from.name}–${to.name}`;
+    const ends = namesSites ? [...new Set([from.name, to.name])].join('–') : '';
+    if (trips.length === 1 && rounds === 1) return ends;
     const time = `${rounds > 1 ? `${rounds} × ` : ''}${printFigure(roundTripMs.mid, 'ms')}`;
-    return namesSites && ends !== '' ? `${time} (${ends})` : time;
+    return ends === '' ? time : `${time} (${ends})`;
   });
   const origins = new Set(trips.map(({ isAssumed }) => (isAssumed ? sources.assumption : sources.plan)));
   const origin = [...origins].map((one) => translate(one, language)).join(', ');
-  return trips.length === 0 ? translate(sources.topology, language) : `${terms.join(' + ')}: ${origin}`;
+  return [terms.join(' + '), origin || translate(sources.topology, language)].filter(Boolean).join(': ');
 }

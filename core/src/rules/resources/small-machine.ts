@@ -56,9 +56,9 @@ export const smallMachine: Rule = {
   title: tr('A node on too small a machine'),
   check: function* (cluster, context) {
     // Skip test clusters. A cluster is for production if its plan says so, or requires it to survive some failure.
-    const { environment, objectives, network } = context.plan ?? {};
+    const { environment, objectives } = context.plan ?? {};
     const mustSurvive = (objectives?.survive?.unit ?? 'nothing') !== 'nothing';
-    if (environment?.value === 'production') yield* productionNotes(cluster, network?.bandwidth);
+    if (environment?.value === 'production') yield* productionNotes(cluster, context.plan?.network.bandwidth);
     if (!mustSurvive) return;
     for (const role of rolesWithMinimum) {
       const belowTests = smallNodesOf(cluster, role);
