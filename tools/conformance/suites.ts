@@ -5,7 +5,7 @@ import { corpus } from './corpus';
 import { disks } from './disks';
 import { lsm } from './lsm';
 import { memory } from './memory';
-import { network } from './network';
+import { network } from './network/suite';
 import { operator } from './operator';
 import { pd } from './pd';
 import { pdHttp } from './pd-http';

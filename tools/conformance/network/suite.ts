@@ -1,7 +1,7 @@
 /** The model of the network against a real cluster with delayed links. `measurements/README.md` describes the runs. */
 
-import { waitResults } from './network-waits';
-import type { Suite } from './suite';
+import type { Suite } from '../suite';
+import { waitResults } from './waits';
 
 export const network: Suite = {
   kind: 'aims',

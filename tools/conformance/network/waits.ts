@@ -6,8 +6,8 @@ import { describeCluster } from '#core/model/description/describe';
 import type { Hop, RequestKind } from '#core/model/network/hops';
 import { waitOf } from '#core/model/network/waits';
 import { openWorkspace } from '#core/workspace/workspace';
-import { quantile } from '../calibrate/errors';
-import type { Aim, Note } from './suite';
+import { quantile } from '../../calibrate/errors';
+import type { Aim, Note } from '../suite';
 
 interface Run {
   readonly layout: 'zones' | 'cities' | 'dr-auto-sync';
