@@ -27,9 +27,16 @@ const guards = [
   {
     instead: 'the links of core/src/model/network',
     reads:
-      /\b\w*[pP]lan\??\.network\b(?!\??\.bandwidth\b)|\bnetwork\b[^\n=]*\}(?:: Plan\b| = [\w.]*[pP]lan\b)/,
-    // These read, edit or repeat what is written.
-    allowed: ['model/network/', 'input/'],
+      /\b\w*[pP]lan\??\.network\b(?!\??\.(?:bandwidth|links\.length)\b)|\bnetwork\b[^\n=]*\}(?:: Plan\b| = [\w.]*[pP]lan\b)/,
+    // These read, edit or repeat what is written, or ask only whether it is there.
+    allowed: [
+      'model/network/',
+      'input/',
+      'answers/conditions/busy-link.ts',
+      'generate/design/sites/links.ts',
+      'rules/plan/idle-link.ts',
+      'workspace/rename/site-names.ts',
+    ],
   },
 ];
 
