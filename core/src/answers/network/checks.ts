@@ -51,7 +51,9 @@ export function linkChecks(network: Network, traffic: readonly LinkTraffic[], se
 /** Returns a warning if an entry of `network.links`, or `workload.zone`, counts for nothing. */
 export function ignoredKey(network: Network): Trouble | undefined {
   const { sites, links, facts } = network;
-  const [name] = links.unused.flatMap((unused) => unknownEnds(sites.all, unused.entry)).map(({ value }) => value);
+  const [name] = links.unused
+    .flatMap((unused) => unknownEnds(sites.all, unused.entry))
+    .map(({ value }) => value);
   const [unused] = links.unused;
   if (unused !== undefined)
     return trouble(

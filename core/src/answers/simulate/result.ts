@@ -135,7 +135,7 @@ export function simulationResultOf(
     seed: script.seed,
     failure,
     ...(remarks.length > 0 && { remarks }),
-    failedNames: selectorNames(ending, failure),
+    failedNames: script.link ? [script.link.join(' ↔ ')] : selectorNames(ending, failure),
     ...(healsMs === undefined ? {} : { healsMs }),
     horizonMs: ending.horizonMs,
     failed: idsOf(nodesIn(silentDomains)),

@@ -9,17 +9,20 @@ import { byName, type Site } from '../../../model/network/sites';
 
 const alone = tr('A link can only be cut by itself. Name one link, and leave out how it fails.');
 
+/** A link's ends by name, and as failure domains. */
+export interface CutLink {
+  readonly between: readonly [string, string];
+  readonly from: string;
+  readonly to: string;
+}
+
 const linkPattern = /(?:^|,)\s*link\s*=/i;
 
 /**
- * Returns the two sides of the link that `fail` names, as failure domains. Returns undefined if it names no link.
+ * Returns the two sides of the link that `fail` names. Returns undefined if it names no link.
  * `isCut` is false if the user asked for a kind of failure that no link has, such as a slow disk.
  */
-export function sidesOfLink(
-  cluster: Description,
-  fail: string,
-  isCut: boolean,
-): Result<{ readonly from: string; readonly to: string }> | undefined {
+export function sidesOfLink(cluster: Description, fail: string, isCut: boolean): Result<CutLink> | undefined {
   // A cluster may have a label of that name.
   if (!linkPattern.test(fail) || resolveFailure(cluster, fail).ok) return undefined;
   if (!isCut || /=.*=|,.*=/.test(fail)) return refused(alone);
@@ -33,7 +36,7 @@ export function sidesOfLink(
       : [...new Set(own.map((site) => domainNamed(site, name)))].join();
   return {
     ok: true,
-    result: { from: sideOf(between[0], ...ends), to: sideOf(between[1], ends[1], ends[0]) },
+    result: { between, from: sideOf(between[0], ...ends), to: sideOf(between[1], ends[1], ends[0]) },
   };
 }
 

@@ -13,7 +13,7 @@ import { guessedMachines } from '../../../model/description/nodes';
 import { holdsRegions } from '../../../model/description/stores';
 import { goesDownWhenFull } from '../../../model/disks/account/limits';
 import { isBucket } from '../../../model/results/bucket';
-import { sidesOfLink } from './cut-link';
+import { type CutLink, sidesOfLink } from './cut-link';
 import { noPlannedWrites } from './data-change';
 import { defaultGrowthMs, type Failure, nodesIn, type Script, silences } from './script';
 
@@ -84,15 +84,12 @@ export function failureScript(cluster: Description, request: OneFailure): Result
     healsMs === undefined ? [] : [{ kind: 'heal', atMs: healsMs, subject, nodes, hasBucket } as const];
   return {
     ok: true,
-    result: { ...script, steps: [failure.result, ...heals] },
+    result: { ...script, steps: [failure.result, ...heals], ...(sides && { link: sides.result.between }) },
   };
 }
 
 /** Returns the partition between two sides. If it splits the cluster in two, its subject is the side that is cut off. */
-function cutStep(
-  layout: Layout,
-  { from, to }: { readonly from: string; readonly to: string },
-): Result<Failure> {
+function cutStep(layout: Layout, { from, to }: CutLink): Result<Failure> {
   const how = { kind: 'partition', oneWay: false, from, to } as const;
   const step = failureStep(layout, from, how, false);
   const isFromAffected =

@@ -21,6 +21,8 @@ export interface Script {
   readonly writing?: Writing;
   /** True to record what happens to each Region, for the examples. */
   readonly regions?: boolean | undefined;
+  /** The names of the ends, if the only failure is a link that the user has named. */
+  readonly link?: readonly [string, string];
   /** The scenario file, and the time of the first step in that file. */
   readonly file?: { readonly path: string; readonly firstMs: number };
 }
