@@ -55,9 +55,11 @@ export {
   byteUnitOf,
   monthMs,
   naturalByteFamily,
+  printBandwidth,
   printBytes,
   printDuration,
   printNumber,
   printShare,
+  printWait,
 } from './units/print';
 export { printDay, printMonth } from './units/print-day';

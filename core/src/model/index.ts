@@ -44,6 +44,8 @@ export type {
   MachineGroup,
   Picture,
   PictureCity,
+  PictureLine,
+  PictureLink,
   PictureMachine,
   PictureRow,
   PictureZone,
@@ -88,3 +90,4 @@ export type { WhyResult } from './results/why-result';
 export { padEnd, padStart, shortened, width, wrapped } from './results/width';
 export { componentNames, scopeName } from './sizing/components';
 export { dataAmount } from './sizing/data-unit';
+export { busyLinkMessage, isBusyLink, type LinkTraffic } from './sizing/link-traffic';

@@ -25,6 +25,7 @@ import { importClipboard } from './import';
 import { journey } from './journey';
 import { keptWork } from './kept-work';
 import { lenses } from './lenses';
+import { sites } from './network/sites';
 import { outcomes } from './outcomes';
 import { ownMachines } from './own-machines';
 import { palette } from './palette';
@@ -57,6 +58,7 @@ const walks = {
   purchases,
   quarterly,
   reshape,
+  sites,
   ownMachines,
   keptWork,
   tutorial,

@@ -37,6 +37,16 @@ describe('the stages of a what-if', () => {
     assert.deepEqual(posted, ['1 bars', '1 verdict']);
   });
 
+  it('answer a switch of Design at once, and then go on with the open stages', async () => {
+    const { requests, answer, posted } = setUpFakeServer();
+    const message = { type: 'inputs', serial: 1, inputs: {}, isDesign: true } as const;
+    requests.handleInputs(message);
+    await answer(2);
+    requests.handleInputs({ ...message, serial: 2, isPlanOnly: true });
+    await answer(4);
+    assert.deepEqual(posted, ['1 drawing', '1 survival', '1 hops', '1 figures', '1 change']);
+  });
+
   it('deliver the remedies after the verdict, if no value is changed', async () => {
     const { requests, answer, posted } = setUpFakeServer();
     requests.handleInputs({ type: 'inputs', serial: 1, inputs: {} });

@@ -30,7 +30,7 @@ export class LiveInputs {
   );
   /** The values of the fields that the user has changed, by name. */
   private readonly typed: Record<string, string> = {};
-  /** The switches of the purchase plan, by the id of the cluster. */
+  /** The switches of the purchase plan and of *Follow one write*, by the id of the cluster. */
   private readonly planViews = new Map<string | undefined, PlanView>();
   /** The form of the last request. Only one form is visible at a time. */
   private form: HTMLElement | undefined;
@@ -67,13 +67,17 @@ export class LiveInputs {
       if (target.type === 'textarea') for (const name of measuredFields) delete this.typed[name];
       this.request(form, target.type === 'text' && form.dataset.inputs !== '' ? debounceMs : 0);
     });
-    on('click', '[data-inputs] [data-choice]', (button) => {
-      const form = button.closest<HTMLElement>('[data-inputs]');
+    const choose = (control: HTMLElement, value: string | undefined) => {
+      const form = control.closest<HTMLElement>('[data-inputs]');
       if (form === null) return;
-      const [{ cluster }, { choice = '', value }] = [form.dataset, button.dataset];
+      const [{ cluster }, { choice = '' }] = [form.dataset, control.dataset];
       this.planViews.set(cluster, { ...this.planViews.get(cluster), [choice]: value });
       this.request(form, 0, this.isSettled);
-    });
+    };
+    on('click', '[data-inputs] [data-choice]:not(select)', (button) => choose(button, button.dataset.value));
+    on('change', '[data-inputs] select[data-choice]', (list) =>
+      choose(list, (list as HTMLSelectElement).value),
+    );
     on('keydown', '[data-inputs]', (form, { key, isComposing, target }) => {
       if (key === 'Enter' && !isComposing && isField(target)) this.request(form, 0);
     });

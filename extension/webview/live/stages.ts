@@ -12,6 +12,7 @@
 import {
   type DesignStage,
   designStages,
+  hopsStage,
   planPeriods,
   type WhatIfAnswer,
   type WhatIfStage,
@@ -24,7 +25,7 @@ import type { ForeseenMessage, InputsMessage, PageUpdate } from '../messages';
  */
 const debounceMs = 120;
 
-type Stage = WhatIfStage | DesignStage;
+type Stage = WhatIfStage | DesignStage | typeof hopsStage;
 
 type RequestStage = (
   message: Pick<InputsMessage, 'inputs' | 'form' | 'cluster' | 'shown'>,
@@ -41,6 +42,9 @@ export class StagedRequests {
   private stage: Stage | undefined;
   /** The newest values that arrived while the bars were being computed. */
   private waitingMessage: InputsMessage | undefined;
+
+  /** The stages of *Design* that have no answer yet. */
+  private openDesignStages: readonly DesignStage[] = [];
 
   constructor(
     private readonly requestStage: RequestStage,
@@ -111,7 +115,13 @@ export class StagedRequests {
       return !signal.aborted && 'html' in answer;
     };
     if (message.isDesign) {
-      for (const stage of designStages) if (!(await runStage(stage))) break;
+      // A switch changes no figure of the table, so the stages go on where they were.
+      if (!message.isPlanOnly) this.openDesignStages = designStages;
+      else if (!(await runStage(hopsStage))) return;
+      for (const stage of this.openDesignStages) {
+        if (!(await runStage(stage))) break;
+        this.openDesignStages = this.openDesignStages.slice(1);
+      }
       return;
     }
     // Without changed values, the page already has the bars. With them, it keeps the remedies of the files.

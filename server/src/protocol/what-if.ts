@@ -27,8 +27,8 @@ export interface WhatIfParams {
    */
   readonly form?: string | undefined;
   /** If set, only a part of the answer is computed, which is faster. */
-  readonly stage?: WhatIfStage | DesignStage | undefined;
-  /** What the stage `plan` shows. */
+  readonly stage?: WhatIfStage | DesignStage | typeof hopsStage | undefined;
+  /** What the stage `plan` and the tab *Design* show. */
   readonly shown?: PlanView | undefined;
   /**
    * True if the user may want these values next. The server computes the answer only while it has no other job, and keeps
@@ -46,7 +46,7 @@ export type WhatIfStage = 'bars' | 'verdict' | 'plan';
 /** The periods in months that every plan offers. */
 export const planPeriods = [12, 24, 36];
 
-/** The switches of the purchase plan. They change no file, so they are no part of a proposal. */
+/** The switches of the purchase plan and of *Follow one write*. They change no file, so they are no part of a proposal. */
 export interface PlanView {
   /** The period. The default is the horizon of the plan file. */
   readonly months?: string;
@@ -56,12 +56,19 @@ export interface PlanView {
   readonly chart?: string;
   /** Not empty while the purchase request is previewed. */
   readonly request?: string;
+  /** The kind of the followed request, the site of its TiDB, and the site of its row's leader. */
+  readonly kind?: string;
+  readonly origin?: string;
+  readonly leader?: string;
 }
 
 /** The stages of the tab *Design*, from quick to slow. Each answers with the whole tab, and fills more rows of its table. */
 export const designStages = ['drawing', 'survival', 'figures', 'change'] as const;
 
 export type DesignStage = (typeof designStages)[number];
+
+/** The stage that answers a switch of *Follow one write*, with only that part of the tab. */
+export const hopsStage = 'hops';
 
 /**
  * New HTML for the report, or the reason why there is none. Each element replaces the report's element with the same

@@ -44,7 +44,9 @@ export function drawCluster(
   const instances = instancesIn(picture.topology);
   const failureButtons = new FailureButtons(singleFailureResults, instances, view);
   const caption = (picture.isDense ? messages : barCaptions)[appearance.caption];
-  const sentences = [...(caption ? [format(caption)] : []), ...picture.notes].join(' ');
+  const sentences = [...(caption ? [format(caption)] : []), picture.waitsNote, ...picture.notes]
+    .filter(Boolean)
+    .join(' ');
   const legendEntry = (kind: string, state: NodeState | undefined, text: string) =>
     html` <span class="key"><span class="store ${kind}" data-state="${state}"></span> ${text}</span>`;
   // TiFlash needs a legend only where no row names it.

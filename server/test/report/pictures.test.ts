@@ -8,6 +8,7 @@ import { momentAt } from '#server/report/course/moments';
 import { fullestDisk } from '#server/report/curves';
 import { drawCluster } from '#server/report/drawing';
 import { fillLevelOf } from '#server/report/picture/appearance';
+import { wiresOf } from '#server/report/picture/wires';
 import { axisPositionOf, eventTicks, sliderStopsOf } from '#server/report/time-axis';
 import { reportData, textOf, topologyText } from './fixture';
 
@@ -38,15 +39,15 @@ describe('the drawing', () => {
     [
       'has the roles inside a shared machine',
       three,
-      /3 shared machines.* z1 1 replica · leads h1-1 PD TiDB TiKV z2/,
+      /3 shared machines.* z1 1 replica · 33 % of leaders h1-1 PD TiDB TiKV read.* z2/,
     ],
-    ['groups machines by rack', withRacks, /r1 h1-1 PD TiDB TiKV r2 h1-2 z2/],
+    ['groups machines by rack', withRacks, /r1 h1-1 PD TiDB TiKV r2 h1-2 read.* z2/],
     [
       'has one column without labels, and no sizes',
       withoutLabels,
       /1 PD 3 TiKV on 2 machines Machines p a b TiKV TiKV/,
     ],
-    ['names no machine of a large cluster', topologyText(3, 20), /57 TiKV.* leads PD TiDB z2/],
+    ['names no machine of a large cluster', topologyText(3, 20), /57 TiKV.* leaders PD TiDB read.* z2/],
     [
       'sets apart what has no zone',
       three.replace('10.0.1.1', 'p.example.com'),
@@ -55,7 +56,7 @@ describe('the drawing', () => {
     [
       'marks a guessed zone',
       three.replace('10.0.1.1', '10.0.1.9'),
-      /leads 10\.0\.1\.9 .*zones of 1 PD are guessed/,
+      /leaders 10\.0\.1\.9 .*zones of 1 PD are guessed/,
     ],
     [
       'skips levels that no store has',
@@ -70,15 +71,48 @@ describe('the drawing', () => {
     [
       'shows a zone that rejects leaders',
       withSetting(three, 'label-property: { reject-leader: [{ key: zone, value: z3 }] }'),
-      /z2 1 replica · leads.*z3 1 replica · no leaders/,
+      /z2 1 replica · 50 % of leaders.*z3 1 replica · no leaders/,
     ],
     ['counts no copies if a store lacks its zone', three.replace('zone: "z3", ', ''), /^(?!.* cop(y|ies))/],
     [
       'marks only the assumed round trip',
       inCities,
-      /east 1 ms between zones · assumed.* 8 ms west/,
+      / 1 ms (· )?assumed .*8 ms (?!.*assumed)/,
       'network: { region: 8 ms }',
     ],
+    // Two of three leaders are 9 ms away, so a trip takes 6 ms. A read has 2.5 trips. A write has 3.5, and 9 ms for the majority.
+    [
+      'has the waits of each site',
+      three,
+      /z1 .* read 15 ms (· )?write 30 ms z2/,
+      'network: { host: 0.001 ms, zone: 9 ms }',
+    ],
+    ['has no link and no wait with one site', topologyText(1, 3), /^(?!.*\d ms)/],
+    [
+      'gives a bandwidth',
+      three,
+      /20 ms (· )?1 Gbit\/s/,
+      'network: { links: [{ between: [z1, z3], roundTrip: 20 ms, bandwidth: 1 Gbit/s }] }',
+    ],
+    [
+      'marks a busy link',
+      three,
+      /▲ (z1 – z3 )?1 ms (· )?assumed (· )?\S+ % used/,
+      'workload: { qps: 20000 }\nnetwork: { links: [{ between: [z1, z3], bandwidth: 1 Mbit/s }] }',
+    ],
+    [
+      'names a line that sites share',
+      inCities,
+      /east – west 20 ms/,
+      'network: { links: [{ between: [east, west], roundTrip: 20 ms }] }',
+    ],
+    [
+      'has a table for five sites',
+      topologyText(5, 1),
+      /z1 z2 z3 z4 z2 .* z5 (z1 – z5 )?7 ms/,
+      'network: { links: [{ between: [z1, z5], roundTrip: 7 ms }] }',
+    ],
+    ['leaves out the links of 13 sites', topologyText(13, 1), /links of 13 sites are too many/],
     ['has the application', three, /Application in z2 · 20k QPS/, 'workload: { qps: 20000, zone: z2 }'],
     [
       'gives the range of sizes',
@@ -125,6 +159,11 @@ describe('the drawing', () => {
       /^(?!.*(z1|ignores))/,
     ],
     ['keeps names as text', topologyText(2, 1, (zone) => `<b>${zone}`), /&lt;b&gt;1/],
+    [
+      'keeps names as text in a table',
+      topologyText(5, 1, (zone) => `<img src='${zone}'>`),
+      /&lt;img src=&#39;1&#39;&gt; &lt;img/,
+    ],
   ];
   for (const [name, text, wanted, plan] of rows) {
     it(`${name}, on the page and in the SVG`, () => {
@@ -145,11 +184,33 @@ describe('the drawing', () => {
         clusterSvg({ picture, addedIds: new Set(), removed: [], fills: new Map() }, ''),
       ]) {
         assert.match(textOf(markup.replace(/<title>.*?<\/title>|<\/span>/g, ' ')), wanted);
+        assert.doesNotMatch(markup, /<img|<b>\d+</);
         for (const { id } of cluster.instances)
           assert.equal(markup.split(` ${id}`).length, 2, `${id} is drawn once`);
       }
     });
   }
+
+  it('lays a longer line around the shorter ones, with an end of its own', () => {
+    const line = (left: number, right: number) => ({
+      left,
+      right,
+      name: '',
+      title: '',
+      time: '',
+      remarks: [],
+      isBusy: false,
+      isShared: false,
+    });
+    assert.deepEqual(
+      wiresOf([line(0, 2), line(0, 1), line(1, 2)]).map(({ from, to, lane }) => [from, to, lane]),
+      [
+        [6, 14, 1],
+        [16, 24, 1],
+        [4, 26, 2],
+      ],
+    );
+  });
 
   it('fills a square in steps, and never draws a little data as empty', () => {
     assert.deepEqual([0, 0.001, 0.5, 1, 4].map(fillLevelOf), [0, 1, 10, 20, 20]);

@@ -2,8 +2,9 @@ import type { Proposal } from '../../workspace/proposal/proposal';
 import { addressesForm } from './addresses';
 import type { EditForm } from './edit-form';
 import { layoutForm } from './layout';
+import { linkForm } from './link';
 import { machineForm } from './machine';
-import { applicationForm, linkForm, placeForm, unplacedForm } from './places';
+import { applicationForm, placeForm, unplacedForm } from './places';
 import { roleForm } from './role';
 import { tiflashS3Form } from './tiflash-s3';
 

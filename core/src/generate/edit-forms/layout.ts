@@ -22,7 +22,7 @@ import {
   type Typed,
 } from './edit-form';
 import { notGiven } from './hardware-fields';
-import { roundTrip } from './places';
+import { roundTrip } from './link';
 
 const messages = {
   where: tr('Where are today’s {count} machines?'),

@@ -1,11 +1,10 @@
-/** The forms about places: the name of one, the zones of unplaced machines, a round trip, and the application's zone. */
+/** The forms about places: the name of one, the zones of unplaced machines, and the application's zone. */
 
 import { groupBy } from '../../base/collections/maps';
 import { message, tr } from '../../base/messages/message';
 import { isWithinZone } from '../../input/cluster/level-names';
 import { splitPath } from '../../model/description/failures/failure-domain';
 import { domainOf } from '../../model/description/nodes';
-import { usualRoundTripMs } from '../../model/facts/round-trips';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { writtenAt } from '../plan/field';
 import { columnLevelOf, locationOf, machinesOf } from '../reshape/locations';
@@ -15,7 +14,6 @@ import {
   type EditField,
   type EditForm,
   type FormSubmit,
-  levelLabel,
   nameOptions,
   nameProblem,
   plain,
@@ -35,11 +33,9 @@ const messages = {
   where: tr('In which zones are these machines?'),
   zones: tr('Zones'),
   dealt: tr('The machines are assigned to the zones in turn. Drag a machine afterwards to correct its zone.'),
-  zone: tr('Between zones'),
-  region: tr('Between regions'),
-  trip: tr('Round trip'),
-  assumed: tr('{count} ms assumed'),
   application: tr('Application'),
+  runs: tr('Where does it run?'),
+  site: tr('Site'),
 };
 
 const setting = (stepsOf: FormSubmit['stepsOf']) => [{ id: 'set', label: message(messages.change), stepsOf }];
@@ -97,34 +93,20 @@ export function unplacedForm(proposal: Proposal): EditForm | undefined {
   };
 }
 
-/** Returns the field for the round trip on a level, with its steps. A bare number is in ms. */
-export function roundTrip({ plan }: Proposal, level: 'zone' | 'region') {
-  const field: EditField = {
-    id: 'trip',
-    label: message(messages.trip),
-    value: writtenAt(plan, `network.${level}`),
-    placeholder: message(messages.assumed, { count: usualRoundTripMs[level].mid }),
-  };
-  const stepsOf = (typed: Typed) =>
-    stepFor(typed, field.id, (text) => `set network.${level}=${text.replace(/^[\d.]+$/, '$& ms')}`);
-  return { field, stepsOf };
-}
-
-export function linkForm(proposal: Proposal, level: string): EditForm | undefined {
-  if (level !== 'zone' && level !== 'region') return undefined;
-  const { field, stepsOf } = roundTrip(proposal, level);
-  return { title: message(messages[level]), fields: [field], submits: setting(stepsOf) };
-}
-
 export function applicationForm(proposal: Proposal): EditForm {
-  const cluster = described(proposal);
-  const level = columnLevelOf(cluster) ?? 'zone';
   const value = writtenAt(proposal.plan, 'workload.zone');
-  const names = [value, ...cluster.nodes.map((node) => domainOf(node, level) ?? '')].filter(Boolean);
+  const names = [value, ...described(proposal).network.sites.all.map(({ name }) => name)].filter(Boolean);
   return {
     title: message(messages.application),
+    question: message(messages.runs),
     fields: [
-      { id: 'zone', label: levelLabel(level), value, placeholder: notGiven, options: nameOptions(names) },
+      {
+        id: 'zone',
+        label: message(messages.site),
+        value,
+        placeholder: notGiven,
+        options: nameOptions(names),
+      },
     ],
     submits: setting((typed) => stepFor(typed, 'zone', (text) => `set workload.zone=${text}`)),
   };

@@ -95,6 +95,15 @@ export function withLinksOf(network: Network, plan: Plan | undefined): Network {
   return { ...network, links: linksOf(network.sites.all, plan?.network) };
 }
 
+/** Returns the network with only the Regions whose leader is at a site. That site must have leaders. */
+export function withRegionsLedFrom(network: Network, site: Site): Network {
+  const whole = network.leaders.find((one) => one.site === site)?.share ?? 1;
+  const regions = network.regions.flatMap((region) =>
+    region.leader === site ? { ...region, share: region.share / whole } : [],
+  );
+  return { ...network, regions, leaders: [{ site, share: 1 }] };
+}
+
 function placed(facts: NetworkFacts, sites: Sites, links: Links): Network {
   const { kept } = facts;
   const lost = lostSites(facts, sites);

@@ -5,14 +5,15 @@ import { roleName } from '../../base/facts/roles';
 import { type Language, message, render, tr, translate } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
 import { distanceLabelsOf } from '../../input/cluster/distance-labels';
-import { isMachineLevel, isZoneLevel, rankOf } from '../../input/cluster/level-names';
+import { isMachineLevel, rankOf } from '../../input/cluster/level-names';
 import type { Description } from '../../model/description/describe';
 import { hasBucket } from '../../model/results/bucket';
 import type { Picture, PictureCity } from '../../model/results/picture/picture';
 import { instancesIn, type TopologyNode } from '../../model/results/picture/topology';
 import { ignoredLevels } from './ignored';
 import { groupOf, inRow, machineNamer, machinesIn } from './machines';
-import { applicationText, bucketRemark, roundTripRemark, roundTripTexts, zoneRemarks } from './remarks';
+import { pictureNetworkOf } from './network';
+import { applicationText, bucketRemark, zoneRemarks } from './remarks';
 import { rowsOf } from './rows';
 
 const messages = {
@@ -51,26 +52,15 @@ export function pictureOf(
   );
   const allGroups = frames.flatMap(({ groups }) => groups);
   const rows = rowsOf(allGroups.flatMap(machinesIn), described, language);
-  const remarks =
-    described &&
-    zoneRemarks(
-      allGroups.map(({ node }) => node),
-      described,
-      language,
-    );
+  const columns = allGroups.map(({ node }) => node);
+  const network = described && pictureNetworkOf(columns, described, language);
+  const remarks = network && zoneRemarks(network.columns, described, language);
   const sites = frames.flatMap(({ node, groups }) => [node ?? [], groups.map((group) => group.node)].flat());
   const ignored = described ? ignoredLevels(sites, described, language) : new Map<string, string>();
-  const applicationZone = described?.source.plan?.workload.zone?.value.toLowerCase();
-  const cities = frames.map(({ node: city, groups }, index): PictureCity => {
-    const level = (['zone', 'region'] as const).find(
-      (one) => groups.filter(({ node }) => rankOf(node.level) === rankOf(one)).length > 1,
-    );
+  const cities = frames.map(({ node: city, groups }): PictureCity => {
     return {
       node: city,
       isIgnored: city !== undefined && ignored.has(city.level),
-      level,
-      remark: described && level ? roundTripRemark(level, described, language) : '',
-      link: described && city && index > 0 ? roundTripTexts('region', described, language) : undefined,
       zones: groups.map((group) => {
         const { node } = group;
         return {
@@ -81,7 +71,8 @@ export function pictureOf(
               : translate(messages[node.kind], language),
           remarks: remarks?.get(node) ?? [],
           isIgnored: ignored.has(node.level),
-          hasApplication: isZoneLevel(node.level) && node.name.toLowerCase() === applicationZone,
+          hasApplication: network?.columns.get(node)?.hasApplication ?? false,
+          waits: network?.columns.get(node)?.waits ?? [],
           cells: isDense ? [group] : rows.map(({ key }) => inRow(group, key)),
         };
       }),
@@ -98,9 +89,12 @@ export function pictureOf(
     cities,
     isDense,
     application: described && hasTidb ? applicationText(described, language) : undefined,
+    lines: network?.lines ?? [],
+    linkTable: network?.linkTable,
+    waitsNote: network?.waitsNote ?? '',
     bucket: hasBucket(instances) ? bucketRemark(described, language) : undefined,
     warnings: [...ignored.values()],
-    notes: notes.map((note) => render(note, language)),
+    notes: [...notes.map((note) => render(note, language)), ...(network?.notes ?? [])],
   };
 }
 

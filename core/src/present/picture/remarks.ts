@@ -1,13 +1,12 @@
-/** Words what a picture says besides its machines: the application, round trips, copies, leaders and the bucket. */
+/** Words what a picture says besides its machines: the application, copies, leaders and the bucket. */
 
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import { formatIn, type Language, tr, trAs } from '../../base/messages/message';
-import { printNumber, printThousands } from '../../base/units/print';
+import { printNumber, printShare, printThousands } from '../../base/units/print';
 import { bucketBudgets } from '../../model/budgets/disk/space';
 import { mainCopiesOf } from '../../model/capacity/places/main-copies';
 import type { Description } from '../../model/description/describe';
-import { usualRoundTripMs } from '../../model/facts/round-trips';
 import { bucketPath } from '../../model/results/bucket';
 import type { PictureZone } from '../../model/results/picture/picture';
 import { instancesIn, type TopologyNode } from '../../model/results/picture/topology';
@@ -15,18 +14,18 @@ import type { SimulateResult } from '../../model/results/results';
 import type { SimulatedStep } from '../../model/results/simulation/course';
 import { isMainPartKnown } from '../summaries/size-budgets';
 import { bucketText } from '../summaries/size-lines';
+import type { ColumnNetwork } from './network';
 
 const messages = {
   application: tr('Application'),
   applicationIn: tr('Application in {zone}'),
-  zone: tr('{time} between zones'),
-  region: tr('{time} between regions'),
   assumed: trAs('drawing', 'assumed'),
   copy: tr('1 replica'),
   copies: tr('{count} replicas'),
   meanCopies: tr('about {count} replicas'),
   noCopies: tr('no replica up'),
   allLeaders: tr('★ leaders'),
+  leaderShare: tr('{share} of leaders'),
   someLeaders: trAs('zone', 'leads'),
   noLeaders: trAs('zone', 'no leaders'),
   unsized: tr('{bucket} · size unknown'),
@@ -40,29 +39,9 @@ export function applicationText({ source: { plan } }: Description, language: Lan
   return qps ? `${name} · ${printThousands(qps.value.mid)} QPS` : name;
 }
 
-/** Returns the round trip on a level, followed by a mark if the plan does not state it. */
-export function roundTripTexts(
-  level: 'zone' | 'region',
-  { source }: Description,
-  language: Language,
-): string[] {
-  const stated = source.plan?.network[level]?.value;
-  const time = `${printNumber((stated ?? usualRoundTripMs[level]).mid)} ms`;
-  return stated ? [time] : [time, formatIn(language)(messages.assumed)];
-}
-
-export function roundTripRemark(
-  level: 'zone' | 'region',
-  described: Description,
-  language: Language,
-): string {
-  const [time = '', ...marks] = roundTripTexts(level, described, language);
-  return [formatIn(language)(messages[level], { time }), ...marks].join(' · ');
-}
-
-/** Returns the remarks of each zone: how many copies of a Region the rules put there, and whether it leads. */
+/** Returns the remarks of each zone: how many copies of a Region the rules put there, and its share of the leaders. */
 export function zoneRemarks(
-  zones: readonly TopologyNode[],
+  columns: ReadonlyMap<TopologyNode, ColumnNetwork>,
   described: Description,
   language: Language,
 ): Map<TopologyNode, string[]> {
@@ -73,22 +52,31 @@ export function zoneRemarks(
     [standings.replicas, standings.locationLabels, standings.storeLabels, standings.rules].includes(
       'unknown',
     );
-  const named = zones.filter(({ kind }) => kind === 'label');
+  const named = [...columns.keys()].filter(({ kind }) => kind === 'label');
   const byStore = named[0] && mainCopiesOf(described, named[0].level);
   const held = named.flatMap((zone) => {
     const stores = instancesIn(zone).flatMap(({ id }) => byStore?.get(id) ?? []);
     const copies = sum(stores.map((store) => store.copies));
-    return stores.length === 0 ? [] : { zone, copies, leads: stores.some((store) => store.leads) };
+    const share = columns.get(zone)?.leaderShare;
+    const leads = share === undefined ? stores.some((store) => store.leads) : share > 0;
+    return stores.length === 0 ? [] : { zone, copies, share, leads };
   });
-  const leading = held.filter(({ leads }) => leads).length === 1 ? messages.allLeaders : messages.someLeaders;
+  const hasOneLeading = held.filter(({ leads }) => leads).length === 1;
+  const leadersText = (share: number | undefined) =>
+    hasOneLeading
+      ? format(messages.allLeaders)
+      : format(share === undefined ? messages.someLeaders : messages.leaderShare, {
+          share: printShare(share ?? 0, 'rough'),
+        });
   return new Map(
-    held.map(({ zone, copies, leads }) => {
-      const remarks = [
-        ...(held.length > 1 ? [leads ? leading : messages.noLeaders] : []),
-        ...(isAssumed ? [messages.assumed] : []),
-      ];
-      return [zone, [copiesText(copies, language), ...remarks.map((remark) => format(remark))]];
-    }),
+    held.map(({ zone, copies, share, leads }) => [
+      zone,
+      [
+        copiesText(copies, language),
+        ...(held.length > 1 ? [leads ? leadersText(share) : format(messages.noLeaders)] : []),
+        ...(isAssumed ? [format(messages.assumed)] : []),
+      ],
+    ]),
   );
 }
 
@@ -125,13 +113,20 @@ export function zoneRemarksAt(
   const mean = (peers: number) => Math.round((100 * peers) / regions) / 100;
   const copies = mean(total(step.peers, isUpHere) / growth);
   const isUnchanged = copies === mean(total(before.peers, (id) => ids.has(id)));
-  const leads = total(step.leaders, isUpHere) > 0;
+  const leaderShare = total(step.leaders, isUpHere) / (total(step.leaders) || 1);
+  // The simulation has a sample of the Regions, so a small difference from the first step is no news.
+  const keepsLeaders = Math.abs(leaderShare - total(before.leaders, (id) => ids.has(id)) / regions) < 0.02;
+  const leadersText = () =>
+    format(leaderShare > 0 ? messages.leaderShare : messages.noLeaders, {
+      share: printShare(leaderShare, 'rough'),
+    });
   return [
     isUnchanged ? copiesBefore : copies === 0 ? format(messages.noCopies) : copiesText(copies, language),
     ...others.map((text) =>
-      text === format(messages.assumed) || leads === (text !== format(messages.noLeaders))
+      text === format(messages.assumed) ||
+      (keepsLeaders && leaderShare > 0 === (text !== format(messages.noLeaders)))
         ? text
-        : format(leads ? messages.someLeaders : messages.noLeaders),
+        : leadersText(),
     ),
   ];
 }

@@ -48,6 +48,7 @@ describe('the forms of the tab Design', () => {
     ['shared', 'machine pd=10.0.1.1:2379', 'zone=z1(z1,z2,z3) → replace,update'],
     [`zones; replace ${kv} cpu=8`, 'role tikv', 'count=6 cpu= memory=128 GiB disk=2 TB → replace,update'],
     ['hybrid', 'layout three-zones', `where=(spread,together) ${[1, 2, 3].map((z) => `machine=10.0.${z}.1=z${z}(z1,z2,z3)`).join(' ')} machine=10.0.3.131=z1(z1,z2,z3) → set`],
+    ['cities; link z1:z3 roundTrip=9ms', 'link z1:z3', 'trip=9 ms bandwidth= scope=own(own,regions,level) → set'],
     ['zones', 'layout two-cities', 'far=(z1,z2,z3) trip= → set'],
     ['cities', 'layout two-cities', 'far=(far3,near) trip= → set'],
     ['zones; layout two-cities', 'layout two-cities', 'far=(z1,z2,z3) trip= → set'],
@@ -73,7 +74,9 @@ describe('the forms of the tab Design', () => {
     ['hybrid', 'role tikv: update', { cpu: '8' }, [1, 2, 3].map((z) => `set hosts."10.0.${z}.1".cpu=8`).join('; ')],
     ['manifest', 'role pd: update', { count: '5' }, 'add 2 pd'],
     ['cities', 'place region=near/zone=z1: set', { name: 'fra1' }, 'rename zone=z1 fra1'],
-    ['cities', 'link region: set', { trip: '8' }, 'set network.region=8 ms'],
+    ['zones', 'link z1:z3: set', { trip: '8', bandwidth: '1 Gbit/s' }, 'link z1:z3 roundTrip=8 ms; link z1:z3 bandwidth=1 Gbit/s'],
+    ['zones; link z1:z2 roundTrip=3ms', 'link z1:z3: set', { trip: '8', scope: 'level' }, 'set network.zone=8 ms; link z1:z2 roundTrip=8 ms'],
+    ['cities; link z1:z3 roundTrip=9ms', 'link z1:z3: set', { scope: 'regions' }, 'link far3:near roundTrip=9 ms'],
     ['zones', 'application: set', { zone: 'z2' }, 'set workload.zone=z2'],
     ['hybrid', 'unplaced: set', { zones: 'a, b，c' }, 'place all zone=a,b,c'],
     ['hybrid', 'layout three-zones: set', { where: 'together' }, 'place all zone=z1; layout three-zones'],
@@ -92,6 +95,8 @@ describe('the forms of the tab Design', () => {
 
   // biome-ignore format: a table
   for (const [start, form, values, problem] of [
+    ['zones', 'link z1:z2: set', { trip: '8 bandwidth=1Gbps' }, /^trip: Type one figure/],
+    ['zones', 'link z1:z2: set', { bandwidth: '100M' }, /^bandwidth: /],
     ['zones', `machine ${kv}: replace`, { cpu: '16 count=9' }, /^cpu: Type one figure/],
     ['zones', `machine ${kv}: replace`, { address: 'a\nremove zone=z1' }, /^address: Type one IP/],
     ['zones', `machine ${kv}: replace`, { address: '10.0.2.1' }, /^address: .*already/],
@@ -101,7 +106,7 @@ describe('the forms of the tab Design', () => {
     ['zones', 'constructor', {}, /no longer has this part/],
     ['zones', 'role tikv: replace', { count: '2' }, /^count: 3 replicas need/],
     ['zones', 'place zone=z1: set', { name: 'Z2' }, /^name: .*already/],
-    ['zones', 'link zone: set', { trip: '3 GB' }, /^trip: /],
+    ['zones', 'link z1:z2: set', { trip: '3 GB' }, /^trip: /],
     ['hybrid', 'layout three-zones: set', {}, /^where: Choose/],
     ['zones', 'tiflash-s3: set', { bucket: 'b', endpoint: 'https://key:secret@s3.example' }, /^endpoint: (?!.*secret)/],
     ['zones; add 2 tikv', 'addresses: apply', { [first]: 'kv9', [second]: 'kv9' }, /^new-tikv-2.invalid: .*already/],

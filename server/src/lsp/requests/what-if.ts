@@ -7,6 +7,7 @@ import { remedyKinds } from '#core/model';
 import { filesAbout, planPath, unanswerable } from '#core/workspace';
 import {
   designStages,
+  hopsStage,
   type ProposalParams,
   type WantedValues,
   type WhatIfAnswer,
@@ -62,15 +63,17 @@ export async function whatIf(
   const { cluster, wanted } = validated;
   const clusterParams = { path: cluster.path, language, cluster: clusterId(cluster) };
   const request = { document, token, yieldsToOthers: isForeseen === true };
-  const designStage = designStages.find((one) => one === stage);
+  const designStage = stage === hopsStage ? stage : designStages.find((one) => one === stage);
   if (designStage !== undefined) {
     // The drawing of an edit must not wait for files, so it uses the alternatives that were read last.
     const [lastCluster, last] = lastAlternatives.get(document) ?? [];
     const alternatives =
-      (designStage === 'drawing' && lastCluster === clusterId(cluster) && last) ||
+      ((designStage === 'drawing' || designStage === hopsStage) &&
+        lastCluster === clusterId(cluster) &&
+        last) ||
       (await readAlternatives(session, document, cluster));
     lastAlternatives.set(document, [clusterId(cluster), alternatives]);
-    const params = { ...clusterParams, wanted, alternatives, form, stage: designStage };
+    const params = { ...clusterParams, wanted, alternatives, form, stage: designStage, shown: shown ?? {} };
     return (await session.jobRunner.run({ job: 'designTab', params, ...request })) ?? null;
   }
   if (stage === 'plan') {

@@ -2,11 +2,13 @@
 
 import { render, toEnd } from '#core/base';
 import type { Analysis } from '#core/check';
-import { comparingVersions, editedVersion, sheetOf } from '#core/commands';
+import { comparingVersions, editedVersion, networkSheetOf, sheetOf } from '#core/commands';
 import { machinesToPlace, nextChoices, reshapeChoices, type Wanted } from '#core/generate';
-import type { DesignStage } from '../../protocol/what-if';
+import { describeCluster } from '#core/model';
+import { followedRequestOf } from '#core/present';
+import { type DesignStage, hopsStage, type PlanView } from '../../protocol/what-if';
 import { comparePage } from '../../report/compare/page';
-import { designParts } from '../../report/compare/tab';
+import { designParts, hopsPart } from '../../report/compare/tab';
 import type { JobParams } from './job-params';
 import { type Alternatives, openAlternatives } from './proposal/alternatives';
 import { withoutCancelled } from './proposal/cancelled';
@@ -19,13 +21,14 @@ export interface DesignTabParams extends JobParams {
   readonly alternatives: Alternatives;
   /** The id of the tab's form. Without it, the answer is the page to save. */
   readonly form?: string;
-  readonly stage: DesignStage;
+  readonly stage: DesignStage | typeof hopsStage;
+  readonly shown?: PlanView;
 }
 
 /** Returns the HTML of the tab's parts, or of the page. Returns undefined if the files lack the cluster. */
 export function* designTab(
   analysis: Analysis,
-  { wanted, alternatives, form, stage, ...params }: DesignTabParams,
+  { wanted, alternatives, form, stage, shown: switches = {}, ...params }: DesignTabParams,
 ): Generator<unknown, { readonly html: string } | { readonly problem: string } | undefined> {
   const { language, path, cluster } = params;
   const trial = trialOf(analysis, params)?.trial;
@@ -39,15 +42,21 @@ export function* designTab(
   const today = trial.uneditedProposal();
   const titles = parts.flatMap(({ title, problem }) => (problem ? [] : render(title, language)));
   const edited = titles.length > 0 ? [editedVersion(today, proposal, titles, language)] : [];
+  const shown = edited[0]?.opened.ok ? edited[0].opened.result : today;
+  const view = { id: form ?? '', language, cluster };
+  const followed = () =>
+    followedRequestOf(describeCluster(shown.cluster, shown.plan).network, switches, language);
+  if (stage === hopsStage) return { html: hopsPart(followed(), view).text };
   const versions = [...columns.map(({ version }) => version), ...edited];
   const options = { language, today: analysis.today };
   const comparison = yield* comparingVersions(path, { ok: true, result: today }, versions, options, stage);
   const subtitles = [undefined, ...columns.map(({ subtitle }) => subtitle)];
   if (form === undefined)
     return { html: comparePage(comparison, { ...options, subtitles: [...subtitles, titles.join(' · ')] }) };
-  const shown = edited[0]?.opened.ok ? edited[0].opened.result : today;
+  const isQuick = stage === 'drawing';
   const tab = {
     ...{ parts, subtitles, result: comparison.result, sheet: sheetOf(shown, today, language) },
+    ...{ network: networkSheetOf(shown, isQuick, language), followed: followed(), isQuick },
     choices: reshapeChoices(edited.length > 0 ? proposal : today),
     alternatives: { rows: columns, problem: alternatives.problem },
     shortened: shorter && { from: wanted.edits ?? [], to: shorter },
@@ -55,7 +64,7 @@ export function* designTab(
     next: edited.length > 0 ? nextChoices(proposal) : [],
     todaysChoices: reshapeChoices(today),
   };
-  return { html: designParts(tab, { id: form, language, cluster }).text };
+  return { html: designParts(tab, view).text };
 }
 
 export interface FittingEditsParams extends JobParams {

@@ -13,7 +13,7 @@ import { opensMenu } from './menus';
 import { changeSentences } from './remarks';
 
 const messages = {
-  hint: tr('Select a part to change it, or drag a machine to another zone.'),
+  hint: tr('Select a part or a link to change it, or drag a machine to another zone.'),
   selectHint: tr('Select a part to change it.'),
   add: tr('Add a node in {zone}'),
   isNew: trAs('node', 'new'),
@@ -63,7 +63,7 @@ export function editablePicture(
       return roleButton(
         machines.flatMap(({ row, instances }) => (row === subject ? instances.map(componentKeyOf) : [])),
       );
-    return kind === 'link' || zones.length > 1 ? button(opensForm(kind, subject)) : undefined;
+    return picture.lines.length > 0 || picture.linkTable ? button(opensForm(kind, subject)) : undefined;
   };
   const extrasOf = (card: TopologyNode): ZoneExtras | undefined => {
     const zone = zones.find(
@@ -95,5 +95,5 @@ export function editablePicture(
     view,
   );
   const hint = format(zones.length > 1 ? messages.hint : messages.selectHint);
-  return html`<figure class="shape">${cards}<figcaption>${[...changeSentences(sheet, view.language), ...picture.notes, hint].join(' ')}</figcaption></figure>`;
+  return html`<figure class="shape">${cards}<figcaption>${[...changeSentences(sheet, view.language), picture.waitsNote, ...picture.notes, hint].filter(Boolean).join(' ')}</figcaption></figure>`;
 }

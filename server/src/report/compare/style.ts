@@ -1,5 +1,6 @@
 import { alternativesStyle } from './alternatives';
 import { editFormStyle } from './edit-form';
+import { networkStyle } from './network';
 import { tableStyle } from './table';
 import { versionStyle } from './version';
 
@@ -10,7 +11,7 @@ import { versionStyle } from './version';
  * - `.dragged` is the machine under the pointer, and `.target` the zone in which it would land. The script marks the picture
  *   with `.dragging`, because a rule such as `:has(…) *` makes the browser restyle all nodes after each update.
  */
-export const designStyle = `${tableStyle}${alternativesStyle}${editFormStyle}${versionStyle}
+export const designStyle = `${tableStyle}${alternativesStyle}${editFormStyle}${networkStyle}${versionStyle}
 .reshape { container-type: inline-size; overflow-anchor: none; }
 .reshape [data-part=status] { display: flow-root; min-height: 84px; }
 .reshape .pending { margin-left: 37px; color: var(--faint); font-weight: 400; }
@@ -27,7 +28,8 @@ button.tool:hover { border-color: var(--link); }
 .shape figcaption { margin-top: 6px; font-size: 12px; }
 .shape button.remark { min-height: 24px; text-align: inherit; line-height: inherit; text-decoration: underline dotted var(--faint); text-underline-offset: 3px; }
 .shape button.remark:hover { color: var(--link); }
-.shape .client > span:has(button) { padding-block: 0; }
+.shape .client span:has(> button) { padding-block: 0; }
+.shape .wire > span:hover { border-color: var(--link); }
 .plus { float: right; width: 24px; height: 24px; margin-top: 2px; border: 1px dashed var(--edge); border-radius: 4px; color: var(--link); line-height: 1; }
 .plus:hover { border: 1px solid var(--link); }
 .shape .cards :is(.store, .chip).new { border: 2px dashed var(--green); font-weight: 600; line-height: 20px; }

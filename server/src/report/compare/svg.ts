@@ -1,10 +1,19 @@
 /** Draws the picture of a cluster as an SVG for a design document. It has no styles, scripts or links. */
 
 import type { Role } from '#core/base';
-import type { MachineGroup, OptionSheet, PictureCity, PictureMachine, TopologyInstance } from '#core/model';
+import type {
+  MachineGroup,
+  OptionSheet,
+  Picture,
+  PictureCity,
+  PictureLink,
+  PictureMachine,
+  TopologyInstance,
+} from '#core/model';
 import { html, type Markup } from '../markup';
 import { isStore } from '../picture/appearance';
 import { at, type Box, flowed, framed, stacked, textBox } from '../picture/boxes';
+import { middleStep, stepsPerColumn, wiresOf } from '../picture/wires';
 import { instanceRoleName, roleName } from '../role-names';
 
 const colours = { text: '#1f2328', faint: '#59636e', line: '#c4cbd3', frame: '#f3f5f7', added: '#1a7f37' };
@@ -25,7 +34,8 @@ const px = {
   heads: 128,
   zones: 432,
   minZone: 144,
-  link: 56,
+  lane: 26,
+  cell: 104,
   padding: 6,
   gap: 4,
   box: 40,
@@ -36,25 +46,26 @@ const px = {
 /** The most zones that stand side by side. */
 const maxZonesPerBand = 6;
 
-/** Some cities side by side, with the middle of each zone and of the application's zone. */
+/** Some cities side by side, with the middle of each zone and of each that the application uses. */
 interface Band extends Box {
   readonly middles: readonly number[];
-  readonly application: number | undefined;
+  readonly application: readonly number[];
 }
 
 /** Returns the picture as an element of a page. With `isFile`, it has the namespace that a file of its own needs. */
 export function clusterSvg(sheet: OptionSheet, title: string, isFile = false): Markup {
-  const { cities, application, bucket, warnings, notes } = sheet.picture;
+  const { cities, application, bucket, warnings, waitsNote, notes } = sheet.picture;
   const bands = bandsOf(cities).map((some) => band(some, sheet));
   const [first, last] = [bands[0], bands.at(-1)];
-  const body = stacked(bands, 2 * px.padding);
+  const zones = stacked(bands, 2 * px.padding);
+  const body = stacked([zones, links(sheet.picture, bands.length === 1 ? first : undefined, zones.width)]);
   const pill = (text: string, attributes: Markup) =>
     framed(textBox(text, 'plain', px.zones - 24), 10, 5, attributes);
   const parts = [body];
   if (application && first) {
     const box = pill(application, html`rx="12" fill="#fff" stroke="${colours.faint}"`);
     parts.unshift(
-      connected(box, first.application ? [first.application] : first.middles, body.width, 'above'),
+      connected(box, first.application.length > 0 ? first.application : first.middles, body.width, 'above'),
     );
   }
   if (bucket && last) {
@@ -63,7 +74,7 @@ export function clusterSvg(sheet: OptionSheet, title: string, isFile = false): M
     parts.push(connected(box, last.middles, body.width, 'below'));
   }
   const all = stacked(
-    [stacked(parts), ...[...warnings, ...notes].map((note) => textBox(note, 'faint', body.width))],
+    [stacked(parts), ...[...warnings, waitsNote, ...notes].map((note) => textBox(note, 'faint', body.width))],
     px.gap,
   );
   const { width, height, markup } = framed(all, px.padding, px.padding, html`rx="8" fill="#fff"`);
@@ -81,13 +92,58 @@ function connected(box: Box, ends: readonly number[], width: number, side: 'abov
   return { width, height: box.height + px.stem, markup };
 }
 
+/** Returns the links: as lines below a single band, as a list below several bands, or as their table. */
+function links({ lines, linkTable }: Picture, band: Band | undefined, width: number): Box {
+  const textOf = ({ time, remarks, isBusy }: PictureLink) =>
+    [isBusy ? `▲ ${time}` : time, ...remarks].join(' · ');
+  if (linkTable) {
+    const rows = [
+      [linkTable.title, ...linkTable.rows.slice(0, -1).map(({ site }) => site)],
+      ...linkTable.rows.slice(1).map(({ site, links: own }) => [site, ...own.map(textOf)]),
+    ].map((texts) =>
+      flowed(
+        texts.map((text) => ({ ...textBox(text, 'faint', px.cell), width: px.cell })),
+        Number.POSITIVE_INFINITY,
+        px.gap,
+      ),
+    );
+    return framed(stacked(rows), 0, px.padding, html`fill="none"`);
+  }
+  const pill = (text: string) =>
+    framed(textBox(text, 'faint', width), 6, 2, html`rx="9" fill="#fff" stroke="${colours.line}"`);
+  if (band === undefined)
+    return flowed(
+      lines.map((line) => pill(`${line.title} ${textOf(line)}`)),
+      width,
+      px.gap,
+    );
+  const [first = 0, second = 0] = band.middles;
+  const xOf = (step: number) => {
+    const column = Math.floor(step / stepsPerColumn);
+    return Math.round(
+      (band.middles[column] ?? 0) + ((step - middleStep(column)) * (second - first)) / stepsPerColumn,
+    );
+  };
+  const wires = wiresOf(lines).map(({ line, from, to, lane }) => {
+    const y = lane * px.lane - px.padding;
+    const label = pill(line.isShared ? `${line.title} ${textOf(line)}` : textOf(line));
+    return {
+      bottom: y + label.height / 2,
+      path: `M${xOf(from)} 0V${y}H${xOf(to)}V0`,
+      label: at((xOf(from) + xOf(to) - label.width) / 2, y - label.height / 2, label),
+    };
+  });
+  const markup = html`<path d="${wires.map(({ path }) => path).join('')}" fill="none" stroke="${colours.faint}"/>${wires.map(({ label }) => label)}`;
+  return { width, height: Math.max(0, ...wires.map(({ bottom }) => bottom)), markup };
+}
+
 /** Keeps all cities in one band if they fit. Otherwise each city gets as many bands as it needs. */
 function bandsOf(cities: readonly PictureCity[]): (readonly PictureCity[])[] {
   if (cities.flatMap(({ zones }) => zones).length <= maxZonesPerBand) return [cities];
   return cities.flatMap((city) =>
     Array.from({ length: Math.ceil(city.zones.length / maxZonesPerBand) }, (_, index) => {
       const zones = city.zones.slice(index * maxZonesPerBand, (index + 1) * maxZonesPerBand);
-      return [{ ...city, zones, link: index === 0 ? city.link : undefined }];
+      return [{ ...city, zones }];
     }),
   );
 }
@@ -99,15 +155,23 @@ function band(cities: readonly PictureCity[], sheet: OptionSheet): Band {
   const inner = zoneWidth - 2 * padding;
   const titled = (title: string, lines: readonly string[], width: number) =>
     stacked([textBox(title, 'title', width), ...lines.map((line) => textBox(line, 'faint', width))]);
+  // A line breaks only between two phrases.
+  const phrases = (texts: readonly string[]) =>
+    flowed(
+      texts.map((text, index) => textBox(index < texts.length - 1 ? `${text} ·` : text, 'faint', inner)),
+      inner,
+      0,
+    );
   const rowHeads = rows.map(({ title, lines }) => titled(title, lines, px.heads - padding));
-  // Each column is a list of boxes: the head of the zone, and then one for each row.
-  const heads = [stacked([]), ...(isDense ? [stacked(rowHeads, padding)] : rowHeads)];
+  // Each column is a list of boxes: the head of the zone, one for each row, and the waits.
+  const heads = [stacked([]), ...(isDense ? [stacked(rowHeads, padding)] : rowHeads), stacked([])];
   const frames = cities.map((city) => ({
     ...city,
-    head: titled(city.node?.name ?? '', [city.remark], city.zones.length * inner),
-    columns: city.zones.map(({ name, remarks, cells }) => [
-      titled(name, [remarks.join(' · ')], inner),
+    head: titled(city.node?.name ?? '', [], city.zones.length * inner),
+    columns: city.zones.map(({ name, remarks, cells, waits }) => [
+      stacked([titled(name, [], inner), phrases(remarks)]),
       ...cells.map((cell) => group(cell, inner, sheet)),
+      phrases(waits),
     ]),
   }));
   const allColumns = [heads, ...frames.flatMap(({ columns }) => columns)];
@@ -121,19 +185,9 @@ function band(cities: readonly PictureCity[], sheet: OptionSheet): Band {
   const height = top + aligned(heads).height + (top > 0 ? 3 : 2) * padding;
   const parts = [at(0, top + padding, aligned(heads))];
   const middles: number[] = [];
-  let application: number | undefined;
+  const application: number[] = [];
   let x = px.heads;
-  for (const { link, head, zones, columns, isIgnored: isCityIgnored } of frames) {
-    if (link) {
-      const lines = link.map(
-        (line, index) =>
-          html`<text x="${px.link / 2}" y="${17 * index - 5}" text-anchor="middle" font-size="10.5">${line}</text>`,
-      );
-      parts.push(
-        at(x, height / 2, { markup: html`<path d="M0 0h${px.link}" stroke="${colours.faint}"/>${lines}` }),
-      );
-      x += px.link;
-    }
+  for (const { head, zones, columns, isIgnored: isCityIgnored } of frames) {
     if (head.height > 0)
       parts.push(
         html`<rect x="${x}" width="${zones.length * (zoneWidth + padding) + padding}" height="${height}" rx="10" fill="${colours.frame}"${isCityIgnored ? html` ${ignoredStroke}` : undefined}/>`,
@@ -144,9 +198,10 @@ function band(cities: readonly PictureCity[], sheet: OptionSheet): Band {
       const look = html`rx="8" fill="#fff" ${isIgnored ? ignoredStroke : html`stroke="${colours.line}"`}${node.kind === 'unplaced' ? html` stroke-dasharray="4 3"` : undefined}`;
       parts.push(at(x, top, framed(aligned(columns[index] ?? []), padding, padding, look)));
       middles.push(x + zoneWidth / 2);
-      if (hasApplication) application ??= middles.at(-1);
+      if (hasApplication) application.push(x + zoneWidth / 2);
       x += zoneWidth + padding;
     }
+    if (head.height > 0) x += padding;
   }
   return { width: x, height, markup: html`${parts}`, middles, application };
 }

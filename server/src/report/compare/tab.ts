@@ -4,10 +4,10 @@
  */
 
 import { formatIn, type Language, render, tr } from '#core/base';
-import type { ProposalPart } from '#core/commands';
+import type { NetworkSheet, ProposalPart } from '#core/commands';
 import type { EditChoice, ReshapeChoices } from '#core/generate';
 import type { CompareResult, OptionSheet } from '#core/model';
-import { compareCost, compareNotes, compareWaits } from '#core/present';
+import { compareCost, compareNotes, compareWaits, type FollowedRequest } from '#core/present';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
 import { collapsedSection, verdictHeading } from '../summary';
@@ -16,6 +16,7 @@ import { opensForm } from './edit-form';
 import { withEditsInWords } from './edit-words';
 import { editablePicture } from './editable-picture';
 import { toolbar } from './menus';
+import { followedHops, leaderPlaces, linkTraffic } from './network';
 import { optionsTable, withColouredMarks } from './table';
 
 const messages = {
@@ -32,11 +33,22 @@ const messages = {
   takeBack: tr('Take back: {title}'),
 };
 
-const partNames = ['status', 'tools', 'drawing', 'edits', 'table', 'alternatives', 'notes'] as const;
+const partNames = [
+  'status',
+  'tools',
+  'drawing',
+  'leaders',
+  'hops',
+  'traffic',
+  'edits',
+  'table',
+  'alternatives',
+  'notes',
+] as const;
 
 function part(name: (typeof partNames)[number], content: Markup | undefined, { id }: View): Markup {
   // A part of the kind `result` or `status` fades while it waits for its answer.
-  const kind = name === 'status' ? name : name === 'table' || name === 'notes' ? 'result' : name;
+  const kind = name === 'status' ? name : ['leaders', 'table', 'notes'].includes(name) ? 'result' : name;
   return html`<div id="${id}-${name}" data-part="${kind}"${name === 'status' ? html` role="status"` : undefined}>${content}</div>`;
 }
 
@@ -58,6 +70,10 @@ export interface DesignTab {
   readonly result: CompareResult;
   /** The drawing and the choices of the proposal, or of today's cluster while there is none. */
   readonly sheet: OptionSheet;
+  readonly network: NetworkSheet | undefined;
+  readonly followed: FollowedRequest | undefined;
+  /** True if the figures of `network` that take time are still to come. */
+  readonly isQuick: boolean;
   readonly choices: ReshapeChoices;
   readonly todaysChoices: ReshapeChoices;
   /** The addresses of the machines for which a drag only records the zone. */
@@ -75,6 +91,9 @@ export function designParts(
   {
     result,
     sheet,
+    network,
+    followed,
+    isQuick,
     choices,
     todaysChoices,
     toPlace,
@@ -114,11 +133,19 @@ export function designParts(
     tools: toolbar(choices, todaysChoices, view),
     drawing: editablePicture(sheet, choices, toPlace, view),
     edits: html`${partChips(parts, language)}${shortened && html`<span hidden data-shortened="${JSON.stringify(shortened)}"></span>`}`,
+    leaders: network && leaderPlaces(network, isQuick, view),
+    hops: followed && followedHops(followed, view),
+    traffic: network && linkTraffic(network, view),
     alternatives: alternativeRows(alternatives.rows, alternatives.problem, view),
     table: optionsTable(result, language, { subtitles, stepsButton }),
     notes: noteLists(notes, view),
   };
   return html`${partNames.map((name) => part(name, contents[name], view))}`;
+}
+
+/** Returns only the part that the switches of *Follow one write* change. */
+export function hopsPart(followed: FollowedRequest | undefined, view: View): Markup {
+  return part('hops', followed && followedHops(followed, view), view);
 }
 
 /** Returns the notes below the table. The verdicts of the options stay in view, and the rest is folded. */

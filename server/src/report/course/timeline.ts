@@ -178,7 +178,7 @@ function drawing(
   const nodeNumbers = new Map(instances.map((instance, index) => [instance, index]));
   const appearance: DrawingAppearance = {
     title: html`${formatIn(view.language)(messages.cluster)} · <span data-time>${opening.time}</span>`,
-    remarksOf: (zone) => opening.remarks[zones.indexOf(zone)],
+    remarksOf: (zone) => opening.remarks[zones.findIndex(({ node }) => node === zone.node)],
     // In `states`, the state of the S3 bucket follows those of the instances.
     bucketState: opening.states[instances.length],
     // `fills` has one base-36 digit for each instance, or `-` if its disk usage is unknown.
@@ -191,6 +191,14 @@ function drawing(
     },
   };
   const rows = picture.rows.map((row) => ({ ...row, lines: row.linesWithoutFill }));
+  // The waits are those of the healthy cluster.
+  const cities = picture.cities.map((city) => ({
+    ...city,
+    zones: city.zones.map((zone) => ({ ...zone, waits: [] })),
+  }));
   // `survive.alone` holds the effect of losing each single failure domain or process.
-  return drawCluster({ ...picture, rows }, survive?.alone ?? [], appearance, { ...view, cluster: id });
+  return drawCluster({ ...picture, rows, cities, waitsNote: '' }, survive?.alone ?? [], appearance, {
+    ...view,
+    cluster: id,
+  });
 }

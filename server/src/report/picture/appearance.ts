@@ -41,10 +41,10 @@ export interface DrawingAppearance {
   readonly bucketState?: NodeState | undefined;
 }
 
-/** A text that names no node: the head of a row, a round trip or the application. */
+/** A text that names no node: the head of a row, a link or the application. */
 export interface PictureText {
   readonly kind: 'role' | 'link' | 'application';
-  /** The key of the row, or the level of the round trip. */
+  /** The key of the row, or the name of the link. */
   readonly subject?: string | undefined;
 }
 

@@ -1,4 +1,5 @@
-import { tracks } from './grid';
+import { maxColumns } from './grid';
+import { stepsPerColumn } from './wires';
 
 const upTo = (last: number, ruleOf: (count: number) => string) =>
   Array.from({ length: last + 1 }, (_, count) => ruleOf(count)).join('');
@@ -6,42 +7,48 @@ const upTo = (last: number, ruleOf: (count: number) => string) =>
 /** The page's security policy forbids inline styles, so each count is a rule. */
 const countRules = [
   upTo(
-    tracks.max,
-    (count) => `[data-tracks="${count}"]{--tracks:${count}}[data-track="${count}"]{--track:${count + 2}}`,
+    maxColumns,
+    (count) => `[data-columns="${count}"]{--columns:${count}}[data-zones="${count}"]{--span:${count}}`,
   ),
-  upTo(11, (count) => `[data-rows="${count}"]{--rows:${count + 2}}`),
-  upTo(tracks.max / tracks.zone, (count) => `[data-zones="${count}"]{--span:${count * tracks.zone}}`),
+  upTo(12, (count) => `[data-rows="${count}"]{--rows:${count + 2}}[data-lane="${count}"]{--lane:${count}}`),
+  upTo(
+    maxColumns * stepsPerColumn,
+    (step) => `[data-from="${step}"]{--from:${step + 1}}[data-to="${step}"]{--to:${step + 1}}`,
+  ),
 ].join('\n');
 
-/** Returns the rules that turn the pictures with `first` to `last` tracks into a grid, if they have the width. */
+/** Returns the rules that turn the pictures with `first` to `last` columns into a grid, if they have the width. */
 function gridRules(first: number, last: number, widthPx: number): string {
-  const counts = Array.from({ length: last - first + 1 }, (_, index) => `[data-tracks="${first + index}"]`);
+  const counts = Array.from({ length: last - first + 1 }, (_, index) => `[data-columns="${first + index}"]`);
   return `@container picture (min-width: ${widthPx}px) { :is(${counts.join()}) > .sheet {
-  display: grid; grid-template: auto repeat(var(--rows), auto) auto / fit-content(23%) repeat(var(--tracks), minmax(0, 1fr)); gap: 0; max-width: calc(420px + var(--tracks) * 36px);
+  display: grid; grid-template: auto repeat(var(--rows), auto) auto auto / fit-content(23%) repeat(var(--columns), minmax(0, 1fr)); gap: 0; max-width: calc(420px + var(--columns) * 180px);
   & :is(.heads, .region, .card) { display: grid; grid-template-rows: subgrid; gap: 0 6px; }
-  & :is(.heads, .region, .trip) { grid-row: 2 / -2; }
-  & .heads { grid-area: 4 / 1 / -2; padding-right: 2cqw; }
+  & .region { grid-row: 2 / -3; }
+  & .heads { grid-area: 4 / 1 / -3; padding-right: 2cqw; }
   & .heads p { padding: 4px 0; }
   & .heads small { display: block; margin: 0; }
-  & .client { grid-area: 1 / 2 / 2 / -1; margin: 0; }
-  & .client[data-track] { grid-column: var(--track) / span ${tracks.zone}; }
+  & :is(.client, .wires) { display: grid; grid-template-columns: repeat(calc(var(--columns) * ${stepsPerColumn}), minmax(0, 1fr)); gap: 0; margin: 0; }
+  & .client { grid-area: 1 / 2 / 2 / -1; }
+  & :is(.client, .wires) > * { grid-column: var(--from, 1) / var(--to, -1); }
+  & .client > i { display: block; grid-row: 2; height: 7px; margin-right: -1px; border: solid var(--faint); border-width: 1px 1px 0; }
+  & .wires { grid-area: -3 / 2 / -2 / -1; padding-bottom: 12px; }
+  & .wire { position: relative; grid-row: 1; align-self: start; height: calc(var(--lane) * 28px - 8px); border: solid var(--faint); border-width: 0 1px 1px; border-radius: 0 0 6px 6px; }
+  & .wire > span { position: absolute; z-index: 1; top: 100%; left: 50%; translate: -50% -50%; white-space: nowrap; }
+  & .wire:not(.shared) .ends { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
   & .storage { grid-area: -2 / 2 / -1 / -1; margin: 0; }
-  & .region { grid-column: span var(--span); grid-template-columns: repeat(calc(var(--span) / ${tracks.zone}), minmax(0, 1fr)); }
+  & .region { grid-column: span var(--span); grid-template-columns: repeat(var(--span), minmax(0, 1fr)); }
   & .region + .region { padding-bottom: 6px; margin-left: 6px; }
   & .card { grid-row: 2 / -1; grid-template-columns: minmax(0, 1fr); }
   & .rows { padding: 5px 0; }
   & .rows[data-role]::before { content: none; }
-  & .trip { display: block; grid-column: span ${tracks.link}; align-self: center; margin: 0; padding: 0; border: 0; text-align: center; }
-  & .trip small { display: block; font-size: clamp(9px, 1.7cqw, 11.5px); }
-  & .trip > :first-child { border-bottom: 1.5px solid var(--faint); }
 } }`;
 }
 
 /**
  * The layout of the architecture picture, `.cards`. It is `.named`, or has `.many` machines without names.
  * - `.region` is a city, `.card` a zone, and `.rows` the machines of one role in it. `.heads` names the roles.
- * - `.client` is the application, `.trip` the link between two cities, and `.storage` holds the bucket.
- * - Without room for the grid, the zones wrap, and each cell names its role.
+ * - `.client` is the application, and `.storage` holds the bucket. `.wire` is a link, and `.trips` the table of links.
+ * - Without room for the grid, the zones wrap, each cell names its role, and each link its ends.
  */
 export const gridStyle = `
 ${countRules}
@@ -50,18 +57,24 @@ ${countRules}
 .sheet small { font-size: 11.5px; }
 .heads { display: flex; flex-wrap: wrap; gap: 0 16px; font-size: 13px; line-height: 1.35; }
 .heads small + small { margin-left: 6px; }
-.heads, .client, .storage, .region, .region > p, .trip { flex: 1 1 100%; min-width: 0; }
-.client, .storage { display: flex; flex-direction: column; align-items: center; }
+.heads, .client, .storage, .region, .region > p, .wires { flex: 1 1 100%; min-width: 0; }
+.client > i { display: none; }
+.client > p, .storage { display: flex; flex-direction: column; align-items: center; }
 .client { margin-bottom: -6px; }
 .storage { margin-top: -6px; }
-.client > span { max-width: 100%; padding: 3px 12px; border: 1px solid var(--faint); border-radius: 14px; font-size: 12.5px; line-height: 1.35; text-align: center; }
-.client::after, .storage::before { content: ""; height: 10px; border-left: 1.5px solid var(--faint); }
-.sheet:has(> .region ~ .region) > .client:not([data-track])::before, .sheet:has(> .region ~ .region) > .storage::after { content: ""; width: 76%; height: 6px; border: solid var(--faint); border-width: 1.5px 1.5px 0; order: 1; }
-.sheet:has(> .region ~ .region) > .storage::after { order: -1; scale: 1 -1; }
+.client > p > span { max-width: 100%; padding: 3px 12px; border: 1px solid var(--faint); border-radius: 14px; font-size: 12.5px; line-height: 1.35; text-align: center; }
+.client > p::after, .storage::before { content: ""; height: 8px; border-left: 1px solid var(--faint); }
+.sheet:has(> .region ~ .region) > .storage::after { content: ""; width: 76%; height: 6px; border: solid var(--faint); border-width: 0 1px 1px; order: -1; }
 .framed { row-gap: 3px; padding: 2px 6px 6px; border-radius: 10px; background: color-mix(in srgb, var(--fg) 5%, var(--bg)); }
 .region > p { grid-column: 1 / -1; padding: 0 0 2px .8cqw; line-height: 1.3; }
-.trip { display: flex; align-items: baseline; gap: 6px; margin: -6px 0 -6px 50%; padding: 4px 6px; border-left: 1.5px solid var(--faint); }
-.trip :first-child { color: var(--fg); }
+.wires { display: flex; flex-wrap: wrap; gap: 4px 6px; }
+.wire > span { display: block; padding: 0 7px; border: 1px solid var(--edge); border-radius: 12px; background: var(--bg); font-size: 12px; line-height: 20px; }
+.sheet .wire small, .trips small { font-size: 10.5px; }
+.trips { display: block; margin-top: 8px; font-size: 12px; overflow-x: auto; }
+.trips :is(th, td) { padding: 1px 12px 1px 0; }
+.trips .ends { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
+.waits { display: flex; flex-wrap: wrap; gap: 0 8px; align-content: start; color: var(--faint); font-size: 11.5px; line-height: 1.35; }
+.waits.used { color: var(--fg); }
 .card { flex: 1 1 112px; min-width: 0; padding: 2px clamp(4px, 1cqw, 10px) 4px; border: 1px solid var(--edge); border-radius: 8px; background: var(--bg); }
 .card.unplaced { border: 1px dashed var(--faint); }
 :is(.card, .region).ignored { border: 1px dashed var(--yellow); }
@@ -87,7 +100,7 @@ button.name:hover { color: var(--link); text-decoration: underline; }
 .many :is(.rows, .rack) > [data-node] { margin-bottom: 5px; }
 .many .machine { position: relative; gap: 1px; padding-bottom: 7px; }
 @container picture (max-width: 400px) { .many .framed { padding: 0; background: none; } .many .rack { margin: 0; } .many :is(.heads small, .client) { display: none; } }
-${[gridRules(5, 10, 330), gridRules(11, 17, 450), gridRules(18, 25, 620), gridRules(26, tracks.max, 900)].join('\n')}
+${[gridRules(1, 2, 330), gridRules(3, 3, 450), gridRules(4, 5, 620), gridRules(6, maxColumns, 900)].join('\n')}
 :is(.vscode-high-contrast, .vscode-high-contrast-light) .cards { --edge: var(--line); }
 :is(.vscode-high-contrast, .vscode-high-contrast-light) .framed { outline: 1px solid var(--line); outline-offset: -1px; }
 @media (forced-colors: active) { .framed { outline: 1px solid; outline-offset: -1px; } }`;

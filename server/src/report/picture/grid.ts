@@ -7,6 +7,7 @@ import {
   type MachineGroup,
   type Picture,
   type PictureCity,
+  type PictureLink,
   type PictureMachine,
   type PictureZone,
   partName,
@@ -18,9 +19,10 @@ import type { View } from '../links';
 import { html, type Markup } from '../markup';
 import { instanceRoleName, roleName } from '../role-names';
 import { classOf, type DrawingAppearance, isStore, type PartButtons, type PictureText } from './appearance';
+import { middleStep, stepsPerColumn, wiresOf } from './wires';
 
-/** The widths of a zone and of a link in tracks of the grid, and the most tracks that a grid has. */
-export const tracks = { zone: 5, link: 2, max: 40 };
+/** The most columns that a grid has. */
+export const maxColumns = 8;
 
 interface Context extends DrawingAppearance, View {
   readonly picture: Picture;
@@ -36,43 +38,71 @@ export function drawPicture(
   appearance: DrawingAppearance,
   view: View,
 ): Markup {
-  const { topology, rows, cities, application, isDense } = picture;
+  const { topology, rows, cities, isDense } = picture;
   const nodeNumbers = new Map(instancesIn(topology).map((one, index) => [one, index]));
   const context = { ...appearance, ...view, picture, buttons, nodeNumbers };
-  let trackCount = 0;
-  let applicationTrack: Markup | undefined;
-  for (const { link, zones } of cities) {
-    if (link) trackCount += tracks.link;
-    for (const { hasApplication } of zones) {
-      if (hasApplication) applicationTrack ??= html` data-track="${trackCount}"`;
-      trackCount += tracks.zone;
-    }
-  }
+  const zones = cities.flatMap((city) => city.zones);
+  const rowCount = rows.length + Number(zones.some(({ waits }) => waits.length > 0));
   const heads = rows.map(
     ({ key, title, lines }) =>
       html`<p><b>${remarkOf({ kind: 'role', subject: key }, title, context)}</b>${lines.map((line) => html` <small>${line}</small>`)}</p>`,
   );
-  const client =
-    application &&
-    html`<div class="client"${applicationTrack}><span>${remarkOf({ kind: 'application' }, application, context)}</span></div>`;
-  return html`<div class="cards ${isDense ? 'many' : 'named'}"${isDense ? undefined : html` data-tracks="${trackCount}" data-rows="${rows.length}"`}><div class="sheet"><div class="heads">${heads}</div>${client}${cities.map((city) => frame(city, context))}${bucket(context)}</div>${picture.warnings.map((text) => html`<p>${withColouredMarks(text)}</p>`)}</div>`;
+  return html`<div class="cards ${isDense ? 'many' : 'named'}"${isDense ? undefined : html` data-columns="${zones.length}" data-rows="${rowCount}"`}><div class="sheet"><div class="heads">${heads}</div>${client(zones, context)}${cities.map((city) => frame(city, context))}${lines(context)}${bucket(context)}</div>${linkTable(context)}${picture.warnings.map((text) => html`<p>${withColouredMarks(text)}</p>`)}</div>`;
 }
 
-function remarkOf(about: PictureText, text: string, { buttonOf }: Context): Markup | string {
+function remarkOf(about: PictureText, text: Markup | string, { buttonOf }: Context): Markup | string {
   const button = buttonOf?.(about);
   return button ? part(html`class="remark"`, button, text) : text;
 }
 
-function frame({ node, remark, level, link, zones, isIgnored }: PictureCity, context: Context): Markup {
-  const head =
-    node || remark
-      ? html`<p>${node && label(node, node.name, context)} <small>${remark && remarkOf({ kind: 'link', subject: level }, remark, context)}</small></p>`
-      : undefined;
-  return html`${link && html`<p class="trip">${link.map((line, index) => html`<small>${index > 0 ? line : remarkOf({ kind: 'link', subject: 'region' }, line, context)}</small> `)}</p>`}<div class="region${head && ' framed'}${isIgnored ? ' ignored' : ''}" data-zones="${zones.length}">${head}${zones.map((zone) => card(zone, context))}</div>`;
+/** Returns the application, with a line to each zone whose TiDB it uses. */
+function client(zones: readonly PictureZone[], context: Context): Markup | undefined {
+  const { application } = context.picture;
+  if (application === undefined) return undefined;
+  const ends = zones.flatMap(({ hasApplication }, index) => (hasApplication ? middleStep(index) : []));
+  const [first, last] = [ends[0], ends.at(-1)];
+  const forks = ends.slice(1).map((end, index) => html`<i data-from="${ends[index]}" data-to="${end}"></i>`);
+  const place =
+    first === undefined || last === undefined
+      ? undefined
+      : html` data-from="${first - stepsPerColumn / 2}" data-to="${last + stepsPerColumn / 2}"`;
+  return html`<div class="client"><p${place}><span>${remarkOf({ kind: 'application' }, application, context)}</span></p>${forks}</div>`;
+}
+
+function lines(context: Context): Markup | undefined {
+  const wires = wiresOf(context.picture.lines).map(
+    ({ line, from, to, lane }) =>
+      html`<p class="wire${line.isShared ? ' shared' : ''}" data-from="${from}" data-to="${to}" data-lane="${lane}"><span>${linkText(line, context)}</span></p>`,
+  );
+  return wires.length === 0 ? undefined : html`<div class="wires">${wires}</div>`;
+}
+
+function linkTable(context: Context): Markup | undefined {
+  if (context.picture.linkTable === undefined) return undefined;
+  const { title, rows: sites } = context.picture.linkTable;
+  const heads = sites.slice(0, -1).map(({ site }) => html`<th scope="col">${site}</th>`);
+  const rows = sites
+    .slice(1)
+    .map(
+      ({ site, links }) =>
+        html`<tr><th scope="row">${site}</th>${links.map((link) => html`<td>${linkText(link, context)}</td>`)}</tr>`,
+    );
+  return html`<table class="trips"><thead><tr><th scope="col">${title}</th>${heads}</tr></thead><tbody>${rows}</tbody></table>`;
+}
+
+function linkText({ name, title, time, remarks, isBusy }: PictureLink, context: Context): Markup | string {
+  const mark = isBusy ? html`<span class="value warning">▲</span> ` : undefined;
+  const text = html`${mark}<span class="ends">${title} </span><span class="unit">${time}</span>${remarks.map((remark) => html` <small>${remark}</small>`)}`;
+  return remarkOf({ kind: 'link', subject: name }, text, context);
+}
+
+function frame({ node, zones, isIgnored }: PictureCity, context: Context): Markup {
+  const head = node && html`<p>${label(node, node.name, context)}</p>`;
+  return html`<div class="region${head && ' framed'}${isIgnored ? ' ignored' : ''}" data-zones="${zones.length}">${head}${zones.map((zone) => card(zone, context))}</div>`;
 }
 
 function card(zone: PictureZone, context: Context): Markup {
-  const { node, name, cells, isIgnored } = zone;
+  const { node, name, cells, waits, hasApplication, isIgnored } = zone;
   const remarks = context.remarksOf?.(zone) ?? zone.remarks;
   const { isDense, rows } = context.picture;
   const { attributes, head } = context.extrasOf?.(node) ?? {};
@@ -81,7 +111,11 @@ function card(zone: PictureZone, context: Context): Markup {
     const row = isDense ? undefined : rows[index];
     return html`<div class="rows"${row?.name && html` data-role="${row.name}"`}>${group(cell, context)}</div>`;
   });
-  return html`<div class="card${node.kind === 'unplaced' || node.kind === 'unscheduled' ? ' unplaced' : ''}${isIgnored ? ' ignored' : ''}"${attributes}>${title}${contents}</div>`;
+  const foot =
+    waits.length > 0
+      ? html`<div class="waits${hasApplication ? ' used' : ''}">${waits.map((text) => html`<span>${text}</span> `)}</div>`
+      : undefined;
+  return html`<div class="card${node.kind === 'unplaced' || node.kind === 'unscheduled' ? ' unplaced' : ''}${isIgnored ? ' ignored' : ''}"${attributes}>${title}${contents}${foot}</div>`;
 }
 
 function group({ racks, machines }: MachineGroup, context: Context): Markup {

@@ -13,6 +13,11 @@ export interface Picture {
   readonly isDense: boolean;
   /** The text for the application. Undefined if the cluster has no TiDB. */
   readonly application: string | undefined;
+  /** The links between up to four sites. */
+  readonly lines: readonly PictureLine[];
+  readonly linkTable: LinkTable | undefined;
+  /** The sentence that says what the waits of the zones measure. Empty if there are none. */
+  readonly waitsNote: string;
   /** The text for the S3 bucket. Undefined if the cluster has no Write Nodes. */
   readonly bucket: string | undefined;
   /** The sentences that explain the zones and cities that PD ignores, each with its mark. */
@@ -38,12 +43,6 @@ export interface PictureCity {
   readonly node: TopologyNode | undefined;
   /** True if PD ignores the city when it places replicas. */
   readonly isIgnored: boolean;
-  /** The round trip between its zones, or an empty text. */
-  readonly remark: string;
-  /** The level whose round trip that is. */
-  readonly level: 'zone' | 'region' | undefined;
-  /** The lines of text on the link from the city before it. */
-  readonly link: readonly string[] | undefined;
   readonly zones: readonly PictureZone[];
 }
 
@@ -54,9 +53,37 @@ export interface PictureZone {
   readonly remarks: readonly string[];
   /** True if PD ignores the zone when it places replicas. */
   readonly isIgnored: boolean;
+  /** True if the application uses a TiDB in it. */
   readonly hasApplication: boolean;
+  /** What a read and a write from its TiDB wait on the network. Empty in a cluster with one site. */
+  readonly waits: readonly string[];
   /** Its machines in each row. */
   readonly cells: readonly MachineGroup[];
+}
+
+export interface PictureLink {
+  /** Its name in an edit, such as `east:west`. */
+  readonly name: string;
+  readonly title: string;
+  /** Its round trip. */
+  readonly time: string;
+  /** Whether the round trip is assumed, and the use or the bandwidth. */
+  readonly remarks: readonly string[];
+  readonly isBusy: boolean;
+}
+
+/** The table that replaces the lines. Each site has its links to the sites before it. */
+export interface LinkTable {
+  readonly title: string;
+  readonly rows: readonly { readonly site: string; readonly links: readonly PictureLink[] }[];
+}
+
+/** A link with the indexes of the columns at its ends. */
+export interface PictureLine extends PictureLink {
+  readonly left: number;
+  readonly right: number;
+  /** True if an end has several sites, so that the line needs its title. */
+  readonly isShared: boolean;
 }
 
 /** Some machines of a zone or of a rack, which `node` is. */
