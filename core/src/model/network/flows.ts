@@ -14,7 +14,7 @@ import type { Site } from './sites';
  * - `timestamp`, `leader`, `point` and `scan`: the request of TiDB in one hop with that leg.
  * - `point-index` and `scan-index`: a follower's question to its leader in one such hop.
  * - `copy`: the messages of a leader to its followers and learners, for one entry of its Raft log.
- * - `report`: the servers that keep in touch with PD's leader, for the whole cluster.
+ * - `report`: a server's report to PD's leader, for one report of any server.
  */
 export type FlowKind =
   'timestamp' | 'leader' | 'point' | 'scan' | 'point-index' | 'scan-index' | 'copy' | 'report';
@@ -55,7 +55,7 @@ export const flowsOf = remembered((network: Network): readonly Flow[] => {
   const servers = facts.nodes.filter(({ role, isDown }) => !isDown && reportingRoles.has(role)).map(sites.of);
   for (const pd of pdLeader.places) {
     for (const { site, share } of application.places) add('timestamp', site, pd.site, share * pd.share);
-    for (const own of servers) for (const site of own) add('report', site, pd.site, pd.share / own.length);
+    for (const own of servers) for (const site of own) add('report', site, pd.site, pd.share / own.length / servers.length);
   }
   return [...flows].flatMap(([from, byEnd]) => [...byEnd].map(([to, counts]) => ({ from, to, counts })));
 });

@@ -15,18 +15,22 @@ export interface Lane {
   readonly carries: (sender: number, target: number) => boolean;
 }
 
+/** Returns true if the plan gives some link a bandwidth. */
+function statesBandwidth({ facts }: Network): boolean {
+  return facts.plan?.network.links.some(({ bandwidth }) => bandwidth !== undefined) === true;
+}
+
 /**
  * Returns the lanes between these stores. During a change, there is a network for each version of the files, and a
  * link may join a site of one version to a site of another. Of the networks that state a link, the last counts.
  */
 export function lanesOf(stores: readonly LocatedNode[], network: Network): Lane[] {
   const lanesByLink = new Map<string, Lane[]>();
-  for (const { facts } of [network, ...(network.later ?? [])]) {
-    if (!facts.plan?.network.links.some(({ bandwidth }) => bandwidth !== undefined)) continue;
+  for (const { facts } of [network, ...(network.later ?? [])].filter(statesBandwidth)) {
     const own = new Map(facts.nodes.map((node) => [node.id, node]));
     const sites = sitesOf([...facts.nodes, ...stores.filter(({ id }) => !own.has(id))], facts.keys);
     const places = stores.map((store) => sites.of(own.get(store.id) ?? store));
-    for (const link of linksOf(sites.all, facts.plan.network).all()) {
+    for (const link of linksOf(sites.all, facts.plan?.network).all()) {
       const { between, bandwidth } = link;
       if (bandwidth === undefined) continue;
       const leadsAlways = (from: number, to: number) =>
@@ -53,7 +57,7 @@ export function leastRepairMs(
   bytesEach: number,
 ): number {
   const { sites, links, facts } = network;
-  if (!facts.plan?.network.links.some(({ bandwidth }) => bandwidth !== undefined)) return 0;
+  if (!statesBandwidth(network)) return 0;
   const ids = new Map(facts.nodes.map((node) => [node.id, node]));
   const sitesOfAll = (nodes: readonly LocatedNode[]) =>
     nodes.map((node) => sites.of(ids.get(node.id) ?? node)).flatMap((own) => (own.length === 1 ? own : []));

@@ -85,6 +85,8 @@ describe('the bill of a design', () => {
   const gets = 'statements: { pointGet: 100 % }, data: 100 GB, qps: 3k';
   for (const [what, workload, formulas, mbps] of [
     ['3,000 rows of 1 kB a second', gets, 'mean_load: 100 %', 2],
+    // Each request adds 300 B, and the idle cluster adds 100 kB/s. Two thirds of both cross.
+    ['those rows with the fixed costs', gets, 'mean_load: 100 %, overhead_factor: 1', 2.67],
     ['half of them on average', gets, 'mean_load: 50 %', 1],
     ['the QPS of the horizon', `${gets}, qpsGrowth: 200 %/year`, 'mean_load: 100 %', 6],
     [
@@ -101,7 +103,8 @@ describe('the bill of a design', () => {
     ],
   ] as const)
     it(`charges ${mbps} MB/s for ${what}`, () => {
-      const wish = wishOf(plan(workload, `formulas: { ${formulas} }\n`));
+      const onlyRows = formulas.includes('overhead_factor') ? '' : ', overhead_factor: 0';
+      const wish = wishOf(plan(workload, `formulas: { ${formulas}${onlyRows} }\n`));
       const mid = costIn({ bill: serviceLines(describeCandidate(wish, smallest()), 12) }, 'traffic');
       assert.ok(Math.abs(mid / 52.56 - mbps) < 0.01, `${mid / 52.56}`);
     });

@@ -21,7 +21,7 @@ export const crossingInputs: readonly Input[] = [
     title: tr('Range scans that need a read index from another zone'),
   },
   { name: 'crossing_timestamps', unit: 'share', title: tr('Timestamps that come from another zone') },
-  { name: 'crossing_servers', unit: 'factor', title: tr('Servers in another zone than PD’s leader') },
+  { name: 'crossing_servers', unit: 'share', title: tr('Servers in another zone than PD’s leader') },
   // No built-in formula uses these two. The formulas of plan files may.
   { name: 'crossing_reads', unit: 'share', title: tr('Reads that go to the leader') },
   {
@@ -131,8 +131,8 @@ autocommit_share * (major_version < 5 ? 2 : min(regions_per_row, 2)))',
   {
     name: 'idle_traffic',
     unit: 'B/s',
-    expression: '10 kB/s',
-    title: tr('Traffic of an idle server'),
+    expression: '100 kB/s',
+    title: tr('Traffic of an idle cluster'),
     explanation: tr(
       'Servers send heartbeats, renew leases and poll for changes. This is the order of magnitude in a small test cluster.',
     ),

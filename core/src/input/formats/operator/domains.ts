@@ -163,22 +163,6 @@ export function scheduledZoneCount({ kubernetes }: Cluster): number {
   return Math.min(count, sum(sets.map(({ instances }) => instances.length)));
 }
 
-/** Returns a likely zone for each Pod that the manifests spread over zones, by its id, even if PD has no label for it. */
-export function scheduledZonesOf({ kubernetes }: Cluster): Map<string, string> {
-  const sets = kubernetes?.podSets ?? [];
-  const named = namedZonesOf(sets);
-  return new Map(
-    sets.flatMap((set) => {
-      const spread = unnamedZoneSpread(set) ? (named.length > 1 ? named : unnamedZones) : [];
-      const zones = set.scheduling.zones ? namedZonesOf([set]) : spread;
-      return set.instances.flatMap((id, index) => {
-        const zone = zones[index % zones.length];
-        return zone === undefined ? [] : [[id, zone] as const];
-      });
-    }),
-  );
-}
-
 /**
  * Puts the Pods into three zones, if the manifest spreads them by zone and no file names a zone. Placement rules and dumps
  * have real names, which the placeholders would not match.

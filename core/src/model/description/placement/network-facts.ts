@@ -7,7 +7,8 @@ import { defaultRules } from '../../../engines/placement/rules/default-rules';
 import type { Cluster } from '../../../input/cluster/cluster';
 import { distanceLabelsOf } from '../../../input/cluster/distance-labels';
 import { isZoneLevel } from '../../../input/cluster/level-names';
-import { scheduledZoneCount, scheduledZonesOf } from '../../../input/formats/operator/domains';
+import { namedZonesOf, scheduledZoneCount, unnamedZoneSpread } from '../../../input/formats/operator/domains';
+import { unnamedZones } from '../../../input/formats/operator/pod-outcomes';
 import type { Plan } from '../../../input/formats/plan/plan';
 import type { NetworkFacts } from '../../network/network';
 import { type DataClasses, isForTiflash } from '../classes';
@@ -48,6 +49,22 @@ function inScheduledZones(cluster: Cluster, nodes: readonly Node[]): readonly No
     const zone = zones.get(node.id);
     return zone === undefined ? node : { ...node, likelyDomains: new Map([['zone', zone], ...node.domains]) };
   });
+}
+
+/** Returns a likely zone for each Pod that the manifests spread over zones, by its id, even if PD has no label for it. */
+function scheduledZonesOf({ kubernetes }: Cluster): Map<string, string> {
+  const sets = kubernetes?.podSets ?? [];
+  const named = namedZonesOf(sets);
+  return new Map(
+    sets.flatMap((set) => {
+      const spread = unnamedZoneSpread(set) ? (named.length > 1 ? named : unnamedZones) : [];
+      const zones = set.scheduling.zones ? namedZonesOf([set]) : spread;
+      return set.instances.flatMap((id, index) => {
+        const zone = zones[index % zones.length];
+        return zone === undefined ? [] : [[id, zone] as const];
+      });
+    }),
+  );
 }
 
 /**

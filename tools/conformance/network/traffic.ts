@@ -6,8 +6,8 @@ import type { Interval } from '#core/base/units/quantity';
 import { describeCluster } from '#core/model/description/describe';
 import { atEachEnd } from '#core/model/sizing/intervals';
 import { openWorkspace } from '#core/workspace/workspace';
-import { quantile } from '../calibrate/errors';
-import type { Aim, Note } from './suite';
+import { quantile } from '../../calibrate/errors';
+import type { Aim, Note } from '../suite';
 
 interface Run {
   readonly statement: string;
@@ -80,7 +80,7 @@ interface Plan {
   readonly formulas?: object;
 }
 
-/** Returns the bytes per second between three zones, each with a PD, a TiDB and a TiKV. `idle` replaces an idle server's. */
+/** Returns the bytes per second between three zones, each with a PD, a TiDB and a TiKV. `idle` replaces the idle rate. */
 function trafficOf({ workload, formulas }: Plan, idle?: number): Interval {
   const zones = ['z1', 'z2', 'z3'];
   const hostOf = (zone: string) => `10.0.${zone.slice(1)}.1`;
