@@ -93,7 +93,7 @@ export async function sites(workbench: Workbench, editor: Editor, tally: Tally):
     await workbench.clickUntil(button('Apply'), workbench.tab('Change plan'));
     await workbench.save();
     const plan = readFileSync(join(folder, 'shop.plan.yaml'), 'utf8');
-    assert.match(plan, /between: \[ ?z1, z3 ?\], roundTrip: 10 ms/);
+    assert.match(plan, /between: \[ ?z1, z3 ?\],?\s+roundTrip: 10 ms/);
     assert.match(plan, /zone: z1/);
     assert.ok(existsSync(join(folder, 'leaders.json')));
     assert.deepEqual(workbench.policyViolations, []);
