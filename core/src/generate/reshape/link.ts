@@ -6,7 +6,7 @@ import type { Result } from '../../base/result';
 import { flowText } from '../../base/text/edit/render';
 import { asMap, asSequence } from '../../base/text/tree/walk';
 import { newItem, type PlanEntry, planNodeAt } from '../../input/formats/plan/entries';
-import type { PlannedLink } from '../../input/formats/plan/plan';
+import type { PlannedLink } from '../../input/formats/plan/network';
 import { typedEntry } from '../../input/formats/plan/typed';
 import { linkNamed } from '../../model/network/link-names';
 import type { Proposal } from '../../workspace/proposal/proposal';

@@ -3,7 +3,8 @@
 import { cached } from '../../base/collections/maps';
 import { once } from '../../base/collections/remembered';
 import type { Interval } from '../../base/units/quantity';
-import type { Planned, PlannedLink, PlannedNetwork } from '../../input/formats/plan/plan';
+import type { PlannedLink, PlannedNetwork } from '../../input/formats/plan/network';
+import type { Planned } from '../../input/formats/plan/plan';
 import { usualRoundTripMs } from '../facts/round-trips';
 import { byName, isNamed, namesOf, type Site } from './sites';
 

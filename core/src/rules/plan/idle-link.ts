@@ -3,7 +3,8 @@
 import { tr } from '../../base/messages/message';
 import { removeBranch, removeItem } from '../../base/text/edit/remove-branch';
 import { asMap, asSequence, find, mapAt } from '../../base/text/tree/walk';
-import type { Plan, PlannedLink } from '../../input/formats/plan/plan';
+import type { PlannedLink } from '../../input/formats/plan/network';
+import type { Plan } from '../../input/formats/plan/plan';
 import { describeCluster } from '../../model/description/describe';
 import { linkNamed, unusedEntryMessage } from '../../model/network/link-names';
 import { choiceFix, related } from '../messages';

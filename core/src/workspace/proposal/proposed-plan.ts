@@ -4,7 +4,8 @@ import { find, mapAt } from '../../base/text/tree/walk';
 import type { Interval } from '../../base/units/quantity';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { Sourced } from '../../input/cluster/source';
-import type { Hardware, Plan, PlannedLink } from '../../input/formats/plan/plan';
+import type { PlannedLink } from '../../input/formats/plan/network';
+import type { Hardware, Plan } from '../../input/formats/plan/plan';
 import { scaled } from '../../model/sizing/intervals';
 
 /**

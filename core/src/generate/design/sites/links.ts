@@ -3,7 +3,8 @@
 import { type Message, message, tr } from '../../../base/messages/message';
 import { abbreviatedList } from '../../../base/messages/name-lists';
 import { copyInFlow } from '../../../base/text/edit/copy-yaml';
-import type { Plan, PlannedLink } from '../../../input/formats/plan/plan';
+import type { PlannedLink } from '../../../input/formats/plan/network';
+import type { Plan } from '../../../input/formats/plan/plan';
 import type { Description } from '../../../model/description/describe';
 import { byName } from '../../../model/network/sites';
 import type { Layout } from '../../new/layout';

@@ -18,6 +18,7 @@ import {
   type SurviveObjective,
   unstatedSurvival,
 } from '../../cluster/survive-objective';
+import type { PlannedNetwork } from './network';
 import type { OtherSizeKey } from './other-sizes';
 import type { WorkloadEvent } from './workload-event';
 
@@ -325,25 +326,6 @@ export interface CatalogueMachine {
 }
 
 /** The round-trip times between hosts of one zone, between zones and between regions, and the bandwidth of a machine. */
-export interface PlannedNetwork {
-  readonly host?: Planned<'duration'>;
-  readonly zone?: Planned<'duration'>;
-  readonly region?: Planned<'duration'>;
-  /** The bandwidth of one machine. */
-  readonly bandwidth?: Planned<'byteRate'>;
-  readonly links: readonly PlannedLink[];
-}
-
-/** An entry of `network.links`, as it is written. `model/network/links.ts` decides which sites it means. */
-export interface PlannedLink {
-  readonly at: MapNode;
-  /** The names of its ends. A usable entry has two. */
-  readonly between: readonly Sourced<string>[];
-  readonly roundTrip?: Planned<'duration'>;
-  /** The bandwidth in each direction. */
-  readonly bandwidth?: Planned<'byteRate'>;
-}
-
 export interface Failures {
   /** The time until a failed domain is replaced or back. */
   readonly repair?: Planned<'duration'>;

@@ -23,6 +23,7 @@ import { readEvents } from './events';
 import { checkFormulas, readFormulas } from './formulas';
 import { planTree } from './keys';
 import { withRightPlaces } from './misplaced';
+import type { PlannedLink } from './network';
 import { dataMeasures, dataPerByteOf, sizeKinds } from './other-sizes';
 import type {
   Disk,
@@ -30,7 +31,6 @@ import type {
   Hardware,
   HostPlan,
   Plan,
-  PlannedLink,
   PlannedZone,
   ScheduledNodes,
   Statements,
