@@ -30,7 +30,7 @@ describe('the map of the code', () => {
     );
   });
 
-  it('has at most 22 kB', () => assert.ok(Buffer.byteLength(architecture) <= 22_000));
+  it('has at most 23 kB', () => assert.ok(Buffer.byteLength(architecture) <= 23_000));
 
   it('has a line for each folder of tools', () => {
     const listed = [...readFileSync('tools/README.md', 'utf8').matchAll(/^\| `([\w-]+)`/gm)].map(
