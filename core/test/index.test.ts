@@ -7,7 +7,7 @@ import * as library from '#core/index';
 const readSample = (path: string) => readFileSync(`samples/three-zones/${path}`, 'utf8');
 
 describe('the library', () => {
-  it('exports eight functions', () => {
+  it('exports one function for each command that answers', () => {
     assert.deepEqual(Object.keys(library).sort(), [
       'alerts',
       'change',

@@ -14,7 +14,18 @@ if (existsSync(bundle)) {
   if (command === 'lsp') tuneForServer();
   else growHeapAtOnce();
   // A cache fits the run that wrote it, so each command that runs much code has its own.
-  const withCache = ['check', 'lsp', 'simulate', 'survive', 'size', 'why', 'change', 'design', 'import'];
+  const withCache = [
+    'check',
+    'lsp',
+    'simulate',
+    'survive',
+    'size',
+    'why',
+    'network',
+    'change',
+    'design',
+    'import',
+  ];
   load(bundle, withCache.includes(command) ? command : 'cli');
 } else {
   process.stderr.write(

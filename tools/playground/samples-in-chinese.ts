@@ -4,6 +4,7 @@ export const inChinese: Readonly<Record<string, string>> = {
   'six-stores': '三台机器各有两个 TiKV，没有标签：坏一台机器，五分之一的 Region 不可用',
   'six-stores-labelled': '同样的机器，加上了 host 标签',
   'five-replicas': '三个可用区五副本：任何一个可用区故障都不影响服务，两个则不行',
+  'three-cities': '相距 10 到 36 ms 的三个城市：各站点等待多久，Leader 应放在哪里',
   'pd-majority': '可用区故障后 Region 仍可用，PD 却失去多数派',
   'dr-primary': 'DR auto-sync：主站点在同步与不同步时分别损毁，由灾备站点接管',
   'slip-of-the-hand': '八个 TiKV、六个 TiFlash，有一个主机名多打了一个字母',

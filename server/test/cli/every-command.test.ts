@@ -94,6 +94,9 @@ describe('every command', () => {
       );
       assert.match(read('report.html'), /Failure of h1/);
     },
+    async network() {
+      assert.match(await output('network shop'), /^✓ A read waits [\d.]+ ms .* z1–z2 1 ms, assumed about /);
+    },
     async why() {
       assert.match(await output('why shop --fail zone=z3', 1), /isolation-level zone forbids a second/);
     },

@@ -23,6 +23,7 @@ const onOneFile = (path: string) => [
     `why ${path} --all`,
     `collect ${path}`,
     `alerts ${path}`,
+    `network ${path} --all`,
   ].flatMap((line) => [line, `${line} --format json`]),
 ];
 

@@ -40,6 +40,7 @@ const runs = [
   'change samples/changes/today.yaml samples/changes/replace-machine.yaml',
   'change samples/changes/today.yaml samples/changes/two-zones.yaml',
   'alerts samples/three-zones',
+  'network samples/three-cities',
   'collect samples/three-zones',
   'new',
   'design --data 500GB --qps 10k --survive zone --catalogue aws',

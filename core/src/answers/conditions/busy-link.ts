@@ -13,11 +13,11 @@ const briefTemplate = {
 
 /**
  * Returns the condition, or undefined without a bandwidth or a workload. The traffic is an estimate, so a busy link is
- * never more than a warning. More nodes do not help.
+ * never more than a warning. More nodes do not help. `network` may have nodes down.
  */
-export function busyLinkCheck(demand: Demand): Check | undefined {
+export function busyLinkCheck(demand: Demand, network = demand.subject.network): Check | undefined {
   if (!demand.subject.plan?.network.links.some(({ bandwidth }) => bandwidth !== undefined)) return undefined;
-  const [busiest] = linkTrafficOf(demand)
+  const [busiest] = linkTrafficOf(demand, network)
     .filter(({ use }) => use !== undefined)
     .sort((a, b) => (b.use ?? 0) - (a.use ?? 0));
   if (busiest === undefined) return undefined;

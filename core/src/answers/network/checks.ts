@@ -1,14 +1,14 @@
 /** Lists the conditions of `network`. The length of a wait is none of them. */
 
 import { message, tr } from '../../base/messages/message';
-import { printShare, printWait } from '../../base/units/print';
+import { printWait } from '../../base/units/print';
 import type { Description } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import { unknownEnds } from '../../model/network/link-names';
 import type { Network } from '../../model/network/network';
 import { isNamed } from '../../model/network/sites';
 import { type Assumption, type Check, type Trouble, trouble } from '../../model/results/verdict';
-import { busyLinkMessage, isBusyLink, type LinkTraffic } from '../../model/sizing/link-traffic';
+import { busyLinkCheck } from '../conditions/busy-link';
 import { serviceChecks } from '../simulate/outcome';
 
 const messages = {
@@ -17,7 +17,6 @@ const messages = {
   unknownSite: tr('network.links names the unknown site “{name}”, so that entry is ignored'),
   unknownZone: tr('workload.zone names the unknown site “{name}”, so it is ignored'),
   ignored: tr('An entry of network.links is ignored'),
-  busy: tr('The traffic between {one} and {other} takes {use} of their link'),
   region: tr('a round trip between regions takes {time} (`network.links`)'),
   zone: tr('a round trip between zones takes {time} (`network.links`)'),
   host: tr('a round trip between two machines takes {time} (`network.host`)'),
@@ -31,21 +30,15 @@ export function downChecks(cluster: Description, down: readonly FailedDomain[]):
 }
 
 /** Returns the conditions that the waits rest on what the plan says, and that no link is busy. */
-export function linkChecks(network: Network, traffic: readonly LinkTraffic[], serves: boolean): Check[] {
+export function linkChecks({ demand }: Description, network: Network, serves: boolean): Check[] {
   const notServing = { ...trouble('unknown', message(messages.notServing)), weight: -1 };
   const waits: Check = {
     what: 'waits',
     trouble: serves ? ignoredKey(network) : notServing,
     rests: assumedRoundTrip(network),
   };
-  const [busiest] = (serves ? traffic : [])
-    .filter(({ use }) => use !== undefined)
-    .sort((a, b) => (b.use ?? 0) - (a.use ?? 0));
-  if (busiest === undefined) return [waits];
-  const [one, other] = busiest.link.between;
-  const short = message(messages.busy, { one, other, use: printShare(busiest.use ?? 0, 'rough') });
-  const busy = isBusyLink(busiest) ? trouble('warning', busyLinkMessage(busiest), short) : undefined;
-  return [{ what: 'network', trouble: busy }, waits];
+  const links = serves ? busyLinkCheck(demand, network) : undefined;
+  return links ? [links, waits] : [waits];
 }
 
 /** Returns a warning if an entry of `network.links`, or `workload.zone`, counts for nothing. */

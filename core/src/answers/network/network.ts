@@ -54,7 +54,7 @@ export function networkAnswer(cluster: Description, down: readonly FailedDomain[
   const siteCount = network.sites.all.length;
   const answer: NetworkAnswer = {
     schema: 'regionwise/network/1',
-    outcome: verdictOf([...ofService, ...linkChecks(network, traffic, serves)], headlines),
+    outcome: verdictOf([...ofService, ...linkChecks(cluster, network, serves)], headlines),
     cluster: cluster.name,
     path: cluster.path,
     down: down.map(({ path }) => path),

@@ -1,15 +1,17 @@
 /** Says what it costs to keep all leaders in one place: the load on its TiKV, and the losses that are no longer survived. */
 
 import { breachesBeforeRepair, isOutage } from '../../answers/conditions/breaches';
+import { busyLinkCheck } from '../../answers/conditions/busy-link';
 import { judgingLevels, modelsToJudge } from '../../answers/judge/losses';
 import { trialSize } from '../../answers/size/quick-size';
 import { type Message, message, tr } from '../../base/messages/message';
 import { toEnd } from '../../base/steps';
-import { printShare } from '../../base/units/print';
+import { printBandwidth, printShare } from '../../base/units/print';
 import type { Description } from '../../model/description/describe';
 import type { Network } from '../../model/network/network';
 import { nodesAt } from '../../model/network/sites';
 import { componentNames } from '../../model/sizing/components';
+import { isBusyLink, linkTrafficOf } from '../../model/sizing/link-traffic';
 
 const messages = {
   one: tr('The one TiKV in {place} then serves all reads.'),
@@ -18,6 +20,7 @@ const messages = {
   severalBusy: tr('The {count} TiKV in {place} then serve all reads, at about {use} of their CPU.'),
   there: tr('The TiKV in {place} then serve all reads.'),
   needs: tr('The cluster then needs {needed} {component} instead of {before}.'),
+  link: tr('The link between {one} and {other} then needs {needed}.'),
   lost: tr('It then no longer survives the loss of any one {level:term}.'),
 };
 
@@ -54,7 +57,8 @@ function failingLevels(cluster: Description): string[] {
 /** Returns the price of the edit that has turned `before` into `after`, in whole sentences, the worst first. */
 export function leaderPriceOf(before: Description, after: Description, place: string): Message[] {
   const sizeOf = (cluster: Description) => trialSize(cluster, { language: 'en', horizon: 0 });
-  const size = after.demand.subject.workload.knowsQueries ? sizeOf(after) : undefined;
+  const { knowsQueries, knowsData } = after.demand.subject.workload;
+  const size = knowsQueries || knowsData ? sizeOf(after) : undefined;
   const short = size?.needs.filter(({ count, present }) => count.mid > present) ?? [];
   const needsBefore = short.length > 0 ? sizeOf(before).needs : [];
   const needs = short.flatMap(({ component, count, present }) => {
@@ -72,5 +76,16 @@ export function leaderPriceOf(before: Description, after: Description, place: st
       .map((level) => message(messages.lost, { level })),
     leadingStoresMessage(after.network, place, cpu?.use),
     ...needs,
+    ...newlyBusyLinks(before, after),
   ];
+}
+
+function newlyBusyLinks(before: Description, after: Description): Message[] {
+  if (busyLinkCheck(after.demand)?.trouble === undefined) return [];
+  const wasBusy = linkTrafficOf(before.demand).map(isBusyLink);
+  return linkTrafficOf(after.demand)
+    .filter((traffic, index) => isBusyLink(traffic) && !wasBusy[index])
+    .map(({ link: { between }, neededBandwidth = 0 }) =>
+      message(messages.link, { one: between[0], other: between[1], needed: printBandwidth(neededBandwidth) }),
+    );
 }

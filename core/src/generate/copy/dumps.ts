@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../base/collections/maps';
 import type { YamlNode } from '../../base/text/tree/node';
-import { asMap, entries, resolve } from '../../base/text/tree/walk';
+import { entries, resolve } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { DumpContents } from '../../input/formats/pd/dump';
 import { mergedStoreDump } from '../../input/formats/pd/merged-store-dump';
@@ -38,37 +38,32 @@ export function copiedDumps(
       'balance-region': undefined,
     })[kind];
   const used = [...new Map(originals.map((file) => [file.path, file])).values()].flatMap(
-    ({ path, parsed: { text, documents }, dump }) => {
+    ({ path, parsed: { text }, dump }) => {
       const contents = sameFolder(path, state.place.block.path) ? dump?.contents : undefined;
       const name = contents && nameFor(contents.kind, path);
-      return contents && name ? { name, path, text, contents, root: documents[0]?.root } : [];
+      return contents && name ? { name, path, text, contents } : [];
     },
   );
   return [...groupBy(used, ({ name }) => name)].map(([name, dumps]) => {
     const longest = dumps.reduce((one, other) => (other.text.length > one.text.length ? other : one));
     // Each group of rules may have been dumped into its own file.
     const groups = dumps.flatMap(({ contents }) => (contents.kind === 'rules' ? contents.root : []));
-    const joined =
-      name === 'config'
-        ? jsonOf(state.config)
-        : name === 'members' && state.leader === undefined
-          ? withoutLeader(longest.root)
-          : groups.length > 1 && groups.flatMap(jsonOf);
+    const joined = name === 'config' ? jsonOf(state.config) : groups.length > 1 && groups.flatMap(jsonOf);
     const lists = name === 'store' ? mergedStoreDump(dumps.map(({ text }) => text)) : undefined;
+    const text =
+      name === 'members' && state.leader === undefined ? withoutLeader(longest.text) : longest.text;
     return {
       path: resolvePath(topology, `state/${name}.json`),
-      text: joined ? `${JSON.stringify(joined, undefined, 2)}\n` : (lists?.text ?? longest.text),
+      text: joined ? `${JSON.stringify(joined, undefined, 2)}\n` : (lists?.text ?? text),
       state: true,
       copyOf: longest.path,
     };
   });
 }
 
-/** Returns the output of `pd-ctl member` without the leader, for a proposal that moves it. */
-function withoutLeader(root: YamlNode | undefined): unknown {
-  const members = asMap(root);
-  const kept = entries(members).filter(({ key }) => !['leader', 'etcd_leader'].includes(key.text));
-  return members && kept.length < entries(members).length && jsonOf({ ...members, pairs: kept });
+/** Empties the leader in the output of `pd-ctl member`. It edits the text, because the ids of members have 64 bits. */
+function withoutLeader(text: string): string {
+  return text.replace(/("(?:etcd_)?leader"\s*:\s*)\{[^{}]*\}/g, '$1{}');
 }
 
 /** Returns the value of a node that was read from JSON. */

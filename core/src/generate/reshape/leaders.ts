@@ -21,6 +21,9 @@ const messages = {
   noStores: tr('{place} has no TiKV, so it cannot have the leaders.'),
   allStores: tr('All TiKV are in {place}, so the leaders are there already.'),
   far: tr('{place} is in the far city, whose one replica cannot commit a write without the other city.'),
+  sameName: tr(
+    'Another location is also called {place}, and would get leaders too. Rename one of them first.',
+  ),
   noPd: tr('{place} has no PD, so the timestamps still come from elsewhere.'),
   application: tr(
     'If the application runs in {place}, also set workload.zone. The latency then assumes local leaders.',
@@ -61,7 +64,8 @@ function readLeaderPlaces(
   const isExact = ([key, value]: readonly [string, string]) =>
     storesOf({ nodes: nodesIn(cluster, { [key]: value }) }).length === stores.length;
   const exact = Object.entries(location).filter(isExact);
-  const leader = finestLabelOf(exact.length > 0 ? Object.fromEntries(exact) : location, cluster.levels);
+  if (exact.length === 0) return refused(messages.sameName, args);
+  const leader = finestLabelOf(Object.fromEntries(exact), cluster.levels);
   const notes = [
     ...(residents.some(({ role }) => role === 'pd') ? [] : [message(messages.noPd, args)]),
     ...(proposal.plan?.workload.zone === undefined ? [message(messages.application, args)] : []),

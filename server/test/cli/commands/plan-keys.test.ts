@@ -32,6 +32,7 @@ describe('the keys of a plan file on the command line', () => {
     'why',
     'collect',
     'alerts',
+    'network',
     'size',
     'compare',
     'change own.yaml',

@@ -59,17 +59,19 @@ export function networkSummary(result: NetworkResult, options: SummaryOptions): 
   );
   const showsLinks = links.length > 0 && sites.length + links.length <= maxTableRows;
   const stop = punctuation(language).stop;
-  const reasons = outcome.conditions.flatMap(({ status, reason }) =>
-    status === 'warning' && reason !== undefined && reason !== outcome.headline && !result.errors
+  const showsWaits =
+    application === null || outcome.status === 'ok' || outcome.headline.includes(application.sentence);
+  const busyLink = outcome.conditions.flatMap(({ what, status, reason }) =>
+    what === 'links' && status === 'warning' && reason !== undefined && reason !== outcome.headline
       ? { text: reason + stop, status }
       : [],
   );
   return summaryOf(result, options, {
-    explanation: application && outcome.status !== 'ok' ? application.sentence + stop : undefined,
+    explanation: showsWaits ? undefined : application.sentence + stop,
     subject: [result.cluster, ...(down.length > 0 ? [format(messages.without, { failed })] : [])],
     ...(sites.length > 0 && { table: waitTable(sites, options) }),
     ...(showsLinks && { comparison: linkTable(links, format) }),
-    notes: [...reasons, ...result.notes.map((text) => ({ text }))],
+    notes: [...busyLink, ...result.notes.map((text) => ({ text }))],
     next: adviceSteps(result, options),
     sections: [
       ...(showsLinks
@@ -122,9 +124,10 @@ function linkTable(links: readonly LinkResult[], format: Format): Table {
 }
 
 function trafficCell({ bytesPerSecond, bandwidth, use }: LinkResult, format: Format): Cell {
-  if (bytesPerSecond === null) return '';
-  if (bandwidth === null || use === null)
-    return format(messages.about, { traffic: printBandwidth(bytesPerSecond.mid) });
+  if (bytesPerSecond === null || bytesPerSecond.mid === 0) return '–';
+  // An estimate has two digits.
+  const traffic = printBandwidth(Number((8 * bytesPerSecond.mid).toPrecision(2)) / 8);
+  if (bandwidth === null || use === null) return format(messages.about, { traffic });
   const text = format(messages.use, { share: printShare(use, 'rough'), total: printBandwidth(bandwidth) });
   return { text, status: isBusyLink({ use }) ? 'warning' : undefined };
 }
