@@ -156,9 +156,9 @@ function hopSection(sites: readonly SiteWaits[], { language }: SummaryOptions): 
     });
     return [
       totals.map((text) => ({ text, isStrong: true })),
-      ...first.hops.map(({ what }, index) => [
-        `  ${render(hopTitle(what), language)}`,
-        ...waits.map(({ hops }) => waitText(hops[index]?.ms ?? 0)),
+      ...runsOf(first.hops).map(({ what, index, count }) => [
+        `  ${render(hopTitle(what), language)}${count > 1 ? ` × ${count}` : ''}`,
+        ...waits.map(({ hops }) => waitText(count * (hops[index]?.ms ?? 0))),
       ]),
       [`  ${format(messages.best)}`, ...ranges],
     ];
@@ -173,6 +173,16 @@ function hopSection(sites: readonly SiteWaits[], { language }: SummaryOptions): 
     contents: format(messages.hopsContents),
     ...(rows.length > 0 && { text: format(messages.hopsText), table: { columns, rows } }),
   };
+}
+
+/** Joins equal hops that follow one another. `index` is that of the first. */
+function runsOf(hops: SiteWaits['waits'][number]['hops']) {
+  return hops.flatMap(({ what }, index) => {
+    const end = hops.findIndex((hop, later) => later > index && hop.what !== what);
+    return hops[index - 1]?.what === what
+      ? []
+      : { what, index, count: (end < 0 ? hops.length : end) - index };
+  });
 }
 
 function leaderSection({ leaders, application }: NetworkResult, { language }: SummaryOptions): Section {
