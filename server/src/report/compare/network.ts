@@ -55,12 +55,14 @@ export const networkStyle = `
 .places :is(th, td) { padding: 4px 10px 4px 0; }
 .places thead th { white-space: normal; vertical-align: bottom; }
 .places .advised > * { font-weight: 650; }
-.places small { white-space: nowrap; }
+.places small { display: inline-block; }
+:is(.places, .hops) :is(small, th:first-child) { overflow-wrap: anywhere; }
 .places .act { margin-block: -2px; margin-left: 8px; white-space: nowrap; }
 .advice { margin: 6px 0; font-size: 13px; }
 .reshape :is([data-part=hops], [data-part=traffic]) details { margin: 0; border: 0; }
 .reshape :is([data-part=hops], [data-part=traffic]) summary { padding: 4px 0; }
 .followed { display: flex; flex-wrap: wrap; align-items: center; gap: 4px 12px; margin: 2px 2px 6px; }
+.followed label { max-width: 100%; }
 .followed select { max-width: 100%; height: 24px; border: 1px solid var(--link); border-radius: 6px; background: var(--bg); color: var(--link); font: inherit; }
 .hops + .note { margin-top: 6px; }
 .hops :is(th, td) { padding: 3px 10px 3px 0; vertical-align: middle; }

@@ -33,7 +33,7 @@ function gridRules(first: number, last: number, widthPx: number): string {
   & .client > i { display: block; grid-row: 2; height: 7px; margin-right: -1px; border: solid var(--faint); border-width: 1px 1px 0; }
   & .wires { grid-area: -3 / 2 / -2 / -1; padding-bottom: 12px; }
   & .wire { position: relative; grid-row: 1; align-self: start; height: calc(var(--lane) * 28px - 8px); border: solid var(--faint); border-width: 0 1px 1px; border-radius: 0 0 6px 6px; }
-  & .wire > span { position: absolute; z-index: 1; top: 100%; left: 50%; translate: -50% -50%; white-space: nowrap; }
+  & .wire > span { position: absolute; z-index: 1; top: 100%; left: 50%; translate: -50% -50%; max-width: 60cqw; overflow: clip; overflow-clip-margin: 3px; white-space: nowrap; }
   & .wire:not(.shared) .ends { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
   & .storage { grid-area: -2 / 2 / -1 / -1; margin: 0; }
   & .region { grid-column: span var(--span); grid-template-columns: repeat(var(--span), minmax(0, 1fr)); }
@@ -67,10 +67,10 @@ ${countRules}
 .sheet:has(> .region ~ .region) > .storage::after { content: ""; width: 76%; height: 6px; border: solid var(--faint); border-width: 0 1px 1px; order: -1; }
 .framed { row-gap: 3px; padding: 2px 6px 6px; border-radius: 10px; background: color-mix(in srgb, var(--fg) 5%, var(--bg)); }
 .region > p { grid-column: 1 / -1; padding: 0 0 2px .8cqw; line-height: 1.3; }
-.wires { display: flex; flex-wrap: wrap; gap: 4px 6px; }
+.wires { display: flex; flex-wrap: wrap; gap: 4px 6px; overflow-wrap: anywhere; }
 .wire > span { display: block; padding: 0 7px; border: 1px solid var(--edge); border-radius: 12px; background: var(--bg); font-size: 12px; line-height: 20px; }
 .sheet .wire small, .trips small { font-size: 10.5px; }
-.trips { display: block; margin-top: 8px; font-size: 12px; overflow-x: auto; }
+.trips { position: relative; display: block; margin-top: 8px; font-size: 12px; overflow-x: auto; }
 .trips :is(th, td) { padding: 1px 12px 1px 0; }
 .trips .ends { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
 .waits { display: flex; flex-wrap: wrap; gap: 0 8px; align-content: start; color: var(--faint); font-size: 11.5px; line-height: 1.35; }
@@ -94,12 +94,13 @@ button.name:hover { color: var(--link); text-decoration: underline; }
 .named .machine > .name { padding: 0 4px; }
 .many .heads { flex-basis: 300px; align-self: center; }
 .many .client { flex: 0 1 auto; margin-inline: auto; align-self: end; }
-.many .card { flex-basis: 100%; padding-block: 0; }
+.many .card { position: relative; flex-basis: 100%; padding-block: 0; }
+@container picture (min-width: 560px) { .many .waits { position: absolute; top: 5px; right: 40px; } }
 .many .rows { gap: 0 5px; padding: 0; align-items: start; }
 .many .rack { gap: 0 4px; align-items: start; margin-right: 8px; }
 .many :is(.rows, .rack) > [data-node] { margin-bottom: 5px; }
 .many .machine { position: relative; gap: 1px; padding-bottom: 7px; }
-@container picture (max-width: 400px) { .many .framed { padding: 0; background: none; } .many .rack { margin: 0; } .many :is(.heads small, .client) { display: none; } }
+@container picture (max-width: 400px) { .many .framed { padding: 0; background: none; } .many .rack { margin: 0; } .many :is(.heads small, .client, .waits), .topology .many .wires { display: none; } }
 ${[gridRules(1, 2, 330), gridRules(3, 3, 450), gridRules(4, 5, 620), gridRules(6, maxColumns, 900)].join('\n')}
 :is(.vscode-high-contrast, .vscode-high-contrast-light) .cards { --edge: var(--line); }
 :is(.vscode-high-contrast, .vscode-high-contrast-light) .framed { outline: 1px solid var(--line); outline-offset: -1px; }
