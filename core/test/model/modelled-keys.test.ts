@@ -6,14 +6,16 @@ import { isModelled, modelledKeys } from '#core/model/description/settings/model
 import { resultOf } from '../commands/standings/imports';
 import { exampleTopology } from '../examples/topology';
 
-/** The code that turns settings into figures. `observed.ts` only advises some settings. */
+/** The code that turns settings into figures. `observed.ts` only advises some settings, and `assumption-list.ts` only names them. */
 const readers =
   /^(?:model\/(?:description|sizing|capacity|disks|budgets)|simulator|answers\/(?:size|judge|simulate|survive))\/|^input\/(?:config\/(?:merge-size|region-size|storage-engine)|formats\/(?:replication|throttles|tiflash-mode|tiup\/instance|operator\/pods))\.ts$/;
 
 const words = new Set(
   readdirSync('core/src', { recursive: true, encoding: 'utf8' })
     .map((path) => path.replaceAll('\\', '/'))
-    .filter((path) => readers.test(path) && /(?<!modelled-keys|memory\/observed)\.ts$/.test(path))
+    .filter(
+      (path) => readers.test(path) && /(?<!modelled-keys|memory\/observed|assumption-list)\.ts$/.test(path),
+    )
     .flatMap(
       (path) =>
         readFileSync(`core/src/${path}`, 'utf8').match(

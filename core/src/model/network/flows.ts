@@ -55,7 +55,8 @@ export const flowsOf = remembered((network: Network): readonly Flow[] => {
   const servers = facts.nodes.filter(({ role, isDown }) => !isDown && reportingRoles.has(role)).map(sites.of);
   for (const pd of pdLeader.places) {
     for (const { site, share } of application.places) add('timestamp', site, pd.site, share * pd.share);
-    for (const own of servers) for (const site of own) add('report', site, pd.site, pd.share / own.length / servers.length);
+    for (const own of servers)
+      for (const site of own) add('report', site, pd.site, pd.share / own.length / servers.length);
   }
   return [...flows].flatMap(([from, byEnd]) => [...byEnd].map(([to, counts]) => ({ from, to, counts })));
 });

@@ -1,5 +1,6 @@
 /** Defines the parsed form of a plan's `network`. Round trips are in ms, and bandwidths in bytes per second. */
 
+import type { MapNode } from '../../../base/text/tree/node';
 import type { Quantity } from '../../../base/units/quantity';
 import type { Sourced } from '../../cluster/source';
 
