@@ -38,7 +38,12 @@ function isWorthIt(todayMs: number, newMs: number): boolean {
   return todayMs - newMs >= Math.max(2, todayMs / 5);
 }
 
-/** Returns the advice, or undefined if no place is clearly better. Zones at the usual distance get none. */
+/** Returns true if a link is longer than is usual between zones. Other clusters get no advice. */
+export function mayAdvise({ links }: Network): boolean {
+  return links.all().some(({ roundTripMs }) => roundTripMs.mid > usualRoundTripMs.zone.mid);
+}
+
+/** Returns the advice, or undefined if no place is clearly better. */
 export function leaderAdviceOf(
   opened: OpenedCluster,
   table: LeaderTable | undefined = leaderTableOf(opened),
@@ -46,8 +51,7 @@ export function leaderAdviceOf(
   const [best] = table?.sites ?? [];
   if (table === undefined || best === undefined) return undefined;
   const { network, writeMs } = table.today;
-  if (network.links.all().every(({ roundTripMs }) => roundTripMs.mid <= usualRoundTripMs.zone.mid))
-    return undefined;
+  if (!mayAdvise(network)) return undefined;
   // An entry that is ignored or unread may hide the longest link.
   const isUnread = opened.plan?.unread.some(({ key }) => key.startsWith('network'));
   if (isUnread || ignoredKey(network) !== undefined) return undefined;

@@ -8,7 +8,7 @@ import { hasLongLink } from '../../model/network/waits';
 import type { LeaderAdvice } from '../../model/results/network/network-result';
 import { type LinkTraffic, linkTrafficOf } from '../../model/sizing/link-traffic';
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
-import { leaderAdviceOf } from './leader-advice';
+import { leaderAdviceOf, mayAdvise } from './leader-advice';
 import { type LeaderTable, leaderTableOf } from './leader-table';
 
 export interface NetworkSheet {
@@ -28,7 +28,7 @@ export function networkSheetOf(
   const { network, demand } = describeCluster(opened.cluster, opened.plan);
   if (network.sites.all.length === 1) return undefined;
   const isFar = hasLongLink(network);
-  const table = isFar || !isQuick ? leaderTableOf(opened) : undefined;
+  const table = isFar || (!isQuick && mayAdvise(network)) ? leaderTableOf(opened) : undefined;
   const advice = table && !isQuick ? leaderAdviceOf(opened, table) : undefined;
   const listed = listedSites(network);
   return {
