@@ -58,6 +58,7 @@ export function againstToday(
   const before = describeCluster(today.opened.cluster, today.opened.plan);
   const after = describeCluster(option.opened.cluster, option.opened.plan);
   const revealed = revealedWaits(before, after);
+  const comparable = comparableWaits(before, after);
   // Without a p99, the table has a row on latency only if sites are far apart.
   const hidesDistances =
     revealed !== undefined &&
@@ -75,7 +76,10 @@ export function againstToday(
     removed: machinesOnlyIn(before, after),
     ...(hidesDistances && { revealsDistances: true }),
     ...(unmodelled.length > 0 && { unmodelled }),
-    found: differencesOf({ ...today.figures, ...comparableWaits(before, after) }, option.figures),
+    found: differencesOf(
+      { ...today.figures, ...(comparable && { ...comparable, writeMs: null, readMs: null }) },
+      option.figures,
+    ),
     notes: [
       ...(unmodelled.length > 0 ? [format(messages.unmodelled, { keys: abbreviatedList(unmodelled) })] : []),
       ...spaceNotes(today, option, language),

@@ -2,7 +2,7 @@
 
 import { formatIn, type Language, message, render, tr } from '../../base/messages/message';
 import { monthDays } from '../../base/units/day';
-import { printShare } from '../../base/units/print';
+import { printDuration, printShare } from '../../base/units/print';
 import { maxLimitSearchMonths } from '../../model/capacity/limit/deciding';
 import type { ComparedOption } from '../../model/results/proposal/compare-result';
 import { buysOnlyRepair, notableShare } from '../../model/results/proposal/room-text';
@@ -28,6 +28,8 @@ const messages = {
   onlyUntil: tr('lasts only until {until}'),
   moreQps: tr('can serve {share} more QPS'),
   fewerQps: tr('can serve {share} fewer QPS'),
+  write: tr('writes in {time} instead of {before}'),
+  read: tr('reads in {time} instead of {before}'),
   cheaper: tr('costs {share} less'),
   dearer: tr('costs {share} more'),
 };
@@ -52,7 +54,7 @@ export function differencesOf(today: OptionFigures, option: OptionFigures): Weig
     ...capacity(today, option),
     componentsOnlyIn(option, today, true),
     componentsOnlyIn(today, option, false),
-    waitDifferences(today, option),
+    latency(today, option),
     cost(today, option),
   ];
   return [
@@ -183,4 +185,27 @@ function cost(today: OptionFigures, option: OptionFigures): Weighed | undefined 
       words: message(moved.rises ? messages.dearer : messages.cheaper, moved.args),
     }
   );
+}
+
+/**
+ * The waits on the network decide. If they are alike, the p99 does, which also follows the load. Reads are named only if
+ * they do not move with the writes.
+ */
+function latency(today: OptionFigures, option: OptionFigures): Weighed[] {
+  const ofWaits = waitDifferences(today, option);
+  if (ofWaits.length > 0) return ofWaits;
+  const [write, read] = (['write', 'read'] as const).map((kind): Weighed | undefined => {
+    const [before = 0, after = 0] = [today, option].map((one) => one[`${kind}Ms`]?.mid);
+    const moved = movement(before, after);
+    const args = { time: printDuration(after), before: printDuration(before) };
+    return (
+      moved && {
+        what: 'latency',
+        isGain: !moved.rises,
+        ratio: moved.ratio,
+        words: message(messages[kind], args),
+      }
+    );
+  });
+  return [write ?? [], read && read.isGain !== write?.isGain ? read : []].flat();
 }

@@ -20,7 +20,7 @@ import { unsizedRatio } from '../../model/results/proposal/space-ratio';
 import { isWorse } from '../../model/results/verdict';
 import { componentNames } from '../../model/sizing/components';
 import { isFatalAlone } from './harm';
-import { drawbacksToName } from './latency';
+import { drawbacksToName, revealedWait } from './latency';
 
 const messages = {
   lastOption: tr('The last option'),
@@ -39,6 +39,7 @@ const messages = {
   workload: tr('{name} differs only in its workload'),
   unmodelled: tr('{name} differs in settings whose effect is not modelled'),
   revealed: tr('{name} shows that a write waits {time} on the network'),
+  shown: tr('shows that {wait}'),
   same: tr('{name} has as many nodes as today, and survives the same failures'),
 };
 
@@ -116,6 +117,9 @@ function mainDifference(today: ComparedOption, last: ComparedOption): readonly [
   if (gain && worst?.what === 'latency')
     return [messages.both, { gain, drawback: worst.short ?? worst.text, alone: worst.text }];
   if (gain && drawback) return [messages.both, { gain, drawback }];
+  const wait = gain && revealedWait(today, last);
+  if (gain && wait)
+    return [messages.both, { gain, drawback: wait, alone: message(messages.shown, { wait }) }];
   const difference = gain ?? drawback;
   if (difference) return [messages.one, { difference }];
   const nodes = changedCounts(today, last);

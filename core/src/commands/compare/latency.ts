@@ -1,11 +1,12 @@
-/** Weighs the application's waits on the network in two clusters. They alone decide whether latency is a gain or a drawback. */
+/** Weighs the application's waits on the network in two clusters. */
 
-import { message, type Template, tr } from '../../base/messages/message';
+import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { printWait } from '../../base/units/print';
 import type { Description } from '../../model/description/describe';
 import { type Network, widestLevelAmong, withLinksOf } from '../../model/network/network';
 import { differsNoticeably, isServing, meanWaitsOf, type Waits } from '../../model/network/waits';
 import type { ApplicationWaits } from '../../model/results/network/application-waits';
+import type { ComparedOption } from '../../model/results/proposal/compare-result';
 import type { Weighed } from './weighed';
 
 /** `longer` and `shorter` follow the name of an option. `alone` stands in a hint, and after a gain in a headline. */
@@ -39,6 +40,14 @@ export function waitDifferences({ waits: today }: ApplicationWaits, { waits }: A
     };
   });
   return [write ?? [], read && read.isGain !== write?.isGain ? read : []].flat();
+}
+
+/** Returns "a write waits …" if an option shows that the sites are far apart, which today's files do not say. */
+export function revealedWait(today: ComparedOption, option: ComparedOption): Message | undefined {
+  const [before, after] = [today.waits?.writeMs ?? 0, option.waits?.writeMs ?? 0];
+  return option.revealsDistances && option.distantSites && after > before && differsNoticeably(before, after)
+    ? message(texts.writeMs.alone, { time: printWait(after) })
+    : undefined;
 }
 
 /**

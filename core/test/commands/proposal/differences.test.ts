@@ -116,11 +116,12 @@ describe('the gains and drawbacks of an option', () => {
 
   const rows: readonly (readonly [Partial<OptionFigures>, string, hasWay?: false])[] = [
     [
-      { costPerMonth: 1099, waits: waiting(8.1), writeMs: exactly(5), untilMonth: 22 },
+      { costPerMonth: 1099, waits: waiting(8.1), writeMs: exactly(9.1), untilMonth: 22 },
       '✓ B has as many nodes as today, and survives the same failures',
     ],
     [{ costPerMonth: 1100, untilMonth: 23 }, '✓ B lasts 3 months longer, but costs 10 % more'],
     [{ costPerMonth: 2000, waits: waiting(30) }, '✓ B makes a write wait 30 ms instead of 10 ms'],
+    [{ waits: waiting(9), writeMs: exactly(5) }, '✓ B writes in 5 ms instead of 10 ms'],
     [{ waits: waiting(4, 9) }, '✓ B cuts a write’s wait from 10 ms to 4 ms, but a read waits 9 ms'],
     [
       { waits: waiting(13), ...survivalOf('machine ✓, zone ✓, region ✓') },
@@ -149,6 +150,22 @@ describe('the gains and drawbacks of an option', () => {
       const outcome = compareHeadline(optionOf(today), optionOf({ ...today, ...changed }));
       assert.equal(formatOutcome(rendered<Headline>(outcome, 'en')), headline);
     });
+});
+
+describe('an option that shows how far apart today’s machines are', () => {
+  it('names the longer wait beside its gain, although that is no drawback', () => {
+    const optionOf = (figures: OptionFigures) => ({
+      ...{ ...figures, name: 'B', added: 0, removed: 0 },
+      ...listsOf(today, figures),
+      change: { ok: true, steps: 0, minutes: null, outcome: today.outcome },
+    });
+    const safer = optionOf({ ...today, ...survivalOf('machine ✓, zone ✓, region ✓') });
+    const shown = { ...safer, revealsDistances: true, distantSites: {}, waits: waiting(70) } as const;
+    assert.equal(
+      formatOutcome(rendered<Headline>(compareHeadline(optionOf(today), shown), 'en')),
+      '✓ B also survives any one region, but a write waits 70 ms',
+    );
+  });
 });
 
 describe('an option that no longer survives a zone', () => {
