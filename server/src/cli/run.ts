@@ -90,9 +90,10 @@ function runWithoutCommand(argv: readonly string[], terminal: Terminal): ExitCod
 }
 
 async function runHelp(argv: readonly string[], terminal: Terminal): Promise<ExitCode | Refusal> {
-  // `explain` prints the keys of a plan file, also as JSON.
+  // `explain` prints the keys of a plan file, also as JSON. `network` is a key too, but the command comes first.
   const topic = argv[indexOfCommand(argv)] ?? '';
-  if (topic === 'plan' || planKeyAt(topic.split(/[.[]/, 1))) return runCommand(explain, argv, terminal);
+  const isKey = commands.every(({ name }) => name !== topic) && planKeyAt(topic.split(/[.[]/, 1));
+  if (topic === 'plan' || isKey) return runCommand(explain, argv, terminal);
   const parsed = readArguments('help', commonFlags, argv);
   if (isRefusal(parsed)) return parsed;
   const [name] = parsed.operands;
