@@ -114,7 +114,8 @@ function linkTable(links: readonly LinkResult[], format: Format): Table {
       leftColumn(format(title)),
     ),
     rows: links.map((link) => [
-      link.between.replace(':', '–'),
+      // Without spaces, the dash could not be told from the hyphens of a name such as us-east-1.
+      link.between.replace(':', link.between.includes('-') ? ' – ' : '–'),
       link.assumed
         ? format(messages.assumed, { time: printWait(link.roundTripMs) })
         : waitText(link.roundTripMs),
