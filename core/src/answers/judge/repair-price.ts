@@ -43,7 +43,6 @@ const messages = {
   offline: tr('The loss of that {level} then takes them offline.'),
   replace: tr('Replace it in {place}.'),
   store: tr('a store'),
-  cutOff: tr('the side that is cut off'),
   own: tr('its own {level}'),
 };
 
@@ -177,8 +176,7 @@ function overflowPrice(model: SurvivalModel, failed: FailedDomains, overflow: Ov
 
 function lostName([only, other]: FailedDomains) {
   if (only === undefined || other) return message(messages.store);
-  // A partition may cut off the rest of the cluster, which has no path.
-  return only.path === '' ? message(messages.cutOff) : partName(only.path);
+  return partName(only.path);
 }
 
 function placesOf(nodes: ReadonlySet<Node>, level: string): string[] {

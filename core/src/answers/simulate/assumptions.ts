@@ -31,7 +31,9 @@ const messages = {
   hang: tr(
     'A hang is a stuck raftstore with open connections; `pause` is a stopped process. The longest time is that of a Region which neither requests nor PD wake.',
   ),
-  cut: tr('PD’s leader is assumed to reach both sides of the cut. If it does not, more requests fail.'),
+  cut: tr(
+    'The network is assumed to find no other route around the cut. That PD may miss the heartbeats of some stores is not simulated.',
+  ),
   slowDisk: tr('A write to a healthy disk is assumed to take up to {write} ms.'),
   fullDisk: tr('Whatever filled the disk is assumed to stop growing.'),
   restart: tr(

@@ -2,7 +2,7 @@
 
 import type { Result } from '../../base/result';
 import type { Description } from '../../model/description/describe';
-import type { SimulateResult } from '../../model/results/results';
+import type { ClientResult } from '../../model/results/results';
 import { clientOf } from '../../simulator/simulation/client';
 import { failureScript } from '../../simulator/simulation/script/failure';
 import { maxSimulatedDays } from '../../simulator/simulation/script/script';
@@ -20,7 +20,7 @@ export function* timingCrash(
   cluster: Description,
   fail: string,
   zones: 'known' | 'likely',
-): Generator<unknown, Result<SimulateResult['client']>> {
+): Generator<unknown, Result<ClientResult>> {
   function* running(limit: { untilMs?: number }): ReturnType<typeof timingCrash> {
     const known = failureScript(cluster, { fail, seed: 1, ...limit });
     if (!known.ok) return known;

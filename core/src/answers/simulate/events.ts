@@ -18,7 +18,7 @@ import type { FailureMode } from '../../input/formats/scenario/scenario';
 import type { TimeRange } from '../../model/results/results';
 import type { SimulatedEvent } from '../../model/results/simulation/event';
 import type { SimulatedStore } from '../../model/results/simulation/store-result';
-import { nodesIn, type Step, silences } from '../../simulator/simulation/script/script';
+import { hitSide, nodesIn, type Step, silences } from '../../simulator/simulation/script/script';
 import type { Progress } from '../../simulator/simulation/stage';
 import { type Ending, selectorNames } from './ending';
 import { electionsOf, gapQuantileMs } from './leaderless';
@@ -83,6 +83,7 @@ const messages = {
   repairedRest: tr('have all their replicas again, except those without a quorum'),
   stopped: tr('cannot rebuild more replicas'),
   buried: tr('starts, but PD refuses the Tombstone stores'),
+  linkCut: tr('is cut'),
   heals: tr('is back'),
   served: tr('work as before (after {high} at the latest)'),
   elections: tr('Leader elections'),
@@ -160,7 +161,8 @@ function addStepEvents({ operations, stage }: Ending, step: Step, tMs: number, a
   const progress = operations.find(({ operation }) => operation === step);
   if (progress !== undefined) add(tMs, operationPhrase(progress, tMs), operationName(progress), step);
   if (step.kind !== 'fail') return;
-  add(tMs, failurePhrases[step.how.kind], step.subject, step);
+  const hit = hitSide(step);
+  add(tMs, step.cut && step.links ? messages.linkCut : failurePhrases[step.how.kind], hit.subject, hit);
   const pdMembers = nodesIn(step.domains).flatMap(({ role, name }) => (role === 'pd' ? [name] : []));
   if (!silences(step) || pdMembers.length === 0) return;
   if (stage.periods.some((period) => period.tMs === tMs && period.service.pd === 'lost'))

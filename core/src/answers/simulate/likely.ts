@@ -27,7 +27,7 @@ export function likelyScript(script: Script): Script | undefined {
   if (!script.steps.some((step) => step.kind === 'fail' && step.likely)) return undefined;
   const steps = script.steps.map((step): Step => {
     if (step.kind === 'fail') return { ...step, ...step.likely };
-    if (step.kind === 'do') return step;
+    if (step.kind === 'do' || step.mends) return step;
     // The step is a heal, which must also bring back the guessed nodes.
     const guessedNodes = step.subject.split(',').flatMap((selector) => {
       const resolved = resolveFailure(script.cluster, selector);

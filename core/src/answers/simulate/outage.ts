@@ -20,6 +20,7 @@ import { hasMajority } from '../../simulator/pd/outage';
 import { nodesIn } from '../../simulator/simulation/script/script';
 import type { SharePoint } from '../../simulator/simulation/shares';
 import type { Period } from '../../simulator/simulation/stage';
+import { shareName } from '../conditions/share-name';
 import type { Ending } from './ending';
 
 /** The headlines by cause, for an outage that never ends (`lasting`) and for one that does (`ending`). */
@@ -58,7 +59,6 @@ const headlines = {
 } satisfies Record<OutageResult['what'], Record<string, Template>>;
 
 const messages = {
-  share: tr('{share}'),
   holds: tr('{parts} holds {down} of its {voters} replicas.'),
   hold: tr('{parts} hold {down} of its {voters} replicas.'),
   holdsMany: tr('Without {parts}, the Regions of that data have no quorum.'),
@@ -76,14 +76,6 @@ const messages = {
   onlyBackup: tr('{share} of the data has no other replica, so only a backup restores it.'),
   noCopy: tr('{share} of the data has no other replica. If the disks are gone, only a backup restores it.'),
 };
-
-const fractions: readonly (readonly [share: number, name: Template])[] = [
-  [1 / 4, tr('A quarter')],
-  [1 / 3, tr('A third')],
-  [1 / 2, tr('Half')],
-  [2 / 3, tr('Two thirds')],
-  [1, tr('All')],
-];
 
 const englishNumbers = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven'];
 
@@ -160,13 +152,6 @@ export function offlineByStore({ stage: { world }, lastPeriod }: Ending): Map<nu
   );
 }
 
-/** Prints a fraction as a percentage, or as a word if it rounds to one of `fractions`: 50 % becomes "Half". */
-function shareName(share: number): Message {
-  const printed = printShare(share);
-  const [, name] = fractions.find(([fraction]) => printShare(fraction).text === printed.text) ?? [];
-  return message(name ?? messages.share, { share: printed });
-}
-
 function stretchesOf({ stage: { periods }, lastPeriod }: Ending, lastShare: number): Stretch[] {
   const stretches: Stretch[] = [];
   for (const [index, period] of periods.entries()) {
@@ -205,8 +190,7 @@ function partsDown({ script }: Ending, { domains, members, serving }: Period): D
     inner.nodes.every((node) => outer.nodes.includes(node));
   const isCoveredByOther = (part: DownPart, index: number) =>
     parts.some((other, otherIndex) => covers(other, part) && (otherIndex < index || !covers(part, other)));
-  // The far side of a network partition has no name, so it is left out.
-  return parts.filter((part, index) => !isCoveredByOther(part, index) && part.name !== '');
+  return parts.filter((part, index) => !isCoveredByOther(part, index));
 }
 
 function causeSentences(ending: Ending, { what, period }: Stretch): Message[] {

@@ -30,6 +30,7 @@ import { statesOf, undecidedRoles } from './after-simulation';
 import type { Ending } from './ending';
 import { missedHeadline } from './expectations';
 import type { WritesHeadline } from './growth';
+import { cutTrouble, failsOnlyByGuess } from './network/cut';
 import { outageHeadline } from './outage';
 import { recoveryHeadline } from './recovery';
 import { writesHeadline } from './writes';
@@ -279,11 +280,8 @@ function lossHeadlines(
 }
 
 /** Returns the condition that requests succeed again without manual action. */
-function requestCheck(
-  ending: Ending,
-  { client, healsMs, unavailable }: SimulationFigures,
-  lossConditions: readonly Check[],
-): Check {
+function requestCheck(ending: Ending, result: SimulationFigures, lossConditions: readonly Check[]): Check {
+  const { client, healsMs, unavailable, cut } = result;
   const { lastPeriod } = ending;
   const { recoveredMs, errors } = client;
   const areQuorumsUnknown = lossConditions.some(
@@ -295,6 +293,9 @@ function requestCheck(
     areQuorumsUnknown &&
     (unavailable.at(-1)?.share || lastPeriod.noQuorum) > 0 &&
     (!stopsService(lastPeriod.service) || outageNow(ending.script.start)?.lacksZones);
+  const byCut = lastPeriod.behindCut && cutTrouble(lastPeriod.reach, cut, downtimeHeadline(result));
+  if (byCut && (byCut.status === 'failed' || recoveredMs !== null || failsOnlyByGuess(ending, cut)))
+    return { what: 'requests', trouble: byCut };
   if (recoveredMs === null && !mayBeArtefact) {
     const share = printShare(errors.at(-1)?.share ?? 1);
     return { what: 'requests', trouble: trouble('failed', message(messages.failing, { share })) };

@@ -31,11 +31,14 @@ import { lastingRepairPrice, undecidedRoles } from './after-simulation';
 import { simulationAssumptionsOf } from './assumptions';
 import { examplesOf } from './course/examples';
 import { storeNames } from './course/store-names';
-import { type Ending, selectorNames } from './ending';
+import type { Ending } from './ending';
 import { timeline } from './events';
 import { expectationResults } from './expectations';
 import { restartCause, rtoOf, unavailableOf } from './leaderless';
 import { busyPeaksOf, loadMessages, peakLoadOf } from './load';
+import { siteClientsOf } from './network/clients';
+import { cutResultOf, failsOnlyByGuess } from './network/cut';
+import { failureExpression, failureNames } from './network/title';
 import { nextStepsOf } from './next';
 import { operationMessages, operationResults } from './operations';
 import { offlineByStore, outageOf, proxyGapOf } from './outage';
@@ -61,8 +64,10 @@ export function simulationResultOf(
 ): Unrendered<SimulateResult> {
   const { script, cluster, stage, failures, healsMs, lastPeriod } = ending;
   const stores = storesOf(ending);
-  const client = clientOf(stage);
   const unavailable = unavailableOf(ending);
+  const offline = lastPeriod.noQuorum > 0 ? unavailable.at(-1)?.share || lastPeriod.noQuorum : 0;
+  const client = { ...clientOf(stage), ...siteClientsOf(ending, offline) };
+  const cut = cutResultOf(ending);
   const changesData =
     script.steps.some((step) => step.kind === 'do' && step.data) || script.writing?.isPlanned;
   // The highest disk fill at which all copies fit. It is meaningful only if nothing heals and the data stays the same.
@@ -85,7 +90,9 @@ export function simulationResultOf(
   // its limit. Nodes of unknown location, which may or may not have failed, are ignored here. The verdict's sentence
   // mentions that doubt instead.
   const isServed =
-    client.recoveredMs !== null && lastPeriod.noQuorum === 0 && !busyPeaksOf(load).some(isLikelyOverload);
+    (client.recoveredMs !== null || failsOnlyByGuess(ending, cut)) &&
+    lastPeriod.noQuorum === 0 &&
+    !busyPeaksOf(load).some(isLikelyOverload);
   const ok =
     isServed &&
     (writesGuess ? !writesGuess.isProbable : !(writesResult && losesWrites(writesResult.writes))) &&
@@ -107,6 +114,8 @@ export function simulationResultOf(
     ...(restartCauseMessage ? [restartCauseMessage] : []),
     ...operationMessages(ending),
     ...recoveryMessages(ending),
+    ...(cut ? [cut.sentence] : []),
+    ...(client.slowdown ? [client.slowdown.sentence] : []),
     ...partialFailureMessages(ending),
     ...lossMessages(ending, maxSafeFill),
     ...(s3?.tiflash.notes ?? []),
@@ -117,7 +126,7 @@ export function simulationResultOf(
   const drAutoSync = drAutoSyncOf(ending);
   const recovery = recoveredOf(ending);
   const silentDomains = failures.filter(silences).flatMap(({ domains }) => domains);
-  const failure = [...new Set(failures.map(({ subject }) => subject))].join(',');
+  const failure = failureExpression(failures);
   const remarks = [
     ...loweredFillRemarks(ending, maxSafeFill),
     ...linkRemarks(ending),
@@ -135,7 +144,7 @@ export function simulationResultOf(
     seed: script.seed,
     failure,
     ...(remarks.length > 0 && { remarks }),
-    failedNames: script.link ? [script.link.join(' ↔ ')] : selectorNames(ending, failure),
+    failedNames: [...new Set(failures.flatMap((one) => failureNames(one, script.cluster.nodes)))],
     ...(healsMs === undefined ? {} : { healsMs }),
     horizonMs: ending.horizonMs,
     failed: idsOf(nodesIn(silentDomains)),
@@ -149,6 +158,7 @@ export function simulationResultOf(
     rtoMs: rtoOf(ending),
     unavailable: thinned(unavailable),
     client,
+    ...(cut && { cut }),
     load,
     repair,
     ...(repairPrice && { repairPrice }),

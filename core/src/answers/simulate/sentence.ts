@@ -13,16 +13,18 @@ import { storeFailoverOf } from '../../model/description/failures/lost-nodes';
 import { ifIsolationAllows } from '../../model/description/unknown-labels';
 import { sameMachineMessage } from '../../simulator/pd/same-machine';
 import { type PdHit, pdLosses, timestampWaitMs } from '../../simulator/simulation/pd-leader';
-import { nodesIn, silences } from '../../simulator/simulation/script/script';
+import { nodesIn, pdLeaderAtStart, silences } from '../../simulator/simulation/script/script';
 import { assumedData, timeAssuming } from '../conditions/assumed-data';
 import { failoverWords, repairWords } from '../diagnosis/messages/repair';
 import { perhapsFailed, unknownLocation } from '../survive/unknown-location';
 import { type Ending, regionsAtEnd, selectorNames } from './ending';
 import { electionsOf, rtoOf } from './leaderless';
+import { cutTitle } from './network/title';
 import { limitMessage } from './operations';
 import { repairSoFar } from './repair-result';
 
 const messages = {
+  simulated: tr('In this simulation, {failure}.'),
   fails: tr('{failure} fails.'),
   failTogether: tr('{failure} fail together.'),
   inTurn: tr('{failure} fail one after another.'),
@@ -58,7 +60,9 @@ const pdLeaderTemplates: Readonly<Record<Exclude<PdHit, 'perhaps'>, Template>> =
 
 /** Returns a sentence that names what fails, together or one after another. It is empty if no node stops answering. */
 export function failureMessage(ending: Ending): Wording {
-  const { failures } = ending;
+  const { failures, script } = ending;
+  if (failures.some(({ how }) => how.kind === 'partition'))
+    return message(messages.simulated, { failure: cutTitle(failures, script.cluster.nodes) });
   const namesByMoment = [...groupBy(failures.filter(silences), ({ atMs }) => atMs).values()].map(
     (simultaneous) => [...new Set(simultaneous.flatMap(({ subject }) => selectorNames(ending, subject)))],
   );
@@ -97,7 +101,8 @@ function leaderMessages(ending: Ending): Message[] {
 }
 
 /** Returns one sentence for each way in which failures affect PD while it keeps its majority. */
-function pdLeaderMessages({ stage, script: { start } }: Ending): Message[] {
+function pdLeaderMessages({ stage, script }: Ending): Message[] {
+  const { start } = script;
   const keepsMajority = (fromMs: number) =>
     !stage.periods.some(({ tMs, service }) => tMs === fromMs && service.pd === 'lost');
   // Skip `perhaps`, which means that it is unknown whether the failed domain contains PD members.
@@ -107,7 +112,7 @@ function pdLeaderMessages({ stage, script: { start } }: Ending): Message[] {
   return [...new Map(losses)].map(([hit, waits]) =>
     message(pdLeaderTemplates[hit], {
       time: printDuration((hit === 'follower' ? timestampWaitMs(start, 'leader') : waits).mid),
-      leader: start.nodes.find(({ id }) => id === start.requests.pdLeader)?.name ?? '',
+      leader: start.nodes.find(({ id }) => id === pdLeaderAtStart(script))?.name ?? '',
     }),
   );
 }

@@ -68,6 +68,24 @@ export function withNodesDown({ facts, sites, links }: Network, ids: ReadonlySet
   return placed({ ...facts, nodes }, sites, links);
 }
 
+/**
+ * Returns the network with other nodes at the same sites, and with another leader of PD. A node that
+ * the network already has keeps its guessed location.
+ */
+export function withNodes(
+  network: Network,
+  members: readonly LocatedNode[],
+  pdLeader: string | undefined,
+): Network {
+  const { facts, sites, links } = network;
+  const byId = new Map(facts.nodes.map((node) => [node.id, node]));
+  const nodes = members.map((node) => byId.get(node.id) ?? node);
+  const isSame = nodes.length === facts.nodes.length && nodes.every((node) => byId.has(node.id));
+  return isSame && pdLeader === facts.pdLeader
+    ? network
+    : placed({ ...facts, nodes, pdLeader }, sites, links);
+}
+
 /** Returns the network once the nodes that are down are back. */
 export function withAllUp({ facts, sites, links }: Network): Network {
   return placed({ ...facts, nodes: facts.nodes.map((node) => ({ ...node, isDown: false })) }, sites, links);

@@ -124,7 +124,9 @@ function storeKindsOf(
     return [{ group, process, sites: sites.all, isDown: false, mayLead: true }];
   }
   const kinds = groupBy(stores, (one) =>
-    [one.sites.map(({ name }) => name), one.isDown, one.mayLead, one.labels, one.rules].join(' '),
+    [one.sites.map(({ name, part }) => [name, part]), one.isDown, one.mayLead, one.labels, one.rules].join(
+      ' ',
+    ),
   );
   return [...kinds.values()].map((alike) => {
     const [{ labels, rules: ruleIndexes, ...rest }] = alike;
@@ -138,7 +140,7 @@ function holdersOf({ sites, isDown, group }: StoreKind, rule: CopyRule, each: nu
   const isVoter = Number.isFinite(rule.leaderPriority);
   return (each > 0 ? sites : []).map((site) => ({
     place: { site, isVoter, isDown },
-    path: [site.city, site.name, String(isDown)],
+    path: [site.city, site.name, `${isDown} ${site.part}`],
     mean: (each * group.count) / sites.length,
   }));
 }

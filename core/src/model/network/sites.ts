@@ -30,6 +30,8 @@ export interface Site {
   readonly path: Path;
   /** The values of the labels that mean a city or a cloud region, in lower case. Empty if there are none. */
   readonly city: string;
+  /** Set if this stands for only those nodes of the site that are on one side of a cut. */
+  readonly part?: string;
 }
 
 /** The cluster's own names of its levels, all in lower case. */

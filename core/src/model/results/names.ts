@@ -50,6 +50,7 @@ export function partName(path: string, { withLevel = false, among }: Naming = {}
   if (path.toLowerCase() === bucketPath && (among === undefined || hasBucket(among))) return 'S3';
   const [finest, ...coarser] = stepsOf(path).reverse();
   if (finest === undefined) return path;
+  if (/^link=.+:/.test(path)) return linkTitle(path.slice('link='.length).split(':'));
   const name = stepName(finest, withLevel);
   const enclosingSteps = coarser.filter(
     (step) => among === undefined || hasNamesake(finest, step.level, among),
@@ -57,6 +58,11 @@ export function partName(path: string, { withLevel = false, among }: Naming = {}
   return enclosingSteps.length === 0
     ? name
     : `${name} (${enclosingSteps.map((step) => stepName(step, false)).join(', ')})`;
+}
+
+/** Returns a link's name for people, such as `east–west`. Names with hyphens get spaces around the dash. */
+export function linkTitle(ends: readonly string[]): string {
+  return ends.join(ends.some((end) => /[- ]/.test(end)) ? ' – ' : '–');
 }
 
 /** Returns the finest level of a failure domain: `host` for `zone=z1/host=h1`. */

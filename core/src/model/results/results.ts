@@ -6,6 +6,7 @@
 import type { Words } from '../../base/messages/rendered';
 import type { Absence } from './absences';
 import type { BreachResult } from './breach-result';
+import type { BySite, WithCut } from './network/cut-result';
 import type { NextStep } from './next-step';
 import type { OperationResult } from './operation-result';
 import type { AnswerOutcome, ObjectiveName, OutageNowResult } from './outcome';
@@ -218,7 +219,7 @@ export interface DataClassResult {
   readonly assumptions: readonly Words[];
 }
 
-export interface SimulateResult extends LastingOutages, Warned, Partial<WrittenResult> {
+export interface SimulateResult extends LastingOutages, Warned, WithCut, Partial<WrittenResult> {
   readonly schema: 'regionwise/simulate/1';
   readonly cluster: string;
   readonly path: string;
@@ -254,7 +255,7 @@ export interface SimulateResult extends LastingOutages, Warned, Partial<WrittenR
   readonly rtoMs: { readonly p50: number; readonly p99: number; readonly max: number } | null;
   /** The fraction of the Regions without a quorum or a leader, over time. `client` says whether applications are served. */
   readonly unavailable: readonly { readonly tMs: number; readonly share: number }[];
-  readonly client: ClientResult;
+  readonly client: ClientResult & BySite;
   readonly load: readonly LoadResult[];
   /** Null if PD was not available to repair anything. */
   readonly repair: RepairResult | null;

@@ -17,6 +17,7 @@ import { blockedRepair } from './blocked-repair';
 import { repairPriceNotes, type SummaryOptions, summaryOf } from './parts';
 import { repairBlock, shareWithoutQuorumAtEnd } from './simulate/block-reason';
 import { fullestDiskNote, loadValue } from './simulate/load';
+import { cutTitle, failingNote, networkNotes } from './simulate/network';
 import { tiflashValue } from './simulate/tiflash';
 import { expectationValues, simulateSections } from './simulate-sections';
 import { writeFigures } from './simulate-writes';
@@ -31,7 +32,6 @@ const messages = {
   none: tr('none'),
   unknown: tr('unknown'),
   endless: tr('until you act'),
-  failing: tr('{share} of the requests fail'),
   waiting: tr('{share} of the requests wait'),
   disturbed: tr('{share} of the requests wait or fail'),
   allWaiting: tr('all requests wait if PD’s leader is hit'),
@@ -96,10 +96,12 @@ export function simulateSummary(result: SimulateResult, options: SummaryOptions)
   const title =
     writes !== undefined && failure === ''
       ? format(messages.writesFor, { time: printDuration(horizonMs) })
-      : format(healsMs === undefined ? permanentTemplate : temporaryTemplate, {
-          failure: joinList(result.failedNames, language),
-          time,
-        });
+      : result.cut
+        ? cutTitle(result.cut, healsMs, language)
+        : format(healsMs === undefined ? permanentTemplate : temporaryTemplate, {
+            failure: joinList(result.failedNames, language),
+            time,
+          });
   const tiflash = failure === '' ? undefined : tiflashValue(result, language);
   const load = loadValue(result, language);
   const allFigures =
@@ -128,6 +130,7 @@ export function simulateSummary(result: SimulateResult, options: SummaryOptions)
     figures: allFigures.filter((candidate) => !overflowFigures.includes(candidate)),
     notes: [
       ...mistakeNotes(result, language),
+      ...networkNotes(result, language),
       ...repairPriceNotes(result),
       ...(result.remarks ?? []).map((text) => ({ text })),
       ...(writes?.growth ? [{ text: writes.growth.sentence }] : []),
@@ -137,7 +140,7 @@ export function simulateSummary(result: SimulateResult, options: SummaryOptions)
       ...notesOf(result, language),
       ...overflowFigures.map(({ label, ...value }) => ({ ...value, text: label + colon + value.text })),
     ],
-    explanation: isOutageInHeadline ? outage?.sentence : undefined,
+    explanation: isOutageInHeadline ? outage?.sentence : result.cut?.sentence || undefined,
     next: verdict.next,
     isUrgent: true,
     sections: simulateSections(result, language),
@@ -206,8 +209,8 @@ function downtimeValue(result: SimulateResult, language: Language): Value {
   if (recoveredMs === null || longestMs === null || shareWithoutQuorumAtEnd(result) > 0)
     return {
       text: format(messages.endless),
-      status: 'failed',
-      note: formatShare(messages.failing, errors.at(-1)?.share ?? 1),
+      status: result.cut?.status === 'unknown' && result.outcome.status !== 'failed' ? 'unknown' : 'failed',
+      note: failingNote(result, language),
     };
   const goal = verdict.objectives.find(({ name }) => name === 'rto');
   const isSingleInterruption = usualDowntimeMs(result) !== undefined;

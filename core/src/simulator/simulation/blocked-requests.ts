@@ -1,6 +1,6 @@
 /**
- * Finds the requests that wait or fail although their Region has a leader. The causes are network partitions, full or
- * slow disks, and a lost site under DR auto-sync, PD's mode of replication between two sites.
+ * Finds the requests that wait or fail although their Region has a leader. The causes are full or slow disks, and a
+ * lost site under DR auto-sync, PD's mode of replication between two sites.
  */
 
 import { majority } from '../../base/facts/majority';
@@ -15,8 +15,6 @@ import type { Failure } from './script/script';
 
 /** Shares of all requests, 0..1. */
 export interface BlockedRequests {
-  /** Requests whose TiDB server cannot reach the leader or PD. */
-  readonly cutOff: number;
   /** Writes that are refused because the leader or too many voters have a full or very slow disk. */
   readonly refused: number;
   /** Writes that wait for the other site of DR auto-sync. */
@@ -35,8 +33,8 @@ export function blocksWrites({ how }: Failure): boolean {
 }
 
 /**
- * Returns the blocked requests, assuming that requests spread evenly over the Regions and the TiDB servers in
- * `serving`. `filledByWrites` has the stores whose disks the simulated writes have filled.
+ * Returns the blocked requests, assuming that requests spread evenly over the Regions.
+ * `filledByWrites` has the stores whose disks the simulated writes have filled.
  */
 export function blockedRequestsOf(
   { world, cluster }: Pd,
@@ -82,12 +80,7 @@ export function blockedRequestsOf(
       unsynced += world.weightOf(id);
   }
   const totalWeight = world.totalWeight || 1;
-  const leaders = cluster.stores.map(({ node }, storeIndex) => ({
-    node,
-    share: world.leadersOn(storeIndex) / Math.max(1, world.regions.length),
-  }));
   return {
-    cutOff: cutOffShare(faults, serving, leaders),
     refused: (writeShare * refused) / totalWeight,
     unsynced: (writeShare * unsynced) / totalWeight,
   };
@@ -106,21 +99,4 @@ export function tiflashOutageShare({ world, cluster }: Pd): number {
     tiflashPeersByRegion.filter((peers) => peers.every(({ storeId }) => !world.isUp(storeId))).length /
     Math.max(1, tiflashPeersByRegion.length)
   );
-}
-
-/** Returns the share of requests whose TiDB server cannot reach PD or the Region's leader because of a partition. */
-function cutOffShare(
-  { reaches }: Faults,
-  serving: readonly Node[],
-  leaders: readonly { readonly node: Node; readonly share: number }[],
-): number {
-  if (reaches === undefined) return 0;
-  const pdMembers = serving.filter(({ role }) => role === 'pd');
-  const shares = serving
-    .filter(({ role }) => role === 'tidb')
-    .map((server) => {
-      if (pdMembers.length > 0 && !pdMembers.some((member) => reaches(server, member))) return 1;
-      return leaders.reduce((sum, { node, share }) => (reaches(server, node) ? sum : sum + share), 0);
-    });
-  return shares.reduce((sum, share) => sum + share / shares.length, 0);
 }

@@ -5,7 +5,7 @@ import type { Node } from '../../model/description/nodes';
 import { refusingStores } from '../../model/disks/fills';
 import type { ClientResult, TimeRange } from '../../model/results/results';
 import { stopsService } from '../../model/results/service';
-import { pdLosses } from './pd-leader';
+import { pdLosses, timestampWaitMs } from './pd-leader';
 import { unreportedRegions } from './recovery';
 import { requestFailsAfterMs, servedMs } from './retries';
 import { nodesIn, silences } from './script/script';
@@ -17,6 +17,8 @@ interface Disturbance {
   readonly fromMs: number;
   readonly toMs: TimeRange;
   readonly share: number;
+  /** The share in the worst case, if that is higher. */
+  readonly worstShare?: number;
   /** The time that a request waits for its first response before it starts to retry. */
   readonly timeoutMs?: number;
 }
@@ -49,46 +51,41 @@ const recoveredShare = 0.01;
  * when the simulation ends are followed to their end.
  */
 export function clientOf(stage: Stage, sinceMs = 0): ClientResult {
-  const { periods, faults } = stage;
-  const { isForwarded } = stage.pd.cluster.requests;
+  const { periods } = stage;
   const refused = disturbancesDuring(periods, (period) => period.refused, retryTime);
-  // A store refuses requests when its disk is full or slow. They fail on a full disk, but only wait on a slow one. If
-  // any disk may be full, all refused requests count as failing.
-  const mayDiskBeFull =
-    stage.writing !== undefined ||
-    refusingStores(stage.pd.cluster).length > 0 ||
-    faults.all.some(({ failure }) => failure.how.kind === 'fullDisk');
+  const isRefusalError = mayDiskBeFull(stage);
   // `unsynced` is the share of writes that wait for the other site of DR auto-sync.
   const waiting = [
     withoutLeader(stage),
     withoutPdLeader(stage),
     unreportedRegions(stage),
     disturbancesDuring(periods, ({ unsynced }) => unsynced, retryTime),
-    mayDiskBeFull ? [] : refused,
+    isRefusalError ? [] : refused,
+    ...pausesByCuts(stage),
   ];
-  // `cutOff` is the share of requests whose TiDB server cannot reach the leader or PD. With TiDB's
-  // `enable-forwarding` (`isForwarded`), such requests are rerouted after a while.
   const failing = [
     lostServers(stage),
     disturbancesDuring(periods, ({ service }) => Number(stopsService(service)), restartTime),
-    disturbancesDuring(periods, ({ cutOff }) => cutOff, retryTime, isForwarded ? reconnectTime.mid : never),
-    mayDiskBeFull ? refused : [],
+    behindCuts(stage),
+    isRefusalError ? refused : [],
   ];
-  const causes = [...waiting, ...failing];
+  const causes: (readonly Disturbance[])[] = [...waiting, ...failing];
   // Returns the share of disturbed requests over time, with the low, middle or high end time of each disturbance.
   const curveOf = (end: keyof TimeRange) =>
     shareCurve(
       causes.map((disturbances) =>
-        disturbances.map(({ fromMs, toMs, share }) => ({
+        disturbances.map(({ fromMs, toMs, share, worstShare = share }) => ({
           fromMs: Math.max(fromMs, sinceMs),
           toMs: Math.max(toMs[end], sinceMs),
-          share,
+          share: end === 'high' ? worstShare : share,
         })),
       ),
     );
   const errors = curveOf('mid');
   const finalShare = errors.at(-1)?.share ?? 0;
-  if (finalShare > recoveredShare) return { recoveredMs: null, longestMs: null, errors: thinned(errors) };
+  // A cut never counts as recovered while it fails requests in the worst case, however few.
+  if (finalShare > recoveredShare || (periods.at(-1)?.behindCut?.high ?? 0) > 0)
+    return { recoveredMs: null, longestMs: null, errors: thinned(errors) };
   const worstCaseErrors = curveOf('high');
   // In a large cluster, one store serves less than 1 % of the requests, so its failure never exceeds `recoveredShare`.
   // The worst case therefore uses a stricter threshold: the final share plus a tenth of the peak.
@@ -119,6 +116,18 @@ export function clientOf(stage: Stage, sinceMs = 0): ClientResult {
     ...(onlyWaits ? { isWaiting: onlyWaits } : {}),
     ...(isPdLeaderAssumed ? { isPdLeaderAssumed } : {}),
   };
+}
+
+/**
+ * A store refuses requests when its disk is full or slow. They fail on a full disk, but only wait on a slow one. If any
+ * disk may be full, all refused requests count as failing.
+ */
+export function mayDiskBeFull({ writing, pd, faults }: Stage): boolean {
+  return (
+    writing !== undefined ||
+    refusingStores(pd.cluster).length > 0 ||
+    faults.all.some(({ failure }) => failure.how.kind === 'fullDisk')
+  );
 }
 
 /** Returns true if a disturbance ends before a request runs out of retries. */
@@ -187,6 +196,48 @@ function disturbancesDuring(
       ? []
       : [{ fromMs: period.tMs, toMs: after(toMs, extraTime), share }];
   });
+}
+
+/** The time until TiDB forwards its requests through followers, if `enable-forwarding` is on. */
+export const forwardingTime: TimeRange = after(reconnectTime.mid, retryTime);
+
+/** Returns the disturbances of the requests whose hops cross a cut. Some last only until TiDB forwards them. */
+function behindCuts({ periods, reaches }: Stage): Disturbance[] {
+  const lasting = periods.flatMap(({ tMs, behindCut }, index) =>
+    behindCut === undefined || behindCut.high === 0
+      ? []
+      : {
+          fromMs: tMs,
+          toMs: after(periods[index + 1]?.tMs ?? never, retryTime),
+          share: behindCut.mid,
+          worstShare: behindCut.high,
+        },
+  );
+  const forwardedShare = ({ reach }: Period) => (reach ? reaches.forwardedShare(reach) : 0);
+  return [...lasting, ...disturbancesDuring(periods, forwardedShare, retryTime, reconnectTime.mid)];
+}
+
+/** Returns the waits that a cut causes only once: for a new leader of PD, and for DR auto-sync to change to `async`. */
+function pausesByCuts({ periods, script: { start } }: Stage): Disturbance[][] {
+  if (periods.every(({ behindCut }) => behindCut === undefined)) return [];
+  const { writeShare, drAutoSync } = start.requests;
+  const { mid, high } = timestampWaitMs(start, 'assumed');
+  // PD changes from `sync` through `async_wait` to `async`, one check after the other.
+  const untilAsyncMs = (drAutoSync?.waitStoreTimeoutMs ?? 0) + 2 * start.raftstore.storeHeartbeatMs;
+  return [
+    disturbancesDuring(
+      periods,
+      ({ reach }) => Number(reach !== undefined && reach.situation.cuts.length > 0 && reach.mayElectPd),
+      { low: 0, mid: 0, high: high - mid },
+      mid,
+    ),
+    disturbancesDuring(
+      periods,
+      ({ reach }) => writeShare * (reach?.pausedCommits() ?? 0),
+      retryTime,
+      untilAsyncMs,
+    ),
+  ];
 }
 
 /** Returns the disturbances from TiDB servers that failed, or that may have failed because their location is unknown. */

@@ -13,7 +13,7 @@ import { reportDown } from '../pd/outage';
 import type { Process } from './event-queue';
 import type { Fault } from './faults';
 import { keepsReportingMs, msUntilDisconnected } from './heartbeats';
-import { type Failure, type Heal, silences } from './script/script';
+import { type Failure, type Heal, hitSide, silences } from './script/script';
 import { raisesSlowScore, slowDisk } from './slow-disk';
 import type { SimulatedEvent, Stage } from './stage';
 
@@ -50,7 +50,8 @@ export function fail(stage: Stage, failure: Failure): void {
   }
 }
 
-export function heal(stage: Stage, { nodes, hasBucket }: Heal): void {
+export function heal(stage: Stage, { nodes, hasBucket, mends, subject }: Heal): void {
+  if (mends) stage.faults.mend(subject, stage.nowMs);
   if (hasBucket) stage.faults.healBucket(stage.nowMs);
   stage.faults.heal(nodes, stage.nowMs);
   stage.update();
@@ -77,7 +78,7 @@ function* noteEventLater(stage: Stage, fault: Fault, what: SimulatedEvent['what'
   yield { atMs: fault.fromMs + afterMs, until: () => fault.nodes.size === 0 };
   // `reported` (leaders report their down peers) is the only event that does not need a working PD.
   if (!isFaultOver(stage, fault) && (what === 'reported' || stage.pd.hasMajority))
-    stage.note(what, fault.failure);
+    stage.note(what, hitSide(fault.failure));
 }
 
 /**
@@ -99,7 +100,7 @@ export function* awaitingDownStores(
     yield { atMs: fromMs + delayMs + 1, until };
     if (until()) continue;
     const downMs = Math.max(changedMs, fromMs + pd.cluster.view.config.schedule.maxStoreDownMs);
-    if (failure !== undefined && pd.hasMajority) stage.note('down', failure, failure.subject, downMs);
+    if (failure !== undefined && pd.hasMajority) stage.note('down', hitSide(failure), undefined, downMs);
     pd.patrol.enqueue(reportDown(world, pd.cluster.raftstore.maxPeerDownMs));
     pd.patrol.retry();
     yield { until };

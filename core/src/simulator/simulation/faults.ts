@@ -6,6 +6,7 @@
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import { bucketDomain } from '../../model/description/failures/failure-domain';
 import type { Node } from '../../model/description/nodes';
+import type { Cut } from '../../model/network/cuts';
 import { isBucket } from '../../model/results/bucket';
 import { type Failure, nodesIn, silences } from './script/script';
 
@@ -76,7 +77,7 @@ export class Faults {
 
   /** Ends the unplanned faults of `nodes`. */
   heal(nodes: readonly Node[], nowMs: number): void {
-    for (const fault of this.active.filter(({ isPlanned }) => !isPlanned)) {
+    for (const fault of this.active.filter(({ isPlanned, failure }) => !isPlanned && !failure.links)) {
       const { named } = fault.failure;
       // A partition affects the side without PD's majority, but the user may have named the other side. Healing a named
       // node then ends the whole partition.
@@ -84,6 +85,12 @@ export class Faults {
         nodes.some((node) => named.includes(node)) && [...fault.nodes].some((node) => !named.includes(node));
       this.end(fault, endsWholeFault ? fault.nodes : nodes, nowMs);
     }
+  }
+
+  /** Ends the fault with this subject that cut links have caused. */
+  mend(subject: string, nowMs: number): void {
+    for (const fault of this.active)
+      if (fault.failure.links && fault.failure.subject === subject) this.end(fault, fault.nodes, nowMs);
   }
 
   /** Returns the nodes with an active failure that matches `isOfKind`. */
@@ -105,14 +112,8 @@ export class Faults {
     return this.isBucketDown ? [...nodeDomains, bucketDomain] : nodeDomains;
   }
 
-  /** A function that tells whether a request and its response pass between two nodes. Undefined without a partition. */
-  get reaches(): ((one: Node, other: Node) => boolean) | undefined {
-    // `cut` holds the two sides of a partial partition, in which both sides still reach the rest of the cluster.
-    const partitions = this.active.flatMap(({ failure }) => failure.cut ?? []);
-    if (partitions.length === 0) return undefined;
-    return (one, other) =>
-      !partitions.some(
-        ({ from, to }) => (from.has(one) && to.has(other)) || (to.has(one) && from.has(other)),
-      );
+  /** The partial partitions, in which both sides still reach the rest of the cluster. */
+  get cuts(): Cut[] {
+    return this.active.flatMap(({ failure: { cut } }) => (cut ? [cut] : []));
   }
 }

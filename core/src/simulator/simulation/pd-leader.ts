@@ -6,7 +6,7 @@ import type { Node } from '../../model/description/nodes';
 import type { TimeRange } from '../../model/results/results';
 import type { Fault } from './faults';
 import { backOff } from './retries';
-import { nodesIn, silences } from './script/script';
+import { nodesIn, pdLeaderAtStart, silences } from './script/script';
 import type { Stage } from './stage';
 
 /**
@@ -35,8 +35,9 @@ export interface PdLoss {
 const nextTryMs = (0.75 * 3000) / 2;
 
 /** Returns the failures that affect PD, in order. Once the leader has failed, resigned or left, its successor is unknown. */
-export function pdLosses({ faults, periods, script: { start } }: Stage): PdLoss[] {
-  let leader = start.nodes.find(({ id, isDown }) => id === start.requests.pdLeader && !isDown);
+export function pdLosses({ faults, periods, script }: Stage): PdLoss[] {
+  const { start } = script;
+  let leader = start.nodes.find(({ id, isDown }) => id === pdLeaderAtStart(script) && !isDown);
   return faults.all.flatMap((fault): PdLoss[] => {
     const { failure, fromMs, isPlanned } = fault;
     // Skip a failure in which the rest of the cluster still hears from the failed nodes.

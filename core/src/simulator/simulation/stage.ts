@@ -1,6 +1,7 @@
 /** Holds the state of a simulation: the cluster, PD, the active failures, and the record of what happened. */
 
 import { type RandomStream, randomStream } from '../../base/random';
+import type { Interval } from '../../base/units/quantity';
 import type { Loss } from '../../engines/elections/questions';
 import { prepareTimeoutMs } from '../../engines/placement/member/prepared';
 import type { Region } from '../../engines/placement/model/region';
@@ -11,6 +12,8 @@ import type { Description } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import { serviceWithout } from '../../model/description/failures/service';
 import type { Node } from '../../model/description/nodes';
+import { areConnected } from '../../model/network/cuts';
+import { isCutAffecting, type Reach } from '../../model/network/reach';
 import type { Service } from '../../model/results/service';
 import type { Layout } from '../pd/layout/regions';
 import { elect, type Outage, outageOf } from '../pd/outage';
@@ -25,6 +28,7 @@ import { Faults } from './faults';
 import { Gaps } from './gaps';
 import { Ledger } from './ledger';
 import { Pd } from './pd';
+import { Reaches, withPdAfterCuts } from './reaches';
 import { RegionHistory } from './region-history';
 import { Replication } from './replication';
 import { type ExpectedOutage, Reweighting } from './reweighting';
@@ -47,6 +51,10 @@ export interface Period extends Outage, BlockedRequests {
   readonly domains: readonly FailedDomain[];
   /** Whether PD, TiDB and the other services can still answer. */
   readonly service: Service;
+  /** Who reaches whom. It is undefined unless a link is cut, or a partition has cut nodes off. */
+  readonly reach: Reach | undefined;
+  /** The share of the application's requests that fail because a hop crosses a cut. */
+  readonly behindCut: Interval | undefined;
   /** Among the Regions that have TiFlash copies, the share with all of those copies down. */
   readonly tiflashOutage: number;
   /** The leaders after the elections, and the copies, by store index. */
@@ -140,6 +148,7 @@ export class Stage {
   readonly gaps: Gaps;
   readonly queue = new EventQueue();
   readonly faults = new Faults();
+  readonly reaches: Reaches;
   readonly periods: Period[] = [];
   readonly events: SimulatedEvent[] = [];
   /** The unsafe recoveries that PD has accepted. */
@@ -187,6 +196,7 @@ export class Stage {
         this.world.alive[storeIndex] === 1 ? [] : [node],
       ),
     );
+    this.reaches = new Reaches(script, this.faults);
     this.ledger = new Ledger(this.world);
     this.pd.listeners.add((region, done, isRepair) => this.ledger.note(region, done, isRepair));
     this.reweighting = new Reweighting(start, this.pd, this.ledger, expected);
@@ -243,7 +253,9 @@ export class Stage {
     const domains = faults.silentDomains;
     const silent = new Set([...this.downBefore, ...nodesIn(domains)]);
     const members = [...this.members];
-    const service = serviceWithout({ ...pd.cluster, nodes: members }, domains);
+    const serving = members.filter((node) => !silent.has(node));
+    const reach = this.reaches.during({ members, serving });
+    const service = withPdAfterCuts(serviceWithout({ ...pd.cluster, nodes: members }, domains), reach);
     // If PD has just regained its majority, its new leader waits for the Regions' heartbeats before it schedules.
     if (!pd.hasMajority && service.pd !== 'lost') pd.resumesMs = nowMs + prepareTimeoutMs;
     pd.hasMajority = service.pd !== 'lost';
@@ -253,17 +265,16 @@ export class Stage {
     this.history?.noteChanges();
     this.reweighting.adjustWeights(isGone);
     this.history?.noteCorrections();
-    const { reaches } = faults;
-    // In a network partition, `storesReach` tells whether two stores can reach each other.
+    const { cuts } = faults;
+    const idOf = (storeId: number) => this.script.cluster.storeById.get(storeId)?.node.id ?? '';
     const storesReach =
-      reaches &&
-      ((storeId: number, otherStoreId: number) =>
-        this.storeMatches(storeId, (a) => this.storeMatches(otherStoreId, (b) => reaches(a, b))));
+      cuts.length === 0
+        ? undefined
+        : (one: number, other: number) => areConnected(cuts, idOf(one), idOf(other));
     this.gaps.resume((id) => world.isUp(id), nowMs);
     const elections = elect(world, this.random, storesReach);
     this.gaps.note(elections, loss, nowMs);
     this.ledger.recount();
-    const serving = members.filter((node) => !silent.has(node));
     const outage = outageOf(world, isGone);
     this.history?.noteElections(elections, isGone, outage.noQuorum);
     const figures = this.before.map((_, storeIndex) => world.figuresOf(storeIndex));
@@ -278,6 +289,8 @@ export class Stage {
       destroyed: [...gone].filter((node) => !this.downBefore.has(node)),
       domains,
       service,
+      reach,
+      behindCut: reach && isCutAffecting(reach) ? reach.failing : undefined,
       tiflashOutage: tiflashOutageShare(pd),
       offline: outage.noQuorum === 0 ? [] : world.regions.filter(({ leader }) => leader === null),
       ...outage,

@@ -31,7 +31,7 @@ interface StagePart {
   readonly before: readonly StoreFigures[];
   readonly periods: readonly {
     readonly service: Service;
-    readonly cutOff: number;
+    readonly behindCut: { readonly mid: number } | undefined;
     readonly serving: readonly Node[];
   }[];
   readonly nowMs: number;
@@ -208,9 +208,8 @@ export class WriteSteps {
     }
     return {
       cluster: pd.cluster,
-      // The share of the requests that reach TiKV. `cutOff` is the share whose TiDB server cannot reach the leader or
-      // PD.
-      served: period === undefined ? 1 : stopsService(period.service) ? 0 : 1 - period.cutOff,
+      // The share of the requests that reach TiKV.
+      served: period === undefined ? 1 : stopsService(period.service) ? 0 : 1 - (period.behindCut?.mid ?? 0),
       serving: stage.periods.at(-1)?.serving ?? stage.script.start.nodes,
       isPdWorking: pd.hasMajority && !pd.cluster.view.config.schedule.haltScheduling,
       blocked,

@@ -41,7 +41,7 @@ export function writtenResult(
     events: [],
     curve: [],
     unavailable: [],
-    client: { recoveredMs: { low: 0, mid: 0, high: 0 }, longestMs: 0, errors: [] },
+    client: { recoveredMs: { low: 0, mid: 0, high: 0 }, longestMs: 0, errors: [], sites: [] },
     horizonMs: points.at(-1)?.tMs ?? 0,
     stores: base.stores.map((store) => ({ ...store, after: store.before })),
     series: points.map((point) => ({ ...usual, ...point })),

@@ -56,6 +56,10 @@ export const simulate: Command = {
       about: tr('a machine is back after 45 minutes'),
     },
     {
+      line: 'regionwise simulate topology.yaml --fail link=z1:z2',
+      about: tr('the link between two sites is cut'),
+    },
+    {
       line: 'regionwise simulate scale-in.scenario.yaml',
       about: tr('several events, with expectations'),
     },
@@ -91,6 +95,14 @@ export const simulate: Command = {
       placeholder: 'HOW',
       about: tr(
         'crash (default), power, hang (stuck raftstore), pause (stopped process), partition, slow-disk or full-disk',
+      ),
+    },
+    {
+      name: 'pd-leader',
+      type: 'text',
+      placeholder: 'SITE',
+      about: tr(
+        'the site, name or address of PD’s leader (default: what the files say, or else the worst case)',
       ),
     },
     {
@@ -189,11 +201,19 @@ function runSimulation(
   };
   if (failedDomains !== undefined && flags.text('scenario') === undefined) {
     const how = failureWords.find((word) => word === flags.text('how'));
-    return simulateFiles(input.files, { ...options, fail: failedDomains, how, healsMs: times.for });
+    return simulateFiles(input.files, {
+      ...options,
+      fail: failedDomains,
+      how,
+      healsMs: times.for,
+      pdLeader: flags.text('pd-leader'),
+    });
   }
   const [scenario, ...otherScenarios] = scenariosOf(call, input);
   // These flags describe a single failure, so none of them may accompany a scenario.
-  const failureFlag = ['fail', 'how', 'for', 'at'].find((name) => flags.text(name) !== undefined);
+  const failureFlag = ['fail', 'how', 'for', 'at', 'pd-leader'].find(
+    (name) => flags.text(name) !== undefined,
+  );
   if (scenario === undefined && failureFlag === undefined && options.writes)
     return simulateFiles(input.files, { ...options, writes: true });
   if (scenario === undefined) return refuse(message(messages.noFailure));
@@ -242,7 +262,7 @@ async function writeSimulationReport(
   const command = commandLine([
     'simulate',
     ...paths,
-    ...['scenario', 'fail', 'how', 'for', 'until', 'state'].flatMap((flag) =>
+    ...['scenario', 'fail', 'how', 'for', 'until', 'pd-leader', 'state'].flatMap((flag) =>
       flags.text(flag) === undefined ? [] : [`--${flag}`, flags.text(flag) ?? ''],
     ),
     ...(flags.has('writes') ? ['--writes'] : []),

@@ -8,18 +8,21 @@ import { parseGoDuration } from '../../../base/units/duration';
 import { type HangTimers, hangTimers } from '../../../engines/elections/hang';
 import type { PdTimers } from '../../../engines/elections/pd-leader';
 import { type DrAutoSyncConfig, defaultDrAutoSync } from '../../../engines/placement/dr-auto-sync/status';
-import type { Cluster } from '../../../input/cluster/cluster';
+import type { Cluster, Instance } from '../../../input/cluster/cluster';
 import { componentMaps } from '../../../input/config/component-maps';
 import { memberOf } from '../../../input/formats/pd/match';
 import type { Plan } from '../../../input/formats/plan/plan';
 import { configKey } from '../../../input/schemas/config/catalogue';
+import type { RequestMix } from '../../network/reach';
 import { pdSetting, settingOf } from './pd-config';
 
 export interface Requests {
   /** The fraction of the queries that write. */
   readonly writeShare: number;
-  /** TiDB's `enable-forwarding`: if true, TiDB reaches a leader through a follower when the direct link is cut. */
-  readonly isForwarded: boolean;
+  /** The shares of the requests by kind. Only the point gets that the plan states count as needing no timestamp. */
+  readonly mix: RequestMix;
+  /** The ids of the TiDB servers with `enable-forwarding`. They reach a leader through a follower if the direct link is cut. */
+  readonly forwarding: ReadonlySet<string>;
   /** TiKV's `raftstore.inspect-interval`: a write that takes longer counts as slow. */
   readonly inspectMs: number;
   /** The times after which clients and PD react to a store that hangs. */
@@ -41,12 +44,18 @@ export function requestsOf(cluster: Cluster, plan: Plan | undefined): Requests {
     settingOf(componentMaps(cluster, 'tikv'), inspectKey) ??
     configKey('tikv', inspectKey)?.defaultIn(cluster.version.value);
   const inspectMs = parseGoDuration(String(interval)) ?? 500;
+  const writeShare =
+    statements === undefined
+      ? 1 - (reads?.value.mid ?? defaultReadShare)
+      : (statements.write?.value.mid ?? 0);
+  const point = Math.min(statements?.pointGet?.value.mid ?? 0, 1 - writeShare);
+  const forwards = (instance: Instance) =>
+    instance.role === 'tidb' &&
+    booleanOf(settingOf(componentMaps(cluster, 'tidb', [instance]), 'enable-forwarding')) === true;
   return {
-    writeShare:
-      statements === undefined
-        ? 1 - (reads?.value.mid ?? defaultReadShare)
-        : (statements.write?.value.mid ?? 0),
-    isForwarded: booleanOf(settingOf(componentMaps(cluster, 'tidb'), 'enable-forwarding')) === true,
+    writeShare,
+    mix: { point, read: 1 - writeShare - point, write: writeShare },
+    forwarding: new Set(cluster.instances.filter(forwards).map(({ id }) => id)),
     inspectMs,
     hang: hangTimers(cluster.version.value, inspectMs),
     pdTimers: pdTimersOf(cluster),

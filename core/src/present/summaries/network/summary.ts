@@ -5,7 +5,7 @@ import { type Format, formatIn, render, tr, trAs } from '../../../base/messages/
 import { joinList, punctuation } from '../../../base/messages/punctuation';
 import { printBandwidth, printShare, printWait } from '../../../base/units/print';
 import { type RequestKind, requestKinds } from '../../../model/network/hops';
-import { partName } from '../../../model/results/names';
+import { linkTitle, partName } from '../../../model/results/names';
 import type { LinkResult, NetworkResult, SiteWaits } from '../../../model/results/network/network-result';
 import type { NextStep } from '../../../model/results/next-step';
 import { isBusyLink } from '../../../model/sizing/link-traffic';
@@ -115,7 +115,7 @@ function linkTable(links: readonly LinkResult[], format: Format): Table {
     ),
     rows: links.map((link) => [
       // Without spaces, the dash could not be told from the hyphens of a name such as us-east-1.
-      link.between.replace(':', link.between.includes('-') ? ' – ' : '–'),
+      linkTitle(link.between.split(':')),
       link.assumed
         ? format(messages.assumed, { time: printWait(link.roundTripMs) })
         : waitText(link.roundTripMs),

@@ -1,21 +1,30 @@
 /** Builds the step of one failure, and the script that `simulate --fail` runs. "Bucket" means TiFlash's S3 storage. */
 
-import { majority } from '../../../base/facts/majority';
 import { message, tr } from '../../../base/messages/message';
-import type { Result } from '../../../base/result';
+import { abbreviatedList } from '../../../base/messages/name-lists';
+import { type Result, refused } from '../../../base/result';
 import { defaultDiskSlowdown, type FailureMode } from '../../../input/formats/scenario/scenario';
 import type { Description } from '../../../model/description/describe';
-import type { FailedDomain } from '../../../model/description/failures/failed-domain';
 import { asLikely } from '../../../model/description/failures/failed-domain';
-import { type Layout, resolveFailure } from '../../../model/description/failures/failure-domain';
+import { resolveFailure } from '../../../model/description/failures/failure-domain';
+import {
+  continuingSide,
+  cutBetween,
+  type LinkedLayout,
+  linksIn,
+  namedParts,
+  restOf,
+  type Side,
+} from '../../../model/description/failures/partitions';
 import type { Node } from '../../../model/description/nodes';
 import { guessedMachines } from '../../../model/description/nodes';
 import { holdsRegions } from '../../../model/description/stores';
 import { goesDownWhenFull } from '../../../model/disks/account/limits';
+import { isNamed } from '../../../model/network/sites';
 import { isBucket } from '../../../model/results/bucket';
-import { type CutLink, sidesOfLink } from './cut-link';
+import { CutLinks } from './cut-links';
 import { noPlannedWrites } from './data-change';
-import { defaultGrowthMs, type Failure, nodesIn, type Script, silences } from './script';
+import { defaultGrowthMs, type Failure, type Heal, nodesIn, type Script, silences } from './script';
 
 /** The values of `--how`. */
 export const failureWords = [
@@ -38,11 +47,14 @@ const modes: Readonly<Record<(typeof failureWords)[number], FailureMode>> = {
   'full-disk': { kind: 'fullDisk' },
 };
 
+export const linkOnlyCut = tr('A link can only be cut. Leave out how it fails, or name a node too.');
+
 const messages = {
   bothSides: tr('{node} is on both sides of the partition. Name sides that do not overlap.'),
   wholeBucket: tr(
     'S3 can only fail as a whole, for all TiFlash nodes. Fail `s3` by itself, and leave out how it fails.',
   ),
+  noMember: tr('No running PD member has the name, the address or the site “{name}”. Available: {known}.'),
   noDisk: tr(
     '{subject} has no TiKV or TiFlash, and only their disks are simulated. Use hang or crash instead.',
   ),
@@ -50,7 +62,7 @@ const messages = {
 
 /** One failure to simulate. Times are in ms from the failure. */
 export interface OneFailure {
-  /** Failure domains as the user writes them: `zone=z3`, `machine=10.0.0.1,pd=pd-2`. */
+  /** Failure domains as the user writes them: `zone=z3`, `machine=10.0.0.1,pd=pd-2`, `link=z1:z2`. */
   readonly fail: string;
   /** The kind of failure. The default is a crash. */
   readonly how?: (typeof failureWords)[number];
@@ -60,6 +72,8 @@ export interface OneFailure {
   readonly writes?: boolean;
   /** True to add example Regions to the result. */
   readonly regions?: boolean | undefined;
+  /** The PD member that leads, by its name, its address or its site. It takes the place of what the files say. */
+  readonly pdLeader?: string | undefined;
   readonly seed: number;
 }
 
@@ -72,29 +86,45 @@ export function failureScript(cluster: Description, request: OneFailure): Result
   const script = { start: cluster, cluster, untilMs, expectations: [], seed, regions, ...writing };
   if (fail === '' && request.writes === true)
     return { ok: true, result: { ...script, steps: [], untilMs: untilMs ?? defaultGrowthMs } };
-  const sides = sidesOfLink(cluster, fail, how === 'crash' || how === 'partition');
-  if (sides?.ok === false) return sides;
-  const failure = sides
-    ? cutStep(cluster, sides.result)
-    : failureStep(cluster, fail, modes[how], goesDownWhenFull(cluster));
-  if (!failure.ok) return failure;
-  const { named: nodes, domains, subject } = failure.result;
-  const hasBucket = domains.some(isBucket);
-  const heals =
-    healsMs === undefined ? [] : [{ kind: 'heal', atMs: healsMs, subject, nodes, hasBucket } as const];
-  return {
-    ok: true,
-    result: { ...script, steps: [failure.result, ...heals], ...(sides && { link: sides.result.between }) },
-  };
+  const parts = linksIn(cluster, fail);
+  if (!parts.ok) return parts;
+  const { links, rest } = parts.result;
+  const hasNodes = links.length === 0 || rest.trim() !== '';
+  if (!hasNodes && how !== 'crash' && how !== 'partition') return refused(linkOnlyCut);
+  const failure = hasNodes ? failureStep(cluster, rest, modes[how], goesDownWhenFull(cluster)) : undefined;
+  if (failure?.ok === false) return failure;
+  const pdLeader = request.pdLeader === undefined ? undefined : pdMemberNamed(cluster, request.pdLeader);
+  if (pdLeader?.ok === false) return pdLeader;
+  const cutLinks = new CutLinks();
+  const failures = failure ? [failure.result] : [];
+  const steps = [...failures, ...cutLinks.cut(cluster, links)];
+  const heals = [
+    ...failures.map(
+      ({ named: nodes, domains, subject }): Heal => ({
+        kind: 'heal',
+        atMs: 0,
+        subject,
+        nodes,
+        hasBucket: domains.some(isBucket),
+      }),
+    ),
+    ...cutLinks.mend(cluster, links),
+  ];
+  if (healsMs !== undefined) steps.push(...heals.map((heal) => ({ ...heal, atMs: healsMs })));
+  return { ok: true, result: { ...script, steps, pdLeader: pdLeader?.result } };
 }
 
-/** Returns the partition between two sides. If it splits the cluster in two, its subject is the side that is cut off. */
-function cutStep(layout: Layout, { from, to }: CutLink): Result<Failure> {
-  const how = { kind: 'partition', oneWay: false, from, to } as const;
-  const step = failureStep(layout, from, how, false);
-  const isFromAffected =
-    !step.ok || step.result.named.some((node) => nodesIn(step.result.domains).includes(node));
-  return isFromAffected ? step : failureStep(layout, to, how, false);
+/** Returns the id of the PD member with this name or address, or that of the first member at the site of this name. */
+function pdMemberNamed({ nodes, network }: Description, name: string): Result<string> {
+  const members = nodes.filter(({ role, isDown }) => role === 'pd' && !isDown);
+  const sitesOf = (id: string) =>
+    network.facts.nodes.flatMap((node) => (node.id === id ? network.sites.of(node) : []));
+  const member =
+    members.find((one) => [one.id, one.name, one.address].includes(name)) ??
+    members.find(({ id }) => sitesOf(id).every((site) => isNamed(site, name)));
+  return member
+    ? { ok: true, result: member.id }
+    : refused(messages.noMember, { name, known: abbreviatedList(members.map(({ id }) => id)) });
 }
 
 /**
@@ -102,34 +132,29 @@ function cutStep(layout: Layout, { from, to }: CutLink): Result<Failure> {
  * `lacksReserve`, a full disk crashes its TiKV.
  */
 export function failureStep(
-  layout: Layout,
+  layout: LinkedLayout,
   subject: string,
   how: FailureMode,
   lacksReserve: boolean,
 ): Result<Failure> {
-  const certain = buildFailureStep((text) => resolveFailure(layout, text), layout, subject, how);
+  const built = buildFailureStep(layout, subject, how);
+  if (!built.ok) return built;
+  const { result: failure } = built;
+  if (how.kind === 'fullDisk' && lacksReserve && failure.named.some(({ role }) => role === 'tikv'))
+    return { ok: true, result: outOfSpace(failure) };
+  // `possibleNodes` have an unknown location, so they may be in the domain. If their subnets suggest their zones, attach
+  // the failure under that guess as `likely`. A cut needs none, because `reachOf` reads the guesses itself.
   if (
-    certain.ok &&
-    how.kind === 'fullDisk' &&
-    lacksReserve &&
-    certain.result.named.some(({ role }) => role === 'tikv')
+    failure.cut ||
+    !failure.domains.some(({ possibleNodes: perhaps }) => guessedMachines(perhaps).length > 0)
   )
-    return { ok: true, result: outOfSpace(certain.result) };
-  // `possibleNodes` have an unknown location, so they may be in the domain. If their subnets suggest their zones, build
-  // the failure again under that guess, and attach it as `likely`.
-  if (
-    !certain.ok ||
-    !certain.result.domains.some(({ possibleNodes: perhaps }) => guessedMachines(perhaps).length > 0)
-  )
-    return certain;
-  const resolveLikely: Resolver = (text) => {
-    const resolved = resolveFailure(layout, text);
-    return resolved.ok ? { ok: true, result: resolved.result.map(asLikely) } : resolved;
+    return built;
+  const named = resolveFailure(layout, subject);
+  const likely = {
+    domains: failure.domains.map(asLikely),
+    named: nodesIn(named.ok ? named.result.map(asLikely) : []),
   };
-  const guessed = buildFailureStep(resolveLikely, layout, subject, how);
-  if (!guessed.ok) return certain;
-  const { domains, named, cut, isDeaf } = guessed.result;
-  return { ok: true, result: { ...certain.result, likely: { domains, named, cut, isDeaf } } };
+  return { ok: true, result: { ...failure, likely } };
 }
 
 /** Returns the crash of the stores whose disks are full. The other processes of their machines keep running. */
@@ -142,15 +167,8 @@ function outOfSpace(failure: Failure): Failure {
   return { ...failure, how: modes.crash, isOutOfSpace: true, domains, named: nodesIn(domains) };
 }
 
-type Resolver = (text: string) => Result<readonly FailedDomain[]>;
-
-/** Builds the failure, with `resolve` to turn names into failure domains. */
-function buildFailureStep(
-  resolve: Resolver,
-  layout: Layout,
-  subject: string,
-  how: FailureMode,
-): Result<Failure> {
+function buildFailureStep(layout: LinkedLayout, subject: string, how: FailureMode): Result<Failure> {
+  const resolve = (text: string) => resolveFailure(layout, text);
   const resolved = resolve(subject);
   if (!resolved.ok) return resolved;
   const step: Failure = {
@@ -183,26 +201,18 @@ function buildFailureStep(
   return partition(layout, step, from.result, to?.result ?? [restOf(layout, from.result)], how.oneWay);
 }
 
-/** Returns all nodes outside these domains, as one domain. */
-function restOf({ nodes }: Layout, domains: readonly FailedDomain[]): FailedDomain {
-  const unlocatedNodes = domains.flatMap((domain) => domain.possibleNodes);
-  const excluded = new Set([...nodesIn(domains), ...unlocatedNodes]);
-  return { path: '', nodes: nodes.filter((node) => !excluded.has(node)), possibleNodes: unlocatedNodes };
-}
-
-type Side = readonly FailedDomain[];
-
 /**
  * Returns `step` as a partition between two sides. If some nodes are on neither side, both sides stay up, and only
  * the link between them is cut.
  */
 function partition(
-  { nodes }: Layout,
+  layout: LinkedLayout,
   step: Failure,
   fromSide: Side,
   toSide: Side,
   isOneWay: boolean,
 ): Result<Failure> {
+  const { nodes } = layout;
   const [from, to] = [new Set(nodesIn(fromSide)), new Set(nodesIn(toSide))];
   const onBothSides = nodes.find((node) => from.has(node) && to.has(node));
   if (onBothSides !== undefined)
@@ -213,21 +223,15 @@ function partition(
     !from.has(node) &&
     !to.has(node) &&
     !unlocatedNodes.has(node);
-  if (nodes.some(isOnNeitherSide))
-    return { ok: true, result: { ...step, domains: [...fromSide, ...toSide], cut: { from, to } } };
-  // The cluster is split in two. Nothing is served without PD's timestamps, so the side with PD's majority continues,
-  // provided that it has stores. The other side counts as failed. `isDeaf` means that the failed side still sends but
-  // receives nothing.
-  const pdMembers = nodes.filter(({ role }) => role === 'pd');
-  const fromSideContinues =
-    pdMembers.filter((member) => from.has(member)).length >= majority(pdMembers.length) &&
-    [...from].some(({ role }) => role === 'tikv');
-  return {
-    ok: true,
-    result: {
-      ...step,
-      domains: fromSideContinues ? toSide : fromSide,
-      isDeaf: fromSideContinues && isOneWay,
-    },
-  };
+  if (nodes.some(isOnNeitherSide)) {
+    const domains = [...fromSide, ...toSide].map(asLikely);
+    return { ok: true, result: { ...step, domains, cut: cutBetween(layout, fromSide, toSide) } };
+  }
+  // The cluster is split in two, and the side that does not continue counts as failed. `isDeaf` means that it still
+  // sends but receives nothing.
+  const fromSideContinues = continuingSide(layout, [toSide, fromSide]) === 1;
+  const cutOff = (fromSideContinues ? toSide : fromSide).flatMap((domain) =>
+    domain.path === '' ? namedParts(layout, domain) : domain,
+  );
+  return { ok: true, result: { ...step, domains: cutOff, isDeaf: fromSideContinues && isOneWay } };
 }

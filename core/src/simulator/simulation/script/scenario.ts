@@ -10,19 +10,27 @@ import type { Place } from '../../../base/text/tree/node';
 import type { Sourced } from '../../../input/cluster/source';
 import { scenarioTopologyCodes } from '../../../input/formats/scenario/codes';
 import { scenarioCodes } from '../../../input/formats/scenario/read';
-import type { DoEvent, Expectation, Scenario, ScenarioEvent } from '../../../input/formats/scenario/scenario';
+import type {
+  DoEvent,
+  Expectation,
+  FailureMode,
+  Scenario,
+  ScenarioEvent,
+} from '../../../input/formats/scenario/scenario';
 import { writeMetrics } from '../../../input/formats/scenario/write-keys';
 import { schemaError } from '../../../input/formats/schema/messages';
 import { withAssumedData } from '../../../model/capacity/losses/assumed-fill';
 import type { Description } from '../../../model/description/describe';
-import { type Layout, resolveFailure } from '../../../model/description/failures/failure-domain';
+import { resolveFailure } from '../../../model/description/failures/failure-domain';
+import { type LinkedLayout, linkPath, linksIn } from '../../../model/description/failures/partitions';
 import type { Node } from '../../../model/description/nodes';
 import { gcLifeKey, storeLimitKey, withSetting } from '../../../model/description/settings/with-setting';
 import { withDataAmount, withNodesOf } from '../../../model/description/with-stores';
 import { goesDownWhenFull } from '../../../model/disks/account/limits';
 import { bucketPath, isBucket } from '../../../model/results/bucket';
+import { CutLinks } from './cut-links';
 import { dataChangeOf, noPlannedWrites } from './data-change';
-import { failureStep } from './failure';
+import { failureStep, linkOnlyCut } from './failure';
 import {
   defaultGrowthMs,
   type Heal,
@@ -89,10 +97,9 @@ export function scenarioScript(
     return ms - firstMs;
   };
   const steps = scenario.events.flatMap((event): Step[] => {
-    const step = resolver.stepOf(event);
-    return step === undefined
-      ? []
-      : [{ ...step, atMs: toScriptMs(event.atMs, event.place), line: lineOf(event.place) }];
+    const own = resolver.stepsOf(event);
+    const atMs = own.length === 0 ? 0 : toScriptMs(event.atMs, event.place);
+    return own.map((step) => ({ ...step, atMs, line: lineOf(event.place) }));
   });
   const resolveExpectation = ({ place, store, ...rest }: Expectation): ScriptExpectation => ({
     ...rest,
@@ -151,11 +158,12 @@ class EventResolver {
   /** The failed nodes that do not respond at all, unlike those with a slow disk or behind a partition. */
   private readonly down = new Set<Node>();
   private isBucketDown = false;
+  private readonly cutLinks = new CutLinks();
   /** The names of the dropped tables. */
   private readonly dropped = new Set<string>();
 
   constructor(
-    start: Description,
+    private readonly start: Description,
     /**
      * The cluster with the settings and the version that the events so far have produced. It already has the nodes of
      * all targets.
@@ -166,16 +174,29 @@ class EventResolver {
     this.joined = new Set(start.nodes);
   }
 
-  stepOf(event: ScenarioEvent): Step | undefined {
-    if (event.kind === 'do') return this.operation(event);
+  stepsOf(event: ScenarioEvent): Step[] {
+    if (event.kind === 'do') return [this.operation(event) ?? []].flat();
     const { value: subject, at = event.place } = event.domains;
-    if (event.kind === 'heal') return this.heal(subject, at);
-    const failure = failureStep(
-      this.currentLayout,
-      subject,
-      event.how,
-      goesDownWhenFull(this.currentCluster),
-    );
+    const parts = linksIn(this.currentLayout, subject);
+    if (!parts.ok) return this.report('unknownName', at, parts.problem) ?? [];
+    const { links, rest } = parts.result;
+    const isHeal = event.kind === 'heal';
+    for (const link of links.filter((one) => this.cutLinks.has(one) !== isHeal))
+      this.report(
+        isHeal ? 'notDown' : 'overlap',
+        at,
+        message(isHeal ? messages.notDown : messages.down, { subject: linkPath(link) }),
+      );
+    const linkSteps = this.cutLinks[isHeal ? 'mend' : 'cut'](this.currentLayout, links);
+    if (links.length === 0 || rest.trim() !== '')
+      return [isHeal ? this.heal(rest, at) : (this.fail(rest, event.how, at) ?? []), linkSteps].flat();
+    if (!isHeal && event.how.kind !== 'crash' && event.how.kind !== 'partition')
+      this.report('incomplete', at, message(linkOnlyCut));
+    return linkSteps;
+  }
+
+  private fail(subject: string, how: FailureMode, at: Place): Step | undefined {
+    const failure = failureStep(this.currentLayout, subject, how, goesDownWhenFull(this.currentCluster));
     if (!failure.ok) return this.report('unknownName', at, failure.problem);
     const { named: namedNodes, domains } = failure.result;
     if (this.isBucketDown && domains.every(isBucket))
@@ -184,7 +205,7 @@ class EventResolver {
     this.checkUp(namedNodes, subject, at);
     for (const node of namedNodes) this.failed.add(node);
     // `silences` is true if the rest of the cluster receives nothing from the failed nodes.
-    if (silences(failure.result) && event.how.kind !== 'partition')
+    if (silences(failure.result) && how.kind !== 'partition')
       for (const node of namedNodes) this.down.add(node);
     return failure.result;
   }
@@ -215,8 +236,8 @@ class EventResolver {
   }
 
   /** The levels and the nodes so far, against which the names in an event are resolved. */
-  private get currentLayout(): Layout {
-    return { levels: this.currentCluster.levels, nodes: [...this.joined] };
+  private get currentLayout(): LinkedLayout {
+    return { levels: this.currentCluster.levels, nodes: [...this.joined], network: this.start.network };
   }
 
   private get members(): Node[] {

@@ -4,6 +4,8 @@ import type { Expectation, FailureMode, ScenarioOperation } from '../../../input
 import type { Description } from '../../../model/description/describe';
 import type { FailedDomain } from '../../../model/description/failures/failed-domain';
 import type { Node } from '../../../model/description/nodes';
+import type { Cut } from '../../../model/network/cuts';
+import type { Link } from '../../../model/network/links';
 import type { Writing } from '../../writes/writes';
 
 export interface Script {
@@ -21,8 +23,8 @@ export interface Script {
   readonly writing?: Writing;
   /** True to record what happens to each Region, for the examples. */
   readonly regions?: boolean | undefined;
-  /** The names of the ends, if the only failure is a link that the user has named. */
-  readonly link?: readonly [string, string];
+  /** The id of the PD member that the user has chosen as the leader, in place of what the files say. */
+  readonly pdLeader?: string | undefined;
   /** The scenario file, and the time of the first step in that file. */
   readonly file?: { readonly path: string; readonly firstMs: number };
 }
@@ -47,15 +49,17 @@ export interface Failure extends Timed {
   readonly isOutOfSpace?: true;
   /** The nodes that `subject` names. Healing one of them ends a partition. */
   readonly named: readonly Node[];
-  /** Present for a partial partition: `from` and `to` cannot reach each other, but both reach the other nodes. */
-  readonly cut?: { readonly from: ReadonlySet<Node>; readonly to: ReadonlySet<Node> } | undefined;
+  /** Present for a partial partition: its two sides cannot reach each other, but both reach the other nodes. */
+  readonly cut?: Cut;
+  /** The links that cause this failure, if the user named links. Only mending one of them ends it. */
+  readonly links?: readonly Link[];
   /** True if the partition is one-way, so that the failed nodes still send but receive nothing. */
   readonly isDeaf?: boolean | undefined;
   /**
    * A variant of this failure, in which the zones of unlabelled machines are guessed from their subnets. It is absent
    * if no zone is guessed.
    */
-  readonly likely?: Pick<Failure, 'domains' | 'named' | 'cut' | 'isDeaf'>;
+  readonly likely?: Pick<Failure, 'domains' | 'named'>;
 }
 
 export interface Heal extends Timed {
@@ -63,6 +67,8 @@ export interface Heal extends Timed {
   readonly nodes: readonly Node[];
   /** True if S3 comes back too. */
   readonly hasBucket?: boolean;
+  /** True if a link is mended. The step then ends the failure with the same subject, and no other. */
+  readonly mends?: true;
 }
 
 /** An administrator's operation, or a change of data. */
@@ -109,6 +115,18 @@ export function nodesIn(domains: readonly FailedDomain[]): Node[] {
 /** Returns true if the rest of the cluster receives nothing from the failed nodes. */
 export function silences({ how, cut }: Failure): boolean {
   return cut === undefined && ['crash', 'power', 'hang', 'pause', 'partition'].includes(how.kind);
+}
+
+/** Returns a failure whose subject is what it hits. A partition hits the side that does not continue, whichever the user names. */
+export function hitSide(failure: Failure): Failure {
+  const { how, cut, domains } = failure;
+  if (how.kind !== 'partition' || cut) return failure;
+  return { ...failure, subject: domains.map(({ path }) => path).join(',') };
+}
+
+/** Returns the id of the PD member that leads at the start, if that is known. */
+export function pdLeaderAtStart({ pdLeader, start }: Script): string | undefined {
+  return pdLeader ?? start.requests.pdLeader;
 }
 
 /** Returns the longest duration for which a script can be simulated, in days. */

@@ -1,0 +1,132 @@
+/** Builds what `simulate` says about cut links and partitions: who is still served, and why nothing fails over. */
+
+import { roleName } from '../../../base/facts/roles';
+import { type Message, message, tr } from '../../../base/messages/message';
+import { abbreviatedList } from '../../../base/messages/name-lists';
+import { listOf, paragraph } from '../../../base/messages/punctuation';
+import type { Unrendered } from '../../../base/messages/rendered';
+import { linkName } from '../../../model/network/links';
+import { isCutAffecting, type Reach, reachStatus } from '../../../model/network/reach';
+import type { CutResult } from '../../../model/results/network/cut-result';
+import { stopsService } from '../../../model/results/service';
+import { type Trouble, trouble } from '../../../model/results/verdict';
+import { ifBySubnet } from '../../conditions/likely';
+import { alsoFailing, siteReachesOf } from '../../network/site-reach';
+import type { Ending } from '../ending';
+import { cutTitle } from './title';
+
+const messages = {
+  noFailover: tr('Every node is up, and every Region keeps a majority. So nothing fails over.'),
+  forwarded: tr('TiDB forwards its requests through followers, because enable-forwarding is on.'),
+  unaffected: tr('The application’s TiDB still reaches every leader.'),
+  applicationCutOff: tr(
+    'The application is in {site}, which is cut off from the majority. Its nodes keep running.',
+  ),
+  balancer: tr(
+    'This holds only for clients that use the other TiDB. Your load balancer must stop using {servers}.',
+  ),
+  fail: { ...tr('Queries from {sites} fail until you act'), short: tr('Queries fail until you act') },
+  someFail: {
+    ...tr('Some queries from {sites} fail until you act'),
+    short: tr('Some queries fail until you act'),
+  },
+  unnamed: tr('Some queries fail until you act'),
+  unlocated: {
+    ...tr('Cannot tell: the location of {roles} is unknown'),
+    short: tr('Cannot tell: locations are unknown'),
+  },
+  probablyFail: {
+    ...tr('Queries from {sites} probably fail until you act'),
+    short: tr('Queries probably fail'),
+  },
+};
+
+/** Returns the last state in which something is cut, or undefined if nothing ever is. */
+export function cutResultOf({ stage, failures, script }: Ending): Unrendered<CutResult> | undefined {
+  const { periods, faults } = stage;
+  const last = periods.findLast(({ reach }) => reach);
+  if (last?.reach === undefined) return undefined;
+  const { reach, noQuorum, tMs } = last;
+  const status = isCutAffecting(reach) ? reachStatus(reach) : 'ok';
+  const lasting = faults.all.filter(
+    ({ fromMs, nodes, endedMs }) => fromMs <= tMs && (nodes.size > 0 || Math.max(...endedMs.values()) > tMs),
+  );
+  return {
+    title: cutTitle(failures, script.cluster.nodes),
+    links: [...new Set(lasting.flatMap(({ failure }) => failure.links?.map(linkName) ?? []))],
+    cutOff: [...reach.situation.cutOff],
+    fromMs: Math.max(0, ...lasting.map(({ fromMs }) => fromMs)),
+    status,
+    failing: alsoFailing(reach.failing, noQuorum),
+    ...siteReachesOf(reach, noQuorum, status === 'unknown'),
+    sentence: paragraph(explanationOf(reach, noQuorum, stage.reaches.forwardedShare(reach) > 0)),
+  };
+}
+
+function explanationOf(reach: Reach, offline: number, isForwarded: boolean): Message[] {
+  const { network, situation, origins, seats, failing } = reach;
+  if (reach.isApplicationCutOff)
+    return [message(messages.applicationCutOff, { site: network.facts.plan?.workload.zone?.value ?? '' })];
+  if (offline > 0 || seats.length === 0) return [];
+  const left = origins
+    .filter(({ isCutOff, isUsed }) => isCutOff && !isUsed)
+    .flatMap(({ servers }) => servers);
+  // An application with a stated site does not use the servers that are cut off.
+  const balancer =
+    left.length > 0 && network.application.standing !== 'stated' && failing.high < 1
+      ? [message(messages.balancer, { servers: abbreviatedList([...new Set(left)]) })]
+      : [];
+  if (situation.cuts.length === 0) return balancer;
+  const reason =
+    failing.high === 0
+      ? [message(isForwarded ? messages.forwarded : messages.unaffected)]
+      : situation.silent.size === 0
+        ? [message(messages.noFailover)]
+        : [];
+  return [...reason, ...balancer];
+}
+
+/**
+ * Returns why the condition `requests` does not hold while a cut lasts to the end. `okHeadline` says how the requests
+ * return if they do.
+ */
+export function cutTrouble(
+  reach: Reach | undefined,
+  cut: Unrendered<CutResult> | undefined,
+  okHeadline: Message,
+): Trouble | undefined {
+  if (reach === undefined || cut === undefined || cut.status === 'ok') return undefined;
+  const zone = reach.isApplicationCutOff ? reach.network.facts.plan?.workload.zone?.value : undefined;
+  const used = reach.origins.filter((origin) => origin.isUsed && reach.failingAt([origin]).high > 0);
+  const names =
+    zone === undefined ? [...new Set(used.map(({ site }) => site.name))].filter(Boolean).sort() : [zone];
+  const args = { sites: abbreviatedList(names) };
+  if (cut.status === 'failed') {
+    const isWhole =
+      zone !== undefined || cut.sites.some(({ isUsed, status }) => isUsed && status === 'failed');
+    return trouble(
+      'failed',
+      message(names.length === 0 ? messages.unnamed : isWhole ? messages.fail : messages.someFail, args),
+    );
+  }
+  const { facts, sites } = reach.network;
+  const isAllGuessed = facts.nodes.every(
+    (node) => !reach.uncertainRoles.includes(node.role) || sites.of(node).length === 1,
+  );
+  if (reach.failing.high > 0 && names.length > 0 && (isAllGuessed || reach.failing.low > 0))
+    return trouble('unknown', message(messages.probablyFail, args));
+  return isAllGuessed && reach.failing.high === 0 && sites.all.length > 1
+    ? trouble('unknown', ifBySubnet(okHeadline))
+    : trouble('unknown', message(messages.unlocated, { roles: listOf(reach.uncertainRoles.map(roleName)) }));
+}
+
+/** Returns true if requests keep failing only because of a cut, and only if some locations are as they are guessed. */
+export function failsOnlyByGuess(
+  { lastPeriod }: Ending,
+  cut: Pick<CutResult, 'status'> | undefined,
+): boolean {
+  const { behindCut, service, refused, unsynced } = lastPeriod;
+  return (
+    cut?.status === 'unknown' && behindCut !== undefined && !stopsService(service) && refused + unsynced === 0
+  );
+}

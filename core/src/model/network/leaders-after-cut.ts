@@ -1,0 +1,67 @@
+/** Finds who can lead PD and the Regions while links are cut. A leader must reach a majority of the voters. */
+
+import { sum } from '../../base/collections/sum';
+import { majority } from '../../base/facts/majority';
+import type { Places } from './cuts';
+import type { Network } from './network';
+import { type RegionPlace, regionPlacesOf } from './region-places';
+import type { Site } from './sites';
+
+/** A PD member at one of its possible places. */
+export interface PdSeat {
+  /** The member's id. It is undefined if the files have no PD. */
+  readonly id: string | undefined;
+  readonly place: Site;
+  /** True if the member reaches a majority from there. */
+  readonly canLead: boolean;
+}
+
+/** Returns the PD members that are up, once for each place at which they may be. */
+export function pdSeatsOf({ facts }: Network, places: Places): PdSeat[] {
+  const members = facts.nodes.filter(({ role }) => role === 'pd');
+  if (members.length === 0) return places.all.map((place) => ({ id: undefined, place, canLead: true }));
+  const up = members.flatMap((node) => (node.isDown ? [] : { id: node.id, own: places.of(node) }));
+  return up.flatMap(({ id, own }) =>
+    own.map((place) => {
+      const reached = up.filter((other) => other.own.some((its) => places.reaches(place, its)));
+      return { id, place, canLead: reached.length >= majority(members.length) };
+    }),
+  );
+}
+
+/**
+ * Returns the Regions that have a leader after the elections, and the share of those that the cuts leave without one.
+ * A leader that still reaches a majority stays, because pre-vote keeps the follower behind the cut from disturbing it.
+ */
+export function regionsAfterCuts(
+  { facts, regions: undivided }: Network,
+  places: Places,
+): { readonly regions: readonly RegionPlace[]; readonly offline: number } {
+  const dividesStores = facts.nodes.some(
+    (node) => node.role === 'tikv' && places.of(node).some(({ part }) => part !== undefined),
+  );
+  const before = dividesStores ? regionPlacesOf(facts, places) : undivided;
+  const canLead = ({ leader, followers, confirmations }: RegionPlace) =>
+    followers.filter(({ site, isVoter }) => isVoter && places.reaches(leader, site)).length >= confirmations;
+  let offline = 0;
+  const led = before.flatMap((region) => {
+    if (canLead(region)) return region;
+    const successors = successorsOf(region).filter(canLead);
+    if (successors.length === 0) offline += region.share;
+    return successors.map((one) => ({ ...one, share: region.share / successors.length }));
+  });
+  const total = sum(led.map(({ share }) => share));
+  return {
+    regions: led.map((region) => ({ ...region, share: region.share / total })),
+    offline: led.length === 0 ? 1 : offline,
+  };
+}
+
+/** Returns the Region once with each of its voting followers as the leader. */
+function successorsOf(region: RegionPlace): RegionPlace[] {
+  return region.followers.flatMap(({ site, isVoter }, index) =>
+    isVoter
+      ? { ...region, leader: site, followers: region.followers.with(index, { site: region.leader, isVoter }) }
+      : [],
+  );
+}
