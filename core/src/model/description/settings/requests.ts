@@ -3,6 +3,7 @@
  * whether applications notice a failure.
  */
 
+import { forwardingKey, hasForwarding } from '../../../base/facts/forwarding';
 import { booleanOf } from '../../../base/text/tree/scalar';
 import { parseGoDuration } from '../../../base/units/duration';
 import { type HangTimers, hangTimers } from '../../../engines/elections/hang';
@@ -51,7 +52,8 @@ export function requestsOf(cluster: Cluster, plan: Plan | undefined): Requests {
   const point = Math.min(statements?.pointGet?.value.mid ?? 0, 1 - writeShare);
   const forwards = (instance: Instance) =>
     instance.role === 'tidb' &&
-    booleanOf(settingOf(componentMaps(cluster, 'tidb', [instance]), 'enable-forwarding')) === true;
+    hasForwarding(cluster.version.value) &&
+    booleanOf(settingOf(componentMaps(cluster, 'tidb', [instance]), forwardingKey)) === true;
   return {
     writeShare,
     mix: { point, read: 1 - writeShare - point, write: writeShare },
