@@ -6,6 +6,7 @@
 import { prepare, swapEvent } from '../../server/src/protocol/page-events';
 import { connectActs } from './acts/buttons';
 import { connectVersions } from './design/versions';
+import { connectSwitches } from './drawing/switches';
 import { connectFocus } from './form/focus';
 import { LiveInputs } from './live/inputs';
 import { type PageMessage, type PageState, plainButtonTypes, readDisplayedRun, readState } from './messages';
@@ -73,6 +74,7 @@ document.addEventListener('regionwise-step', (event) => {
 
 connectActs((message) => api.postMessage(message));
 connectVersions((message) => api.postMessage(message));
+connectSwitches((message) => api.postMessage(message));
 connectFocus();
 
 new LiveInputs((message) => api.postMessage(message));

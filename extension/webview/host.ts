@@ -22,7 +22,7 @@ import {
 import { type WhatIfAnswer, type WhatIfParams, whatIfRequest } from '../../server/src/protocol/what-if';
 import type { Actions } from './acts/actions';
 import { answerEditForm } from './design/form-messages';
-import { runAfter } from './drawing/down';
+import { runAfter, runSwitched } from './drawing/down';
 import type { Histories } from './live/history';
 import { type ProposalStorage, Proposals } from './live/proposals';
 import { StagedRequests } from './live/stages';
@@ -230,6 +230,7 @@ export class ReportHost {
     else if (message.type === 'proposals') this.onProposals(message.histories);
     else if (message.type === 'version') void this.showVersion(message);
     else if (message.type === 'step') this.showStep(message.index);
+    else if (message.type === 'switch') void this.simulate(this.shown && runSwitched(this.shown, message));
     else if (message.type === 'clear') void this.simulate(undefined);
     else this.editor.handleMessage(message);
   }
@@ -297,18 +298,12 @@ export class ReportHost {
     this.refreshIfDue();
   }
 
-  /**
-   * Shows the headline for crashed nodes early, while their simulation is still running. Other runs have no early
-   * headline.
-   */
+  /** Shows the headline for crashed nodes and cut links early, while the report is still being built. */
   private async sendHeadline(signal: AbortSignal): Promise<void> {
     const { uri, shown } = this;
     if (shown?.fail === undefined || (shown.how ?? 'crash') !== 'crash' || shown.writes) return;
-    const params: LossVerdictParams = {
-      uri,
-      fail: shown.fail,
-      ...(shown.cluster && { cluster: shown.cluster }),
-    };
+    const { compared: _, ...run } = shown;
+    const params: LossVerdictParams = { uri, ...run };
     const earlyVerdict = await this.editor.request<LossVerdict>(lossVerdictRequest, params, signal);
     if (
       earlyVerdict === null ||

@@ -39,6 +39,13 @@ export interface DownMessage {
   readonly remove: readonly string[];
 }
 
+/** A choice in a switch of the line "Simulated: …". An empty value means the default. */
+export interface SwitchMessage {
+  readonly type: 'switch';
+  readonly key: 'how' | 'pdLeader';
+  readonly value: string;
+}
+
 /** A click on a button without parameters. */
 export interface PlainButtonMessage {
   readonly type: (typeof plainButtonTypes)[number];
@@ -190,6 +197,7 @@ export type PageMessage =
   | RevealMessage
   | SimulateMessage
   | DownMessage
+  | SwitchMessage
   | PlainButtonMessage;
 
 /** The state that a page saves, so that it can be restored after a restart. */
@@ -229,6 +237,12 @@ export function readMessage(value: unknown): PageMessage | undefined {
     const isValid = typeof cluster === 'string' && isStringList(add) && isStringList(remove);
     return isValid ? { type: 'down', cluster, isFirst: isFirst === true, add, remove } : undefined;
   }
+  if (
+    value.type === 'switch' &&
+    (value.key === 'how' || value.key === 'pdLeader') &&
+    typeof value.value === 'string'
+  )
+    return { type: 'switch', key: value.key, value: value.value };
   if (value.type === 'ticks' && Array.isArray(value.ticks))
     return { type: 'ticks', ticks: value.ticks.map((tick) => tick === true) };
   if ((value.type === 'design' || value.type === 'step') && isNonNegativeInteger(value.index))
@@ -295,9 +309,17 @@ export function readDisplayedRun(value: unknown): Shown | undefined {
 function readRun(value: unknown): Run | undefined {
   if (!isRecord(value)) return undefined;
   const operation = runOperations.find((known) => known === value.operation);
-  const stringKeys = ['fail', 'how', 'store', 'table', 'rate', 'duration', 'scenario', 'cluster'].filter(
-    (key) => typeof value[key] === 'string' && value[key] !== '',
-  );
+  const stringKeys = [
+    'fail',
+    'how',
+    'pdLeader',
+    'store',
+    'table',
+    'rate',
+    'duration',
+    'scenario',
+    'cluster',
+  ].filter((key) => typeof value[key] === 'string' && value[key] !== '');
   const run: Run = {
     ...Object.fromEntries(stringKeys.map((key) => [key, value[key]])),
     ...(isStringList(value.fail) && value.fail.length > 0 && { fail: value.fail }),

@@ -5,7 +5,9 @@
 
 export { type Description, describeCluster } from './description/describe';
 export { type DomainChoice, listDomains, resolveFailure } from './description/failures/failure-domain';
+export { linkPath, linksIn } from './description/failures/partitions';
 export { type Node, nodesOf } from './description/nodes';
+export { linkName } from './network/links';
 export { idsIn } from './results/absences';
 export { bucketPath, hasBucket, isBucket } from './results/bucket';
 export { type Budget, type BudgetPart, budgetMark } from './results/budget';
@@ -29,7 +31,8 @@ export {
 } from './results/design-result';
 export type { ImportResult } from './results/import-result';
 export { toJson } from './results/json';
-export { levelName, levelWord, partName, partNames } from './results/names';
+export { levelName, levelWord, linkTitle, partName, partNames } from './results/names';
+export type { SiteReach } from './results/network/cut-result';
 export type { NextStep } from './results/next-step';
 export {
   type AnswerOutcome,

@@ -5,8 +5,8 @@
  */
 import type { FailureMenu } from '../../../server/src/protocol/failure-menu';
 import type { Run, Shown } from '../../../server/src/protocol/requests';
-import { failedParts } from '../../../server/src/protocol/run-name';
-import type { DownMessage } from '../messages';
+import { failedParts, isLink } from '../../../server/src/protocol/run-name';
+import type { DownMessage, SwitchMessage } from '../messages';
 
 /** Something that can fail: a zone, a rack, a machine or an instance. */
 export interface Part {
@@ -61,7 +61,7 @@ export function runWith(
     const part = parts.find((one) => one.path === path) ?? { path, nodes: [path] };
     if (!isDown(part, down)) down = afterClick(part, down, []);
   }
-  return { ...displayedRun, fail: [...new Set(down.map(({ path }) => path))] };
+  return withParts(displayedRun, [...new Set(down.map(({ path }) => path))]);
 }
 
 /**
@@ -75,5 +75,20 @@ export function runAfter(
   const baseRun = isFirst || displayedRun?.fail === undefined ? { cluster } : displayedRun;
   const remainingPaths = failedParts(baseRun).filter((path) => !remove.includes(path));
   const fail = [...new Set([...remainingPaths, ...add])];
-  return fail.length === 0 ? undefined : { ...baseRun, fail };
+  return fail.length === 0 ? undefined : withParts(baseRun, fail);
+}
+
+/**
+ * Returns a run in which other parts fail. The chosen place of PD's leader is dropped, because its switch may
+ * disappear. So is the kind of failure if only links are left, because a link can only be cut.
+ */
+export function withParts(run: Shown | undefined, fail: readonly string[]): Shown {
+  const { pdLeader: _, how, ...rest } = run ?? {};
+  return { ...rest, fail, ...(how !== undefined && !fail.every(isLink) && { how }) };
+}
+
+/** Returns the run after a choice in a switch. */
+export function runSwitched(run: Shown, { key, value }: SwitchMessage): Shown {
+  const { pdLeader: _, ...rest } = run;
+  return value === '' ? rest : { ...rest, [key]: value };
 }

@@ -1,12 +1,12 @@
 import type { Run } from './requests';
 
 /**
- * Requests the headline of the verdict on a crash. This takes a few milliseconds, so a client can show it while the
- * simulation runs.
+ * Requests the headline of the verdict on a crash or on cut links. This takes a few milliseconds, so a client can show
+ * it while the report is built.
  */
 export const lossVerdictRequest = 'regionwise/lossVerdict';
 
-export interface LossVerdictParams extends Pick<Run, 'fail' | 'cluster'> {
+export interface LossVerdictParams extends Pick<Run, 'fail' | 'how' | 'pdLeader' | 'cluster'> {
   readonly uri: string;
 }
 

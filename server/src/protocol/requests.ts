@@ -205,6 +205,8 @@ export interface Run {
   readonly fail?: string | readonly string[];
   /** The kind of failure, as in `--how`. */
   readonly how?: string;
+  /** The site of PD's leader, as in `--pd-leader`. It matters only while the network is cut. */
+  readonly pdLeader?: string;
   /** True if the plan's writes continue during the failure. It requires `fail`. */
   readonly writes?: boolean;
   /** `growth` simulates a year of the plan's growth, and `write` simulates a bulk load. */

@@ -18,12 +18,20 @@ export function failedParts({ fail = [] }: Run): string[] {
   return [...new Set(parts.map((part) => part.trim()).filter((part) => part !== ''))];
 }
 
+/** Returns true if a failed part is a link, such as `link=z1:z2`. */
+export function isLink(path: string): boolean {
+  return /^link\s*=/i.test(path);
+}
+
+/** Returns true if a simulation is about failed parts or cut links, rather than an operation or a scenario file. */
+export function failsParts(run: Run): boolean {
+  return (run.operation ?? run.scenario) === undefined && failedParts(run).length > 0;
+}
+
 /**
  * Returns true if a simulation stops the processes of its failed parts. A network partition or a disk fault leaves
  * them running.
  */
 export function takesDown(run: Run): boolean {
-  const { how = 'crash', operation, scenario } = run;
-  const isFailure = (operation ?? scenario) === undefined && failedParts(run).length > 0;
-  return isFailure && ['crash', 'power', 'hang', 'pause'].includes(how);
+  return failsParts(run) && ['crash', 'power', 'hang', 'pause'].includes(run.how ?? 'crash');
 }

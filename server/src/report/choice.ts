@@ -4,7 +4,13 @@
  */
 
 import { formatIn, languageOfTag, remembered, tr, translate } from '#core/base';
-import { bucketPath, type LoneResult, recoveryOf, type TopologyInstance } from '#core/model';
+import {
+  bucketPath,
+  type LoneResult,
+  type PictureLink,
+  recoveryOf,
+  type TopologyInstance,
+} from '#core/model';
 import { repairCell, repairNote, serviceCell } from '#core/present';
 import type { View } from './links';
 import { html, type Markup, trusted } from './markup';
@@ -12,6 +18,7 @@ import { valueMarkup } from './summary';
 
 const messages = {
   fail: tr('Fail {domain}'),
+  cut: tr('Cut the link {name}'),
   fails: tr('If only {domain} fails'),
   service: tr('Service'),
   repair: tr('Repair'),
@@ -23,6 +30,11 @@ const messages = {
  */
 export function nodeNumbersById(instances: readonly TopologyInstance[]): ReadonlyMap<string, number> {
   return new Map([...instances.map(({ id }) => id), bucketPath].map((id, index) => [id, index]));
+}
+
+/** Returns what stands for a link in `data-nodes`, where spaces separate the entries. */
+export function linkToken(name: string): string {
+  return `link:${name.replaceAll(' ', '_')}`;
 }
 
 /** Collects the clickable parts of a drawing, and the popup texts that describe the failure of each part alone. */
@@ -61,6 +73,13 @@ export class FailureButtons {
     const nodes = [...failingIds].flatMap((id) => this.nodeNumberById.get(id) ?? []).join(' ');
     const label = formatIn(this.view.language)(messages.fail, { domain: title });
     return html`aria-label="${label}" tabindex="-1" data-fail="${result.domains[0]}" data-nodes="${nodes}" data-answer="${this.popupTextIndex(result)}"`;
+  }
+
+  /** Returns the attributes of the button that cuts a link. A saved page has none, because it cannot simulate. */
+  linkAttributes({ name, title }: PictureLink): Markup | undefined {
+    if (this.view.hrefOf !== undefined || this.resultByDomain.size === 0) return undefined;
+    const hint = formatIn(this.view.language)(messages.cut, { name: title });
+    return html`title="${title}" aria-description="${hint}" tabindex="-1" data-fail="link=${name}" data-nodes="${linkToken(name)}"`;
   }
 
   /** Returns the popup with the texts for all buttons created so far. Only an editor shows its *Simulate* button. */

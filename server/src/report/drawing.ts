@@ -2,10 +2,11 @@
 
 import { formatIn, groupBy, tr, trAs } from '#core/base';
 import { instancesIn, type LoneResult, type Picture } from '#core/model';
+import { drawnLinksOf } from '#core/present';
 import { FailureButtons } from './choice';
 import type { View } from './links';
 import { html, type Markup } from './markup';
-import { classOf, type DrawingAppearance, type NodeState } from './picture/appearance';
+import { classOf, type DrawingAppearance, type NodeState, type PictureText } from './picture/appearance';
 import { drawPicture } from './picture/grid';
 import { instanceRoleName } from './role-names';
 
@@ -16,8 +17,10 @@ const messages = {
   average: tr('Squares show the average disk use.'),
   clickToPreview: tr('Click a part to see what happens if only that part fails.'),
   clickToFail: tr('Click a part to fail it or bring it back.'),
+  clickToCut: tr('Click a part or a link to fail it or bring it back.'),
   inS3: tr('{name} (data in S3)'),
   failed: trAs('failed', 'down'),
+  cutOff: tr('runs, but is cut off'),
   impaired: tr('impaired or leaving'),
   outside: tr('not in the cluster'),
   low: tr('low on space'),
@@ -43,6 +46,11 @@ export function drawCluster(
   const format = formatIn(view.language);
   const instances = instancesIn(picture.topology);
   const failureButtons = new FailureButtons(singleFailureResults, instances, view);
+  const links = drawnLinksOf(picture);
+  const buttonOf = ({ kind, subject }: PictureText) => {
+    const link = links.find(({ name }) => kind === 'link' && name === subject);
+    return link && failureButtons.linkAttributes(link);
+  };
   const caption = (picture.isDense ? messages : barCaptions)[appearance.caption];
   const sentences = [...(caption ? [format(caption)] : []), picture.waitsNote, ...picture.notes]
     .filter(Boolean)
@@ -65,6 +73,6 @@ export function drawCluster(
   const hint =
     singleFailureResults.length === 0
       ? undefined
-      : html` <span class="scripted if-saved">${format(messages.clickToPreview)}</span><span class="if-live">${format(messages.clickToFail)}</span>`;
-  return html`<h4>${appearance.title ?? format(messages.title)}</h4><figure class="topology"${singleFailureResults.length === 0 ? undefined : html` data-cluster="${view.cluster}"`}${appearance.showsRealState && html` data-present=""`}>${drawPicture(picture, failureButtons, appearance, view)}${failureButtons.popup(view.cluster)}<figcaption>${sentences}${hint}${legend}</figcaption></figure>`;
+      : html` <span class="scripted if-saved">${format(messages.clickToPreview)}</span><span class="if-live">${format(links.length > 0 ? messages.clickToCut : messages.clickToFail)}</span>`;
+  return html`<h4>${appearance.title ?? format(messages.title)}</h4><figure class="topology"${singleFailureResults.length === 0 ? undefined : html` data-cluster="${view.cluster}"`}${appearance.showsRealState && html` data-present=""`}>${drawPicture(picture, failureButtons, { ...appearance, buttonOf }, view)}${failureButtons.popup(view.cluster)}<figcaption>${sentences}${hint}${legend}</figcaption></figure>`;
 }

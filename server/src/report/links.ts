@@ -17,20 +17,31 @@ export interface Links {
   readonly isProposal?: boolean;
 }
 
-/** A failure domain that is down, with the ids of its nodes. */
+/** A failure domain that is down, with the ids of its nodes, or a link that is cut. */
 export interface DownPart {
   /** The domain as `--fail` names it, such as `zone=z1`. */
   readonly path: string;
   /** The display name. */
   readonly name: string;
   readonly ids: readonly string[];
+  /** For a link, its name, such as `east:west`. */
+  readonly link?: string;
+}
+
+/** A simulated failure that the user can change in the page. */
+export interface ChosenFailure {
+  readonly parts: readonly DownPart[];
+  /** The kind of failure, as `--how` names it. */
+  readonly how: string;
+  /** True if the files say which member leads PD. */
+  readonly knowsPdLeader: boolean;
 }
 
 /** The context with which a section of a page is drawn. */
 export interface View extends Links {
   readonly language: Language;
-  /** The failure domains that are down. Set if the page shows a simulated failure and lets the user fail more domains. */
-  readonly down?: readonly DownPart[] | undefined;
+  /** Set if the page shows a simulated failure and lets the user fail more domains. */
+  readonly down?: ChosenFailure | undefined;
   /** The id of the cluster that the section's buttons act on. */
   readonly cluster?: string;
   /** The assumptions of the section's answer that the user can replace with real values. */

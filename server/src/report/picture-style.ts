@@ -48,7 +48,7 @@ button.bar:hover { background: var(--link); }
 .named :is(.store, .chip)::after { position: absolute; top: -5px; right: -3px; width: 12px; border-radius: 6px; background: var(--bg); font-size: 10px; line-height: 12px; }
 .named .store[data-state=low]::after { background: var(--yellow); }
 .named .store[data-state=outside] { background: none; }
-.named [data-state=impaired] { line-height: 22px; }
+.named :is([data-state=impaired], [data-state=cutOff]) { line-height: 22px; }
 .chip:where(.tidb, .tiproxy) { --role: color-mix(in srgb, var(--yellow), orange); }
 .tikv { --role: var(--blue); }
 .tiflash { --role: var(--purple); border-radius: 50%; }
@@ -60,6 +60,7 @@ ${fillRules.join('\n')}
 [data-state=low] { --role: var(--yellow); }
 .store[data-state=low]::after { content: "!"; color: var(--bg); font-weight: 700; }
 [data-state=impaired] { --role: var(--yellow); border: 2px dotted var(--role); }
+[data-state=cutOff] { --role: var(--yellow); border: 2px dashed var(--role); }
 [data-state=outside] { border: 1px dashed var(--faint); background: none; }
 ${drawingWithFailures} [data-state=failed], .key [data-state=failed], .falls { --role: var(--red); --fill: 0%; }
 ${drawingWithFailures} .store[data-state=failed]::after, .store.falls::after { content: "✕"; color: var(--red); }
@@ -74,9 +75,11 @@ ${drawingWithFailures} .card:has([data-state=failed]):not(:has([data-node]:not([
 .down + .verdict { margin-top: 6px; }
 .down .real { margin-left: 8px; color: var(--red); font-weight: 600; }
 .down button { padding: 1px 10px; border: 1px dashed var(--red); border-radius: 12px; background: color-mix(in srgb, var(--red) 8%, var(--bg)); line-height: 20px; overflow-wrap: anywhere; }
+.down label { margin-left: 6px; }
+.down select { max-width: 100%; height: 24px; border: 1px solid var(--link); border-radius: 6px; background: var(--bg); color: var(--link); font: inherit; }
 .down button:disabled { cursor: default; }
 .down button:enabled::after { content: " ×"; }
-[data-stale=run] .panel :is(.down, .verdict:not(.early), .about, .tiles, .figures, .course, .sentences, .regions tbody, .story, .answer, .notes, .legend, .chart, .moment, .next, :not(.next) > details) { opacity: .35; }
+[data-stale=run] .panel :is(.down, .verdict:not(.early), .about, .tiles, .figures, .effects, .course, .sentences, .regions tbody, .story, .answer, .notes, .legend, .chart, .moment, .next, :not(.next) > details) { opacity: .35; }
 .key { display: inline-block; margin-left: 10px; }
 .key .store { width: 14px; height: 14px; font-size: 9px; line-height: 12px; vertical-align: middle; }
 .key [data-state=low] { --fill: 100%; }

@@ -4,7 +4,7 @@
  * Matches a `regionwise` command or one of its flags. Flags that TiUP, `pd-ctl` or other tools also have are left out.
  */
 const regionwiseCommandPattern =
-  /\bregionwise (?:change|check|collect|design|explain|import|new|simulate|size|survive|why)\b|--(?:catalogue|choose|cluster-name|cluster-version|environment|explain|innodb-size|machines|qps|zones)\b/;
+  /\bregionwise (?:change|check|collect|design|explain|import|new|simulate|size|survive|why)\b|--(?:catalogue|choose|cluster-name|cluster-version|environment|explain|innodb-size|machines|pd-leader|qps|zones)\b/;
 
 /**
  * Splits a text into sentences. Each keeps its trailing space, so joining restores the text. A line break is its own

@@ -1,15 +1,14 @@
 /** Draws one simulation in the *Failures* tab. */
 
-import { abbreviatedList } from '#core/answers';
-import { formatIn, joinList, type Language, printDuration, punctuation, tr, withTerms } from '#core/base';
-import { type ClusterReport, instancesIn, type SimulateResult } from '#core/model';
+import { formatIn, joinList, type Language, printDuration, punctuation, tr } from '#core/base';
+import type { ClusterReport, SimulateResult } from '#core/model';
 import { type SummaryFigure, simulateSummary } from '#core/present';
 import { chipRows } from './acts/chips';
 import { withCaveatsFolded } from './caveats';
-import { nodeNumbersById } from './choice';
+import { simulatedLine } from './course/switches';
 import { timeline } from './course/timeline';
 import { mistakeButton } from './findings';
-import { type DownPart, editorRequestButton, type View } from './links';
+import { editorRequestButton, type View } from './links';
 import { html, type Markup, prose } from './markup';
 import {
   collapsedSections,
@@ -24,17 +23,14 @@ const messages = {
   failure: tr('Failure of {failure}'),
   scenario: tr('Scenario {name}'),
   writes: tr('{time} of writes'),
-  down: tr('Simulated as down:'),
   simulated: tr('Simulated: {what}'),
-  real: tr('Down in the real cluster: {names}'),
-  bringBack: tr('Bring back {domain}'),
 };
 
 /** Returns the section of a simulation: its headline with the bad news, its course in time, and the folded details. */
 export function simulationSection(result: SimulateResult, cluster: ClusterReport, view: View): Markup {
   const { language } = view;
   const format = formatIn(language);
-  const { scenario, failure, events } = result;
+  const { scenario, failure, events, cut } = result;
   const scenarioName = scenario?.split('/').at(-1);
   // The title names the scenario, or else the failure. Without either, it gives the duration of the writes, or the
   // name of the first event.
@@ -45,7 +41,7 @@ export function simulationSection(result: SimulateResult, cluster: ClusterReport
         ? result.writes === undefined
           ? events[0]?.name
           : format(messages.writes, { time: printDuration(result.horizonMs) })
-        : format(messages.failure, { failure: joinList(result.failedNames, language) });
+        : (cut?.title ?? format(messages.failure, { failure: joinList(result.failedNames, language) }));
   // `view.down` lists the failed parts. It is set only if the user builds the failure by clicking in the drawing.
   const buttons = [
     view.down && editorRequestButton('save', view),
@@ -53,7 +49,11 @@ export function simulationSection(result: SimulateResult, cluster: ClusterReport
   ];
   const summary = withCaveatsFolded(simulateSummary(result, { language, input: cluster.input }), view);
   const { outcome, explanation, figures, notes, next, sections } = summary;
-  const troubles = notes.filter(({ status }) => status === 'failed' || status === 'warning');
+  // The drawing shows what each site lacks, so the sentences on that follow it.
+  const isAboutSite = (text: string) => cut?.sites.some(({ cause }) => text.includes(cause));
+  const troubles = notes.filter(
+    ({ status, text }) => (status === 'failed' || status === 'warning') && !isAboutSite(text),
+  );
   const mistakeNote = notes.find(({ source }) => source && source.path === result.mistake?.path);
   const otherNotes = notes.filter((note) => !troubles.includes(note) && note !== mistakeNote);
   const advice = {
@@ -74,7 +74,7 @@ export function simulationSection(result: SimulateResult, cluster: ClusterReport
       ? html`<h3>${format(messages.simulated, { what: title ?? '' })}</h3>`
       : html`<h3 class="unseen">${title}</h3>`;
   return html`<div class="simulation" data-failure="${failure}" data-cluster="${cluster.id}">
-<div class="toolbar">${heading}${buttons}</div>${view.down && downPartButtons(view.down, cluster, language)}
+<div class="toolbar">${heading}${buttons}</div>${view.down && simulatedLine(view.down, result, cluster, language)}
 ${verdictHeading(outcome)}${figureLine(figures, result, language)}${nestedList([...(explanation ? [explanation] : []), ...troubles], view, 'notes')}${mistakeLine(result, cluster, view)}
 ${timeline(result, cluster, advice, view)}${mergedSections(details, view)}${collapsedSections(assumptions, view)}</div>`;
 }
@@ -103,22 +103,4 @@ function figureLine(
       return html`${index > 0 ? ' · ' : ''}<span class="unit">${label}${colon}</span><span class="value ${status}">${prose(text)}</span>${shownNote && prose(remark(shownNote))}`;
     });
   return html`<p class="figures">${parts}</p>`;
-}
-
-/** Returns a button for each part that is down, to bring that part back. The buttons are disabled outside an editor. */
-function downPartButtons(
-  parts: readonly DownPart[],
-  { topology, survive }: ClusterReport,
-  language: Language,
-): Markup {
-  const format = formatIn(language);
-  const nodeNumbers = nodeNumbersById(instancesIn(topology));
-  const buttons = parts.map(({ path, name: domain, ids }) => {
-    const nodes = ids.flatMap((id) => nodeNumbers.get(id) ?? []).join(' ');
-    return html` <button type="button" data-part-down="${path}" data-nodes="${nodes}" aria-label="${format(messages.bringBack, { domain })}" disabled>${withTerms(domain, language)}</button>`;
-  });
-  const reallyDownNote =
-    survive?.down &&
-    html` <span class="real">${format(messages.real, { names: abbreviatedList(survive.down, 3) })}</span>`;
-  return html`<p class="down">${format(messages.down)}${buttons}${reallyDownNote}</p>`;
 }

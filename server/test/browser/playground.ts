@@ -160,11 +160,11 @@ export async function clicks(page: Page, tally: Tally): Promise<void> {
   const downLines = page.locator('.editor:visible .cm-line[data-state=failed]');
   await tally.step('a click in the drawing adds to what is down, and the lines follow', async () => {
     await part('Fail zone z3').click();
-    await answered(/as down: zone z3.*Survives the loss of zone z3/s);
+    await answered(/Simulated: zone z3.*Survives the loss of zone z3/s);
     await page.locator('#failures option:checked', { hasText: 'Zone z3' }).waitFor({ state: 'attached' });
     await downLines.filter({ hasText: '10.1.3.1' }).first().waitFor();
     await part('Fail host h1').click();
-    await answered(/as down: zone z3 h1.*✕ A third of the data is offline.*33\.3 % of the requests fail/s);
+    await answered(/Simulated: zone z3 h1.*✕ A third of the data is offline.*33\.3 % of the requests fail/s);
     await page.locator('#failures option:checked', { hasText: 'z3 and h1' }).waitFor({ state: 'attached' });
     const frame = await (await page.locator('#frames iframe').elementHandle())?.contentFrame();
     assert.ok(frame);
@@ -172,14 +172,14 @@ export async function clicks(page: Page, tally: Tally): Promise<void> {
   });
   await tally.step('the keys bring parts back, the focus stays, and the last key wins', async () => {
     await page.keyboard.press('Enter');
-    await answered(/as down: zone z3(?! h1)/);
+    await answered(/Simulated: zone z3(?! h1)/);
     await part('Fail host h1').and(report(page).locator(':focus[aria-pressed=false]')).waitFor();
     for (const key of ['Space', 'Space', 'Space']) await page.keyboard.press(key);
-    await answered(/as down: zone z3 h1/);
+    await answered(/Simulated: zone z3 h1/);
     await part('Bring back zone z3').press('Enter');
-    await answered(/as down: h1/);
+    await answered(/Simulated: h1/);
     await page.keyboard.press('Enter');
-    await answered(/^(?!.*as down:)/s);
+    await answered(/^(?!.*Simulated:)/s);
     await part('Fail zone z1').and(report(page).locator(':focus')).waitFor();
     assert.equal(await downLines.count(), 0);
   });

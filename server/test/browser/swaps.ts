@@ -26,16 +26,16 @@ export async function swaps(page: Page, tally: Tally): Promise<void> {
     await part('host h2-1').waitFor();
     await report.locator('body').evaluate((body) => body.classList.add('first'));
     await part('zone z1').click();
-    await current(/as down:\s+zone z1/);
+    await current(/Simulated:\s+zone z1/);
     assert.equal(await report.locator('.course').evaluate(() => scrollY), 0);
-    for (const answer of [/as down:\s+zone z1\s+h2-2/, /as down:\s+zone z1(?!\s+h2-2)/]) {
+    for (const answer of [/Simulated:\s+zone z1\s+h2-2/, /as down:\s+zone z1(?!\s+h2-2)/]) {
       await report.locator('.regions [aria-label="Fail h2-2"]').click();
       await current(answer);
     }
     await part('host h2-1').evaluate((one) => one.scrollIntoView({ block: 'center' }));
     for (const [title, answer] of [
-      ['host h2-1', /as down:\s+zone z1\s+h2-1/],
-      ['host h2-1', /as down:\s+zone z1(?!\s+h2-1)/],
+      ['host h2-1', /Simulated:\s+zone z1\s+h2-1/],
+      ['host h2-1', /Simulated:\s+zone z1(?!\s+h2-1)/],
     ] as const) {
       const before = await part(title).boundingBox();
       await part(title).click();
@@ -55,7 +55,7 @@ export async function swaps(page: Page, tally: Tally): Promise<void> {
       for (let click = 0; click < 100; click++) zone.click();
     });
     await part(`host ${markup}`).click();
-    await current(/as down:\s+zone z1\s+<img/);
+    await current(/Simulated:\s+zone z1\s+<img/);
     assert.equal(await report.locator('[data-part-down]').count(), 2);
     assert.equal(await report.locator('img').count(), 0);
   });
@@ -75,7 +75,7 @@ export async function swaps(page: Page, tally: Tally): Promise<void> {
       await notice.filter({ hasText: /topology\.yaml, line \d+/ }).waitFor();
       await part(`host ${markup}`).click();
       await append('"');
-      await current(/as down:\s+zone z1(?!\s+<img)/);
+      await current(/Simulated:\s+zone z1(?!\s+<img)/);
       assert.equal(await notice.textContent(), '');
       assert.equal(await name.first().inputValue(), 'orders');
       await report.locator('.panel.open .command', { hasText: 'orders' }).first().waitFor();

@@ -201,6 +201,8 @@ describe('the drawing', () => {
       remarks: [],
       isBusy: false,
       isShared: false,
+      cutBy: [],
+      nodeIds: [[], []] as const,
     });
     assert.deepEqual(
       wiresOf([line(0, 2), line(0, 1), line(1, 2)]).map(({ from, to, lane }) => [from, to, lane]),

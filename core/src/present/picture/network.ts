@@ -1,12 +1,13 @@
 /** Puts the network model into a picture: the links, and for each column its leaders, its waits and the application. */
 
 import { maxListedSites } from '../../answers/network/site-waits';
+import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import { formatIn, type Language, tr, trAs } from '../../base/messages/message';
 import { printBandwidth, printShare, printWait } from '../../base/units/print';
 import type { Description } from '../../model/description/describe';
 import { type Distance, joins, type Link, linkName } from '../../model/network/links';
-import type { Site } from '../../model/network/sites';
+import { byName, isNamed, namesOf, nodesAt, type Site } from '../../model/network/sites';
 import { isServing, meanWaitsOf } from '../../model/network/waits';
 import type { Picture, PictureLine, PictureLink } from '../../model/results/picture/picture';
 import { instancesIn, type TopologyNode } from '../../model/results/picture/topology';
@@ -28,6 +29,7 @@ const maxJoinedSites = 4;
 export interface ColumnNetwork {
   /** Its share of the Regions' leaders. It is undefined if a site has stores in this column and in another. */
   readonly leaderShare: number | undefined;
+  readonly sites: readonly string[];
   readonly waits: readonly string[];
   readonly hasApplication: boolean;
 }
@@ -60,14 +62,17 @@ export function pictureNetworkOf(
   const places = new Map(sites.all.map((site) => [site, columnsAt(site)]));
   const storeColumns = leaders.map(({ site }) => columnsAt(site, 'tikv'));
   const hasWaits = sites.all.length > 1 && isServing(network);
-  const homeOf = (site: Site) => columnsAt(site, 'tidb')[0] ?? places.get(site)?.[0];
-  const homes = hasWaits ? servers.map(({ site }) => homeOf(site)) : [];
+  const homeBySite = new Map(
+    sites.all.map((site) => [site, columnsAt(site, 'tidb')[0] ?? places.get(site)?.[0]]),
+  );
+  const homes = hasWaits ? servers.map(({ site }) => homeBySite.get(site)) : [];
   const columnNetworks = nodesByColumn.map((nodes, index): ColumnNetwork => {
     const origins = servers.filter((_, at) => homes[at] === index);
     return {
       leaderShare: storeColumns.every(({ length }) => length === 1)
         ? sum(leaders.map(({ share }, at) => (storeColumns[at]?.[0] === index ? share : 0)))
         : undefined,
+      sites: sites.all.flatMap((site) => (homeBySite.get(site) === index ? site.name : [])),
       waits: origins.flatMap(({ site }) => {
         const { readMs, writeMs } = meanWaitsOf(network, [{ site, share: 1 }]);
         return [
@@ -95,6 +100,16 @@ export function pictureNetworkOf(
   };
 }
 
+/** Returns the names of the links whose ends contain those of this one. */
+function coveringNames({ ends }: Link): string[] {
+  const [ones = [], others = []] = ends.map((end) =>
+    end.flatMap(namesOf).filter((name) => end.every((site) => isNamed(site, name))),
+  );
+  return ones.flatMap((one) =>
+    others.map((other) => linkName({ between: byName(one, other) < 0 ? [one, other] : [other, one] })),
+  );
+}
+
 /** Returns lines if there are few sites, and each has columns of its own. Otherwise it returns the table. */
 function linksOf(
   described: Description,
@@ -102,7 +117,9 @@ function linksOf(
   language: Language,
 ): Pick<Picture, 'lines' | 'linkTable'> {
   const format = formatIn(language);
-  const { sites, links } = described.network;
+  const { sites, links, facts } = described.network;
+  const idsAt = remembered((site: Site) => nodesAt(facts.nodes, sites, site).map(({ id }) => id));
+  const idsIn = (end: readonly Site[]) => end.flatMap((site) => idsAt(site));
   // The traffic costs time, and a picture shows it only as the use of a bandwidth.
   const traffic = links.all().some(({ bandwidth }) => bandwidth !== undefined)
     ? linkTrafficOf(described.demand)
@@ -119,6 +136,8 @@ function linksOf(
       time: printWait(roundTripMs.mid).text,
       remarks: [...(isAssumed ? [format(messages.assumed)] : []), ...(load ? [load] : [])],
       isBusy: isBusyLink({ use }),
+      cutBy: [linkName(link), ...coveringNames(link)],
+      nodeIds: [idsIn(link.ends[0]), idsIn(link.ends[1])],
     };
   };
   const columnsOf = (some: readonly Site[]) => some.flatMap((site) => columnsBySite.get(site) ?? []);

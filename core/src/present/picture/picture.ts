@@ -71,6 +71,7 @@ export function pictureOf(
               : translate(messages[node.kind], language),
           remarks: remarks?.get(node) ?? [],
           isIgnored: ignored.has(node.level),
+          sites: network?.columns.get(node)?.sites ?? [],
           hasApplication: network?.columns.get(node)?.hasApplication ?? false,
           waits: network?.columns.get(node)?.waits ?? [],
           cells: isDense ? [group] : rows.map(({ key }) => inRow(group, key)),

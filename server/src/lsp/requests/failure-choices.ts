@@ -7,11 +7,11 @@ import type { Analysis } from '#core/check';
 import { type Cluster, clusterId } from '#core/input';
 import type { FailureMenu, MenuAnswer, MenuParams, MenuWord } from '../../protocol/failure-menu';
 import type { FailureChoice, Run } from '../../protocol/requests';
+import { failureKinds } from '../../report/course/failure-kinds';
 import { languageOf, type Session } from '../session';
 import { downParts } from '../work/down-parts';
 import { matchesIdOrName } from '../work/failure';
 import { fragmentOnlyProblem } from '../work/part-only';
-import { failureKinds } from './failure-kinds';
 import { domainsIn, failureParts, roleCounts } from './failure-parts';
 
 const messages: Readonly<Record<MenuWord, Template>> = {

@@ -3,11 +3,11 @@ import { scenarioIn } from '#core/check';
 import { type Cluster, clusterId, isDescribedIn } from '#core/input';
 import { isScenarioName, maxRelatedFiles, resolvePath, sameFolder } from '#core/workspace';
 import type { Run, ScenarioChoice, ScenariosAnswer, ScenariosParams } from '../../protocol/requests';
+import { failureKinds } from '../../report/course/failure-kinds';
 import { roleName } from '../../report/role-names';
 import type { OpenDocument } from '../documents/document';
 import { resolveUri } from '../documents/neighbours';
 import { languageOf, type Session } from '../session';
-import { failureKinds } from './failure-kinds';
 import { failureParts } from './failure-parts';
 import { choicesOfWriteScenarios } from './write-choices';
 

@@ -1,16 +1,29 @@
 import type { Cluster, Plan } from '#core/input';
-import { bucketPath, describeCluster, isBucket, partName, resolveFailure } from '#core/model';
+import {
+  bucketPath,
+  describeCluster,
+  isBucket,
+  linkName,
+  linkPath,
+  linksIn,
+  linkTitle,
+  partName,
+  resolveFailure,
+} from '#core/model';
 import type { Run } from '../../protocol/requests';
 import { failedParts } from '../../protocol/run-name';
-import type { DownPart } from '../../report/links';
+import type { ChosenFailure, DownPart } from '../../report/links';
 
 /**
- * Returns the parts that fail in a simulation, with their names and node ids. A part is a failure domain or TiFlash's
- * S3 bucket. A part that the cluster does not have gets no ids.
+ * Returns the parts that fail in a simulation, with their names and node ids. A part is a failure domain, a link or
+ * TiFlash's S3 bucket. The last two have their own path as their id. A part that the cluster does not have gets no ids.
  */
 export function downParts(cluster: Cluster, plan: Plan | undefined, run: Run): DownPart[] {
   const description = describeCluster(cluster, plan);
   return failedParts(run).map((path) => {
+    const parts = linksIn(description, path);
+    const [link] = parts.ok ? parts.result.links : [];
+    if (link) return { path, name: linkTitle(link.between), ids: [linkPath(link)], link: linkName(link) };
     const domains = resolveFailure(description, path);
     if (domains.ok && domains.result.some(isBucket)) return { path, name: partName(path), ids: [bucketPath] };
     const nodes = domains.ok ? domains.result.flatMap((domain) => domain.nodes) : [];
@@ -19,4 +32,13 @@ export function downParts(cluster: Cluster, plan: Plan | undefined, run: Run): D
     const name = partName(path, { withLevel, among: description.nodes });
     return { path, name, ids: nodes.map(({ id }) => id) };
   });
+}
+
+/** Returns what the line "Simulated: …" needs to know about a failure. */
+export function chosenFailure(cluster: Cluster, plan: Plan | undefined, run: Run): ChosenFailure {
+  return {
+    parts: downParts(cluster, plan, run),
+    how: run.how ?? 'crash',
+    knowsPdLeader: describeCluster(cluster, plan).network.facts.pdLeader !== undefined,
+  };
 }

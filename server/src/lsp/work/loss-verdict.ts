@@ -2,20 +2,26 @@ import { lossOutcome } from '#core/answers';
 import { rendered } from '#core/base';
 import type { Analysis } from '#core/check';
 import { withErrors } from '#core/check';
-import { type AnswerOutcome, describeCluster, resolveFailure, statusMarks } from '#core/model';
+import {
+  type AnswerOutcome,
+  describeCluster,
+  resolveFailure,
+  type SimulateResult,
+  statusMarks,
+} from '#core/model';
 import { unanswerable } from '#core/workspace';
 import type { LossVerdict } from '../../protocol/loss-verdict';
-import { failedParts } from '../../protocol/run-name';
+import { failedParts, isLink } from '../../protocol/run-name';
 import { clustersOfDocument } from './document-clusters';
-import { matchesIdOrName, type SimulationJobParams } from './failure';
+import { failure, matchesIdOrName, type SimulationJobParams } from './failure';
 
 /** Returns the verdict on a crash without simulating it, for the first cluster that has the failing domains. */
-// biome-ignore lint/correctness/useYield: Every background job is a generator, and this one has a single step.
 export function* lossVerdict(
   analysis: Analysis,
   params: SimulationJobParams,
 ): Generator<unknown, LossVerdict | undefined> {
   const { path, language } = params;
+  if (failedParts(params).some(isLink)) return yield* cutVerdict(analysis, params);
   for (const cluster of clustersOfDocument(analysis, path)) {
     if (cluster.fragment || !matchesIdOrName(cluster, params.cluster) || unanswerable(cluster, analysis))
       continue;
@@ -33,4 +39,15 @@ export function* lossVerdict(
       : { status, mark: statusMarks[status], headline };
   }
   return undefined;
+}
+
+/** Returns the verdict of the simulation itself, because a cut is simulated quickly. The report then finds it cached. */
+function* cutVerdict(
+  analysis: Analysis,
+  params: SimulationJobParams,
+): Generator<unknown, LossVerdict | undefined> {
+  const answer = yield* failure(analysis, { ...params, regions: true });
+  if (answer === undefined || 'problem' in answer) return undefined;
+  const { outcome }: SimulateResult = JSON.parse(answer.played);
+  return { status: outcome.status, mark: statusMarks[outcome.status], headline: outcome.headline };
 }

@@ -9,14 +9,14 @@ import type { ClusterReport, ReportData, SimulateResult } from '#core/model';
 import { filesAbout, planPath, proposalOf, withScenarioInstances } from '#core/workspace';
 import type { BrokenFile } from '../../protocol/report-page';
 import type { OutcomeLine, ReportTab, Shown } from '../../protocol/requests';
-import { takesDown } from '../../protocol/run-name';
+import { failsParts } from '../../protocol/run-name';
 import type { ProposedReport } from '../../report/compare/version';
 import { reportPage } from '../../report/page';
 import { version } from '../../version';
 import { toRange } from '../convert';
 import { messages } from '../messages';
 import { type DeployedFiles, deployedVersionOf } from './change';
-import { downParts } from './down-parts';
+import { chosenFailure } from './down-parts';
 import type { JobParams } from './job-params';
 import { LruCache } from './lru-cache';
 import { openTried, type Tried } from './proposal/tried';
@@ -131,10 +131,9 @@ export function* report(
       ? { ...one, simulations: [result], ...(comparedResult && { compared: comparedResult }) }
       : one;
   const { sentence, ok } = result.verdict;
-  // If the simulation stops processes, tell the page which parts of the cluster are down.
   const down =
-    requestedRuns && takesDown(requestedRuns)
-      ? downParts(cluster, simulated.plans.get(cluster), requestedRuns)
+    requestedRuns && failsParts(requestedRuns)
+      ? chosenFailure(cluster, simulated.plans.get(cluster), requestedRuns)
       : undefined;
   // The lines of a proposal are in no file, and its run must not be restored on today's cluster.
   if (proposed?.cluster)

@@ -2,6 +2,7 @@ import { judgingTakeDowns, type TakeDown } from '#core/answers';
 import type { Analysis } from '#core/check';
 import { describeCluster, resolveFailure } from '#core/model';
 import { unanswerable, unreadParts } from '#core/workspace';
+import { isLink } from '../../protocol/run-name';
 import { answerCacheKey, keptClusters } from './cache-key';
 import { clustersOfDocument } from './document-clusters';
 import { LruCache } from './lru-cache';
@@ -16,7 +17,10 @@ type TakeDownsByNodeId = ReadonlyMap<string, TakeDown>;
 
 const takeDownCache = new LruCache<TakeDownsByNodeId>(keptClusters);
 
-/** Returns whether each machine can be taken down now, by node id. Returns an empty map if a file was not fully read. */
+/**
+ * Returns whether each machine can be taken down now, by node id. Returns an empty map if a file was not fully read, or
+ * if a link is cut, because the answer would then overlook the cut.
+ */
 export function* takeDowns(
   analysis: Analysis,
   params: TakeDownsJobParams,
@@ -26,6 +30,7 @@ export function* takeDowns(
   if (cluster === undefined || cluster.fragment || cluster.kind === 'tiup-scale-out') return new Map();
   if (unanswerable(cluster, analysis) !== undefined || unreadParts(cluster, analysis).length > 0)
     return new Map();
+  if (fail.some(isLink)) return new Map();
   const plan = analysis.plans.get(cluster);
   return yield* takeDownCache.getOrCompute(answerCacheKey(cluster, plan, { language, fail }), () => {
     const description = describeCluster(cluster, plan);

@@ -33,6 +33,8 @@ export interface Moment {
   /** The index of the last step so far. `isStep` is true at that step's own time. */
   readonly step: number;
   readonly isStep: boolean;
+  /** True while the cut that the result describes is in effect. */
+  readonly isCut: boolean;
   /** The nearest position of the slider. */
   readonly stop: number;
   /** The remarks of each zone in the drawing. */
@@ -80,11 +82,15 @@ export function momentAt(
     if (lowSpaceRatio === undefined || store.isCapacityAssumed || (isInS3(store) && !isFull)) return;
     diskShareById.set(store.address, isFull ? 1 : (usedShareByStore[index] ?? 0));
   });
-  const idsByState = (['failed', 'outside', 'impaired'] as const).map((state) => ({
-    state,
+  // The nodes at the ends of a cut link run as before, and those behind a partition run too.
+  const ofNodes = absences.filter((absence) => !isOfNetwork(absence));
+  const idsByState: { state: NodeState; ids: ReadonlySet<string> }[] = [
+    { state: 'failed', ids: idsIn(ofNodes, 'failed', tMs) },
     // A node that joins later is also outside before the first event.
-    ids: idsIn(absences, state, state === 'outside' ? Math.max(0, tMs) : tMs),
-  }));
+    { state: 'outside', ids: idsIn(ofNodes, 'outside', Math.max(0, tMs)) },
+    { state: 'cutOff', ids: idsIn(absences.filter(isOfNetwork), 'failed', tMs) },
+    { state: 'impaired', ids: idsIn(ofNodes, 'impaired', tMs) },
+  ];
   // A node that was down before stays down, until the simulation brings it back.
   const returnedIds = new Set(absences.flatMap(({ id, toMs }) => (toMs !== null && toMs <= tMs ? id : [])));
   const stillDownIds = new Set(
@@ -111,6 +117,7 @@ export function momentAt(
     tMs,
     step: stepIndex,
     isStep: step?.tMs === tMs,
+    isCut: isCutAt(result, tMs),
     stop: tMs === beforeMs ? 0 : Math.round(axisPositionOf(stops, tMs) * (stops.length - 1)),
     remarks: picture.cities
       .flatMap(({ zones }) => zones)
@@ -130,6 +137,17 @@ export function momentAt(
       .map(({ id }) => (diskShareById.has(id) ? fillLevelOf(diskShareById.get(id) ?? 0).toString(36) : '-'))
       .join(''),
   };
+}
+
+/** Returns true if a node is absent only because links are cut. */
+export function isOfNetwork({ why }: SimulateResult['absences'][number]): boolean {
+  return why === 'cut' || why === 'partition';
+}
+
+function isCutAt({ cut, absences }: SimulateResult, tMs: number): boolean {
+  const cuts = absences.filter(isOfNetwork);
+  const hasEnded = cuts.length > 0 && cuts.every(({ toMs }) => toMs !== null && toMs <= tMs);
+  return cut !== undefined && tMs >= cut.fromMs && !hasEnded;
 }
 
 function tableAt(

@@ -20,9 +20,11 @@ import { FailureButtons } from '../choice';
 import type { View } from '../links';
 import { html, type Markup } from '../markup';
 import { part } from '../picture/grid';
-import type { Moment } from './moments';
+import { isOfNetwork, type Moment } from './moments';
 import { storyBlock } from './story';
 
+const cutOff = tr('cut off');
+const downOrCutOff = tr('down or cut off');
 const diskUse = tr('Disk used, %');
 
 /** The widths that the columns of the stores may need. The style sheet turns their names upright where the page has less. */
@@ -49,9 +51,22 @@ export function regionsBlock(
     (group) =>
       html`<colgroup class="stores">${group.stores.map(({ isDown }) => html`<col data-down="${String(isDown)}"/>`)}</colgroup>`,
   );
+  // The table has one mark for the replicas that do not count, so its name says why they do not.
+  const addresses = new Set(stores.map(({ address }) => address));
+  const absences = result.absences.filter(({ id, why }) => addresses.has(id) && why !== 'cut');
+  const isOnlyCutOff =
+    absences.length > 0 &&
+    absences.every(isOfNetwork) &&
+    stores.every(({ address, isDown }) => !isDown || absences.some(({ id }) => id === address));
+  const absentName = isOnlyCutOff
+    ? cutOff
+    : absences.some(isOfNetwork)
+      ? downOrCutOff
+      : replicaMarks.down.name;
+  const namedMarks = { ...replicaMarks, down: { ...replicaMarks.down, name: absentName } };
   const body = rows.map(({ share, fate, cells, up }, index) => {
     const marks = cells.map((mark) => {
-      const { shape, name } = mark ? replicaMarks[mark] : { shape: '', name: undefined };
+      const { shape, name } = mark ? namedMarks[mark] : { shape: '', name: undefined };
       return html`<td><i data-mark="${shape}"${name && html` role="img" aria-label="${format(name)}"`}></i></td>`;
     });
     return html`<tr><th scope="row"><label><input type="radio" class="unseen" name="${view.id}-region" value="${examples[index]?.kind}"${index === 0 ? html` checked` : undefined}/><b class="unit">${share}</b> ${fate}</label></th>${marks}<td data-up class="value ${up.status}">${up.text}</td></tr>`;
@@ -60,14 +75,14 @@ export function regionsBlock(
     figures.disks.length > 0
       ? html`<tfoot><tr><th scope="row">${format(diskUse)}</th>${figures.disks.map(([text, trend]) => html`<td data-disk="${trend}">${text}</td>`)}<td></td></tr></tfoot>`
       : undefined;
-  const legend = Object.values(replicaMarks).map(
+  const legend = Object.values(namedMarks).map(
     ({ shape, name }) =>
       html`<span class="unit"><i data-mark="${shape}" aria-hidden="true"></i>${format(name)}</span> `,
   );
   const neededPx = stores.reduce((sum, { name }) => sum + Math.max(24, 6.5 * columnsOf(name) + 4), 0);
   const hasShortNames = stores.every(({ name }) => columnsOf(name) <= 3);
   const needs = hasShortNames ? 0 : (storesWidthsPx.find((px) => px >= neededPx) ?? 'more');
-  return html`<figure class="regions topology" data-cluster="${cluster.id}"><div class="scrolls"><table data-needs="${needs}"><colgroup><col/></colgroup>${columns}<colgroup><col/></colgroup><thead>${headRows(groups, cluster.picture, buttons, view)}</thead><tbody>${body}</tbody>${disks}</table></div>${buttons.popup(cluster.id)}<figcaption>${legend}<span>${caption}</span></figcaption></figure>
+  return html`<figure class="regions topology${isOnlyCutOff ? ' cut-off' : ''}" data-cluster="${cluster.id}"><div class="scrolls"><table data-needs="${needs}"><colgroup><col/></colgroup>${columns}<colgroup><col/></colgroup><thead>${headRows(groups, cluster.picture, buttons, view)}</thead><tbody>${body}</tbody>${disks}</table></div>${buttons.popup(cluster.id)}<figcaption>${legend}<span>${caption}</span></figcaption></figure>
 ${examples.map((example) => storyBlock(example, tMs, result, cluster, view))}`;
 }
 

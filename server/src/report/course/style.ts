@@ -52,6 +52,8 @@ export const courseStyle = `
 ${uprightRules.join('\n')}
 col[data-down=true] { background: color-mix(in srgb, var(--red) 9%, var(--bg)); }
 .regions:not(.choosing) [data-down=true] .name, .regions.choosing [aria-pressed=true] { color: color-mix(in srgb, var(--red) 80%, var(--fg)); text-decoration: line-through; }
+.cut-off col[data-down=true] { background: color-mix(in srgb, var(--yellow) 11%, var(--bg)); }
+.regions.cut-off:not(.choosing) [data-down=true] .name { color: var(--fg); text-decoration: none; }
 .regions tbody tr { height: 30px; }
 .regions tbody :is(tr, label) { cursor: pointer; }
 .regions tbody tr:hover th { color: var(--link); }
@@ -65,6 +67,7 @@ ${mark('leader')} { background: var(--blue); }
 ${mark('follower')} { background: color-mix(in srgb, var(--blue) 40%, var(--bg)); box-shadow: inset 0 0 0 1.5px var(--blue); scale: .7; }
 ${mark('rebuilt')} { background: var(--green); font-size: 13px; line-height: 16px; }
 ${mark('down')} { color: var(--red); font-size: 13px; }
+.cut-off ${mark('down')} { color: var(--yellow); }
 .regions figcaption { font-size: 11.5px; }
 .regions figcaption > span { display: inline-block; }
 .regions figcaption .unit { margin-right: 3px; }

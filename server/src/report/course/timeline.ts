@@ -6,9 +6,11 @@ import {
   type ClusterReport,
   componentNames,
   hasKnownDisks,
+  idsIn,
   instancesIn,
   type SimulateResult,
 } from '#core/model';
+import { cutLinksIn, reachesByZone } from '#core/present';
 import { lineChart, type Tick } from '../chart';
 import {
   allCurves,
@@ -25,7 +27,7 @@ import { html, type Markup } from '../markup';
 import { type DrawingAppearance, nodeStates } from '../picture/appearance';
 import { axisPositionOf, eventTicks, pointsOf, sliderStopsOf } from '../time-axis';
 import { writeCharts } from '../write-charts';
-import { type Moment, momentAt } from './moments';
+import { isOfNetwork, type Moment, momentAt } from './moments';
 import { regionsBlock } from './regions';
 import { openingTime, stepRow } from './steps';
 
@@ -65,7 +67,7 @@ export function timeline(
   const moments = times.map((tMs) => momentAt(tMs, result, axis, cluster, language));
   const opening = momentAt(openingTime(result), result, axis, cluster, language);
   const table = regionsBlock(result, opening, cluster, view);
-  const picture = drawing(cluster, moments, opening, view);
+  const picture = drawing(cluster, result, moments, opening, view);
   const chart = curveChart(result, curves, stops, opening, language);
   const written = writeCharts(result, stops, language);
   // The picture that shows what the run is about comes first: a failure, a disk that fills, or the writes.
@@ -76,7 +78,13 @@ export function timeline(
       : isAboutDisks
         ? [chart, picture, written]
         : [written, chart, picture];
-  return html`<div class="timeline${writes && ' written'}" data-moments="${JSON.stringify(moments)}" data-opening="${times.indexOf(opening.tMs)}">${stepRow(result, opening, language)}${table}${notes}${table ? [next, pictures] : [pictures, next]}</div>`;
+  // The answer to a cut link is in the drawing.
+  const parts = table
+    ? [table, notes, next, pictures]
+    : result.cut
+      ? [picture, next, notes, chart, written]
+      : [notes, pictures, next];
+  return html`<div class="timeline${writes && ' written'}"${opening.isCut ? html` data-cut=""` : undefined} data-moments="${JSON.stringify(moments)}" data-opening="${times.indexOf(opening.tMs)}">${stepRow(result, opening, language)}${parts}</div>`;
 }
 
 /**
@@ -169,6 +177,7 @@ function curveChart(
 
 function drawing(
   { id, picture, survive }: ClusterReport,
+  { cut, absences }: SimulateResult,
   moments: readonly Moment[],
   opening: Moment,
   view: View,
@@ -179,6 +188,18 @@ function drawing(
   const appearance: DrawingAppearance = {
     title: html`${formatIn(view.language)(messages.cluster)} · <span data-time>${opening.time}</span>`,
     remarksOf: (zone) => opening.remarks[zones.findIndex(({ node }) => node === zone.node)],
+    cutLinks:
+      cut &&
+      cutLinksIn(
+        picture,
+        cut,
+        idsIn(
+          absences.filter((one) => !isOfNetwork(one)),
+          'failed',
+          cut.fromMs,
+        ),
+      ),
+    reaches: cut && reachesByZone(picture, cut),
     // In `states`, the state of the S3 bucket follows those of the instances.
     bucketState: opening.states[instances.length],
     // `fills` has one base-36 digit for each instance, or `-` if its disk usage is unknown.

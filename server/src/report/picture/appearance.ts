@@ -1,11 +1,11 @@
 /** Defines what a tab adds to the picture of a cluster: the states of the nodes, the fill of the disks, and buttons. */
 
-import type { PictureZone, TopologyInstance, TopologyNode } from '#core/model';
+import type { PictureZone, SiteReach, TopologyInstance, TopologyNode } from '#core/model';
 import type { FailureButtons } from '../choice';
 import type { Markup } from '../markup';
 
 /** The states that a drawing shows. `low` means that the store runs but is low on space, so PD adds no data to it. */
-export const nodeStates = ['failed', 'impaired', 'outside', 'low'] as const;
+export const nodeStates = ['failed', 'cutOff', 'impaired', 'outside', 'low'] as const;
 
 export type NodeState = (typeof nodeStates)[number];
 
@@ -36,6 +36,10 @@ export interface DrawingAppearance {
   readonly extrasOf?: (zone: TopologyNode) => ZoneExtras | undefined;
   /** Returns the attributes that make a text of the picture a button. */
   readonly buttonOf?: (text: PictureText) => Markup | undefined;
+  /** The names of the links that are cut. */
+  readonly cutLinks?: ReadonlySet<string> | undefined;
+  /** What the TiDB of each zone can do while the network is cut. */
+  readonly reaches?: ReadonlyMap<TopologyNode, readonly SiteReach[]> | undefined;
   /** The heading, in place of the default one. */
   readonly title?: Markup;
   readonly bucketState?: NodeState | undefined;

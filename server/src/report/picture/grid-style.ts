@@ -48,6 +48,7 @@ function gridRules(first: number, last: number, widthPx: number): string {
  * The layout of the architecture picture, `.cards`. It is `.named`, or has `.many` machines without names.
  * - `.region` is a city, `.card` a zone, and `.rows` the machines of one role in it. `.heads` names the roles.
  * - `.client` is the application, and `.storage` holds the bucket. `.wire` is a link, and `.trips` the table of links.
+ * - `.severed` is a link that is cut, and `.effects` says what a zone's TiDB can then do. Both show in `[data-cut]`.
  * - Without room for the grid, the zones wrap, each cell names its role, and each link its ends.
  */
 export const gridStyle = `
@@ -74,6 +75,15 @@ ${countRules}
 .trips :is(th, td) { padding: 1px 12px 1px 0; }
 .trips .ends { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
 .waits { display: flex; flex-wrap: wrap; gap: 0 8px; align-content: start; color: var(--faint); font-size: 11.5px; line-height: 1.35; }
+.effects { padding: 2px 0; font-size: 12px; font-weight: 600; line-height: 1.3; }
+.timeline:not([data-cut]) .effects { visibility: hidden; }
+.timeline:not([data-cut]) .if-cut, [data-cut] .if-whole { display: none; }
+.if-cut { font-weight: 650; }
+.topology .remark { min-height: 24px; margin-block: -2px; line-height: inherit; }
+.topology .wire > span:has(.remark:hover) { border-color: var(--link); }
+.topology .trips .remark { margin: 0; }
+.topology .trips .remark:hover { color: var(--link); }
+[data-cut] .topology:not(.choosing) .wire.severed, .choosing .wire:has([aria-pressed=true]) { border-color: var(--red); border-style: dashed; & > span { border-color: var(--red); } }
 .waits.used { color: var(--fg); }
 .card { flex: 1 1 112px; min-width: 0; padding: 2px clamp(4px, 1cqw, 10px) 4px; border: 1px solid var(--edge); border-radius: 8px; background: var(--bg); }
 .card.unplaced { border: 1px dashed var(--faint); }

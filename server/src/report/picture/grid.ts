@@ -1,6 +1,6 @@
 /** Writes a `Picture` as HTML. The style sheet lays it out as a grid, or lets its zones wrap where that does not fit. */
 
-import { punctuation, withTerms } from '#core/base';
+import { punctuation, trAs, translate, withTerms } from '#core/base';
 import {
   bucketPath,
   instancesIn,
@@ -11,6 +11,7 @@ import {
   type PictureMachine,
   type PictureZone,
   partName,
+  statusMarks,
   type TopologyInstance,
   type TopologyNode,
 } from '#core/model';
@@ -23,6 +24,8 @@ import { middleStep, stepsPerColumn, wiresOf } from './wires';
 
 /** The most columns that a grid has. */
 export const maxColumns = 8;
+
+const cutWord = trAs('a link', 'cut');
 
 interface Context extends DrawingAppearance, View {
   readonly picture: Picture;
@@ -42,7 +45,9 @@ export function drawPicture(
   const nodeNumbers = new Map(instancesIn(topology).map((one, index) => [one, index]));
   const context = { ...appearance, ...view, picture, buttons, nodeNumbers };
   const zones = cities.flatMap((city) => city.zones);
-  const rowCount = rows.length + Number(zones.some(({ waits }) => waits.length > 0));
+  const rowCount =
+    rows.length +
+    Number(zones.some(({ node, waits }) => waits.length > 0 || appearance.reaches?.get(node)?.length));
   const heads = rows.map(
     ({ key, title, lines }) =>
       html`<p><b>${remarkOf({ kind: 'role', subject: key }, title, context)}</b>${lines.map((line) => html` <small>${line}</small>`)}</p>`,
@@ -72,7 +77,7 @@ function client(zones: readonly PictureZone[], context: Context): Markup | undef
 function lines(context: Context): Markup | undefined {
   const wires = wiresOf(context.picture.lines).map(
     ({ line, from, to, lane }) =>
-      html`<p class="wire${line.isShared ? ' shared' : ''}" data-from="${from}" data-to="${to}" data-lane="${lane}"><span>${linkText(line, context)}</span></p>`,
+      html`<p class="wire${line.isShared ? ' shared' : ''}${context.cutLinks?.has(line.name) ? ' severed' : ''}" data-from="${from}" data-to="${to}" data-lane="${lane}"><span>${linkText(line, context)}</span></p>`,
   );
   return wires.length === 0 ? undefined : html`<div class="wires">${wires}</div>`;
 }
@@ -92,7 +97,12 @@ function linkTable(context: Context): Markup | undefined {
 
 function linkText({ name, title, time, remarks, isBusy }: PictureLink, context: Context): Markup | string {
   const mark = isBusy ? html`<span class="value warning">▲</span> ` : undefined;
-  const text = html`${mark}<span class="ends">${title} </span><span class="unit">${time}</span>${remarks.map((remark) => html` <small>${remark}</small>`)}`;
+  const figures = html`<span class="unit">${time}</span>${remarks.map((remark) => html` <small>${remark}</small>`)}`;
+  const ends = html`<span class="ends">${title} </span>`;
+  // The style sheet shows one of the two texts, depending on the moment of the simulation.
+  const text = context.cutLinks?.has(name)
+    ? html`${ends}<span class="if-cut value failed">${statusMarks.failed} ${translate(cutWord, context.language)}</span><span class="if-whole">${figures}</span>`
+    : html`${mark}${ends}${figures}`;
   return remarkOf({ kind: 'link', subject: name }, text, context);
 }
 
@@ -115,7 +125,16 @@ function card(zone: PictureZone, context: Context): Markup {
     waits.length > 0
       ? html`<div class="waits${hasApplication ? ' used' : ''}">${waits.map((text) => html`<span>${text}</span> `)}</div>`
       : undefined;
-  return html`<div class="card${node.kind === 'unplaced' || node.kind === 'unscheduled' ? ' unplaced' : ''}${isIgnored ? ' ignored' : ''}"${attributes}>${title}${contents}${foot}</div>`;
+  return html`<div class="card${node.kind === 'unplaced' || node.kind === 'unscheduled' ? ' unplaced' : ''}${isIgnored ? ' ignored' : ''}"${attributes}>${title}${contents}${foot ?? effects(zone, context)}</div>`;
+}
+
+/** Returns what the zone's TiDB can do while the network is cut. A zone names its sites unless it is one. */
+function effects({ node, sites }: PictureZone, { reaches }: Context): Markup | undefined {
+  const lines = reaches?.get(node)?.map(({ site, status, effect }) => {
+    const name = site === '' || (sites.length === 1 && sites[0] === site) ? undefined : html`<b>${site}</b> `;
+    return html`<p class="value ${status}">${statusMarks[status]} ${name}${effect}</p>`;
+  });
+  return lines?.length ? html`<div class="effects">${lines}</div>` : undefined;
 }
 
 function group({ racks, machines }: MachineGroup, context: Context): Markup {

@@ -26,7 +26,7 @@ describe('language server: several parts down, and saved as a scenario', () => {
     assert.deepEqual([listed.ok, listed.sentence, listed.lines], [false, joined.sentence, joined.lines]);
     assert.match(
       listed.html,
-      /class="down">Simulated as down: <button[^>]*>zone z2<\/button> <button[^>]*>h7</,
+      /class="down">Simulated: <button[^>]*>zone z2<\/button> <button[^>]*>h7</,
     );
     assert.match((await simulate([])).problem ?? '', /Say what fails/);
   });

@@ -53,6 +53,8 @@ export interface PictureZone {
   readonly remarks: readonly string[];
   /** True if PD ignores the zone when it places replicas. */
   readonly isIgnored: boolean;
+  /** The names of the sites that it stands for. */
+  readonly sites: readonly string[];
   /** True if the application uses a TiDB in it. */
   readonly hasApplication: boolean;
   /** What a read and a write from its TiDB wait on the network. Empty in a cluster with one site. */
@@ -70,6 +72,10 @@ export interface PictureLink {
   /** Whether the round trip is assumed, and the use or the bandwidth. */
   readonly remarks: readonly string[];
   readonly isBusy: boolean;
+  /** The names of the links whose cut includes this one: its own, and those that end at its regions. */
+  readonly cutBy: readonly string[];
+  /** The ids of the nodes at each end. */
+  readonly nodeIds: readonly [readonly string[], readonly string[]];
 }
 
 /** The table that replaces the lines. Each site has its links to the sites before it. */
