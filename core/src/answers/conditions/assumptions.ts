@@ -4,7 +4,7 @@
  * that" in a verdict. An assumption without a clause is not shown.
  */
 
-import type { Role } from '../../base/facts/roles';
+import { type Role, roleName } from '../../base/facts/roles';
 import { message, type Template, tr } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
 import { find } from '../../base/text/tree/walk';
@@ -28,6 +28,7 @@ const messages = {
   ownNodes: tr('each Pod has a Node of its own'),
   guessedNodes: tr('each Pod runs on the Node that is guessed for it'),
   bySubnet: tr('the zones follow the subnets'),
+  anySite: tr('{roles} may be at any site'),
   leaving: tr('the stores with `offline: true` are leaving'),
   roundRobinZones: tr('the Pods are spread over the zones round-robin'),
   equalDisks: tr('all TiKV disks have the same size'),
@@ -137,6 +138,18 @@ export function scaleInAssumptions(today: Description, removed: readonly Instanc
     source: podsSource,
   });
   return setsShrinkingByGuess(today, removed).length > 0 ? [{ sources: ['hosts'], clause }] : [];
+}
+
+/** Returns the assumption about the sites of the nodes of these roles, for which no file gives one. */
+export function siteAssumption(cluster: Description, roles: readonly Role[]): Assumption {
+  const { facts, sites } = cluster.network;
+  const unplaced = roles.filter((role) =>
+    facts.nodes.some((node) => node.role === role && sites.of(node).length > 1),
+  );
+  const guessed = locationAssumption(cluster);
+  if (unplaced.length === 0) return guessed;
+  const clause = message(messages.anySite, { roles: listOf(unplaced.map(roleName)) });
+  return { ...guessed, clause: message(messages.withSource, { clause, source: guessed.sources.join() }) };
 }
 
 /** Returns the assumption about the locations of nodes, with the plan key that would state them. */

@@ -126,7 +126,7 @@ function lossWords(reach: Reach, origin: Origin, seat: PdSeat | undefined, offli
         : message(messages.orMore, {
             share: localized((language) => asClause(render(shareName(failing.low), language))),
           }),
-    cause: message(cause, { share: printShare(share) }),
+    cause: message(cause, { share: printShare(share, 'rough') }),
     errors: [errors.region, ...more],
   });
   if (leaders > 0) return part('leaders', messages.leaders, leaders, errors.schema);

@@ -4,6 +4,7 @@
  */
 
 import { sum } from '../../base/collections/sum';
+import { majority } from '../../base/facts/majority';
 import { localized, type Message, message, type Template, tr } from '../../base/messages/message';
 import { abbreviatedList } from '../../base/messages/name-lists';
 import { paragraph } from '../../base/messages/punctuation';
@@ -64,6 +65,7 @@ const messages = {
   holdsMany: tr('Without {parts}, the Regions of that data have no quorum.'),
   noQuorum: tr('Its Regions have no quorum.'),
   pd: tr('Without {parts}, PD has {left} of its {count} members and gives out no timestamps.'),
+  pdCut: tr('No PD member reaches a majority of the {count} members, so PD gives out no timestamps.'),
   tidb: tr('Without {parts}, no TiDB server takes connections.'),
   tiproxy: tr('Without {parts}, no TiProxy takes connections.'),
   alsoQuorums: tr('{share} of the Regions have no quorum either.'),
@@ -213,8 +215,14 @@ function causeSentences(ending: Ending, { what, period }: Stretch): Message[] {
     left: numberName(serving.filter(isOfRole).length),
     count: numberName(members.filter(isOfRole).length),
   };
+  const isPdCut =
+    what === 'pd' && serving.filter(isOfRole).length >= majority(members.filter(isOfRole).length);
   return [
-    ...(parts.length === 0 ? [] : [message(messages[what], args)]),
+    ...(isPdCut
+      ? [message(messages.pdCut, args)]
+      : parts.length === 0
+        ? []
+        : [message(messages[what], args)]),
     ...(noQuorum > 0 ? [message(messages.alsoQuorums, { share: printShare(noQuorum) })] : []),
     ...lossSentences,
   ];

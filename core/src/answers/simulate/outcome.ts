@@ -30,7 +30,7 @@ import { statesOf, undecidedRoles } from './after-simulation';
 import type { Ending } from './ending';
 import { missedHeadline } from './expectations';
 import type { WritesHeadline } from './growth';
-import { cutTrouble, failsOnlyByGuess } from './network/cut';
+import { cutTrouble, failsOnlyByGuess, siteAssumptions } from './network/cut';
 import { outageHeadline } from './outage';
 import { recoveryHeadline } from './recovery';
 import { writesHeadline } from './writes';
@@ -295,7 +295,7 @@ function requestCheck(ending: Ending, result: SimulationFigures, lossConditions:
     (!stopsService(lastPeriod.service) || outageNow(ending.script.start)?.lacksZones);
   const byCut = lastPeriod.behindCut && cutTrouble(lastPeriod.reach, cut, downtimeHeadline(result));
   if (byCut && (byCut.status === 'failed' || recoveredMs !== null || failsOnlyByGuess(ending, cut)))
-    return { what: 'requests', trouble: byCut };
+    return { what: 'requests', trouble: byCut, rests: siteAssumptions(ending) };
   if (recoveredMs === null && !mayBeArtefact) {
     const share = printShare(errors.at(-1)?.share ?? 1);
     return { what: 'requests', trouble: trouble('failed', message(messages.failing, { share })) };

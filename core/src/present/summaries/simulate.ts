@@ -314,7 +314,7 @@ function repairValue(result: SimulateResult, language: Language): Value | undefi
     const isPartial = block === 'impossible' && repair?.bytes && shareWithoutQuorumAtEnd(result) > 0;
     const text = isPartial
       ? format(messages.partial)
-      : blockedRepair(block, result.failure.split(','), language, isOfTiflash);
+      : blockedRepair(block, result.cut?.domains ?? result.failure.split(','), language, isOfTiflash);
     return {
       text,
       status: block === 'impossible' && result.outcome.status === 'failed' ? 'failed' : status,

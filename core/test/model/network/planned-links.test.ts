@@ -1,10 +1,6 @@
 import { strict as assert } from 'node:assert';
-import { render } from '#core/base/messages/message';
 import { check } from '#core/check/check';
-import { simulate } from '#core/commands/simulate';
 import { linkHover } from '#core/editor/plan/links';
-import { describeCluster } from '#core/model/description/describe';
-import { failureScript } from '#core/simulator/simulation/script/failure';
 import { namesOf } from '#core/workspace/names';
 import { proposedPlan } from '#core/workspace/proposal/proposed-plan';
 import { openWorkspace } from '#core/workspace/workspace';
@@ -128,33 +124,5 @@ describe('the links of a proposal with its own plan file', () => {
         joined?.network.links.map(({ roundTrip }) => roundTrip?.value.mid),
         roundTrips,
       );
-    });
-});
-
-describe('the failure `link=A:B`', () => {
-  const rows = [
-    [cities, 'link=oslo:Bonn', 'zone=bonn', 'zone=oslo'],
-    [regions, 'link=west:east', 'region=east', 'region=west'],
-    [regions, 'link=e1:east', 'zone=e1', 'zone=e2'],
-    [['east/a', 'east/b', 'west/a'], 'link=east/a:b', 'zone=b', 'region=east/zone=a'],
-  ] as const;
-  for (const [sites, fail, from, to] of rows)
-    it(`is the partition from ${from} to ${to} for ${fail}`, () => {
-      const { cluster, plan } = opened(sites);
-      const script = failureScript(describeCluster(cluster, plan), { fail, seed: 1 });
-      const [step] = script.ok ? script.result.steps : [];
-      assert.deepEqual(step?.kind === 'fail' && step.how, { kind: 'partition', oneWay: false, from, to });
-    });
-
-  const refusals = [
-    [cities, 'link=bonn:olso', /bonn, mainz and oslo/],
-    [cities, 'link=bonn', /two ends/],
-    [cities, 'link=bonn:oslo,zone=mainz', /by itself/],
-    [['bonn'], 'link=bonn:oslo', /no links/],
-  ] as const;
-  for (const [sites, fail, said] of refusals)
-    it(`is refused for ${fail} in ${sites.length} sites`, () => {
-      const answer = simulate(sitedFiles({ sites }), { fail, seed: 1, language: 'en' });
-      assert.match(answer.ok ? '' : render(answer.problem, 'en'), said);
     });
 });

@@ -2,9 +2,12 @@ import { strict as assert } from 'node:assert';
 import { play } from './play';
 
 describe('what clients see', () => {
-  it('2/9 of the requests fail if two of three TiDB each cannot reach a third of the leaders', () => {
+  it('the mean share of failing requests behind a cut is that over the places of PD’s leader', () => {
     const { errors } = play(['0 s, fail: zone=z1, how: { partition: { to: zone=z2 } }']).client;
-    assert.equal(errors.at(-1)?.share.toFixed(2), (2 / 9).toFixed(2));
+    // A TiDB at an end loses a third of the leaders. In a third of the cases it also loses the schema, and with it the
+    // other writes. In a third of the cases it loses PD's leader, and with it everything.
+    const withPd = 1 / 3 + (1 / 3) * 0.2 * (2 / 3);
+    assert.equal(errors.at(-1)?.share.toFixed(2), ((2 / 3) * (1 / 3 + (2 / 3) * withPd)).toFixed(2));
   });
 
   const rows = [

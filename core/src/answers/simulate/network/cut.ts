@@ -9,7 +9,8 @@ import { linkName } from '../../../model/network/links';
 import { isCutAffecting, type Reach, reachStatus } from '../../../model/network/reach';
 import type { CutResult } from '../../../model/results/network/cut-result';
 import { stopsService } from '../../../model/results/service';
-import { type Trouble, trouble } from '../../../model/results/verdict';
+import { type Assumption, type Trouble, trouble } from '../../../model/results/verdict';
+import { siteAssumption } from '../../conditions/assumptions';
 import { ifBySubnet } from '../../conditions/likely';
 import { alsoFailing, siteReachesOf } from '../../network/site-reach';
 import type { Ending } from '../ending';
@@ -30,6 +31,7 @@ const messages = {
     ...tr('Some queries from {sites} fail until you act'),
     short: tr('Some queries fail until you act'),
   },
+  probablyReturns: tr('Service probably returns by itself'),
   unnamed: tr('Some queries fail until you act'),
   unlocated: {
     ...tr('Cannot tell: the location of {roles} is unknown'),
@@ -54,6 +56,7 @@ export function cutResultOf({ stage, failures, script }: Ending): Unrendered<Cut
   return {
     title: cutTitle(failures, script.cluster.nodes),
     links: [...new Set(lasting.flatMap(({ failure }) => failure.links?.map(linkName) ?? []))],
+    domains: last.domains.map(({ path }) => path),
     cutOff: [...reach.situation.cutOff],
     fromMs: Math.max(0, ...lasting.map(({ fromMs }) => fromMs)),
     status,
@@ -116,7 +119,7 @@ export function cutTrouble(
   if (reach.failing.high > 0 && names.length > 0 && (isAllGuessed || reach.failing.low > 0))
     return trouble('unknown', message(messages.probablyFail, args));
   return isAllGuessed && reach.failing.high === 0 && sites.all.length > 1
-    ? trouble('unknown', ifBySubnet(okHeadline))
+    ? trouble('unknown', ifBySubnet(okHeadline), message(messages.probablyReturns))
     : trouble('unknown', message(messages.unlocated, { roles: listOf(reach.uncertainRoles.map(roleName)) }));
 }
 
@@ -129,4 +132,10 @@ export function failsOnlyByGuess(
   return (
     cut?.status === 'unknown' && behindCut !== undefined && !stopsService(service) && refused + unsynced === 0
   );
+}
+
+/** Returns what the answer on a cut assumes about the nodes whose site no file gives. */
+export function siteAssumptions({ script, lastPeriod }: Ending): Assumption[] {
+  const roles = lastPeriod.reach?.uncertainRoles ?? [];
+  return roles.length === 0 ? [] : [siteAssumption(script.start, roles)];
 }

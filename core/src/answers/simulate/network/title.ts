@@ -11,6 +11,7 @@ const messages = {
   fails: [tr('{failure} fails'), tr('{failure} fail')],
   cutOff: [tr('{failure} is cut off'), tr('{failure} are cut off')],
   link: [tr('the link {failure} is cut'), tr('the links {failure} are cut')],
+  so: tr('{cause}, so {effect}'),
 } as const;
 
 /** Returns the failures as `--fail` takes them. */
@@ -28,19 +29,23 @@ export function cutTitle(failures: readonly Failure[], among: readonly Node[]): 
   const partitions = failures.filter(({ how }) => how.kind === 'partition');
   const clause = ([one, several]: readonly [Template, Template], all: readonly string[]) => {
     const names = [...new Set(all)];
-    return names.length === 0 ? [] : message(names.length === 1 ? one : several, { failure: listOf(names) });
+    return names.length === 0
+      ? []
+      : [message(names.length === 1 ? one : several, { failure: listOf(names) })];
   };
   const namesOf = (some: readonly Failure[]) => some.flatMap((failure) => failureNames(failure, among));
-  return listOf(
-    [
-      clause(messages.fails, namesOf(failures.filter((failure) => !partitions.includes(failure)))),
-      clause(
-        messages.link,
-        partitions.flatMap((failure) => cutNames(failure, among)),
-      ),
-      clause(messages.cutOff, namesOf(partitions.filter(({ cut }) => cut === undefined))),
-    ].flat(),
+  const links = clause(
+    messages.link,
+    partitions.flatMap((failure) => cutNames(failure, among)),
   );
+  const splits = partitions.filter(({ cut }) => cut === undefined);
+  const cutOff = clause(messages.cutOff, namesOf(splits));
+  const others = clause(messages.fails, namesOf(failures.filter((failure) => !partitions.includes(failure))));
+  const isConsequence = splits.length > 0 && splits.every((failure) => failure.links);
+  const network = isConsequence
+    ? [message(messages.so, { cause: listOf(links), effect: listOf(cutOff) })]
+    : [...links, ...cutOff];
+  return listOf([...others, ...network]);
 }
 
 /** Returns the names of the links that a failure cuts. A scenario may cut between any two sides. */

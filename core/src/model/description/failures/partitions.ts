@@ -115,9 +115,13 @@ export function sideOfSites(layout: LinkedLayout, some: readonly Site[]): Side {
 
 /**
  * Returns the sites that have no way to the rest once these links are cut, not even through a third site. The rest is
- * the group of sites that continues.
+ * the group of sites that continues. With `likely`, guessed zones count for that choice.
  */
-export function sitesCutOffBy(layout: LinkedLayout, links: readonly Link[]): Site[] {
+export function sitesCutOffBy(
+  layout: LinkedLayout,
+  links: readonly Link[],
+  zones: 'known' | 'likely' = 'known',
+): Site[] {
   const { all } = layout.network.sites;
   const isCut = (one: Site, other: Site) => links.some((link) => joins({ ends: endsOf(link) }, one, other));
   const groups: Site[][] = [];
@@ -129,7 +133,9 @@ export function sitesCutOffBy(layout: LinkedLayout, links: readonly Link[]): Sit
     groups.push(group);
   }
   if (groups.length === 1) return [];
-  const sides = groups.map((group) => sideOfSites(layout, group));
+  const sides = groups.map((group) =>
+    sideOfSites(layout, group).map((one) => (zones === 'likely' ? asLikely(one) : one)),
+  );
   const continuing = groups[continuingSide(layout, sides)] ?? [];
   return all.filter((site) => !continuing.includes(site));
 }
@@ -137,12 +143,13 @@ export function sitesCutOffBy(layout: LinkedLayout, links: readonly Link[]): Sit
 /**
  * Returns the index of the side that continues when the cluster is split. Nothing is served without PD's timestamps,
  * so that is the side with PD's majority, provided that it has stores. Otherwise it is the side with the most stores,
- * and the first of those. Guessed zones count, so that the same side continues with and without the guess.
+ * and the first of those.
  */
 export function continuingSide({ nodes }: Layout, sides: readonly Side[]): number {
   const countOf = (some: readonly Node[], wanted: Node['role']) =>
     some.filter(({ role }) => role === wanted).length;
-  const scores = sides.map(likelyNodesIn).map((there) => {
+  const scores = sides.map((side) => {
+    const there = [...new Set(side.flatMap((domain) => domain.nodes))];
     const stores = countOf(there, 'tikv');
     return stores > 0 && countOf(there, 'pd') >= majority(countOf(nodes, 'pd')) ? Infinity : stores;
   });
@@ -169,8 +176,9 @@ export function namedParts(layout: Layout, unnamed: FailedDomain): Side {
   const left = new Set(unnamed.nodes);
   return listDomains(layout).flatMap(({ path, nodes }) => {
     if (!nodes.every((node) => left.has(node))) return [];
-    for (const node of nodes) left.delete(node);
     const resolved = resolveFailure(layout, path);
-    return resolved.ok ? resolved.result : [];
+    const domains = resolved.ok ? resolved.result : [];
+    for (const node of likelyNodesIn(domains)) left.delete(node);
+    return domains;
   });
 }

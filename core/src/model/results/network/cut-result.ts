@@ -49,6 +49,8 @@ export interface CutResult {
   readonly title: Words;
   /** The links that the user has cut, such as `east:west`. */
   readonly links: readonly string[];
+  /** The failure domains that do not respond, such as `zone=z3`. Of a partition, that is the side that does not continue. */
+  readonly domains: readonly string[];
   /** The ids of the nodes that run, but are cut off from the majority. */
   readonly cutOff: readonly string[];
   /** The time at which this state begins. */

@@ -17,7 +17,7 @@ const messages = {
   withError: tr('{what}: error {error}.'),
   plain: tr('{what}.'),
   worst: tr('PD’s leader is unknown, so this is the worst case: {site}. Choose with --pd-leader.'),
-  known: tr('PD’s leader is in {site}. If it moves, other sites lose it.'),
+  known: tr('This holds while PD’s leader is in {site}.'),
   schema: tr('A TiDB that cannot reach the schema’s Region refuses all writes: error 8027.'),
   noRoute: tr('Assumes that the network finds no other route.'),
 };

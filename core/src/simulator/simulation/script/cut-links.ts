@@ -44,7 +44,9 @@ export class CutLinks {
     const isCovered = ({ ends }: Link) => ends.some((end) => end.every((site) => cutOff.includes(site)));
     const isActive = (subject: string) => this.active.some((failure) => failure.subject === subject);
     const wanted = [
-      ...(cutOff.length === 0 ? [] : [partitionBy(layout, links.filter(isCovered), cutOff)]),
+      ...(cutOff.length === 0
+        ? []
+        : [partitionBy(layout, links.filter(isCovered), cutOff, sitesCutOffBy(layout, links, 'likely'))]),
       ...links.flatMap((link) => (isCovered(link) && !isActive(linkPath(link)) ? [] : cutStep(layout, link))),
     ];
     const begun = wanted.filter(({ subject }) => !isActive(subject));
@@ -73,9 +75,14 @@ function cutStep(layout: LinkedLayout, link: Link): Failure {
   };
 }
 
-function partitionBy(layout: LinkedLayout, links: readonly Link[], sites: readonly Site[]): Failure {
+function partitionBy(
+  layout: LinkedLayout,
+  links: readonly Link[],
+  sites: readonly Site[],
+  likelySites: readonly Site[],
+): Failure {
   const domains = sideOfSites(layout, sites);
-  const likely = domains.map(asLikely);
+  const likely = sideOfSites(layout, likelySites).map(asLikely);
   return {
     kind: 'fail',
     atMs: 0,

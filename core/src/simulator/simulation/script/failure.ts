@@ -5,7 +5,7 @@ import { abbreviatedList } from '../../../base/messages/name-lists';
 import { type Result, refused } from '../../../base/result';
 import { defaultDiskSlowdown, type FailureMode } from '../../../input/formats/scenario/scenario';
 import type { Description } from '../../../model/description/describe';
-import { asLikely } from '../../../model/description/failures/failed-domain';
+import { asLikely, type FailedDomain } from '../../../model/description/failures/failed-domain';
 import { resolveFailure } from '../../../model/description/failures/failure-domain';
 import {
   continuingSide,
@@ -137,7 +137,7 @@ export function failureStep(
   how: FailureMode,
   lacksReserve: boolean,
 ): Result<Failure> {
-  const built = buildFailureStep(layout, subject, how);
+  const built = buildFailureStep(layout, subject, how, (domain) => domain);
   if (!built.ok) return built;
   const { result: failure } = built;
   if (how.kind === 'fullDisk' && lacksReserve && failure.named.some(({ role }) => role === 'tikv'))
@@ -149,12 +149,10 @@ export function failureStep(
     !failure.domains.some(({ possibleNodes: perhaps }) => guessedMachines(perhaps).length > 0)
   )
     return built;
-  const named = resolveFailure(layout, subject);
-  const likely = {
-    domains: failure.domains.map(asLikely),
-    named: nodesIn(named.ok ? named.result.map(asLikely) : []),
-  };
-  return { ok: true, result: { ...failure, likely } };
+  const guessed = buildFailureStep(layout, subject, how, asLikely);
+  if (!guessed.ok || guessed.result.cut) return built;
+  const { domains, named, isDeaf } = guessed.result;
+  return { ok: true, result: { ...failure, likely: { domains: domains.map(asLikely), named, isDeaf } } };
 }
 
 /** Returns the crash of the stores whose disks are full. The other processes of their machines keep running. */
@@ -167,8 +165,17 @@ function outOfSpace(failure: Failure): Failure {
   return { ...failure, how: modes.crash, isOutOfSpace: true, domains, named: nodesIn(domains) };
 }
 
-function buildFailureStep(layout: LinkedLayout, subject: string, how: FailureMode): Result<Failure> {
-  const resolve = (text: string) => resolveFailure(layout, text);
+/** Builds the failure. `located` chooses between the known and the guessed locations of a domain's nodes. */
+function buildFailureStep(
+  layout: LinkedLayout,
+  subject: string,
+  how: FailureMode,
+  located: (domain: FailedDomain) => FailedDomain,
+): Result<Failure> {
+  const resolve = (text: string): Result<Side> => {
+    const domains = resolveFailure(layout, text);
+    return domains.ok ? { ok: true, result: domains.result.map(located) } : domains;
+  };
   const resolved = resolve(subject);
   if (!resolved.ok) return resolved;
   const step: Failure = {

@@ -59,7 +59,7 @@ export interface Failure extends Timed {
    * A variant of this failure, in which the zones of unlabelled machines are guessed from their subnets. It is absent
    * if no zone is guessed.
    */
-  readonly likely?: Pick<Failure, 'domains' | 'named'>;
+  readonly likely?: Pick<Failure, 'domains' | 'named' | 'isDeaf'>;
 }
 
 export interface Heal extends Timed {
