@@ -91,7 +91,7 @@ export async function ownMachines(workbench: Workbench, editor: Editor, tally: T
       await field('Round trip').fill('8');
       await shoot('racks-question');
       await button('Propose').click();
-      await button(/ams1.* 8 ms$/).waitFor();
+      await button('ams1 – fra1 8 ms').waitFor();
       assert.equal(await tab().getByText('Removed:').count(), 0);
       await shoot('racks-cities');
       await tab().locator('.verdict', { hasText: 'any two machines' }).waitFor();
