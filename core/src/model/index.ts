@@ -80,6 +80,7 @@ export {
   type SimulatedStep,
 } from './results/simulation/course';
 export { hasKnownDisks, isInS3 } from './results/simulation/disk-fill';
+export { hasOnlySlowDisks } from './results/simulation/downtime';
 export { eventSentence, type SimulatedEvent } from './results/simulation/event';
 export { lastingErrors, type OutageMistake } from './results/simulation/lasting';
 export { dateAfter, deadlineName, dueText, monthName } from './results/size/dates';

@@ -4,7 +4,7 @@ import { printDuration, printShare, render, tr, trAs, translate } from '#core/ba
 import type { SimulateResult } from '#core/model';
 import { leftColumn, markedValue, simulateSummary } from '#core/present';
 import { lineChart } from './chart';
-import { failedRequests, fullestDisk, hasVisibleChange, missingCopies } from './curves';
+import { curveName, failedRequests, fullestDisk, hasVisibleChange, missingCopies } from './curves';
 import type { View } from './links';
 import { html, type Markup } from './markup';
 import { tableBlock } from './summary';
@@ -62,7 +62,8 @@ export function comparisonSection(runs: readonly SimulateResult[], view: View): 
     ? [fullestDisk]
     : [];
   const legend = runs.map((run, index) => html`<li><i class="${runClasses[index]}"></i>${nameOf(run)}</li>`);
-  const charts = [failedRequests, missingCopies, ...diskCurves].map(({ name, sharesOf }) => {
+  const charts = [failedRequests, missingCopies, ...diskCurves].map((curve) => {
+    const [name, { sharesOf }] = [curveName(curve, runs), curve];
     const yMax = runs.flatMap(sharesOf).reduce((max, { share }) => Math.max(max, share), 0);
     if (yMax === 0) return undefined;
     const series = runs.map((run, index) => ({

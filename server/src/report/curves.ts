@@ -1,7 +1,7 @@
 /** Defines the curves that a simulation measures over time. */
 
 import { type Template, tr } from '#core/base';
-import { hasKnownDisks, isInS3, type SimulateResult } from '#core/model';
+import { hasKnownDisks, hasOnlySlowDisks, isInS3, type SimulateResult } from '#core/model';
 
 /** A fraction over time, as a step function. `tMs` counts from the first event. */
 export type Shares = readonly { readonly tMs: number; readonly share: number }[];
@@ -18,6 +18,13 @@ export const failedRequests: Curve = {
   cssClasses: 'failed area',
   sharesOf: ({ client }) => client.errors,
 };
+
+const slowRequestsName = tr('Requests that wait for a slow disk');
+
+/** Returns the name of a curve in a chart of these runs. */
+export function curveName(curve: Curve, runs: readonly SimulateResult[]): Template {
+  return curve === failedRequests && runs.every(hasOnlySlowDisks) ? slowRequestsName : curve.name;
+}
 
 export const missingCopies: Curve = {
   name: tr('Regions missing a replica'),

@@ -27,6 +27,8 @@ const messages = {
   leaderless: tr('time without a leader'),
   early: tr('The simulation ends too early'),
   missed: { ...tr('{happened} (expected {text})'), short: tr('{happened}') },
+  slow: tr('Writes are slow for up to {got}'),
+  staysSlow: tr('Writes stay slow until you act'),
   unmet: tr('Expected {text}, but got {got}'),
 };
 
@@ -119,16 +121,18 @@ export function expectationResults(
 export function missedHeadline(
   { script }: Ending,
   results: readonly Unrendered<ExpectationResult>[],
+  hasOnlySlowDisks: boolean,
 ): Message | undefined {
   const index = results.findIndex(({ ok }) => !ok);
   const [result, expectation] = [results[index], script.expectations[index]];
   if (result === undefined || expectation === undefined) return undefined;
   const { got, title } = result;
   const { metric, text } = expectation;
-  const template =
-    got === notSimulatedText
-      ? messages.early
-      : (got === neverText ? neverMessageByMetric : messageByMetric)[metric];
+  const [finite, endless] =
+    metric === 'downtime' && hasOnlySlowDisks
+      ? [messages.slow, messages.staysSlow]
+      : [messageByMetric[metric], neverMessageByMetric[metric]];
+  const template = got === notSimulatedText ? messages.early : got === neverText ? endless : finite;
   if (template === undefined) return message(messages.unmet, { text: title, got });
   const expectedText = template === messages.early ? title : text.replace(`${metric} `, '');
   return message(messages.missed, { happened: message(template, { got }), text: expectedText });

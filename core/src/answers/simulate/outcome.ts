@@ -4,7 +4,7 @@
  */
 
 import { type Role, roleName } from '../../base/facts/roles';
-import { type Message, message, tr } from '../../base/messages/message';
+import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { monthMs, printDuration, printShare } from '../../base/units/print';
@@ -15,7 +15,7 @@ import { partName } from '../../model/results/names';
 import type { AnswerOutcome, ConditionName, Guess } from '../../model/results/outcome';
 import type { SimulateResult, SimulateVerdict } from '../../model/results/results';
 import { stoppedPart, stopsService } from '../../model/results/service';
-import { usualDowntimeMs } from '../../model/results/simulation/downtime';
+import { hasOnlySlowDisks, usualDowntimeMs } from '../../model/results/simulation/downtime';
 import { type Check, trouble, verdictOf } from '../../model/results/verdict';
 import { roomAssumptions } from '../conditions/assumptions';
 import type { AfterLoss, Breach } from '../conditions/breaches';
@@ -80,6 +80,30 @@ const messages = {
   },
 };
 
+/** These replace the messages on downtime if writes only wait for a slow disk. */
+const slowDiskMessages = {
+  failing: {
+    ...tr('Writes stay slow until you act: {share} of the requests wait'),
+    short: tr('Writes stay slow until you act'),
+  },
+  late: {
+    ...tr('Writes are slow for up to {got} (goal {wanted})'),
+    short: tr('Writes are slow for up to {got}'),
+  },
+  never: tr('Writes stay slow until you act'),
+  unnoticed: tr('No write waits over a second'),
+  returns: tr('Writes are slow until the disks recover'),
+  recovers: tr('Writes are slow for up to {time}'),
+  usually: {
+    ...tr('Writes are slow for {usual}, at most {time}'),
+    short: tr('Slow writes for {usual}, at most {time}'),
+  },
+};
+
+function wordsFor(result: SimulationFigures): Record<keyof typeof slowDiskMessages, Template> {
+  return hasOnlySlowDisks(result) ? slowDiskMessages : messages;
+}
+
 const serviceConditions: readonly ConditionName[] = ['quorums', 'pd', 'tidb', 'tiproxy'];
 
 export type SimulationFigures = Omit<Unrendered<SimulateResult>, 'outcome' | 'verdict'>;
@@ -116,7 +140,8 @@ export function simulateOutcome(
     })),
   ).map(preferring(result.outage?.what));
   const writes = writesHeadline(ending, result);
-  const missedExpectation = missedHeadline(ending, expect);
+  const missedExpectation = missedHeadline(ending, expect, hasOnlySlowDisks(result));
+  const { never, late } = wordsFor(result);
   const checks: Check[] = [
     ...lossConditions.filter(({ what }) => serviceConditions.includes(what)),
     requestCheck(ending, result, lossConditions),
@@ -135,7 +160,7 @@ export function simulateOutcome(
           ? lostWritesTrouble(lossConditions)
           : trouble(
               'failed',
-              message(longestDowntimeMs(ending, result.client) === null ? messages.never : messages.late, {
+              message(longestDowntimeMs(ending, result.client) === null ? never : late, {
                 got,
                 wanted,
               }),
@@ -219,10 +244,11 @@ function operationCheck(ending: Ending, { operations }: SimulationFigures): Chec
 /** Returns a headline on how long applications wait, with the same downtime figures as the summary. */
 function downtimeHeadline(result: SimulationFigures): Message {
   const { recoveredMs, longestMs } = result.client;
-  if (recoveredMs?.high === 0) return message(messages.unnoticed);
+  const { unnoticed, recovers, usually } = wordsFor(result);
+  if (recoveredMs?.high === 0) return message(unnoticed);
   const time = printDuration(longestMs ?? 0);
   const typical = printDuration(usualDowntimeMs(result) ?? longestMs ?? 0);
-  return message(typical.text === time.text ? messages.recovers : messages.usually, { usual: typical, time });
+  return message(typical.text === time.text ? recovers : usually, { usual: typical, time });
 }
 
 /** Returns the headlines for a breach whose mark is "failed" or "unknown", using the details of the simulation. */
@@ -298,11 +324,12 @@ function requestCheck(ending: Ending, result: SimulationFigures, lossConditions:
     return { what: 'requests', trouble: byCut, rests: siteAssumptions(ending) };
   if (recoveredMs === null && !mayBeArtefact) {
     const share = printShare(errors.at(-1)?.share ?? 1);
-    return { what: 'requests', trouble: trouble('failed', message(messages.failing, { share })) };
+    return { what: 'requests', trouble: trouble('failed', message(wordsFor(result).failing, { share })) };
   }
   const waitedForHeal =
     healsMs !== undefined && recoveredMs !== null && recoveredMs.high > 0 && recoveredMs.low >= healsMs;
-  const headline = recoveryHeadline(ending) ?? (waitedForHeal ? message(messages.returns) : undefined);
+  const headline =
+    recoveryHeadline(ending) ?? (waitedForHeal ? message(wordsFor(result).returns) : undefined);
   return {
     what: 'requests',
     trouble: headline && undecidedRoles(ending).length === 0 ? trouble('warning', headline) : undefined,

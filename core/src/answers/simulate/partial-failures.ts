@@ -4,6 +4,7 @@
 
 import { type Message, message, tr } from '../../base/messages/message';
 import { printDuration, printShare } from '../../base/units/print';
+import { mayDiskBeFull } from '../../simulator/simulation/client';
 import type { Failure } from '../../simulator/simulation/script/script';
 import { type Ending, selectorNames } from './ending';
 
@@ -15,6 +16,8 @@ const messages = {
   full: tr('{subject} has a full disk. It refuses writes and hands its leaders over where it can.'),
   refused: tr('Writes fail until the disks work again. They are {share} of all requests.'),
   refusedFirst: tr('Writes fail for a while. They are {share} of all requests.'),
+  waiting: tr('Writes wait until the disks recover. They are {share} of all requests.'),
+  waitingFirst: tr('Writes wait for a while. They are {share} of all requests.'),
   clock: tr(
     'The clock of {subject} jumps by {by}. No leader changes: Raft and its leases use a monotonic clock.',
   ),
@@ -30,11 +33,12 @@ export function partialFailureMessages(ending: Ending): Message[] {
   const { refused } = ending.lastPeriod;
   // The share of the refused requests is that at the end, or the highest if none are refused at the end.
   const share = refused || ending.stage.periods.reduce((most, period) => Math.max(most, period.refused), 0);
+  const [lasting, passing] = mayDiskBeFull(ending.stage)
+    ? [messages.refused, messages.refusedFirst]
+    : [messages.waiting, messages.waitingFirst];
   return [
     ...ending.failures.flatMap((failure) => messagesOf(ending, failure)),
-    ...(share === 0
-      ? []
-      : [message(refused > 0 ? messages.refused : messages.refusedFirst, { share: printShare(share) })]),
+    ...(share === 0 ? [] : [message(refused > 0 ? lasting : passing, { share: printShare(share) })]),
   ];
 }
 

@@ -136,6 +136,7 @@ export function simulationResultOf(
   const repairPrice = lastingRepairPrice(ending);
   const timeAssumes = [repair, ...operations].some((one) => one?.bytes) && assumedData(ending.cluster);
   const events = timeline(ending, stores, client.recoveredMs);
+  const absences = absencesOf(ending);
   const result: SimulationFigures = {
     schema: 'regionwise/simulate/1',
     cluster: cluster.name,
@@ -164,9 +165,17 @@ export function simulationResultOf(
     ...(repairPrice && { repairPrice }),
     ...(timeAssumes && { timeAssumes }),
     stores,
-    absences: absencesOf(ending),
+    absences,
     events,
-    steps: stepsOf(ending, { events, client, stores, unavailable, ...writesResult }),
+    steps: stepsOf(ending, {
+      events,
+      client,
+      stores,
+      unavailable,
+      absences,
+      ...(outage && { outage }),
+      ...writesResult,
+    }),
     ...(stage.history && examplesOf(ending, stage.history)),
     ...(drAutoSync && { drAutoSync }),
     ...(s3 && { tiflash: s3.tiflash }),

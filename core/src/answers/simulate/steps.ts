@@ -18,6 +18,7 @@ import { goesDownWhenFull } from '../../model/disks/account/limits';
 import { isBucket } from '../../model/results/bucket';
 import type { SimulateResult } from '../../model/results/results';
 import { beforeMs, type SimulatedStep } from '../../model/results/simulation/course';
+import { hasOnlySlowDisks } from '../../model/results/simulation/downtime';
 import { eventSentence } from '../../model/results/simulation/event';
 import { lastingErrors } from '../../model/results/simulation/lasting';
 import { type SharePoint, shareAt } from '../../simulator/simulation/shares';
@@ -35,6 +36,7 @@ const names = {
   leaders: tr('New leaders'),
   evicted: tr('Leaders move'),
   served: tr('Service is back'),
+  fast: tr('Writes are fast again'),
   repair: tr('Repair starts'),
   repaired: tr('Repaired'),
   partly: tr('Partly repaired'),
@@ -71,6 +73,7 @@ const messages = {
   both: tr('{share} of the Regions have no majority, and another {electing} must elect a leader.'),
   electing: tr('{share} of the Regions have no leader until they elect one.'),
   disturbed: tr('All Regions have a leader, but {share} of the requests wait or fail.'),
+  slow: tr('All Regions have a leader, but {share} of the requests wait for a slow disk.'),
   degraded: tr('All Regions have a leader, and {share} of them lack a replica.'),
   healthy: tr('All Regions have a leader and all their replicas.'),
   served: tr('Applications work as before.'),
@@ -84,7 +87,10 @@ const messages = {
 /** A row of more steps does not fit beside a file. */
 const maxSteps = 7;
 
-type Figures = Pick<Unrendered<SimulateResult>, 'events' | 'client' | 'stores' | 'writes'> & {
+type Figures = Pick<
+  Unrendered<SimulateResult>,
+  'events' | 'client' | 'stores' | 'writes' | 'absences' | 'outage'
+> & {
   readonly unavailable: readonly SharePoint[];
 };
 
@@ -210,7 +216,8 @@ function diskSteps({ cluster }: Ending, { writes }: Figures): Candidate[] {
 }
 
 /** Returns the end of each wave of elections, and the evictions. Without elections, it returns the end of the interruption. */
-function leaderSteps(ending: Ending, { client, events }: Figures): Candidate[] {
+function leaderSteps(ending: Ending, figures: Figures): Candidate[] {
+  const { client, events } = figures;
   const { gaps } = ending.stage;
   // Regions that had no quorum elect their leaders after the stores return, and not after the failure.
   const waves = groupBy(
@@ -231,10 +238,11 @@ function leaderSteps(ending: Ending, { client, events }: Figures): Candidate[] {
   const servedMs = service.pd === 'unknown' || service.tidb === 0 ? 0 : (client.recoveredMs?.mid ?? 0);
   const isTold = servedMs === 0 || elections.some(({ tMs }) => tMs >= (ending.healsMs ?? 0));
   const isAfterHeal = elections.length === 0 || servedMs > (ending.healsMs ?? 0);
+  const servedName = hasOnlySlowDisks(figures) ? names.fast : names.served;
   return [
     ...elections,
     ...evictions,
-    ...(!isTold && isAfterHeal ? [step('served', servedMs, names.served, message(messages.served))] : []),
+    ...(!isTold && isAfterHeal ? [step('served', servedMs, servedName, message(messages.served))] : []),
   ];
 }
 
@@ -283,7 +291,9 @@ function lackingAt({ curve }: Ending, tMs: number): number {
 }
 
 /** Returns the worst that is true at a step. */
-function stateSentence(ending: Ending, { unavailable, client }: Figures, { tMs, kind }: Candidate): Message {
+function stateSentence(ending: Ending, figures: Figures, { tMs, kind }: Candidate): Message {
+  const { unavailable, client } = figures;
+  const disturbed = hasOnlySlowDisks(figures) ? messages.slow : messages.disturbed;
   const { service, noQuorum, domains } = periodAt(ending, tMs);
   if (service.pd === 'lost') return message(messages.noPd);
   const electing = shareAt(unavailable, tMs) - noQuorum;
@@ -301,7 +311,7 @@ function stateSentence(ending: Ending, { unavailable, client }: Figures, { tMs, 
         lastingErrors(client.errors) === undefined &&
         shareAt(client.errors, tMs) === 1
           ? messages.pdLeader
-          : messages.disturbed,
+          : disturbed,
         kind === 'leaders' && client.recoveredMs !== null ? 0 : shareAt(client.errors, tMs),
       ],
       [messages.noBucket, Number(domains.some(isBucket))],

@@ -3,6 +3,7 @@
 import { formatIn, type Language, tr } from '../../base/messages/message';
 import { partName } from '../../model/results/names';
 import type { SimulateResult } from '../../model/results/results';
+import { hasOnlySlowDisks } from '../../model/results/simulation/downtime';
 import { shareAt } from '../../simulator/simulation/shares';
 import type { ScenarioDraft } from './scenario-drafts';
 import { scenarioScalar } from './write-drafts';
@@ -11,6 +12,7 @@ const messages = {
   title: tr('Failure of {parts}'),
   expected: tr('The limits are the outcome on the day when this file was saved.'),
   back: tr('Service returns only when the parts come back.'),
+  slow: tr('Writes are slow until the disks recover.'),
   fails: tr('The scenario fails although these limits hold: {headline}'),
 };
 
@@ -45,7 +47,9 @@ export function failureDraft(failure: SimulatedFailure, file: string, language: 
     ...(writes ? ['writes: plan', `until: ${duration(result.horizonMs)}`] : []),
     'events:',
     `  - { at: 0 s, fail: ${failedDomains}${how === 'crash' ? '' : `, how: ${how}`} }`,
-    ...(isHealAdded ? [`  ${comment(format(messages.back))}`] : []),
+    ...(isHealAdded
+      ? [`  ${comment(format(hasOnlySlowDisks(result) ? messages.slow : messages.back))}`]
+      : []),
     ...(healAtMs === undefined ? [] : [`  - { at: ${duration(healAtMs)}, heal: ${failedDomains} }`]),
     comment(format(messages.expected)),
     ...(verdict.ok ? [] : [comment(format(messages.fails, { headline: outcome.headline }))]),

@@ -10,6 +10,7 @@ import { markOf } from '../../model/results/outcome';
 import { resourceNames } from '../../model/results/resource';
 import type { SimulateResult } from '../../model/results/results';
 import { diskFill, isInS3 } from '../../model/results/simulation/disk-fill';
+import { hasOnlySlowDisks } from '../../model/results/simulation/downtime';
 import { eventSentence } from '../../model/results/simulation/event';
 import type { SimulatedStore } from '../../model/results/simulation/store-result';
 import { scopeName } from '../../model/sizing/components';
@@ -21,6 +22,7 @@ const messages = {
   got: tr('{text}: got {got}'),
   lostWrites: tr('lost writes <= {wanted} (objectives.{name}): got {got}'),
   objective: tr('downtime <= {wanted} (objectives.{name}): got {got}'),
+  slowWrites: tr('slow writes <= {wanted} (objectives.{name}): got {got}'),
   events: tr('Events'),
   oneEvent: tr('1 event'),
   someEvents: tr('{count} events'),
@@ -73,11 +75,9 @@ function sourceOf(path: string | undefined, line: number | undefined): Value['so
 export function simulateSections(result: SimulateResult, language: Language): Section[] {
   const format = formatIn(language);
   const { verdict, events, stores, load, scenario, seed } = result;
+  const rto = hasOnlySlowDisks(result) ? messages.slowWrites : messages.objective;
   const objectives = verdict.objectives.map(({ ok, ...args }) =>
-    markedValue(
-      ok ? 'ok' : 'failed',
-      format(args.name === 'rpo' ? messages.lostWrites : messages.objective, args),
-    ),
+    markedValue(ok ? 'ok' : 'failed', format(args.name === 'rpo' ? messages.lostWrites : rto, args)),
   );
   const printEventTime = (ms: number) =>
     scenario === undefined || (result.writes !== undefined && ms >= maxClockMs)

@@ -9,7 +9,7 @@ import { joinList, punctuation } from '../../base/messages/punctuation';
 import { printBytes, printDuration, printShare } from '../../base/units/print';
 import { markOf } from '../../model/results/outcome';
 import type { SimulateResult } from '../../model/results/results';
-import { usualDowntimeMs } from '../../model/results/simulation/downtime';
+import { hasOnlySlowDisks, usualDowntimeMs } from '../../model/results/simulation/downtime';
 import { lastingErrors } from '../../model/results/simulation/lasting';
 import type { WritesResult } from '../../model/results/simulation/writes-result';
 import type { Summary, SummaryFigure, Value } from '../summary';
@@ -17,18 +17,15 @@ import { blockedRepair } from './blocked-repair';
 import { repairPriceNotes, type SummaryOptions, summaryOf } from './parts';
 import { repairBlock, shareWithoutQuorumAtEnd } from './simulate/block-reason';
 import { fullestDiskNote, loadValue } from './simulate/load';
-import { cutTitle, failingNote, networkNotes } from './simulate/network';
+import { failingNote, networkNotes } from './simulate/network';
 import { tiflashValue } from './simulate/tiflash';
+import { simulationTitle } from './simulate/title';
 import { expectationValues, simulateSections } from './simulate-sections';
 import { writeFigures } from './simulate-writes';
 
 const messages = {
-  fails: tr('{failure} fails'),
-  failsFor: tr('{failure} fails for {time}'),
-  fail: tr('{failure} fail'),
-  failFor: tr('{failure} fail for {time}'),
-  writesFor: tr('{time} of writes'),
   downtime: tr('Downtime'),
+  slowWrites: tr('Slow writes'),
   none: tr('none'),
   unknown: tr('unknown'),
   endless: tr('until you act'),
@@ -85,30 +82,18 @@ const dataOperations: readonly string[] = ['write', 'delete', 'drop', 'split'];
 export function simulateSummary(result: SimulateResult, options: SummaryOptions): Summary {
   const { language } = options;
   const format = formatIn(language);
-  // `failure` is empty if nothing fails. `healsMs` is the time at which a temporary failure ends.
-  const { cluster, scenario, failure, healsMs, horizonMs, verdict, writes, outage } = result;
+  // `failure` is empty if nothing fails.
+  const { cluster, scenario, failure, verdict, writes, outage } = result;
   const figure = (label: Template, value: Value): SummaryFigure => ({ label: format(label), ...value });
   const repair = repairValue(result, language);
   const showsOperations = result.operations.length > 0 && (repair === undefined || failure === '');
-  const time = printDuration(healsMs ?? 0);
-  const [permanentTemplate, temporaryTemplate] =
-    result.failedNames.length > 1 ? [messages.fail, messages.failFor] : [messages.fails, messages.failsFor];
-  const title =
-    writes !== undefined && failure === ''
-      ? format(messages.writesFor, { time: printDuration(horizonMs) })
-      : result.cut
-        ? cutTitle(result.cut, healsMs, language)
-        : format(healsMs === undefined ? permanentTemplate : temporaryTemplate, {
-            failure: joinList(result.failedNames, language),
-            time,
-          });
   const tiflash = failure === '' ? undefined : tiflashValue(result, language);
   const load = loadValue(result, language);
   const allFigures =
     writes !== undefined
       ? figuresWithWrites(result, writes, language)
       : [
-          figure(messages.downtime, downtimeValue(result, language)),
+          figure(downtimeLabel(result), downtimeValue(result, language)),
           figure(messages.dataLost, lossValue(result, language)),
           showsOperations
             ? figure(messages.operations, operationsValue(result, language))
@@ -126,7 +111,7 @@ export function simulateSummary(result: SimulateResult, options: SummaryOptions)
   // Errors that the mistake explains need no warning of their own.
   const { errors: _, ...withoutErrors } = result;
   return summaryOf(result.mistake?.errorsLeft === 0 ? withoutErrors : result, options, {
-    subject: [cluster, scenario ?? title],
+    subject: [cluster, scenario ?? simulationTitle(result, language)],
     figures: allFigures.filter((candidate) => !overflowFigures.includes(candidate)),
     notes: [
       ...mistakeNotes(result, language),
@@ -180,7 +165,7 @@ function figuresWithWrites(
   // accepted writes, and does not count as downtime.
   const hasDowntime = hasFailure || (isDisturbed && writes.fullMs === null);
   return [
-    figure(messages.downtime, hasDowntime ? downtimeValue(result, language) : undefined),
+    figure(downtimeLabel(result), hasDowntime ? downtimeValue(result, language) : undefined),
     figure(messages.dataLost, loss.status || result.recovery ? loss : undefined),
     // The disk figure comes early if the result reports the data's growth, and otherwise near the end.
     writes.growth && disk,
@@ -198,6 +183,10 @@ function figuresWithWrites(
   ].filter((candidate) => candidate !== undefined);
 }
 
+function downtimeLabel(result: SimulateResult): Template {
+  return hasOnlySlowDisks(result) ? messages.slowWrites : messages.downtime;
+}
+
 /** Returns the downtime as the application sees it, which is what `objectives.rto` limits. */
 function downtimeValue(result: SimulateResult, language: Language): Value {
   const { client, verdict, unplaced: unlocatedRoles, outage } = result;
@@ -205,12 +194,13 @@ function downtimeValue(result: SimulateResult, language: Language): Value {
   const { recoveredMs, longestMs, errors } = client;
   const time = (ms: number) => ({ time: printDuration(ms) });
   const formatShare = (template: Template, share: number) => format(template, { share: printShare(share) });
+  const isSlow = hasOnlySlowDisks(result);
   // The clients count as recovered while a tiny share of the requests fails, but that data stays offline.
   if (recoveredMs === null || longestMs === null || shareWithoutQuorumAtEnd(result) > 0)
     return {
       text: format(messages.endless),
       status: result.cut?.status === 'unknown' && result.outcome.status !== 'failed' ? 'unknown' : 'failed',
-      note: failingNote(result, language),
+      note: isSlow ? formatShare(messages.waiting, errors.at(-1)?.share ?? 0) : failingNote(result, language),
     };
   const goal = verdict.objectives.find(({ name }) => name === 'rto');
   const isSingleInterruption = usualDowntimeMs(result) !== undefined;
@@ -250,7 +240,7 @@ function downtimeValue(result: SimulateResult, language: Language): Value {
       ? [messages.allWaiting, messages.allDisturbed]
       : [messages.waiting, messages.disturbed];
   const notes = [
-    ...(longestMs > 0 ? [formatShare(client.isWaiting ? waiting : disturbed, peak)] : []),
+    ...(longestMs > 0 ? [formatShare(client.isWaiting || isSlow ? waiting : disturbed, peak)] : []),
     ...(isSingleInterruption && typicalTime.text !== printDuration(longestMs).text && longestMs > 0
       ? [
           showsTypicalTime

@@ -15,6 +15,7 @@ import { lineChart, type Tick } from '../chart';
 import {
   allCurves,
   type Curve,
+  curveName,
   diskShares,
   failedRequests,
   fullestDisk,
@@ -126,6 +127,7 @@ function curvesOf(result: SimulateResult, { seen = [] }: ClusterReport): RunCurv
     const shares = isDisk || wasHealthy ? [{ tMs: beforeMs, share }, ...during] : during;
     return {
       ...curve,
+      name: curveName(curve, [result]),
       shares,
       isDrawn: isMainCurve(curve) || hasVisibleChange(shares),
       isStepped: !(tracksDiskUse && isDisk),

@@ -18,3 +18,22 @@ export function usualDowntimeMs({
     (!mayHaveSeveral || recoveredMs?.high === longestMs) && outage === undefined;
   return isSingleShortInterruption ? recoveredMs?.mid : undefined;
 }
+
+/**
+ * Returns true if slow disks are all that disturbs the requests. Every Region then keeps a leader and only writes
+ * wait, so no text may call that downtime.
+ */
+export function hasOnlySlowDisks({
+  absences,
+  unavailable,
+  stores,
+  outage,
+}: Pick<Unrendered<SimulateResult>, 'absences' | 'unavailable' | 'stores' | 'outage'>): boolean {
+  return (
+    absences.length > 0 &&
+    absences.every(({ why }) => why === 'slowDisk') &&
+    outage === undefined &&
+    unavailable.every(({ share }) => share === 0) &&
+    stores.every(({ fullAtMs }) => fullAtMs === null)
+  );
+}
