@@ -8,6 +8,7 @@ import { waitOf } from '#core/model/network/waits';
 import { openWorkspace } from '#core/workspace/workspace';
 import { quantile } from '../../calibrate/errors';
 import type { Aim, Note } from '../suite';
+import { rule } from './placement-rule';
 
 interface Run {
   readonly layout: 'zones' | 'cities' | 'dr-auto-sync';
@@ -116,16 +117,9 @@ function filesOf({ layout, pdLeader }: Run, replicaRead: string | undefined) {
     workload: { replicaRead },
     network: { links: [link(['near', 'far'], tripMs), link(['z1', 'z2'], layout === 'zones' ? tripMs : 1)] },
   };
-  const rule = (role: string, count: number, values: string[]) => ({
-    group_id: 'pd',
-    id: role,
-    start_key: '',
-    end_key: '',
-    role,
-    count,
-    label_constraints: [{ key: 'zone', op: 'in', values }],
-  });
-  const rules = [{ group_id: 'pd', rules: [rule('leader', 1, ['z1']), rule('voter', 2, ['z2', 'z3'])] }];
+  const rules = [
+    { group_id: 'pd', rules: [rule('leader', 1, 'zone', ['z1']), rule('voter', 2, 'zone', ['z2', 'z3'])] },
+  ];
   const yaml = stringify(topology, { aliasDuplicateObjects: false });
   return [
     { path: 'topology.yaml', text: `# regionwise: pd-leader=${hostOf(pdLeader)}:2379\n${yaml}` },
