@@ -219,6 +219,9 @@ export class ReportHost {
         // An edit would be made again on the new text.
         if ('wanted' in action) {
           this.proposals.finish(uri, cluster, action.wanted);
+          // The files now are the proposal, so its run goes on with them, unless machines got their addresses.
+          if (action.kind === 'what-if' && !action.edits && cluster === this.proposals.triedCluster)
+            this.proposals.triedCluster = undefined;
           if (uri === this.uri) this.editor.post({ type: 'done', cluster, wanted: action.wanted });
         }
         this.markStale('files');
@@ -253,7 +256,11 @@ export class ReportHost {
   }
 
   /** Shows the proposal for a cluster, or today's version. The same parts stay down. */
-  private async showVersion({ cluster, tab }: VersionMessage): Promise<void> {
+  private async showVersion({ cluster, tab, edit }: VersionMessage): Promise<void> {
+    if (cluster !== undefined && edit !== undefined) {
+      this.proposals.addEdit(this.uri, cluster, edit);
+      this.editor.post({ type: 'proposals', histories: this.proposals.histories });
+    }
     // The page already shows the choice, so it needs the next answer even if that equals the last.
     if (this.frame) this.frame.html = '';
     this.proposals.triedCluster = cluster;

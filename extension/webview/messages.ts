@@ -180,6 +180,8 @@ export interface VersionMessage {
   readonly type: 'version';
   /** The tab to open. Without it, the open tab stays. */
   readonly tab?: 'failures';
+  /** An edit that joins the proposal first. */
+  readonly edit?: string;
   readonly cluster: string | undefined;
 }
 
@@ -226,6 +228,7 @@ export function readMessage(value: unknown): PageMessage | undefined {
       type: 'version',
       cluster: typeof value.cluster === 'string' ? value.cluster : undefined,
       ...(value.tab === 'failures' && { tab: value.tab }),
+      ...(typeof value.edit === 'string' && { edit: value.edit }),
     };
   if (value.type === 'simulate') {
     const run = readRun(value);

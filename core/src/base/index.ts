@@ -7,6 +7,7 @@ export { withFields } from './collections/lazy-fields';
 export { cached, groupBy } from './collections/maps';
 export { remembered } from './collections/remembered';
 export { sum } from './collections/sum';
+export { forwardingEdit } from './facts/forwarding';
 export { databaseRoles } from './facts/hardware';
 export type { Role } from './facts/roles';
 export { newestLts, parseVersion } from './facts/versions';

@@ -25,6 +25,7 @@ import { importClipboard } from './import';
 import { journey } from './journey';
 import { keptWork } from './kept-work';
 import { lenses } from './lenses';
+import { forwarding } from './network/forwarding';
 import { sites } from './network/sites';
 import { outcomes } from './outcomes';
 import { ownMachines } from './own-machines';
@@ -60,6 +61,7 @@ const walks = {
   reshape,
   sites,
   ownMachines,
+  forwarding,
   keptWork,
   tutorial,
   closedFiles,

@@ -7,6 +7,9 @@ export function connectVersions(send: (message: PageMessage) => void): void {
   on('click', '[data-version]', ({ dataset: { cluster } }) =>
     send({ type: 'version', cluster, tab: 'failures' }),
   );
+  on('click', '[data-try-edit]', ({ dataset: { cluster, tryEdit = '' } }) =>
+    send({ type: 'version', cluster, tab: 'failures', edit: tryEdit }),
+  );
   on('change', '.version select', (chooser) => {
     if (!(chooser instanceof HTMLSelectElement)) return;
     send({ type: 'version', cluster: chooser.value === 'proposal' ? chooser.dataset.cluster : undefined });

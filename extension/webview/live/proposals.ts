@@ -3,7 +3,7 @@
 import { isEmpty, valuesOf } from '../../../server/src/protocol/draft';
 import type { Shown } from '../../../server/src/protocol/requests';
 import type { ProposalParams, WantedValues } from '../../../server/src/protocol/what-if';
-import { emptyHistory, finished, type Histories, presentOf, readHistories } from './history';
+import { emptyHistory, finished, type Histories, presentOf, pushed, readHistories } from './history';
 
 /** Storage that outlasts a reload, such as VS Code's `workspaceState`. */
 export interface ProposalStorage {
@@ -39,6 +39,15 @@ export class Proposals {
       storageKeyOf(uri),
       stored.map(([id, history]) => [id, id === cluster ? finished(history, wanted) : history]),
     );
+  }
+
+  /** Adds an edit to the proposal for a cluster, unless it has that edit already. */
+  addEdit(uri: string, cluster: string, edit: string): void {
+    const histories = new Map(this.histories);
+    const history = histories.get(cluster) ?? emptyHistory;
+    const draft = presentOf(history);
+    if (draft.edits.includes(edit)) return;
+    this.save(uri, [...histories.set(cluster, pushed(history, { ...draft, edits: [...draft.edits, edit] }))]);
   }
 
   load(uri: string): void {

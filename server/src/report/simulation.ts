@@ -6,18 +6,12 @@ import { type SummaryFigure, simulateSummary } from '#core/present';
 import { chipRows } from './acts/chips';
 import { withCaveatsFolded } from './caveats';
 import { simulatedLine } from './course/switches';
+import { simulationSteps } from './course/cut-steps';
 import { timeline } from './course/timeline';
 import { mistakeButton } from './findings';
 import { editorRequestButton, type View } from './links';
 import { html, type Markup, prose } from './markup';
-import {
-  collapsedSections,
-  mergedSections,
-  nestedList,
-  nextSteps,
-  valueMarkup,
-  verdictHeading,
-} from './summary';
+import { collapsedSections, mergedSections, nestedList, valueMarkup, verdictHeading } from './summary';
 
 const messages = {
   failure: tr('Failure of {failure}'),
@@ -59,7 +53,7 @@ export function simulationSection(result: SimulateResult, cluster: ClusterReport
   const advice = {
     notes: nestedList(otherNotes, view, 'notes'),
     // The commands for a simulated failure can wait, unlike those for a real outage.
-    next: html`${nextSteps(next, view, { foldsCommands: result.now === undefined })}${chipRows(view).shown}`,
+    next: html`${simulationSteps(next, view, result.now === undefined)}${chipRows(view).shown}`,
   };
   const items = figures.map(({ label, ...value }) => ({
     ...value,

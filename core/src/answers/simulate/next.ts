@@ -14,6 +14,7 @@ import { nodesThatCanStayDown } from '../judge/losses';
 import { tiflashDuring } from './after-simulation';
 import { type Ending, regionsAtEnd } from './ending';
 import { growthLimit, isLimitReached } from './growth';
+import { dividesMajority, withCutSteps } from './network/next';
 import { needsRecovery } from './outage';
 import { recoveredOf } from './recovery';
 
@@ -36,7 +37,7 @@ export function nextStepsOf(ending: Ending): readonly Unrendered<NextStep>[] {
   // incident.
   const isGrowth =
     lowStoreIds.length > 0 && script.writing?.isPlanned === true && lastPeriod.domains.length === 0;
-  const steps = nextStepsFrom({
+  const forNodes = nextStepsFrom({
     cluster: { ...cluster, stores },
     domains: lastPeriod.domains.map((domain) => ({
       ...domain,
@@ -67,8 +68,10 @@ export function nextStepsOf(ending: Ending): readonly Unrendered<NextStep>[] {
       ...hindsightOf(ending),
       isRecovered: forced + emptied > 0,
       hasLostDisks: needsRecovery(ending, lastPeriod),
+      isDivided: dividesMajority(ending),
     },
   });
+  const steps = withCutSteps(ending, forNodes);
   return isGrowth || isLimitReached(growthLimit(ending), ending) ? [...steps, sizeStep(ending)] : steps;
 }
 
@@ -85,14 +88,14 @@ function canFallBackToTikv({ cluster, lastPeriod }: Ending): boolean {
   );
 }
 
-/** Returns an obstacle for each full disk, cut link, hang and slow disk that lasts until the end. */
+/** Returns an obstacle for each full disk, partition, hang and slow disk that lasts until the end. */
 function lastingFaultObstacles({ stage, cluster }: Ending): TroubleObstacle[] {
   return stage.faults.active.flatMap(({ failure: { how, cut }, nodes }): TroubleObstacle[] => {
     const affectedStores = stage.storesOf(nodes);
     const stores = affectedStores.map(({ node }) => node.id);
     if (how.kind === 'fullDisk')
       return [{ reason: 'disk-full', stores }, ...lowSpaceObstacles(cluster, stores)];
-    if (cut !== undefined) return [{ reason: 'line-cut', stores }];
+    if (cut !== undefined) return [];
     if (how.kind === 'partition') return [{ reason: 'cut-off', stores: [...nodes].map(({ id }) => id) }];
     if (how.kind === 'hang' && stores.length > 0) return [{ reason: 'hanging', stores }];
     if (how.kind !== 'slowDisk') return [];

@@ -42,6 +42,7 @@ export type ClusterEdit =
   | LayoutEdit
   | LinkEdit
   | RenameEdit
+  | { readonly kind: 'forwarding' }
   | { readonly kind: 'set'; readonly assignment: string };
 
 /** The form of each edit, with an example. */
@@ -62,6 +63,7 @@ const forms: Readonly<Record<ClusterEdit['kind'], readonly [form: string, exampl
   'stores-per-machine': ['stores-per-machine N', 'stores-per-machine 2'],
   layout: [`layout ${layoutNames.join('|')} [far=Z]`, 'layout two-cities'],
   link: ['link A:B [roundTrip=] [bandwidth=]', 'link east:west roundTrip=30ms bandwidth=1Gbps'],
+  forwarding: ['forwarding', 'forwarding'],
   rename: ['rename OLD NEW', 'rename new-tikv-1.invalid 10.0.1.7'],
   set: ['set KEY=VALUE', 'set workload.data=3TB'],
 };
@@ -96,6 +98,7 @@ const titles = {
   replicas: tr('Replicas: {count}'),
   leaders: tr('Leaders in {place}'),
   far: tr('Two cities, with {place} far'),
+  forwarding: tr('TiDB with enable-forwarding'),
   rename: tr('Rename {key} to {to}'),
   racks: tr('Racks in each zone: {count}'),
   'stores-per-machine': tr('{count} TiKV on each machine'),
@@ -132,6 +135,7 @@ function parseWords(text: string): Result<ClusterEdit> {
   const malformed = refused(messages.form, { form, example });
   const accepted = (result: ClusterEdit) => ({ ok: true, result }) as const;
   const [first, second] = words;
+  if (kind === 'forwarding') return first === undefined ? accepted({ kind }) : malformed;
   if (first === undefined) return malformed;
   switch (kind) {
     case 'add':
@@ -233,6 +237,7 @@ export function editTitle(edit: ClusterEdit): Message {
       });
     }
     case 'tiflash-s3':
+    case 'forwarding':
       return message(titles[edit.kind]);
     case 'place':
       return message(titles.place, {

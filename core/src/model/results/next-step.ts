@@ -16,4 +16,8 @@ export interface NextStep {
   readonly keys?: readonly string[];
   /** True if the step is needed only if a lost zone or rack never comes back. The short form of an answer leaves it out. */
   readonly isFallback?: true;
+  /** Set for the steps about a cut in the network. A step for `beforehand` prevents the trouble the next time. */
+  readonly when?: 'now' | 'beforehand';
+  /** The edit of `compare` that makes the step's change in the files. */
+  readonly edit?: string;
 }

@@ -18,6 +18,7 @@ import { repairPriceNotes, type SummaryOptions, summaryOf } from './parts';
 import { repairBlock, shareWithoutQuorumAtEnd } from './simulate/block-reason';
 import { fullestDiskNote, loadValue } from './simulate/load';
 import { failingNote, networkNotes } from './simulate/network';
+import { stepsWithCommands } from './simulate/next';
 import { tiflashValue } from './simulate/tiflash';
 import { simulationTitle } from './simulate/title';
 import { expectationValues, simulateSections } from './simulate-sections';
@@ -83,7 +84,7 @@ export function simulateSummary(result: SimulateResult, options: SummaryOptions)
   const { language } = options;
   const format = formatIn(language);
   // `failure` is empty if nothing fails.
-  const { cluster, scenario, failure, verdict, writes, outage } = result;
+  const { cluster, scenario, failure, writes, outage } = result;
   const figure = (label: Template, value: Value): SummaryFigure => ({ label: format(label), ...value });
   const repair = repairValue(result, language);
   const showsOperations = result.operations.length > 0 && (repair === undefined || failure === '');
@@ -126,7 +127,7 @@ export function simulateSummary(result: SimulateResult, options: SummaryOptions)
       ...overflowFigures.map(({ label, ...value }) => ({ ...value, text: label + colon + value.text })),
     ],
     explanation: isOutageInHeadline ? outage?.sentence : result.cut?.sentence || undefined,
-    next: verdict.next,
+    next: stepsWithCommands(result, options),
     isUrgent: true,
     sections: simulateSections(result, language),
   });

@@ -14,6 +14,7 @@ import type { PrintOptions } from './check-text';
 const messages = {
   next: tr('Next'),
   later: tr('Then'),
+  beforehand: tr('Beforehand'),
   oneStep: tr('1 more step'),
   steps: tr('{count} more steps'),
   commands: tr('the commands'),
@@ -219,12 +220,12 @@ function noteLines(
 }
 
 function stepLines(
-  { title, setup = [], commands, unless }: NextStep,
+  { title, setup = [], commands, unless, when }: NextStep,
   index: number,
   { style, language }: PrintOptions,
 ): string[] {
-  const label =
-    translate(index === 0 ? messages.next : messages.later, language) + punctuation(language).colon;
+  const name = messages[when === 'beforehand' ? when : index === 0 ? 'next' : 'later'];
+  const label = translate(name, language) + punctuation(language).colon;
   // `unless` is a sentence that warns when not to take the step.
   const sentences = [title, ...(unless === undefined ? [] : [unless])].join(punctuation(language).sentence);
   const [first = '', ...rest] = wrapParagraph(label + sentences);

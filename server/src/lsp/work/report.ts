@@ -92,7 +92,8 @@ export function* report(
   const proposed: ProposedReport | undefined =
     tried && opened?.ok === false
       ? { id: tried.cluster, problem: render(opened.problem, language) }
-      : section && { id: section.id, cluster: section, titles: proposal.titles };
+      : tried &&
+        section && { id: section.id, cluster: section, titles: proposal.titles, wanted: tried.wanted };
   const simulated = proposal?.analysis ?? analysis;
   const isPending = ({ id, path: clusterPath, size }: ClusterReport) => {
     const cluster = analysis.clusters.find(

@@ -3,9 +3,10 @@
  * `data-proposes` on a cluster that has a proposal. Without one, there is only one version, and the control is hidden.
  */
 
-import { formatIn, tr } from '#core/base';
+import { formatIn, forwardingEdit, tr, trAs } from '#core/base';
+import type { Wanted } from '#core/generate';
 import type { ClusterReport } from '#core/model';
-import type { View } from '../links';
+import { actionButton, tabLink, type View } from '../links';
 import { html, type Markup, prose } from '../markup';
 
 const messages = {
@@ -14,6 +15,8 @@ const messages = {
   proposal: tr('Proposal'),
   always: tr('This tab edits the proposal, so it always shows it.'),
   isProposal: tr('This is the proposal: {edits}'),
+  apply: tr('Apply'),
+  design: trAs('tab', 'Design'),
   refused: tr('This is today’s cluster, because the proposal cannot be shown. {problem}'),
 };
 
@@ -42,7 +45,7 @@ export const versionStyle = `
 
 /** The proposal that *Overview*, *Failures* and *Findings* show in the place of the cluster with this id, or why they cannot. */
 export type ProposedReport = { readonly id: string } & (
-  | { readonly cluster: ClusterReport; readonly titles: readonly string[] }
+  | { readonly cluster: ClusterReport; readonly titles: readonly string[]; readonly wanted: Wanted }
   | { readonly cluster?: undefined; readonly problem: string }
 );
 
@@ -57,10 +60,22 @@ export function versionChooser({ id, language, cluster, isProposal }: View): Mar
 }
 
 /** Returns the first line of a tab for which the proposal is chosen. */
-export function proposalLine(proposed: ProposedReport, { language }: View): Markup {
-  const format = formatIn(language);
+export function proposalLine(proposed: ProposedReport, view: View): Markup {
+  const format = formatIn(view.language);
   const sentence = proposed.cluster
     ? format(messages.isProposal, { edits: proposed.titles.join(' · ') })
     : prose(format(messages.refused, { problem: proposed.problem }));
-  return html`<p class="proposed note">${sentence}</p>`;
+  return html`<p class="proposed note">${sentence}${proposed.cluster && applyButton(proposed.wanted, view)}</p>`;
+}
+
+/**
+ * Returns the way to write a proposal that *Simulate that* has made. With further parts, it leads to *Design*, which
+ * asks for the addresses of new machines.
+ */
+function applyButton({ edits = [], ...values }: Wanted, view: View): Markup | undefined {
+  if (!edits.includes(forwardingEdit)) return undefined;
+  const format = formatIn(view.language);
+  const action = { kind: 'what-if', wanted: { edits: forwardingEdit } } as const;
+  const isAlone = edits.length === 1 && Object.values(values).every((value) => value === undefined);
+  return html` ${isAlone ? actionButton(action, format(messages.apply), view) : tabLink('design', `${format(messages.design)} ›`, view)}`;
 }

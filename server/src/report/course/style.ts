@@ -1,5 +1,6 @@
 import { fates } from '#core/model';
 import { replicaMarks } from '#core/present';
+import { cutStepsStyle } from './cut-steps';
 import { storesWidthsPx } from './regions';
 
 /** The width of the table's first and last column together. */
@@ -15,7 +16,7 @@ const mark = (kind: keyof typeof replicaMarks) => `[data-mark="${replicaMarks[ki
  * The styles of a simulation's top: `.figures` below the headline, the steps in `.course`, their `.sentences`, the
  * table `.regions`, and the `.story` of its selected row.
  */
-export const courseStyle = `
+export const courseStyle = `${cutStepsStyle}
 .mistake { margin: 6px 0; padding-left: 10px; border-left: 3px solid var(--line); font-size: 13px; }
 .simulation .toolbar { gap: 0 16px; margin: 6px 0 -16px; }
 .simulation .toolbar .again { padding-inline: 0; border: 0; }

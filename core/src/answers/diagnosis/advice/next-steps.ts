@@ -63,7 +63,7 @@ const advisers: readonly Adviser[] = [
   adviseRestartingTiproxy,
   adviseRestartingPdMembers,
   schedulingAt('before-recovery'),
-  adviseRecovery,
+  (context) => (context.trouble.isDivided ? [] : adviseRecovery(context)),
   // Changing a setting takes one command, so it comes before everything that needs a machine.
   adviseFallingBackToTikv,
   adviseOnPdSettings,

@@ -42,9 +42,12 @@ export interface ReachedState
   readonly service: Pick<Service, 'pd' | 'tidb' | 'tidbUnknown'>;
   /**
    * What a simulation knows afterwards: whether stores were absent for too long (`away`) or at the same time
-   * (`together`), whether an unsafe recovery has run, and whether disks are lost.
+   * (`together`), whether an unsafe recovery has run, whether disks are lost, and whether a link divides a majority.
    */
-  readonly hindsight?: Pick<ClusterTrouble, 'away' | 'together' | 'isRecovered' | 'hasLostDisks'>;
+  readonly hindsight?: Pick<
+    ClusterTrouble,
+    'away' | 'together' | 'isRecovered' | 'hasLostDisks' | 'isDivided'
+  >;
   /** A simulated failure that has ended, with its duration. */
   readonly ended?: { readonly domains: readonly FailedDomain[]; readonly forMs: number } | undefined;
   /** PD's ids of stores that have left the cluster and still hold voters. */

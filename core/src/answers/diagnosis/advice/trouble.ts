@@ -15,6 +15,8 @@ export interface ClusterTrouble extends ClusterAccess {
   readonly likelyPd?: ClusterTrouble['pd'];
   /** True if a simulated crash has destroyed disks that a quorum needs. */
   readonly hasLostDisks?: boolean;
+  /** True if a cut link takes a majority away. A recovery could not work across the cut, and may be needless. */
+  readonly isDivided?: boolean;
   /** The PD members that are down, as `ADDR:PORT`, or as Pods on Kubernetes. */
   readonly pdFailed: readonly string[];
 
@@ -114,8 +116,7 @@ export type ObstacleReason =
   | 'slow-store'
   | 'slow-leaders'
   | 'hanging'
-  // The network between two parts of the cluster is cut.
-  | 'line-cut'
+  // Nodes run, but a partition has cut them off.
   | 'cut-off'
   | 'weight-zero'
   // No Kubernetes Node has room for TiDB Operator's failover Pod.

@@ -49,7 +49,7 @@ export function cutTitle(failures: readonly Failure[], among: readonly Node[]): 
 }
 
 /** Returns the names of the links that a failure cuts. A scenario may cut between any two sides. */
-function cutNames({ how, cut, links, subject }: Failure, among: readonly Node[]): string[] {
+export function cutNames({ how, cut, links, subject }: Failure, among: readonly Node[]): string[] {
   if (links) return links.map(({ between }) => linkTitle(between));
   if (how.kind !== 'partition' || cut === undefined) return [];
   const nameOf = (side = subject) => partNames(side, { among }).join(' + ');

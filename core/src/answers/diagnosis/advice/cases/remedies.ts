@@ -40,14 +40,6 @@ function adviserFor(...remedyList: readonly Remedy[]): Adviser {
 /** Advises on failures that PD does not react to, because the processes keep running. */
 export const adviseOnPartialFailures = adviserFor(
   {
-    reason: 'line-cut',
-    title: tr(
-      'Repair the network. Until then, use only TiDB servers that reach all stores and the PD leader.',
-    ),
-    commands: () => [pdCommand('member leader show')],
-    warning: tr('Do not stop stores on both sides, or Regions lose their quorum.'),
-  },
-  {
     reason: 'hanging',
     title: tr(
       'Kill the hanging process of {stores}, or power off its machine. That wakes the Regions that still hibernate.',

@@ -1,0 +1,58 @@
+import { strict as assert } from 'node:assert';
+import { cpSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Tally } from '../../../../tools/ci/tally';
+import type { Editor } from '../editor';
+import type { Workbench } from '../workbench';
+
+/** Cuts a link, tries `enable-forwarding` against the same cut, and writes the setting into the file. */
+export async function forwarding(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
+  const tab = () => workbench.webview().locator('main:not([data-stale]) .panel.open');
+  const button = (name: string) => tab().getByRole('button', { name, exact: true });
+  const shows = (selector: string, hasText: string) => tab().locator(selector, { hasText }).waitFor();
+  const rows = [
+    ['three-zones', 'topology.yaml', 'z1 – z2', 'z3', 'enable-forwarding: true'],
+    ['kubernetes', 'tidb-cluster.yaml', 'zone-a – zone-b', 'zone-c', 'enable-forwarding = true'],
+  ] as const;
+
+  for (const [sample, file, link, spared, setting] of rows) {
+    const path = `cured-${sample}/${file}`;
+    const text = () => readFileSync(join(editor.workspace, path), 'utf8');
+
+    await tally.step(`a cut link in ${sample} says what to do now, and beforehand`, async () => {
+      cpSync(join(editor.workspace, sample), join(editor.workspace, `cured-${sample}`), {
+        recursive: true,
+        filter: (source) => !source.endsWith('tight'),
+      });
+      await workbench.closeAll();
+      await workbench.openFile(path);
+      await workbench.showReport('Failures');
+      await tab().locator('.wire button', { hasText: link }).click();
+      await shows('.cut-steps', `Send the application to the TiDB in ${spared}.`);
+      await workbench.screenshot(`forwarding-${sample}-1-steps`);
+    });
+
+    await tally.step(`Simulate that shows the same cut in ${sample} with forwarding`, async () => {
+      await button('Simulate that').click();
+      await shows('.proposed', 'TiDB with enable-forwarding');
+      await shows('.verdict', 'Service returns by itself');
+      assert.equal(await tab().locator('.severed').count(), 1);
+      assert.ok(!text().includes(setting), 'no file has changed yet');
+      await workbench.screenshot(`forwarding-${sample}-2-proposal`);
+    });
+
+    await tally.step(`Apply writes the setting into ${sample}, which then survives the cut`, async () => {
+      await button('Apply').click();
+      await workbench.tab('Change plan').waitFor();
+      assert.ok(text().includes(setting));
+      await workbench.screenshot(`forwarding-${sample}-3-change`);
+      await workbench.tab('Report').click();
+      await tab().locator('.proposed').waitFor({ state: 'detached' });
+      await shows('.verdict', 'Service returns by itself');
+      await workbench.screenshot(`forwarding-${sample}-4-applied`);
+      assert.deepEqual(workbench.policyViolations, []);
+      await workbench.clearSimulations();
+    });
+  }
+  await workbench.closeAll();
+}
