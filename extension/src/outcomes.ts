@@ -120,6 +120,7 @@ export class Outcomes implements Disposable {
         caption,
         fail: takesDown(failure) ? failedParts(failure) : undefined,
         down: [...files.values()].flatMap(({ lines }) => lines.flatMap(({ down = [] }) => down)),
+        cutOff: [...files.values()].flatMap(({ lines }) => lines.flatMap(({ cutOff = [] }) => cutOff)),
       }));
   }
 
@@ -254,10 +255,15 @@ function fileOf({ uri }: OutcomeLine, topology: Uri): string {
   return (uri === undefined ? topology : Uri.parse(uri)).toString();
 }
 
-/** Scrolls the visible editors of a file to its first failed machine. The cursor and the focus stay where they are. */
+/**
+ * Scrolls the visible editors of a file to its first failed machine. Behind a cut nothing is down, so it takes the
+ * first warning. The cursor and the focus stay where they are.
+ */
 function revealFirstFailed(file: string, lines: readonly OutcomeLine[]): void {
-  const failed = lines.flatMap(({ state, line }) => (state === 'failed' ? line : []));
-  if (failed.length === 0) return;
+  const failed = (['failed', 'full', 'filling'] as const)
+    .map((wanted) => lines.flatMap(({ state, line }) => (state === wanted ? line : [])))
+    .find(({ length }) => length > 0);
+  if (failed === undefined) return;
   const line = Math.min(...failed);
   for (const editor of window.visibleTextEditors)
     if (editor.document.uri.toString() === file)

@@ -17,4 +17,4 @@ export { type ChosenFix, checkFixes, fixesOf } from './offered-fixes';
 export { printPage, severityName } from './print-page';
 export { type RulePage, readPage } from './read-page';
 export { safeFixes } from './safe-fixes';
-export { runnableScenario, scenarioIn } from './scenarios';
+export { runnableScenario, scenarioCluster, scenarioIn } from './scenarios';

@@ -88,6 +88,12 @@ export function runnableScenario(
   return problem === undefined ? { ok: true, result: runnable } : { ok: false, problem };
 }
 
+/** Returns the cluster of the topology that the scenario at `path` names, also while the scenario has errors. */
+export function scenarioCluster(workspace: Workspace, path: string): Cluster | undefined {
+  const topology = workspace.files.find((file) => file.path === path)?.read.scenario?.topology;
+  return topology && clusterIn(workspace, resolvePath(path, topology.value));
+}
+
 /** Returns a function that gives the zero-based line of a place in the file. */
 function lineFinderFor({ parsed }: AnalysedFile): (place: Place) => number {
   const lines = new LineIndex(parsed.text);

@@ -3,7 +3,7 @@
 export { commentCompletions } from './completion/comments';
 export { topologyCompletions } from './completion/complete';
 export { type Completion, withoutTabStops } from './completion/offer';
-export { planOrScenarioCompletions } from './completion/own-files';
+export { scenarioCompletions } from './completion/scenarios';
 export {
   hasOnlyComments,
   isEmptyTopologyFile,
@@ -29,7 +29,7 @@ export { findingLossOf, mayCostQuorum } from './outcomes/finding-loss';
 export { outcomeLines } from './outcomes/outcome-lines';
 export { scenarioAnnotations } from './outcomes/scenario-marks';
 export { planHover } from './plan/formulas';
-export { linkHover } from './plan/links';
+export { cutLinkHover, linkHover } from './plan/links';
 export { planOffers } from './plan/offers';
 export { planValueHover } from './plan/values';
 export { policySummary } from './policy-summary';

@@ -5,6 +5,7 @@
 
 export { type Description, describeCluster } from './description/describe';
 export { type DomainChoice, listDomains, resolveFailure } from './description/failures/failure-domain';
+export { listLinks } from './description/failures/link-choices';
 export { linkPath, linksIn } from './description/failures/partitions';
 export { type Node, nodesOf } from './description/nodes';
 export { linkName } from './network/links';

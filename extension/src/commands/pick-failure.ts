@@ -1,18 +1,20 @@
 /**
- * Asks the questions of *Simulate Failure…*. A part is something that can fail, such as a zone, a machine or an
- * instance. The server sends a `FailureMenu` that lists the parts. Its field `words` has all texts to show, in the
+ * Asks the questions of *Simulate Failure…*. A part is something that can fail, such as a zone, a link or a
+ * machine. The server sends a `FailureMenu` that lists the parts. Its field `words` has all texts to show, in the
  * language of the setting `regionwise.language`.
  */
 import { type QuickPick, type QuickPickItem, QuickPickItemKind, window } from 'vscode';
 import {
   clustersIn,
+  type FailureKind,
   type FailureMenu,
   type FailurePart,
   kindsFor,
 } from '../../../server/src/protocol/failure-menu';
 import { parseSimulationArguments } from '../../../server/src/protocol/read-failure';
 import type { Shown } from '../../../server/src/protocol/requests';
-import { downIn, isDown, type Part, runWith } from '../../webview/drawing/down';
+import { isLink } from '../../../server/src/protocol/run-name';
+import { downIn, isDown, type Part, runWith, withParts } from '../../webview/drawing/down';
 import { escapeIcons } from './pick';
 
 interface Row extends QuickPickItem {
@@ -22,14 +24,14 @@ interface Row extends QuickPickItem {
   readonly partToRestore?: Part;
   /** A failure that the user typed, such as `zone=z1`. */
   readonly typed?: string;
-  /** The list that this row opens: one for choosing several parts, or that of the scenarios. */
-  readonly leadsTo?: 'several' | 'scenarios';
+  /** The list that this row opens: one for choosing several parts, the scenarios, or the parts for a kind of failure. */
+  readonly leadsTo?: 'several' | 'scenarios' | FailureKind;
 }
 
 /**
  * Asks what should fail. `displayedRun` is the simulation that is shown now. Picking a part adds it to that
- * simulation's failure, or brings the part back if it is down. A separate row lets the user choose several parts and
- * how they fail. `title` names the topology, whose file may not be visible. The result is one of:
+ * simulation's failure, or brings the part back if it is down. Separate rows lead to several parts and to the other
+ * kinds of failure. `title` names the topology, whose file may not be visible. The result is one of:
  * - the run to simulate;
  * - `'nothing'`, if no part is down any more;
  * - `'scenarios'`, if the user asks for the list of scenarios;
@@ -54,26 +56,34 @@ export async function pickFailure(
   const parts = menu.parts.filter((part) => part.cluster === cluster);
   const down = downIn(menu, cluster);
   const runningParts = parts.filter((part) => !isDown(part, down));
-  const pickedRow = await pickOne(title, words, down, rowsOf(runningParts));
+  const pickedRow = await pickOne(title, menu, down, rowsOf(runningParts));
   if (pickedRow?.partToRestore !== undefined) {
     const fail = down.filter((part) => part !== pickedRow.partToRestore).map(({ path }) => path);
-    return fail.length === 0 ? 'nothing' : { ...displayedRun, fail };
+    return fail.length === 0 ? 'nothing' : withParts(displayedRun, fail);
   }
   if (pickedRow?.leadsTo === undefined) {
     const added = parseSimulationArguments(pickedRow?.part?.path ?? pickedRow?.typed, cluster);
     return added && runWith(menu, displayedRun, added);
   }
   if (pickedRow.leadsTo === 'scenarios') return 'scenarios';
+  if (pickedRow.leadsTo !== 'several') return pickFailingAs(pickedRow.leadsTo, menu, parts);
   const failed = await pickSeveral(title, words, rowsOf(parts), down);
-  if (failed === undefined) return undefined;
-  const kinds = kindsFor(menu, failed).map(({ how, label, detail }) => ({ how, label, description: detail }));
-  const kind = await window.showQuickPick(kinds, {
-    ...options,
-    title: failed.map(({ label }) => label).join(' + '),
-    placeHolder: words.how,
-  });
-  const paths = failed.map(({ path }) => path);
-  return kind && parseSimulationArguments(paths, cluster, kind.how);
+  return parseSimulationArguments(
+    failed?.map(({ path }) => path),
+    cluster,
+  );
+}
+
+/** Asks which part fails in this way, and returns that failure alone. */
+async function pickFailingAs(
+  kind: FailureKind,
+  menu: FailureMenu,
+  parts: readonly FailurePart[],
+): Promise<Shown | undefined> {
+  const rows = rowsOf(parts.filter((part) => kindsFor(menu, [part]).includes(kind)));
+  const list = createList(`${kind.label} · ${kind.detail}`, menu.words.whatFails, rows);
+  const part = await show(list, () => list.selectedItems[0]?.part);
+  return part && parseSimulationArguments(part.path, part.cluster, isLink(part.path) ? undefined : kind.how);
 }
 
 /** Returns a row for each part, with a heading wherever a new group begins. */
@@ -87,7 +97,7 @@ function rowsOf(parts: readonly FailurePart[]): Row[] {
 
 function pickOne(
   title: string,
-  words: FailureMenu['words'],
+  { words, kinds }: FailureMenu,
   down: FailureMenu['down'],
   partRows: readonly Row[],
 ): Promise<Row | undefined> {
@@ -103,6 +113,8 @@ function pickOne(
       ? []
       : [{ label: words.down, kind: QuickPickItemKind.Separator }, ...restoreRows]),
     ...partRows,
+    { label: words.otherKinds, kind: QuickPickItemKind.Separator },
+    ...kinds.slice(1).map((kind) => ({ label: `${kind.label}…`, description: kind.detail, leadsTo: kind })),
   ];
   const list = createList(title, restoreRows.length === 0 ? words.whatFails : words.whatElse, rows);
   list.onDidChangeValue((value) => {

@@ -29,7 +29,8 @@ export async function runScenario(
   const baseRun = readDisplayedRun(compareWith);
   const scenario = await pickChoice(
     baseRun === undefined ? l10n.t('Which scenario?') : l10n.t('Compare with what?'),
-    answer.scenarios,
+    // Simulate Failure… has the kinds of failure, so they are listed here only for a comparison.
+    answer.scenarios.filter(({ runs }) => baseRun !== undefined || runs[0]?.run.how === undefined),
   );
   const picked = scenario && (await pickChoice(scenario.label, scenario.runs));
   if (scenario === undefined || picked === undefined) return;

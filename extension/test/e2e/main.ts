@@ -25,6 +25,7 @@ import { importClipboard } from './import';
 import { journey } from './journey';
 import { keptWork } from './kept-work';
 import { lenses } from './lenses';
+import { cutLink } from './network/cut-link';
 import { forwarding } from './network/forwarding';
 import { sites } from './network/sites';
 import { outcomes } from './outcomes';
@@ -60,6 +61,7 @@ const walks = {
   quarterly,
   reshape,
   sites,
+  cutLink,
   ownMachines,
   forwarding,
   keptWork,

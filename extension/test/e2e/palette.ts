@@ -21,7 +21,6 @@ export async function palette(workbench: Workbench, editor: Editor, tally: Tally
       await workbench.pick('Zone z3');
       await workbench.pick('h1 (10.1.1.11)', () => workbench.screenshot('failure-several'));
       await page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();
-      await workbench.pick('Power cut', () => workbench.screenshot('failure-kind'));
       await heading(/z3.*h1/);
       await workbench.tab('topology.plan.yaml').click({ button: 'middle' });
       await workbench.runCommand('Regionwise: Simulate Failure…');

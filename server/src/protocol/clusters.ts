@@ -48,6 +48,8 @@ export interface SimulatedDown {
   readonly cluster?: string | undefined;
   /** The ids of the instances that are down. */
   readonly down: readonly string[];
+  /** The ids of those that run, but are cut off from the majority. */
+  readonly cutOff?: readonly string[];
   /**
    * The failed parts, in the syntax of `--fail`. Absent for a scenario, an operation, a network partition or a disk
    * fault.

@@ -1,8 +1,9 @@
 /**
  * This module defines the menu of *Simulate Failure…*. Its texts are in the language of the document. A *part* is
- * something that can fail, such as a zone, a machine or a process.
+ * something that can fail, such as a zone, a link, a machine or a process.
  */
 import type { DomainsAnswer, DomainsParams, Run } from './requests';
+import { isLink } from './run-name';
 
 export interface MenuParams extends DomainsParams {
   /** The parameters of the simulation that the client displays. The menu lists that simulation's failed parts as down. */
@@ -33,6 +34,8 @@ export type MenuWord =
   | 'down'
   | 'bringBack'
   | 'several'
+  | 'severalOrKind'
+  | 'otherKinds'
   | 'whichParts'
   | 'tickOne'
   | 'nothingElse'
@@ -50,7 +53,7 @@ export interface FailurePart {
   readonly detail: string;
   /** The heading under which the part is listed, such as `Zones` or `Machines`. */
   readonly group: string;
-  /** The ids of the nodes that fail with the part. */
+  /** The ids of the nodes that fail with the part. A link has only its own path here. */
   readonly nodes: readonly string[];
   /** True if TiKV or TiFlash is among these nodes. */
   readonly hasStores: boolean;
@@ -72,10 +75,15 @@ export interface FailureKind {
   readonly needsStores: boolean;
 }
 
-/** Returns the kinds of failure that apply to all of the parts. */
-export function kindsFor({ kinds }: FailureMenu, parts: readonly FailurePart[]): FailureKind[] {
-  if (parts.some(({ isBucket }) => isBucket)) return kinds.slice(0, 1);
-  return kinds.filter(({ needsStores }) => !needsStores || parts.every(({ hasStores }) => hasStores));
+/** Returns the kinds of failure that apply to all of the parts. Links alone are a partition, and beside nodes they take any kind. */
+export function kindsFor(
+  { kinds }: Pick<FailureMenu, 'kinds'>,
+  parts: readonly FailurePart[],
+): FailureKind[] {
+  const nodes = parts.filter(({ path }) => !isLink(path));
+  if (nodes.length === 0) return kinds.filter(({ how }) => how === 'partition');
+  if (nodes.some(({ isBucket }) => isBucket)) return kinds.slice(0, 1);
+  return kinds.filter(({ needsStores }) => !needsStores || nodes.every(({ hasStores }) => hasStores));
 }
 
 /**

@@ -264,6 +264,8 @@ export interface OutcomeLine {
   readonly state: 'failed' | 'filling' | 'full' | 'grows' | 'same' | 'met';
   /** The ids of the line's instances that are down at the end. */
   readonly down?: readonly string[];
+  /** The ids of those that run, but are cut off from the majority at the end. */
+  readonly cutOff?: readonly string[];
 }
 
 /** The deployed version of a cluster. `at` is a git revision, the URI of a file, or the URI of a folder of PD's dumps. */

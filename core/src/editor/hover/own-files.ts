@@ -5,7 +5,7 @@
 
 import { type Language, type Template, tr, translate } from '../../base/messages/message';
 import type { MapNode, Pair, ParsedFile, Place, YamlNode } from '../../base/text/tree/node';
-import { asMap, resolve } from '../../base/text/tree/walk';
+import { asMap, asScalar, resolve } from '../../base/text/tree/walk';
 import { printBytes, printInterval } from '../../base/units/print';
 import { isExact, type Quantity } from '../../base/units/quantity';
 import { readQuantityNode } from '../../input/formats/schema/amount';
@@ -20,6 +20,8 @@ export interface Hover {
   readonly paragraphs: readonly string[];
   /** The key's path in the schema, such as `hosts.*.cpu`, and its name as written in the file. */
   readonly schemaKey?: { readonly key: string; readonly name: string };
+  /** The text of the key's value, if that is a scalar. */
+  readonly value?: string | undefined;
 }
 
 const messages = {
@@ -38,11 +40,12 @@ export function planOrScenarioHover(
   const keyAtOffset = root === undefined ? undefined : innermostKeyInMap(root, schema, offset);
   const spec = keyAtOffset?.node.spec;
   if (keyAtOffset === undefined || spec === undefined) return undefined;
-  const { key } = keyAtOffset.pair;
+  const { key, value } = keyAtOffset.pair;
   return {
     at: key,
     paragraphs: paragraphsOf(keyAtOffset.pair, spec, language),
     schemaKey: { key: spec.path, name: key.text },
+    value: asScalar(value)?.text,
   };
 }
 

@@ -9,6 +9,7 @@ const messages = {
   removed: tr('✕ scaled in after {time}'),
   leaving: tr('↓ scale-in does not end'),
   back: tr('↻ back after {time}'),
+  reconnected: tr('↻ was cut off for {time}'),
   restarted: tr('↻ restarted after {time}'),
   leavingNow: tr('↓ scaling in'),
   notYet: tr('not joined yet'),
@@ -51,7 +52,8 @@ export function absenceOutcome(
   const [lastingImpairment] = unended.flatMap(({ why }) => impairmentTexts[why] ?? []);
   if (lastingImpairment !== undefined) return { state: 'filling', text: format(lastingImpairment) };
   const outages = absences.filter(({ why }) => absenceKinds[why] === 'failed' && why !== 'restart');
-  if (outages.length > 0) return { state: 'filling', text: format(messages.back, durationMs(outages)) };
+  const back = outages.every(({ why }) => why === 'partition') ? messages.reconnected : messages.back;
+  if (outages.length > 0) return { state: 'filling', text: format(back, durationMs(outages)) };
   const [pastImpairment] = absences.flatMap(({ why }) => impairmentTexts[why] ?? []);
   if (pastImpairment !== undefined) {
     const ms = durationMs(absences.filter(({ why }) => impairmentTexts[why] === pastImpairment));

@@ -7,6 +7,7 @@ import type { Instance } from '../../input/cluster/cluster';
 import { idsIn } from '../../model/results/absences';
 import type { SimulateResult } from '../../model/results/results';
 import { width } from '../../model/results/width';
+import { idsCutOff } from './cut-outcomes';
 import { type Outcome, type OutcomeState, outcomesOf } from './outcomes';
 
 /** The simulation outcome for one line of a file, which describes one instance or all Pods of a component. */
@@ -21,11 +22,14 @@ export interface LineOutcome {
   readonly detail: string;
   /** The ids of the line's instances that are down at the end. */
   readonly down: readonly string[];
+  /** The ids of those that keep running, but are cut off from the majority. */
+  readonly cutOff: readonly string[];
 }
 
 const messages = {
   allDown: tr('✕ all {count} Pods down'),
   someDown: tr('✕ {gone} of {count} Pods down'),
+  someCutOff: tr('✕ {gone} of {count} Pods cut off'),
   othersToo: tr('✕ {gone} down, {text}'),
   eachPod: tr('each Pod {text}'),
   somePods: tr('some Pods {text}'),
@@ -52,10 +56,16 @@ export function outcomeLines(
   for (const [index, { head }] of instances.entries())
     if (instanceOutcomes[index]) append(byHead, head, instanceOutcomes[index]);
   const idsDownAtEnd = idsIn(result.absences, 'failed', Number.POSITIVE_INFINITY);
-  const downIdsOf = (outcomes: readonly Outcome[]) =>
-    outcomes.map(({ id }) => id).filter((id) => idsDownAtEnd.has(id));
+  const cutOffAtEnd = idsCutOff(result.absences);
+  const silentIdsOf = (outcomes: readonly Outcome[]) => {
+    const ids = outcomes.map(({ id }) => id).filter((id) => idsDownAtEnd.has(id));
+    return {
+      down: ids.filter((id) => !cutOffAtEnd.has(id)),
+      cutOff: ids.filter((id) => cutOffAtEnd.has(id)),
+    };
+  };
   return [...byHead]
-    .map(([head, outcomes]) => ({ head, ...mergeOutcomes(outcomes, language), down: downIdsOf(outcomes) }))
+    .map(([head, outcomes]) => ({ head, ...mergeOutcomes(outcomes, language), ...silentIdsOf(outcomes) }))
     .filter(({ text }) => text !== '')
     .map((line) => ({ ...line, text: shortenToFit(line.text) }));
 }
@@ -68,7 +78,10 @@ export function shortenToFit(text: string, columns = maxColumns): string {
 }
 
 /** Returns the outcome of a line. Several outcomes on one line are the Pods of a component. */
-function mergeOutcomes(outcomes: readonly Outcome[], language: Language): Omit<LineOutcome, 'head' | 'down'> {
+function mergeOutcomes(
+  outcomes: readonly Outcome[],
+  language: Language,
+): Omit<LineOutcome, 'head' | 'down' | 'cutOff'> {
   const [first, second] = outcomes;
   if (first !== undefined && second === undefined) {
     const { text, detail } = first;
@@ -91,6 +104,18 @@ function mergeOutcomes(outcomes: readonly Outcome[], language: Language): Omit<L
     return { state: 'failed', text: format(messages.allDown, { count }), detail };
   const text = mostAffected?.text ?? '';
   if (failedPods.length === 0) {
+    const gone = outcomes.filter(({ cut }) => cut === 'off').length;
+    if (gone > 0)
+      return {
+        state: gone === count ? 'full' : 'filling',
+        text: format(messages.someCutOff, { gone, count }),
+        detail,
+      };
+    // Pods at different sites lack different things, and the cause leaves no room for a name.
+    if (mostAffected?.cut !== undefined) {
+      const worst = outcomes.filter((outcome) => outcome.text === text).length;
+      return { state: mostAffected.state, text: `${text} (${worst}/${count})`, detail };
+    }
     // Do not say "each Pod" if only some Pods are affected, for example by a slow disk. Each text starts with a symbol
     // such as ▲ or ↑, so comparing the first characters shows whether the effects differ.
     if (mostAffected !== undefined && outcomes.some((outcome) => outcome.text[0] !== mostAffected.text[0])) {

@@ -27,6 +27,7 @@ import { diskFill, hasKnownDisks, isInS3 } from '../../model/results/simulation/
 import type { SimulatedStore } from '../../model/results/simulation/store-result';
 import { tiflashNodeNames } from '../../present/summaries/simulate/tiflash';
 import { absenceOutcome } from './absence-outcome';
+import { type CutOutcome, cutOutcomes, isNoticed } from './cut-outcomes';
 import { withEvenLeaders } from './even-leaders';
 import { type MarkedRun, untilStep } from './until-step';
 import { writeEffectOn } from './write-marks';
@@ -38,7 +39,7 @@ import { writeEffectOn } from './write-marks';
 export type OutcomeState = 'failed' | 'filling' | 'full' | 'grows' | 'same';
 
 /** The outcome of a simulation for one process, in a few words for its line in the file. */
-export interface Outcome {
+export interface Outcome extends Pick<CutOutcome, 'cut'> {
   readonly id: string;
   readonly state: OutcomeState;
   /** Parts separated by ` · `, the most important first. Empty if there is nothing to report. */
@@ -66,6 +67,7 @@ const messages = {
   noLeaders: tr('↓ no leaders'),
   downWithSurvivors: tr('✕ down · {left} of {count} {role} left'),
   possiblyDown: tr('? may be down too · location unknown'),
+  possiblyCutOff: tr('? may be cut off too · location unknown'),
   noMajority: tr('✕ PD has no majority'),
   connections: tr('↑ {share} more connections'),
   noBucket: tr('▲ loses S3'),
@@ -102,7 +104,10 @@ export function outcomesOf(
   // All stores show the same figure, so that they can be compared: the leaders, until replicas move.
   const showsData = !isElection && result.stores.some(({ before, after }) => after.peers > before.peers);
   const allLeaders = sum(result.stores.map(({ before }) => before.leaders));
-  const absencesById = groupBy(result.absences, ({ id }) => id);
+  const absencesById = groupBy(
+    result.absences.filter((absence) => isNoticed(absence, run.cut)),
+    ({ id }) => id,
+  );
   const stores = new Map(withEvenLeaders(result.stores).map((store) => [store.address, store]));
   const idsDownAtEnd = idsIn(result.absences, 'failed', endMs);
   const format = formatIn(language);
@@ -129,12 +134,18 @@ export function outcomesOf(
   };
   const losesBucket = result.absences.some(({ id }) => id === bucketPath);
   const nonStoreOutcome = nonStoreOutcomes(instances, result, format);
+  const behindCut = cutOutcomes(result, format);
   return instances.map((instance): Outcome => {
     const { id } = instance;
     const store = stores.get(id);
     const absence = absenceOutcome(absencesById.get(id) ?? [], language, result === run);
-    if (store === undefined)
-      return absence === undefined ? nonStoreOutcome(instance) : { id, ...absence, detail: absence.text };
+    const reach = behindCut.get(id);
+    if (reach?.cut !== undefined) return { id, ...reach };
+    if (store === undefined) {
+      const own =
+        absence === undefined ? nonStoreOutcome(instance) : { id, ...absence, detail: absence.text };
+      return own.text === '' ? { ...own, ...reach } : own;
+    }
     const hasDiskFigures = knowsDisks && !isInS3(store);
     const isUp = store.after.state === 'Up';
     const detail = hasDiskFigures ? format(messages.storeDetail, detailArgumentsOf(store)) : '';
@@ -184,6 +195,8 @@ function nonStoreOutcomes(
     return { id, state, text, detail: text === '' ? format(messages.serves) : text };
   };
   const possiblyDownIds = new Set(perhapsFailed);
+  const isOnlyCut = absences.every(({ why }) => why === 'partition' || why === 'cut');
+  const possiblyDown = isOnlyCut && absences.length > 0 ? messages.possiblyCutOff : messages.possiblyDown;
   const [failed, outside] = [idsIn(absences, 'failed', endMs), idsIn(absences, 'outside', endMs)];
   const joining = new Set(absences.flatMap(({ id, why }) => (why === 'notJoined' ? [id] : [])));
   return ({ id, role }) => {
@@ -210,7 +223,7 @@ function nonStoreOutcomes(
           : format(messages.downWithSurvivors, { left, count, role: displayedRole }),
       );
     }
-    if (possiblyDownIds.has(id)) return toOutcome(id, 'filling', format(messages.possiblyDown));
+    if (possiblyDownIds.has(id)) return toOutcome(id, 'filling', format(possiblyDown));
     if (role === 'pd' && left < majority(count)) return toOutcome(id, 'full', format(messages.noMajority));
     const countBefore = instancesOfRole.filter((each) => !joining.has(each.id)).length;
     if ((role === 'tidb' || role === 'tiproxy') && left < countBefore) {

@@ -8,12 +8,20 @@ import type { SimulatedStore } from '../../model/results/simulation/store-result
 /** The part of a simulation's result from which the marks are made. */
 export type MarkedRun = Pick<
   SimulateResult,
-  'absences' | 'companions' | 'lowSpaceRatio' | 'perhapsFailed' | 'series' | 'stores' | 'tiflash' | 'writes'
+  | 'absences'
+  | 'companions'
+  | 'cut'
+  | 'lowSpaceRatio'
+  | 'perhapsFailed'
+  | 'series'
+  | 'stores'
+  | 'tiflash'
+  | 'writes'
 >;
 
 /** Returns the run as if it ended at the step with this index. The last step stands for the end. */
 export function untilStep(result: SimulateResult, index: number): MarkedRun {
-  const { steps, curve, writes, ...rest } = result;
+  const { steps, curve, writes, cut, ...rest } = result;
   const step = steps[index];
   if (step === undefined || step === steps.at(-1)) return result;
   const { tMs } = step;
@@ -52,6 +60,7 @@ export function untilStep(result: SimulateResult, index: number): MarkedRun {
     ...rest,
     absences,
     stores,
+    ...(cut && cut.fromMs <= tMs && { cut }),
     ...(down.size === 0 && { perhapsFailed: [] }),
     ...((down.size === 0 || !isAsAtEnd) && { companions: [] }),
     ...(writes && index > 0 && { writes, series: result.series?.filter((point) => point.tMs <= tMs) ?? [] }),

@@ -1,4 +1,4 @@
-/** Completes and explains the places in a plan that name sites: the entries of `network.links`, and `workload.zone`. */
+/** Completes and explains the places that name sites: `network.links` and `workload.zone` in a plan, and a scenario's links. */
 
 import { formatIn, type Language, tr, translate } from '../../base/messages/message';
 import { abbreviatedList } from '../../base/messages/name-lists';
@@ -7,9 +7,11 @@ import { parseFile } from '../../base/text/parse';
 import { printInterval } from '../../base/units/print';
 import type { Cluster } from '../../input/cluster/cluster';
 import { readPlan } from '../../input/formats/plan/read';
-import { describeCluster } from '../../model/description/describe';
+import { type Description, describeCluster } from '../../model/description/describe';
+import { listLinks } from '../../model/description/failures/link-choices';
+import { linkPath, linksIn } from '../../model/description/failures/partitions';
 import { endNames } from '../../model/network/link-names';
-import { endNamed } from '../../model/network/links';
+import { endNamed, type Link } from '../../model/network/links';
 import type { Network } from '../../model/network/network';
 import type { Site } from '../../model/network/sites';
 import { choiceTabStop, type Offer, snippetOffer } from '../completion/offer';
@@ -19,6 +21,7 @@ import type { Cursor } from '../cursor/cursor';
 const messages = {
   newLink: tr('the round trip and the bandwidth between two sites'),
   joins: tr('This link joins {one} with {other}.'),
+  available: tr('Links of this cluster: {links}.'),
   shared: tr('These sites share its bandwidth.'),
   stated: tr('Its round trip is {time}, unless an entry for fewer sites gives another.'),
   own: tr('Its round trip is {time}.'),
@@ -81,13 +84,28 @@ export function linkHover({ links, facts }: Network, offset: number, language: L
     );
   if (link === undefined) return [];
   const format = formatIn(language);
-  const listed = (sites: readonly Site[]) => abbreviatedList(sites.map(({ name }) => name));
   const isShared = link.ends.some(({ length }) => length > 1);
   const own = isShared ? messages.stated : messages.own;
   const roundTrip = link.entry?.roundTrip ? own : link.isAssumed ? messages.assumed : messages.taken;
   return [
-    format(messages.joins, { one: listed(link.ends[0]), other: listed(link.ends[1]) }),
+    joinsText(link, language),
     format(roundTrip, { time: printInterval(link.roundTripMs, 'duration'), level: link.level }),
     ...(isShared && link.bandwidth !== undefined ? [format(messages.shared)] : []),
   ];
+}
+
+/** Returns hover paragraphs for the value of `fail` or `heal`: what its links join, or else the links that it may name. */
+export function cutLinkHover(cluster: Description, value: string, language: Language): string[] {
+  const named = linksIn(cluster, value);
+  if (named.ok && named.result.links.length > 0)
+    return named.result.links.map((link) => joinsText(link, language));
+  const paths = listLinks(cluster.network).map(linkPath);
+  return paths.length === 0
+    ? []
+    : [formatIn(language)(messages.available, { links: abbreviatedList(paths) })];
+}
+
+function joinsText({ ends }: Link, language: Language): string {
+  const listed = (sites: readonly Site[]) => abbreviatedList(sites.map(({ name }) => name));
+  return formatIn(language)(messages.joins, { one: listed(ends[0]), other: listed(ends[1]) });
 }

@@ -41,6 +41,8 @@ export interface TreeOptions {
   readonly lines: ReadonlyMap<string, LineIndex>;
   /** The ids of the instances that a simulation has taken down. */
   readonly down: readonly string[];
+  /** The ids of those that it has cut off from the majority. */
+  readonly cutOff?: readonly string[];
   readonly scenarios: readonly TreeScenario[];
   /** The verdict on taking each machine or Pod down now, keyed by the id of each node on it. */
   readonly takeDowns?: ReadonlyMap<string, TakeDown> | undefined;
@@ -72,6 +74,8 @@ const messages = {
   down: tr('down'),
   oneDown: tr('{name} is down'),
   someDown: tr('{down} of {count} nodes are down'),
+  cutOff: tr('cut off'),
+  someCutOff: tr('{cutOff} of {count} nodes are cut off'),
   simulated: tr('Simulated: {what}'),
   keepUp: tr('do not take down'),
   leaving: tr('leaving'),
@@ -79,7 +83,7 @@ const messages = {
   disk: tr('disk {share}'),
 };
 
-interface TreeContext extends Pick<TreeOptions, 'takeDowns'> {
+interface TreeContext extends Pick<TreeOptions, 'takeDowns' | 'cutOff'> {
   readonly description: Description;
   /** The state and disk fill of each node according to the dumps, by id. */
   readonly observed: ReadonlyMap<string, SeenNode>;
@@ -164,6 +168,11 @@ function completeRow(
             ? format(messages.simulated, { what: lossDescription })
             : lossDescription,
         ];
+  const cutOff = instances.filter(({ id }) => context.cutOff?.includes(id)).length;
+  const count = instances.length;
+  const cutText = format(cutOff === count ? messages.cutOff : messages.someCutOff, { cutOff, count });
+  if (cutOff > 0) loss.push(format(messages.simulated, { what: cutText }));
+  const silent = down.length + cutOff;
   // Only a machine or a Pod, which has no child rows, gets a verdict on taking it down.
   const takeDown = row.children.length === 0 ? context.takeDowns?.get(linkedInstance?.id ?? '') : undefined;
   const warning = takeDown?.status === 'failed' ? [format(messages.keepUp)] : [];
@@ -171,8 +180,8 @@ function completeRow(
     ...row,
     label: sanitizeLine(row.label),
     detail: sanitizeLine([...loss, ...warning, ...details].join(' · ')),
-    ...(down.length > 0 && { status: isAllDown ? 'failed' : 'warning' }),
-    ...(down.length > 0 && reallyDown.length === 0 && { isSimulated: true }),
+    ...(silent > 0 && { status: silent >= count ? 'failed' : 'warning' }),
+    ...(silent > 0 && reallyDown.length === 0 && { isSimulated: true }),
     ...(takeDown && { verdict: takeDownLines(takeDown, context.language).map(sanitizeLine).join('\n') }),
     ...(fail !== undefined && { fail }),
     ...(linkedInstance && { at: { path: linkedInstance.path, ...linkedInstance.at } }),

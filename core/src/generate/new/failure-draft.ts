@@ -10,6 +10,7 @@ import { scenarioScalar } from './write-drafts';
 
 const messages = {
   title: tr('Failure of {parts}'),
+  link: tr('the link between {one} and {other}'),
   expected: tr('The limits are the outcome on the day when this file was saved.'),
   back: tr('Service returns only when the parts come back.'),
   slow: tr('Writes are slow until the disks recover.'),
@@ -19,7 +20,7 @@ const messages = {
 export interface SimulatedFailure {
   /** The paths of the failure domains that fail at time 0, such as `zone=z1`. */
   readonly parts: readonly string[];
-  /** The kind of failure. Default: `crash`. */
+  /** The kind of failure, as in `--how`. Default: `crash`. */
   readonly how?: string | undefined;
   /** True if the plan's writes ran during the simulation. */
   readonly writes?: boolean | undefined;
@@ -33,12 +34,18 @@ export interface SimulatedFailure {
 
 /** Returns the scenario. `file` is the path of the topology, relative to the scenario's folder. */
 export function failureDraft(failure: SimulatedFailure, file: string, language: Language): ScenarioDraft {
-  const { parts, how = 'crash', writes, isHealAdded, result } = failure;
+  const { parts, writes, isHealAdded, result } = failure;
+  const isLink = (path: string) => /^link=.+:/.test(path);
+  // A scenario spells `slow-disk` as `slowDisk`. Links alone can only be cut.
+  const how = parts.every(isLink) ? 'crash' : (failure.how ?? 'crash').replace('-disk', 'Disk');
   const { healsMs: healAtMs, seed, verdict, outcome } = result;
   const format = formatIn(language);
-  const title = format(messages.title, {
-    parts: parts.map((path) => partName(path, { withLevel: true })).join(', '),
-  });
+  // An editor would flag the dash of a link's usual name as an ambiguous character.
+  const nameOf = (path: string) => {
+    const [one = '', other = ''] = path.slice('link='.length).split(':');
+    return isLink(path) ? format(messages.link, { one, other }) : partName(path, { withLevel: true });
+  };
+  const title = format(messages.title, { parts: parts.map(nameOf).join(', ') });
   const failedDomains = scenarioScalar(parts.join(','));
   const lines = [
     comment(title),
@@ -57,7 +64,9 @@ export function failureDraft(failure: SimulatedFailure, file: string, language: 
     ...expectations(failure).map((expectation) => `  - { ${expectation} }`),
   ];
   const names = parts.slice(0, maxNamedDomains).map((path) => path.slice(path.lastIndexOf('=') + 1));
-  const name = `${names.join('-').replace(/[^\w.-]+/g, '-')}-down`;
+  const ending =
+    parts.every(isLink) || how === 'partition' ? 'cut' : how.endsWith('Disk') ? failure.how : 'down';
+  const name = `${names.join('-').replace(/[^\w.-]+/g, '-')}-${ending}`;
   return { name, title, text: `${lines.join('\n')}\n` };
 }
 

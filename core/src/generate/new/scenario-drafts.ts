@@ -4,7 +4,10 @@ import { type Arguments, formatIn, type Language, type Template, tr } from '../.
 import type { Cluster } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { Plan } from '../../input/formats/plan/plan';
+import { describeCluster } from '../../model/description/describe';
 import { listDomains } from '../../model/description/failures/failure-domain';
+import { listLinks } from '../../model/description/failures/link-choices';
+import { linkPath } from '../../model/description/failures/partitions';
 import { nodesOf } from '../../model/description/nodes';
 import { levelWord, partName } from '../../model/results/names';
 import {
@@ -28,6 +31,7 @@ const messages = {
   outage: tr('Power is cut in {domain} for two hours'),
   loss: tr('The cluster loses {domain} for good'),
   slowDisk: tr('The disk of {domain} becomes slow'),
+  cut: tr('The link between {one} and {other} is cut for ten minutes'),
   restart: tr('All TiKV restart, one after another'),
   scaleIn: tr('Store {store} is scaled in'),
 };
@@ -35,6 +39,7 @@ const messages = {
 /** The expectations that the scenarios use, as YAML. */
 const expectBackInAMinute = '{ unavailable: "= 0", from: 1 min }';
 const expectNeverDown = '{ unavailable: "= 0", from: 0 s }';
+const expectServedInAMinute = '{ downtime: "< 1 min" }';
 const expectWritesAccepted = '{ accepted: "> 99 %" }';
 const expectRepaired = '{ degraded: "= 0", at: end }';
 
@@ -120,6 +125,20 @@ export function scenarioDrafts(
       [`{ at: 0 s, do: scaleIn, store: ${scenarioScalar(storeId)} }`],
       [expectNeverDown, expectRepaired],
     ),
+    ...listLinks(describeCluster(cluster, plan).network)
+      .slice(0, 1)
+      .map((link) =>
+        draftFromEvents(
+          'cut-link',
+          messages.cut,
+          { one: link.between[0], other: link.between[1] },
+          [
+            `{ at: 0 s, fail: ${scenarioScalar(linkPath(link))} }`,
+            `{ at: 10 min, heal: ${scenarioScalar(linkPath(link))} }`,
+          ],
+          [expectServedInAMinute],
+        ),
+      ),
     ...(missingKeyForWrites(plan, 'growth') === undefined
       ? [draftFromLines('growth', writeTitles.growth, {}, growthLines, [expectWritesAccepted])]
       : []),

@@ -56,7 +56,7 @@ describe('a mark on a line has at most 40 columns', () => {
       const files = filesOf(name);
       const cluster = clusterOf(files);
       const drafts = scenarioDrafts(cluster, cluster.path, language);
-      assert.equal(drafts.length, 5);
+      assert.equal(drafts.filter((draft) => draft.name !== 'cut-link').length, 5);
       const path = 'new.scenario.yaml';
       for (const [index, { text }] of drafts.entries()) {
         const withDraft = [...files, { path, text }];

@@ -5,6 +5,7 @@
 import { clustersIn, type FailureMenu, type FailurePart, kindsFor } from '../../protocol/failure-menu';
 import { parseSimulationArguments } from '../../protocol/read-failure';
 import type { Run } from '../../protocol/requests';
+import { isLink } from '../../protocol/run-name';
 import type { Session } from '../session';
 import { choiceTitle, chooseItem, chooseTitle, maxChoicesPerPage } from './choose';
 
@@ -22,13 +23,18 @@ export async function chooseFailure(
   const cluster = await chooseTitle(session, texts.whichCluster, clusters);
   if (cluster === undefined && clusters.length > 0) return undefined;
   const parts = menu.parts.filter((part) => part.cluster === cluster);
-  const firstChoice = await choosePart(session, texts.whatFails, parts, [texts.several, texts.scenarios]);
+  const firstChoice = await choosePart(session, texts.whatFails, parts, [
+    texts.severalOrKind,
+    texts.scenarios,
+  ]);
   if (firstChoice === texts.scenarios) return 'scenarios';
   if (typeof firstChoice !== 'string')
     return firstChoice && parseSimulationArguments(firstChoice.path, cluster);
   const failingParts = await chooseSeveral(session, texts, parts);
-  const kind = failingParts && (await chooseItem(session, texts.how, kindsFor(menu, failingParts)));
-  const paths = failingParts?.map(({ path }) => path);
+  if (failingParts === undefined) return undefined;
+  const paths = failingParts.map(({ path }) => path);
+  if (paths.every(isLink)) return parseSimulationArguments(paths, cluster);
+  const kind = await chooseItem(session, texts.how, kindsFor(menu, failingParts));
   return kind && parseSimulationArguments(paths, cluster, kind.how);
 }
 

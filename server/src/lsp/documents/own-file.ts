@@ -1,36 +1,47 @@
 import type { Language, ParsedFile } from '#core/base';
+import { type Analysis, scenarioCluster } from '#core/check';
 import {
   type Completion,
   type Hover,
   planHover,
   planOffers,
-  planOrScenarioCompletions,
   planOrScenarioHover,
+  scenarioCompletions,
 } from '#core/editor';
-import { type Cluster, type DocumentKind, scenarioTree } from '#core/input';
+import { type DocumentKind, scenarioTree } from '#core/input';
+import { clustersOfDocument } from '../work/document-clusters';
 
 /** The completion and hover support for one of Regionwise's own formats: plans or scenarios. */
 export interface FormatSupport {
   readonly kind: DocumentKind;
   /** Matches the file names of this format, so that an empty file is recognised too. */
   readonly fileNamePattern: RegExp;
-  /** Returns the completions at an offset. `clusters` are the clusters that the file belongs to. */
+  /** Returns the completions at an offset of the file at `path`. */
   readonly completions: (
     text: string,
     offset: number,
-    clusters: readonly Cluster[],
+    analysis: Analysis,
+    path: string,
     language: Language,
   ) => Completion[];
   readonly hover: (parsed: ParsedFile, offset: number, language: Language) => Hover | undefined;
 }
 
 const supportedFormats: readonly FormatSupport[] = [
-  { kind: 'plan', fileNamePattern: /\.plan\.ya?ml$/i, completions: planOffers, hover: planHover },
+  {
+    kind: 'plan',
+    fileNamePattern: /\.plan\.ya?ml$/i,
+    completions: (text, offset, analysis, path, language) =>
+      planOffers(text, offset, clustersOfDocument(analysis, path), language),
+    hover: planHover,
+  },
   {
     kind: 'scenario',
     fileNamePattern: /\.scenario\.ya?ml$/i,
-    completions: (text, offset, _clusters, language) =>
-      planOrScenarioCompletions(text, offset, scenarioTree, language),
+    completions: (text, offset, analysis, path, language) => {
+      const cluster = scenarioCluster(analysis, path);
+      return scenarioCompletions(text, offset, cluster, cluster && analysis.plans.get(cluster), language);
+    },
     hover: (parsed, offset, language) => planOrScenarioHover(parsed, offset, scenarioTree, language),
   },
 ];

@@ -3,7 +3,16 @@
 import type { CancellationToken, Position } from 'vscode-languageserver';
 import { sizeFigures } from '#core/answers';
 import { absolute, formatIn } from '#core/base';
-import { growing, type Hover, linkHover, type Passage, passage, planValueHover } from '#core/editor';
+import { scenarioCluster } from '#core/check';
+import {
+  cutLinkHover,
+  growing,
+  type Hover,
+  linkHover,
+  type Passage,
+  passage,
+  planValueHover,
+} from '#core/editor';
 import { type JudgedObjective, judgedObjectives } from '#core/input';
 import type { ObjectiveCost } from '#core/model';
 import { describeCluster } from '#core/model';
@@ -40,7 +49,7 @@ export async function planOrScenarioHover(
   if (hover === undefined) return [];
   const [title = '', ...meaning] = hover.paragraphs;
   const effectParagraphs = await Promise.all(
-    [clusterEffectParagraphs, objectiveCostParagraphs].map((paragraphsOf) =>
+    [clusterEffectParagraphs, linkParagraphs, objectiveCostParagraphs].map((paragraphsOf) =>
       paragraphsOf(session, document, hover, token),
     ),
   );
@@ -76,6 +85,20 @@ async function objectiveCostParagraphs(
   const cost = costs?.find((one) => one.objective === objective)?.text;
   const format = formatIn(languageOf(session, document.uri));
   return cost === undefined ? [] : [asLiteralMarkdown(format(messages.costInDesign, { cost }))];
+}
+
+/** Returns what `fail` and `heal` in a scenario can say about the links of its cluster. */
+function linkParagraphs(
+  session: Session,
+  document: OpenDocument,
+  { schemaKey, value = '' }: Hover,
+): string[] {
+  if (schemaKey?.key !== 'events[].fail' && schemaKey?.key !== 'events[].heal') return [];
+  const { analysis } = session.documents.read(document);
+  const cluster = scenarioCluster(analysis, document.path);
+  if (cluster === undefined) return [];
+  const described = describeCluster(cluster, analysis.plans.get(cluster));
+  return cutLinkHover(described, value, languageOf(session, document.uri)).map(asLiteralMarkdown);
 }
 
 /** Returns what a plan's key means for its cluster: the verdict if the key is an objective, and its effect on sizing. */

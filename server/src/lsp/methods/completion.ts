@@ -11,7 +11,6 @@ import {
 import type { OpenDocument } from '../documents/document';
 import { planOrScenarioSupport } from '../documents/own-file';
 import { languageOf, type Session } from '../session';
-import { clustersOfDocument } from '../work/document-clusters';
 import { toCompletionItem } from './completion-item';
 import { sharedEditRange } from './completion-range';
 import { type CompletionData, completionDataOf } from './completion-resolve';
@@ -83,7 +82,7 @@ function completionsAt(
   const text = document.getText();
   const formatSupport = planOrScenarioSupport(document);
   if (formatSupport !== undefined)
-    return formatSupport.completions(text, offset, clustersOfDocument(analysis, document.path), language);
+    return formatSupport.completions(text, offset, analysis, document.path, language);
   const exampleTopologies =
     document.kind === 'none' ? starterTopologyCompletions(document.path, text, offset, language) : [];
   if (document.kind === 'none' && !looksLikeNewTopology(document.path, text)) return exampleTopologies;

@@ -89,7 +89,8 @@ async function clustersOf(
       token,
     });
     if (token.isCancellationRequested) return undefined;
-    const jobParams = { ...commonParams, down: downIds, scenarios, takeDowns };
+    const cutOff = displayedRuns.flatMap((run) => run.cutOff ?? []);
+    const jobParams = { ...commonParams, down: downIds, cutOff, scenarios, takeDowns };
     const row = await jobRunner.run({ job: 'tree', params: jobParams, document, token });
     const caption = displayedRuns[0]?.caption;
     return row && caption

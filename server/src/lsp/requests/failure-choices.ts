@@ -20,7 +20,9 @@ const messages: Readonly<Record<MenuWord, Template>> = {
   whatElse: tr('What else fails?'),
   down: tr('Down in the simulation'),
   bringBack: tr('choose it to bring it back'),
-  several: tr('Several parts, or another kind of failure…'),
+  several: tr('Several parts…'),
+  severalOrKind: tr('Several parts, or another kind of failure…'),
+  otherKinds: tr('Other kinds of failure'),
   whichParts: tr('Which parts fail together?'),
   tickOne: tr('Select at least one part, then press Enter.'),
   nothingElse: tr('Nothing else'),
@@ -41,7 +43,7 @@ export function failureChoices(session: Session, { uri, shown: displayedRun }: M
   if (problem !== undefined) return { domains, problem };
   if (domains.length === 0) return { domains };
   const down = displayedRun === undefined ? [] : partsDown(clusters, analysis, displayedRun);
-  return { domains, menu: { ...menuOf(clusters, language), down } };
+  return { domains, menu: { ...menuOf(clusters, analysis, language), down } };
 }
 
 /**
@@ -83,11 +85,15 @@ function domainsOf(clusters: readonly Cluster[]): FailureChoice[] {
   return domains.filter(({ detail }) => detail !== '');
 }
 
-function menuOf(clusters: readonly Cluster[], language: Language): Omit<FailureMenu, 'down'> {
+function menuOf(
+  clusters: readonly Cluster[],
+  { plans }: Analysis,
+  language: Language,
+): Omit<FailureMenu, 'down'> {
   const wholeClusters = clusters.filter(({ fragment }) => !fragment);
   const words = Object.entries(messages).map(([word, template]) => [word, translate(template, language)]);
   return {
-    parts: failureParts(wholeClusters, language),
+    parts: failureParts(wholeClusters, language, plans),
     kinds: failureKinds(language),
     words: Object.fromEntries(words),
   };

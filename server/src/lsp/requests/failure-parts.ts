@@ -1,7 +1,7 @@
 /**
- * Lists the *parts* of a cluster that can fail, each once and with a readable name. A part is either a failure domain
- * (such as a zone, a machine or a process) or TiFlash's S3 bucket. A part's `path` is the value that `--fail` takes for
- * it.
+ * Lists the *parts* of a cluster that can fail, each once and with a readable name. A part is a failure domain (such as a
+ * zone, a machine or a process), a link between two sites, or TiFlash's S3 bucket. A part's `path` is the value that
+ * `--fail` takes for it.
  */
 import {
   formatIn,
@@ -14,13 +14,17 @@ import {
   trAs,
   translate,
 } from '#core/base';
-import { type Cluster, clusterId, isMachineLevel, withUnnamedZones } from '#core/input';
+import { type Cluster, clusterId, isMachineLevel, type Plan, withUnnamedZones } from '#core/input';
 import {
   bucketPath,
   type DomainChoice,
+  describeCluster,
   hasBucket,
   levelName,
+  linkPath,
+  linkTitle,
   listDomains,
+  listLinks,
   type Node,
   nodesOf,
   partName,
@@ -67,6 +71,15 @@ const downInRealCluster = tr('down in the real cluster');
 
 const bucketTexts = { group: tr('Object storage'), detail: tr('TiFlash’s bucket') };
 
+const linkTexts = {
+  group: tr('Links'),
+  label: tr('Link {between}'),
+  detail: tr('the network between them is cut'),
+};
+
+/** Up to this number, the links stand before the machines. More would push those out of view. */
+const maxLeadingLinks = 6;
+
 /** A failure domain with its display name and the heading under which it is listed. */
 type NamedDomain = Pick<FailurePart, 'label' | 'group'> & {
   readonly domain: DomainChoice;
@@ -88,8 +101,18 @@ export function roleCounts(nodes: readonly Node[]): string[] {
   });
 }
 
-/** Returns the parts that can fail: locations, then machines or Pods, then processes that share a machine, then S3. */
-export function failureParts(clusters: readonly Cluster[], language: Language): FailurePart[] {
+/**
+ * Returns the parts that can fail: locations, then machines or Pods, then processes that share a machine, then S3. The
+ * links are listed only with `plans`, which may name the sites.
+ */
+export function failureParts(
+  clusters: readonly Cluster[],
+  language: Language,
+  plans?: ReadonlyMap<Cluster, Plan>,
+): FailurePart[] {
+  const siteHeadings = ['region', 'zone', 'dc'].map((level) =>
+    translate(locationTexts.get(level)?.[1], language),
+  );
   return clusters.flatMap((cluster) => {
     const domains = domainsIn(cluster).filter(({ nodes }) => roleCounts(nodes).length > 0);
     const byGroup = groupBy(nameEachOnce(domains, language), ({ group }) => group);
@@ -107,10 +130,29 @@ export function failureParts(clusters: readonly Cluster[], language: Language): 
       group: sanitizeLine(group),
       nodes: nodes.map(({ id }) => id),
       hasStores: nodes.some(({ role }) => role === 'tikv' || role === 'tiflash'),
-      ...clusterField,
     }));
-    return hasBucket(cluster.instances) ? [...parts, { ...bucketPart(language), ...clusterField }] : parts;
+    const links = plans ? linkParts(cluster, plans.get(cluster), language) : [];
+    const afterSites = parts.findIndex(({ group }) => !siteHeadings.includes(group));
+    const linksAt = links.length > maxLeadingLinks || afterSites < 0 ? parts.length : afterSites;
+    return [
+      ...parts.slice(0, linksAt),
+      ...links,
+      ...parts.slice(linksAt),
+      ...(hasBucket(cluster.instances) ? [bucketPart(language)] : []),
+    ].map((part) => ({ ...part, ...clusterField }));
   });
+}
+
+function linkParts(cluster: Cluster, plan: Plan | undefined, language: Language): FailurePart[] {
+  const format = formatIn(language);
+  return listLinks(describeCluster(cluster, plan).network).map((link) => ({
+    path: linkPath(link),
+    label: sanitizeLine(format(linkTexts.label, { between: linkTitle(link.between) })),
+    detail: format(linkTexts.detail),
+    group: format(linkTexts.group),
+    nodes: [linkPath(link)],
+    hasStores: false,
+  }));
 }
 
 function bucketPart(language: Language): FailurePart {

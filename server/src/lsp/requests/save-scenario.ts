@@ -4,7 +4,7 @@ import { failureDraft } from '#core/generate';
 import { clusterId } from '#core/input';
 import type { SimulateResult } from '#core/model';
 import type { Run } from '../../protocol/requests';
-import { failedParts, takesDown } from '../../protocol/run-name';
+import { failedParts, failsParts } from '../../protocol/run-name';
 import type { SaveScenarioAnswer, SaveScenarioParams } from '../../protocol/save-scenario';
 import { languageOf, type Session } from '../session';
 import { freeScenarioName } from './new-scenario';
@@ -24,14 +24,16 @@ const outageMs = 3_600_000;
 /** Answers `regionwise/saveScenario` with a scenario that repeats a failure and expects its outcome. Null if cancelled. */
 export async function saveScenario(
   session: Session,
-  { uri, run }: SaveScenarioParams,
+  { uri, run: shown }: SaveScenarioParams,
   token: CancellationToken,
 ): Promise<SaveScenarioAnswer | null> {
   const language = languageOf(session, uri);
+  // A scenario cannot choose PD's leader, so its limits must hold without that choice.
+  const { pdLeader: _, ...run } = shown;
   const document = session.documents.get(uri);
   if (document === undefined || uri.startsWith('untitled:'))
     return { problem: translate(messages.unsaved, language) };
-  if (!takesDown(run)) return { problem: translate(messages.nothingDown, language) };
+  if (!failsParts(run)) return { problem: translate(messages.nothingDown, language) };
   const { path } = document;
   const firstCluster = session.documents.read(document).clusters.find(({ fragment }) => !fragment);
 

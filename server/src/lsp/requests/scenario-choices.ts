@@ -1,7 +1,8 @@
 import { type Language, sanitizeLine, tr, translate } from '#core/base';
-import { scenarioIn } from '#core/check';
+import { type Analysis, scenarioIn } from '#core/check';
 import { type Cluster, clusterId, isDescribedIn } from '#core/input';
 import { isScenarioName, maxRelatedFiles, resolvePath, sameFolder } from '#core/workspace';
+import { kindsFor } from '../../protocol/failure-menu';
 import type { Run, ScenarioChoice, ScenariosAnswer, ScenariosParams } from '../../protocol/requests';
 import { failureKinds } from '../../report/course/failure-kinds';
 import { roleName } from '../../report/role-names';
@@ -36,7 +37,7 @@ export async function scenarioChoices(session: Session, { uri }: ScenariosParams
   const scenarios = [
     ...(await scenarioFileChoices(session, document, wholeClusters)),
     ...writeScenarios,
-    ...failureAndOperationChoices(wholeClusters, language),
+    ...failureAndOperationChoices(wholeClusters, analysis, language),
   ];
   return { scenarios: scenarios.filter(({ runs }) => runs.length > 0) };
 }
@@ -82,7 +83,11 @@ function baseName(path: string): string {
 }
 
 /** Returns the built-in scenarios for each kind of failure, for a rolling restart and for a scale-in. */
-function failureAndOperationChoices(clusters: readonly Cluster[], language: Language): ScenarioChoice[] {
+function failureAndOperationChoices(
+  clusters: readonly Cluster[],
+  { plans }: Analysis,
+  language: Language,
+): ScenarioChoice[] {
   const choice = (kind: keyof typeof labels, runs: ScenarioChoice['runs']) => ({
     label: translate(labels[kind], language),
     detail: '',
@@ -93,14 +98,14 @@ function failureAndOperationChoices(clusters: readonly Cluster[], language: Lang
       ? { label, detail, run }
       : { label, detail: `${cluster} · ${detail}`, run: { ...run, cluster } };
   const idIfSeveral = (cluster: Cluster) => (clusters.length > 1 ? clusterId(cluster) : undefined);
-  // A part is something that can fail. TiFlash's S3 bucket can only crash, and a disk fault needs a part with stores.
-  const parts = failureParts(clusters, language);
-  const failures = failureKinds(language).map(({ how, label, needsStores }) => ({
-    label: `${label}…`,
+  const parts = failureParts(clusters, language, plans);
+  const kinds = failureKinds(language);
+  const failures = kinds.map((kind) => ({
+    label: `${kind.label}…`,
     detail: '',
     runs: parts
-      .filter(({ hasStores, isBucket }) => (isBucket ? how === 'crash' : hasStores || !needsStores))
-      .map((part) => variant(part.label, part.detail, { fail: part.path, how }, part.cluster)),
+      .filter((part) => kindsFor({ kinds }, [part]).includes(kind))
+      .map((part) => variant(part.label, part.detail, { fail: part.path, how: kind.how }, part.cluster)),
   }));
   const restarts = clusters.map((cluster) =>
     variant(cluster.name, 'TiKV', { operation: 'restart' }, idIfSeveral(cluster)),

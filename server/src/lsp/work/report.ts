@@ -186,7 +186,7 @@ function instanceOutcomeLines(
   const { instances } = scenario === undefined ? cluster : withScenarioInstances(cluster, scenario, analysis);
   return result.steps.map((_, step) =>
     outcomeLines(result, instances, language, step).flatMap(
-      ({ head: instancePlace, state, text, detail, down }) => {
+      ({ head: instancePlace, state, text, detail, down, cutOff }) => {
         const { path } = instancePlace.block;
         const lineIndex = lines.get(path);
         return lineIndex === undefined
@@ -198,6 +198,7 @@ function instanceOutcomeLines(
                 text,
                 hover: detail,
                 state,
+                ...(cutOff.length > 0 && { cutOff }),
                 down: down.filter(isPrintable),
               },
             ];

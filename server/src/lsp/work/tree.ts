@@ -15,7 +15,7 @@ import { type VerdictJobParams, verdict } from './verdict';
 
 export interface TreeJobParams
   extends VerdictJobParams,
-    Pick<TreeOptions, 'down' | 'scenarios' | 'takeDowns'> {}
+    Pick<TreeOptions, 'down' | 'cutOff' | 'scenarios' | 'takeDowns'> {}
 
 /**
  * Returns the side bar's row for a cluster. A cluster has a survival verdict and a capacity verdict. The row shows the

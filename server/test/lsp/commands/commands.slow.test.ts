@@ -167,17 +167,35 @@ describe('language server: its commands', () => {
     await start(true);
     client.openAt('file:///c/topology.yaml', healthy);
     const plan = client.openAt('file:///c/topology.plan.yaml', 'workload: { data: 10 GB }\n');
-    answers = ['Several', 'Zone z3', 'h1 (10.1.1.11)', '10.1.1.1 ', 'Nothing else', 'Power cut'];
+    answers = [
+      'Several',
+      'Zones',
+      'Zone z3',
+      'Machines',
+      'h1 (10.1.1.11)',
+      'Machines',
+      '10.1.1.1 ',
+      'Nothing else',
+      'Power cut',
+    ];
     await run('simulateFailure', plan);
     assert.deepEqual(answers, []);
-    assert.ok(!asked[2]?.some((title) => title.startsWith('Zone z3')), 'a part is offered once');
+    assert.ok(!asked[6]?.some((title) => title.startsWith('h1 ')), 'a part is offered once');
     assert.ok(!asked.at(-1)?.some((title) => title.includes(' disk ·')), 'a PD has no disk to fail');
     assert.match(told.join(), /^✕ Half of the data is offline/);
   });
 
+  it('do not ask how a link fails', async () => {
+    await start(true);
+    answers = ['Several', 'Links', 'Link z1–z2', 'Nothing else'];
+    await run('simulateFailure', client.open(healthy));
+    assert.equal(asked.length, 4);
+    assert.match(told.join(), /Queries from z1 and z2 .*fail until you act/);
+  });
+
   it('ask in Chinese', async () => {
     await start(true, 'zh-cn');
-    answers = ['多个部分', '可用区 z1', '不再添加'];
+    answers = ['多个部分', '可用区', '可用区 z1', '不再添加'];
     await run('simulateFailure', client.open(healthy));
     assert.match(asked.at(-1)?.[0] ?? '', /^进程崩溃 · /);
   });

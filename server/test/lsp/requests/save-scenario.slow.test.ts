@@ -24,10 +24,7 @@ describe('language server: several parts down, and saved as a scenario', () => {
     const simulate = (fail: unknown) => client.request<SimulateAnswer>('regionwise/simulate', { uri, fail });
     const [listed, joined] = [await simulate(['zone=z2', 'host=h7']), await simulate('zone=z2,host=h7')];
     assert.deepEqual([listed.ok, listed.sentence, listed.lines], [false, joined.sentence, joined.lines]);
-    assert.match(
-      listed.html,
-      /class="down">Simulated: <button[^>]*>zone z2<\/button> <button[^>]*>h7</,
-    );
+    assert.match(listed.html, /class="down">Simulated: <button[^>]*>zone z2<\/button> <button[^>]*>h7</);
     assert.match((await simulate([])).problem ?? '', /Say what fails/);
   });
 
@@ -35,6 +32,15 @@ describe('language server: several parts down, and saved as a scenario', () => {
     ['three-zones/topology.yaml', { fail: 'zone=z2', how: 'power', seed: 7 }, 'z2-down', /how: power/],
     ['three-zones/topology.yaml', { fail: ['zone=z2', 'host=h7'] }, 'z2-h7-down', /"<= 33.4 %", at: 30 min/],
     ['three-zones/topology.yaml', { fail: ['zone=z1', 'zone=z2'] }, 'z1-z2-down', /at: 60 min, heal/],
+    ['three-zones/topology.yaml', { fail: 'link=z1:z2', pdLeader: 'z3' }, 'z1-z2-cut', /heal: "link=z1:z2"/],
+    [
+      'three-zones/topology.yaml',
+      { fail: ['host=h7', 'link=z1:z2'], how: 'power' },
+      'h7-z1-z2-down',
+      /link=z1:z2", how: power/,
+    ],
+    ['three-zones/topology.yaml', { fail: 'zone=z3', how: 'partition' }, 'z3-cut', /how: partition/],
+    ['three-zones/topology.yaml', { fail: 'host=h7', how: 'slow-disk' }, 'h7-slow-disk', /how: slowDisk/],
     ['six-stores/topology.yaml', { fail: 'machine=10.2.0.1' }, '10.2.0.1-down', /"<= 20(\.1)? %"/],
     ['kubernetes/tidb-cluster.yaml', { fail: 'store=orders-tikv-0' }, 'orders-tikv-0-down', /downtime/],
   ];

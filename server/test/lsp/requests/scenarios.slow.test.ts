@@ -123,7 +123,7 @@ describe('language server: scenarios', () => {
     const { drafts } = await client.request<NewScenarioAnswer>('regionwise/newScenario', { uri });
     assert.deepEqual(
       [drafts.length, drafts[0]?.uri, drafts[0]?.label],
-      [6, uri, 'Power is cut in zone z1 for two hours'],
+      [7, uri, 'Power is cut in zone z1 for two hours'],
     );
     client.edit(uri, '# to do\n', drafts[0]?.text ?? '');
     assert.equal((await play({ uri, scenario: uri, withoutReport: true })).ok, true);
@@ -172,7 +172,7 @@ describe('language server: scenarios', () => {
       assert.match((await play({ uri, operation: 'write', rate: '20' })).problem ?? '', /unit/);
       assert.match((await play({ uri, operation: 'write', table: 'a, b: }' })).problem ?? '', /a, b: }/);
       const { drafts } = await client.request<NewScenarioAnswer>('regionwise/newScenario', { uri });
-      assert.equal(drafts.length, 7);
+      assert.equal(drafts.length, 8);
       for (const draft of drafts.slice(5)) {
         const scenario = client.openAt(draft.uri, draft.text);
         assert.equal((await play({ scenario, withoutReport: true })).expect?.length, 1);

@@ -119,7 +119,7 @@ const eventKeys: readonly KeySpec[] = [
     path: 'events[].fail',
     type: { kind: 'text' },
     description: tr(
-      'The failure domain that fails: its path or its unique name, or several with commas. `s3` is TiFlash’s bucket.',
+      'The failure domain that fails: its path or its unique name, or several with commas. `link=z1:z2` cuts the link between two sites. `s3` is TiFlash’s bucket.',
     ),
     example: 'zone=z3',
   },
@@ -174,7 +174,7 @@ const eventKeys: readonly KeySpec[] = [
   {
     path: 'events[].heal',
     type: { kind: 'text' },
-    description: tr('The failure domain that is back, or `s3`.'),
+    description: tr('The failure domain that is back, a link such as `link=z1:z2`, or `s3`.'),
     example: 'zone=z3',
   },
   {
