@@ -26,6 +26,7 @@ import { journey } from './journey';
 import { keptWork } from './kept-work';
 import { lenses } from './lenses';
 import { cutLink } from './network/cut-link';
+import { cutsInDrawing } from './network/cuts-in-drawing';
 import { forwarding } from './network/forwarding';
 import { sites } from './network/sites';
 import { outcomes } from './outcomes';
@@ -64,6 +65,7 @@ const walks = {
   cutLink,
   ownMachines,
   forwarding,
+  cutsInDrawing,
   keptWork,
   tutorial,
   closedFiles,

@@ -192,10 +192,16 @@ export async function clicks(page: Page, tally: Tally): Promise<void> {
       .waitFor({ state: 'attached' });
     await page.getByRole('tab', { name: 'topology.yaml' }).click();
   });
-  await tally.step('a second menu has the kind of failure', async () => {
-    await page.getByLabel('Kind of failure').selectOption({ label: 'Power cut' });
-    const chosen = page.locator('#failures [label="Power cut…"] option:checked', { hasText: 'Zone z3' });
-    await chosen.waitFor({ state: 'attached' });
+  await tally.step('the report’s switch chooses how a part fails, and a click cuts a link', async () => {
+    await report(page).getByLabel('How it fails').selectOption({ label: 'Network partition' });
+    await answered(/is cut off from the majority/);
+    await page.locator('#failures option:checked', { hasText: 'Zone z3' }).waitFor({ state: 'attached' });
+    await report(page).locator('.panel.open [data-fail="link=z1:z2"]').click();
+    await part('Bring back zone z3').click();
+    await answered(/Simulated: link z1–z2 is cut.*Queries from z1 and z2 fail until you act/s);
+    const frame = await (await page.locator('#frames iframe').elementHandle())?.contentFrame();
+    assert.ok(frame);
+    assert.deepEqual(await audit(frame, everyRule), []);
   });
 }
 

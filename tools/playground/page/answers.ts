@@ -1,5 +1,6 @@
 import type { LSPClient } from '@codemirror/lsp-client';
 import type { Actions } from '../../../extension/webview/acts/actions';
+import { withParts } from '../../../extension/webview/drawing/down';
 import { type Answer, type ReportEditor, ReportHost } from '../../../extension/webview/host';
 import type { PageMessage, PageUpdate, ReportUpdate } from '../../../extension/webview/messages';
 import {
@@ -8,7 +9,7 @@ import {
   type Shown,
   scenariosRequest,
 } from '../../../server/src/protocol/requests';
-import { failedParts, takesDown } from '../../../server/src/protocol/run-name';
+import { failedParts, failsParts } from '../../../server/src/protocol/run-name';
 import {
   type SaveScenarioAnswer,
   type SaveScenarioParams,
@@ -30,10 +31,11 @@ interface Elements {
 function withFailure(shown: Shown | undefined, run: Run): Shown {
   const isAdded =
     shown !== undefined &&
-    takesDown(shown) &&
-    takesDown(run) &&
+    failsParts(shown) &&
+    failsParts(run) &&
+    !run.writes &&
     (run.cluster ?? shown.cluster) === shown.cluster;
-  return isAdded ? { ...shown, ...run, fail: failedParts({ fail: [shown, run].flatMap(failedParts) }) } : run;
+  return isAdded ? withParts(shown, failedParts({ fail: [shown, run].flatMap(failedParts) })) : run;
 }
 
 /** The playground's side of the report: its frame, the menu of failures, and the lines of the editors. */

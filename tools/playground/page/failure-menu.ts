@@ -2,11 +2,9 @@ import { completeRun } from '../../../server/src/protocol/complete-run';
 import type { Run, ScenarioChoice } from '../../../server/src/protocol/requests';
 import { runName } from '../../../server/src/protocol/run-name';
 
-/** The menu of what can be played, whose first entry is that nothing is. Once a part fails, a second menu says how. */
+/** The menu of what can be played, whose first entry is that nothing is. The report's switch says how a part fails. */
 export class FailureMenu {
   private runs: { readonly run: Run; readonly choice: ScenarioChoice }[] = [];
-  /** The failure that is played, once for each kind. */
-  private variants: Run[] = [];
   /** The entry of what is played. */
   private value = '';
   /** Gets the next choice instead, until the menu is left. */
@@ -14,7 +12,6 @@ export class FailureMenu {
 
   constructor(
     private readonly select: HTMLSelectElement,
-    private readonly kinds: HTMLSelectElement,
     onChoose: (run: Run | undefined) => void,
   ) {
     select.addEventListener('change', async () => {
@@ -30,16 +27,9 @@ export class FailureMenu {
       if (run === undefined) select.value = this.value;
       else asker(run);
     });
-    kinds.addEventListener('change', () => {
-      const { asker = onChoose } = this;
+    select.addEventListener('blur', () => {
       this.asker = undefined;
-      const run = this.variants[kinds.selectedIndex];
-      if (run !== undefined) asker(run);
     });
-    for (const menu of [select, kinds])
-      menu.addEventListener('blur', ({ relatedTarget }) => {
-        if (relatedTarget !== select && relatedTarget !== kinds) this.asker = undefined;
-      });
   }
 
   focus(asker?: (run: Run) => void): void {
@@ -54,11 +44,8 @@ export class FailureMenu {
       const isPlayed = played !== undefined && isSame(run, played);
       return new Option(text, String(this.runs.push({ run, choice }) - 1), isPlayed, isPlayed);
     };
-    const failures = choices.filter(({ runs }) => runs[0]?.run.fail !== undefined);
-    const kind = failures.find(({ runs: [first] }) => first && kindOf(first.run) === kindOf(played ?? {}));
-    this.offerKinds(failures, kind, played);
-    const others = choices.filter((choice) => !failures.includes(choice));
-    const entries = [...(kind === undefined ? [] : [kind]), ...others].map((choice) => {
+    const offered = choices.filter(({ runs }) => (runs[0]?.run.how ?? 'crash') === 'crash');
+    const entries = offered.map((choice) => {
       const { label, runs } = choice;
       const [only, second] = runs;
       if (only !== undefined && second === undefined) return option(label, only.run, choice);
@@ -74,30 +61,10 @@ export class FailureMenu {
       );
     this.value = this.select.value;
   }
-
-  private offerKinds(
-    kinds: readonly ScenarioChoice[],
-    current: ScenarioChoice | undefined,
-    played?: Run,
-  ): void {
-    const { fail, cluster } = played ?? {};
-    this.kinds.hidden = fail === undefined;
-    if (fail === undefined) return;
-    this.variants = kinds.map(({ runs }) => ({ ...runs[0]?.run, fail, ...(cluster && { cluster }) }));
-    this.kinds.replaceChildren(
-      ...kinds.map(
-        (kind) => new Option(kind.label.replace(/…$/, ''), '', kind === current, kind === current),
-      ),
-    );
-  }
 }
 
-function kindOf({ how = 'crash', writes }: Run): string {
-  return writes ? 'writes' : how;
-}
-
-/** What is chosen in the drawing is a crash; an offer names its cluster only where there are several. */
+/** The kind of failure does not count. An offer names its cluster only where there are several. */
 function isSame(offered: Run, played: Run): boolean {
-  const nameOf = (run: Run) => runName({ how: 'crash', ...run });
+  const nameOf = (run: Run) => runName({ ...run, how: 'crash' });
   return nameOf(offered) === nameOf(played) && (offered.cluster ?? played.cluster) === played.cluster;
 }

@@ -83,7 +83,7 @@ const form = new FormDialog(client, editors, dataOf('frame-script'), () => say('
 const answers: Answers = new Answers(
   client,
   editors,
-  new FailureMenu(byId('failures'), byId('failure-kinds'), (failure) => void answers.host.simulate(failure)),
+  new FailureMenu(byId('failures'), (failure) => void answers.host.simulate(failure)),
   { region: byId('answers'), frames: byId('frames'), message: byId('message') },
   say,
   dataOf('frame-script'),

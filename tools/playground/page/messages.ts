@@ -33,7 +33,6 @@ export const words = {
   answers: { en: 'Answers', 'zh-cn': '结果' },
   addPlan: { en: 'Add plan file', 'zh-cn': '添加规划文件' },
   fail: { en: 'Simulate a failure', 'zh-cn': '模拟故障' },
-  failureKind: { en: 'Kind of failure', 'zh-cn': '故障类型' },
   nothingFails: { en: 'None', 'zh-cn': '无' },
   noCluster: {
     en: 'No cluster was found in this text. Choose a sample, or paste a topology.',
