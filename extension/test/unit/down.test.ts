@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import type { Shown } from '../../../server/src/protocol/requests';
-import { afterClick, type Part, runAfter, runWith } from '../../webview/drawing/down';
+import { afterClick, type Part, runAfter, runSwitched, runWith, withParts } from '../../webview/drawing/down';
 
 describe('a click in the drawing', () => {
   // The stores of each part, one letter per store. For example, the host h1 has the stores a and b.
@@ -65,4 +65,29 @@ describe('a part from the list or the side bar', () => {
       const run = { fail: added, ...(cluster && { cluster }) };
       assert.deepEqual(runWith(menu, { fail: down, how: 'power' }, run), expected);
     });
+});
+
+describe('the switches of a failure', () => {
+  const run = { fail: ['zone=z3', 'link=z1:z2'], how: 'hang', pdLeader: 'z2' };
+  const { fail } = run;
+  for (const [name, changed, expected] of [
+    [
+      'another kind',
+      runSwitched(run, { type: 'switch', key: 'how', value: 'power' }),
+      { fail, how: 'power' },
+    ],
+    [
+      'another leader',
+      runSwitched(run, { type: 'switch', key: 'pdLeader', value: 'z1' }),
+      { ...run, pdLeader: 'z1' },
+    ],
+    [
+      'the worst case',
+      runSwitched(run, { type: 'switch', key: 'pdLeader', value: '' }),
+      { fail, how: 'hang' },
+    ],
+    ['mending the link', withParts(run, ['zone=z3']), { fail: ['zone=z3'], how: 'hang' }],
+    ['bringing the zone back', withParts(run, ['link=z1:z2']), { fail: ['link=z1:z2'] }],
+  ] as const)
+    it(`after ${name}`, () => assert.deepEqual(changed, expected));
 });

@@ -75,7 +75,6 @@ ${drawingWithFailures} .card:has([data-state=failed]):not(:has([data-node]:not([
 .down + .verdict { margin-top: 6px; }
 .down .real { margin-left: 8px; color: var(--red); font-weight: 600; }
 .down button { padding: 1px 10px; border: 1px dashed var(--red); border-radius: 12px; background: color-mix(in srgb, var(--red) 8%, var(--bg)); line-height: 20px; overflow-wrap: anywhere; }
-.down label { margin-left: 6px; }
 .down select { max-width: 100%; height: 24px; border: 1px solid var(--link); border-radius: 6px; background: var(--bg); color: var(--link); font: inherit; }
 .down button:disabled { cursor: default; }
 .down button:enabled::after { content: " ×"; }

@@ -47,8 +47,8 @@ interface RunCurve extends Curve {
 }
 
 /**
- * Returns the parts at the most telling step, so that they need no script. `next` goes below the table, or below the
- * pictures if there is no table.
+ * Returns the parts at the most telling step, so that they need no script. `next` goes below the part that has the
+ * answer: the drawing of a cut, the table, or else the pictures.
  */
 export function timeline(
   result: SimulateResult,
@@ -79,13 +79,14 @@ export function timeline(
       : isAboutDisks
         ? [chart, picture, written]
         : [written, chart, picture];
-  // The answer to a cut link is in the drawing.
-  const parts = table
-    ? [table, notes, next, pictures]
-    : result.cut
-      ? [picture, next, notes, chart, written]
-      : [notes, pictures, next];
-  return html`<div class="timeline${writes && ' written'}"${opening.isCut ? html` data-cut=""` : undefined} data-moments="${JSON.stringify(moments)}" data-opening="${times.indexOf(opening.tMs)}">${stepRow(result, opening, language)}${parts}</div>`;
+  const row = stepRow(result, opening, language);
+  // The answer to a cut is in the drawing. If nothing happens after the cut, the steps tell too little to come first.
+  const parts = result.cut
+    ? steps.length > 2
+      ? [row, picture, next, table, notes, chart, written]
+      : [picture, next, table, notes, row, chart, written]
+    : [row, table, notes, table ? [next, pictures] : [pictures, next]];
+  return html`<div class="timeline${writes && ' written'}"${opening.isCut ? html` data-cut=""` : undefined} data-moments="${JSON.stringify(moments)}" data-opening="${times.indexOf(opening.tMs)}">${parts}</div>`;
 }
 
 /**

@@ -81,6 +81,8 @@ ${countRules}
 .if-cut { font-weight: 650; }
 .topology .remark { min-height: 24px; margin-block: -2px; line-height: inherit; }
 .topology .wire > span:has(.remark:hover) { border-color: var(--link); }
+.topology .wire .remark:focus-visible { outline: none; }
+.topology .wire > span:has(:focus-visible) { outline: 2px solid var(--focus); outline-offset: 1px; }
 .topology .trips .remark { margin: 0; }
 .topology .trips .remark:hover { color: var(--link); }
 [data-cut] .topology:not(.choosing) .wire.severed, .choosing .wire:has([aria-pressed=true]) { border-color: var(--red); border-style: dashed; & > span { border-color: var(--red); } }
