@@ -11,6 +11,7 @@ export { hopTitle, kindTitle } from './network/names';
 export { worstSiteLoss } from './network/site-loss';
 export { siteWaitsOf } from './network/site-waits';
 export { judgingObjectives, type NamedObjectiveJudgement } from './objectives/objectives';
+export { quickCutOutcome } from './simulate/network/quick-outcome';
 export { lossOutcome } from './simulate/outcome';
 export { simulatingScript } from './simulate/simulate';
 export { isEnough, orderReasons } from './size/order';

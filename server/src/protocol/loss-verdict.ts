@@ -1,7 +1,7 @@
 import type { Run } from './requests';
 
 /**
- * Requests the headline of the verdict on a crash or on cut links. This takes a few milliseconds, so a client can show
+ * Requests the headline of the verdict on a crash or on cut links. This mostly takes a few milliseconds, so a client can show
  * it while the report is built.
  */
 export const lossVerdictRequest = 'regionwise/lossVerdict';

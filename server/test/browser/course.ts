@@ -56,6 +56,20 @@ export async function course(browser: Browser, tally: Tally): Promise<void> {
     await page.getByRole('radio', { checked: true }).press('ArrowDown');
     assert.equal(await page.locator('.story:visible').getAttribute('class'), 'story lost-follower');
   });
+  await tally.step('a cut shows only while it lasts, and the ticks only once requests are back', async () => {
+    const text = topologyText(3, 1).replace('server_configs:\n', '$&  tidb: { enable-forwarding: true }\n');
+    await open(page, reportData(text, { fail: 'link=z1:z2' }));
+    await page.locator('.course [aria-current=true]').press('Home');
+    for (const counts of [
+      [0, 0],
+      [1, 0],
+      [1, 3],
+    ]) {
+      const visible = ['.if-cut', '.effects .ok'].map((one) => page.locator(`${one}:visible`).count());
+      assert.deepEqual(await Promise.all(visible), counts);
+      await page.keyboard.press('ArrowRight');
+    }
+  });
   await tally.step('long names stay text, and leave the table on the first screen', async () => {
     const long = `<img src=x>${'long'.repeat(20)}`;
     const text = topologyText(3, 4, (zone) => long + zone).replace(/host: (h[12]-\d)/g, `host: "$1${long}"`);

@@ -74,7 +74,8 @@ describe('the report page', () => {
   });
 
   it('names every picture and every button of the drawing, and has unique ids', () => {
-    const named = tagsOf(page).filter((tag) => / role="img"| data-fail=/.test(tag));
+    // The button of a link is named by its text.
+    const named = tagsOf(page).filter((tag) => / role="img"| data-fail="(?!link=)/.test(tag));
     assert.ok(named.length > 30);
     for (const tag of named) assert.match(tag, / aria-label="[^"]+"/);
     const twice = reportPage({ ...data, clusters: [...data.clusters, ...data.clusters] });

@@ -15,6 +15,11 @@ const guessedZones = `server_configs:
     replication.location-labels: [zone]
 ${servers('pd', 1)}${servers('tidb', 5)}${servers('tikv', 11, (zone) => `    config: { server.labels: { zone: z${zone} } }\n`)}`;
 
+/** z1 and z2 are in the east, and z3 is in the west. One line joins the cities. */
+const twoCities = guessedZones
+  .replace('[zone]', '[region, zone]')
+  .replace(/zone: z(\d)/g, (label, zone) => `region: ${zone === '3' ? 'west' : 'east'}, ${label}`);
+
 /** Cuts and mends links in the tab *Failures*, and uses the switches of its first line. */
 export async function cutsInDrawing(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const tab = () => workbench.webview().locator('main:not([data-stale]) .panel.open');
@@ -96,6 +101,16 @@ export async function cutsInDrawing(workbench: Workbench, editor: Editor, tally:
     assert.equal(await count('.card:nth-of-type(3) [data-state=cutOff]'), 3);
     assert.equal(await count('.cards [data-state=cutOff], .cards [data-state=failed]'), 3);
     await workbench.screenshot('cuts-6-guessed');
+  });
+
+  await tally.step('the line between two cities cuts off the smaller one', async () => {
+    const plan = 'network: { links: [{ between: [east, west], roundTrip: 30 ms }] }\n';
+    writeFileSync(join(editor.workspace, 'guessed/cities.yaml'), twoCities);
+    writeFileSync(join(editor.workspace, 'guessed/cities.plan.yaml'), plan);
+    await open('guessed/cities.yaml');
+    await link('east – west').click();
+    await shows('.region:has([title*=west]) .effects', 'is cut off');
+    await workbench.screenshot('cuts-7-two-cities');
   });
 
   for (const path of [

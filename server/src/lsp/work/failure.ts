@@ -106,7 +106,7 @@ function* simulateScenario(
 }
 
 /** Returns the script for a failure or an operation, or the reason why it cannot run. */
-function scriptOf(description: Description, plan: Plan | undefined, run: Run): Result<Script> {
+export function scriptOf(description: Description, plan: Plan | undefined, run: Run): Result<Script> {
   const { operation, how: kindName = 'crash', seed = 1, ...rest } = run;
   const missingPlanKey =
     operation === 'growth'

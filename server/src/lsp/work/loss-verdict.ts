@@ -1,4 +1,4 @@
-import { lossOutcome } from '#core/answers';
+import { lossOutcome, quickCutOutcome } from '#core/answers';
 import { rendered } from '#core/base';
 import type { Analysis } from '#core/check';
 import { withErrors } from '#core/check';
@@ -13,27 +13,34 @@ import { unanswerable } from '#core/workspace';
 import type { LossVerdict } from '../../protocol/loss-verdict';
 import { failedParts, isLink } from '../../protocol/run-name';
 import { clustersOfDocument } from './document-clusters';
-import { failure, matchesIdOrName, type SimulationJobParams } from './failure';
+import { failure, matchesIdOrName, type SimulationJobParams, scriptOf } from './failure';
 
-/** Returns the verdict on a crash without simulating it, for the first cluster that has the failing domains. */
+/** Returns the verdict on a crash or on cut links, for the first cluster that has the failing parts. */
 export function* lossVerdict(
   analysis: Analysis,
   params: SimulationJobParams,
 ): Generator<unknown, LossVerdict | undefined> {
   const { path, language } = params;
-  if (failedParts(params).some(isLink)) return yield* cutVerdict(analysis, params);
+  const hasLinks = failedParts(params).some(isLink);
   for (const cluster of clustersOfDocument(analysis, path)) {
     if (cluster.fragment || !matchesIdOrName(cluster, params.cluster) || unanswerable(cluster, analysis))
       continue;
     const plan = analysis.plans.get(cluster);
     const description = describeCluster(cluster, plan);
-    const domains = resolveFailure(description, failedParts(params).join(','));
-    const unrenderedOutcome = domains.ok ? lossOutcome(description, domains.result) : undefined;
+    const script = hasLinks ? scriptOf(description, plan, params) : undefined;
+    const domains = hasLinks ? undefined : resolveFailure(description, failedParts(params).join(','));
+    const unrenderedOutcome = script?.ok
+      ? quickCutOutcome(script.result)
+      : domains?.ok
+        ? lossOutcome(description, domains.result)
+        : undefined;
+    if (unrenderedOutcome === undefined && script?.ok) return yield* simulatedVerdict(analysis, params);
     if (unrenderedOutcome === undefined) continue;
     const outcome = rendered<AnswerOutcome>(unrenderedOutcome, language);
     const { status, headline } = withErrors({ outcome }, cluster, analysis, language).outcome;
-    // Only a simulation can check the objective for the recovery time (`rto`), so a ✓ would be premature.
-    const needsSimulation = status === 'ok' && plan?.objectives.rto !== undefined;
+    // Only a simulation can check the objective for the recovery time (`rto`), so the mark may still turn to ✕.
+    const needsSimulation =
+      (hasLinks ? status !== 'failed' : status === 'ok') && plan?.objectives.rto !== undefined;
     return needsSimulation
       ? { status: 'unknown', mark: '…', headline }
       : { status, mark: statusMarks[status], headline };
@@ -41,8 +48,8 @@ export function* lossVerdict(
   return undefined;
 }
 
-/** Returns the verdict of the simulation itself, because a cut is simulated quickly. The report then finds it cached. */
-function* cutVerdict(
+/** Returns the verdict of the simulation itself, which the report then finds in the cache. */
+function* simulatedVerdict(
   analysis: Analysis,
   params: SimulationJobParams,
 ): Generator<unknown, LossVerdict | undefined> {

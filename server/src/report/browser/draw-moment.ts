@@ -5,7 +5,8 @@ import type { Moment, TableMoment } from '../course/moments';
 /** Shows a moment. Between two steps, the last event replaces the step's sentence, unless it would only flash by. */
 export function drawMoment(timeline: Element, moment: Moment, isPlaying: boolean): void {
   const { tMs, step, isStep, stop, time, text, values, states, fills, remarks, table } = moment;
-  timeline.toggleAttribute('data-cut', moment.isCut);
+  if (moment.cut) timeline.setAttribute('data-cut', moment.cut);
+  else timeline.removeAttribute('data-cut');
   for (const [index, button] of each(timeline, '[data-step]')) {
     button.ariaCurrent = String(index === step);
     button.tabIndex = index === step ? 0 : -1;

@@ -27,14 +27,16 @@ export interface TableMoment {
   readonly disks: readonly (readonly [text: string, trend: 'grown' | ''])[];
 }
 
+/** A cut is `fresh` while more requests fail than will keep failing, and then `settled`. */
+type CutPhase = 'fresh' | 'settled';
+
 /** The state of the cluster at a step, or at a position of the slider. */
 export interface Moment {
   readonly tMs: number;
   /** The index of the last step so far. `isStep` is true at that step's own time. */
   readonly step: number;
   readonly isStep: boolean;
-  /** True while the cut that the result describes is in effect. */
-  readonly isCut: boolean;
+  readonly cut: CutPhase | undefined;
   /** The nearest position of the slider. */
   readonly stop: number;
   /** The remarks of each zone in the drawing. */
@@ -53,6 +55,9 @@ export interface Moment {
 
 /** The maximum number of events named for one moment. The table of events lists all. */
 const maxNamedEvents = 2;
+
+/** The share of failing requests above the lasting one that still counts as settled, because recovery has a long tail. */
+const settledMargin = 0.05;
 
 const numbersOf = remembered(nodeNumbersById);
 
@@ -117,7 +122,7 @@ export function momentAt(
     tMs,
     step: stepIndex,
     isStep: step?.tMs === tMs,
-    isCut: isCutAt(result, tMs),
+    cut: cutPhaseAt(result, tMs),
     stop: tMs === beforeMs ? 0 : Math.round(axisPositionOf(stops, tMs) * (stops.length - 1)),
     remarks: picture.cities
       .flatMap(({ zones }) => zones)
@@ -144,10 +149,13 @@ export function isOfNetwork({ why }: SimulateResult['absences'][number]): boolea
   return why === 'cut' || why === 'partition';
 }
 
-function isCutAt({ cut, absences }: SimulateResult, tMs: number): boolean {
+/** Returns the phase of the cut that the result describes, or undefined if that cut is not in effect. */
+export function cutPhaseAt({ cut, absences, client }: SimulateResult, tMs: number): CutPhase | undefined {
   const cuts = absences.filter(isOfNetwork);
   const hasEnded = cuts.length > 0 && cuts.every(({ toMs }) => toMs !== null && toMs <= tMs);
-  return cut !== undefined && tMs >= cut.fromMs && !hasEnded;
+  if (cut === undefined || tMs < cut.fromMs || hasEnded) return undefined;
+  const failing = client.errors.findLast((point) => point.tMs <= tMs)?.share ?? 0;
+  return failing > cut.failing.high + settledMargin ? 'fresh' : 'settled';
 }
 
 function tableAt(

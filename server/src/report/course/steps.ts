@@ -4,7 +4,7 @@ import { type Language, tr, translate } from '#core/base';
 import type { SimulateResult } from '#core/model';
 import { html, type Markup } from '../markup';
 import { isLinear, timeLabel, worstTime } from '../time-axis';
-import type { Moment } from './moments';
+import { cutPhaseAt, type Moment } from './moments';
 
 const messages = {
   steps: tr('Steps of the simulation'),
@@ -18,7 +18,10 @@ export function openingTime(result: SimulateResult): number {
   const worstMs = isLinear(result) ? horizonMs : worstTime(result);
   const index = steps.findLastIndex(({ tMs }) => tMs <= worstMs);
   const isElecting = steps[index]?.kind === 'failure' && steps[index + 1]?.kind === 'leaders';
-  return steps[isElecting ? index + 1 : index]?.tMs ?? 0;
+  const openingMs = steps[isElecting ? index + 1 : index]?.tMs ?? 0;
+  if (cutPhaseAt(result, openingMs) !== 'fresh') return openingMs;
+  // The drawing of a cut says what lasts.
+  return steps.find(({ tMs }) => tMs > openingMs && cutPhaseAt(result, tMs) === 'settled')?.tMs ?? openingMs;
 }
 
 /** Returns the row of steps and their sentences. The sentences lie on top of each other, so that the table never moves. */

@@ -86,7 +86,7 @@ export function timeline(
       ? [row, picture, next, table, notes, chart, written]
       : [picture, next, table, notes, row, chart, written]
     : [row, table, notes, table ? [next, pictures] : [pictures, next]];
-  return html`<div class="timeline${writes && ' written'}"${opening.isCut ? html` data-cut=""` : undefined} data-moments="${JSON.stringify(moments)}" data-opening="${times.indexOf(opening.tMs)}">${parts}</div>`;
+  return html`<div class="timeline${writes && ' written'}"${opening.cut && html` data-cut="${opening.cut}"`} data-moments="${JSON.stringify(moments)}" data-opening="${times.indexOf(opening.tMs)}">${parts}</div>`;
 }
 
 /**

@@ -32,8 +32,8 @@ function gridRules(first: number, last: number, widthPx: number): string {
   & :is(.client, .wires) > * { grid-column: var(--from, 1) / var(--to, -1); }
   & .client > i { display: block; grid-row: 2; height: 7px; margin-right: -1px; border: solid var(--faint); border-width: 1px 1px 0; }
   & .wires { grid-area: -3 / 2 / -2 / -1; padding-bottom: 12px; }
-  & .wire { position: relative; grid-row: 1; align-self: start; height: calc(var(--lane) * 28px - 8px); border: solid var(--faint); border-width: 0 1px 1px; border-radius: 0 0 6px 6px; }
-  & .wire > span { position: absolute; z-index: 1; top: 100%; left: 50%; translate: -50% -50%; max-width: 60cqw; overflow: clip; overflow-clip-margin: 3px; white-space: nowrap; }
+  & .wire { position: relative; grid-row: 1; align-self: start; height: calc(var(--lane) * 28px - 8px); border: var(--wire, solid var(--faint)); border-width: 0 1px 1px; border-radius: 0 0 6px 6px; }
+  & .wire > span { position: absolute; z-index: 1; top: 100%; left: 50%; translate: -50% -50%; width: max-content; max-width: 60cqw; overflow: clip; overflow-clip-margin: 3px; white-space: nowrap; }
   & .wire:not(.shared) .ends { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
   & .storage { grid-area: -2 / 2 / -1 / -1; margin: 0; }
   & .region { grid-column: span var(--span); grid-template-columns: repeat(var(--span), minmax(0, 1fr)); }
@@ -76,7 +76,7 @@ ${countRules}
 .trips .ends { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
 .waits { display: flex; flex-wrap: wrap; gap: 0 8px; align-content: start; color: var(--faint); font-size: 11.5px; line-height: 1.35; }
 .effects { padding: 2px 0; font-size: 12px; font-weight: 600; line-height: 1.3; }
-.timeline:not([data-cut]) .effects { visibility: hidden; }
+.timeline:not([data-cut]) .effects, [data-cut=fresh] .effects .ok { visibility: hidden; }
 .timeline:not([data-cut]) .if-cut, [data-cut] .if-whole { display: none; }
 .if-cut { font-weight: 650; }
 .topology .remark { min-height: 24px; margin-block: -2px; line-height: inherit; }
@@ -85,7 +85,7 @@ ${countRules}
 .topology .wire > span:has(:focus-visible) { outline: 2px solid var(--focus); outline-offset: 1px; }
 .topology .trips .remark { margin: 0; }
 .topology .trips .remark:hover { color: var(--link); }
-[data-cut] .topology:not(.choosing) .wire.severed, .choosing .wire:has([aria-pressed=true]) { border-color: var(--red); border-style: dashed; & > span { border-color: var(--red); } }
+[data-cut] .topology:not(.choosing) .wire.severed, .choosing .wire:has([aria-pressed=true]) { --wire: dashed var(--red); & > span { border-color: var(--red); } }
 .waits.used { color: var(--fg); }
 .card { flex: 1 1 112px; min-width: 0; padding: 2px clamp(4px, 1cqw, 10px) 4px; border: 1px solid var(--edge); border-radius: 8px; background: var(--bg); }
 .card.unplaced { border: 1px dashed var(--faint); }

@@ -95,8 +95,8 @@ function explanationOf(reach: Reach, offline: number, isForwarded: boolean): Mes
  */
 export function cutTrouble(
   reach: Reach | undefined,
-  cut: Unrendered<CutResult> | undefined,
-  okHeadline: Message,
+  cut: Pick<Unrendered<CutResult>, 'status' | 'sites'> | undefined,
+  okHeadline = message(messages.unaffected),
 ): Trouble | undefined {
   if (reach === undefined || cut === undefined || cut.status === 'ok') return undefined;
   const zone = reach.isApplicationCutOff ? reach.network.facts.plan?.workload.zone?.value : undefined;
