@@ -5,8 +5,8 @@ import type { ClusterReport, SimulateResult } from '#core/model';
 import { type SummaryFigure, simulateSummary } from '#core/present';
 import { chipRows } from './acts/chips';
 import { withCaveatsFolded } from './caveats';
-import { simulatedLine } from './course/switches';
 import { simulationSteps } from './course/cut-steps';
+import { simulatedLine } from './course/switches';
 import { timeline } from './course/timeline';
 import { mistakeButton } from './findings';
 import { editorRequestButton, type View } from './links';
@@ -52,8 +52,7 @@ export function simulationSection(result: SimulateResult, cluster: ClusterReport
   const otherNotes = notes.filter((note) => !troubles.includes(note) && note !== mistakeNote);
   const advice = {
     notes: nestedList(otherNotes, view, 'notes'),
-    // The commands for a simulated failure can wait, unlike those for a real outage.
-    next: html`${simulationSteps(next, view, result.now === undefined)}${chipRows(view).shown}`,
+    next: html`${simulationSteps(next, result, view)}${chipRows(view).shown}`,
   };
   const items = figures.map(({ label, ...value }) => ({
     ...value,

@@ -121,12 +121,18 @@ describe('the edit `forwarding`', () => {
     });
 
   const refusals = [
-    ['a version without the setting', threeZones({ version: 'v4.0.16' }), /only since v5\.0\.0/],
-    ['a map, from which TiDB Operator drops it', v1('{ log: { level: warn } }'), /as TOML text first/],
+    ['a version without the setting', threeZones({ version: 'v4.0.16' }), 'z1:z2', /only since v5\.0\.0/],
+    [
+      'a map, from which TiDB Operator drops it',
+      v1('{ log: { level: warn } }'),
+      'zone-a:zone-b',
+      /as TOML text first/,
+    ],
   ] as const;
-  for (const [name, files, reason] of refusals)
-    it(`is refused for ${name}`, () => {
+  for (const [name, files, link, reason] of refusals)
+    it(`is refused and not offered for ${name}`, () => {
       const after = tryEdits(files, ['forwarding']);
       assert.match(after.ok ? '' : render(after.problem, 'en'), reason);
+      assert.ok(simulated(files, `link=${link}`).verdict.next.every(({ edit }) => edit === undefined));
     });
 });

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { cpSync, readFileSync } from 'node:fs';
+import { cpSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Tally } from '../../../../tools/ci/tally';
 import type { Editor } from '../editor';
@@ -55,4 +55,5 @@ export async function forwarding(workbench: Workbench, editor: Editor, tally: Ta
     });
   }
   await workbench.closeAll();
+  for (const [sample] of rows) rmSync(join(editor.workspace, `cured-${sample}`), { recursive: true });
 }

@@ -6,6 +6,7 @@ import { abbreviatedList } from '../../../base/messages/name-lists';
 import { listOf, paragraph } from '../../../base/messages/punctuation';
 import type { Unrendered } from '../../../base/messages/rendered';
 import { printDuration } from '../../../base/units/print';
+import { whyNoPlaceForForwarding } from '../../../input/config/forwarding-place';
 import { serviceWithout } from '../../../model/description/failures/service';
 import type { PdSeat } from '../../../model/network/leaders-after-cut';
 import type { Reach } from '../../../model/network/reach';
@@ -125,15 +126,16 @@ function forwardingSteps({ stage, script: { start } }: Ending): Step[] {
       situation.silent.size === 0 && !mayElectPd && pausedCommits() === 0,
   );
   const times = { time: printDuration(forwardingTime.mid), longest: printDuration(forwardingTime.high) };
-  const fault = forwardingFault(start.version);
+  const obstacle = whyNoPlaceForForwarding(start.demand.subject.cluster);
+  const cautions = [forwardingFault(start.version) ?? [], obstacle ?? []].flat();
   return [
     {
       title: isOnlyWait ? message(messages.forwardsAfter, times) : message(messages.forwards),
       commands: [],
-      ...(fault && { unless: fault }),
+      ...(cautions.length > 0 && { unless: paragraph(cautions) }),
       when: 'beforehand',
       // TiUP writes meta.yaml itself, so that file takes no edit.
-      ...(start.kind !== 'tiup-meta' && { edit: forwardingEdit }),
+      ...(start.kind !== 'tiup-meta' && obstacle === undefined && { edit: forwardingEdit }),
     },
   ];
 }

@@ -9,11 +9,12 @@ import {
 import { message, tr } from '../../../base/messages/message';
 import { type Result, refused } from '../../../base/result';
 import type { Edit } from '../../../base/text/tree/node';
-import { asMap, mapAt } from '../../../base/text/tree/walk';
+import { asMap } from '../../../base/text/tree/walk';
 import { setInManifest } from '../../../edits/set-in-manifest';
 import { setShared } from '../../../edits/set-shared';
 import type { Cluster } from '../../../input/cluster/cluster';
 import { componentMaps, sharedConfig } from '../../../input/config/component-maps';
+import { whyNoPlaceForForwarding } from '../../../input/config/forwarding-place';
 import { findAll, findPath } from '../../../input/formats/keys';
 import type { Proposal } from '../../../workspace/proposal/proposal';
 import { withCaveat } from '../caveats';
@@ -22,10 +23,6 @@ import { changed, described, unusualStyle } from '../steps';
 const messages = {
   tooOld: tr('TiDB has enable-forwarding only since {since}, and this cluster runs {version}.'),
   noTidb: tr('The files have no TiDB, and enable-forwarding is a setting of TiDB.'),
-  elsewhere: tr('TiDB’s settings are in a ConfigMap in another file. Set enable-forwarding there.'),
-  dropped: tr(
-    'TiDB Operator drops enable-forwarding if `config` is a YAML map. Write TiDB’s `config` as TOML text first.',
-  ),
   // Source: TiDB documentation, tidb-configuration-file.
   risk: tr(
     'With enable-forwarding, TiDB may take a server that is down for one behind a cut, which can slow queries. TiDB’s documentation advises it only for networks that have failed before.',
@@ -39,9 +36,8 @@ export function forwarding(proposal: Proposal): Result<Proposal> {
   const isOn = (one: Proposal) => described(one).requests.forwarding.size === count;
   if (!hasForwarding(version)) return refused(messages.tooOld, { since: forwardingSince, version });
   if (count === 0) return refused(messages.noTidb);
-  const sets = cluster.kubernetes?.podSets.filter(({ role }) => role === 'tidb') ?? [];
-  if (sets.some(({ hasConfigElsewhere }) => hasConfigElsewhere)) return refused(messages.elsewhere);
-  if (sets.some(({ pods }) => mapAt(pods, 'config')?.pairs.length)) return refused(messages.dropped);
+  const problem = whyNoPlaceForForwarding(cluster);
+  if (problem !== undefined) return { ok: false, problem };
   const after = changed(
     proposal,
     isOn(proposal) ? {} : { edits: editsOf(cluster), notes: [message(messages.risk)] },
