@@ -9,7 +9,7 @@ import { compareBuilds } from './builds';
 import { measureBusy } from './busy';
 import { measureChange } from './change';
 import { measureCheck } from './check';
-import { measureClicks } from './clicks';
+import { measureClicks, measureLinkClicks } from './clicks';
 import { measureDesign } from './design';
 import { measureEditHint } from './edit-hint';
 import { measureExactness } from './exactness';
@@ -98,6 +98,7 @@ async function main(words: readonly string[]): Promise<void> {
     { name: 'simulation returns', run: async () => measureReturns() },
     { name: 'simulation', run: async () => [...measureScenarios(), ...(await measureFirstFrame())] },
     { name: 'clicks', run: measureClicks },
+    { name: 'links', run: measureLinkClicks },
     { name: 'sliders', run: measureSliders },
     { name: 'purchase-plan', run: measurePurchasePlan },
     { name: 'reshape', run: measureReshape },
