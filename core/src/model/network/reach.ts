@@ -7,6 +7,7 @@ import { groupBy } from '../../base/collections/maps';
 import { once } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import type { Interval } from '../../base/units/quantity';
+import { isKnownInZone } from './application';
 import { centreOf } from './centres';
 import { type Cut, type Places, placesOf } from './cuts';
 import { hopsOf, type Leg } from './hops';
@@ -14,7 +15,7 @@ import { type PdSeat, pdSeatsOf, regionsAfterCuts } from './leaders-after-cut';
 import { type Network, withNodesDown } from './network';
 import type { RegionPlace } from './region-places';
 import { routesOf } from './routes';
-import { isNamed, type LocatedNode, type Site } from './sites';
+import type { LocatedNode, Site } from './sites';
 
 /** The shares of the requests by their kind. They add up to 1. */
 export type RequestMix = Readonly<Record<'point' | 'read' | 'write', number>>;
@@ -220,12 +221,8 @@ function commitState(
 }
 
 /** Returns true if the nodes that are known to be in `workload.zone` are all on the far side of a partition, or down. */
-function isStatedSiteCutOff({ facts, sites }: Network, { cutOff, silent }: Situation): boolean {
-  const zone = facts.plan?.workload.zone?.value;
-  if (zone === undefined || cutOff.size === 0) return false;
-  const there = facts.nodes.filter((node) =>
-    sites.of({ ...node, likelyDomains: node.domains }).every((site) => isNamed(site, zone)),
-  );
+function isStatedSiteCutOff(network: Network, { cutOff, silent }: Situation): boolean {
+  const there = cutOff.size === 0 ? [] : network.facts.nodes.filter((node) => isKnownInZone(network, node));
   return there.some(({ id }) => cutOff.has(id)) && there.every(({ id, isDown }) => isDown || silent.has(id));
 }
 

@@ -17,7 +17,7 @@ import { blockedRepair } from './blocked-repair';
 import { repairPriceNotes, type SummaryOptions, summaryOf } from './parts';
 import { repairBlock, shareWithoutQuorumAtEnd } from './simulate/block-reason';
 import { fullestDiskNote, loadValue } from './simulate/load';
-import { failingNote, networkNotes } from './simulate/network';
+import { cutExplanation, failedDomains, failingNote, networkNotes } from './simulate/network';
 import { stepsWithCommands } from './simulate/next';
 import { tiflashValue } from './simulate/tiflash';
 import { simulationTitle } from './simulate/title';
@@ -126,8 +126,8 @@ export function simulateSummary(result: SimulateResult, options: SummaryOptions)
       ...notesOf(result, language),
       ...overflowFigures.map(({ label, ...value }) => ({ ...value, text: label + colon + value.text })),
     ],
-    explanation: isOutageInHeadline ? outage?.sentence : result.cut?.sentence || undefined,
     next: stepsWithCommands(result, options),
+    explanation: isOutageInHeadline ? outage?.sentence : cutExplanation(result),
     isUrgent: true,
     sections: simulateSections(result, language),
   });
@@ -305,7 +305,7 @@ function repairValue(result: SimulateResult, language: Language): Value | undefi
     const isPartial = block === 'impossible' && repair?.bytes && shareWithoutQuorumAtEnd(result) > 0;
     const text = isPartial
       ? format(messages.partial)
-      : blockedRepair(block, result.cut?.domains ?? result.failure.split(','), language, isOfTiflash);
+      : blockedRepair(block, failedDomains(result), language, isOfTiflash);
     return {
       text,
       status: block === 'impossible' && result.outcome.status === 'failed' ? 'failed' : status,

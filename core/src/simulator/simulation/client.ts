@@ -3,6 +3,7 @@
 import { randomStream } from '../../base/random';
 import type { Node } from '../../model/description/nodes';
 import { refusingStores } from '../../model/disks/fills';
+import { usedServers } from '../../model/network/application';
 import type { ClientResult, TimeRange } from '../../model/results/results';
 import { stopsService } from '../../model/results/service';
 import { pdLosses, timestampWaitMs } from './pd-leader';
@@ -246,7 +247,7 @@ function lostServers({ faults, periods, script }: Stage): Disturbance[] {
     // Skip failures in which the nodes still respond.
     if (!silences(failure)) return [];
     const servingBefore = periods.findLast(({ tMs }) => tMs < fromMs)?.serving ?? script.start.nodes;
-    const servers = servingBefore.filter(({ role }) => role === 'tidb');
+    const servers = usedServers(script.start.network, servingBefore);
     const disturbanceOf = (nodes: readonly Node[], lasts: TimeRange) => ({
       fromMs,
       toMs: after(fromMs, lasts),

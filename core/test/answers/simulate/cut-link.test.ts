@@ -216,3 +216,16 @@ network:
       assert.deepEqual([sites[0]?.waits?.writeMs.toFixed(1), slowdown?.lasts], [String(writeMs), lasts]);
     });
 });
+
+describe('the requests that lose their TiDB', () => {
+  const rows = [
+    ['', 1 / 3],
+    ['workload: { zone: z1 }', 1],
+    ['workload: { zone: z2 }', 0],
+  ] as const;
+  for (const [plan, share] of rows)
+    it(`are ${percent(share)} % if that of z1 fails, with “${plan}”`, () => {
+      const { errors } = simulated(sitedFiles({ ...zones, plan }), 'tidb=10.0.1.2:4000').client;
+      assert.equal(percent(errors[0]?.share ?? 0), percent(share));
+    });
+});

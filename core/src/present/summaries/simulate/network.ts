@@ -86,3 +86,13 @@ export function networkNotes({ cut, client, outage }: SimulateResult, language: 
     ...(hasLinkCut || cut.links.length > 0 ? [{ text: format(messages.noRoute), isCaveat: true }] : []),
   ];
 }
+
+/** Returns why the cluster does or does not fail over, unless the headline is about a worse trouble. */
+export function cutExplanation({ cut, outcome }: SimulateResult): string | undefined {
+  return (outcome.status !== 'failed' || outcome.decidedBy === 'requests' ? cut?.sentence : '') || undefined;
+}
+
+/** Returns the failure domains that do not respond. A single partition may hit the other side than the one that is named. */
+export function failedDomains({ cut, scenario, failure }: SimulateResult): readonly string[] {
+  return cut && scenario === undefined ? cut.domains : failure.split(',');
+}
