@@ -8,6 +8,7 @@ import { provenOf } from '../answers/size/schedule/expected';
 import { surviving } from '../answers/survive/survive';
 import { nodesNotUp } from '../answers/why/node-states';
 import { symptomsOf, whyCluster } from '../answers/why/why';
+import { withFields } from '../base/collections/lazy-fields';
 import { render } from '../base/messages/message';
 import { rendered } from '../base/messages/rendered';
 import { toEnd } from '../base/steps';
@@ -168,10 +169,9 @@ function* clusterReport(
   const stated = described && provenOf(described);
   const survive =
     stated &&
-    withFileErrors({
-      ...(yield* surviving(stated, surviveOptions)),
-      ...figureDaysOf(cluster, stated.source.plan),
-    });
+    withFileErrors(
+      withFields(yield* surviving(stated, surviveOptions), { ...figureDaysOf(cluster, stated.source.plan) }),
+    );
   const hasValidFiles = survive?.errors === undefined && unreadFiles(cluster, analysis).length === 0;
   // The objectives are not shown for faulty files, so they need no simulation then.
   const verdictParts =

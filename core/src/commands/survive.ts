@@ -96,7 +96,7 @@ function surviveDescribed(described: Description, options: Options): Result<Surv
   // The safety question asks whether the cluster survives the loss of one more failure domain. `options.require`
   // names the level of that domain, and `options.down` lists the domains that are already lost.
   const hasSafetyQuestion = options.require !== undefined || (options.down ?? []).length > 0;
-  const question = hasSafetyQuestion ? safetyQuestion(described, options) : undefined;
+  const question = hasSafetyQuestion ? safetyQuestion(described, options, { takesLinks: true }) : undefined;
   if (question?.ok === false) return question;
   return { ok: true, result: toEnd(surviving(described, options, question?.result), options.onStep) };
 }

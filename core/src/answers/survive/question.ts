@@ -1,7 +1,7 @@
 /** Resolves the question "Is it safe now?" against a cluster: what is already down, and what else may fail. */
 
 import { message, tr } from '../../base/messages/message';
-import type { Result } from '../../base/result';
+import { type Result, refused } from '../../base/result';
 import { isMachineLevel, isZoneLevel } from '../../input/cluster/level-names';
 import type { Description } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
@@ -14,6 +14,7 @@ import {
 } from '../../model/description/failures/levels';
 import { nodesByRole } from '../../model/description/failures/nodes-by-role';
 import { arePodsApart } from '../../model/description/pods-apart';
+import { noLinks } from '../../model/network/link-names';
 import { isBucket } from '../../model/results/bucket';
 import { levelWord } from '../../model/results/names';
 
@@ -31,6 +32,8 @@ export interface SafetyQuestion {
   readonly domains: readonly FailureDomain[];
   /** True if the files do not say what fails together on this level. `domains` are then Pods, or empty. */
   readonly isUnknown: boolean;
+  /** True if each link between two sites is cut in turn. `domains` is then empty. */
+  readonly isAboutLinks?: true;
 }
 
 const s3IsNoNode = tr(
@@ -39,14 +42,22 @@ const s3IsNoNode = tr(
 
 const noLevel = tr('This cluster has no level “{level}”. Available: {known}.');
 
-/** Resolves a request. If the cluster lacks a domain or level, it returns a problem that lists the available ones. */
+const linkChoice = { level: 'link', domains: [], isUnknown: false, isAboutLinks: true } as const;
+
+/**
+ * Resolves a request. If the cluster lacks a domain or level, it returns a problem that lists the available ones. With
+ * `takesLinks`, the level may be `link`.
+ */
 export function safetyQuestion(
   cluster: Description,
   { down = [], require: wantedLevel = 'machine' }: SafetyRequest,
+  { takesLinks = false } = {},
 ): Result<SafetyQuestion> {
   const failed = downDomains(cluster, down);
   if (!failed.ok) return failed;
-  const choices = levelChoices(cluster);
+  const hasLinks = takesLinks && cluster.network.sites.all.length > 1;
+  // A label of the name `link` comes first, and so keeps its meaning.
+  const choices = [...levelChoices(cluster), ...(hasLinks ? [linkChoice] : [])];
   // PD may know the zones of listed Nodes under another name, such as `az`.
   const isSynonym = ({ level }: { level: string }) =>
     isZoneLevel(level) &&
@@ -57,6 +68,7 @@ export function safetyQuestion(
       [level, levelWord(level)].some((name) => name.toLowerCase() === wantedLevel.toLowerCase()),
     ) ?? choices.find(isSynonym);
   if (chosen !== undefined) return { ok: true, result: { ...chosen, down: failed.result } };
+  if (takesLinks && wantedLevel.toLowerCase() === linkChoice.level) return refused(noLinks);
   const availableLevels = [...new Set(choices.map(({ level }) => level))].join(', ');
   return { ok: false, problem: message(noLevel, { level: wantedLevel, known: availableLevels }) };
 }

@@ -15,9 +15,11 @@ export function surviveFor(
   files: readonly InputFile[],
   options: SurviveOptions,
 ): Outcome<SurviveResult> {
-  return call('survive', [files], options, (validOptions) =>
+  const answer = call('survive', [files], options, (validOptions) =>
     withPasted(files, validOptions, (preparedFiles) =>
       withSetKeys(preparedFiles, validOptions, (edited) => survive(edited, { shown, ...validOptions })),
     ),
   );
+  // The spread computes the lazy fields, so that the whole answer is plain data.
+  return answer.ok && shown === 'everything' ? { ok: true, result: { ...answer.result } } : answer;
 }

@@ -8,10 +8,11 @@ import { areSameSites, endNamed, type Link, type UnusedEntry } from './links';
 import type { Network } from './network';
 import { byName, namesOf, type Site } from './sites';
 
+export const noLinks = tr(
+  'The cluster has only one site, so it has no links. Labels such as `zone` and `region` say where its machines are.',
+);
+
 const messages = {
-  oneSite: tr(
-    'The cluster has only one site, so it has no links. Labels such as `zone` and `region` say where its machines are.',
-  ),
   form: tr('Name the two ends of the link, as in `{example}`.'),
   near: tr('The cluster has no site “{name}”. Did you mean “{near}”?'),
   unknown: tr('The cluster has no site “{name}”. Its sites are {names}.'),
@@ -46,7 +47,7 @@ export function unknownEnds(sites: readonly Site[], entry: UnusedEntry['entry'])
 
 /** Says that a name is no site. It names the nearest known one, or else lists them all. */
 export function unknownEndMessage(sites: readonly Site[], name: string, other?: string): Message {
-  if (sites.length < 2) return message(messages.oneSite);
+  if (sites.length < 2) return message(noLinks);
   const near = intendedEnd(sites, name, other);
   return near === undefined ? listingSites(sites, name) : message(messages.near, { name, near });
 }
@@ -84,7 +85,7 @@ export function linkNamed(
   { sites: { all }, links }: Pick<Network, 'sites' | 'links'>,
   text: string,
 ): Result<Link> {
-  if (all.length < 2) return refused(messages.oneSite);
+  if (all.length < 2) return refused(noLinks);
   // A name may contain a colon itself, so each colon is tried.
   const readings = [...text.matchAll(/:/g)].map(
     ({ index }) =>

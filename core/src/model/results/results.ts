@@ -7,6 +7,7 @@ import type { Words } from '../../base/messages/rendered';
 import type { Absence } from './absences';
 import type { BreachResult } from './breach-result';
 import type { BySite, WithCut } from './network/cut-result';
+import type { WithLinks } from './network/link-survival';
 import type { NextStep } from './next-step';
 import type { OperationResult } from './operation-result';
 import type { AnswerOutcome, ObjectiveName, OutageNowResult } from './outcome';
@@ -154,7 +155,7 @@ export interface InputFileResult {
   readonly reason?: Words;
 }
 
-export interface SurviveResult extends Warned {
+export interface SurviveResult extends Warned, WithLinks {
   readonly schema: 'regionwise/survive/1';
   /** Present with `--down` or `--require`. */
   readonly safety?: Safety;

@@ -20,6 +20,7 @@ import { isWorse } from '../../model/results/verdict';
 import type { Cell, Summary, Value } from '../summary';
 import { repairCell, serviceCell, withFileDoubt } from './failure-cells';
 import { commandForSameCluster, leftColumn, repairPriceNotes, type SummaryOptions, summaryOf } from './parts';
+import { linkNotes, linkRows, linkSections, linkSteps } from './survive/links';
 import { surviveSections } from './survive-sections';
 import { yearlyNotes, yearlySections } from './yearly';
 
@@ -57,7 +58,7 @@ interface Level<Failure = FailureResult> {
 const safetyStatus = { safe: 'ok', unsafe: 'failed', unknown: 'unknown' } as const;
 
 /** The maximum number of rows in the table. If there are more levels, those just below the coarsest are left out. */
-const maxRows = 8;
+const maxTableRows = 8;
 
 /** Returns the effect of the worst failure of each level, from the finest level to the coarsest. */
 export function surviveSummary(result: SurviveResult, options: SummaryOptions): Summary {
@@ -65,7 +66,8 @@ export function surviveSummary(result: SurviveResult, options: SummaryOptions): 
   const format = formatIn(language);
   const { cluster, stores, replicas, safety, down } = result;
   const levels = levelsOf(result);
-  const rows = rowsOf(levels, result, language);
+  const ofLinks = linkRows(result, language);
+  const rows = [...rowsOf(levels, result, language, maxTableRows - ofLinks.length), ...ofLinks];
   // The fourth column, the example, is left out if it is empty.
   const hasExamples = rows.some((row) => row[3] !== '');
   // `result.now` is set if some data is offline already.
@@ -81,6 +83,7 @@ export function surviveSummary(result: SurviveResult, options: SummaryOptions): 
     ...(down === undefined || safety !== undefined || result.now !== undefined
       ? []
       : [{ text: format(messages.down, { names: abbreviatedList(down) }), status: 'warning' as const }]),
+    ...linkNotes(result, language),
     ...repairPriceNotes(result),
     ...(rows.length === 0 ? [{ text: result.verdict }] : []),
     ...(result.classes ?? [])
@@ -96,8 +99,12 @@ export function surviveSummary(result: SurviveResult, options: SummaryOptions): 
     ],
     ...(rows.length > 0 && { table: { columns, rows: rows.map((row) => row.slice(0, columns.length)) } }),
     notes,
-    next: nextSteps(result, levels, options),
-    sections: [...yearlySections(result.yearly, format), ...surviveSections(result, language)],
+    next: linkSteps(result, options) ?? nextSteps(result, levels, options),
+    sections: [
+      ...yearlySections(result.yearly, format),
+      ...linkSections(result, language),
+      ...surviveSections(result, language),
+    ],
   });
 }
 
@@ -220,7 +227,12 @@ function classOf(failure: FailureEffect, { classes = [] }: FailureTable) {
   return classes.find(({ levels }) => levels.some(({ failures }) => failures.includes(failure)));
 }
 
-function rowsOf(levels: readonly Level[], result: SurviveResult, language: Language): Cell[][] {
+function rowsOf(
+  levels: readonly Level[],
+  result: SurviveResult,
+  language: Language,
+  maxRows: number,
+): Cell[][] {
   const format = formatIn(language);
   const row = (template: Template, { name, failures }: Level, worst: WorstFailure | undefined): Cell[][] => {
     if (worst === undefined) return [];

@@ -42,15 +42,20 @@ const messages = {
   ),
   empty: tr('Say what fails: a failure domain, such as {example}.'),
   noKind: tr('“{kind}” is not a kind of failure domain in this cluster. Available: {known}.'),
+  link: tr('Only a simulation can cut a link, as in `regionwise simulate --fail {path}`.'),
   noValue: tr('Say which {kind}, as in {kind}={example}. Available: {known}.'),
   noDomain: tr('This cluster has no {kind} “{value}”. Available: {known}.'),
 } as const;
 
 /**
  * Resolves a comma-separated list of failure domains. A path need not start at the top: `rack=r1` selects the racks
- * of that name in all zones.
+ * of that name in all zones. `otherKinds` are those that the caller resolves itself, for the list of the available kinds.
  */
-export function resolveFailure(layout: Layout, expression: string): Result<readonly FailedDomain[]> {
+export function resolveFailure(
+  layout: Layout,
+  expression: string,
+  otherKinds: readonly string[] = [],
+): Result<readonly FailedDomain[]> {
   const parts = expression
     .split(',')
     .map((part) => part.trim())
@@ -58,14 +63,18 @@ export function resolveFailure(layout: Layout, expression: string): Result<reado
   if (parts.length === 0) return refused(messages.empty, { example: exampleOf(layout) });
   const domains: FailedDomain[] = [];
   for (const part of parts) {
-    const resolved = resolvePath(layout, part);
+    const resolved = resolvePath(layout, part, otherKinds);
     if (!resolved.ok) return resolved;
     domains.push(...resolved.result);
   }
   return { ok: true, result: domains };
 }
 
-function resolvePath(layout: Layout, path: string): Result<readonly FailedDomain[]> {
+function resolvePath(
+  layout: Layout,
+  path: string,
+  otherKinds: readonly string[] = [],
+): Result<readonly FailedDomain[]> {
   const { nodes, levels } = layout;
   const kinds = [...levels, ...unlistedKeys(layout), ...builtInDomainKinds];
   // A path without `=` is a bare name, such as `us-east-1a`.
@@ -97,7 +106,9 @@ function resolvePath(layout: Layout, path: string): Result<readonly FailedDomain
       const args = { kind: kindWithoutValue, example, known: formatList([example, ...others]) };
       return refused(messages.noValue, args);
     }
-    return refused(messages.noKind, { kind, known: [...new Set(kinds)].join(', ') });
+    if (kind.toLowerCase() === 'link')
+      return refused(messages.link, { path: /^link\s*=\s*\S/i.test(path) ? path : 'link=A:B' });
+    return refused(messages.noKind, { kind, known: [...new Set([...kinds, ...otherKinds])].join(', ') });
   }
   const inside = nodes.filter((node) => steps.every((step) => isIn(node, step)));
   if (inside.length === 0) {

@@ -173,7 +173,7 @@ function buildFailureStep(
   located: (domain: FailedDomain) => FailedDomain,
 ): Result<Failure> {
   const resolve = (text: string): Result<Side> => {
-    const domains = resolveFailure(layout, text);
+    const domains = resolveFailure(layout, text, layout.network.sites.all.length > 1 ? ['link'] : []);
     return domains.ok ? { ok: true, result: domains.result.map(located) } : domains;
   };
   const resolved = resolve(subject);

@@ -1,0 +1,107 @@
+/** Judges what the cut of one link does to the application. A cut that isolates a site is the partition of that site. */
+
+import { roleName } from '../../../base/facts/roles';
+import { type Message, message, tr } from '../../../base/messages/message';
+import { listOf } from '../../../base/messages/punctuation';
+import type { Unrendered } from '../../../base/messages/rendered';
+import { printShare } from '../../../base/units/print';
+import type { Description } from '../../../model/description/describe';
+import { asLikely, type FailedDomain } from '../../../model/description/failures/failed-domain';
+import { toFailureDomain } from '../../../model/description/failures/levels';
+import {
+  cutOfLink,
+  type Side,
+  sideOfSites,
+  sitesCutOffBy,
+} from '../../../model/description/failures/partitions';
+import type { Cut } from '../../../model/network/cuts';
+import { type Link, linkName } from '../../../model/network/links';
+import { isCutAffecting, type Reach, reachOf, reachStatus } from '../../../model/network/reach';
+import type { LinkSurvival } from '../../../model/results/network/link-survival';
+import { breachesBeforeRepair, worstBreachFirst } from '../../conditions/breaches';
+import { afterLoss, type Models } from '../../judge/after-loss';
+import { alsoFailing } from '../../network/site-reach';
+
+export interface JudgedLink {
+  readonly link: Link;
+  readonly result: Unrendered<LinkSurvival>;
+  /** The reason why the status is not `ok`, as a clause. */
+  readonly why: Message | undefined;
+  /** Who reaches whom if the guessed locations are right. */
+  readonly reach: Reach;
+}
+
+const messages = {
+  up: tr('stays up'),
+  unknown: tr('unknown'),
+  likelyUp: tr('probably stays up'),
+  likelyFail: tr('queries probably fail'),
+  all: tr('all queries fail'),
+  some: tr('some queries fail'),
+  orMore: tr('{share} or more of the queries fail'),
+  cutOff: tr('the application is cut off from the majority'),
+  unlocated: tr('the location of {roles} is unknown'),
+};
+
+/** Judges one link. `models` must already count the `down` domains as failed. */
+export function judgeLink(models: Models, down: readonly FailedDomain[], link: Link): JudgedLink {
+  const [{ cluster, byRole }] = models;
+  const isolated = sideOfSites(cluster, sitesCutOffBy(cluster, [link]));
+  const cuts = isolated.length === 0 ? [cutOfLink(cluster, link).cut] : [];
+  const lost = isolated.map((domain) => toFailureDomain(byRole, domain));
+  const after = afterLoss(models, lost, [lost], true);
+  // An overload or a lost TiFlash does not keep the service from returning.
+  const [breach] = breachesBeforeRepair(cluster, after)
+    .filter(({ what, status }) => status !== 'warning' && what !== 'load' && what !== 'tiflash')
+    .sort(worstBreachFirst);
+  const known = reachWith(cluster, cuts, down, isolated);
+  const reach = [...down, ...isolated].some(({ likely }) => likely)
+    ? reachWith(
+        cluster,
+        cuts,
+        down.map(asLikely),
+        sideOfSites(cluster, sitesCutOffBy(cluster, [link], 'likely')).map(asLikely),
+      )
+    : known;
+  const failing = alsoFailing(alsoFailing(reach.failing, reach.offline), after.quorums.offline);
+  const judged = (status: LinkSurvival['status'], effect: Message, why?: Message): JudgedLink => ({
+    link,
+    result: { between: linkName(link), status, failing, effect },
+    why,
+    reach,
+  });
+  const ofReach = isCutAffecting(known) ? reachStatus(known) : 'ok';
+  if (breach?.status === 'failed') return judged('failed', breach.why, breach.why);
+  if (ofReach === 'failed') {
+    // Leaders drift, so only the lower end is named.
+    const byShare = failing.low === 1 ? messages.all : failing.low > 0 ? messages.orMore : messages.some;
+    const why = message(known.isApplicationCutOff ? messages.cutOff : byShare, {
+      share: printShare(failing.low),
+    });
+    return judged('failed', why, why);
+  }
+  if (breach === undefined && ofReach === 'ok') return judged('ok', message(messages.up));
+  const { facts, sites } = cluster.network;
+  const isAllGuessed = facts.nodes.every((node) => sites.of(node).length === 1);
+  const likely = failing.high > 0 ? messages.likelyFail : messages.likelyUp;
+  return judged(
+    'unknown',
+    message(isAllGuessed || failing.low > 0 ? likely : messages.unknown),
+    breach?.why ?? message(messages.unlocated, { roles: listOf(known.uncertainRoles.map(roleName)) }),
+  );
+}
+
+function reachWith(
+  { network, requests }: Description,
+  cuts: readonly Cut[],
+  down: Side,
+  isolated: Side,
+): Reach {
+  const idsIn = (side: Side) =>
+    side.flatMap(({ nodes }) => nodes.flatMap(({ id, isDown }) => (isDown ? [] : id)));
+  const stopped = new Set(idsIn(down));
+  const cutOff = new Set(idsIn(isolated).filter((id) => !stopped.has(id)));
+  const { mix, forwarding } = requests;
+  const silent = new Set([...stopped, ...cutOff]);
+  return reachOf(network, { cuts, silent, cutOff, mix, forwarding, pdLeader: undefined });
+}

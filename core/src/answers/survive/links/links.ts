@@ -1,0 +1,106 @@
+/** Judges the cut of every link for `survive`, and answers `--require link`. */
+
+import { message, tr } from '../../../base/messages/message';
+import { paragraph } from '../../../base/messages/punctuation';
+import type { Unrendered } from '../../../base/messages/rendered';
+import type { Description } from '../../../model/description/describe';
+import type { FailedDomain } from '../../../model/description/failures/failed-domain';
+import { linkPath } from '../../../model/description/failures/partitions';
+import { widestLevelAmong } from '../../../model/network/network';
+import { linkTitle } from '../../../model/results/names';
+import type { WorstLink } from '../../../model/results/network/link-survival';
+import type { AnswerOutcome } from '../../../model/results/outcome';
+import type { Safety } from '../../../model/results/safety';
+import { isWorse, trouble, verdictOf } from '../../../model/results/verdict';
+import type { Models } from '../../judge/after-loss';
+import { isCuredByForwarding } from '../../network/forwarding';
+import type { SafetyQuestion } from '../question';
+import { downMessage, type SafetyJudgement, safetyOf } from '../safety';
+import { type JudgedLink, judgeLink } from './cut-link';
+
+const messages = {
+  survives: {
+    ...tr('Service returns by itself if any one link is cut'),
+    short: tr('Survives any one cut link'),
+  },
+  fails: {
+    ...tr('Queries keep failing if the link {link} is cut'),
+    short: tr('Cannot lose one link'),
+  },
+  already: tr('Not safe even before a link is cut'),
+  cannotTell: {
+    ...tr('Cannot tell whether service returns if a link is cut'),
+    short: tr('Cut link: cannot tell'),
+  },
+  safe: tr('Safe: service returns by itself if any one link is cut.'),
+  unsafe: tr('Not safe: while the link {link} is cut, {why}.'),
+  noRoute: tr('This assumes that the network finds no other route.'),
+};
+
+/** Returns true if the files show that links matter, so that screens name the worst one unasked. */
+export function areLinksNotable({ network: { facts, sites } }: Description): boolean {
+  return (facts.plan?.network.links.length ?? 0) > 0 || widestLevelAmong(sites.all) === 'region';
+}
+
+/** Judges each link on top of the `down` domains, and yields after each. */
+export function* judgingLinks(
+  models: Models | undefined,
+  down: readonly FailedDomain[],
+): Generator<void, JudgedLink[]> {
+  const judged: JudgedLink[] = [];
+  if (models === undefined) return judged;
+  for (const link of models[0].cluster.network.links.all()) {
+    judged.push(judgeLink(models, down, link));
+    yield;
+  }
+  return judged;
+}
+
+function worstOf(links: readonly JudgedLink[]): JudgedLink | undefined {
+  return links.toSorted(
+    ({ result: a }, { result: b }) =>
+      Number(isWorse(b.status, a.status)) - Number(isWorse(a.status, b.status)) ||
+      b.failing.high - a.failing.high ||
+      b.failing.mid - a.failing.mid,
+  )[0];
+}
+
+export function worstLinkOf(links: readonly JudgedLink[]): Unrendered<WorstLink> | undefined {
+  const worst = worstOf(links);
+  if (worst === undefined) return undefined;
+  const { link, result, reach } = worst;
+  // Forwarding does nothing for the Regions that have no majority even without the cut.
+  const isCured = result.failing.high === reach.failing.high && isCuredByForwarding(reach);
+  return { ...result, title: linkTitle(link.between), isCuredByForwarding: isCured };
+}
+
+/** Answers `--require link`. `uncut` is the judgement of the cluster as it is, with the doubts about its files. */
+export function linkRequirement(
+  [main]: Models,
+  question: SafetyQuestion,
+  uncut: SafetyJudgement,
+  links: readonly JudgedLink[],
+): { readonly safety: Unrendered<Safety>; readonly outcome: Unrendered<AnswerOutcome> } {
+  const pathsWith = (status: string) =>
+    links.flatMap(({ link, result }) => (result.status === status ? linkPath(link) : []));
+  const [unsafe, unknown] = [pathsWith('failed'), pathsWith('unknown')];
+  const worst = worstOf(links);
+  const notes = downMessage(main, question);
+  const safety = safetyOf({ ...uncut, unsafe, unknown }, question);
+  const answer = (fields: Partial<Unrendered<Safety>>, found?: ReturnType<typeof trouble>) => ({
+    safety: { ...safety, ...fields },
+    outcome: verdictOf([{ what: 'require', trouble: found }], [message(messages.survives)]),
+  });
+  if (uncut.answer === 'unsafe') return answer({}, trouble('failed', message(messages.already)));
+  if (worst?.result.status === 'failed') {
+    const args = { link: linkTitle(worst.link.between), why: worst.why ?? '' };
+    const sentence = paragraph([message(messages.unsafe, args), message(messages.noRoute), ...notes]);
+    return answer({ answer: 'unsafe', sentence }, trouble('failed', message(messages.fails, args)));
+  }
+  const why = worst?.why ?? uncut.why;
+  if (why === undefined) return answer({ sentence: paragraph([message(messages.safe), ...notes]) });
+  return answer(
+    safetyOf({ ...uncut, answer: 'unknown', why, unproved: undefined, notes, unsafe, unknown }, question),
+    trouble('unknown', message(messages.cannotTell)),
+  );
+}
