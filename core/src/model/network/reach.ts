@@ -4,7 +4,7 @@
  */
 
 import { groupBy } from '../../base/collections/maps';
-import { once } from '../../base/collections/remembered';
+import { once, remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import type { Interval } from '../../base/units/quantity';
 import { isKnownInZone } from './application';
@@ -113,6 +113,16 @@ export function reachOf(
     reaches(place, to) || (forwards && followers.some((via) => reaches(place, via) && reaches(via, to)));
   const reachesLeader = (origin: Origin, { leader, followers }: RegionPlace) =>
     getsThrough(origin, leader, origin.forwards ? followers.map(({ site }) => site) : []);
+  const byLeader = [...groupBy(regions, ({ leader }) => leader)];
+  /** The Regions whose leader an origin does not reach. Many sites have thousands of kinds of Region, and a cut hides few. */
+  const unreachedBy = remembered((origin: Origin) =>
+    byLeader.flatMap(([leader, led]) =>
+      reaches(origin.place, leader) ? [] : led.filter((region) => !reachesLeader(origin, region)),
+    ),
+  );
+  const unreachedLeadersOf = remembered(
+    (origin: Origin) => new Set(unreachedBy(origin).map(({ leader }) => leader)),
+  );
   const memberPlaces = members.map(({ place }) => place);
   const lacksPd = (origin: Origin, seat: PdSeat) =>
     origin.isCutOff || !getsThrough(origin, seat.place, memberPlaces);
@@ -137,11 +147,15 @@ export function reachOf(
       leg === 'majority' ? Number(commitOf(region, seat) !== 'blocked') : openShare(origin, leg, region);
     const servedOf = (region: RegionPlace) =>
       legs.reduce((open, leg) => (leg === 'timestamp' ? open : open * openOf(region, leg)), 1);
-    return sum(regions.map((region) => region.share * (1 - servedOf(region))));
+    const atRisk = network.facts.drAutoSync === undefined ? unreachedBy(origin) : regions;
+    return sum(atRisk.map((region) => region.share * (1 - servedOf(region))));
   };
 
   // A TiDB that cannot load the schema within its lease refuses all writes, with error 8027.
-  const schemaPlaces = [...groupBy(regions, ({ leader }) => leader).values()];
+  const schemaPlaces = byLeader.map(([leader, led]) => ({
+    leader,
+    share: sum(led.map(({ share }) => share)),
+  }));
   const failingAt = (some: readonly Origin[], among: readonly PdSeat[] = leading): Interval => {
     if (among.length === 0 || some.length === 0 || regions.length === 0) return all;
     const total = sum(some.map(({ weight }) => weight));
@@ -152,11 +166,11 @@ export function reachOf(
         reads: mix.point * failingOf(origin, seat, 'point') + mix.read * failingOf(origin, seat, 'read'),
         writes: failingOf(origin, seat, 'write'),
       }));
-      return schemaPlaces.map((led) => ({
-        chance: (alike.length / among.length) * sum(led.map(({ share }) => share)),
+      return schemaPlaces.map((schema) => ({
+        chance: (alike.length / among.length) * schema.share,
         share: sum(
           rows.map(({ origin, reads, writes }) => {
-            const hasSchema = led.every((region) => reachesLeader(origin, region));
+            const hasSchema = !unreachedLeadersOf(origin).has(schema.leader);
             return ((reads + mix.write * (hasSchema ? writes : 1)) * origin.weight) / total;
           }),
         ),
