@@ -8,7 +8,7 @@ import type { Result } from '../../../base/result';
 import type { Cut, CutSide } from '../../network/cuts';
 import { linkNamed } from '../../network/link-names';
 import { joins, type Link, linkName } from '../../network/links';
-import type { Network } from '../../network/network';
+import { type Network, withNodesDown } from '../../network/network';
 import { byName, nodesAt, type Site } from '../../network/sites';
 import type { Node } from '../nodes';
 import { asLikely, type FailedDomain } from './failed-domain';
@@ -142,16 +142,22 @@ export function sitesCutOffBy(
 
 /**
  * Returns the index of the side that continues when the cluster is split. Nothing is served without PD's timestamps,
- * so that is the side with PD's majority, provided that it has stores. Otherwise it is the side with the most stores,
- * and the first of those.
+ * so that is the side with PD's majority, provided that it has stores. Otherwise it is a side on which Regions keep a
+ * majority, because the loss of that side would be a failure that no file proves. Of equal sides, it is the one with the
+ * most stores, and the first of those.
  */
-export function continuingSide({ nodes }: Layout, sides: readonly Side[]): number {
+export function continuingSide({ nodes, network }: LinkedLayout, sides: readonly Side[]): number {
   const countOf = (some: readonly Node[], wanted: Node['role']) =>
     some.filter(({ role }) => role === wanted).length;
-  const scores = sides.map((side) => {
-    const there = [...new Set(side.flatMap((domain) => domain.nodes))];
-    const stores = countOf(there, 'tikv');
-    return stores > 0 && countOf(there, 'pd') >= majority(countOf(nodes, 'pd')) ? Infinity : stores;
+  const members = sides.map((side) => [...new Set(side.flatMap((domain) => domain.nodes))]);
+  const withPd = members.findIndex(
+    (there) => countOf(there, 'tikv') > 0 && countOf(there, 'pd') >= majority(countOf(nodes, 'pd')),
+  );
+  if (withPd >= 0) return withPd;
+  const scores = members.map((there) => {
+    const others = new Set(nodes.flatMap((node) => (there.includes(node) ? [] : node.id)));
+    const keepsRegions = withNodesDown(network, others).regions.length > 0;
+    return countOf(there, 'tikv') + (keepsRegions ? nodes.length : 0);
   });
   return scores.indexOf(Math.max(...scores));
 }
