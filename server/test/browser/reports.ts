@@ -197,6 +197,11 @@ async function clickEverything(page: Page, files: Files): Promise<void> {
   assert.ok(cluster !== undefined && clicked.length > 0);
   const levels = cluster.replication.locationLabels.value;
   for (const { fail, failed, answers } of clicked) {
+    // No node fails with a link, and only a simulation has the answer.
+    if (fail.startsWith('link=')) {
+      assert.deepEqual([failed, answers], [[], 0], fail);
+      continue;
+    }
     const resolved = resolveFailure({ nodes: nodesOf(withUnnamedZones(cluster)), levels }, fail);
     assert.ok(resolved.ok, `${fail} is a failure that can be simulated`);
     // Monitoring fails with its machine, and is not in the drawing.
