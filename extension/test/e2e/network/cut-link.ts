@@ -84,4 +84,19 @@ export async function cutLink(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.clearSimulations();
     await workbench.closeAll();
   });
+
+  for (const [file, link] of [
+    ['dr-primary/topology.yaml', 'east–west'],
+    ['kubernetes/tidb-cluster.yaml', 'zone-a – zone-b'],
+  ] as const)
+    await tally.step(`"link" finds ${link} in ${file}`, async () => {
+      await workbench.openFile(file);
+      await find('link');
+      await workbench.pick(`Link ${link}`);
+      await workbench.lenses(/Simulated:\sthe\slink\s.*\sis\scut/);
+      await workbench.webview().locator('.panel.open .verdict:not(.pending)').waitFor();
+      await workbench.screenshot(`cut-7-${file.split('/')[0]}`);
+      await workbench.clearSimulations();
+      await workbench.closeAll();
+    });
 }
