@@ -3,7 +3,7 @@
  * cut. `survive`, `simulate` and the editor all ask this file. A *place* is a site, or the part of it on one side of a cut.
  */
 
-import { groupBy } from '../../base/collections/maps';
+import { cached, groupBy } from '../../base/collections/maps';
 import { once, remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import type { Interval } from '../../base/units/quantity';
@@ -135,9 +135,9 @@ export function reachOf(
   const commitOf = (region: RegionPlace, seat: PdSeat) => commitState(network, places, region, seat);
   const shareOf = (isOne: (region: RegionPlace) => boolean) =>
     sum(regions.map((region) => (isOne(region) ? region.share : 0)));
-  const legsOf = (kind: keyof RequestMix) => [
-    ...new Set(hopsOf(kind, network.facts.version).map(({ leg }) => leg)),
-  ];
+  const legsByKind = new Map<keyof RequestMix, Leg[]>();
+  const legsOf = (kind: keyof RequestMix) =>
+    cached(legsByKind, kind, () => [...new Set(hopsOf(kind, network.facts.version).map(({ leg }) => leg))]);
 
   /** Returns the share of one kind of request that fails. */
   const failingOf = (origin: Origin, seat: PdSeat, kind: keyof RequestMix) => {
