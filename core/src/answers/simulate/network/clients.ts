@@ -11,7 +11,7 @@ import { waitsFrom } from '../../../model/network/waits-after-cut';
 import type { BySite, Slowdown } from '../../../model/results/network/cut-result';
 import { stopsService } from '../../../model/results/service';
 import { mayDiskBeFull } from '../../../simulator/simulation/client';
-import { alsoFailing } from '../../network/site-reach';
+import { alsoFailing } from '../../cuts/site-reach';
 import type { Ending } from '../ending';
 
 const messages = {

@@ -12,7 +12,7 @@ import { stopsService } from '../../../model/results/service';
 import { type Assumption, type Trouble, trouble } from '../../../model/results/verdict';
 import { siteAssumption } from '../../conditions/assumptions';
 import { ifBySubnet } from '../../conditions/likely';
-import { alsoFailing, siteReachesOf } from '../../network/site-reach';
+import { alsoFailing, siteReachesOf } from '../../cuts/site-reach';
 import type { Ending } from '../ending';
 import { cutTitle } from './title';
 

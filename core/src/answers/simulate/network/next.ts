@@ -14,7 +14,7 @@ import { byName } from '../../../model/network/sites';
 import type { NextStep } from '../../../model/results/next-step';
 import { stopsService } from '../../../model/results/service';
 import { forwardingTime } from '../../../simulator/simulation/client';
-import { isCuredByForwarding } from '../../network/forwarding';
+import { isCuredByForwarding } from '../../cuts/forwarding';
 import type { Ending } from '../ending';
 import { cutNames } from './title';
 

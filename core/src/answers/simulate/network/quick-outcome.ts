@@ -6,7 +6,7 @@ import { isCutAffecting, reachOf, reachStatus } from '../../../model/network/rea
 import type { AnswerOutcome } from '../../../model/results/outcome';
 import { verdictOf } from '../../../model/results/verdict';
 import { pdLeaderAtStart, type Script } from '../../../simulator/simulation/script/script';
-import { siteReachesOf } from '../../network/site-reach';
+import { siteReachesOf } from '../../cuts/site-reach';
 import { cutTrouble } from './cut';
 
 /**

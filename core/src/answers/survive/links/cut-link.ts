@@ -19,8 +19,8 @@ import { type Link, linkName } from '../../../model/network/links';
 import { isCutAffecting, type Reach, reachOf, reachStatus } from '../../../model/network/reach';
 import type { LinkSurvival } from '../../../model/results/network/link-survival';
 import { breachesBeforeRepair, worstBreachFirst } from '../../conditions/breaches';
+import { alsoFailing } from '../../cuts/site-reach';
 import { afterLoss, type Models } from '../../judge/after-loss';
-import { alsoFailing } from '../../network/site-reach';
 
 export interface JudgedLink {
   readonly link: Link;
