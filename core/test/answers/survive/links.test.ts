@@ -5,6 +5,7 @@ import { simulate } from '#core/commands/simulate';
 import { survive } from '#core/commands/survive';
 import { why } from '#core/commands/why';
 import { surviveSummary } from '#core/present/summaries/survive';
+import { kubernetesFiles } from '../agreement/layouts';
 import { type Linked, linkedFilesOf, threeSites } from '../agreement/links/linked';
 
 const options = { language: 'en' } as const;
@@ -69,6 +70,20 @@ describe('survive on cut links', () => {
     assert.ok(Object.getOwnPropertyDescriptor(result, 'links')?.get);
     Object.defineProperty(result, 'links', { get: () => assert.fail('the links were read') });
     surviveSummary(result, options);
+  });
+
+  it('does not pass if no file names the zones of the Pods', () => {
+    const answers = [1, 2].map((count) => {
+      const files = kubernetesFiles({ zones: [1, 1, 1] })
+        .slice(0, count)
+        .map(({ path, text }) => ({
+          path,
+          text: text.replace(/(pingcap\/tidb\n.*?config: )\{\}/s, '$1"enable-forwarding = true"'),
+        }));
+      const answered = survive(files, { ...options, require: 'link' });
+      return answered.ok && answered.result.safety?.answer;
+    });
+    assert.deepEqual(answers, ['unknown', 'safe']);
   });
 
   it('has no links at one site', () => {

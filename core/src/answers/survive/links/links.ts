@@ -34,6 +34,7 @@ const messages = {
   },
   safe: tr('Safe: service returns by itself if any one link is cut.'),
   unsafe: tr('Not safe: while the link {link} is cut, {why}.'),
+  unnamed: tr('the zones are only assumed'),
   noRoute: tr('This assumes that the network finds no other route.'),
 };
 
@@ -97,7 +98,8 @@ export function linkRequirement(
     const sentence = paragraph([message(messages.unsafe, args), message(messages.noRoute), ...notes]);
     return answer({ answer: 'unsafe', sentence }, trouble('failed', message(messages.fails, args)));
   }
-  const why = worst?.why ?? uncut.why;
+  const why =
+    worst?.why ?? uncut.why ?? (main.cluster.hasUnnamedZones ? message(messages.unnamed) : undefined);
   if (why === undefined) return answer({ sentence: paragraph([message(messages.safe), ...notes]) });
   return answer(
     safetyOf({ ...uncut, answer: 'unknown', why, unproved: undefined, notes, unsafe, unknown }, question),
