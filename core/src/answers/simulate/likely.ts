@@ -45,9 +45,11 @@ export function withKnownMarks(likely: Simulation, known: Simulation, script: Sc
   // Take the expectations and objectives from `likely` only if each has the same result in both simulations.
   const { expect, verdict } = goalsMet(likely).join() === goalsMet(known).join() ? likely : known;
   // With a single loss, the headline of `known` already gives the probable outcome ("Probably survives…"). That
-  // headline is not enough if `likely` misses a goal without an outage.
+  // headline is not enough if `likely` misses a goal without an outage. It does not fit a partition, which loses nothing.
   const knownHasLikelyHeadline =
-    isOneLoss(script) && (likely.outage !== undefined || !goalsMet(likely).includes(false));
+    isOneLoss(script) &&
+    likely.cut === undefined &&
+    (likely.outage !== undefined || !goalsMet(likely).includes(false));
   return {
     ...likely,
     expect,
