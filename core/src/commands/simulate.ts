@@ -15,6 +15,7 @@ import type { AnswerOutcome } from '../model/results/outcome';
 import type { SimulateResult } from '../model/results/results';
 import type { OutageMistake } from '../model/results/simulation/lasting';
 import { withCheck } from '../model/results/verdict';
+import { withPdLeader } from '../simulator/simulation/script/failure';
 import { chooseCluster } from '../workspace/choose-cluster';
 import type { InputFile } from '../workspace/files';
 import { openWorkspace, type Workspace } from '../workspace/workspace';
@@ -41,6 +42,8 @@ export interface ScenarioRequest extends AnswerOptions<SimulateResult> {
   /** True to simulate the plan's writes and growth, as if the scenario had `writes: plan`. */
   readonly writes?: boolean;
   readonly regions?: boolean;
+  /** The PD member that leads at the start, by its name, its address or its site. */
+  readonly pdLeader?: string;
 }
 
 /**
@@ -68,7 +71,9 @@ export function simulateScenario(
   if (!runnable.ok) return runnable;
   const { script, cluster } = runnable.result;
   const { seed = script.seed, untilMs = script.untilMs, regions } = request;
-  const steps = simulatingScript({ ...script, seed, untilMs, regions }, request.language);
+  const led = withPdLeader({ ...script, seed, untilMs, regions }, request.pdLeader);
+  if (!led.ok) return led;
+  const steps = simulatingScript(led.result, request.language);
   return toEnd(simulatingOn(workspace, cluster, request.language, steps), request.onStep);
 }
 

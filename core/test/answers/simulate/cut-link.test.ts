@@ -181,6 +181,17 @@ describe('links in a scenario', () => {
       assert.equal(answer.ok ? failingBySite(answer.result) : render(answer.problem, 'en'), expected);
     });
 
+  it('follow the leader of PD that the user chooses', () => {
+    const path = 'a.scenario.yaml';
+    const file = { path, text: `topology: topology.yaml\nevents:\n  - { ${cut('z1:z2', 0)} }\n` };
+    const answer = simulateScenario([...sitedFiles(zones), file], {
+      scenario: path,
+      language: 'en',
+      pdLeader: 'z3',
+    });
+    assert.equal(answer.ok && failingBySite(answer.result), 'z1 33–47, z2 33–47, z3 0–0');
+  });
+
   it('refuse a site that the cluster does not have', () => {
     const answer = scenario(zones, cut('z1:z9', 0));
     assert.match(answer.ok ? '' : render(answer.problem, 'en'), /z1, z2 and z3/);

@@ -194,6 +194,7 @@ function runSimulation(
     writes: flags.has('writes'),
     // The saved page always has the table.
     regions: flags.has('regions') || flags.text('html') !== undefined,
+    pdLeader: flags.text('pd-leader'),
     clusterName: flags.text('cluster-name'),
     set: flags.all('set'),
     today,
@@ -201,19 +202,11 @@ function runSimulation(
   };
   if (failedDomains !== undefined && flags.text('scenario') === undefined) {
     const how = failureWords.find((word) => word === flags.text('how'));
-    return simulateFiles(input.files, {
-      ...options,
-      fail: failedDomains,
-      how,
-      healsMs: times.for,
-      pdLeader: flags.text('pd-leader'),
-    });
+    return simulateFiles(input.files, { ...options, fail: failedDomains, how, healsMs: times.for });
   }
   const [scenario, ...otherScenarios] = scenariosOf(call, input);
   // These flags describe a single failure, so none of them may accompany a scenario.
-  const failureFlag = ['fail', 'how', 'for', 'at', 'pd-leader'].find(
-    (name) => flags.text(name) !== undefined,
-  );
+  const failureFlag = ['fail', 'how', 'for', 'at'].find((name) => flags.text(name) !== undefined);
   if (scenario === undefined && failureFlag === undefined && options.writes)
     return simulateFiles(input.files, { ...options, writes: true });
   if (scenario === undefined) return refuse(message(messages.noFailure));

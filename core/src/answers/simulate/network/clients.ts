@@ -2,6 +2,7 @@
 
 import { groupBy } from '../../../base/collections/maps';
 import { message, tr } from '../../../base/messages/message';
+import { paragraph } from '../../../base/messages/punctuation';
 import type { Unrendered } from '../../../base/messages/rendered';
 import { printWait } from '../../../base/units/print';
 import type { Reach } from '../../../model/network/reach';
@@ -81,5 +82,11 @@ function slowdownOf({ stage, worstPeriod }: Ending, atEnd: Reach): Unrendered<Sl
   const isDisturbed =
     worstPeriod.domains.length > 0 && worstPeriod.noQuorum === 0 && !stopsService(worstPeriod.service);
   const meanwhile = lastCut ?? (isDisturbed ? stage.reaches.without(worstPeriod) : undefined);
-  return slower(atEnd, true) ?? (meanwhile && slower(meanwhile, false));
+  const [lasting, passing] = [slower(atEnd, true), meanwhile && slower(meanwhile, false)];
+  if (lasting === undefined || passing === undefined) return lasting ?? passing;
+  // Before a repair has ended, writes may be slower still.
+  const [atFirst, atLast] = [passing.after.writeMs, lasting.after.writeMs];
+  return atFirst > atLast && differsNoticeably(atFirst, atLast)
+    ? { ...lasting, sentence: paragraph([passing.sentence, lasting.sentence]) }
+    : lasting;
 }

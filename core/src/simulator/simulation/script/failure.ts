@@ -85,7 +85,7 @@ export function failureScript(cluster: Description, request: OneFailure): Result
   const writing = request.writes === true ? { writing: { isPlanned: true, tables: new Set<string>() } } : {};
   const script = { start: cluster, cluster, untilMs, expectations: [], seed, regions, ...writing };
   if (fail === '' && request.writes === true)
-    return { ok: true, result: { ...script, steps: [], untilMs: untilMs ?? defaultGrowthMs } };
+    return withPdLeader({ ...script, steps: [], untilMs: untilMs ?? defaultGrowthMs }, request.pdLeader);
   const parts = linksIn(cluster, fail);
   if (!parts.ok) return parts;
   const { links, rest } = parts.result;
@@ -93,8 +93,6 @@ export function failureScript(cluster: Description, request: OneFailure): Result
   if (!hasNodes && how !== 'crash' && how !== 'partition') return refused(linkOnlyCut);
   const failure = hasNodes ? failureStep(cluster, rest, modes[how], goesDownWhenFull(cluster)) : undefined;
   if (failure?.ok === false) return failure;
-  const pdLeader = request.pdLeader === undefined ? undefined : pdMemberNamed(cluster, request.pdLeader);
-  if (pdLeader?.ok === false) return pdLeader;
   const cutLinks = new CutLinks();
   const failures = failure ? [failure.result] : [];
   const steps = [...failures, ...cutLinks.cut(cluster, links)];
@@ -111,11 +109,13 @@ export function failureScript(cluster: Description, request: OneFailure): Result
     ...cutLinks.mend(cluster, links),
   ];
   if (healsMs !== undefined) steps.push(...heals.map((heal) => ({ ...heal, atMs: healsMs })));
-  return { ok: true, result: { ...script, steps, pdLeader: pdLeader?.result } };
+  return withPdLeader({ ...script, steps }, request.pdLeader);
 }
 
-/** Returns the id of the PD member with this name or address, or that of the first member at the site of this name. */
-function pdMemberNamed({ nodes, network }: Description, name: string): Result<string> {
+/** Returns a script in which PD is led by the member with this name or address, or by the first at the site of this name. */
+export function withPdLeader(script: Script, name: string | undefined): Result<Script> {
+  if (name === undefined) return { ok: true, result: script };
+  const { nodes, network } = script.start;
   const members = nodes.filter(({ role, isDown }) => role === 'pd' && !isDown);
   const sitesOf = (id: string) =>
     network.facts.nodes.flatMap((node) => (node.id === id ? network.sites.of(node) : []));
@@ -123,7 +123,7 @@ function pdMemberNamed({ nodes, network }: Description, name: string): Result<st
     members.find((one) => [one.id, one.name, one.address].includes(name)) ??
     members.find(({ id }) => sitesOf(id).every((site) => isNamed(site, name)));
   return member
-    ? { ok: true, result: member.id }
+    ? { ok: true, result: { ...script, pdLeader: member.id } }
     : refused(messages.noMember, { name, known: abbreviatedList(members.map(({ id }) => id)) });
 }
 
