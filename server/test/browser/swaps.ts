@@ -28,7 +28,7 @@ export async function swaps(page: Page, tally: Tally): Promise<void> {
     await part('zone z1').click();
     await current(/Simulated:\s+zone z1/);
     assert.equal(await report.locator('.course').evaluate(() => scrollY), 0);
-    for (const answer of [/Simulated:\s+zone z1\s+h2-2/, /as down:\s+zone z1(?!\s+h2-2)/]) {
+    for (const answer of [/Simulated:\s+zone z1\s+h2-2/, /Simulated:\s+zone z1(?!\s+h2-2)/]) {
       await report.locator('.regions [aria-label="Fail h2-2"]').click();
       await current(answer);
     }
