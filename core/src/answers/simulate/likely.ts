@@ -14,6 +14,7 @@ import { trouble, withCheck } from '../../model/results/verdict';
 import { nodesIn, type Script, type Step } from '../../simulator/simulation/script/script';
 import { ifBySubnet } from '../conditions/likely';
 import { isOneLoss } from './after-simulation';
+import { withoutTicks } from './network/cut';
 
 const guessNotice = tr('This simulation infers the zones from the subnets.');
 
@@ -52,6 +53,7 @@ export function withKnownMarks(likely: Simulation, known: Simulation, script: Sc
     (likely.outage !== undefined || !goalsMet(likely).includes(false));
   return {
     ...likely,
+    ...(likely.cut && { cut: { ...likely.cut, sites: withoutTicks(likely.cut.sites) } }),
     expect,
     outcome: mergedOutcome(likely.outcome, known.outcome, knownHasLikelyHeadline),
     verdict: {

@@ -132,6 +132,7 @@ describe('the verdict on a cut', () => {
       });
       assert.deepEqual(other, one);
       assert.equal(one?.cut?.title, 'z3 is cut off');
+      assert.equal(one?.cut?.sites[0]?.status, name === 'stated' ? 'ok' : 'unknown');
       assert.match(one?.outcome.headline ?? '', /^(Service returns|Downtime)/);
     });
 });

@@ -13,6 +13,7 @@ import { type Assumption, type Trouble, trouble } from '../../../model/results/v
 import { siteAssumption } from '../../conditions/assumptions';
 import { ifBySubnet } from '../../conditions/likely';
 import { alsoFailing, siteReachesOf } from '../../cuts/site-reach';
+import { perhapsFailed } from '../../survive/unknown-location';
 import type { Ending } from '../ending';
 import { cutTitle } from './title';
 
@@ -53,6 +54,8 @@ export function cutResultOf({ stage, failures, script }: Ending): Unrendered<Cut
   const lasting = faults.all.filter(
     ({ fromMs, nodes, endedMs }) => fromMs <= tMs && (nodes.size > 0 || Math.max(...endedMs.values()) > tMs),
   );
+  const { sites, ...pdLeader } = siteReachesOf(reach, noQuorum, status === 'unknown');
+  const isInDoubt = last.service.pd === 'unknown' || perhapsFailed(last.domains, 'tidb').length > 0;
   return {
     title: cutTitle(failures, script.cluster.nodes),
     links: [...new Set(lasting.flatMap(({ failure }) => failure.links?.map(linkName) ?? []))],
@@ -61,9 +64,15 @@ export function cutResultOf({ stage, failures, script }: Ending): Unrendered<Cut
     fromMs: Math.max(0, ...lasting.map(({ fromMs }) => fromMs)),
     status,
     failing: alsoFailing(reach.failing, noQuorum),
-    ...siteReachesOf(reach, noQuorum, status === 'unknown'),
+    sites: isInDoubt ? withoutTicks(sites) : sites,
+    ...pdLeader,
     sentence: paragraph(explanationOf(reach, noQuorum, stage.reaches.forwardedShare(reach) > 0)),
   };
+}
+
+/** A site gets no tick if the nodes that it needs may be on the other side of a partition. */
+export function withoutTicks(sites: Unrendered<CutResult>['sites']): Unrendered<CutResult>['sites'] {
+  return sites.map((site) => (site.status === 'ok' ? { ...site, status: 'unknown' } : site));
 }
 
 function explanationOf(reach: Reach, offline: number, isForwarded: boolean): Message[] {
