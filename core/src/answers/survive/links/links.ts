@@ -61,7 +61,8 @@ function worstOf(links: readonly JudgedLink[]): JudgedLink | undefined {
   return links.toSorted(
     ({ result: a }, { result: b }) =>
       Number(isWorse(b.status, a.status)) - Number(isWorse(a.status, b.status)) ||
-      b.failing.high - a.failing.high ||
+      // The rows name the lower end, so the worst link must not show less than another.
+      b.failing.low - a.failing.low ||
       b.failing.mid - a.failing.mid,
   )[0];
 }
