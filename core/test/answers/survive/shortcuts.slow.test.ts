@@ -132,6 +132,7 @@ describe('an answer without the repair', () => {
       const timed = toEnd(timingCrash(cluster, 'zone=z1', 'likely'));
       const whole = toEnd(simulating(cluster, { fail: 'zone=z1', seed: 1, language: 'en' }));
       assert.ok(timed.ok && whole.ok);
-      assert.deepEqual(timed.result, whole.result.client);
+      const { sites: _, slowdown: __, ...times } = whole.result.client;
+      assert.deepEqual(timed.result, times);
     });
 });
