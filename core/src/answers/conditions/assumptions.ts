@@ -70,11 +70,15 @@ export function assumedFacts({ standings, assumedLeaving }: Description, ...fact
   });
 }
 
+const unnamedZonesAssumption: Assumption = {
+  sources: ['sites'],
+  clause: message(messages.withSource, { clause: message(threeZones), source: 'sites' }),
+};
+
 /** Returns the assumptions about where the copies are and which of them are available. */
 export function quorumAssumptions(cluster: Description): Assumption[] {
-  const clause = message(messages.withSource, { clause: message(threeZones), source: 'sites' });
   return [
-    ...(cluster.hasUnnamedZones ? [{ sources: ['sites'], clause }] : []),
+    ...(cluster.hasUnnamedZones ? [unnamedZonesAssumption] : []),
     ...assumedFacts(cluster, 'replicas', 'policies', 'storeStates', 'storeLabels', 'locationLabels', 'rules'),
     ...ownNodeAssumptions(cluster, 'tikv'),
   ];
@@ -146,7 +150,7 @@ export function siteAssumption(cluster: Description, roles: readonly Role[]): As
   const unplaced = roles.filter((role) =>
     facts.nodes.some((node) => node.role === role && sites.of(node).length > 1),
   );
-  const guessed = locationAssumption(cluster);
+  const guessed = cluster.hasUnnamedZones ? unnamedZonesAssumption : locationAssumption(cluster);
   if (unplaced.length === 0) return guessed;
   const clause = message(messages.anySite, { roles: listOf(unplaced.map(roleName)) });
   return { ...guessed, clause: message(messages.withSource, { clause, source: guessed.sources.join() }) };

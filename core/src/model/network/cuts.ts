@@ -1,6 +1,7 @@
 /** Defines a cut in the network, and finds out on which side of each cut a node is. */
 
 import { cached } from '../../base/collections/maps';
+import type { Network } from './network';
 import type { LocatedNode, Site, Sites } from './sites';
 
 export interface CutSide {
@@ -34,7 +35,11 @@ export function areConnected(cuts: readonly Cut[], one: string, other: string): 
  * Returns the places of the nodes. With `likely`, a node of unknown location is at its guessed site, or else at any.
  * With `proven`, it is on neither side, so that a guess fails nothing.
  */
-export function placesOf(sites: Sites, cuts: readonly Cut[], standing: 'likely' | 'proven'): Places {
+export function placesOf(
+  { sites, facts }: Network,
+  cuts: readonly Cut[],
+  standing: 'likely' | 'proven',
+): Places {
   // A signature has one character for each cut: `0` or `1` for its sides, and `-` for neither.
   const signatureOf = (site: Site, id = '') =>
     cuts
@@ -53,6 +58,7 @@ export function placesOf(sites: Sites, cuts: readonly Cut[], standing: 'likely' 
   const isUncertain = (node: LocatedNode) => {
     const possible = sites.of({ ...node, likelyDomains: node.domains });
     return (
+      (facts.hasUnnamedZones && cuts.length > 0) ||
       new Set(possible.map((site) => signatureOf(site, node.id))).size > 1 ||
       cuts.some((cut) => cut.some((side) => side.sites.length === 0 && side.perhaps.has(node.id)))
     );

@@ -21,6 +21,8 @@ import {
 
 export interface NetworkFacts extends PlacementFacts {
   readonly keys: SiteKeys;
+  /** True if the sites are placeholders for zones that no file names. */
+  readonly hasUnnamedZones: boolean;
   readonly plan: Plan | undefined;
   readonly version: string;
   /** The id of the PD member that leads, if a file names it. */

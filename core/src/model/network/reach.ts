@@ -86,6 +86,8 @@ export interface Reach {
   readonly failing: Interval;
   /** The roles of the nodes of which no file says on which side they are. */
   readonly uncertainRoles: readonly LocatedNode['role'][];
+  /** True if each of those nodes has a guessed site. */
+  readonly isAllGuessed: boolean;
 }
 
 const all: Interval = { low: 1, mid: 1, high: 1 };
@@ -98,7 +100,7 @@ export function reachOf(
 ): Reach {
   const { cuts, silent, mix } = situation;
   const network = silent.size === 0 ? whole : withNodesDown(whole, silent);
-  const places = placesOf(network.sites, cuts, standing);
+  const places = placesOf(network, cuts, standing);
   const { reaches } = places;
   const { regions, offline } = regionsAfterCuts(network, places);
   const members = pdSeatsOf(network, places);
@@ -181,7 +183,7 @@ export function reachOf(
     return { low: rounded(Math.min(...shares)), mid: rounded(mid), high: rounded(Math.max(...shares)) };
   };
 
-  const uncertain = network.facts.nodes.filter((node) => !node.isDown && places.isUncertain(node));
+  const uncertain = withSomeServer(network).filter((node) => !node.isDown && places.isUncertain(node));
   return {
     situation,
     network,
@@ -206,6 +208,7 @@ export function reachOf(
     uncertainRoles: (['tidb', 'pd', 'tikv'] as const).filter((one) =>
       uncertain.some(({ role }) => role === one),
     ),
+    isAllGuessed: uncertain.every((node) => network.sites.of(node).length === 1),
   };
 }
 
@@ -240,30 +243,31 @@ function isStatedSiteCutOff(network: Network, { cutOff, silent }: Situation): bo
   return there.some(({ id }) => cutOff.has(id)) && there.every(({ id, isDown }) => isDown || silent.has(id));
 }
 
+/** Returns the nodes. If the files have no TiDB, a server without a name and a location stands for the clients. */
+function withSomeServer({ facts: { nodes } }: Network): readonly LocatedNode[] {
+  return nodes.some(({ role }) => role === 'tidb')
+    ? nodes
+    : [...nodes, { id: '', role: 'tidb', isDown: false, labels: [], domains: new Map() }];
+}
+
 /** Groups the TiDB servers that run. Without `workload.zone`, the application leaves those that are cut off. */
 function originsOf(
   whole: Network,
-  { application, facts }: Network,
-  { of, all: sites, reaches, siteOf }: Places,
+  network: Network,
+  { of, reaches, siteOf }: Places,
   seats: readonly PdSeat[],
   { cutOff, forwarding }: Situation,
   isApplicationCutOff: boolean,
 ): Origin[] {
+  const { application, facts } = network;
   const inUse = once(() => [...new Set(facts.nodes.flatMap((node) => (node.isDown ? [] : of(node))))]);
   const isIsolated = (place: Site) =>
     seats.length > 0 &&
     !seats.some((seat) => reaches(place, seat.place)) &&
     !seats.some((seat) => inUse().some((via) => reaches(place, via) && reaches(via, seat.place)));
-  const servers = facts.nodes.filter(({ role }) => role === 'tidb');
-  // Without any TiDB in the files, clients may be at any site.
-  const located =
-    servers.length === 0
-      ? sites.map((place) => ({ id: '', place, weight: 1 }))
-      : servers
-          .filter(({ id, isDown }) => !isDown || cutOff.has(id))
-          .flatMap((node) =>
-            of(node).map((place, _, own) => ({ id: node.id, place, weight: 1 / own.length })),
-          );
+  const located = withSomeServer(network)
+    .filter(({ id, role, isDown }) => role === 'tidb' && (!isDown || cutOff.has(id)))
+    .flatMap((node) => of(node).map((place, _, own) => ({ id: node.id, place, weight: 1 / own.length })));
   const keyOf = ({ id, place }: (typeof located)[number]) =>
     [place.name, place.part, forwarding.has(id), cutOff.has(id)].join();
   const origins = [...groupBy(located, keyOf).values()].map((alike) => {

@@ -28,6 +28,8 @@ export interface SummaryOptions {
   readonly input?: readonly string[];
   /** The flags that gave the workload, such as `--data 2TB`. */
   readonly workload?: readonly string[];
+  /** The flags that said how the parts fail, such as `--for 10m`. */
+  readonly failure?: readonly string[];
 }
 
 /** Returns a `regionwise` command line for the same cluster. */

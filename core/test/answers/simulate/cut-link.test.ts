@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert';
+import { readFileSync } from 'node:fs';
 import { render } from '#core/base/messages/message';
 import { simulate, simulateScenario } from '#core/commands/simulate';
 import type { SimulateResult } from '#core/model/results/results';
@@ -101,6 +102,10 @@ describe('the requests that fail behind a cut link', () => {
 describe('the verdict on a cut', () => {
   const at = (zone: string) => sitedFiles({ ...zones, plan: `workload: { zone: ${zone} }` });
   const guessed = sitedFiles(zones).filter(({ path }) => path === 'topology.yaml');
+  const withoutTidb = replaced(sitedFiles(zones), /tidb_servers:\n( {2}- .*\n)+/, '');
+  const unnamed = [
+    { path: 'cluster.yaml', text: readFileSync('samples/kubernetes/tidb-cluster.yaml', 'utf8') },
+  ];
   const rows = [
     ['any site', sitedFiles(zones), 'link=z1:z2', 'failed', /^Queries from z1 and z2 fail/],
     ['z1', at('z1'), 'link=z1:z2', 'failed', /^Queries from z1 fail/],
@@ -109,6 +114,8 @@ describe('the verdict on a cut', () => {
     ['z2', at('z2'), 'link=z1:z2,link=z1:z3', 'ok', /returns by itself/],
     ['any site', sitedFiles(zones), 'link=z1:z2,zone=z3', 'failed', /PD has no majority/],
     ['any site', sitedFiles(zones), 'link=z1:z2,link=z1:z3,link=z2:z3', 'failed', /PD has no majority/],
+    ['a file without TiDB', withoutTidb, 'link=z1:z2', 'unknown', /probably fail/],
+    ['zones that no file names', unnamed, 'link=zone-a:zone-b', 'unknown', /probably fail/],
     ['a guessed site', guessed, 'link=z1:z2', 'unknown', /probably fail/],
     ['a guessed site, with forwarding', withForwarding(guessed), 'link=z1:z2', 'unknown', /probably returns/],
   ] as const;

@@ -35,6 +35,14 @@ describe('the next steps for a cut link', () => {
   // Each row has the beginnings of the steps, without those for nodes that never come back.
   const rows: readonly (readonly [string, InputFile[], string, ...string[]])[] = [
     ['only z3 reaches both ends', threeZones(), cut, useZ3, forward],
+    [
+      // Three TiDB are 60 % busy, so one would be at 180 %.
+      'the TiDB in z3 cannot carry the load',
+      threeZones({ plan: 'hardware: { default: { cpu: 16 } }\nobserved: { tidbCpu: 60 % }' }),
+      cut,
+      'Send the application to the TiDB in z3. Those servers would need 180 % of their CPU',
+      forward,
+    ],
     ['the application is in z3', threeZones({ plan: 'workload: { zone: z3 }' }), cut, repair],
     ['forwarding is on', withForwarding(threeZones()), cut, repair],
     ['the version lacks the setting', withForwarding(threeZones({ version: 'v4.0.16' })), cut, useZ3],
@@ -96,8 +104,14 @@ describe('the known faults of forwarding', () => {
 
 describe('the edit `forwarding`', () => {
   const ownValue = '  - { host: 10.0.1.2, config: { enable-forwarding: false } }\n';
-  const v1 = (config: string) =>
-    replaced(sample('kubernetes'), /(\n {2}tidb:[\s\S]*?\n {4}config:) \|\n(?: {6}.*\n)+/, `$1 ${config}\n`);
+  const v1 = (config: string) => [
+    ...replaced(
+      sample('kubernetes'),
+      /(\n {2}tidb:[\s\S]*?\n {4}config:) \|\n(?: {6}.*\n)+/,
+      `$1 ${config}\n`,
+    ),
+    { path: 'tidb-cluster.plan.yaml', text: 'sites: [zone-a, zone-b, zone-c]\n' },
+  ];
   const rows: readonly (readonly [string, InputFile[], string])[] = [
     ['a topology', threeZones(), 'z1:z2'],
     [

@@ -21,7 +21,8 @@ const guessed = [{ path: 'topology.yaml', text: topology }];
 const stated = [...guessed, { path: 'topology.plan.yaml', text: `hosts:\n${hosts(1)}\n${hosts(2)}\n` }];
 const manifest = readdirSync('samples/kubernetes')
   .filter((name) => name.endsWith('.yaml'))
-  .map((path) => ({ path, text: readFileSync(`samples/kubernetes/${path}`, 'utf8') }));
+  .map((path) => ({ path, text: readFileSync(`samples/kubernetes/${path}`, 'utf8') }))
+  .concat({ path: 'tidb-cluster.plan.yaml', text: 'sites: [zone-a, zone-b, zone-c]\n' });
 
 type Failure = Omit<Parameters<typeof simulate>[1], 'language' | 'seed'>;
 

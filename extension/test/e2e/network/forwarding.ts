@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { cpSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Tally } from '../../../../tools/ci/tally';
 import type { Editor } from '../editor';
@@ -10,8 +10,15 @@ export async function forwarding(workbench: Workbench, editor: Editor, tally: Ta
   const tab = () => workbench.webview().locator('main:not([data-stale]) .panel.open');
   const button = (name: string) => tab().getByRole('button', { name, exact: true });
   const shows = (selector: string, hasText: string) => tab().locator(selector, { hasText }).waitFor();
+  const inTwoCities = (text: string) =>
+    text
+      .replace('[zone, host]', '[region, zone, host]')
+      .replace(/zone: z[12]/g, 'region: east, $&')
+      .replace(/zone: z3/g, 'region: west, $&');
   const rows = [
     ['three-zones', 'topology.yaml', 'z1 – z2', 'z3', 'enable-forwarding: true'],
+    ['five-replicas', 'topology.yaml', 'z1 – z2', 'z3', 'enable-forwarding: true'],
+    ['dr-primary', 'topology.yaml', 'east – north', 'west', 'enable-forwarding: true'],
     ['kubernetes', 'tidb-cluster.yaml', 'zone-a – zone-b', 'zone-c', 'enable-forwarding = true'],
   ] as const;
 
@@ -24,6 +31,12 @@ export async function forwarding(workbench: Workbench, editor: Editor, tally: Ta
         recursive: true,
         filter: (source) => !source.endsWith('tight'),
       });
+      const inCopy = (name: string) => join(editor.workspace, `cured-${sample}`, name);
+      if (sample === 'kubernetes')
+        writeFileSync(inCopy('tidb-cluster.plan.yaml'), 'sites: [zone-a, zone-b, zone-c]\n');
+      if (sample === 'five-replicas')
+        for (const name of ['topology.yaml', 'topology.plan.yaml'].map(inCopy))
+          writeFileSync(name, inTwoCities(readFileSync(name, 'utf8')));
       await workbench.closeAll();
       await workbench.openFile(path);
       await workbench.showReport('Failures');

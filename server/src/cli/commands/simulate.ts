@@ -149,7 +149,9 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   if (isRefusal(times)) return times;
   const input = await readForAnswer({ ...call, paths });
   if (isRefusal(input)) return input;
-  const printer = new AnswerPrinter(call, simulateSummary);
+  const printer = new AnswerPrinter<SimulateResult>(call, (result, options) =>
+    simulateSummary(result, { ...options, failure: inputFlagsOf(flags, ['how', 'for']) }),
+  );
   const answer = runSimulation(call, input, times, printer);
   if (isRefusal(answer)) return answer;
   if (!answer.ok) return refuse(answer.problem);

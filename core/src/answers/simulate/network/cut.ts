@@ -121,14 +121,18 @@ export function cutTrouble(
       message(names.length === 0 ? messages.unnamed : isWhole ? messages.fail : messages.someFail, args),
     );
   }
-  const { facts, sites } = reach.network;
-  const isAllGuessed = facts.nodes.every(
-    (node) => !reach.uncertainRoles.includes(node.role) || sites.of(node).length === 1,
-  );
+  const {
+    isAllGuessed,
+    network: { facts, sites },
+  } = reach;
   if (reach.failing.high > 0 && names.length > 0 && (isAllGuessed || reach.failing.low > 0))
     return trouble('unknown', message(messages.probablyFail, args));
   return isAllGuessed && reach.failing.high === 0 && sites.all.length > 1
-    ? trouble('unknown', ifBySubnet(okHeadline), message(messages.probablyReturns))
+    ? trouble(
+        'unknown',
+        ...(facts.hasUnnamedZones ? [] : [ifBySubnet(okHeadline)]),
+        message(messages.probablyReturns),
+      )
     : trouble('unknown', message(messages.unlocated, { roles: listOf(reach.uncertainRoles.map(roleName)) }));
 }
 

@@ -5,11 +5,13 @@ import { type Message, message, tr } from '../../../base/messages/message';
 import { abbreviatedList } from '../../../base/messages/name-lists';
 import { listOf, paragraph } from '../../../base/messages/punctuation';
 import type { Unrendered } from '../../../base/messages/rendered';
-import { printDuration } from '../../../base/units/print';
+import { printDuration, printShare } from '../../../base/units/print';
 import { whyNoPlaceForForwarding } from '../../../input/config/forwarding-place';
+import { loadAfter } from '../../../model/capacity/serving-load';
+import type { Description } from '../../../model/description/describe';
 import { serviceWithout } from '../../../model/description/failures/service';
 import type { PdSeat } from '../../../model/network/leaders-after-cut';
-import type { Reach } from '../../../model/network/reach';
+import type { Origin, Reach } from '../../../model/network/reach';
 import { byName } from '../../../model/network/sites';
 import type { NextStep } from '../../../model/results/next-step';
 import { stopsService } from '../../../model/results/service';
@@ -29,6 +31,8 @@ const messages = {
   ),
   move: tr('Move the application to {servers}, unless the network to {site} returns soon.'),
   restore: tr('Restore the network to {site}.'),
+  overloaded: tr('Those servers would need {share} of their CPU, so send only the most important queries.'),
+  perhapsOverloaded: tr('Those servers may need {share} of their CPU, so watch it.'),
   inSites: tr('the TiDB in {sites}'),
   perhapsInSites: tr('a TiDB in {sites}, if one runs there'),
   named: tr('the TiDB {servers}'),
@@ -62,7 +66,7 @@ export function withCutSteps(ending: Ending, forNodes: readonly Step[]): readonl
 }
 
 /** Returns the steps while something is cut. `canServe` is false if no TiDB would serve every query, whatever it reaches. */
-function stepsNow({ stage, script }: Ending, reach: Reach, canServe: boolean): Step[] {
+function stepsNow({ stage, script, cluster }: Ending, reach: Reach, canServe: boolean): Step[] {
   const { network, situation, failing, isApplicationCutOff } = reach;
   const steps: Step[] = [];
   if (isApplicationCutOff) {
@@ -75,7 +79,7 @@ function stepsNow({ stage, script }: Ending, reach: Reach, canServe: boolean): S
     failure.cut ? cutNames(failure, script.cluster.nodes) : [],
   );
   if (links.length === 0) return steps;
-  const detour = canServe && failing.high > 0 && !isApplicationCutOff ? detourOf(reach) : [];
+  const detour = canServe && failing.high > 0 && !isApplicationCutOff ? detourOf(cluster, reach) : [];
   const repair = message(messages.repair[links.length === 1 ? 0 : 1], { links: listOf(links) });
   const fault = situation.forwarding.size > 0 ? forwardingFault(network.facts.version) : undefined;
   const unless = paragraph([message(messages.stopNothing), ...(fault ? [fault] : [])]);
@@ -83,25 +87,52 @@ function stepsNow({ stage, script }: Ending, reach: Reach, canServe: boolean): S
 }
 
 /** Says which TiDB serves all queries wherever PD's leader is, or else with PD's leader at one site. */
-function detourOf(reach: Reach): Message[] {
+function detourOf(cluster: Description, reach: Reach): Message[] {
   const servers = serversThatServe(reach, reach.seats);
-  if (servers !== undefined) return [message(messages.send, { servers })];
+  if (servers !== undefined)
+    return [message(messages.send, { servers }), ...overloadOf(cluster, reach, reach.seats)];
   // A leader that need not move is the better choice, and then one with which the application need not.
   const used = reach.origins.filter(({ isUsed }) => isUsed);
   const rank = (seat: PdSeat) => Number(!reach.leading.includes(seat)) + reach.failingAt(used, [seat]).mid;
-  return reach.seats
-    .filter(({ place }) => place.name !== '' && place.part === undefined)
-    .sort((a, b) => rank(a) - rank(b) || byName(a.place.name, b.place.name))
-    .flatMap((seat) => {
-      const servers = serversThatServe(reach, [seat]);
-      return servers ? message(messages.withPd, { site: seat.place.name, servers }) : [];
-    })
-    .slice(0, 1);
+  return (
+    reach.seats
+      .filter(({ place }) => place.name !== '' && place.part === undefined)
+      .sort((a, b) => rank(a) - rank(b) || byName(a.place.name, b.place.name))
+      .map((seat) => {
+        const servers = serversThatServe(reach, [seat]);
+        return (
+          servers && [
+            message(messages.withPd, { site: seat.place.name, servers }),
+            ...overloadOf(cluster, reach, [seat]),
+          ]
+        );
+      })
+      .find(Boolean) ?? []
+  );
+}
+
+/** Warns if the TiDB servers that still serve every query cannot carry the whole load. */
+function overloadOf(cluster: Description, reach: Reach, seats: readonly PdSeat[]): Message[] {
+  const serving = new Set(originsThatServe(reach, seats).flatMap(({ servers }) => servers));
+  const unused = new Set(cluster.nodes.filter(({ role, id }) => role === 'tidb' && !serving.has(id)));
+  const cpu = loadAfter(cluster, unused, new Set()).busy.find(
+    ({ scope, resource, at }) => scope === 'tidb' && resource === 'cpu' && at > 1,
+  );
+  if (cpu === undefined) return [];
+  return [
+    message(cpu.guess ? messages.perhapsOverloaded : messages.overloaded, {
+      share: printShare(cpu.at, 'rough'),
+    }),
+  ];
+}
+
+function originsThatServe({ origins, failingAt }: Reach, seats: readonly PdSeat[]): Origin[] {
+  return origins.filter((origin) => failingAt([origin], seats).high === 0);
 }
 
 /** Names the TiDB servers of which no request fails, with PD's leader on any of these seats. */
 function serversThatServe(reach: Reach, seats: readonly PdSeat[]): Message | undefined {
-  const serving = reach.origins.filter((origin) => reach.failingAt([origin], seats).high === 0);
+  const serving = originsThatServe(reach, seats);
   if (serving.length === 0 || reach.offline > 0) return undefined;
   const others = reach.origins.filter((origin) => !serving.includes(origin));
   if (serving.some(({ site }) => site.name === '' || others.some((other) => other.site === site))) {

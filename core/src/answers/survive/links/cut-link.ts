@@ -31,6 +31,9 @@ export interface JudgedLink {
   readonly reach: Reach;
 }
 
+/** The reason why no cut is proved if no file names the zones. */
+export const zonesAreAssumed = tr('the zones are only assumed');
+
 const messages = {
   up: tr('stays up'),
   unknown: tr('unknown'),
@@ -81,13 +84,14 @@ export function judgeLink(models: Models, down: readonly FailedDomain[], link: L
     return judged('failed', why, why);
   }
   if (breach === undefined && ofReach === 'ok') return judged('ok', message(messages.up));
-  const { facts, sites } = cluster.network;
-  const isAllGuessed = facts.nodes.every((node) => sites.of(node).length === 1);
   const likely = failing.high > 0 ? messages.likelyFail : messages.likelyUp;
   return judged(
     'unknown',
-    message(isAllGuessed || failing.low > 0 ? likely : messages.unknown),
-    breach?.why ?? message(messages.unlocated, { roles: listOf(known.uncertainRoles.map(roleName)) }),
+    message(known.isAllGuessed || failing.low > 0 ? likely : messages.unknown),
+    breach?.why ??
+      (cluster.hasUnnamedZones
+        ? message(zonesAreAssumed)
+        : message(messages.unlocated, { roles: listOf(known.uncertainRoles.map(roleName)) })),
   );
 }
 

@@ -16,7 +16,7 @@ import { isCuredByForwarding } from '../../cuts/forwarding';
 import type { Models } from '../../judge/after-loss';
 import type { SafetyQuestion } from '../question';
 import { downMessage, type SafetyJudgement, safetyOf } from '../safety';
-import { type JudgedLink, judgeLink } from './cut-link';
+import { type JudgedLink, judgeLink, zonesAreAssumed } from './cut-link';
 
 const messages = {
   survives: {
@@ -34,7 +34,6 @@ const messages = {
   },
   safe: tr('Safe: service returns by itself if any one link is cut.'),
   unsafe: tr('Not safe: while the link {link} is cut, {why}.'),
-  unnamed: tr('the zones are only assumed'),
   noRoute: tr('This assumes that the network finds no other route.'),
 };
 
@@ -100,7 +99,7 @@ export function linkRequirement(
     return answer({ answer: 'unsafe', sentence }, trouble('failed', message(messages.fails, args)));
   }
   const why =
-    worst?.why ?? uncut.why ?? (main.cluster.hasUnnamedZones ? message(messages.unnamed) : undefined);
+    worst?.why ?? uncut.why ?? (main.cluster.hasUnnamedZones ? message(zonesAreAssumed) : undefined);
   if (why === undefined) return answer({ sentence: paragraph([message(messages.safe), ...notes]) });
   return answer(
     safetyOf({ ...uncut, answer: 'unknown', why, unproved: undefined, notes, unsafe, unknown }, question),

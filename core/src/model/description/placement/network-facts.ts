@@ -25,6 +25,7 @@ export function networkFactsOf(cluster: Cluster, plan: Plan | undefined, known: 
   const { nodes, config, requests } = known;
   return {
     nodes: inScheduledZones(cluster, nodes),
+    hasUnnamedZones: cluster.hasUnnamedZones === true,
     plan,
     version: cluster.version.value,
     keys: {

@@ -18,7 +18,7 @@ export function stepsWithCommands(result: SimulateResult, options: SummaryOption
           ...step,
           commands: [
             commandForSameCluster(result, options, 'compare', '--edit', step.edit, '--output', folder),
-            commandForSameCluster(result, onCopy, 'simulate', ...run),
+            commandForSameCluster(result, onCopy, 'simulate', ...run, ...(options.failure ?? [])),
           ],
         },
   );
