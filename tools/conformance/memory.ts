@@ -105,7 +105,16 @@ export function predicted(point: Point): Interval {
   return { low: end('low'), mid: end('mid'), high: end('high') };
 }
 
-export function filesOf({ component, version, memory, nodes, together, settings, instance, plan }: Point) {
+export function filesOf({
+  component,
+  version,
+  memory,
+  nodes,
+  together,
+  settings,
+  instance,
+  plan,
+}: Omit<Point, 'id' | 'resource' | 'state' | 'bytes'>) {
   const counts: Partial<Record<Role, number>> = { pd: 3, tidb: 2, tikv: 3, ...nodes };
   const servers = Object.entries(sections).flatMap(([role, section], subnet) => {
     const own = Array.from({ length: counts[role as Role] ?? 0 }, (_, at) => ({

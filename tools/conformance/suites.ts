@@ -18,6 +18,7 @@ import { raftInteraction } from './raft/interaction';
 import { raftQuorum } from './raft/quorum';
 import { raftTables } from './raft/tables/suite';
 import { rows } from './rows';
+import { serverMemory } from './server-memory';
 import type { Suite } from './suite';
 import { tidb } from './tidb';
 import { tiflash } from './tiflash';
@@ -46,6 +47,7 @@ export const suites: ReadonlyMap<string, Suite> = new Map([
   ['published', published],
   ['lsm', lsm],
   ['memory', memory],
+  ['server-memory', serverMemory],
   ['cache', cache],
   ['disks', disks],
   ['rows', rows],

@@ -86,6 +86,7 @@ export { eventSentence, type SimulatedEvent } from './results/simulation/event';
 export { lastingErrors, type OutageMistake } from './results/simulation/lasting';
 export { dateAfter, deadlineName, dueText, monthName } from './results/size/dates';
 export { figureDaysText } from './results/size/figure-days';
+export type { MachineMemory, MemoryRow } from './results/size/memory-rows';
 export type { LimitStep, PurchasePlan, UseChart } from './results/size/purchase-plan';
 export type { Figure, Holding, LimitCurve, QuickSizeResult, SizeResult } from './results/size-result';
 export { recoveryOf } from './results/state';

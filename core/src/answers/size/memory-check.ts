@@ -17,6 +17,8 @@ import { roleOf } from '../../model/sizing/components';
 import { familiesOf } from '../../model/sizing/families';
 import { deadlineText } from '../../model/sizing/forecast/deadline';
 import { type BudgetExcess, worstExcesses } from '../../model/sizing/memory/machines';
+import { memoryTitleOf } from './memory/by-process';
+import { poolTrouble } from './memory/pools';
 
 const tooLittle = tr('Too little memory on {scope}');
 const overcommitted = tr('Memory is overcommitted on {scope}');
@@ -26,8 +28,8 @@ const messages = {
   tooLittle: { ...tr('{scope} needs {needed} of memory and has {total}'), short: tooLittle },
   overLimit: { ...tr('{scope} needs {needed} of memory, and its limit is {total}'), short: tooLittle },
   aboveExpected: tr('{name} uses more memory than expected'),
+  aboveLimit: tr('{name} uses more memory than its own limit'),
   later: tr('{scope} lacks memory from {when}'),
-  overcommitted: tr('Memory is overcommitted: {scope} has {total}, and its limits allow {limit}'),
 };
 
 /** The messages for the parts of a budget that a setting or the workload can make large. */
@@ -41,8 +43,8 @@ const causes: Readonly<Record<string, Template>> = {
 
 /**
  * Returns the condition `memory`. It fails if a machine or Pod has too little memory today. It warns if that happens
- * within `horizon` months, if the processes' limits exceed the memory, or if more was measured than expected. An
- * unknown memory size is only listed as an assumption.
+ * within `horizon` months, if the processes' limits exceed the memory, if more was measured than expected, or if
+ * TiDB's connections may not fit. An unknown memory size is only listed as an assumption.
  */
 export function memoryCheck(
   cluster: Description,
@@ -53,7 +55,10 @@ export function memoryCheck(
   const unknownBudgets = memoryBudgetsOf(cluster, horizon).filter(({ status }) => status === 'unknown');
   const roles = unknownBudgets.flatMap(({ components }) => components.map(roleOf));
   const missingKeys = [...new Set(roles)].map((role) => `hardware.${role}.memory`);
-  const memoryTrouble = budgetTrouble(cluster, horizon, undefined, today) ?? observedTrouble(cluster);
+  const memoryTrouble =
+    budgetTrouble(cluster, horizon, undefined, today) ??
+    observedTrouble(cluster) ??
+    poolTrouble(cluster, horizon);
   // The higher weight gives this failure the headline, unless the order already adds nodes for memory.
   const weight = memoryTrouble?.status === 'failed' && !ordersForMemory ? 1 : 0;
   return {
@@ -64,12 +69,16 @@ export function memoryCheck(
 }
 
 /** Returns a warning if a role uses more memory than expected, according to the plan's measurements. */
-function observedTrouble(cluster: Description, onlyComponent?: Component): Trouble | undefined {
+export function observedTrouble(cluster: Description, onlyComponent?: Component): Trouble | undefined {
   const excessiveUse = observedMemory(cluster).find(
     ({ isRisk, role }) => isRisk && (!onlyComponent || roleOf(onlyComponent) === role),
   );
-  return (
-    excessiveUse && trouble('warning', message(messages.aboveExpected, { name: roleName(excessiveUse.role) }))
+  if (excessiveUse === undefined) return undefined;
+  const { role, observedBytes, limitBytes } = excessiveUse;
+  const isAboveLimit = role === 'tidb' && observedBytes > (limitBytes ?? observedBytes);
+  return trouble(
+    'warning',
+    message(isAboveLimit ? messages.aboveLimit : messages.aboveExpected, { name: roleName(role) }),
   );
 }
 
@@ -77,7 +86,10 @@ function observedTrouble(cluster: Description, onlyComponent?: Component): Troub
 export function memoryTroubles(cluster: Description): [component: Component, trouble: Trouble][] {
   const components = new Set(memoryBudgetsOf(cluster, 0).flatMap((budget) => budget.components));
   return [...components].flatMap((component): [Component, Trouble][] => {
-    const memoryTrouble = budgetTrouble(cluster, 0, component) ?? observedTrouble(cluster, component);
+    const memoryTrouble =
+      budgetTrouble(cluster, 0, component) ??
+      observedTrouble(cluster, component) ??
+      (component === 'tidb' ? poolTrouble(cluster, 0) : undefined);
     return memoryTrouble === undefined ? [] : [[component, memoryTrouble]];
   });
 }
@@ -108,9 +120,11 @@ function budgetTrouble(
   const scope = worst.capped?.instance.id ?? worst.budget.scope;
   const amount = comparableBytes(worst) / worst.availableBytes;
   if (worst.status === 'warning') {
-    const args = { scope, total: print(worst.availableBytes), limit: print(worst.bytes) };
+    // The limits do not grow, so the headline has the sum of today's rows.
+    const today = memoryBudgetsOf(cluster, 0).find((budget) => budget.scope === worst.budget.scope);
+    const title = memoryTitleOf(cluster, today ?? worst.budget)?.title;
     return {
-      ...trouble('warning', message(messages.overcommitted, args), message(overcommitted, args)),
+      ...trouble('warning', ...(typeof title === 'object' ? [title] : []), message(overcommitted, { scope })),
       amount,
     };
   }

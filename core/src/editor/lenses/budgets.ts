@@ -4,8 +4,15 @@
  */
 
 import { storageFigures } from '../../answers/size/figures/storage';
+import { machineMemoryOf, memoryTitleOf } from '../../answers/size/memory/by-process';
+import { poolTrouble } from '../../answers/size/memory/pools';
+import { observedTrouble } from '../../answers/size/memory-check';
 import { plannedMonths } from '../../answers/size/schedule/period';
-import { type Template, tr } from '../../base/messages/message';
+import { remembered } from '../../base/collections/remembered';
+import type { Role } from '../../base/facts/roles';
+import { type Message, render, type Template, tr } from '../../base/messages/message';
+import { paragraph } from '../../base/messages/punctuation';
+import { rendered } from '../../base/messages/rendered';
 import {
   naturalByteFamily,
   printBytes,
@@ -18,14 +25,17 @@ import type { ByteFamily } from '../../base/units/unit';
 import type { Instance } from '../../input/cluster/cluster';
 import { budgetsOf } from '../../model/budgets/budgets';
 import type { SpaceBudget } from '../../model/budgets/disk/space';
+import { memoryBudgetsOf } from '../../model/budgets/memory/loaded';
 import { observedMemory } from '../../model/budgets/memory/observed';
 import { hasGrowth } from '../../model/capacity/limit/deciding';
 import type { Description } from '../../model/description/describe';
 import { budgetMark } from '../../model/results/budget';
 import type { OutcomeStatus } from '../../model/results/outcome';
+import type { MachineMemory } from '../../model/results/size/memory-rows';
 import { dataUnitOf } from '../../model/sizing/data-unit';
 import { type MemoryBudget, worstExcesses } from '../../model/sizing/memory/machines';
 import type { SingleBudget } from '../../model/sizing/own-budget';
+import { memoryRowsSection } from '../../present/summaries/memory-rows';
 import {
   fullestBudget,
   namedParts,
@@ -33,8 +43,10 @@ import {
   tidbMemoryText,
   unknownMemoryText,
   usedBytesOf,
+  withoutUnitOf,
 } from '../../present/summaries/size-budgets';
 import { cacheComparison, storageComparison } from '../../present/summaries/size-lines';
+import type { Section } from '../../present/summary';
 import type { LensContext, LensFigure } from './figure';
 import { roomSections } from './holds';
 import { withMemoryAdvice } from './memory-advice';
@@ -43,7 +55,9 @@ const titles = {
   disk: tr('Disk {share}'),
   diskNeeded: tr('Needs a disk of {bytes}'),
   memory: tr('Memory {share}'),
-  limits: tr('Memory limits {share}'),
+  mayTake: tr('Memory: may take {bytes} of {total}'),
+  mayTakeShort: tr('Memory {bytes} of {total}'),
+  pools: tr('Connections may not fit'),
   memoryNeeded: tr('Needs {bytes} of memory'),
   memoryNeededShort: tr('Memory ≥ {bytes}'),
   unknownMemory: tr('Memory: {bytes}'),
@@ -53,7 +67,6 @@ const notes = {
   disk: tr('needs a disk of {bytes}'),
   memory: tr('needs {bytes} of memory'),
   memoryLater: tr('needs {bytes} of memory within {months} months'),
-  limits: tr('the settings allow {bytes} of memory'),
 };
 
 const sentences = {
@@ -65,8 +78,6 @@ const sentences = {
   cap: tr('{scope} may use {total} of memory.'),
   noMemory: tr('No file gives the memory of {scope}.'),
   needs: tr('Needed today: {parts}.'),
-  settingsFit: tr('Its settings allow {bytes}.'),
-  settingsTooHigh: tr('Its settings allow {bytes}, so the kernel may kill a process under load.'),
   later: tr('In {months} months it needs {bytes}.'),
 };
 
@@ -138,10 +149,30 @@ export function diskFigures(context: LensContext, nodes: readonly Instance[]): L
   return [{ status, titles: lensTitles, note: format(notes.disk, { bytes }), tooltip, explain, reasons }];
 }
 
+/** The roles in the order in which their sections speak for a shared machine. */
+const speakers: readonly Role[] = ['tikv', 'tiflash', 'tidb', 'pd'];
+
+/** Returns the nodes whose section shows the memory of their machine, so that a shared machine has one lens. */
+export function nodesWithOwnMemory(described: Description, nodes: readonly Instance[]): Instance[] {
+  const rank = ({ role }: Instance) => (speakers.includes(role) ? speakers.indexOf(role) : speakers.length);
+  const silent = new Set(
+    memoryBudgetsOf(described, 0).flatMap(({ instances }) => {
+      const first = instances.length > 1 ? Math.min(...instances.map(rank)) : undefined;
+      return instances.flatMap((one) => (first === undefined || rank(one) === first ? [] : one.id));
+    }),
+  );
+  // A measurement and the connections are about TiDB, and not about its machine.
+  return nodes.filter(({ id, role }) => !silent.has(id) || (role === 'tidb' && tidbTroubleOf(described)));
+}
+
+const tidbTroubleOf = remembered(
+  (described: Description) =>
+    observedTrouble(described, 'tidb') ?? poolTrouble(described, plannedMonths(described)),
+);
+
 /**
- * Returns the memory lens of the fullest machine or Pod. The budget has the status `warning` if there is enough memory
- * for the workload, but the settings let the processes take more than there is. The lens then shows what the settings
- * allow.
+ * Returns the memory lens of the fullest machine or Pod. If the need fits, but the settings let the processes take more
+ * than there is, the lens shows what they may take.
  */
 export function memoryFigures(context: LensContext, nodes: readonly Instance[]): LensFigure[] {
   return memoryUseFigures(context, nodes).map((figure) => withMemoryAdvice(figure, context, nodes));
@@ -157,55 +188,80 @@ function memoryUseFigures(context: LensContext, nodes: readonly Instance[]): Len
   const totalBytes = excess?.availableBytes ?? today.totalBytes;
   const unitFamily = totalBytes === null ? 'binary' : naturalByteFamily(totalBytes);
   const printRoughly = (bytes: number) => printBytes(bytes, unitFamily, 'rough');
-  const takenBytes = excess?.bytes ?? today.neededBytes.mid;
   const status = statusOf(today, atHorizon);
-  // `isComplete` is true if all parts of the need are known. `limitBytes` is the most that the settings allow.
+  const bytes = printRoughly(atHorizon.neededBytes.mid);
+  const isTidb = nodes[0]?.role === 'tidb';
+  const ownTrouble = isTidb && status !== 'failed' ? tidbTroubleOf(described) : undefined;
+  const reasons = () => memoryRowSections(context, today);
+  const inWords = (...texts: readonly Message[]) => texts.map((text) => render(text, language));
   const explain = () => [
-    memorySentence(context, today),
-    ...(today.isComplete ? [format(sentences.needs, { parts: partsText(context, today, unitFamily) })] : []),
-    ...(today.status === 'warning'
-      ? [format(sentences.settingsTooHigh, { bytes: printRoughly(takenBytes) })]
-      : []),
-    ...(today.status === 'ok' && today.limitBytes !== null
-      ? [format(sentences.settingsFit, { bytes: printRoughly(today.limitBytes) })]
+    ...(ownTrouble?.guess ? inWords(paragraph([ownTrouble.guess.sentence, ownTrouble.guess.advice])) : []),
+    // The rows say the same, and more.
+    ...(excess?.status === 'warning' ? [] : [memorySentence(context, today)]),
+    ...(today.isComplete && excess?.status !== 'warning'
+      ? [format(sentences.needs, { parts: partsText(context, today, unitFamily) })]
       : []),
     ...observedMemory(described)
       .filter(({ role }) => nodes.some((node) => node.role === role))
-      .flatMap(({ sentence, details }) =>
-        [sentence, ...details].map(({ template, args }) => format(template, args)),
-      ),
+      .flatMap(({ sentence, details }) => inWords(sentence, ...details)),
     ...(status === today.status
       ? []
-      : [
-          format(sentences.later, {
-            months: plannedMonths(described),
-            bytes: printRoughly(atHorizon.neededBytes.mid),
-          }),
-        ]),
-    ...(nodes[0]?.role === 'tikv' ? cacheComparison(today, language) : []),
+      : [format(sentences.later, { months: plannedMonths(described), bytes })]),
+    ...(nodes[0]?.role === 'tikv' && excess === undefined ? cacheComparison(today, language) : []),
   ];
-  const bytes = printRoughly(atHorizon.neededBytes.mid);
-  const ofTidb = nodes[0]?.role === 'tidb' && tidbMemoryText(today, observedMemory(described), language);
-  if (ofTidb && status !== 'warning') {
-    const isRisk = observedMemory(described).some(({ role, isRisk }) => role === 'tidb' && isRisk);
-    const mark = isRisk ? 'warning' : totalBytes === null ? undefined : status;
+  const ofTidb = isTidb && tidbMemoryText(today, observedMemory(described), language);
+  if (ownTrouble) {
+    const [headline = ''] = inWords(...ownTrouble.headlines);
+    const title =
+      ofTidb && observedTrouble(described, 'tidb')
+        ? format(titles.memory, { share: ofTidb })
+        : format(titles.pools);
     return [
-      { status: mark, titles: [format(titles.memory, { share: ofTidb }), ...(isRisk ? [] : [''])], explain },
+      { status: 'warning', titles: [title], note: ownTrouble.guess ? headline : undefined, explain, reasons },
     ];
   }
+  if (ofTidb && status !== 'warning')
+    return [
+      {
+        status: totalBytes === null ? undefined : status,
+        titles: [format(titles.memory, { share: ofTidb }), ''],
+        explain,
+        reasons,
+      },
+    ];
   if (totalBytes === null) return [{ titles: unknownMemoryTitles(context, today, atHorizon), explain }];
-  const areLimitsTooHigh = today.status === 'warning';
+  if (excess?.status === 'warning') {
+    const total = printHardwareBytes(totalBytes);
+    const allowed = printBytes(memoryTitleOf(described, today)?.bytes ?? excess.bytes, unitFamily);
+    const args = { bytes: withoutUnitOf(total, allowed), total };
+    // A finding already underlines the setting, so the section gets no note.
+    return [
+      {
+        status,
+        titles: [titles.mayTake, titles.mayTakeShort].map((one) => format(one, args)),
+        note: '',
+        explain,
+        reasons,
+      },
+    ];
+  }
+  const takenBytes = excess?.bytes ?? today.neededBytes.mid;
   const note =
     status === today.status
-      ? format(areLimitsTooHigh ? notes.limits : notes.memory, { bytes: printRoughly(takenBytes) })
+      ? format(notes.memory, { bytes: printRoughly(takenBytes) })
       : format(notes.memoryLater, { bytes, months: plannedMonths(described) });
-  const lensTitles = shareTitles(
-    context,
-    areLimitsTooHigh ? titles.limits : titles.memory,
-    takenBytes,
-    totalBytes,
-  );
-  return [{ status, titles: lensTitles, note, explain }];
+  return [
+    { status, titles: shareTitles(context, titles.memory, takenBytes, totalBytes), note, explain, reasons },
+  ];
+}
+
+/** Returns the table of a machine's processes, for a hover. */
+export function memoryRowSections({ described, language }: LensContext, budget: MemoryBudget): Section[] {
+  const machine = machineMemoryOf(described, budget);
+  // The heading of the hover has the mark.
+  return machine
+    ? [memoryRowsSection({ ...rendered<MachineMemory>(machine, language), status: 'ok' }, language)]
+    : [];
 }
 
 /** Returns the titles for memory whose size no file gives: what the Pod requests, and the size to buy. */

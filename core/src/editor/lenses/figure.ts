@@ -28,7 +28,7 @@ export interface LensFigure {
   readonly about?: Holding['of'] | 'fill' | 'memory';
   /** The id of the question for the value that the figure assumes or lacks. A click on the lens asks it. */
   readonly asks?: string | undefined;
-  /** A short reason for the status `warning` or `failed`, shown after the section's key. */
+  /** A short reason for the status `warning` or `failed`, shown after the section's key. Default: the title. Empty for none. */
   readonly note?: string | undefined;
   /** The plain text that an editor shows while the pointer is on the lens. */
   readonly tooltip?: string | undefined;

@@ -17,7 +17,7 @@ import { describeCluster } from '../../model/description/describe';
 import { headlineOf, statusMarks } from '../../model/results/outcome';
 import { componentOf } from '../../model/sizing/components';
 import { knowsLoad } from '../../model/sizing/demand';
-import { diskFigures, memoryFigures } from './budgets';
+import { diskFigures, memoryFigures, nodesWithOwnMemory } from './budgets';
 import { countFigures, cpuFigures } from './count';
 import { isFailedOrWarning, type LensContext, type LensFigure } from './figure';
 import { hasSlowHoldings, holdingFigures, lensHoldings } from './holds';
@@ -120,7 +120,7 @@ function rowsOf(context: LensContext, section: Section, nodes: readonly Instance
     {
       section,
       figures: withMarks([...figures.filter(isFailedOrWarning), ...otherFigures]),
-      note: { status, text },
+      ...(worst.note !== '' && { note: { status, text } }),
     },
   ];
 }
@@ -140,7 +140,8 @@ function figuresOf(context: LensContext, role: Role, nodes: readonly Instance[])
         ? { ...disk, status: undefined }
         : disk,
     );
-  const memoryLenses = memoryFigures(context, nodes);
+  const memoryNodes = nodesWithOwnMemory(context.described, nodes);
+  const memoryLenses = memoryFigures(context, memoryNodes);
   const budgetLenses = [...diskLenses, ...memoryLenses];
   const holdings =
     component === undefined || nodes.length === 0 ? [] : holdingFigures(context, component, nodes.length);
@@ -153,7 +154,7 @@ function figuresOf(context: LensContext, role: Role, nodes: readonly Instance[])
   return [
     ...problems,
     ...(problems.length === 0 ? holdings : holdings.map(optional)),
-    ...(showsMemory ? idleMemoryFigures(context, nodes) : []),
+    ...(showsMemory ? idleMemoryFigures(context, memoryNodes) : []),
   ];
 }
 

@@ -12,6 +12,7 @@ import {
   sharedDiskFormulas,
   textbookDiskFormulas,
 } from './catalogue/disks';
+import { earlierFormulas } from './catalogue/earlier-names';
 import { failureFormulas } from './catalogue/failures';
 import { hotDataFormulas, hotDataInputs } from './catalogue/hot-data';
 import { generalInputs } from './catalogue/inputs';
@@ -56,6 +57,7 @@ const sharedFormulas = [
   ...failureFormulas,
   ...tikvMemoryFormulas,
   ...tidbMemoryFormulas,
+  ...earlierFormulas,
   ...serverMemoryFormulas,
   ...tiflashFormulas,
   ...hotDataFormulas,

@@ -5,6 +5,7 @@ import { judgingObjectives } from '../../answers/objectives/objectives';
 import { judgeRestore } from '../../answers/objectives/restore';
 import { bottleneckOf } from '../../answers/size/bottleneck';
 import { countersOf } from '../../answers/size/count-nodes';
+import { poolShortageOf } from '../../answers/size/memory/pools';
 import type { Order } from '../../answers/size/order';
 import { outOfReach } from '../../answers/size/out-of-reach';
 import { ordersOf } from '../../answers/size/verdict/accepted-orders';
@@ -128,6 +129,8 @@ export function* acceptOrRefuse(
   if (blockingFinding?.code.startsWith('resources/'))
     return { ...refusalOf(blockingFinding), ...memoryShortage };
   if (memoryShortage !== undefined) return { cause: 'machine', reason: sizingHeadline, ...memoryShortage };
+  if (poolShortageOf(cluster, horizon) !== undefined)
+    return { cause: 'machine', reason: sizingHeadline, role: 'tidb' };
   const survivalRefusal = wish.isTrial ? undefined : yield* checkSurvival(cluster);
   if (survivalRefusal !== undefined) return survivalRefusal;
   // A recovery that is too late is reported first, because its refusal tells the search which limit to relax.

@@ -21,6 +21,7 @@ import { resourceNames } from '../../model/results/resource';
 import { componentNames, roleOf } from '../../model/sizing/components';
 import type { Demand } from '../../model/sizing/demand';
 import { diskWorkOf } from '../../model/sizing/demand';
+import { withGuessedSessions } from '../../model/sizing/memory/guessed-work';
 import { evenlySpreadCount } from './application-zone';
 import { type Arrangement, minMachineCount } from './arrangements';
 import { costMessage, type Rejection } from './attempt';
@@ -303,7 +304,9 @@ export class MachineSearch {
     const { wish, arrangement, role, cpuShare, runsPd } = this;
     const minCount = minMachineCount(arrangement, role);
     const works = reserve(cluster.demand).works.map((work) =>
-      work.resource === 'cpu' && role !== 'pd' ? { ...work, limit: work.limit * cpuShare } : work,
+      work.resource === 'cpu' && role !== 'pd'
+        ? { ...work, limit: work.limit * cpuShare }
+        : withGuessedSessions(work, cluster.demand),
     );
     const demand = { ...cluster.demand, works };
     const outlook = { month: wish.options.horizon, end: 'mid' } as const;

@@ -1,6 +1,7 @@
 /** Decides which nodes of a design share a machine, and how they divide it. */
 
 import { advisedShapes, advisedStoreBytes } from '../../base/facts/hardware';
+import { newParts } from '../../model/sizing/memory/division';
 import type { Hardware, Role } from './catalogue';
 import type { Wish } from './wish';
 
@@ -34,5 +35,7 @@ export function nodesPerMachineOf(wish: Wish, role: Role, hardware: Hardware): n
  * of a small machine.
  */
 export function tidbMemoryBesidePd({ memoryBytes }: Hardware): number {
-  return memoryBytes - Math.min(advisedShapes.physical.pd.memoryBytes, memoryBytes / 3);
+  return (
+    newParts(memoryBytes, ['tidb'], Math.min(advisedShapes.physical.pd.memoryBytes, memoryBytes / 3))[0] ?? 0
+  );
 }

@@ -52,7 +52,7 @@ export interface Layout {
   readonly tikvSettings?: NamedLayout['tikvSettings'];
   /** Set only if each TiKV machine runs several stores: the machine's hardware, and its number of stores. */
   readonly split?: (Omit<CatalogueMachine, 'name'> & { readonly stores: number }) | undefined;
-  /** The memory limit of a TiDB server on a machine that also runs PD. */
+  /** The most memory that a TiDB server may take on a machine that also runs PD. */
   readonly tidbMemoryBytes?: number | undefined;
   /** The memory of a machine that runs both TiKV and TiDB. Default: 64 GiB. */
   readonly sharedMemoryBytes?: number | undefined;

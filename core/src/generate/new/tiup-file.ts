@@ -9,13 +9,20 @@ import type { Role } from '../../base/facts/roles';
 import type { Arguments, Language } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
 import { gib, mib } from '../../base/units/factors';
-import { defaultCacheShare } from '../../model/sizing/memory/cache-bytes';
+import { cacheShareOfLimit, defaultLimitShares, newParts } from '../../model/sizing/memory/division';
+import { cacheKey, processLimitKey, sizeText, usageLimitKey } from '../../model/sizing/memory/size-keys';
 import { gracefulSeconds, type Layout, type Machine, mustEnableRules } from './layout';
 import { explanationLines, survivalCommentKeys } from './messages';
 import { farStoreSettings } from './named-layouts';
 import { hostLine, serverSection } from './sections';
 import { cacheCapacity, isOnS3, policyFileName, s3Settings } from './tiflash-s3';
 import { defaultCopies, type Purpose } from './wishes';
+
+/** The memory that PD needs in a cluster that is small enough to share its machines. */
+const pdBytes = 512 * mib;
+
+const cacheLine = (partBytes: number) =>
+  `    ${cacheKey}: ${sizeText('tikv', cacheKey, cacheShareOfLimit * partBytes)}`;
 
 export function tiupFile(layout: Layout, purpose: Purpose, name: string, language: Language): string {
   // `split` is set if each TiKV machine runs several stores. It holds the number of stores and the machine's hardware.
@@ -37,14 +44,16 @@ export function tiupFile(layout: Layout, purpose: Purpose, name: string, languag
     `      server.labels: { ${hasZones || machine.rack ? `${locationLabelsText(machine)}, ` : ''}host: ${host} }`;
   const zoneLines = (machine: Machine) =>
     hasZones ? ['    config:', `      labels: { ${locationLabelsText(machine)} }`] : [];
-  // Returns the part of a shared machine's memory that is `gibibytes` of 64, in whole GiB.
-  const sharedPart = (gibibytes: number) =>
-    Math.max(1, Math.floor((gibibytes / 64) * ((layout.sharedMemoryBytes ?? 64 * gib) / gib)));
+  const [storeBytes = 0, tidbBytes = 0] = newParts(
+    layout.sharedMemoryBytes ?? 64 * gib,
+    ['tikv', 'tidb'],
+    pdBytes,
+  );
   // Returns TiDB's memory limit if the machine also runs TiKV or PD. Otherwise returns a falsy value.
-  const tidbMemoryLimit = ({ tikv, pd }: Machine) =>
-    tikv
-      ? `${sharedPart(24)}G`
-      : pd && tidbMemoryBytes !== undefined && `${Math.floor(tidbMemoryBytes / mib)}M`;
+  const tidbMemoryLimit = ({ tikv, pd }: Machine) => {
+    const bytes = tikv ? tidbBytes : pd && tidbMemoryBytes;
+    return bytes && sizeText('tidb', processLimitKey, bytes / defaultLimitShares.tidb);
+  };
   const settingLines = (key: 'acrossRegions' | 'farStore', column: number, settings: object = {}) =>
     Object.entries(settings).flatMap(([name, value], index) => [
       ...(index === 0 ? commentLines(key, column) : []),
@@ -52,9 +61,7 @@ export function tiupFile(layout: Layout, purpose: Purpose, name: string, languag
     ]);
   const tikvLines = [
     // `isShared` means that TiKV shares its machines with TiDB.
-    ...(layout.isShared
-      ? [...commentLines('sharedMemory', 4), `    storage.block-cache.capacity: ${sharedPart(20)}GiB`]
-      : []),
+    ...(layout.isShared ? [...commentLines('sharedMemory', 4), cacheLine(storeBytes)] : []),
     ...(splitMachine
       ? [
           ...commentLines('severalStores', 4, { stores: splitMachine.stores }),
@@ -169,10 +176,7 @@ export function readThreadsOf(cpuCores: number, stores: number): number {
   return Math.max(1, Math.floor((0.8 * cpuCores) / stores));
 }
 
-/**
- * Returns the settings that divide a machine between its stores. By default, TiKV limits itself to 75 % of the
- * machine's memory, so the stores share that amount. Source: TiDB documentation, hybrid-deployment-topology.
- */
+/** Returns the settings that divide a machine between its stores. */
 function storeShareLines({
   stores,
   cpuCores,
@@ -180,9 +184,13 @@ function storeShareLines({
   diskBytes,
 }: NonNullable<Layout['split']>): string[] {
   const perStore = (bytes: number) => `${Math.floor(bytes / stores / mib)}MiB`;
+  const [partBytes = 0] = newParts(
+    memoryBytes,
+    Array.from({ length: stores }, () => 'tikv'),
+  );
   return [
-    `    storage.block-cache.capacity: ${perStore(defaultCacheShare() * memoryBytes)}`,
-    `    memory-usage-limit: ${perStore(0.75 * memoryBytes)}`,
+    cacheLine(partBytes),
+    `    ${usageLimitKey}: ${sizeText('tikv', usageLimitKey, partBytes)}`,
     `    ${readThreadsKey}: ${readThreadsOf(cpuCores, stores)}`,
     `    raftstore.capacity: ${perStore(diskBytes)}`,
   ];

@@ -39,6 +39,8 @@ const messages = {
   cores: tr('How many cores does a machine of {name} have?'),
   podCores: tr('How many cores does a Pod of {name} have?'),
   machine: tr('How large is a machine of {name}?'),
+  sharedMachine: tr('How large is a machine that {name} shares with other components?'),
+  sharedTitle: tr('{name}’s shared machine'),
   pod: tr('How large is a Pod of {name}?'),
   shape: tr('{cores} cores, {memory}'),
   machineHint: tr('Choose, or type the memory, with or without cores: 24 cores, 96 GiB'),
@@ -182,7 +184,10 @@ export function hardwareFields({ cluster, plan }: PlannedCluster): FieldDefiniti
     const sizes = diskUsers.map(({ resources }) =>
       sizeText((isShared ? resources.machineDiskBytes : undefined) ?? resources.diskBytes?.value),
     );
-    const machineAppearance = { title: verbatim(name), example: '16c 64G' };
+    const machineAppearance = {
+      title: sharesMachines(component) ? filled(messages.sharedTitle, { name }) : verbatim(name),
+      example: '16c 64G',
+    };
     const diskAppearance = {
       title: machines.length > 0 ? messages.withDisk : filled(messages.diskAlone, { name }),
       ...(isStore({ role }) && { after: isShared ? messages.shared : messages.each }),
@@ -205,6 +210,11 @@ export function hardwareFields({ cluster, plan }: PlannedCluster): FieldDefiniti
         : []),
     ];
   });
+}
+
+/** Returns true if a store's machines also run TiDB, so that their size is not that of the store. */
+function sharesMachines({ role, machines }: ComponentHardware): boolean {
+  return isStore({ role }) && machines.some((processes) => processes.some((one) => one.role === 'tidb'));
 }
 
 function sizeText(bytes: number | undefined): string {
@@ -307,7 +317,10 @@ function machineQuestion(component: ComponentHardware, plan: Plan | undefined): 
   });
   return {
     id: `${component.id}.memory`,
-    title: filled(isPod ? messages.pod : messages.machine, { name }),
+    title: filled(
+      isPod ? messages.pod : sharesMachines(component) ? messages.sharedMachine : messages.machine,
+      { name },
+    ),
     choices: [...choices, unknownChoice()],
     suggested: choices[shapes.findIndex(([, gib]) => gib === typicalGiB)]?.value ?? '',
     hint: messages.machineHint,

@@ -12,8 +12,8 @@ import { amountIn, instanceSettings } from '../../input/config/instance-settings
 import { findPath } from '../../input/formats/keys';
 import { componentDisk, dataVolume, groupDisk, quantityOf } from '../../input/formats/operator/resources';
 import { cacheKeys } from '../../model/sizing/memory/cache-bytes';
-import { limitKeys } from '../../rules/resources/memory/settings';
-import { type NewSize, processLimitKey, writeSizes } from '../../rules/resources/memory/write-sizes';
+import { limitKeys, type NewSize, processLimitKey } from '../../model/sizing/memory/size-keys';
+import { writeSizes } from '../../rules/resources/memory/write-sizes';
 import { scalarSetting, settingOf } from '../../rules/settings';
 import { readThreadsKey } from '../new/tiup-file';
 import type { SizedResource } from './planned-sizes';

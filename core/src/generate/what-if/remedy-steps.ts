@@ -3,27 +3,27 @@
  * files. The steps are only candidates: `commands/what-if/remedies.ts` applies them and judges the result.
  */
 
+import { settingsSentence, smallestSizes } from '../../answers/size/memory/advice';
+import { poolShortageOf } from '../../answers/size/memory/pools';
 import type { Order } from '../../answers/size/order';
 import { newLocationsText } from '../../answers/size/order';
 import { groupBy } from '../../base/collections/maps';
 import type { SizedRole } from '../../base/facts/hardware';
-import { roleName } from '../../base/facts/roles';
 import { atLeast, survivalPreferencesSince } from '../../base/facts/versions';
 import { type Message, message, tr } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
 import { replaceScalar } from '../../base/text/edit/edit';
 import { parseKubernetesQuantity } from '../../base/units/bytes';
 import { printNumber, printShare } from '../../base/units/print';
-import { trialOf } from '../../check/trial';
 import { setReplication } from '../../edits/set-replication';
+import { divisionsOf } from '../../model/budgets/memory/divided';
 import { describeCluster } from '../../model/description/describe';
 import { levelWord } from '../../model/results/names';
 import type { Remedy } from '../../model/results/remedy';
 import { componentNames, countedName, machineOf } from '../../model/sizing/components';
+import { textOf } from '../../model/sizing/memory/size-keys';
 import { preferencesClause } from '../../rules/policies/isolation-lost';
-import { dividedMemory } from '../../rules/resources/memory/divide-memory';
-import { memoryShortages } from '../../rules/resources/memory/shortages';
-import { processLimitKey, textOf, writeSizes } from '../../rules/resources/memory/write-sizes';
+import { writeSizes } from '../../rules/resources/memory/write-sizes';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import type { ControlEdits } from './control-definition';
 import { controlFor } from './control-for';
@@ -52,8 +52,7 @@ const titles = {
   isolation: tr('set isolation-level to {value}'),
   preferences: tr('add {clause} to the policy {names}'),
   caches: tr('lower the caches and memory limits'),
-  settings: tr('Set {assignments}.'),
-  assignment: tr('{name}’s {key} to {value}'),
+  pools: tr('shrink the connection pools to {count} connections in all'),
   replace: tr('replace a lost machine yourself'),
 };
 
@@ -65,6 +64,7 @@ const drawbacks = {
   isolation: tr('A lost {level} is not rebuilt, so the data lacks a replica until it is back.'),
   preferences: tr('PD moves the replicas that are too close together.'),
   caches: tr('More reads go to the disks, and large queries have less memory.'),
+  pools: tr('Requests wait in the application while all connections are busy.'),
   replace: tr('Until you do, a second failure can stop service.'),
 };
 
@@ -144,36 +144,36 @@ export function preferencesStep({ cluster }: Proposal): RemedyStep | undefined {
 }
 
 /** Returns the step that fits the settings to the memory, with the sizes of the quick fix of `check`. */
-export function cacheStep(proposal: Proposal): RemedyStep | undefined {
-  const { cluster, plan } = proposal;
-  const topics = ['cache-in-limit', 'caches', 'processes'] as const;
-  const [first, ...others] = topics.flatMap((topic) => memoryShortages(cluster, plan, topic).flat());
-  const sizes = first
-    ? dividedMemory(
-        cluster,
-        plan,
-        trialOf(() => proposal),
-        [first, ...others],
-      )
-    : [];
+export function cacheStep({ cluster, plan }: Proposal): RemedyStep | undefined {
+  const sizes = [...divisionsOf(describeCluster(cluster, plan)).values()].flatMap(
+    (division) => division.sizes,
+  );
   if (sizes.length === 0) return undefined;
-  const least = [...groupBy(sizes, ({ key, instance }) => `${instance.role} ${key}`).values()].map((ofKey) =>
-    ofKey.reduce((smallest, size) => (size.bytes < smallest.bytes ? size : smallest)),
-  );
-  const changes = least.map((size) => ({ key: size.key, value: textOf(size), role: size.instance.role }));
-  const assignments = changes.map(({ key, value, role }) =>
-    message(titles.assignment, {
-      key: key === processLimitKey ? `resource_control.${key}` : key,
-      value,
-      name: roleName(role),
-    }),
-  );
   return {
     title: message(titles.caches),
-    settings: message(titles.settings, { assignments: listOf(assignments) }),
+    settings: settingsSentence(cluster, sizes),
     drawback: message(drawbacks.caches),
-    changes,
+    changes: smallestSizes(sizes).map((size) => ({
+      key: size.key,
+      value: textOf(size),
+      role: size.instance.role,
+    })),
     edits: { edits: writeSizes(cluster, sizes) },
+  };
+}
+
+/** Returns the step that shrinks the connection pools until they fit into TiDB's memory in `month`. */
+export function poolStep({ cluster, plan }: Proposal, month: number): RemedyStep | undefined {
+  const share = poolShortageOf(describeCluster(cluster, plan), month)?.fittingShare ?? 0;
+  const most = share * (plan?.workload.connections?.value.mid ?? 0);
+  if (most < 10) return undefined;
+  const step = 10 ** (Math.floor(Math.log10(most)) - 1);
+  const count = Math.floor(most / step) * step;
+  return {
+    title: message(titles.pools, { count: printNumber(count) }),
+    drawback: message(drawbacks.pools),
+    changes: [{ key: 'workload.connections', value: count }],
+    edits: { entries: [{ path: ['workload', 'connections'], yaml: `${count}` }] },
   };
 }
 

@@ -105,7 +105,7 @@ export interface Condition {
   /** The reason why the status is not `ok`. */
   readonly reason?: Words;
   /** Set if the condition holds at the low end of this guessed load. */
-  readonly guess?: GuessedLoad;
+  readonly guess?: GuessNote['load'];
 }
 
 /** The id of the condition "nothing is offline now". An answer lists this condition only if it does not hold. */
@@ -127,7 +127,8 @@ export interface Guess {
 
 /** Tells the user which load is guessed, and how to measure it. */
 export interface GuessNote {
-  readonly load: GuessedLoad;
+  /** `connections` is the memory that TiDB's working connections keep. */
+  readonly load: GuessedLoad | 'connections';
   readonly sentence: Words;
   readonly advice: Words;
   /** The key of the plan that takes the measurement. */

@@ -21,6 +21,7 @@ import type { Expected, OnOrder } from './size/deadline';
 import type { DiskContents } from './size/disk-contents';
 import type { FillLimits } from './size/fill-limits';
 import type { ForecastPoint, GrowthLimit } from './size/growth';
+import type { MachineMemory } from './size/memory-rows';
 import type { NetworkWaits } from './size/network-waits';
 import type { OutageRoom } from './size/outage-room';
 import type { QueryCost } from './size/query-cost';
@@ -108,6 +109,8 @@ export interface SizeResult extends Warned {
   readonly unread?: UnreadValue;
   /** One entry for each role whose measured memory use is in the plan. */
   readonly memoryUse: readonly MemoryUse[];
+  /** What each process may take, on the machines and Pods that are shared or short of memory. The worst comes first. */
+  readonly memoryByProcess: readonly MachineMemory[];
   /** What half, once, twice and four times TiKV's memory buy. Empty if the amount of data is unknown. */
   readonly memorySizes: readonly MemorySize[];
   /** Absent if `memorySizes` is empty. */

@@ -2,6 +2,7 @@
 
 import type { Message, Template } from '../../base/messages/message';
 import { exactly, type Interval } from '../../base/units/quantity';
+import { earlierOverrides } from '../../engines/formula/catalogue/earlier-names';
 import type { GivenValue, Override } from '../../engines/formula/sheet';
 import type { Plan } from '../../input/formats/plan/plan';
 import { sources } from './assumptions';
@@ -19,7 +20,12 @@ export function givenValue(number: number | Interval, source: Template): GivenVa
 
 /** Returns the plan's overrides of the built-in formulas. */
 export function planOverrides(plan: Plan | undefined): Override[] {
-  return (plan?.formulas ?? []).map(({ name, expression }) => ({
+  const stated = plan?.formulas ?? [];
+  const connected = earlierOverrides(stated.map(({ name }) => name)).map(([name, expression]) => ({
+    name,
+    expression,
+  }));
+  return [...stated, ...connected].map(({ name, expression }) => ({
     name,
     expression,
     source: sources.formulas,

@@ -24,6 +24,7 @@ import { inputsOf, statedBy } from './inputs';
 import { measuredCores, measuredFormulas } from './measured/formulas';
 import { queryClassOf } from './measured/query-class';
 import { hotReadOverrides } from './memory/hot-reads';
+import { sessionOverrides } from './memory/sessions';
 import type { Subject } from './subject';
 import { indexCount, meanOverRows } from './tables/bytes';
 import { analyticOverrides } from './tiflash/queries';
@@ -71,6 +72,7 @@ function overridesOf(subject: Subject, profile: Profile): Override[] {
       source: sources.plan,
     })),
     ...statedQueries(subject),
+    ...sessionOverrides(subject),
     ...statedIndexes(subject),
     ...hotReadOverrides(subject),
     ...changefeedOverrides(subject),

@@ -76,9 +76,16 @@ const maxFigures = 4;
 export function firstScreenLines(result: SizeResult, language: Language) {
   const { storage, memory, s3, hot } = sizeLines(result, language);
   const waits = result.waits && { label: formatIn(language)(messages.network), text: result.waits.sentence };
-  const lines = [storage, memory, waits, s3, hot, ...queryCostLine(result, language)].filter(
-    (line) => line !== undefined,
-  );
+  // The rows of a machine that lacks memory say more than this line.
+  const hasRows = result.memoryByProcess.some(({ advice }) => advice);
+  const lines = [
+    storage,
+    hasRows ? undefined : memory,
+    waits,
+    s3,
+    hot,
+    ...queryCostLine(result, language),
+  ].filter((line) => line !== undefined);
   const { colon } = punctuation(language);
   return {
     figures: lines.slice(0, maxFigures),

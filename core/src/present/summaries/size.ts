@@ -25,6 +25,7 @@ import { countedName } from '../../model/sizing/components';
 import type { Section, Summary, Table, Value } from '../summary';
 import { withDiskContents } from './disk-contents/before-order';
 import { durationRemark } from './durations';
+import { memoryRowsSection } from './memory-rows';
 import { memorySizesParts } from './memory-sizes';
 import {
   commandForSameCluster,
@@ -105,6 +106,12 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
   const estimates = result.additions.length > 0 ? doubtsOf(result).slice(0, 1) : [];
   const reasons = shortageSections(result.needs, language);
   const memory = memorySizesParts(result, language);
+  const machines = result.memoryByProcess.map((machine) => ({
+    ...memoryRowsSection(machine, language, machine.title === outcome.headline),
+    // The remedy already names the settings.
+    ...(result.remedies.some(({ settings }) => settings) && { items: [] }),
+    isShort: machine.advice !== undefined,
+  }));
   // The arithmetic of an order already shows a limit that is passed today.
   const limits = limitsOf(result).flatMap(({ component, resource, month, sentence }) =>
     month === 0 &&
@@ -164,7 +171,11 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
     table: needsTable(result, language),
     figures,
     ...(memory.comparison && { comparison: memory.comparison }),
-    reasons: [...reasons, ...(result.holdings ? roomSection(result, language) : [])],
+    reasons: [
+      ...reasons,
+      ...machines.filter(({ isShort }) => isShort),
+      ...(result.holdings ? roomSection(result, language) : []),
+    ],
     notes,
     next: [
       ...(saving ? savingSteps(saving, result, options) : nextSteps(result, language)),
@@ -184,6 +195,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
       holdingSection(result, language),
       ...(result.holdings ? [] : foldedRoomSection(result, language)),
       nodeSection(result.needs, language),
+      ...machines.filter(({ isShort }) => !isShort),
       ...memory.sections,
       budgetSection(result, months, language),
       comparisonSection(result, language),

@@ -19,9 +19,9 @@ export const blockCache: Rule = {
 
 const messages = {
   exceedsLimit: tr(
-    'The block cache of {cache} does not fit into the {limit} that the Pod may use: TiKV is killed once it has filled up. {wanted} ({usual} %) is the usual size.',
+    'The block cache of {cache} does not fit into the {limit} that the Pod may use: TiKV is killed once it has filled up. {advice}',
   ),
   nearLimit: tr(
-    'The block cache takes {share} % of the {limit} that the Pod may use, and the rest may be too little for TiKV under load. {wanted} ({usual} %) is the usual size.',
+    'The block cache takes {share} % of the {limit} that the Pod may use, and the rest may be too little for TiKV under load. {advice}',
   ),
 };

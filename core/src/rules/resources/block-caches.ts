@@ -5,17 +5,14 @@ import { printBytes } from '../../base/units/print';
 import { related, relatedForFirstFew } from '../messages';
 import type { Rule } from '../rule';
 import { defaultCacheViolations } from './memory/defaults';
-import { divideMemoryFix } from './memory/divide-memory';
-import { defaultCacheShareOf } from './memory/settings';
+import { memoryCure } from './memory/divide-memory';
 import { memoryShortages } from './memory/shortages';
 import { shortageScopeText } from './memory/where';
 
 const messages = {
-  one: tr(
-    'The block cache is {share} % of the memory ({cache} of {memory}) on {where}. Set `storage.block-cache.capacity` to at most {each}.',
-  ),
+  one: tr('The block cache is {share} % of the memory ({cache} of {memory}) on {where}. {advice}'),
   several: tr(
-    'The block caches of {count} TiKV are {share} % of the memory ({cache} of {memory}) on {where}. Set `storage.block-cache.capacity` to at most {each} each.',
+    'The block caches of {count} TiKV are {share} % of the memory ({cache} of {memory}) on {where}. {advice}',
   ),
 };
 
@@ -32,6 +29,7 @@ export const blockCaches: Rule = {
       const storesOfOtherClusters = budget.tenants?.stores ?? 0;
       // On a NUMA node, the figures are those of one store.
       const storeCount = capped ? 1 : stores.length + storesOfOtherClusters;
+      const { advice, fixes } = memoryCure(cluster, context, shortages);
       yield {
         at: settingAt ?? mainConsumer.instance.head,
         severity: cacheBytes > availableBytes ? 'error' : 'warning',
@@ -42,16 +40,13 @@ export const blockCaches: Rule = {
           cache: printBytes(cacheBytes, 'binary'),
           memory: printBytes(availableBytes, 'binary'),
           share: Math.round((cacheBytes / availableBytes) * 100),
-          each: printBytes(
-            (defaultCacheShareOf(cluster, mainConsumer.instance) * availableBytes) / storeCount,
-            'binary',
-          ),
+          advice,
         },
         related: relatedForFirstFew(
           stores.filter((store) => settingAt !== undefined || store !== mainConsumer.instance),
           ({ head, id }) => related(head, tr('{store}.'), { store: id }),
         ),
-        fixes: divideMemoryFix(cluster, context, shortages),
+        fixes,
       };
     }
   },

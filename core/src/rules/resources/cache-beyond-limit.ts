@@ -29,12 +29,12 @@ export const cacheBeyondLimit: Rule = {
 
 const messages = {
   doesNotStart: tr(
-    'The block cache of {cache} does not fit into memory_limit ({limit}): TiKV does not start. {wanted} ({usual} %) is the usual size.',
+    'The block cache of {cache} does not fit into memory_limit ({limit}): TiKV does not start. {advice}',
   ),
   killed: tr(
-    'The block cache of {cache} does not fit into memory_limit ({limit}): TiKV is killed once it has filled up. {wanted} ({usual} %) is the usual size.',
+    'The block cache of {cache} does not fit into memory_limit ({limit}): TiKV is killed once it has filled up. {advice}',
   ),
   tooLittleLeft: tr(
-    'The block cache takes {share} % of memory_limit ({limit}), and the rest may be too little for TiKV under load. {wanted} ({usual} %) is the usual size.',
+    'The block cache takes {share} % of memory_limit ({limit}), and the rest may be too little for TiKV under load. {advice}',
   ),
 };

@@ -68,7 +68,10 @@ export function sizingLensRows(_: Session, { uri }: OpenDocument, reading: Readi
             : { command: commands.sizeCluster, arguments: askArguments(uri, asks, cluster) }),
           ...(tooltip && { tooltip }),
         },
-        ...((about === 'memory' || about === 'fill') && { isSpare: true as const }),
+        // TiKV's row always has room for its memory, because the hover repeats how full the disks may get.
+        ...((about === 'fill' || (about === 'memory' && !figures.some((one) => one.about === 'fill'))) && {
+          isSpare: true as const,
+        }),
         ...(index === 0 && note && { note: { ...note, linesAbove: 0 } }),
       })),
     };

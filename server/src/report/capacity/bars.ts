@@ -131,7 +131,7 @@ function segmentsOf(budget: Budget, language: Language): Segment[] {
  * Returns the bar as an SVG, because the page's security policy forbids inline styles. If the budget does not fit, a
  * red line marks the available size.
  */
-function gauge(
+export function gauge(
   segments: readonly (Segment & { readonly text: string })[],
   totalBytes: number | null,
   neededBytes: number,

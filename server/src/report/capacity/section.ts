@@ -8,12 +8,14 @@ import { filesHeadline } from '#core/commands';
 import type { ClusterReport, SizeResult } from '#core/model';
 import { doubtsOf, guessSentences, queryCostLine, sizeSummary } from '#core/present';
 import { chipRows, missingValuesRow } from '../acts/chips';
+import { fixButton } from '../findings';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
 import { collapsedSection, collapsedSections, nextSteps, tableBlock, valueMarkup } from '../summary';
 import { capacityFrame } from './what-if';
 
 const messages = {
+  write: tr('Write this into the file'),
   caveats: tr('Caveats'),
   aboutFilesOnly: tr('These are about the files, not about the tried values.'),
 };
@@ -29,8 +31,19 @@ export function capacitySection(
 ): Markup {
   const links = view.hrefOf && [file, ...otherFiles].map(({ path }) => view.hrefOf?.(path));
   const drawn = drawnOf(size, JSON.stringify([input, noSpare, view, links]));
-  drawn.tab ??= drawTab(size, { input, noSpare, purchasePlan }, view);
+  drawn.tab ??= drawTab(size, { input, noSpare, purchasePlan }, view, memoryFixButton(file, view));
   return drawn.tab;
+}
+
+const memoryCodes = /^resources\/(?:block-caches|cache-beyond-limit|memory-on-machine)$|^k8s\/block-cache$/;
+
+/** Returns the button for the quick fix that divides the memory, if a finding has it. */
+function memoryFixButton({ path, findings }: ClusterReport['file'], view: View): Markup | undefined {
+  const finding = findings.find(({ code, fixes }) => memoryCodes.test(code) && fixes.length > 0);
+  const [fix] = finding?.fixes ?? [];
+  return (
+    finding && fix && fixButton(path, finding, fix, view, html`${translate(messages.write, view.language)}`)
+  );
 }
 
 function drawTab(
@@ -41,6 +54,7 @@ function drawTab(
     purchasePlan,
   }: { [Key in 'input' | 'noSpare' | 'purchasePlan']: ClusterReport[Key] },
   view: View,
+  memoryFix: Markup | undefined,
 ): Markup {
   const { language, button } = view;
   const { table, notes, next, sections } = sizeSummary(
@@ -65,7 +79,7 @@ function drawTab(
     .filter((note) => !leading.includes(note))
     .map((note) => html`<li>${valueMarkup(note, view)}</li>`);
   const caveats = html`<p class="note of-files">${translate(messages.aboutFilesOnly, language)}</p><ul class="items">${noteItems}</ul>${status === 'ok' ? steps : undefined}${table && tableBlock(table, view)}${collapsedSections(
-    sections.filter(({ id }) => id !== 'memory-sizes' && id !== 'room'),
+    sections.filter(({ id }) => id !== 'memory-sizes' && id !== 'memory-rows' && id !== 'room'),
     view,
   )}`;
   // The count in a doubt is that of the plan file's horizon, so another period hides it.
@@ -78,6 +92,7 @@ function drawTab(
     verdict: filesHeadline({ size, noSpare }, language),
     basis,
     plan: purchasePlan,
+    memoryFix,
   };
   return html`<div class="capacity">${capacityFrame(size, content, view)}${collapsedSection(`${view.id}-caveats`, translate(messages.caveats, language), undefined, caveats)}</div>`;
 }

@@ -16,6 +16,7 @@ import { reasonBlocks, statusSign, verdictHeading } from '../summary';
 import { calculationSection, mainBars } from './budgets';
 import { controlButtons, controlPanel } from './controls';
 import { diskContentsBlock } from './disk-contents';
+import { memoryRowsBlock } from './memory-rows';
 import { memorySizesBlock } from './memory-sizes';
 import { planPart, reasonsPart } from './plan/part';
 import { remediesPart } from './remedies';
@@ -45,13 +46,19 @@ export interface FilesContent {
   /** The chips, the main notes and the next steps, which stand below the plan. */
   readonly basis: Markup;
   readonly plan: PurchasePlan | undefined;
+  /** The button that writes the advised settings for the memory. */
+  readonly memoryFix: Markup | undefined;
 }
 
 /**
  * Returns the tab for the values in the files. A report saved to disk has no controls, because controls work only in
  * an editor. An editor requests the plan and the remedies later.
  */
-export function capacityFrame(size: SizeResult, { verdict, basis, plan }: FilesContent, tab: View): Markup {
+export function capacityFrame(
+  size: SizeResult,
+  { verdict, basis, plan, memoryFix }: FilesContent,
+  tab: View,
+): Markup {
   const view = { ...tab, id: `${tab.id}-what-if` };
   const { id, language } = view;
   const results = sizingResults(size, [], view);
@@ -66,13 +73,18 @@ export function capacityFrame(size: SizeResult, { verdict, basis, plan }: FilesC
   const hasOtherFiles = size.diskContents?.otherFiles === 'large';
   const { sentence, advice } = size.expected ?? {};
   const aged = [advice, sentence].filter(Boolean).join(punctuation(language).sentence);
+  // A machine that lacks memory stands before the plan too, and one that has enough among the bars.
+  const [machine] = size.memoryByProcess;
+  const memory =
+    machine &&
+    html`<div class="of-today">${memoryRowsBlock(machine, tab, machine.advice ? memoryFix : undefined)}</div>`;
   const lead = ofFiles(
     'lead',
-    html`${aged && html`<p class="note aged of-today">${aged}</p>`}${hasOtherFiles ? contents : undefined}`,
+    html`${aged && html`<p class="note aged of-today">${aged}</p>`}${hasOtherFiles ? contents : undefined}${machine?.advice ? memory : undefined}`,
   );
   // Without a workload, the limits stand below the table of roles, and follow the controls.
   const limits = size.holdings ? [] : reasonBlocks(roomSection(size, language), tab);
-  const more = html`${hasOtherFiles ? undefined : contents}${memorySizesBlock(size, tab)}<div class="of-today">${limits}</div>`;
+  const more = html`${machine?.advice ? undefined : memory}${hasOtherFiles ? undefined : contents}${memorySizesBlock(size, tab)}<div class="of-today">${limits}</div>`;
   // The folds are open if the plan has nothing to show, or if the verdict is about something else than the nodes.
   const hasNoPlan = size.curve === null && size.additions.length === 0;
   const explainsVerdict = size.outcome.status !== 'ok' && size.additions.length === 0;

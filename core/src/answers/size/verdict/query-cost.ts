@@ -21,6 +21,7 @@ import { componentNames } from '../../../model/sizing/components';
 import { type Demand, demandOf } from '../../../model/sizing/demand';
 import { lazyInterval } from '../../../model/sizing/intervals';
 import { isCpuEstimated, queryClassOf, withCostPerQuery } from '../../../model/sizing/measured/query-class';
+import { withGuessedSessions } from '../../../model/sizing/memory/guessed-work';
 import { adviceToMeasure } from '../../conditions/guesses';
 import { type Counter, countersOf } from '../count-nodes';
 import { assumedHeadroomOf } from '../holds/holds';
@@ -102,9 +103,15 @@ export function doubtedQueryCostOf(
   const { demand } = described;
   const counters = new Map<CostPerQuery, readonly Counter[]>();
   const countersWith = (costPerQuery: CostPerQuery) =>
-    cached(counters, costPerQuery, () =>
-      countersOf(described, demandOf(withCostPerQuery(demand.subject, costPerQuery))),
-    );
+    cached(counters, costPerQuery, () => {
+      const other = demandOf(withCostPerQuery(demand.subject, costPerQuery));
+      // Prepared statements save CPU, but nearly triple the memory of a connection.
+      const works =
+        costPerQuery === 'typical'
+          ? other.works.map((work) => withGuessedSessions(work, other))
+          : other.works;
+      return countersOf(described, { ...other, works });
+    });
   const countWith = (costPerQuery: CostPerQuery, role: QueryRole) =>
     countersWith(costPerQuery)
       .find(({ component }) => component === role)

@@ -1,6 +1,6 @@
 /**
- * Defines the formulas for the memory of one TiDB server. Cached "plans" are the execution plans of statements. Names
- * that are not defined here come from the other files in this folder.
+ * Defines the formulas for the memory that one TiDB server needs. Where there is room, it takes more, because Go frees
+ * memory late. Names that are not defined here come from the other files in this folder.
  */
 import { tr } from '../../../base/messages/message';
 import { assumedSource, derivedSource, type Formula } from '../formula';
@@ -61,16 +61,6 @@ export const tidbMemoryFormulas: readonly Formula[] = [
     source: 'TiDB: tidb_mem_quota_query',
   },
   {
-    name: 'heap_factor',
-    unit: 'factor',
-    expression: { low: '0.7', mid: '1', high: '3' },
-    title: tr('Growth of Go’s heap beyond the usual'),
-    explanation: tr(
-      'The figures count a heap of twice the live data. Where there is room, TiDB lets it grow to six times.',
-    ),
-    source: 'TiDB: tidb_gogc_tuner_max_value',
-  },
-  {
     name: 'tidb_query_share',
     unit: 'share',
     expression: '0 %',
@@ -82,7 +72,7 @@ export const tidbMemoryFormulas: readonly Formula[] = [
     name: 'tidb_queries',
     unit: 'B',
     expression:
-      '(running_statements * statement_memory + large_statements) * heap_factor + (tidb_query_share > 0 ? tidb_query_share * tidb_memory_limit : 0 B)',
+      'running_statements * statement_memory + large_statements + (tidb_query_share > 0 ? tidb_query_share * tidb_memory_limit : 0 B)',
     title: tr('Statements in TiDB'),
     explanation: tr('Joins, sorts and open transactions.'),
     source: derivedSource,
@@ -112,45 +102,37 @@ export const tidbMemoryFormulas: readonly Formula[] = [
     source: derivedSource,
   },
   {
-    name: 'plans_per_session',
-    unit: 'count',
-    expression: { low: '0', mid: '10', high: '100' },
-    title: tr('Execution plans that a session caches'),
-    explanation: tr('One for each prepared statement that it has run, and at most 100 by default.'),
-    source: 'TiDB: tidb_session_plan_cache_size; the middle is an assumption of Regionwise',
-  },
-  {
-    name: 'cached_plans',
-    unit: 'count',
-    expression: 'connections * min(plans_per_session, 100)',
-    title: tr('Execution plans that all sessions cache'),
-    explanation: tr('Each session has a cache of its own.'),
-    source: derivedSource,
-  },
-  {
-    name: 'plan_memory',
+    name: 'session_memory',
     unit: 'B',
-    expression: { low: '13 KiB', mid: '20 KiB', high: '100 kB' },
-    title: tr('Memory of a cached execution plan'),
+    expression: { low: '200 KiB', mid: '2.5 MiB', high: '5 MiB' },
+    title: tr('Memory that a working connection keeps'),
     explanation: tr(
-      '400,000 simple execution plans took 5 GiB, and those of an application took 100 kB each.',
+      'It keeps the buffers of its columns, its prepared statements and their execution plans. Spare connections keep less.',
     ),
-    source: `${saasGuideSource}; pingcap/tidb#34724`,
+    source: 'TiDB: tidb_enable_reuse_chunk; the size is a guess of Regionwise from one application',
   },
   {
-    name: 'all_plans_memory',
+    name: 'all_sessions_memory',
     unit: 'B',
-    expression: 'cached_plans * plan_memory',
-    title: tr('Memory of all cached execution plans'),
+    expression: 'connections * session_memory',
+    title: tr('Memory that all working connections keep'),
     explanation: tr('Of all servers together.'),
     source: derivedSource,
   },
   {
-    name: 'plan_caches',
+    name: 'least_sessions_memory',
     unit: 'B',
-    expression: 'session_plans * plan_memory',
-    title: tr('Cached execution plans'),
-    explanation: tr('They stay until their session ends.'),
+    expression: 'connections * 200 KiB',
+    title: tr('Least memory that all working connections keep'),
+    explanation: tr('Only this part can fail a budget or add a node.'),
+    source: assumedSource,
+  },
+  {
+    name: 'tidb_sessions',
+    unit: 'B',
+    expression: 'session_bytes',
+    title: tr('Working connections'),
+    explanation: tr('The memory stays in use until the connection closes.'),
     source: derivedSource,
   },
   {
@@ -220,8 +202,7 @@ export const tidbMemoryFormulas: readonly Formula[] = [
   {
     name: 'tidb_caches',
     unit: 'B',
-    expression:
-      '(tidb_program + plan_caches + coprocessor_fill * coprocessor_cache + schema_memory) * heap_factor',
+    expression: 'tidb_program + tidb_sessions + coprocessor_fill * coprocessor_cache + schema_memory',
     title: tr('Caches of TiDB'),
     explanation: tr('Each server has its own.'),
     source: derivedSource,

@@ -1,16 +1,19 @@
 /** Compares the resident memory of each role, as the plan gives it under `observed`, with what the budgets expect. */
 
 import { remembered } from '../../../base/collections/remembered';
+import { sum } from '../../../base/collections/sum';
 import { roleName } from '../../../base/facts/roles';
 import { type Message, message, type Template, tr } from '../../../base/messages/message';
 import type { Unrendered } from '../../../base/messages/rendered';
 import type { Place } from '../../../base/text/tree/node';
 import { printBytes } from '../../../base/units/print';
+import type { Interval } from '../../../base/units/quantity';
 import { sharedConfig } from '../../../input/config/component-maps';
 import { type MemoryRole, memoryRoles } from '../../../input/formats/plan/plan';
 import type { Description } from '../../description/describe';
 import type { MemoryUse } from '../../results/budget';
 import type { ProcessNeeds } from '../../sizing/memory/process-needs';
+import { earlyCollectionShare } from '../../sizing/memory/sessions';
 import { neededOf } from '../../sizing/own-budget';
 import { memoryBudgetsOf } from './loaded';
 
@@ -39,6 +42,12 @@ const sentences: Readonly<Record<MemoryUse['standing'], Template>> = {
 };
 
 const messages = {
+  aboveLimit: tr(
+    '{name} uses {observed} of memory, more than its own limit of {limit}. The kernel may kill it.',
+  ),
+  nearLimit: tr(
+    '{name} uses {observed} of memory, so near its limit of {limit} that it spends CPU on collecting garbage.',
+  ),
   largest: tr('The largest part is expected to be {bytes}. To lower it, reduce `{setting}`.'),
   limit: tr('To lower it, reduce its limit, `{setting}`.'),
   restore: tr('A point-in-time restore can add {bytes} (`import.memory-use-ratio`).'),
@@ -57,7 +66,7 @@ const settingByFormula: Readonly<Record<MemoryRole, Readonly<Record<string, stri
     tikv_queries: 'server.end-point-memory-quota',
   },
   tidb: {
-    plan_caches: 'tidb_session_plan_cache_size',
+    tidb_sessions: 'instance.max_connections',
     tidb_connections: 'instance.max_connections',
     statistics_cache: 'tidb_stats_cache_mem_quota',
     schema_cache: 'tidb_schema_cache_size',
@@ -99,12 +108,22 @@ export const observedMemory = remembered((cluster: Description): readonly Observ
     const [needs] = processes.map((budget) => budget.needs).sort((a, b) => b.bytes - a.bytes);
     if (needs === undefined) return [];
     const memorySizes = processes.map(({ instance }) => instance.resources.memoryBytes?.value);
-    const [observedBytes, expectedBytes] = [observed.value.mid, neededOf(needs.parts)];
+    const observedBytes = observed.value.mid;
+    const expectedBytes = role === 'tidb' ? residentRangeOf(needs) : neededOf(needs.parts);
     const { low, high } = expectedBytes;
     const comparison = observedBytes > high ? 'above' : observedBytes < low ? 'below' : 'within';
     // Some parts of the expected memory depend on the machine's memory size. If no file gives that size, they are
-    // missing and `isComplete` is false.
-    const standing = needs.isComplete ? comparison : 'unknown';
+    // missing and `isComplete` is false. How much garbage TiDB may keep also depends on that size.
+    const isOpen =
+      role === 'tidb' ? needs.limitBytes === undefined && comparison === 'above' : !needs.isComplete;
+    const standing = isOpen ? 'unknown' : comparison;
+    const limitBytes = role === 'tidb' ? (needs.limitBytes ?? Infinity) : Infinity;
+    const ofLimit =
+      observedBytes > limitBytes
+        ? messages.aboveLimit
+        : observedBytes > earlyCollectionShare * limitBytes
+          ? messages.nearLimit
+          : undefined;
     const availableBytes = memorySizes.every((bytes) => bytes !== undefined)
       ? Math.max(...memorySizes)
       : undefined;
@@ -121,8 +140,11 @@ export const observedMemory = remembered((cluster: Description): readonly Observ
       setting: advice?.setting ?? null,
       at: observed.at,
       availableBytes,
-      isRisk: standing === 'above' && observedBytes > riskShare * (availableBytes ?? 0),
-      sentence: message(sentences[standing], {
+      isRisk:
+        observedBytes > limitBytes ||
+        (standing === 'above' && observedBytes > riskShare * (availableBytes ?? 0)),
+      sentence: message(ofLimit ?? sentences[standing], {
+        limit: printBytes(needs.limitBytes ?? 0, 'binary'),
         role,
         name: roleName(role),
         observed: printBytes(observedBytes, 'binary'),
@@ -133,6 +155,20 @@ export const observedMemory = remembered((cluster: Description): readonly Observ
     };
   }),
 );
+
+/**
+ * Returns the resident memory that is ordinary for a TiDB. Go lets the heap grow to at least twice what is in use, and
+ * TiDB lets garbage pile up until it is near its limit. On a quiet server, all parts are small together, and hold no garbage.
+ */
+function residentRangeOf({ parts, limitBytes }: ProcessNeeds): Interval {
+  const needed = neededOf(parts);
+  const high =
+    limitBytes === undefined
+      ? 2 * needed.high
+      : Math.min(limitBytes, Math.max(needed.high, earlyCollectionShare * limitBytes));
+  const low = Math.min(high, sum(parts.map(({ bytes }) => bytes.low)) / 2);
+  return { low, mid: Math.min(high, 2 * needed.mid), high };
+}
 
 const printRoughBytes = (bytes: number) => printBytes(bytes, 'binary', 'rough');
 

@@ -71,7 +71,9 @@ function memoryLoadsOf(subject: Subject): MemoryLoad[] {
     queryLoad('tikv', 'running_requests', 'tikv_requests', 'all_requests_memory'),
     changefeedLoad('tikv', 'read_changes', 'changefeed_traffic', 'all_change_queues'),
     queryLoad('tidb', 'open_connections', 'connections', 'all_connections_memory'),
-    queryLoad('tidb', 'session_plans', 'cached_plans', 'all_plans_memory'),
+    // The guessed part of this memory has no formula here, so that it adds no nodes.
+    queryLoad('tidb', 'session_bytes', 'all_sessions_memory'),
+    queryLoad('tidb', 'least_session_bytes', 'least_sessions_memory', 'least_sessions_memory'),
     queryLoad('tidb', 'running_statements', 'tidb_statements', 'all_statements_memory'),
     ...optionalLoads.filter(({ component }) => presentComponents.has(component)),
     regionLoad('pd', 'regions_count', 'regions_count', 'pd_region_memory'),

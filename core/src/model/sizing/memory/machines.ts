@@ -13,6 +13,7 @@ import type { Plan } from '../../../input/formats/plan/plan';
 import type { BudgetPart } from '../../results/budget';
 import { numaMemoryOf } from '../core-pools';
 import { componentsOf, neededOf, type SingleBudget } from '../own-budget';
+import { cacheShareOfLimit } from './division';
 import {
   idleNeeds,
   type ProcessNeeds,
@@ -65,19 +66,13 @@ export interface MemoryBudget extends SingleBudget {
    * memory's size.
    */
   readonly isComplete: boolean;
-  /** Everything that does not fit. The first excess sets the status. No other code compares memory with its limits. */
+  /** Everything that does not fit, even at the low end of what is guessed. The first excess sets the status. */
   readonly excesses: readonly MemoryExcess[];
 }
 
 export interface BudgetExcess extends MemoryExcess {
   readonly budget: MemoryBudget;
 }
-
-/**
- * The largest fraction of memory that block caches may take, because TiKV expects its block cache to be 60 % of all
- * that it uses. Source: tikv/tikv, src/config/mod.rs.
- */
-const maxCacheShare = 0.6;
 
 const idleBudgetCache = remembered((_: Cluster) => new Map<Plan | undefined, readonly MemoryBudget[]>());
 
@@ -216,9 +211,17 @@ function budgetOf(
   // The block caches of other clusters count only if this cluster has one on the machine too.
   const totalCacheBytes = ownCacheBytes && ownCacheBytes + (tenants?.cacheBytes ?? 0);
   const excesses = excessesOf(
-    excessOf(neededBytes.mid, limitBytes, totalCacheBytes, totalBytes),
+    excessOf(
+      neededBytes.mid - sum(processes.map(({ needs }) => needs.guessedBytes)),
+      limitBytes,
+      totalCacheBytes,
+      totalBytes,
+    ),
     processes,
     totalBytes,
+  );
+  const isShortByGuess = processes.some(
+    ({ needs }) => needs.guessedBytes > 0 && needs.bytes > (needs.limitBytes ?? Infinity),
   );
   return {
     resource: 'memory',
@@ -237,7 +240,7 @@ function budgetOf(
     status:
       totalBytes === null && excesses[0]?.status !== 'failed'
         ? 'unknown'
-        : (excesses[0]?.status ?? (isComplete ? 'ok' : 'unknown')),
+        : (excesses[0]?.status ?? (isShortByGuess ? 'warning' : isComplete ? 'ok' : 'unknown')),
   };
 }
 
@@ -260,7 +263,7 @@ function excessOf(
     Math.max(needed, (limit ?? 0) - 1) <= availableBytes
   )
     return undefined;
-  const cause = cacheBytes > maxCacheShare * availableBytes ? 'caches' : 'processes';
+  const cause = cacheBytes > cacheShareOfLimit * availableBytes ? 'caches' : 'processes';
   return needed > availableBytes
     ? { status: 'failed', cause, capped, bytes: needed, availableBytes, cacheBytes }
     : { status: 'warning', cause, capped, bytes: limit ?? 0, availableBytes, cacheBytes };
@@ -278,7 +281,13 @@ function excessesOf(
     const isCapTheTotal = processes.length === 1 && capBytes === totalBytes;
     return (
       (!isCapTheTotal &&
-        excessOf(needs.bytes, needs.limitBytes, cacheBytesOf(budgeted), capBytes, budgeted)) ||
+        excessOf(
+          needs.bytes - needs.guessedBytes,
+          needs.limitBytes,
+          cacheBytesOf(budgeted),
+          capBytes,
+          budgeted,
+        )) ||
       []
     );
   });
@@ -304,6 +313,11 @@ export function worstExcessFirst(a: MemoryExcess, b: MemoryExcess): number {
     Number(b.status === 'failed') - Number(a.status === 'failed') ||
     b.bytes / b.availableBytes - a.bytes / a.availableBytes
   );
+}
+
+/** Returns the most that a process may take: its limit, or its need if that is more. */
+export function mayTakeBytes({ needs }: BudgetedProcess): number {
+  return Math.max(needs.limitBytes ?? 0, needs.bytes - needs.guessedBytes);
 }
 
 /** Returns the size of a process's block cache, or 0 if it has none or the size is unknown. */

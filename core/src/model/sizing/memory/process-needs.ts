@@ -10,6 +10,7 @@ import type { Role } from '../../../base/facts/roles';
 import { tr } from '../../../base/messages/message';
 import { exactly, type Interval } from '../../../base/units/quantity';
 import { allInputs } from '../../../engines/formula/catalogue';
+import { earlierFormulas } from '../../../engines/formula/catalogue/earlier-names';
 import { tikvMemoryFormulas } from '../../../engines/formula/catalogue/memory';
 import { regionFormulas } from '../../../engines/formula/catalogue/regions';
 import { serverMemoryFormulas } from '../../../engines/formula/catalogue/server-memory';
@@ -38,6 +39,8 @@ export interface ProcessNeeds {
   readonly parts: readonly MemoryPart[];
   /** The sum of the parts' middle estimates. */
   readonly bytes: number;
+  /** The part of `bytes` that is a guess at what TiDB's working connections keep. It fails nothing. */
+  readonly guessedBytes: number;
   /** The size of the block cache. Undefined for a process without one, or if the size is unknown. */
   readonly cacheBytes: number | undefined;
   /** False if a part is a fraction of a memory size that no file gives. That part is left out. */
@@ -110,7 +113,8 @@ const loadNames = [
   'peers_per_store',
   'regions_count',
   'open_connections',
-  'session_plans',
+  'session_bytes',
+  'least_session_bytes',
   'running_statements',
   'running_requests',
   'read_changes',
@@ -128,6 +132,7 @@ const catalogue = once(() => {
     formulas: [
       ...tikvMemoryFormulas,
       ...tidbMemoryFormulas,
+      ...earlierFormulas,
       ...serverMemoryFormulas,
       ...regionFormulas.filter(({ name }) => borrowedFormulas.includes(name)),
     ],
@@ -228,6 +233,7 @@ function needsOf(kind: ProcessKind, sheet: Sheet): ProcessNeeds {
     const bytes = sheet.value(formula);
     return bytes === undefined ? [] : [{ name, formula, bytes }];
   });
+  const midOf = (name: string) => sheet.value(name)?.mid ?? 0;
   return {
     kind,
     sheet,
@@ -235,6 +241,8 @@ function needsOf(kind: ProcessKind, sheet: Sheet): ProcessNeeds {
     // counts.
     parts: knownParts.filter(({ name, bytes }) => bytes.mid > 0 || name === 'queries'),
     bytes: sum(knownParts.map(({ bytes }) => bytes.mid)),
+    guessedBytes:
+      kind === kinds.tidb ? Math.max(0, midOf('session_bytes') - midOf('least_session_bytes')) : 0,
     cacheBytes: knownParts.find(({ name }) => name === 'block-cache')?.bytes.mid,
     isComplete: knownParts.length === kind.parts.length,
     limitBytes: kind.limit === undefined ? undefined : sheet.value(kind.limit)?.mid,

@@ -1,12 +1,12 @@
 import { tr } from '../../../base/messages/message';
 import { printBytes } from '../../../base/units/print';
 import type { Cluster } from '../../../input/cluster/cluster';
+import { cacheKey } from '../../../model/sizing/memory/size-keys';
 import type { RuleContext } from '../../context';
 import { related } from '../../messages';
 import type { Violation } from '../../rule';
 import { scalarSetting } from '../../settings';
-import { divideMemoryFix } from './divide-memory';
-import { cacheKey, defaultCacheShareOf } from './settings';
+import { memoryCure } from './divide-memory';
 import { memoryShortages } from './shortages';
 
 /**
@@ -22,10 +22,8 @@ export function* oversizedCaches(cluster: Cluster, context: RuleContext) {
       mainConsumer.instance.resources.memoryBytes,
     ];
     if (cacheSetting === undefined || limit?.at === undefined) continue;
-    const [share, defaultShare] = [
-      cacheBytes / limitBytes,
-      defaultCacheShareOf(cluster, mainConsumer.instance),
-    ];
+    const share = cacheBytes / limitBytes;
+    const { advice, fixes } = memoryCure(cluster, context, shortages);
     const violation: Omit<Violation, 'template'> = {
       at: cacheSetting,
       severity: share < 1 ? 'warning' : 'error',
@@ -33,11 +31,10 @@ export function* oversizedCaches(cluster: Cluster, context: RuleContext) {
         cache: cacheSetting.text,
         limit: printBytes(limitBytes, 'binary'),
         share: Math.round(share * 100),
-        wanted: printBytes(Math.round(limitBytes * defaultShare), 'binary'),
-        usual: Math.round(defaultShare * 100),
+        advice,
       },
       related: [related(limit.at, tr('The memory limit.'))],
-      fixes: divideMemoryFix(cluster, context, shortages),
+      fixes,
     };
     yield { share, violation };
   }

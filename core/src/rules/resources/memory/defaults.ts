@@ -5,11 +5,11 @@ import { tr } from '../../../base/messages/message';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
 import { isTrialCluster } from '../../../input/formats/plan/trial-cluster';
 import { cacheKeys } from '../../../model/sizing/memory/cache-bytes';
+import { defaultLimitShares } from '../../../model/sizing/memory/division';
 import type { RuleContext } from '../../context';
 import { byMachine } from '../../locations';
 import type { Violation } from '../../rule';
 import { scalarSetting } from '../../settings';
-import { defaultLimitShares } from './divide-memory';
 import { defaultCacheShareOf } from './settings';
 
 const messages = {
@@ -17,7 +17,7 @@ const messages = {
     'The default block caches of {count} TiKV take {share} % of the memory of {host}, whatever its size (machines like it: {machines}). Set `storage.block-cache.capacity` to at most {each} % of the memory each.',
   ),
   limits: tr(
-    'Each TiKV shares its machine with TiDB, and their default limits add up to at least {share} % of any memory. Give the memory in the plan file to get values that fit.',
+    'This TiKV shares its machine with TiDB, and their default limits add up to at least {share} % of any memory. Give the machine’s memory in the plan file to get values that fit.',
   ),
 };
 
@@ -59,15 +59,16 @@ export function defaultCacheViolations(cluster: Cluster, { tikv }: RuleContext):
   }));
 }
 
-/** Reports a cluster whose machines all run TiKV and TiDB with their default limits. */
+/** Reports the first machine that runs TiKV and TiDB with their default limits. */
 export function defaultLimitViolations(cluster: Cluster, { tikv, byHost, plan }: RuleContext): Violation[] {
   const runsBoth = ({ host }: Instance) =>
     (['tidb', 'tikv'] as const).every(
       (role) => unlimited(cluster, byHost.get(host?.value ?? '') ?? [], role).length > 0,
     );
-  if (!tikv.every(runsBoth) || isTrialCluster(cluster, plan)) return [];
-  const share = Math.round(100 * (defaultLimitShares.tikv + defaultLimitShares.others));
+  if (isTrialCluster(cluster, plan)) return [];
+  const share = Math.round(100 * (defaultLimitShares.tikv + defaultLimitShares.tidb));
   return tikv
+    .filter(runsBoth)
     .slice(0, 1)
     .map(({ head }) => ({ at: head, severity: 'information', template: messages.limits, args: { share } }));
 }

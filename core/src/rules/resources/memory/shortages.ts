@@ -17,8 +17,9 @@ import {
   worstExcessFirst,
 } from '../../../model/sizing/memory/machines';
 import { blobCacheKey, inMemoryKey } from '../../../model/sizing/memory/settings';
+import { cacheKey, limitKeys, usageLimitKey } from '../../../model/sizing/memory/size-keys';
 import { scalarSetting } from '../../settings';
-import { cacheKey, limitKeys, minServerMemoryBytes, usageLimitKey } from './settings';
+import { minServerMemoryBytes } from './settings';
 
 /**
  * What does not fit:
@@ -26,7 +27,8 @@ import { cacheKey, limitKeys, minServerMemoryBytes, usageLimitKey } from './sett
  * - `caches`: the caches together exceed the machine's memory.
  * - `processes`: whole processes exceed the available memory.
  */
-type Topic = 'cache-in-limit' | 'caches' | 'processes';
+const topics = ['cache-in-limit', 'caches', 'processes'] as const;
+type Topic = (typeof topics)[number];
 
 export interface MemoryShortage extends BudgetExcess {
   readonly topic: Topic;
@@ -40,7 +42,12 @@ export interface MemoryShortage extends BudgetExcess {
 export function memoryShortages(cluster: Cluster, plan: Plan | undefined, topic: Topic) {
   const isAnyMemoryKnown = cluster.instances.some(({ resources }) => resources.memoryBytes !== undefined);
   const shortages = (isAnyMemoryKnown ? idleMemoryBudgets(cluster, plan) : [])
-    .flatMap((budget) => budget.excesses.map((excess) => shortageOf(cluster, budget, excess)))
+    .flatMap((budget) => {
+      const all = budget.excesses.map((excess) => shortageOf(cluster, budget, excess));
+      // The advice ends all shortages of a machine, so only those of its most specific topic are reported.
+      const first = topics.find((one) => all.some((shortage) => shortage.topic === one));
+      return first === topic ? all : [];
+    })
     .filter((one) => one.topic === topic && !(topic === 'processes' && isReportedElsewhere(cluster, one)));
   return [...groupBy(shortages.sort(worstExcessFirst), ({ settingAt }) => settingAt).values()];
 }

@@ -2,43 +2,30 @@
 
 import { groupBy } from '../../../base/collections/maps';
 import type { Edit } from '../../../base/findings/finding';
-import { insertKey, replaceScalar, setPath } from '../../../base/text/edit/edit';
+import { appendYaml, insertKey, replaceScalar, setPath } from '../../../base/text/edit/edit';
 import { setTomlValue } from '../../../base/text/edit/toml-edit';
 import { asMap, asScalar, find } from '../../../base/text/tree/walk';
-import { gib, mib } from '../../../base/units/factors';
 import { setAllShared } from '../../../edits/set-shared';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
 import { sharedConfig } from '../../../input/config/component-maps';
 import { findPath } from '../../../input/formats/keys';
 import { tomlSourceScalarOf } from '../../../input/formats/operator/config/config';
+import { type NewSize, processLimitKey, textOf } from '../../../model/sizing/memory/size-keys';
 import { isTiUP } from '../../settings';
-
-/** A new size for a setting. `key` is a key of the instance's configuration, or `processLimitKey`. */
-export interface NewSize {
-  readonly instance: Instance;
-  readonly key: string;
-  readonly bytes: number;
-  /** The value to write, for a setting that is no size. */
-  readonly count?: number;
-}
-
-/** The pseudo-key for TiUP's `resource_control.memory_limit`, which is not in the configuration. */
-export const processLimitKey = 'memory_limit';
 
 type Sizes = readonly [NewSize, ...NewSize[]];
 
 /**
- * Returns the edits that write the sizes. A size goes into `server_configs` if all instances that inherit the setting
- * need the same value. Otherwise it goes into each instance.
+ * Returns the edits that write the sizes. If all instances that inherit a setting get a size, the most common one goes
+ * into `server_configs`. The others go into their instances.
  */
 export function writeSizes(cluster: Cluster, sizes: readonly NewSize[]): Edit[] {
   const root = asMap(cluster.root);
   const inherited = sizes.filter(({ instance, key }) => key !== processLimitKey && !ownValue(instance, key));
+  const canShare = isTiUP(cluster) && root?.block.path === cluster.path;
   const sharedGroups = [
     ...groupBy(inherited, ({ instance, key }) => `${instance.role} ${key}`).values(),
-  ].filter(
-    (group) => isTiUP(cluster) && root?.block.path === cluster.path && isSameForAllInheritors(cluster, group),
-  );
+  ].flatMap((group) => (canShare && coversAllInheritors(cluster, group) ? [mostCommon(group)] : []));
   const sharedSizes = new Set(sharedGroups.flat());
   const edits: Edit[] = [];
   const newSharedValues: Record<string, Record<string, string | number>> = {};
@@ -55,11 +42,19 @@ export function writeSizes(cluster: Cluster, sizes: readonly NewSize[]): Edit[] 
   return root === undefined ? edits : [...edits, ...setAllShared(root, newSharedValues)];
 }
 
-/** Returns true if all instances that inherit a key get the same new size. `sizes` are for one role and one key. */
-function isSameForAllInheritors({ instances }: Cluster, sizes: Sizes): boolean {
+/** Returns true if all instances that inherit a key get a new size. `sizes` are for one role and one key. */
+function coversAllInheritors({ instances }: Cluster, sizes: Sizes): boolean {
   const [first] = sizes;
-  const inheritors = instances.filter((one) => one.role === first.instance.role && !ownValue(one, first.key));
-  return inheritors.length === sizes.length && sizes.every((size) => textOf(size) === textOf(first));
+  return (
+    instances.filter((one) => one.role === first.instance.role && !ownValue(one, first.key)).length ===
+    sizes.length
+  );
+}
+
+function mostCommon(sizes: Sizes): Sizes {
+  return [...groupBy(sizes, textOf).values()].reduce((most, alike) =>
+    alike.length > most.length ? alike : most,
+  );
 }
 
 /** Returns the instance's map in which the key belongs. */
@@ -87,9 +82,12 @@ function writeToInstance(cluster: Cluster, sizes: Sizes): readonly Edit[] {
   );
   if (map === undefined) {
     const instanceMap = isTiUP(cluster) ? asMap(instance.node) : undefined;
-    return instanceMap
-      ? setPath(instanceMap, [key === processLimitKey ? 'resource_control' : 'config'], values)
-      : [];
+    if (instanceMap === undefined) return [];
+    const section = key === processLimitKey ? 'resource_control' : 'config';
+    // A limit fits on one line.
+    return key === processLimitKey && find(instanceMap, section) === undefined
+      ? appendYaml(instanceMap, [[`${section}: { ${key}: ${values[key]} }`]])
+      : setPath(instanceMap, [section], values);
   }
   const embeddedToml = tomlSourceScalarOf(map);
   return Object.entries(values).flatMap(([path, value]) => {
@@ -98,18 +96,4 @@ function writeToInstance(cluster: Cluster, sizes: Sizes): readonly Edit[] {
     // Write a dotted key for TiUP, but nested maps in a manifest, where a dot does not separate sections.
     return isTiUP(cluster) ? insertKey(map, path, value) : setPath(map, path.split('.'), value);
   });
-}
-
-/**
- * Rounds a size down, and formats it for the program that reads it: `16G` for systemd, `16GiB` for TiKV, and bytes
- * for the other components.
- */
-export function textOf({ instance, key, bytes, count }: NewSize): string | number {
-  if (count !== undefined) return count;
-  const step = bytes >= 8 * gib ? gib : 64 * mib;
-  // One byte is added so that a floating-point error does not cost a whole step.
-  const roundedBytes = Math.floor((bytes + 1) / step) * step;
-  const [amount, unit] = roundedBytes % gib === 0 ? [roundedBytes / gib, 'G'] : [roundedBytes / mib, 'M'];
-  if (key === processLimitKey) return `${amount}${unit}`;
-  return instance.role === 'tikv' ? `${amount}${unit}iB` : roundedBytes;
 }
