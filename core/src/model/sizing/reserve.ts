@@ -1,6 +1,7 @@
 /** Reads `storage.reserve-space`: the free space below which TiKV refuses writes. */
 
 import { remembered } from '../../base/collections/remembered';
+import { atLeast } from '../../base/facts/versions';
 import { asScalar } from '../../base/text/tree/walk';
 import { parseReadableSize } from '../../base/units/bytes';
 import type { Values } from '../../engines/formula/sheet';
@@ -20,6 +21,14 @@ export const reserveSettingOf = remembered((cluster: Cluster): number => {
   );
   return stated.length === 0 ? defaultReserveBytes : Math.max(...stated);
 });
+
+/** Older versions write until the disk is full, and then stop. */
+export const firstRefusingVersion = 'v5.2.0';
+
+/** Returns true if TiKV refuses writes before its disk is full. */
+export const keepsReserve = remembered(
+  (cluster: Cluster) => reserveSettingOf(cluster) > 0 && atLeast(cluster.version.value, firstRefusingVersion),
+);
 
 /** The share of the reserve that TiKV keeps as its placeholder file. */
 export const placeholderShareOfReserve = 0.2;
@@ -44,7 +53,7 @@ export function placeholderBytesOn(cluster: Cluster, diskBytes: number): number 
  */
 export function raisedReserveShare(cluster: Cluster, diskBytes: number | undefined): number | undefined {
   const bytes = reserveSettingOf(cluster);
-  if (!diskBytes || bytes <= minReserveShare * diskBytes) return undefined;
+  if (!diskBytes || !keepsReserve(cluster) || bytes <= minReserveShare * diskBytes) return undefined;
   return Math.min(0.8, bytes / diskBytes);
 }
 

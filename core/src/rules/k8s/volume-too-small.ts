@@ -1,3 +1,4 @@
+import { atLeast } from '../../base/facts/versions';
 import { tr } from '../../base/messages/message';
 import { asScalar, find, mapAt } from '../../base/text/tree/walk';
 import { parseReadableSize } from '../../base/units/bytes';
@@ -6,9 +7,19 @@ import type { PodSet } from '../../input/cluster/pod-set';
 import { findPath } from '../../input/formats/keys';
 import { isLocalClass } from '../../input/formats/operator/volume-kind';
 import { configKey } from '../../input/schemas/config/catalogue';
+import { firstRefusingVersion } from '../../model/sizing/reserve';
 import { choiceFix } from '../messages';
 import type { Rule } from '../rule';
 import { podSetsOf, podSetting } from './pod-sets';
+
+const messages = {
+  refuses: tr(
+    'TiKV keeps {reserved} free, and this volume has {text}: it refuses to write from the start. Did you mean another unit?',
+  ),
+  goesDown: tr(
+    'This volume has only {text}, and this version of TiKV goes down when its disk is full. Did you mean another unit?',
+  ),
+};
 
 export const volumeTooSmall: Rule = {
   code: 'k8s/volume-too-small',
@@ -28,9 +39,7 @@ export const volumeTooSmall: Rule = {
       const meant = text.replace(/M(i?)/, 'G$1');
       yield {
         at: disk.at,
-        template: tr(
-          'TiKV keeps {reserved} free, and this volume has {text}: it refuses to write from the start. Did you mean another unit?',
-        ),
+        template: atLeast(cluster.version.value, firstRefusingVersion) ? messages.refuses : messages.goesDown,
         args: { reserved, text },
         fixes:
           meant === text

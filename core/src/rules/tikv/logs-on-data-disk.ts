@@ -1,5 +1,6 @@
 /** Reports a TiKV whose logs are on its data disk and are never deleted. */
 
+import { atLeast } from '../../base/facts/versions';
 import { tr, trAs } from '../../base/messages/message';
 import { asScalar } from '../../base/text/tree/walk';
 import { cleanDir } from '../../input/formats/tiup/dirs';
@@ -12,6 +13,13 @@ import { cachedInstanceCheck, instancesOf, writtenScalarAt } from '../tiup/insta
 
 const logLimitKeys = ['log.file.max-backups', 'log.file.max-days'];
 
+/** An older TiKV has neither key, and keeps all its logs. */
+const logLimitsSince = 'v5.4.0';
+
+const withoutLimits = tr(
+  'The logs of {store} are on {disk} like its data, and grow without a limit. Move them to another disk, or delete the old ones regularly.',
+);
+
 export const logsOnDataDisk: Rule = {
   code: 'tikv/logs-on-data-disk',
   severity: 'hint',
@@ -21,7 +29,9 @@ export const logsOnDataDisk: Rule = {
     if (logLimitKeys.some((key) => isLimited(cluster, context, key))) return;
     // Machines are usually alike, so report only the first TiKV that has this problem.
     for (const violation of checkInstances(instancesOf(cluster, context))) {
-      yield violation;
+      yield atLeast(cluster.version.value, logLimitsSince)
+        ? violation
+        : { ...violation, template: withoutLimits };
       return;
     }
   },

@@ -36,8 +36,10 @@ export const numaNode: Rule = {
 
 /** Returns the violations of one machine. They are cached while its instances are unchanged. */
 const checkMachine = rememberedOver((instances: readonly Instance[]): readonly Violation[] => {
-  const bindings = instances.flatMap(bindingOf);
-  const crowding = crowdedNodeViolation(bindings);
+  const bindingsOf = (...roles: string[]) =>
+    instances.filter(({ role }) => roles.includes(role)).flatMap(bindingOf);
+  const bindings = bindingsOf('tikv');
+  const crowding = crowdedNodeViolation(bindings, bindingsOf('tidb', 'tiflash'));
   return [...missingNodeViolations(bindings), ...(crowding === undefined ? [] : [crowding])];
 });
 
@@ -48,9 +50,9 @@ interface NumaBinding {
   readonly nodes: readonly number[];
 }
 
-/** Returns a TiKV's NUMA binding as a list of one item, or an empty list. */
+/** Returns an instance's NUMA binding as a list of one item, or an empty list. */
 function bindingOf(store: Instance): readonly NumaBinding[] {
-  const at = store.role === 'tikv' ? writtenScalarAt(asMap(store.node), 'numa_node') : undefined;
+  const at = writtenScalarAt(asMap(store.node), 'numa_node');
   const nodes = at === undefined ? [] : parseNumaNodes(at.text.trim());
   return at === undefined || nodes.length === 0 ? noBindings : [{ store, at, nodes }];
 }
@@ -86,21 +88,25 @@ function* missingNodeViolations(bindings: readonly NumaBinding[]): Iterable<Viol
 }
 
 /**
- * Reports the fullest NUMA node if it has at least two stores more than the emptiest. Skips a machine if one of its
- * stores is bound to several NUMA nodes, or if the plan gives it only one NUMA node.
+ * Reports the fullest NUMA node if it has at least two stores more than the emptiest has stores and `neighbours`.
+ * Skips a machine if one of its stores is bound to several NUMA nodes, or if the plan gives it only one NUMA node.
  */
-function crowdedNodeViolation(bindings: readonly NumaBinding[]): Violation | undefined {
+function crowdedNodeViolation(
+  bindings: readonly NumaBinding[],
+  neighbours: readonly NumaBinding[],
+): Violation | undefined {
   const [first] = bindings;
   if (first === undefined || bindings.length < 2 || bindings.some(({ nodes }) => nodes.length > 1))
     return undefined;
   const byNode = groupBy(bindings, ({ nodes }) => nodes[0] ?? 0);
   const numaNodeCount = first.store.resources.numaNodes?.value;
-  const storeCounts = [...byNode.values()].map(({ length }) => length);
-  // If some NUMA node has no store, the minimum is 0. Unless the plan says otherwise, a machine has two NUMA nodes.
-  const minStoreCount = byNode.size < (numaNodeCount ?? 2) ? 0 : Math.min(...storeCounts);
+  const boundNodes = [...bindings, ...neighbours].flatMap(({ nodes }) => nodes);
+  const counts = [...groupBy(boundNodes, (node) => node).values()].map(({ length }) => length);
+  // If nothing is bound to some NUMA node, the minimum is 0. Unless the plan says otherwise, a machine has two.
+  const minCount = counts.length < (numaNodeCount ?? 2) ? 0 : Math.min(...counts);
   const [fullestNode, fullestBindings] = [...byNode].reduce((a, b) => (b[1].length > a[1].length ? b : a));
   const [lastBinding, ...others] = [...fullestBindings].reverse();
-  if (numaNodeCount === 1 || lastBinding === undefined || fullestBindings.length - minStoreCount < 2)
+  if (numaNodeCount === 1 || lastBinding === undefined || fullestBindings.length - minCount < 2)
     return undefined;
   return {
     at: lastBinding.at,
@@ -118,7 +124,7 @@ function crowdedNodeViolation(bindings: readonly NumaBinding[]): Violation | und
 
 const messages = {
   crowded: tr(
-    '{count} of {all} TiKV on {host} are bound to NUMA node {node}: they compete for it while the other nodes are idle. Spread them.',
+    '{count} of {all} TiKV on {host} are bound to NUMA node {node}: they compete for it while another node has less to do. Spread them.',
   ),
   missing: tr(
     '{host} has {count} NUMA nodes in the plan file, counted from 0: there is no node {node}, and TiKV does not start.',

@@ -74,7 +74,9 @@ const tikvCountOn = ({ instances }: SingleBudget) => instances.filter(({ role })
 export function holdsHeadlines(cluster: Description): Message[] {
   const { data, qps, assumed } = assumedHeadroomOf(cluster);
   const exhausted = [data, qps].find((limit) => limit?.most.mid === 0);
-  if (exhausted) return [reserveShortageOf(cluster)?.headline ?? exhaustedText(exhausted)];
+  const reserve = (data ?? exhausted) && reserveShortageOf(cluster);
+  if (reserve) return [reserve.headline];
+  if (exhausted) return [exhaustedText(exhausted)];
   if (data === null && qps === null) return [message(holds.unknown)];
   const args = { bytes: data ? printMostData(cluster) : '', range: qps ? printMostQps(qps) : '' };
   const assumes = (resource: string) => assumed.some(({ path }) => path[2] === resource);

@@ -1,4 +1,4 @@
-/** Reports the kinds and fields that older releases of TiDB Operator v2 do not have. */
+/** Reports the kinds and fields that older releases of TiDB Operator do not have. */
 
 import { groupBy } from '../../../base/collections/maps';
 import type { Finding } from '../../../base/findings/finding';

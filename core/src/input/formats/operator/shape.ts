@@ -7,6 +7,7 @@ import { lineBreakOf } from '../../../base/text/edit/edit';
 import type { MapNode, Pair, Place } from '../../../base/text/tree/node';
 import { asMap, asScalar, entries, find } from '../../../base/text/tree/walk';
 import { lineStart, offsetAfterLine } from '../../../base/text/yaml/lexical';
+import { fieldSince } from '../../schemas/operator/field-releases';
 import { schemaOf } from '../../schemas/operator/schema';
 import { components } from '../../schemas/operator/tidb-cluster';
 import { checkApiVersion } from './api-version';
@@ -15,6 +16,7 @@ import { checkDropped, configsByProgram } from './config/dropped';
 import { checkConfig } from './config/syntax';
 import { decodeReplicas, jsonType } from './decode';
 import * as messages from './messages';
+import { checkReleases } from './needs-release';
 import { manifestError } from './problem';
 import { checkSchema } from './schema/check';
 import { itemsOf } from './validate/component';
@@ -48,17 +50,21 @@ export function checkTidbCluster(root: MapNode): Finding[] {
     findings.push(...schemaErrors.filter((finding) => !isReportedElsewhere(finding)));
   }
   if (spec !== undefined) findings.push(...checkComponents(spec));
+  // No stable release has these fields yet, so they deserve more than a note.
+  for (const finding of checkReleases('TidbCluster', root))
+    findings.push({ ...finding, severity: 'warning' });
   return findings;
 }
 
 /**
  * Returns true for the schema errors that this module replaces with clearer findings: a missing `spec`, a component
- * beside `spec`, or faulty `replicas`. `upstreamPath` is the field's path as the API server names it.
+ * beside `spec`, a newer field, or faulty `replicas`. `upstreamPath` is the field's path as the API server names it.
  */
 function isReportedElsewhere({ code, upstreamPath }: Finding): boolean {
   if (upstreamPath === undefined) return false;
   if (code === 'operator/required' && upstreamPath === 'spec') return true;
   if (code === 'operator/unknown-field' && componentsByKey.has(upstreamPath)) return true;
+  if (fieldSince('TidbCluster', upstreamPath.replace(/^spec\./, '')) !== undefined) return true;
   return /^spec\.(?:pdms\[\d+\]|\w+)\.replicas$/.test(upstreamPath);
 }
 

@@ -1,5 +1,5 @@
 /**
- * Lists the kinds and fields that TiDB Operator added after v2.0. A group kind, such as `TiKVGroup`, has the fields of
+ * Lists the kinds and fields that TiDB Operator added after v1.6 or v2.0. A group kind, such as `TiKVGroup`, has the fields of
  * its instance kind, `TiKV`, under `template.spec`. The paths here omit that prefix, so one entry covers both kinds.
  * Source: the differences between the CRDs of v2.0.1, v2.1.0-beta.6 and main.
  */
@@ -13,10 +13,12 @@ interface FieldRelease {
 }
 
 const fieldReleases: readonly FieldRelease[] = [
+  // The alphas of v1.7 have these fields, and v1.6 does not. Source: pingcap/tidb-operator, pull request 6237.
+  { kinds: /^TidbCluster$/, fields: /^(?:tidb|tiproxy)\.serverLabels$/, since: 'v1.7' },
   { kinds: /^(?:ResourceManager|Router|TiKVWorker)$/, fields: /^$/, since: 'v2.1' },
   { kinds: /^(?:DM|DMWorker|PlacementPolicy)$/, fields: /^$/, since: 'v2.2' },
   { kinds: /^Cluster$/, fields: /^(?:customizedPDServiceName|dns|security\.tls)$/, since: 'v2.1' },
-  { kinds: /./, fields: /^minReadySeconds$/, since: 'v2.1' },
+  { kinds: /^(?!TidbCluster$)/, fields: /^minReadySeconds$/, since: 'v2.1' },
   { kinds: /^(?:TiDB|TiProxy)$/, fields: /^maxSurge$/, since: 'v2.1' },
   { kinds: /^(?:PD|Schedul\w+|TSO|TiCDC|TiFlash|TiKV)$/, fields: /^security$/, since: 'v2.1' },
   { kinds: /^TiCDC$/, fields: /^syncer$/, since: 'v2.1' },
@@ -35,7 +37,7 @@ const fieldReleases: readonly FieldRelease[] = [
 
 /**
  * Returns the release that introduced the field at `path`. With an empty path, returns the release that introduced
- * the kind. Returns undefined if v2.0 has it.
+ * the kind. Returns undefined if v1.6 or v2.0 has it.
  */
 export function fieldSince(kind: string, path: string): string | undefined {
   const instanceKind = kind.replace(/Group$/, '');

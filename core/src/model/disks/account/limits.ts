@@ -1,7 +1,6 @@
 /** Gives the fills at which a disk is too full: for PD to place replicas on it, and for TiKV to accept writes. */
 
 import { remembered } from '../../../base/collections/remembered';
-import { atLeast } from '../../../base/facts/versions';
 import { defaultConfig } from '../../../engines/placement/model/config';
 import { isLowSpace } from '../../../engines/placement/store/state';
 import type { Cluster } from '../../../input/cluster/cluster';
@@ -10,16 +9,13 @@ import { instancesOf } from '../../sizing/components';
 import type { Demand } from '../../sizing/demand';
 import { diskBytesReader } from '../../sizing/disk-parts';
 import {
+  keepsReserve,
   minReserveShare,
   placeholderShareOfReserve,
   raisedReserveShare,
   reserveBytesOn,
-  reserveSettingOf,
 } from '../../sizing/reserve';
 import type { Subject } from '../../sizing/subject';
-
-/** Older versions write until the disk is full, and then stop. */
-const firstRefusingVersion = 'v5.2.0';
 
 /** Each limit is a used fraction of the disk. A limit that does not apply is infinite. */
 export interface DiskLimits {
@@ -55,10 +51,6 @@ export function diskLimitsOf(
   const reserve = sizeBytes > 0 ? reserveBytes / sizeBytes : minReserveShare;
   return { lowSpace, refusing: 1 - reserve, refusingAll: 1 - reserve / 2, reserveBytes };
 }
-
-const keepsReserve = remembered(
-  (cluster: Cluster) => reserveSettingOf(cluster) > 0 && atLeast(cluster.version.value, firstRefusingVersion),
-);
 
 /** Returns true if TiKV has no guard against a full disk, so that it goes down instead of refusing writes. */
 export function goesDownWhenFull({ demand }: Description): boolean {
