@@ -56,6 +56,8 @@ export interface Value {
   readonly isStrong?: boolean;
   /** True for a note that the first screen always shows. */
   readonly isEssential?: boolean;
+  /** True for an essential note that is left to `--all` if the main table would not fit otherwise. */
+  readonly yieldsToTable?: boolean;
   /** True if the text only qualifies the answer. The report may fold such a text away. */
   readonly isCaveat?: boolean;
   /** The file and the line, starting at 0, that the report links the text to. */

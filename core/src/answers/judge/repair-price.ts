@@ -26,13 +26,13 @@ import { lacksRoom, repairStop } from './repair-problem';
 
 const messages = {
   two: tr(
-    'If {lost} stays down, PD also rebuilds outside {place}: some Regions get two replicas in one {level}, and the full disks go on filling. Replace it in {place}, not in another {level}.',
+    'If {lost} stays down, the repair fills the other disks in {place}, and some Regions get two replicas in one {level}. Replace it in {place}, not in another {level}.',
   ),
   more: tr(
-    'If {lost} stays down, PD also rebuilds outside {place}: some Regions get more replicas in one {level}, and the full disks go on filling. Replace it in {place}, not in another {level}.',
+    'If {lost} stays down, the repair fills the other disks in {place}, and some Regions get more replicas in one {level}. Replace it in {place}, not in another {level}.',
   ),
   elsewhere: tr(
-    'If {lost} stays down, the repair fills the disks in {place}, and PD rebuilds the rest elsewhere: some Regions get more replicas in one {level}, and the full disks go on filling.',
+    'If {lost} stays down, the repair fills the disks in {place}, and PD rebuilds the rest elsewhere: some Regions get more replicas in one {level}.',
   ),
   twoForLackOfStores: tr(
     'If {lost} does not come back, PD rebuilds its replicas in other {level}s: Regions get two replicas in one {level}.',

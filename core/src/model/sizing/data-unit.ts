@@ -83,6 +83,8 @@ export function isRough({ low, high }: Interval): boolean {
 export function dataRange(most: Interval, unit: DataUnit): Message {
   const { kind, factor, fixedBytes = 0, family } = unit;
   const shown = (bytes: number) => fixedBytes + bytes * factor;
+  // A range that begins at nothing is no guide, so the middle estimate stands for it.
+  if (most.low <= 0 && most.mid > 0) return message(roughly, { value: dataAmount(most.mid, unit, 2) });
   const bytes = isRough(most)
     ? printBytesRange({ low: shown(most.low), high: shown(most.high) }, family)
     : printMostBytes(shown(most.mid), family);
@@ -93,6 +95,8 @@ export function dataRange(most: Interval, unit: DataUnit): Message {
 export function statedAmount(demand: Demand): Message {
   return dataAmount(demand.subject.workload.given.get('data')?.value.mid ?? 0, dataUnitOf(demand));
 }
+
+const roughly = tr('about {value}');
 
 const scaledSize = tr(
   'The given {stated} on disk count as three replicas, so {replicas} replicas take {scaled}. To enter this cluster’s own used space, multiply it by 3/{replicas}, or give that of one store as observed.storeUsed.',

@@ -77,7 +77,9 @@ export function withFigureDays(subject: readonly string[], days: FigureDays, lan
 
 /** Returns the note with the stated and the expected amounts, if they differ. */
 export function expectedNotes({ expected }: { readonly expected?: Expected }): Value[] {
-  return [expected?.sentence, expected?.advice].flatMap((text) => (text ? { text, isEssential: true } : []));
+  return [expected?.sentence, expected?.advice].flatMap((text) =>
+    text ? { text, isEssential: true, yieldsToTable: true } : [],
+  );
 }
 
 /** What the result of every command has. `errors` counts the errors in the files, and `now` describes a current outage. */
@@ -178,7 +180,7 @@ export function repairPriceNotes(result: {
   readonly unaskedRepair?: string;
 }): Value[] {
   return [result.repairPrice, result.unaskedRepair].flatMap((text) =>
-    text ? { text, isEssential: true } : [],
+    text ? { text, isEssential: true, yieldsToTable: true } : [],
   );
 }
 

@@ -72,7 +72,7 @@ export function surviveSummary(result: SurviveResult, options: SummaryOptions): 
   const hasExamples = rows.some((row) => row[3] !== '');
   // `result.now` is set if some data is offline already.
   const headings = [
-    result.now ? messages.failsToo : messages.fails,
+    result.now || safety?.down.length ? messages.failsToo : messages.fails,
     messages.service,
     messages.repair,
     messages.example,

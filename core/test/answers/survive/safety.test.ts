@@ -43,6 +43,16 @@ describe('survive: is it safe now?', () => {
     });
   }
 
+  for (const [down, serves] of [
+    [['host=h13'], true],
+    [['zone=z1'], true],
+    [['host=h13', 'host=h23'], false],
+  ] as const)
+    it(`${serves ? 'says' : 'does not say'} that service goes on without ${down.join(' and ')}`, () => {
+      const { safety } = resultOf(survive(threeZones(placed), { language, down, top: 1 }));
+      assert.deepEqual([safety?.answer, safety?.sentence.includes('Service goes on')], ['unsafe', serves]);
+    });
+
   it('answers for data under a policy too', () => {
     const text = 'CREATE PLACEMENT POLICY near CONSTRAINTS="{+zone=z1: 2, +zone=z2: 1}";';
     const files = [...threeZones(placed), { path: 'policies.sql', text }];

@@ -74,7 +74,8 @@ function timedLines(tMs: number, speaker: string, text: string, { style, languag
 /** Returns the table at `tMs`, with its legend. If the stores' names do not fit, the columns get numbers. */
 export function regionTableLines(result: SimulateResult, tMs: number, print: Print): string[] {
   const { style, language } = print;
-  const table = regionTable(result, tMs, language);
+  const whole = regionTable(result, tMs, language);
+  const table = { ...whole, rows: whole.rows.filter(({ isEarly }) => !isEarly) };
   const stores = table.groups.flatMap((group) => group.stores);
   const named = gridLines(
     table,

@@ -66,7 +66,8 @@ function allBlocks(summary: Summary, print: PrintOptions): Block[] {
 }
 
 /** Fits a summary into one screen. A step's commands are shown all or none, because half of a procedure may do harm. */
-function oneScreenBlocks(summary: Summary, print: PrintOptions): Block[] {
+function oneScreenBlocks(whole: Summary, print: PrintOptions): Block[] {
+  const summary = withRoomForOrders(whole, print);
   const head = headWithReason(summary, print);
   // Reserve the last line for the footer, which says what is left out.
   const freeLines = screen.lines - 1 - heightOf(head);
@@ -110,17 +111,20 @@ function heightOf(blocks: readonly Block[]): number {
   return blocks.reduce((sum, { length }) => sum + (length && length + 1), 0);
 }
 
-/** Leaves out the key figures, the table and the notes of the choices, in that order, until the dated orders fit. */
+/** Leaves out the key figures, some notes, the table and the notes of the choices, in that order, until the orders fit. */
 function withRoomForOrders(summary: Summary, print: PrintOptions): Summary {
   const { orders, choices } = summary;
   if (orders === undefined) return summary;
   const { comparison: _, ...withoutFigures } = { ...summary, figures: [] };
   const options = choices?.options.map((option) => ({ ...option, note: '' })) ?? [];
   const { table: __, ...withoutTable } = withoutFigures;
-  const otherLines = Math.max(1, essentialLineCount(summary)) + 2 + (summary.next.length > 0 ? 2 : 0);
-  const fits = (one: Summary) => heightOf(headBlocks(one, print, false)) + otherLines <= screen.lines;
+  const notes = summary.notes.map((note) => (note.yieldsToTable ? { ...note, isEssential: false } : note));
+  const otherLines = 2 + (summary.next.length > 0 ? 2 : 0);
+  const fits = (one: Summary) =>
+    heightOf(headBlocks(one, print, false)) + Math.max(1, essentialLineCount(one)) + otherLines <=
+    screen.lines;
   return (
-    [summary, withoutFigures, withoutTable].find(fits) ?? {
+    [summary, withoutFigures, { ...withoutFigures, notes }, withoutTable].find(fits) ?? {
       ...withoutTable,
       choices: choices && { ...choices, options },
     }
@@ -128,8 +132,7 @@ function withRoomForOrders(summary: Summary, print: PrintOptions): Summary {
 }
 
 /** Returns the head with the first reason, if that fits. The key figures give way to it if necessary. */
-function headWithReason(whole: Summary, print: PrintOptions): Block[] {
-  const summary = withRoomForOrders(whole, print);
+function headWithReason(summary: Summary, print: PrintOptions): Block[] {
   const head = headBlocks(summary, print, false);
   const [first] = summary.reasons ?? [];
   if (first === undefined) return head;

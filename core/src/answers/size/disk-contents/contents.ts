@@ -6,7 +6,7 @@ import { enlargingSettingsOf } from '../../../model/budgets/disk/enlarging-setti
 import { shownDiskOf } from '../../../model/budgets/disk/shown-disk';
 import type { Description } from '../../../model/description/describe';
 import type { DiskContents } from '../../../model/results/size/disk-contents';
-import type { Order } from '../order';
+import { firstReasonOf, type Order } from '../order';
 import { gcStep, otherFilesStep } from './steps';
 import { exceedsTikvDisk, withoutOtherFiles } from './without-other-files';
 
@@ -67,7 +67,20 @@ export function diskContentsIfShort(
 ): Unrendered<DiskContents> | undefined {
   const isShort = orders.some(isOrderForSpace) || exceedsTikvDisk(cluster, horizon);
   const isGuessNamed = orders.some(({ short }) => short?.guess?.load === 'other-files');
-  return isShort ? diskContentsOf(cluster, horizon, undefined, isGuessNamed) : undefined;
+  if (!isShort) return undefined;
+  const contents = diskContentsOf(cluster, horizon, undefined, isGuessNamed);
+  const { unseen: _, ...withoutChecks } = contents;
+  return isSpaceShortFirst(orders) ? contents : withoutChecks;
+}
+
+/** Returns false if the first order has another reason than TiKV's disk space. Freeing space does not delay that order. */
+function isSpaceShortFirst(orders: readonly Order[]): boolean {
+  const firstDay = Math.max(0, Math.min(...orders.flatMap(({ short }) => short?.daysToOrder ?? [])));
+  const due = orders.filter(({ short }) => short !== null && short.daysToOrder <= firstDay);
+  return (
+    due.length === 0 ||
+    due.some((order) => order.component === 'tikv' && firstReasonOf(order) === 'disk-space')
+  );
 }
 
 export function isOrderForSpace({ component, short, because }: Order): boolean {

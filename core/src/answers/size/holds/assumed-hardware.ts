@@ -16,6 +16,7 @@ import { type Description, describeCluster } from '../../../model/description/de
 import { instancesOf, machineOf } from '../../../model/sizing/components';
 import { assumedCores, corePools, numaPartOf } from '../../../model/sizing/core-pools';
 import { diskBytesReader } from '../../../model/sizing/disk-parts';
+import { familiesOf } from '../../../model/sizing/families';
 import type { Subject } from '../../../model/sizing/subject';
 import { withPlanApplied } from '../../../workspace/plans';
 
@@ -104,6 +105,10 @@ export function withAssumed(
 ): Description {
   const { cluster, plan: stated } = described.source;
   if (stated !== undefined && values.length === 0 && tables === undefined) return described;
+  // The plan's disks decide the unit in which sizes are printed, and an assumed disk must not change that unit.
+  const isBinary = familiesOf(cluster, stated).disk === 'binary';
+  const written = ({ path, value }: AssumedValue) =>
+    path[2] === 'disk' && isBinary ? `${(Number.parseFloat(String(value)) * 1e12) / 2 ** 30} GiB` : value;
   const sectionOf = (section: AssumedValue['path'][0]) => {
     const byName = groupBy(
       values.filter(({ path }) => path[0] === section),
@@ -112,7 +117,7 @@ export function withAssumed(
     return Object.fromEntries(
       [...byName].map(([name, own]) => [
         name,
-        Object.fromEntries(own.map(({ path, value }) => [path[2], value])),
+        Object.fromEntries(own.map((one) => [one.path[2], written(one)])),
       ]),
     );
   };

@@ -4,6 +4,7 @@
  */
 
 import { fewest } from '../../../base/collections/fewest';
+import { isMachineLevel } from '../../../input/cluster/level-names';
 import type { RepairWay } from '../../../input/formats/plan/plan';
 import type { Component } from '../../results/resource';
 import { type Demand, knowsLoad } from '../../sizing/demand';
@@ -69,17 +70,29 @@ export function highestUseOf(
   const works = demand.works.filter((work) => work.resource === resource || work.resource === 'disk-space');
   // `scalable` counts only use that more nodes can lower. It ignores a machine that is full without any load, because
   // such a machine needs other settings.
-  const highestUse = (way?: RepairWay) =>
+  const highestUse = (way?: RepairWay, level?: string) =>
     closestToLimit(
       usages({ ...demand, works }, outlook, way).filter(
-        (usage) => usage.component === component && usage.resource === resource,
+        (usage) =>
+          usage.component === component &&
+          usage.resource === resource &&
+          (level === undefined || levelOfFailure(usage.failure) === level),
       ),
     )?.scalable ?? 0;
   const use = highestUse();
   // With `anywhere`, the judged use is a mean. PD fills its first targets up to their limit before it uses the others.
   const isMean =
     resource === 'disk-space' && failure !== undefined && repairWayOf(demand.subject) === 'anywhere';
-  return isMean && use < limit ? Math.max(use, Math.min(limit, highestUse('in-place'))) : use;
+  if (!isMean || use >= limit) return use;
+  // A lost store can fill its neighbour further than a lost zone fills any disk, but the figure is named after the zone.
+  const level = levelOfFailure(failure) ?? 'store';
+  const isWide = !['store', 'machine'].includes(level) && !isMachineLevel(level);
+  return Math.max(use, Math.min(limit, highestUse('in-place', isWide ? level : undefined)));
+}
+
+/** Returns the last key of a failed domain's path: `rack` for `zone=z1/rack=r1`. */
+export function levelOfFailure(failure = ''): string | undefined {
+  return /([^/=]+)=[^=]*$/.exec(failure)?.[1];
 }
 
 /** Returns true if the data or the queries grow, or if an event will change them. */

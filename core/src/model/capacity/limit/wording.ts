@@ -10,7 +10,7 @@ import { dateAfter, deadlineName } from '../../results/size/dates';
 import { componentNames, scopeName } from '../../sizing/components';
 import type { Demand } from '../../sizing/demand';
 import { repairWayOf } from '../losses/repair-way';
-import type { FirstReachedLimit } from './deciding';
+import { type FirstReachedLimit, levelOfFailure } from './deciding';
 
 const titles = {
   disk: tr('Fullest {name} disk'),
@@ -47,8 +47,7 @@ export function toDecidingLimit(
       resource: message(resourceNames[resource]),
     },
   );
-  // The last key of the failed domain's path: `rack` for `zone=z1/rack=r1`.
-  const level = /([^/=]+)=[^=]*$/.exec(failure ?? '')?.[1];
+  const level = levelOfFailure(failure);
   const afterFailureTemplate =
     level === undefined ? titles.afterFailure : level === 'machine' ? titles.afterMachine : titles.afterLoss;
   const title =

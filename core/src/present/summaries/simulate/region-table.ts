@@ -49,7 +49,7 @@ const fateWords: Readonly<Record<Fate, Template>> = {
   'lost-follower': tr('lose a follower'),
   unaffected: tr('are unaffected'),
 };
-const crowdedWords = tr('get {count} replicas in one {level}');
+const crowdedWords = tr('end with {count} replicas in one {level}');
 const allLost = tr('lose all replicas');
 
 const serviceWords: Readonly<Record<RegionState['service'] | 'plain', Template>> = {
@@ -85,6 +85,8 @@ export interface RegionTable {
     readonly fate: string;
     readonly cells: readonly (ReplicaMark | undefined)[];
     readonly up: Value;
+    /** True while the row's words describe a repair that has not reached its Region. */
+    readonly isEarly: boolean;
   }[];
   readonly caption: string;
 }
@@ -134,6 +136,7 @@ export function regionTable(result: SimulateResult, tMs: number, language: Langu
           : format(isLost ? allLost : fateWords[example.fate]),
       cells: columns.map(({ address }) => markOf(address, state, example)),
       up: { text: format(words, { up: stores.length, count: stores.length + down.length }), status },
+      isEarly: example.kind === 'crowded' && stores.every((store) => example.before.stores.includes(store)),
     };
   });
   const some =

@@ -172,7 +172,7 @@ describe('the price of a repair across zones', () => {
         [2, 2],
       ],
       'host',
-      /rebuilds outside z1: .* Replace it in z1/,
+      /fills the other disks in z1, .* Replace it in z1/,
     ],
     [
       [[1], [2, 2], [2, 2], [2, 2]],
