@@ -121,7 +121,8 @@ spec:
   it('lists sections, instances and labels as symbols', async () => {
     const uri = client.open(healthy);
     const symbols = await client.ask<DocumentSymbol[]>('textDocument/documentSymbol', uri);
-    assert.deepEqual(outline(symbols).slice(0, 14), [
+    assert.deepEqual(outline(symbols).slice(0, 15), [
+      '0 server_configs ',
       '5 pd_servers 3',
       '  6 10.1.1.1:2379 pd',
       '  7 10.1.2.1:2379 pd',

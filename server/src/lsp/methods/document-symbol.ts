@@ -1,9 +1,12 @@
 import type { DocumentSymbol, DocumentSymbolParams, SymbolInformation } from 'vscode-languageserver';
-import { absolute, type LineIndex, type Place, sanitizeLine } from '#core/base';
+import { absolute, asMap, find, type LineIndex, type Place, sanitizeLine } from '#core/base';
 import { type Cluster, type Instance, isIn, type Section } from '#core/input';
 import { enclosingRange, toRange } from '../convert';
 import { SymbolKind } from '../protocol-values';
 import type { Session } from '../session';
+
+/** The sections of a TiUP topology that hold settings instead of instances. */
+const settingSections = ['global', 'monitored', 'server_configs'];
 
 /** Answers `textDocument/documentSymbol` with a tree of sections (such as `tikv_servers`), instances and location labels. */
 export function documentSymbols(
@@ -13,8 +16,25 @@ export function documentSymbols(
   const document = session.documents.get(textDocument.uri);
   if (document === undefined) return [];
   const { clusters, lines } = session.documents.read(document);
-  const symbols = clusters.flatMap((cluster) => clusterSymbols(cluster, document.path, lines));
+  const symbols = clusters.flatMap((cluster) =>
+    [...settingSymbols(cluster, document.path, lines), ...clusterSymbols(cluster, document.path, lines)].sort(
+      (one, other) => one.range.start.line - other.range.start.line,
+    ),
+  );
   return session.client.hasHierarchicalSymbols ? symbols : flatten(symbols, textDocument.uri);
+}
+
+/** Returns a symbol for each section of settings in this file. */
+function settingSymbols({ root }: Cluster, path: string, lines: LineIndex): DocumentSymbol[] {
+  return settingSections.flatMap((name) => {
+    const pair = find(asMap(root), name);
+    if (pair === undefined || !isIn(pair.key, path)) return [];
+    return makeSymbol(
+      { name, detail: '', kind: SymbolKind.Module, selection: pair.key, extent: pair },
+      [],
+      lines,
+    );
+  });
 }
 
 /**
