@@ -2,7 +2,7 @@
 
 import { formatIn, type Language, render, type Template, tr, trAs } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
-import { daysBetween } from '../../base/units/day';
+import { addDays, daysBetween } from '../../base/units/day';
 import { printNumber } from '../../base/units/print';
 import { printDay } from '../../base/units/print-day';
 import type { Purchase } from '../../model/results/remedy';
@@ -72,7 +72,9 @@ function neededText(
   const start = daysLeft < 0 ? format(messages.since, { when }) : render(when, language);
   const end = until && format(messages.until, { when: printDay(until, neededBy ?? undefined) });
   if (event === undefined && !end) return daysToOrder < daysLeft || daysLeft < 0 ? start : '';
-  return [event ?? start, end || start].join(punctuation(language).comma);
+  // An event begins on the day after the last one on which the nodes are enough.
+  const firstDay = neededBy ? render(printDay(addDays(neededBy, 1)), language) : start;
+  return [event ?? start, end || firstDay].join(punctuation(language).comma);
 }
 
 /** Returns true if the table says more than a headline with the first order does. */

@@ -51,6 +51,7 @@ const messages = {
   horizon: tr('for the next {months} months'),
   profile: tr('profile {profile}'),
   memoryFirst: tr('Add memory, lower the caches, or move a process.'),
+  stateDisks: tr('Give the size of the disks to see how long they last.'),
   stateWorkload: tr('Give the data, the peak QPS and the growth to see how many machines are needed.'),
   role: tr('Role'),
   nodes: tr('The nodes and their limits'),
@@ -355,6 +356,10 @@ function nextSteps(
   if (memory?.status === 'failed' && !needs.some(({ short, because }) => short && because === 'memory'))
     return [{ title: format(messages.memoryFirst), commands: [] }];
   if (orders.length > 0) return [{ title: titles.join(punctuation(language).sentence), commands: [] }];
+  // No measurement leads to a date while the size of the disks is unknown.
+  const disks = outcome.conditions.find(({ what, status }) => what === 'disks' && status === 'unknown');
+  if (disks && measureNext.length > 0)
+    return [{ title: format(messages.stateDisks), commands: [], keys: disks.rests }];
   // A tick says “probably” if a component may need more nodes than it has, so its measurement comes first.
   return [...doubtsOf({ needs, measureNext }), ...measureNext]
     .slice(0, 1)

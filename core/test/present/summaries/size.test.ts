@@ -42,6 +42,21 @@ describe('the first screen of size', () => {
     });
   }
 
+  it('asks for the size of the disks before any measurement', () => {
+    const growth = 'growthOnDisk: { low: 5 GB/day, mid: 8 GB/day, high: 40 GB/day }';
+    const { next } = summaryOf(`workload: { sizeOnDisk: 4.4 TB, ${growth} }`);
+    assert.deepEqual(
+      next?.map(({ keys }) => keys),
+      [['hardware.tikv.disk']],
+    );
+  });
+
+  it('names the first day of an event beside its order', () => {
+    const event = '{ name: Billing, from: 2027-04-01, sizeOnDisk: 2 TB }';
+    const plan = `asOf: 2027-01-04\nworkload: { sizeOnDisk: 4 TB, events: [${event}] }\n${hardware}`;
+    assert.match(JSON.stringify(summaryOf(plan)), /Billing, 1 April 2027/);
+  });
+
   const shared = ['pd', 'tidb', 'tikv']
     .map((role) => `${role}_servers: [{ host: a }, { host: b }, { host: c }]\n`)
     .join('');
