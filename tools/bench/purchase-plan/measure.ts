@@ -21,7 +21,7 @@ export function measurePurchasePlan(): Promise<Figure[]> {
         times[waitMs > 0 ? 'period' : 'atOnce'].push(await redrawMs(button('2 years')));
         if (waitMs === 0) continue;
         times.period.push(await redrawMs(button('3 years')));
-        times.option.push(await redrawMs(button('Larger machines')));
+        times.option.push(await redrawMs(report.locator('[data-choice=option][aria-pressed=false]').first()));
       }
     const figure = (what: string, values: number[]) =>
       ({

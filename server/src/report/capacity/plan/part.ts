@@ -20,6 +20,7 @@ import {
   type Remedy,
   type RemedyKind,
   resourceNames,
+  type SizeResult,
   statusMarks,
 } from '#core/model';
 import {
@@ -111,7 +112,13 @@ export function reasonsPart(plan: PurchasePlan | undefined, view: View, shown?: 
 }
 
 /** Returns a button that sets one field of the `PlanView`. */
-function choiceButton(id: string, field: keyof PlanView, value: string, label: string, attributes: Markup) {
+function choiceButton(
+  id: string,
+  field: keyof PlanView,
+  value: string,
+  label: string | Markup,
+  attributes: Markup,
+) {
   return html`<button type="button" id="${id}" data-choice="${field}" data-value="${value}" ${attributes}>${label}</button>`;
 }
 
@@ -119,7 +126,7 @@ function switchOf(
   { id }: View,
   field: keyof PlanView,
   title: string,
-  choices: readonly (readonly [value: string, label: string])[],
+  choices: readonly (readonly [value: string, label: string | Markup])[],
   chosen: string | undefined,
 ): Markup | undefined {
   const buttons = choices.map(([value, label]) =>
@@ -140,6 +147,14 @@ function optionName({ kind, changes }: Remedy): Template {
   const hardware = changes.filter(({ key }) => key.startsWith('hardware.'));
   const growsDisks = hardware.length > 0 && hardware.every(({ key }) => key.endsWith('.disk'));
   return kind === 'machines' && growsDisks ? messages.disks : optionNames[kind];
+}
+
+/** Returns the label of an option's switch: its name, and its price if any option has one. */
+function optionLabel(remedy: Remedy, { remedies, currency = 'USD' }: SizeResult, language: Language): Markup {
+  const price = arePriced(remedies)
+    ? html` <small>${remedyCost(remedy, currency, language)}</small>`
+    : undefined;
+  return html`${formatIn(language)(optionName(remedy))}${price}`;
 }
 
 function planBlock(plan: PurchasePlan, view: View, asked: PlanRequest | undefined): Markup | undefined {
@@ -185,7 +200,7 @@ function planBlock(plan: PurchasePlan, view: View, asked: PlanRequest | undefine
       Object.keys(optionNames).flatMap((kind) =>
         size.remedies
           .filter((one) => one.kind === kind)
-          .map((one) => [kind, format(optionName(one))] as const),
+          .map((one) => [kind, optionLabel(one, size, language)] as const),
       ),
       plan.option,
     );

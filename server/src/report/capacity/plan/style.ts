@@ -15,6 +15,7 @@ export const planStyle = `${historyOfferStyle}
 .aged { margin-bottom: 8px; }
 .switch { display: inline-flex; flex-wrap: wrap; font-size: 12.5px; }
 .switch button { margin: 0 -1px -1px 0; padding: 2px 9px; border: 1px solid var(--line); line-height: 20px; }
+.switch small { display: block; color: inherit; line-height: 16px; }
 .switch button:hover { position: relative; border-color: var(--link); }
 .switch [aria-pressed=true] { position: relative; border-color: var(--link); background: color-mix(in srgb, var(--link) 14%, var(--bg)); box-shadow: inset 0 -2px var(--link); }
 .switch :focus-visible { position: relative; z-index: 1; }
