@@ -80,7 +80,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
   const form = new FormPanel(
     session,
     context.workspaceState,
-    (uri, column, keepsTab) => void reports.open(uri, keepsTab ? {} : { tab: 'overview' }, column),
+    (uri, column) => void reports.open(uri, { tab: 'capacity' }, column),
   );
   const services = { session, outcomes, reports };
   const finder = new TopologyFinder(

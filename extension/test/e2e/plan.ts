@@ -26,9 +26,9 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.webview().getByRole('radio', { name: 'before compression' }).check();
     await field('TiKV').fill('16c 64G');
     await field('TiKV: with a disk of').fill('2T');
+    await workbench.openMore();
     await workbench.webview().getByRole('radio', { name: 'AWS list' }).check();
     await workbench.lenses(/Needs\s\d+/);
-    await waitForFooter(/larger disks and more nodes/);
     await workbench.screenshot('size-form');
     const frame = await (await field('Data').elementHandle())?.ownerFrame();
     assert.ok(frame);
@@ -53,7 +53,7 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
     await field('Peak QPS').fill('10k');
     await workbench.webview().getByRole('button', { name: 'Save plan file' }).click();
     await workbench.tab(/^Size /).waitFor({ state: 'detached' });
-    await workbench.webview().locator('.panel.open .overview').waitFor();
+    await workbench.webview().locator('.panel.open .capacity').waitFor();
     assert.match(readFileSync(planPath, 'utf8'), /data: 90 TB\n.*qps: 10k\n.*list: aws/s);
     await workbench.closeAll();
     await workbench.openFile(topology.replace('.yaml', '.plan.yaml'));
@@ -105,6 +105,7 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
       .webview()
       .getByText(/as Grafana shows it: .* TB in all/)
       .waitFor();
+    await workbench.openMore();
     await field('Lead time').fill('6 weeks');
     await workbench.screenshot('size-share');
     await saveForm(/delivery in 6 weeks/);

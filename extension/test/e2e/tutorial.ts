@@ -85,6 +85,7 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
     await radio('before compression').check();
     for (const [name, value] of Object.entries(answers))
       await workbench.webview().getByRole('textbox', { name, exact: true }).fill(value);
+    await workbench.openMore();
     // The form offers a zone twice: first to survive, and then to rebuild.
     for (const index of [0, 1]) await radio('a zone').nth(index).check();
     await radio('AWS list').check();

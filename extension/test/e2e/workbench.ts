@@ -98,6 +98,14 @@ export class Workbench {
     await this.clickUntil(named(), named(true));
   }
 
+  /** Opens the section *More* of the form for sizing. */
+  async openMore(): Promise<void> {
+    await this.clickUntil(
+      this.webview().locator('#more:not([open]) > summary'),
+      this.webview().locator('#more[open]'),
+    );
+  }
+
   /** Opens the fold of the tab *Capacity* that has the sliders. */
   async openSliders(): Promise<void> {
     await this.clickUntil(

@@ -101,19 +101,11 @@ export class FormHost {
     return answer;
   }
 
-  /** Writes the inputs and updates the page's fields. Then requests the verdict, which is slower. */
+  /** Writes the inputs and updates the page's fields. */
   private async refresh(): Promise<void> {
-    const { serial, inputs } = this;
+    const { serial } = this;
     const form = await this.flush();
-    if (serial !== this.serial) return;
-    this.post(serial, form);
-    if ('message' in form || form.refused.length > 0) return;
-    const formWithVerdict = await this.editor.request({
-      inputs,
-      base: this.planTexts?.base,
-      keys: this.keys,
-    });
-    if (serial === this.serial && inputs === this.inputs) this.post(serial, formWithVerdict);
+    if (serial === this.serial) this.post(serial, form);
   }
 
   /** A sample or a history is merged with the plan, so the typed inputs are written first. */
@@ -141,7 +133,7 @@ export class FormHost {
     let reloads = reloadsAnyway;
     for (let attempt = 1; ; attempt++) {
       const { inputs, planTexts, keys } = this;
-      const form = await this.editor.request({ inputs, base: planTexts?.base, keys, onlyForm: true });
+      const form = await this.editor.request({ inputs, base: planTexts?.base, keys });
       if ('message' in form) return form;
       if (planTexts !== undefined && !isSameText(form.plan.text, planTexts.afterLastEdit)) {
         // The plan was edited outside the form. That text takes precedence, so start again from it and reload the

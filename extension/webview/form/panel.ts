@@ -32,8 +32,6 @@ interface OpenForm {
   readonly topology: Uri;
   readonly host: FormHost;
   panel: WebviewPanel | undefined;
-  /** True if a chip of the report opened the form, so that saving leads back to that chip's tab. */
-  isFromChip: boolean;
 }
 
 /** Shows the form of *Size this cluster…* beside the editor. Only one form is open at a time. */
@@ -43,8 +41,8 @@ export class FormPanel implements WebviewPanelSerializer {
   constructor(
     private readonly session: Session,
     private readonly storage: Memento,
-    /** Opens the report, at its overview unless it `keepsTab`. A new report opens in `column`. */
-    private readonly showReport: (topology: Uri, column: ViewColumn | undefined, keepsTab: boolean) => void,
+    /** Opens the report, at its tab *Capacity*. A new report opens in `column`. */
+    private readonly showReport: (topology: Uri, column: ViewColumn | undefined) => void,
   ) {}
 
   /** Registers the serializer with which VS Code restores the form after a reload. */
@@ -64,7 +62,6 @@ export class FormPanel implements WebviewPanelSerializer {
     if (this.form?.formId !== formId) this.form?.panel?.dispose();
     if (this.form?.formId !== formId) this.form = this.createForm(formId);
     const { host, panel } = this.form;
-    this.form.isFromChip = Array.isArray(keys) && window.activeTextEditor === undefined;
     panel?.reveal();
     const problem = await host.show([keys].flat().filter((key) => typeof key === 'string'));
     if (problem !== undefined) void window.showInformationMessage(problem);
@@ -119,13 +116,13 @@ export class FormPanel implements WebviewPanelSerializer {
         readHistory: async ({ maxBytes }) => editorCommands.executeCommand(readHistoryCommand, uri, maxBytes),
         close: () => {
           // The report opens first, so that it takes over the form's column.
-          this.showReport(topology, form.panel?.viewColumn, form.isFromChip);
+          this.showReport(topology, form.panel?.viewColumn);
           form.panel?.dispose();
         },
       },
       this.storage.get<Inputs>(storageKey, {}),
     );
-    const form: OpenForm = { formId, topology, host, panel: undefined, isFromChip: false };
+    const form: OpenForm = { formId, topology, host, panel: undefined };
     return form;
   }
 

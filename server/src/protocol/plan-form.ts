@@ -4,8 +4,7 @@ import type { ActionEdit } from './report-action';
 
 /**
  * Requests a form for editing the plan of a document's cluster. The answer also has an edit that writes the user's
- * inputs into the plan. The client applies the edit and asks again. Once the plan matches the inputs, the form's page
- * also shows the cluster's verdict. The server writes no files and keeps no state.
+ * inputs into the plan. The client applies that edit. The server writes no files and keeps no state.
  */
 export const planFormRequest = 'regionwise/planForm';
 
@@ -25,8 +24,6 @@ export interface PlanFormParams {
    * that event, and `workload.events[]` that of a new one. The client sends the keys with each request.
    */
   readonly keys?: readonly string[] | undefined;
-  /** True to omit the verdict, so that the page arrives without delay. */
-  readonly onlyForm?: boolean;
 }
 
 export interface PlanForm {

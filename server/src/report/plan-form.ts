@@ -1,9 +1,8 @@
-/** Draws the editor's page *Size this cluster…*: a form that edits the plan, with the verdict at the bottom. */
+/** Draws the editor's page *Size this cluster…*: a form that edits the plan. */
 
 import { formatIn, type Language, tr } from '#core/base';
 import type { AnswerField } from '#core/generate';
 import { sizeKeys } from '#core/input';
-import { type OutcomeStatus, statusMarks } from '#core/model';
 import { historyOffer, historyOfferStyle } from './acts/history';
 import { controlStyle, errorOf, fieldControl, fieldId, fieldNotes } from './form';
 import { html, type Markup, prose } from './markup';
@@ -25,7 +24,7 @@ const messages = {
   ),
   chooseFiles: tr('Choose the files…'),
   copyCommands: tr('Copy commands'),
-  more: tr('More: other machines, zones, kinds of queries, measured CPU and memory'),
+  more: tr('More: goals, period, prices, other machines, zones and measurements'),
   copy: tr('Copy the SQL'),
   copied: tr('Copied'),
   invalidField: tr('“{label}” cannot be read, so it is not in the plan file.'),
@@ -34,7 +33,7 @@ const messages = {
 
 /**
  * The styles of the form (`.sizing`). A `.field` is a row, which is highlighted if it is `.asked`. `.entry` holds the
- * row's controls, and `.foot` is the bar with the verdict.
+ * row's controls, and `.foot` is the bar with the button and the first problem.
  */
 const style = `${controlStyle}${historyOfferStyle}
 html { scroll-padding: 60px 0 110px; }
@@ -59,29 +58,18 @@ h1 { margin: 0; font-size: 20px; }
 #sample-rows code { display: block; white-space: pre-wrap; overflow-wrap: anywhere; }
 .foot { position: sticky; bottom: 0; display: flex; align-items: center; gap: 12px; min-height: 56px; padding: 8px 0; border-top: 1px solid var(--line); background: var(--bg); }
 .foot [role=status] { flex: 1; }
-.foot :is([aria-busy], [inert]) { color: var(--faint); }
-.foot p { display: flex; gap: 7px; align-items: baseline; }
-.foot p:first-child { font-weight: 600; }
+.foot [aria-busy] { color: var(--faint); }
+.foot p { display: flex; gap: 7px; align-items: baseline; font-weight: 600; }
 .foot button { flex: none; padding: 4px 12px; border: 1px solid var(--vscode-contrastBorder, transparent); border-radius: 6px;
   background: var(--vscode-button-background, var(--link)); color: var(--vscode-button-foreground, var(--bg)); }
 @media (max-width: 480px) { .field, .sizing details .field { grid-template-columns: minmax(0, 1fr); } }
 `;
-
-interface VerdictLine {
-  readonly status: OutcomeStatus;
-  readonly headline: string;
-}
 
 export interface FormPage {
   readonly title: string;
   readonly fields: readonly AnswerField[];
   /** The plan keys whose rows are highlighted. The first receives the focus. */
   readonly highlightedKeys: readonly string[];
-  /**
-   * The topology's overall verdict, with an optional second line in `other`. Without a verdict, the page keeps showing
-   * the previous one.
-   */
-  readonly verdict: (VerdictLine & { readonly other?: VerdictLine }) | undefined;
   /** True if the fields are those of one event. */
   readonly isEvent?: boolean;
   readonly offersHistory?: boolean;
@@ -96,7 +84,6 @@ export function planFormPage({
   title,
   fields,
   highlightedKeys,
-  verdict,
   isEvent,
   offersHistory,
   language,
@@ -121,22 +108,11 @@ export function planFormPage({
   // These rows are in the collapsed section *More*.
   const rareRows = rows.filter(([first]) => first.isRare);
   const isMoreOpen = rareRows.some((row) => isHighlighted(row) || row === invalidRow);
-  const verdictLines: VerdictLine[] = invalidRow
-    ? [
-        {
-          status: 'failed',
-          headline: format(isEvent ? messages.invalidEvent : messages.invalidField, {
-            label: invalidRow[0].title,
-          }),
-        },
-      ]
-    : request
-      ? [{ status: 'unknown', headline: request }]
-      : [verdict ?? [], verdict?.other ?? []].flat();
-  const status = verdictLines.map(
-    ({ status, headline }) =>
-      html`<p>${statusSign(status)}<span>${prose(headline.replace(`${statusMarks[status]} `, ''))}</span></p>`,
-  );
+  const problem = invalidRow
+    ? format(isEvent ? messages.invalidEvent : messages.invalidField, { label: invalidRow[0].title })
+    : request;
+  const status =
+    problem && html`<p>${statusSign(invalidRow ? 'failed' : 'unknown')}<span>${prose(problem)}</span></p>`;
   const focused = isEvent ? fields[0] : highlightedFields[0];
   const more =
     rareRows.length === 0
@@ -145,7 +121,7 @@ export function planFormPage({
   const body = html`<main><div class="sizing" data-inputs=""${focused && html` data-focus="${fieldId(focused)}"`}><h1>${title}</h1><p>${format(isEvent ? messages.aboutEvent : messages.about)}</p>
 <div id="fields" data-part="fields">${rows.filter(([first]) => !first.isRare).map(drawRow)}
 ${more}</div>
-<div class="foot"><div id="status" role="status" data-part="status"${verdictLines.length === 0 ? html` inert` : undefined}>${status}</div><button type="button" data-ask="save">${format(messages.save)}</button></div></div></main>`;
+<div class="foot"><div id="status" role="status" data-part="status">${status}</div><button type="button" data-ask="save">${format(messages.save)}</button></div></div></main>`;
   return wholePage(title, language, pageStyle + style, body);
 }
 

@@ -258,7 +258,7 @@ const methodTests: Record<string, (method: string) => Promise<void>> = {
     assert.match(html, /data-focus="input-workload.qps".*value="10 GB".*“Data growth” cannot be read/s);
     assert.match(JSON.stringify(edit), /data: 10 GB, qps: 7k }/);
     assert.deepEqual(refused, ['workload.growth']);
-    assert.match((await client.request<PlanForm>(method, { uri })).html, /data-part="status"><p>/);
+    assert.match((await client.request<PlanForm>(method, { uri })).html, /data-part="status"><\/div>/);
     const event = (inputs: object) =>
       client.request<PlanForm>(method, { uri, keys: ['workload.events[]'], inputs });
     assert.doesNotMatch((await event({})).html, /aria-invalid="true"|value failed|input-workload/);

@@ -56,6 +56,9 @@ export interface DataEntry {
   readonly shown: (kind: SizeKind) => number;
 }
 
+/** Matches the words around the share in the chip “disks 55 % full”, in English and in Chinese. */
+const wordsOfFill = /^(?:disks?\s+|(?:磁盘)?已使?用\s*)|(?<=[%％])\s*(?:full|used)$/gi;
+
 const isPercent = (text: string) => /[%％]/.test(text);
 
 /** Returns true if the plan gives the amount of data only as a share of the disks. */
@@ -74,7 +77,8 @@ export function dataEntryOf(plan: Plan | undefined, answers: Answers, replicas?:
   const initial = statedKind ?? (isDesigned ? 'innodbSize' : 'sizeOnDisk');
   const written = writtenAt(plan, !isDesigned && statesOnlyShare(plan) ? shareKey : `workload.${initial}`);
   const stated = scaledAmount(written, 'bytes', shown(initial), 4) ?? written;
-  const typed = (answers[dataQuestion.id] ?? stated).trim();
+  const answer = (answers[dataQuestion.id] ?? stated).trim();
+  const typed = isPercent(answer) ? answer.replace(wordsOfFill, '') : answer;
   const isShare = !isDesigned && isPercent(typed);
   const figureOf = (text: string) => {
     const figure = parseQuantity(text, isPercent(text) ? 'share' : 'bytes');

@@ -1,4 +1,4 @@
-/** Builds the small form that adds, changes or removes one event of a plan. */
+/** Builds the small form that adds, changes or removes one event of a plan. For bytes, it also asks for an unknown disk size. */
 
 import { type Language, type Message, message, type Template, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
@@ -15,6 +15,7 @@ import { choice } from '../new/question';
 import { problemInEmptyPlan, withoutNewError } from './ask';
 import { dataEntryOf, dataTitles } from './data-fields';
 import { type AnswerField, type FieldDefinition, scaledAmount, toField, writtenAt } from './field';
+import { hardwareQuestions } from './hardware';
 import { type Answers, acceptWithEntries, type PlannedCluster } from './question';
 
 const eventsPath = ['workload', 'events'];
@@ -37,7 +38,7 @@ const messages = {
   blocked: tr('This event cannot be changed here. Edit it in the plan file.'),
 };
 
-type Part = 'name' | 'from' | 'until' | 'data' | 'kind' | 'qps' | 'remove';
+type Part = 'name' | 'from' | 'until' | 'data' | 'kind' | 'disk' | 'qps' | 'remove';
 
 const looks: Readonly<Record<Part, Partial<FieldDefinition> & { readonly title: Template }>> = {
   name: { title: tr('Name'), hint: tr('For the chart and the purchase request.') },
@@ -49,6 +50,11 @@ const looks: Readonly<Record<Part, Partial<FieldDefinition> & { readonly title: 
     kind: 'buttons',
     choices: offeredKinds.map((kind) => choice(kind, dataMeasures[kind].words)),
     isJoined: true,
+  },
+  disk: {
+    title: tr('Size of a TiKV disk'),
+    hint: tr('No file gives it. Without it, nothing can tell when this data fills the disks.'),
+    example: '2 TB',
   },
   qps: { title: tr('QPS'), hint: tr('Added QPS such as 20k, or a factor such as 3x.') },
   remove: { title: tr('Remove this event'), kind: 'switch' },
@@ -74,7 +80,8 @@ export function answerEventForm(
   const index = asSequence(planNodeAt(plan?.root, eventsPath))?.items[wanted] ? wanted : newItem;
   const path = [...eventsPath, index];
   const written = (key: string) => writtenAt(plan, [...path, key].join('.'));
-  const { initial, shown } = dataEntryOf(plan, {}, describeCluster(cluster, plan).demand.subject.replicas);
+  const { subject } = describeCluster(cluster, plan).demand;
+  const { initial, shown } = dataEntryOf(plan, {}, subject.replicas);
   const statedKind = sizeKinds.find((kind) => written(kind) !== '') ?? initial;
   const stated: Record<Part, string> = {
     name: written('name'),
@@ -82,13 +89,26 @@ export function answerEventForm(
     until: written('until'),
     data: scaledAmount(written(statedKind), 'bytes', shown(statedKind), 4) ?? written(statedKind),
     kind: statedKind,
+    disk: '',
     qps: written('qps'),
     remove: '',
   };
-  const parts = (Object.keys(looks) as Part[]).filter((part) => part !== 'remove' || index !== newItem);
   const typed = (part: Part) => (answers[`event.${part}`] ?? stated[part]).trim();
   const isChanged = (part: Part) => typed(part) !== stated[part].trim();
   const kind = sizeKinds.find((one) => one === typed('kind')) ?? statedKind;
+  const isRemoved = index !== newItem && isChanged('remove');
+  // The described cluster includes the dumps, which also give the size of the disks.
+  const diskQuestion =
+    typed('data') === '' || isRemoved
+      ? undefined
+      : hardwareQuestions(subject).find(({ id, isOpen }) => id === 'hardware.tikv.disk' && isOpen);
+  const isShown: Partial<Record<Part, boolean>> = {
+    remove: index !== newItem,
+    disk: diskQuestion !== undefined,
+  };
+  const parts = (Object.keys(looks) as Part[]).filter((part) => isShown[part] ?? true);
+  const disk = typed('disk') === '' ? undefined : diskQuestion?.entries(typed('disk').normalize('NFKC'));
+  const diskEntries = disk?.ok ? disk.result : [];
 
   const entry = (key: string, yaml: string): PlanEntry => ({ path: [...path, key], yaml });
   const figure = (key: string, text: string) => (text ? typedEntry([...path, key], text) : entry(key, ''));
@@ -127,13 +147,13 @@ export function answerEventForm(
           ? message(messages.tooEarly, { day: printDay(asOf) })
           : undefined));
   const lacksChange = typed('data') === '' && typed('qps') === '';
-  const isRemoved = index !== newItem && isChanged('remove');
   const problems: Partial<Record<Part, Message | undefined>> = isRemoved
     ? {}
     : {
         from: fromProblem,
         until: problemOf(fromProblem ? entry('from', `${firstYear}-01-01`) : entries.from, entries.until),
         data: lacksChange ? message(messages.noChange) : problemOf(entries.data),
+        disk: disk?.ok === false ? disk.problem : problemOf(...diskEntries),
         qps: problemOf(entries.qps),
       };
   // Only changed values are written, so that the others keep their spelling.
@@ -144,7 +164,10 @@ export function answerEventForm(
   const dated = changed.length > 0 && writtenAt(plan, 'asOf') === '' ? [{ path: ['asOf'], yaml: today }] : [];
   const next = Object.values(problems).some(Boolean)
     ? undefined
-    : withEvent(file, isRemoved ? [{ path, yaml: '' }] : [...dated, ...changed, ...removesOldAmount]);
+    : withEvent(
+        file,
+        isRemoved ? [{ path, yaml: '' }] : [...dated, ...changed, ...removesOldAmount, ...diskEntries],
+      );
   if (next?.ok === false) problems[isRemoved ? 'remove' : 'name'] = next.problem;
   const fields = parts.map((part) => {
     const definition = {

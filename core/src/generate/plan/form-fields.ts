@@ -38,6 +38,11 @@ function hintFor(key: string): { hint?: Template } {
   return panel === undefined ? {} : { hint: filled(messages.panel, { panel }) };
 }
 
+/** Returns the field for the section *More*. Only the data, the QPS, their growth and the hardware are outside it. */
+export function folded(field: FieldDefinition): FieldDefinition {
+  return { ...field, isRare: true };
+}
+
 /** Returns the fields for the workload, the two goals, the machines and the period. */
 export function mainFields(planned: PlannedCluster, answers: Answers): FieldDefinition[] {
   const { plan, cluster } = planned;
@@ -47,10 +52,10 @@ export function mainFields(planned: PlannedCluster, answers: Answers): FieldDefi
   const levels = labels.map((label) => label.replace(/.*\//, ''));
   return [
     ...workloadFields(plan, answers, subject.replicas),
-    surviveField(plan, ['host', 'zone', ...levels], answers),
-    rebuildField(plan, ['host', ...levels], repairWayOf(subject)),
+    folded(surviveField(plan, ['host', 'zone', ...levels], answers)),
+    folded(rebuildField(plan, ['host', ...levels], repairWayOf(subject))),
     ...hardwareFields(planned),
-    ...periodFields(planned),
+    ...periodFields(planned).map(folded),
   ];
 }
 
@@ -68,7 +73,7 @@ function periodFields({ plan }: PlannedCluster): FieldDefinition[] {
 }
 
 /**
- * Returns the fields under *More*: the analytic queries, the measured memory, and the remaining questions. A question
+ * Returns the last fields under *More*: the analytic queries, the measured memory, and the remaining questions. A question
  * is shown if it is still open, or if its answer is in the plan and so can be edited.
  */
 export function rareFields(planned: PlannedCluster, answers: Answers): FieldDefinition[] {
@@ -93,10 +98,7 @@ export function rareFields(planned: PlannedCluster, answers: Answers): FieldDefi
     const overrides = { suggested: writtenAt(plan, id), example: '30 GiB', ...hintFor(id) };
     return textField({ id, title, choices: [], suggested: '', entries }, overrides);
   });
-  return [...analyticsFields(planned, answers), ...questionFields, ...memoryFields].map((field) => ({
-    ...field,
-    isRare: true,
-  }));
+  return [...analyticsFields(planned, answers), ...questionFields, ...memoryFields].map(folded);
 }
 
 /**

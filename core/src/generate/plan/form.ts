@@ -16,7 +16,7 @@ import { withEntries } from './ask';
 import { dataEntryOf, shareAsTotal, shareHint, shareKey } from './data-fields';
 import { answerEventForm, eventIndexOf } from './event-form';
 import { type AnswerField, type FieldDefinition, toField, writtenAt } from './field';
-import { mainFields, rareFields } from './form-fields';
+import { folded, mainFields, rareFields } from './form-fields';
 import { withMeasuredDay } from './measured-day';
 import { priceFields } from './prices';
 import type { Answers, PlannedCluster } from './question';
@@ -91,11 +91,13 @@ export function answerForm(
     beforeAnswers,
     text === plan.text ? beforeAnswers : readWithCurrentText(),
     answers,
-  ).map(applyAnswer);
+  )
+    .map(folded)
+    .map(applyAnswer);
   const { replicas } = describeCluster(beforeAnswers.cluster, beforeAnswers.plan).demand.subject;
   const { isShare, isNew } = dataEntryOf(beforeAnswers.plan, answers, replicas);
   // The bytes of a share depend on the size of the disks, which is a later answer.
-  const fields = [...main, ...more, ...prices].map((field) =>
+  const fields = [...main, ...prices, ...more].map((field) =>
     isShare && field.id === dataQuestion.id && field.problem === undefined
       ? { ...field, after: translate(shareHint(afterMainAnswers), language) }
       : field,

@@ -24,7 +24,7 @@ function filled(text: string, answers: Answers, ...keys: string[]) {
   const { cluster, workspace } = opened(text);
   const form = answerForm(cluster, workspace, { plan: { path, text }, answers, keys, today, language: 'en' });
   const problems = form.fields.flatMap(({ id, problem }) => (problem ? `${id}: ${problem}` : [])).join('\n');
-  return { text: form.text, problems, field: (id: string) => form.fields.find((one) => one.id === id) };
+  return { ...form, problems, field: (id: string) => form.fields.find((one) => one.id === id) };
 }
 
 describe('the amount of data, its growth and its day in the form', () => {
@@ -33,6 +33,12 @@ describe('the amount of data, its growth and its day in the form', () => {
   const share = 'observed: { storeUsed: 55 % }\n';
   const written: [name: string, before: string, answers: Answers, after: string][] = [
     ['a share', '', { [data]: '５５％' }, `observed:\n  storeUsed: 55 %\n${now}`],
+    ...['55 % full', 'disks 55 % full', '磁盘已用 55%'].map((typed): (typeof written)[number] => [
+      `a share in the words of its chip, “${typed}”`,
+      '',
+      { [data]: typed },
+      `observed:\n  storeUsed: 55 %\n${now}`,
+    ]),
     [
       'a share in place of an amount',
       `${old}workload:\n  data: 1 TB\n`,
@@ -172,6 +178,19 @@ describe('the amount of data, its growth and its day in the form', () => {
   });
 });
 
+describe('the form for sizing', () => {
+  it('shows the data, the QPS, their growth and the hardware, and folds the rest', () => {
+    assert.deepEqual(
+      filled('', {}).fields.flatMap(({ title, isRare }) => (isRare ? [] : title)),
+      ['Data', 'Kind of size', 'Peak QPS', 'Data growth', 'QPS growth', 'TiKV', 'with a disk of', 'TiDB'],
+    );
+  });
+
+  it('does not take a free share for a full one', () => {
+    assert.match(filled('', { [data]: '55 % free' }).problems, /^workload.data: /);
+  });
+});
+
 describe('the form of an event', () => {
   const event = (answers: Answers) =>
     Object.fromEntries(Object.entries(answers).map(([part, text]) => [`event.${part}`, text]));
@@ -193,6 +212,8 @@ describe('the form of an event', () => {
       { name: 'a: #1 <b>', from: '1 March 2027', until: '2027/3/2', data: '-500G' },
       `${head}${sale}    - name: "a: #1 <b>"\n      from: 2027-03-01\n      until: 2027-03-02\n      sizeOnDisk: "-500 GB"\n`,
     ],
+    [head + load, 0, { disk: '2T' }, `${head}${load}hardware:\n  tikv:\n    disk: 2 TB\n`],
+    [head + sale, 0, { disk: '2T' }, head + sale],
     [flow(1), '', { from: '2027-03-02', qps: '2x' }, flow(1, 2)],
     [head + sale + load, 0, {}, head + sale + load],
     [head + sale + load, 0, { qps: '+20k' }, head + sale.replace('3x', '20k') + load],
@@ -219,6 +240,7 @@ describe('the form of an event', () => {
     [{ qps: '' }, /^event.data: Enter the data or the QPS/],
     [{ qps: 'many' }, /^event.qps: /],
     [{ data: '500' }, /^event.data: .*no unit/],
+    [{ data: '2 TB', disk: 'big' }, /^event.disk: /],
   ];
   for (const [answers, problem] of refused)
     it(`refuses ${JSON.stringify(answers)} at its field, and writes nothing`, () => {
@@ -229,6 +251,18 @@ describe('the form of an event', () => {
       );
       assert.match(form.problems, problem);
       assert.deepEqual([form.text, form.problems.includes('\n')], [head + sale, false]);
+    });
+
+  const asked: [name: string, plan: string, answers: Answers, asksForDisk: boolean][] = [
+    ['bytes', '', { data: '2 TB' }, true],
+    ['a delete', '', { data: '-1 TB' }, true],
+    ['QPS alone', '', { qps: '3x' }, false],
+    ['bytes on known disks', disks, { data: '2 TB' }, false],
+  ];
+  for (const [name, plan, answers, asksForDisk] of asked)
+    it(`${asksForDisk ? 'asks' : 'does not ask'} for the size of a disk beside ${name}`, () => {
+      const { field } = filled(plan, event(answers), 'workload.events[]');
+      assert.equal(field('event.disk') !== undefined, asksForDisk);
     });
 
   for (const name of ['null', '2027', '双十一', '"a" \\ b', '*x', 'a\nb: 1', '[a](b), {c}'])

@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Locator } from 'playwright-core';
 import { audit, everyRule } from '../../../../server/test/browser/audit';
 import type { Tally } from '../../../../tools/ci/tally';
 import type { Editor } from '../editor';
@@ -97,10 +98,12 @@ export async function purchases(workbench: Workbench, editor: Editor, tally: Tal
   const button = (name: string) => workbench.webview().getByRole('button', { name, exact: true });
   const settled = () =>
     workbench.webview().locator('main:not([data-stale]) .what-if[data-kept=""]:not(:has([aria-busy]))');
-  const choose = async (name: string) => {
+  /** Presses a switch. The name of an option is followed by its price. */
+  const choose = async (label: string) => {
+    const name = new RegExp(`^${label}(?: \\+|$)`);
     await workbench.clickUntil(
-      button(name),
-      settled().getByRole('button', { name, exact: true, pressed: true }),
+      workbench.webview().locator('.switch').getByRole('button', { name }),
+      settled().getByRole('button', { name, pressed: true }),
     );
   };
   const copiedRequest = async () => {
@@ -129,23 +132,49 @@ export async function purchases(workbench: Workbench, editor: Editor, tally: Tal
     return text;
   };
 
-  await tally.step('a bare file, a share of the disks and a growth lead to a saved page', async () => {
+  await tally.step('at most ten clicks lead from a bare file to a saved page with an event', async () => {
     const field = (name: string) => workbench.webview().getByRole('textbox', { name, exact: true });
+    // Only clicks count. The Tab key leads from one text field to the next.
+    let clicks = 0;
+    const counted = <Result>(click: Promise<Result>) => {
+      clicks += 1;
+      return click;
+    };
+    const click = (target: Locator, result: Locator) => counted(workbench.clickUntil(target, result));
+    const saveForm = async () => {
+      await counted(button('Save plan file').click());
+      await workbench.tab(/^(?:Size|Event of) /).waitFor({ state: 'detached' });
+      await settled().locator('.purchase-plan .orders').waitFor();
+    };
     await workbench.closeAll();
     await workbench.openFile('fresh/six.yaml');
-    await workbench.clickUntil(page.locator('.codelens-decoration a', { hasText: /^Size/ }), field('Data'));
-    await field('Data').fill('55 %');
+    await click(page.locator('.codelens-decoration a', { hasText: /^Size/ }), field('Data'));
+    await field('Data').fill('55 % full');
     await field('Data growth').fill('40 %');
     await workbench.lenses(/Add\s3\sTiKV\sbefore/);
     await workbench.screenshot('fresh-form');
-    await button('Save plan file').click();
-    await workbench.tab(/^Size /).waitFor({ state: 'detached' });
-    await workbench.openTab('Capacity');
-    await choose('2 years');
+    await counted(workbench.openMore());
+    await counted(workbench.webview().getByRole('radio', { name: 'AWS list' }).check());
+    await workbench.screenshot('fresh-more');
+    await saveForm();
+    await click(button('Add an event…'), field('First day'));
+    await field('Name').fill('Billing moves in');
+    await field('First day').fill(inDays(87));
+    await field('Data').fill('2 TB');
+    await field('Size of a TiKV disk').fill('2 TB');
+    await workbench.screenshot('fresh-event');
+    await saveForm();
+    await counted(choose('2 years'));
+    await settled()
+      .getByRole('button', { name: /^Larger disks \+[\d,]+ USD a month$/ })
+      .waitFor();
     await workbench.screenshot('fresh-plan');
-    await workbench.clickUntil(button('Purchase request…'), button('Save as page…'));
-    // 55 % × 1.4² is 108 % of six disks. Nine would need 81 % for a repair, so it takes twelve.
-    assert.match(await printedRequest('fresh', 'six'), /Add 6 TiKV.*12 TiKV/s);
+    await click(button('Purchase request…'), button('Save as page…'));
+    await workbench.screenshot('fresh-request');
+    const request = await counted(printedRequest('fresh', 'six'));
+    const firstDay = new Date(inDays(87)).toLocaleDateString('en-GB', { dateStyle: 'long', timeZone: 'UTC' });
+    assert.match(request, new RegExp(`Billing moves in, ${firstDay}.*USD`, 's'));
+    assert.ok(clicks <= 10, `${clicks} clicks`);
     assert.match(readFileSync(join(editor.workspace, 'fresh', 'six.plan.yaml'), 'utf8'), /asOf: \d{4}-/);
   });
 

@@ -1,13 +1,10 @@
-import type { CancellationToken } from 'vscode-languageserver';
 import { changeBetween, formatIn } from '#core/base';
 import { answerForm, eventIndexOf } from '#core/generate';
 import { clusterId } from '#core/input';
 import type { PlanFormAnswer, PlanFormParams } from '../../protocol/plan-form';
 import { eventFormTitle, formTitle, planFormPage } from '../../report/plan-form';
-import { answerWhenIdle } from '../idle-answer';
 import { messages } from '../messages';
 import { languageOf, type Session } from '../session';
-import { clustersOfDocument } from '../work/document-clusters';
 import { editAnswer } from './actions/target';
 import { canReadHistory } from './import';
 import { planFileOf } from './new-plan';
@@ -18,7 +15,7 @@ import { writablePlan } from './plan-questions';
  * the plan. The inputs are always applied to `base`, the plan's text from when the form was opened, so clearing an
  * input undoes its change.
  */
-export async function planForm(
+export function planForm(
   session: Session,
   {
     uri,
@@ -26,10 +23,8 @@ export async function planForm(
     inputs = {},
     base: baseFromClient,
     keys: highlightedKeys = [],
-    onlyForm,
   }: PlanFormParams,
-  token: CancellationToken,
-): Promise<PlanFormAnswer> {
+): PlanFormAnswer {
   const language = languageOf(session, uri);
   const format = formatIn(language);
   const document = session.documents.get(uri);
@@ -66,19 +61,13 @@ export async function planForm(
       ? undefined
       : editAnswer(target, [changeBetween(path, currentText ?? '', textWithInputs)]);
   if (edit !== undefined && 'message' in edit) return edit;
-  const clusterIndex = clustersOfDocument(analysis, document.path).indexOf(cluster);
-  // With a pending edit, the verdict would be outdated. The client applies the edit and asks again.
-  const verdict =
-    edit || onlyForm
-      ? undefined
-      : await answerWhenIdle(session, document, 'survival', { cluster: clusterIndex }, token);
   const isEvent = eventIndexOf(highlightedKeys) !== undefined;
   const offersHistory = canReadHistory(session, document, cluster);
   const invalid = fields.filter(({ problem }) => problem !== undefined);
   const title = format(isEvent ? eventFormTitle : formTitle, { name: cluster.name });
   return {
     title,
-    html: planFormPage({ title, fields, highlightedKeys, verdict, isEvent, offersHistory, language }),
+    html: planFormPage({ title, fields, highlightedKeys, isEvent, offersHistory, language }),
     plan: { uri: file.uri, text: currentText ?? '' },
     base,
     written: resultingText,

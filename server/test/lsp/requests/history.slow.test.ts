@@ -57,7 +57,7 @@ describe('language server: the quarterly review', () => {
   const tab = async (of = uri) =>
     (await client.request<{ html: string }>('regionwise/whatIf', { uri: of, stage: 'plan' })).html;
   const form = async (by: LanguageClient) =>
-    (await by.request<{ html: string }>('regionwise/planForm', { uri, onlyForm: true })).html;
+    (await by.request<{ html: string }>('regionwise/planForm', { uri })).html;
   const alerts = async () =>
     (
       await client.request<{ file: { name: string; text: string } }>('regionwise/reportAction', {
