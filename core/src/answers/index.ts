@@ -20,6 +20,7 @@ export { priceAfterOrder } from './size/prices/bill';
 export { quickSizing } from './size/quick-size';
 export { provenOf } from './size/schedule/expected';
 export { sizeFigures } from './size/size';
+export { datedOption } from './size/verdict/option-headline';
 export { survivalOutcome, surviving } from './survive/survive';
 export { judgingTakeDowns, type TakeDown, takeDownLines } from './survive/take-down';
 export { symptomsOf } from './why/why';

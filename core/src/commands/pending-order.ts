@@ -18,7 +18,6 @@ import type { Steps } from '../base/steps';
 import { changeBetween } from '../base/text/edit/checked-edits';
 import { copyInFlow } from '../base/text/edit/copy-yaml';
 import { withTotalsOf } from '../generate/what-if/rewrite';
-import { withoutDumps } from '../generate/what-if/without-dumps';
 import { planPath } from '../input/formats/plan/edit';
 import { type PlanEntry, planNodeAt, withPlanEntries } from '../input/formats/plan/entries';
 import { describeCluster } from '../model/description/describe';
@@ -36,11 +35,9 @@ import {
   withChanges,
 } from '../workspace/proposal/proposal';
 import { openToday, proposalFor } from './open-proposal';
-import { remedying } from './remedied';
-import { sizeWithoutRemedies } from './size';
+import { findingRemedies, sizeAnswer } from './size';
 import { effectOf, type RemedyOptions } from './what-if/effect';
-import { leadingRemedyOf } from './what-if/first-remedy';
-import { remediesOf, type TriedRemedy, titleOf } from './what-if/remedies';
+import { type TriedRemedy, titleOf } from './what-if/remedy-search';
 
 const messages = {
   add: tr('add {nodes}'),
@@ -100,9 +97,9 @@ export function* pendingOrder(
   const pending = pendingProposal(files, deployed);
   if (pending === undefined) return undefined;
   const today = underPresentLoad(pending, files);
-  const sized = sizeWithoutRemedies(today, options);
+  const found = yield* findingRemedies(today, options);
+  const sized = sizeAnswer(today, options, found);
   if (!sized.ok) return undefined;
-  const before = yield* remedying(today, sized.result, options);
   yield;
   const whole = yield* withRemedy(pending, files, kind, options);
   const after = quickSize(describeCluster(whole.cluster, whole.plan), options);
@@ -110,12 +107,12 @@ export function* pendingOrder(
   const isShort = lacksCapacity(outcome);
   const start = deployed?.isFromDumps ? whole.today : today;
   const hasUpgrades = boughtIn(whole).upgrades.length > 0;
-  const { listPurchases, ...effect } = effectOf(
+  const effect = effectOf(
     { ...whole, today: start },
-    before.size,
+    sized.result,
     after,
     options,
-    hasUpgrades ? undefined : start,
+    hasUpgrades ? undefined : describeCluster(start.cluster, start.plan),
   );
   const order = rendered<Remedy>(
     {
@@ -125,7 +122,6 @@ export function* pendingOrder(
       remains: [],
       drawback: isShort ? message(messages.staysShort, { reason: outcome.headline }) : '',
       ...effect,
-      purchases: listPurchases(),
       ...(isShort && { until: '' }),
     },
     options.language,
@@ -135,9 +131,9 @@ export function* pendingOrder(
     [...groupBy(purchases, ({ item }) => item)]
       .map(([item, lines]) => `${sum(lines.map(({ count }) => count))} ${item}`)
       .join();
-  const same = isShort ? undefined : before.tried.find(({ remedy }) => itemsOf(remedy) === itemsOf(order));
+  const same = isShort ? undefined : found.tried.find(({ remedy }) => itemsOf(remedy) === itemsOf(order));
   return {
-    size: withFields(before.size, { cluster: files.cluster.name }),
+    size: withFields(sized.result, { cluster: files.cluster.name }),
     remedy: same?.remedy ?? order,
     today,
     outcome: same ?? whole,
@@ -173,10 +169,9 @@ function* withRemedy(
   // The remedies are tried on the files alone, which must therefore say on which nodes the measurements were made.
   const recorded = withTotalsOf(pending, { ok: true, result: files });
   const start = recorded.ok ? recorded.result : files;
-  const { tried } = yield* remediesOf(withoutDumps(start) ?? start, options);
-  const remedies = tried.map(({ remedy }) => remedy);
-  const chosen = chosenRemedy({ remedies, leadingRemedy: leadingRemedyOf(size, remedies) }, kind);
-  const remedied = tried.find(({ remedy }) => remedy === chosen)?.proposal;
+  const found = yield* findingRemedies(start, options);
+  const chosen = chosenRemedy(found, kind);
+  const remedied = found.tried.find(({ remedy }) => remedy === chosen)?.proposal;
   const whole = remedied && proposalFor(pending.today, remedied);
   return whole?.ok ? whole.result : pending;
 }

@@ -12,16 +12,15 @@ import { horizonOf } from '../input/formats/plan/period';
 import { describeCluster } from '../model/description/describe';
 import { chosenRemedy, type RemedyKind } from '../model/results/remedy';
 import type { PurchasePlan } from '../model/results/size/purchase-plan';
-import type { SizeResult } from '../model/results/size-result';
 import type { OpenedCluster, Proposal } from '../workspace/proposal/proposal';
 import { keptHistoryOf } from '../workspace/tree/history';
 import { type DeployedVersion, type PendingOrder, pendingOrder } from './pending-order';
-import { type Remedied, remedying } from './remedied';
-import { sizeDescribed } from './size';
+import { findingRemedies, sizeDescribed } from './size';
 import type { RemedyOptions } from './what-if/effect';
+import type { Remedies } from './what-if/remedies';
 import type { WhatIf } from './what-if/what-if';
 
-/** The defaults are the horizon of the plan file, and the option that the headline names first. */
+/** The defaults are the horizon of the plan file, and the recommended option. */
 export interface PlanChoice {
   readonly months?: number | undefined;
   readonly option?: RemedyKind | undefined;
@@ -42,36 +41,38 @@ export function* planningPurchases(
   const files = tried ?? trial.callersProposal;
   const horizon = months ?? horizonOf(files.plan);
   const options = { ...trial.options, horizon };
-  const size = sizeDescribed(files.cluster, files.plan, options.language, options);
-  yield;
-  const remedied = yield* remedying(files, size, options, tried ? undefined : () => trial.remedying(horizon));
-  const kind = (chosenRemedy(remedied.size, option) ?? chosenRemedy(remedied.size))?.kind;
+  const found = yield* tried ? findingRemedies(files, options) : trial.remedying(horizon);
+  const kind = (chosenRemedy(found, option) ?? chosenRemedy(found))?.kind;
   // Tried machines must be bought, like those that the files have and the deployed cluster lacks.
   const buys = tried && boughtIn(tried);
   const bought = deployed ?? (buys?.ids.size || buys?.upgrades.length ? trial.uneditedProposal() : undefined);
   const pending = yield* pendingOrder(files, bought, kind, options);
-  return { ok: true, result: planOf(files, remedied, kind, pending, options, trial.callersProposal) };
+  return { ok: true, result: planOf(files, found, kind, pending, options, trial.callersProposal) };
 }
 
-/** Returns the plan of a saved report, which has no other period or option. `size` has no remedies yet. */
-export function savedPlanOf(files: Proposal, size: SizeResult, options: RemedyOptions): PurchasePlan {
-  const remedied = toEnd(remedying(files, size, options));
-  const horizon = horizonOf(files.plan);
-  return planOf(files, remedied, chosenRemedy(remedied.size)?.kind, undefined, { ...options, horizon });
+/** Returns the plan of a saved report, which has no other period or option. */
+export function savedPlanOf(files: Proposal, options: RemedyOptions): PurchasePlan {
+  const found = toEnd(findingRemedies(files, options));
+  return planOf(files, found, found.recommended ?? undefined, undefined, {
+    ...options,
+    horizon: horizonOf(files.plan),
+  });
 }
 
 const described = ({ cluster, plan }: OpenedCluster) => describeCluster(cluster, plan);
 
 function planOf(
   files: Proposal,
-  { size, tried }: Remedied,
+  found: Remedies,
   option: RemedyKind | undefined,
   pending: PendingOrder | undefined,
-  { language, horizon }: { readonly language: Language; readonly horizon: number },
+  options: RemedyOptions & { readonly horizon: number },
   // The copies of the files in which values are tried have no history.
   { cluster, workspace }: OpenedCluster = files,
 ): PurchasePlan {
-  const chosen = tried.find(({ remedy }) => remedy.kind === option);
+  const { language, horizon } = options;
+  const size = sizeDescribed(files.cluster, files.plan, language, options, found);
+  const chosen = found.tried.find(({ remedy }) => remedy.kind === option);
   const outcome = pending?.outcome ?? chosen;
   const existing = pending?.today ?? files;
   const [today, changed] =

@@ -41,7 +41,7 @@ import { agedTo } from '../workspace/workspace';
 import { orderFix } from './order-fix';
 import { judgingParts, overallVerdict } from './overall';
 import { savedPlanOf } from './purchase-plan';
-import { sizeDescribed, withProportionateHeadline, withSaving } from './size';
+import { sizingForPage } from './size';
 
 export interface ReportOptions {
   readonly title: string;
@@ -63,10 +63,12 @@ export function report(checked: Analysis, options: ReportOptions): ReportData {
       (one) => clusterId(one) === section.id && filesOf(one).includes(section.path),
     );
     const purchasePlan =
-      cluster &&
-      section.size &&
-      savedPlanOf(proposalOf(analysis, cluster), section.size, { language, today });
-    return purchasePlan ? { ...section, size: purchasePlan.size, purchasePlan } : section;
+      cluster && section.size && savedPlanOf(proposalOf(analysis, cluster), { language, today });
+    if (!purchasePlan) return section;
+    const size = withFields(withErrors(purchasePlan.size, cluster, analysis, language), {
+      saving: section.size?.saving ?? null,
+    });
+    return { ...section, size, purchasePlan: withFields(purchasePlan, { size, deployed: size }) };
   });
   return { ...data, clusters };
 }
@@ -144,24 +146,12 @@ function* clusterReport(
   file: CheckedFile,
   analysis: Analysis,
 ): Generator<unknown, Omit<ClusterReport, 'otherFiles'>> {
-  const { language, lines, plans, today } = analysis;
+  const { language, lines, plans } = analysis;
   // With `alone`, `survive` also judges the loss of each single location and process. The topology drawing needs that.
   const surviveOptions = { language, alone: true };
   const unanswerableReason = unanswerable(cluster, analysis);
   const isUnanswerable = cluster.fragment || unanswerableReason !== undefined;
-  const size = isUnanswerable
-    ? undefined
-    : yield* withProportionateHeadline(
-        yield* withSaving(
-          sizeDescribed(cluster, plans.get(cluster), language, { today }),
-          cluster,
-          analysis,
-          analysis,
-        ),
-        cluster,
-        analysis,
-        analysis,
-      );
+  const size = isUnanswerable ? undefined : yield* sizingForPage(cluster, analysis, analysis);
   const described = isUnanswerable ? undefined : describeCluster(cluster, plans.get(cluster));
   const withFileErrors = <Result extends Warned>(result: Result) =>
     withErrors(result, cluster, analysis, language);
@@ -180,7 +170,10 @@ function* clusterReport(
   // Do not offer to add nodes while an error stops the deployment, or while something cannot be read.
   const isBlocked =
     sized?.unread || (sized?.outcome.decidedBy === 'files' && sized.outcome.status !== 'warning');
-  const order = sized && !isBlocked ? orderFix(cluster, analysis, sized.needs)?.fix : undefined;
+  const order =
+    sized && !isBlocked && (sized.recommended ?? 'nodes') === 'nodes'
+      ? orderFix(cluster, analysis, sized.needs)?.fix
+      : undefined;
   const [restart] =
     survive?.now?.next ?? rendered<readonly NextStep[]>(described ? restartSteps(described) : [], language);
   const topology = topologyOf(cluster, lines, described);

@@ -61,7 +61,14 @@ export type { ComparedOption, CompareResult } from './results/proposal/compare-r
 export type { BalanceLine } from './results/proposal/option-brief';
 export type { OptionSheet } from './results/proposal/option-sheet';
 export type { Saving } from './results/proposal/saving';
-export { chosenRemedy, type Purchase, type Remedy, type RemedyKind, remedyKinds } from './results/remedy';
+export {
+  chosenRemedy,
+  type Purchase,
+  type Remedy,
+  type RemedyKind,
+  remedyKinds,
+  shownRemedies,
+} from './results/remedy';
 export type {
   Chip,
   ClusterReport,

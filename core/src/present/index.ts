@@ -41,8 +41,8 @@ export {
 export { diskContentsText } from './summaries/disk-contents/account';
 export { repairCell, repairNote, serviceCell } from './summaries/failure-cells';
 export { importSummary } from './summaries/import';
-export { memoryRowsSection } from './summaries/memory-rows';
-export { hasEstimatedReads, hitRateKey, memorySizesSections } from './summaries/memory-sizes';
+export { memoryRowsSection } from './summaries/memory/rows';
+export { hasEstimatedReads, hitRateKey, memorySizesSections } from './summaries/memory/sizes';
 export { networkSummary } from './summaries/network/summary';
 export {
   commandForSameCluster,

@@ -1,6 +1,6 @@
 import { lazyFields, withFields } from '#core/base/collections/lazy-fields';
 import { once } from '#core/base/collections/remembered';
-import { openWithFlags, sizeWithoutRemedies, size as wholeSize, withRemedies } from '#core/commands/size';
+import { openWithFlags, sizeAnswer, sizeProposal, size as wholeSize } from '#core/commands/size';
 
 /**
  * Gives the answer of the command `size`, but tries the remedies only if a test reads them or the headline, which may
@@ -10,9 +10,12 @@ export const size: typeof wholeSize = (files, options) => {
   if (options.onStep) return wholeSize(files, options);
   const proposal = openWithFlags(files, options, options.flags);
   if (!proposal.ok) return proposal;
-  const answer = sizeWithoutRemedies(proposal.result, options);
+  const answer = sizeAnswer(proposal.result, options);
   if (!answer.ok) return answer;
-  const whole = once(() => withRemedies(answer.result, proposal.result, options));
+  const whole = once(() => {
+    const found = sizeProposal(proposal.result, options);
+    return found.ok ? found.result : answer.result;
+  });
   const headlines = lazyFields({
     headline: () => whole().outcome.headline,
     short: () => whole().outcome.short,
@@ -20,6 +23,7 @@ export const size: typeof wholeSize = (files, options) => {
   const fields = lazyFields({
     outcome: () => withFields(answer.result.outcome, headlines),
     remedies: () => whole().remedies,
+    recommended: () => whole().recommended,
     leadingRemedy: () => whole().leadingRemedy,
     saving: () => (answer.result.outcome.status === 'ok' ? whole().saving : null),
     noRemedy: () => whole().noRemedy,

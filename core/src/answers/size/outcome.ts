@@ -40,8 +40,8 @@ import { namesOf } from './holds/arithmetic';
 import { memoryCheck } from './memory-check';
 import { isEnough, type Order } from './order';
 import { noCountTrouble } from './out-of-reach';
-import type { Step } from './schedule/steps';
 import { diskCheck } from './verdict/disks';
+import { type OrderWording, shortageHeadlines } from './verdict/option-headline';
 import { wholeSteps } from './verdict/order-headline';
 import { guessesOf, orderTrouble } from './verdict/order-trouble';
 import { stateChecks } from './verdict/out-of-service';
@@ -148,6 +148,18 @@ function outcomeOf(
   const enoughHeadline = months === undefined ? message(enoughToday) : message(enough, { months });
   const outcome = withUnknownLoad(verdictOf(checks, [enoughHeadline]), cluster);
   if (noCountTrouble(cluster, horizon) !== undefined) return { ...outcome, hasNoCount: true };
+  // An unknown survival hides no order. The mark stays unknown, and the assumptions name what is not known.
+  const order = needs.some(({ short }) => short)
+    ? checks.find(({ what }) => what === 'nodes')?.trouble
+    : undefined;
+  if (outcome.status === 'unknown' && order !== undefined) {
+    const { short: _, ...unknown } = outcome;
+    return {
+      ...unknown,
+      ...headlineOf('unknown', ...order.headlines),
+      ...(order.guess && { guess: order.guess }),
+    };
+  }
   const isLikely = ({ trouble }: Check) => trouble?.likelyHolds ?? trouble?.headlines.some(isLikelySurvival);
   if (outcome.status !== 'unknown' || !checks.some(isLikely)) return outcome;
   // Some conditions hold only if the nodes are where they probably are, so the mark stays unknown. Take the headline from
@@ -187,7 +199,7 @@ function mayNeedMore(cluster: Description, needs: readonly Order[], month: numbe
 }
 
 /**
- * Returns the conditions of `size`. Each of `steps` has the nodes of one component to add in one month. `objectives`
+ * Returns the conditions of `size`. `objectives`
  * are judged on the existing nodes. `losses` come from `sizeLossChecks`.
  */
 export function sizeChecks(
@@ -196,12 +208,10 @@ export function sizeChecks(
     needs,
     uses,
     horizon,
-    steps = wholeSteps(needs),
     today,
   }: Pick<SizeResult, 'uses'> & {
     readonly needs: readonly Order[];
     readonly horizon: number;
-    readonly steps?: readonly Step[] | undefined;
     readonly today?: string | undefined;
   },
   objectives: readonly NamedObjectiveJudgement[],
@@ -210,9 +220,6 @@ export function sizeChecks(
   // A guess is a resource usage that rests on an assumption. Its field `missing` names the kind of information that is
   // lacking.
   const guesses = guessesOf(cluster);
-  const order = orderTrouble(cluster, needs, steps, today);
-  const question = order && ownDisksQuestion(cluster, needs, horizon);
-  const missingNodes = question ? { ...order, headlines: [question.headline] } : order;
   // An unknown disk is reported by the condition `disks` instead.
   const guess = guesses.find(({ resource, missing }) => resource !== 'disk-space' || missing !== 'hardware');
   const guessTrouble = () => {
@@ -225,8 +232,7 @@ export function sizeChecks(
     {
       what: 'nodes',
       trouble:
-        noCountTrouble(cluster, horizon) ??
-        missingNodes ??
+        nodesTrouble(cluster, needs, horizon, { steps: wholeSteps(needs), today }) ??
         (isEnough(needs) === undefined ? trouble('unknown', ...holdsHeadlines(cluster)) : undefined) ??
         (cluster.standings.servers === 'unknown'
           ? trouble('unknown', message(messages.noServers))
@@ -243,7 +249,7 @@ export function sizeChecks(
       // If nodes are missing, the headline about them already names the limit and any guess behind it.
       trouble:
         largerPdTrouble(needs) ??
-        (missingNodes === undefined ? (limitTrouble(uses) ?? guessTrouble()) : undefined),
+        (needs.every(({ short }) => short === null) ? (limitTrouble(uses) ?? guessTrouble()) : undefined),
       rests: guess === undefined ? [] : guesses.map(assumptionBehind),
     },
     memoryCheck(
@@ -262,6 +268,29 @@ export function sizeChecks(
     ...objectives.map((objective) => objectiveCheck(cluster, objective)),
     ...limitChecks(cluster, horizon, diskSpeedMonths(needs, horizon), today),
   ];
+}
+
+/** Returns the trouble if nodes are missing, or if no number of them is enough. An option then names what helps. */
+export function nodesTrouble(
+  cluster: Description,
+  needs: readonly Order[],
+  horizon: number,
+  wording: OrderWording,
+): Trouble | undefined {
+  const noCount = noCountTrouble(cluster, horizon);
+  if (noCount !== undefined)
+    return wording.option
+      ? {
+          ...noCount,
+          headlines: shortageHeadlines(
+            needs.filter(({ short }) => short),
+            wording,
+          ),
+        }
+      : noCount;
+  const order = orderTrouble(cluster, needs, wording);
+  const question = order && ownDisksQuestion(cluster, needs, horizon);
+  return question ? { ...order, headlines: [question.headline] } : order;
 }
 
 function largerPdTrouble(needs: readonly Order[]): Trouble | undefined {
@@ -352,10 +381,10 @@ export function isShortage(status: OutcomeStatus): boolean {
 }
 
 /** Returns true if a condition of capacity fails or warns. */
-export function lacksCapacity({ conditions }: AnswerOutcome): boolean {
+export function lacksCapacity({ conditions }: Pick<Unrendered<AnswerOutcome>, 'conditions'>): boolean {
   return conditions.some(isLackOfCapacity);
 }
 
-export function isLackOfCapacity({ what, status, guess }: Condition): boolean {
+export function isLackOfCapacity({ what, status, guess }: Omit<Condition, 'reason'>): boolean {
   return capacityConditions.includes(what) && (isShortage(status) || guess !== undefined);
 }

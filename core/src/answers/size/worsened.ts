@@ -27,7 +27,6 @@ import { plannedMonths } from './schedule/period';
 import { findingOrders, ordersOf } from './verdict/accepted-orders';
 import { markedIfGuessed } from './verdict/guessed-orders';
 import { judgeOrders } from './verdict/judge-orders';
-import { wholeSteps } from './verdict/order-headline';
 import { orderTrouble } from './verdict/order-trouble';
 
 /** A condition that does not hold, for one part of the cluster. */
@@ -253,11 +252,7 @@ function* sizeFaults(cluster: Description): Steps<Fault[]> {
   const missingNodeFaults = needs.flatMap((need): Fault[] => {
     const { component, count, present, short } = need;
     if (short === null) return [];
-    const unmet = orderTrouble(
-      cluster,
-      [markedIfGuessed(cluster, need, plannedMonths(cluster))],
-      wholeSteps([need]),
-    );
+    const unmet = orderTrouble(cluster, [markedIfGuessed(cluster, need, plannedMonths(cluster))]);
     if (!unmet) return [];
     // Of two equal orders, the one that is due earlier is worse.
     const amount = count.mid - present - short.month / (plannedMonths(cluster) + 1);

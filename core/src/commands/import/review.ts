@@ -16,11 +16,11 @@ import type { SizeResult } from '../../model/results/size-result';
 import { trouble, verdictOf } from '../../model/results/verdict';
 import { type ExpectedSpace, usedSpaceOn } from '../../model/sizing/forecast/used-space';
 import type { AnswerOptions } from '../answer';
-import { sizeWithoutRemedies, withProportionateHeadline } from '../size';
+import { findingRemedies, sizeAnswer } from '../size';
 import { type OpenedFolder, openFolder } from './folder';
 
 const messages = {
-  order: tr('{order}: {news}'),
+  order: tr('{order} ({news})'),
   noOrder: tr('The planned order can wait'),
   tooLow: tr('the plan file expects too little data'),
   twoLimits: tr('{limit} (by the plan file: {plannedLimit})'),
@@ -71,7 +71,7 @@ export function withReview(result: ImportResult, versions: Versions, options: An
 
   // The user's own values must not hide a deadline that the history shows.
   const differs = isContradicted || ownKeys.some((key) => !growthKeys.includes(key));
-  const [oldSize, planned] = [course && sizeOf(before, options), sizeOf(after, options)];
+  const [oldSize, planned] = [course && sizeOf(before, options, false), sizeOf(after, options)];
   const found = differs ? sizeOf(openFolder(versions.measured(), options), options) : planned;
   const [oldLimit, plannedLimit = '', limit] = [oldSize, planned, found].map(
     (size) => size && render(limitOf(size), language),
@@ -151,13 +151,19 @@ function courseOf({ bytes: { low, mid, high } }: ExpectedSpace, found: number): 
   return found < Math.min(low, mid * (1 - noiseShare)) ? 'slower' : 'held';
 }
 
-function sizeOf({ proposal }: OpenedFolder, { language, today }: AnswerOptions): SizeResult | undefined {
+function sizeOf(
+  { proposal }: OpenedFolder,
+  { language, today }: AnswerOptions,
+  namesOption = true,
+): SizeResult | undefined {
   if (proposal === undefined) return undefined;
   const options = { language, today };
-  const answer = sizeWithoutRemedies(proposal, options);
-  return answer.ok
-    ? toEnd(withProportionateHeadline(answer.result, proposal.cluster, proposal.workspace, options))
-    : undefined;
+  const answer = sizeAnswer(
+    proposal,
+    options,
+    namesOption ? toEnd(findingRemedies(proposal, options)) : undefined,
+  );
+  return answer.ok ? answer.result : undefined;
 }
 
 /** Names the last day on which the TiKV are enough. */

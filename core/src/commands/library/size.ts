@@ -18,7 +18,8 @@ export function sizeLazily(
     withPastedSteps(files, validOptions, (preparedFiles, onStep) => {
       const answer = size(preparedFiles, {
         ...validOptions,
-        onStep: (done, preview) => onStep(done, preview && finish(preview)),
+        // The early answer is a second assembly, so only a caller that listens gets one.
+        ...(validOptions.onStep && { onStep: (done, preview) => onStep(done, preview && finish(preview)) }),
       });
       return answer.ok ? { ok: true, result: finish(answer.result) } : answer;
     }),

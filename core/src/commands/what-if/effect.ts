@@ -8,16 +8,18 @@ import { boughtIn, purchasesOf } from '../../answers/size/prices/purchases';
 import { deliveriesOf } from '../../answers/size/schedule/deliveries';
 import { periodOf } from '../../answers/size/schedule/period';
 import { ordersOf } from '../../answers/size/verdict/accepted-orders';
+import { lazyFields, withFields } from '../../base/collections/lazy-fields';
 import { once } from '../../base/collections/remembered';
+import { sum } from '../../base/collections/sum';
 import { message, tr } from '../../base/messages/message';
-import type { Unrendered } from '../../base/messages/rendered';
+import { rendered } from '../../base/messages/rendered';
 import { hasGrowth } from '../../model/capacity/limit/deciding';
-import { describeCluster } from '../../model/description/describe';
+import { type Description, describeCluster } from '../../model/description/describe';
 import { markOf } from '../../model/results/outcome';
 import { addedCost } from '../../model/results/proposal/added-cost';
-import type { Purchase, Remedy } from '../../model/results/remedy';
+import type { Purchase, Reason, Remedy } from '../../model/results/remedy';
 import type { QuickSizeResult } from '../../model/results/size-result';
-import type { OpenedCluster, Proposal } from '../../workspace/proposal/proposal';
+import type { Proposal } from '../../workspace/proposal/proposal';
 import { capacityOf, type ProspectOptions } from './prospects';
 
 const messages = {
@@ -32,20 +34,24 @@ export interface RemedyOptions extends ProspectOptions {
   readonly horizon?: number | undefined;
 }
 
+/** The figures of a remedy, without the words for what it changes. */
+export type Effect = Pick<
+  Remedy,
+  'costPerMonth' | 'costOnce' | 'temporary' | 'untilMonth' | 'until' | 'status' | 'purchases' | 'reasons'
+>;
+
 /**
  * Returns the figures of a remedy. `before` and `after` are the answers of `size` for today and for the proposal.
  * `withoutNodes` has the remedy's other changes. Each new node is due when that cluster needs it. Those dates
- * are slow to find, so the purchases are listed on demand.
+ * and the arithmetic are slow to find, so they are lazy fields.
  */
 export function effectOf(
   proposal: Proposal,
   before: Pick<QuickSizeResult, 'needs'>,
   after: QuickSizeResult,
   given: RemedyOptions,
-  withoutNodes: OpenedCluster | undefined,
-): Unrendered<Omit<Remedy, 'kind' | 'title' | 'changes' | 'drawback' | 'remains' | 'purchases'>> & {
-  readonly listPurchases: () => Unrendered<Purchase>[];
-} {
+  withoutNodes: Description | undefined,
+): Effect {
   const from = describeCluster(proposal.today.cluster, proposal.today.plan);
   const to = describeCluster(proposal.cluster, proposal.plan);
   const { horizon, today } = periodOf(to, given);
@@ -61,29 +67,44 @@ export function effectOf(
   const isUnknown = ([...capacityConditions, 'query-load', 'tiflash-load'] as const).some(
     (what) => markOf(after, what) === 'unknown',
   );
-  return {
+  const { language } = given;
+  const slow = lazyFields<Pick<Effect, 'purchases' | 'reasons'>>({
+    purchases: () => {
+      const schedule = once(() =>
+        withoutNodes ? deliveriesOf(withoutNodes, ordersOf(withoutNodes, horizon), horizon) : [],
+      );
+      return rendered<Purchase[]>(
+        purchasesOf(proposal, { today: before.needs, proposed: after.needs }, schedule, today),
+        language,
+      );
+    },
+    reasons: () =>
+      rendered<Reason[]>(
+        [...loadReasons(from, to, horizon, today), ...budgetReasons(from, to, horizon, today)],
+        language,
+      ),
+  });
+  // Only the end of an event gives nodes back.
+  const hasEnd = to.demand.forecast.queries.events.some(({ lastDay }) => Number.isFinite(lastDay));
+  const brief = hasEnd ? slow.purchases.filter(({ costInAll }) => costInAll !== undefined) : [];
+  const total = (cost: 'costInAll' | 'costPerMonth') => sum(brief.map((one) => one[cost] ?? 0));
+  const knowsUse = knowsData || knowsQueries || Object.keys(proposal.plan?.observed ?? {}).length > 0;
+  const figures = {
     costPerMonth: isPriced ? addedCost(present, proposed, 'cents') : null,
     ...(costOnce && { costOnce }),
+    ...(brief.length > 0 && {
+      temporary: { costPerMonth: total('costPerMonth'), costInAll: total('costInAll') },
+    }),
     untilMonth: proposed.untilMonth,
     until:
       month === 0
         ? message(messages.stillShort)
         : !hasGrowth(to.demand)
-          ? message(knowsData || knowsQueries ? messages.noGrowth : messages.noWorkload)
+          ? message(knowsUse ? messages.noGrowth : messages.noWorkload)
           : Number.isFinite(month)
             ? message(messages.until, { when })
             : when,
     status: isUnknown || lacksCapacity(after.outcome) ? 'unknown' : 'ok',
-    listPurchases: () =>
-      purchasesOf(
-        proposal,
-        { today: before.needs, proposed: after.needs },
-        once(() => {
-          const cluster = withoutNodes && describeCluster(withoutNodes.cluster, withoutNodes.plan);
-          return cluster ? deliveriesOf(cluster, ordersOf(cluster, horizon), horizon) : [];
-        }),
-        today,
-      ),
-    reasons: [...loadReasons(from, to, horizon, today), ...budgetReasons(from, to, horizon, today)],
-  };
+  } as const;
+  return withFields(rendered<Omit<Effect, keyof typeof slow>>(figures, language), slow);
 }

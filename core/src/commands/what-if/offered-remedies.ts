@@ -1,19 +1,22 @@
-/** Chooses which of the remedies that work are offered, and in which order. */
+/** Ranks the remedies that work: which are offered, in which order, and which one is recommended. */
 
-import { type Remedy, remedyKinds } from '../../model/results/remedy';
+import { lastsFor, type Remedy, type RemedyKind, remedyKinds } from '../../model/results/remedy';
 
 export const priceOf = ({ costPerMonth, costOnce }: Remedy) => costOnce ?? costPerMonth ?? Number.MAX_VALUE;
 
 /**
- * Returns those that leave the fewest shortages, the cheapest first and `objective` last. A remedy is left out if it
- * saves nothing against more nodes, or if it is only another one plus more.
+ * Returns those that leave the fewest proven shortages, the cheapest first and `objective` last. A remedy is left out
+ * if it saves nothing against more nodes, or if it is only another one plus more.
  */
-export function offeredRemedies<Tried extends { readonly remedy: Remedy }>(all: readonly Tried[]): Tried[] {
-  const fewestRemains = Math.min(...all.map(({ remedy }) => remedy.remains.length));
-  const complete = all.filter(({ remedy }) => remedy.remains.length === fewestRemains);
-  const costOfNodes = complete.find(({ remedy }) => remedy.kind === 'nodes')?.remedy.costPerMonth;
-  const savesNothing = ({ costPerMonth: cost }: Remedy) =>
-    Boolean(cost && costOfNodes && cost >= costOfNodes);
+export function offeredRemedies<Tried extends { readonly remedy: Remedy; readonly provenRemains: number }>(
+  all: readonly Tried[],
+): Tried[] {
+  const fewestRemains = Math.min(...all.map(({ provenRemains }) => provenRemains));
+  const complete = all.filter(({ provenRemains }) => provenRemains === fewestRemains);
+  const nodes = complete.find(({ remedy }) => remedy.kind === 'nodes')?.remedy;
+  const costOfNodes = nodes?.isOutOfProportion ? undefined : nodes?.costPerMonth;
+  const savesNothing = ({ costPerMonth: cost, remains }: Remedy) =>
+    Boolean(cost && costOfNodes && cost >= costOfNodes) && remains.length >= (nodes?.remains.length ?? 0);
   return complete
     .filter(
       ({ remedy }) =>
@@ -23,15 +26,32 @@ export function offeredRemedies<Tried extends { readonly remedy: Remedy }>(all: 
     .sort(
       ({ remedy: a }, { remedy: b }) =>
         Number(a.kind === 'objective') - Number(b.kind === 'objective') ||
+        a.remains.length - b.remains.length ||
         priceOf(a) - priceOf(b) ||
         remedyKinds.indexOf(a.kind) - remedyKinds.indexOf(b.kind),
     );
 }
 
-/** Returns true if `whole` makes all changes of `part`, and more. */
+/** Nobody multiplies the nodes by more than this if something else does as well. */
+export const maxGrowthFactor = 3;
+
+/**
+ * Returns the cheapest of the `offered` remedies that lasts for `horizon` months, or else the one that lasts longest. It
+ * is never one that gives up safety, and it is out of proportion only if all others are.
+ */
+export function recommendedOf(offered: readonly Remedy[], horizon: number): RemedyKind | null {
+  const safe = offered.filter(({ givesUpSafety }) => !givesUpSafety);
+  const modest = safe.filter(({ isOutOfProportion }) => !isOutOfProportion);
+  const candidates = modest.length > 0 ? modest : safe;
+  const longest = candidates.toSorted((a, b) => (b.untilMonth ?? 0) - (a.untilMonth ?? 0))[0];
+  return (candidates.find((remedy) => lastsFor(remedy, horizon)) ?? longest)?.kind ?? null;
+}
+
+/** Returns true if `whole` makes all changes of `part` and more, and ends no further shortage. */
 function isPartOf(part: Remedy, whole: Remedy): boolean {
   return (
     part.changes.length < whole.changes.length &&
+    part.remains.length <= whole.remains.length &&
     part.changes.every(({ key, value }) =>
       whole.changes.some((one) => one.key === key && one.value === value),
     )

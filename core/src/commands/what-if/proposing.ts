@@ -15,7 +15,7 @@ import { controlFor } from '../../generate/what-if/control-for';
 import { changedControlValues, withControlValue } from '../../generate/what-if/rewrite';
 import { dumpedKeys, withoutDumps } from '../../generate/what-if/without-dumps';
 import type { Proposal } from '../../workspace/proposal/proposal';
-import type { TriedRemedy } from './remedies';
+import type { TriedRemedy } from './remedy-search';
 
 const valueTitle = tr('{label}: {value}');
 

@@ -39,7 +39,8 @@ import { type CapacityHeadline, filesHeadline, triedHeadline } from './headline'
 import { addressNotes, removalNotes } from './machine-notes';
 import { type Proposed, Proposer, withAllParts } from './proposing';
 import { type ProspectOptions, type Prospects, prospectsOf } from './prospects';
-import { type Remedies, remediesOf, type TriedRemedy } from './remedies';
+import { noRemedies, type Remedies, remediesOf } from './remedies';
+import type { TriedRemedy } from './remedy-search';
 import { asReplacement, inPlaceNote, setsHardware } from './replacement';
 import { savingOf } from './saving';
 
@@ -144,10 +145,12 @@ export class WhatIf {
 
   /** Returns the remedies for the files' shortage of capacity within `horizon` months. The list is empty if they have none. */
   *remedying(horizon = horizonOf(this.callersProposal.plan)): Steps<Remedies> {
-    if (this.problem !== undefined) return { tried: [] };
+    if (this.problem !== undefined) return noRemedies;
     const remedies =
       this.remedyCache.get(horizon) ??
-      (yield* remediesOf(this.proposer.withoutDumps(), { ...this.options, horizon }));
+      (yield* remediesOf(this.uneditedProposal(), { ...this.options, horizon }, () =>
+        this.proposer.withoutDumps(),
+      ));
     this.remedyCache.set(horizon, remedies);
     return remedies;
   }

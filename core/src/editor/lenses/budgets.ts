@@ -35,7 +35,7 @@ import type { MachineMemory } from '../../model/results/size/memory-rows';
 import { dataUnitOf } from '../../model/sizing/data-unit';
 import { type MemoryBudget, worstExcesses } from '../../model/sizing/memory/machines';
 import type { SingleBudget } from '../../model/sizing/own-budget';
-import { memoryRowsSection } from '../../present/summaries/memory-rows';
+import { memoryRowsSection } from '../../present/summaries/memory/rows';
 import {
   fullestBudget,
   namedParts,

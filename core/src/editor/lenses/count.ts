@@ -23,6 +23,7 @@ import { firstStepsOf } from '../../answers/size/schedule/steps';
 import { ordersOf } from '../../answers/size/verdict/accepted-orders';
 import { basisOf } from '../../answers/size/verdict/basis';
 import { markedIfGuessed } from '../../answers/size/verdict/guessed-orders';
+import { optionTitles } from '../../answers/size/verdict/option-headline';
 import { orderText } from '../../answers/size/verdict/order-headline';
 import { dueReplacement, serviceStatus } from '../../answers/size/verdict/out-of-service';
 import { doubtedQueryCostOf } from '../../answers/size/verdict/query-cost';
@@ -39,7 +40,7 @@ import type { Basis, Component, OutOfService } from '../../model/results/size-re
 import { isWorse } from '../../model/results/verdict';
 import { countedName, roleOf } from '../../model/sizing/components';
 import { knowsTiflashCpu } from '../../model/sizing/tiflash/queries';
-import { basisSection } from '../../present/summaries/size-basis';
+import { basisSection, shortageSections } from '../../present/summaries/size-basis';
 import type { LensContext, LensFigure } from './figure';
 
 const titles = {
@@ -166,12 +167,15 @@ function orderFigure(context: LensContext, order: Order): LensFigure | undefined
     // The lens above the note has the date.
     const dated = reason && short.month > 0 ? format(notes.later, { reason }) : reason;
     const note = dated && short.guess ? format(notes.guessed, { reason: dated }) : dated;
+    const otherOption = context.option?.kind === 'nodes' ? undefined : context.option;
     const reasons = () => {
       const basis = rendered<Basis | null>(
         basisOf(described, order, plannedMonths(described), today),
         language,
       );
-      return basisSection({ ...order, basis }, language);
+      return otherOption?.reasons
+        ? shortageSections([], language, otherOption)
+        : basisSection({ ...order, basis }, language);
     };
     return {
       status: shortageMark(short),
@@ -272,7 +276,13 @@ function inServiceFigure(
 }
 
 /** Returns the titles of a shortage. If the load changes, they give the first order with its date, as the headline does. */
-function shortageTitles({ described, format, language, today }: LensContext, order: Order): string[] {
+function shortageTitles({ described, format, language, today, option }: LensContext, order: Order): string[] {
+  // An option that adds just these nodes reads like their order.
+  if (
+    option &&
+    !option.changes.some(({ key, value }) => key === order.component && value === order.count.mid)
+  )
+    return optionTitles(option, [order], today).map((title) => render(title, language));
   const [first] = hasGrowth(described.demand)
     ? firstStepsOf(described, [order], plannedMonths(described))
     : [];

@@ -4,6 +4,7 @@ import type { Format, Language } from '../../base/messages/message';
 import type { Description } from '../../model/description/describe';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import type { Saving } from '../../model/results/proposal/saving';
+import type { Remedy } from '../../model/results/remedy';
 import type { Holding } from '../../model/results/size-result';
 import type { Section } from '../../present/summary';
 
@@ -17,6 +18,8 @@ export interface LensContext {
   readonly isQuick: boolean;
   readonly holdings: readonly Holding[];
   readonly saving?: Saving | undefined;
+  /** The recommended option, once it is known. */
+  readonly option?: Remedy | undefined;
 }
 
 export interface LensFigure {

@@ -51,7 +51,12 @@ export function sizeLenses(
   cluster: Cluster,
   plan: Plan | undefined,
   language: Language,
-  { today, isQuick = false, saving }: Partial<Pick<LensContext, 'today' | 'isQuick' | 'saving'>> = {},
+  {
+    today,
+    isQuick = false,
+    saving,
+    option,
+  }: Partial<Pick<LensContext, 'today' | 'isQuick' | 'saving' | 'option'>> = {},
 ): SizeRow[] {
   const described = describeCluster(cluster, plan);
   const context = {
@@ -62,6 +67,7 @@ export function sizeLenses(
     isQuick,
     holdings: isQuick && hasSlowHoldings(cluster) ? [] : lensHoldings(cluster, plan, language),
     saving,
+    option,
   };
   // The Pods of a TidbMonitor are added, so that its section gets a row too.
   const clusterWithMonitors = withMonitorPods(cluster);

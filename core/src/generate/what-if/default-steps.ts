@@ -1,11 +1,14 @@
 /** Lists the steps of a remedy that put settings back to their defaults, where those settings cause a shortage. */
 
+import { groupBy } from '../../base/collections/maps';
 import { type Message, message, tr } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
-import { setValue } from '../../base/text/edit/edit';
+import { replaceScalar, setValue } from '../../base/text/edit/edit';
 import { flowText } from '../../base/text/edit/render';
 import { setTomlValue } from '../../base/text/edit/toml-edit';
+import { gib } from '../../base/units/factors';
 import type { Cluster } from '../../input/cluster/cluster';
+import { cappedStores } from '../../input/config/capped-stores';
 import { componentMaps } from '../../input/config/component-maps';
 import { mergingOf } from '../../input/config/merge-size';
 import { configEntries } from '../../input/formats/keys';
@@ -24,6 +27,10 @@ const messages = {
   merging: tr('A running PD takes this only from `pd-ctl config set`, and needs time to merge the Regions.'),
   reset: tr('reset {settings}'),
   settings: tr('The data takes up to {factor} times the space that it would with TiKV’s defaults.'),
+  capacity: tr('raise raftstore.capacity'),
+  wholeDisk: tr('Set it to {value}, which means the whole disk.'),
+  partOfDisk: tr('Set it to {value}, the store’s part of its disk.'),
+  restart: tr('Each TiKV with that setting has to restart.'),
   compaction: tr('Each TiKV has to restart, and compaction then frees the space gradually.'),
 };
 
@@ -50,6 +57,26 @@ export function spaceStep({ cluster, plan }: Proposal): RemedyStep | undefined {
       drawback: message(messages.compaction),
     }
   );
+}
+
+/** Returns the step that lets the stores use their whole disks, if `raftstore.capacity` keeps them from that. */
+export function capacityStep({ cluster }: Proposal): RemedyStep | undefined {
+  // Stores may share one value, and 0 would give each of them the whole of a shared disk.
+  const capped = [...groupBy(cappedStores(cluster), ({ at }) => at).values()].flatMap((stores) => {
+    const [{ at, capacityBytes }] = stores;
+    const bytes = Math.min(...stores.map(({ diskBytes = 0 }) => diskBytes));
+    const isAlone = stores.every(({ store }) => store.resources.sharedDisk === undefined);
+    return bytes > capacityBytes ? { at, value: isAlone ? 0 : `${Math.floor(bytes / gib)}GiB` } : [];
+  });
+  const [first] = capped;
+  if (first === undefined || ownedByTiUP(cluster)) return undefined;
+  return {
+    title: message(messages.capacity),
+    settings: message(first.value === 0 ? messages.wholeDisk : messages.partOfDisk, { value: first.value }),
+    drawback: message(messages.restart),
+    changes: [{ key: 'raftstore.capacity', value: first.value, role: 'tikv' }],
+    edits: { edits: capped.flatMap(({ at, value }) => replaceScalar(at, value)) },
+  };
 }
 
 /** Returns the edits that write the defaults wherever the files set these keys, or undefined if they cannot. */

@@ -40,6 +40,7 @@ export interface RemedyStep {
   /** A sentence with the settings and their values, if the title does not name them. */
   readonly settings?: Message;
   readonly edits: ControlEdits;
+  readonly givesUpSafety?: true;
 }
 
 const titles = {
@@ -53,7 +54,7 @@ const titles = {
   preferences: tr('add {clause} to the policy {names}'),
   caches: tr('lower the caches and memory limits'),
   pools: tr('shrink the connection pools to {count} connections in all'),
-  replace: tr('replace a lost machine yourself'),
+  replace: tr('keep no room for PD to rebuild a lost machine'),
 };
 
 const drawbacks = {
@@ -65,7 +66,7 @@ const drawbacks = {
   preferences: tr('PD moves the replicas that are too close together.'),
   caches: tr('More reads go to the disks, and large queries have less memory.'),
   pools: tr('Requests wait in the application while all connections are busy.'),
-  replace: tr('Until you do, a second failure can stop service.'),
+  replace: tr('You then replace a lost machine yourself. Until you do, a second failure can stop service.'),
 };
 
 /** Returns the step that adds the nodes of these orders, or undefined if the files cannot take them. */
@@ -95,6 +96,7 @@ export function orderStep(proposal: Proposal, orders: readonly Order[]): RemedyS
 export const replaceStep: RemedyStep = {
   title: message(titles.replace),
   drawback: message(drawbacks.replace),
+  givesUpSafety: true,
   changes: [{ key: 'objectives.repair', value: 'replace' }],
   edits: { entries: [{ path: ['objectives', 'repair'], yaml: 'replace' }] },
 };
@@ -117,6 +119,7 @@ export function isolationStep({ cluster, plan }: Proposal): RemedyStep | undefin
   return {
     title: message(titles.isolation, { value: level }),
     drawback: message(drawbacks.isolation, { level: levelWord(level) }),
+    givesUpSafety: true,
     changes: [{ key: 'replication.isolation-level', value: level }],
     edits: { edits: setReplication(cluster, 'isolation-level', level) },
   };

@@ -30,6 +30,12 @@ export interface Remedy {
   readonly costPerMonth: number | null;
   /** The added cost of machines that have a one-time price. */
   readonly costOnce?: number;
+  /** The nodes that are given back within the period: their part of `costPerMonth`, and what they cost in all. */
+  readonly temporary?: { readonly costPerMonth: number; readonly costInAll: number };
+  /** True if it more than triples the nodes of a component. */
+  readonly isOutOfProportion?: true;
+  /** True if the cluster is less safe afterwards, so that only the user may choose it. */
+  readonly givesUpSafety?: true;
   /** The month of the next shortage by the middle estimates. Null if there is none within eight years. */
   readonly untilMonth: number | null;
   /** How long the remedy lasts, such as `until June 2029`. */
@@ -57,18 +63,30 @@ export interface Reason {
   readonly notes: readonly Words[];
 }
 
-/**
- * Returns the remedy of a kind. By default it is the one that the headline names first, or else the first of the list.
- * Giving up an objective is never chosen for the user.
- */
+/** Returns true if no shortage comes within `horizon` months. */
+export function lastsFor({ untilMonth }: Remedy, horizon: number): boolean {
+  return untilMonth === null || untilMonth > horizon;
+}
+
+/** The options of an answer. Before they are tried, there are none. */
+interface Options {
+  readonly remedies: readonly Remedy[];
+  readonly recommended: RemedyKind | null;
+}
+
+/** Returns the remedy of a kind, by default the recommended one. */
 export function chosenRemedy(
-  {
-    remedies,
-    leadingRemedy,
-  }: { readonly remedies: readonly Remedy[]; readonly leadingRemedy?: RemedyKind | undefined },
-  kind = leadingRemedy,
+  { remedies, recommended }: Options,
+  kind: RemedyKind | null = recommended,
 ): Remedy | undefined {
-  return remedies.find((remedy) => (kind === undefined ? remedy.kind !== 'objective' : remedy.kind === kind));
+  return remedies.find((remedy) => remedy.kind === kind);
+}
+
+/** Returns the options that screens list: the recommended one first, and none that nobody would choose. */
+export function shownRemedies(options: Options): Remedy[] {
+  const first = chosenRemedy(options);
+  const others = options.remedies.filter((remedy) => remedy !== first && !remedy.isOutOfProportion);
+  return first ? [first, ...others] : others;
 }
 
 /** One line of a purchase request. */

@@ -91,7 +91,9 @@ export interface SizeResult extends Warned {
   readonly workload: Words;
   /** The ways to end a shortage, the cheapest first. Empty without a shortage, or if nothing was found to end it. */
   readonly remedies: readonly Remedy[];
-  /** The kind of the remedy that the headline names first. Absent if it names none. */
+  /** The kind of the remedy that every screen leads with. Null if there is none that keeps the cluster as safe. */
+  readonly recommended: RemedyKind | null;
+  /** The same as `recommended`, if nodes are short. */
   readonly leadingRemedy?: RemedyKind;
   /** How far the cluster can shrink and stay as safe. Null unless that frees a quarter of TiKV's or TiDB's machines. */
   readonly saving: Saving | null;
@@ -154,7 +156,7 @@ export interface SizeResult extends Warned {
 /** The part of a `SizeResult` that the report's charts need. `figures` may be limited to storage and hot data. */
 export interface QuickSizeResult
   extends Warned,
-    Partial<Pick<SizeResult, 'saving' | 'holds'>>,
+    Partial<Pick<SizeResult, 'saving' | 'holds' | 'remedies' | 'recommended'>>,
     Pick<
       SizeResult,
       | 'profile'

@@ -5,7 +5,7 @@ import { joinList, punctuation } from '../../base/messages/punctuation';
 import { printNumber } from '../../base/units/print';
 import type { NextStep } from '../../model/results/next-step';
 import type { Saving } from '../../model/results/proposal/saving';
-import type { Remedy } from '../../model/results/remedy';
+import { type Remedy, shownRemedies } from '../../model/results/remedy';
 import type { SizeResult } from '../../model/results/size-result';
 import type { Summary } from '../summary';
 import { commandForSameCluster, type SummaryOptions } from './parts';
@@ -15,6 +15,7 @@ const messages = {
   several: tr('Do one of these'),
   monthly: tr('{cost} {currency} a month'),
   once: tr('{cost} {currency} once'),
+  temporary: tr('{cost} {currency} once for temporary nodes'),
   remains: tr('This remains: {reason}.'),
   free: tr('no cost'),
   unpriced: tr('price unknown'),
@@ -22,12 +23,16 @@ const messages = {
 
 /** Returns the added cost of a remedy, such as `+480 USD a month`. A one-time price is named apart from a monthly one. */
 export function remedyCost(remedy: Remedy, currency: string, language: Language): string {
-  const { costPerMonth, costOnce } = remedy;
+  const { costOnce, temporary } = remedy;
+  // Nodes that are given back cost only for their days.
+  const costPerMonth =
+    remedy.costPerMonth && Math.round(100 * (remedy.costPerMonth - (temporary?.costPerMonth ?? 0))) / 100;
   const format = formatIn(language);
   const amounts = (
     [
       [costOnce, messages.once],
       [costPerMonth, messages.monthly],
+      [temporary?.costInAll, messages.temporary],
     ] as const
   ).flatMap(([cost, template]) =>
     cost ? format(template, { cost: (cost < 0 ? '−' : '+') + printNumber(Math.abs(cost)), currency }) : [],
@@ -51,11 +56,9 @@ export function remedyNote({ settings, remains, drawback }: Remedy, language: La
   return [settings, remaining, drawback].filter(Boolean).join(sentence);
 }
 
-/** Returns the remedies as choices, each with its cost, its date and its drawback. */
-export function remedyChoices(
-  { remedies, currency = 'USD' }: SizeResult,
-  language: Language,
-): Summary['choices'] {
+/** Returns the remedies as choices, the recommended one first, each with its cost, its date and its drawback. */
+export function remedyChoices(result: SizeResult, language: Language): Summary['choices'] {
+  const [remedies, { currency = 'USD' }] = [shownRemedies(result), result];
   if (remedies.length === 0) return undefined;
   return {
     title: translate(remedies.length === 1 ? messages.one : messages.several, language),

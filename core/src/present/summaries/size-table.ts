@@ -11,6 +11,7 @@ import { printHardwareBytes, printNumber, printShare } from '../../base/units/pr
 import type { Budget } from '../../model/results/budget';
 import { shortageMark } from '../../model/results/outcome';
 import { countAfter } from '../../model/results/proposal/saving';
+import { chosenRemedy, type Remedy } from '../../model/results/remedy';
 import type { Component } from '../../model/results/resource';
 import type { Need, QuickSizeResult, SizeResult } from '../../model/results/size-result';
 import { roleOf } from '../../model/sizing/components';
@@ -182,8 +183,22 @@ function cpuCell({ uses, needs, outcome }: QuickSizeResult, component: Component
   };
 }
 
-function neededCount({ saving }: QuickSizeResult, need: QuickSizeResult['needs'][number]): number {
-  return countAfter(saving, need.component) ?? shownCount(need);
+/** Returns the recommended option if nodes are short, and if it does more than to add them. */
+export function otherThanNodes({
+  needs,
+  remedies = [],
+  recommended = null,
+}: QuickSizeResult): Remedy | undefined {
+  return recommended !== 'nodes' && needs.some(({ short }) => short)
+    ? chosenRemedy({ remedies, recommended })
+    : undefined;
+}
+
+/** Returns the count of a component after the saving or the recommended option, or else that of its order. */
+function neededCount(result: QuickSizeResult, need: QuickSizeResult['needs'][number]): number {
+  const option = need.short && otherThanNodes(result);
+  if (option) return Number(option.changes.find(({ key }) => key === need.component)?.value ?? need.present);
+  return countAfter(result.saving, need.component) ?? shownCount(need);
 }
 
 /** Returns the cells of the columns *Has* and *Needs*. *Has* counts only the nodes that are in service. */
@@ -202,7 +217,7 @@ function countCells(need: QuickSizeResult['needs'][number], needed: number, lang
         },
     {
       text: isCountKnown ? printNumber(needed) : formatIn(language)(messages.notSized),
-      status: short === null ? undefined : shortageMark(short),
+      status: short === null || (needed === present && count.mid > present) ? undefined : shortageMark(short),
     },
   ];
 }

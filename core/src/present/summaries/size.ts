@@ -3,8 +3,8 @@
 import { newLocationsText, shownCount } from '../../answers/size/order';
 import { priceAfterOrder } from '../../answers/size/prices/bill';
 import { dueReplacement } from '../../answers/size/verdict/out-of-service';
-import { lazyFields, withFields } from '../../base/collections/lazy-fields';
-import { type Format, formatIn, type Language, type Template, tr, trAs } from '../../base/messages/message';
+import { withFields } from '../../base/collections/lazy-fields';
+import { type Format, formatIn, type Language, type Template, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printHardwareBytes, printNumber } from '../../base/units/print';
 import type { NextStep } from '../../model/results/next-step';
@@ -12,27 +12,19 @@ import type { AnswerOutcome } from '../../model/results/outcome';
 import { countAfter } from '../../model/results/proposal/saving';
 import { chosenRemedy } from '../../model/results/remedy';
 import { resourceNames } from '../../model/results/resource';
-import type {
-  Bottleneck,
-  Figure,
-  Measurement,
-  Need,
-  NodeMachine,
-  SizeResult,
-} from '../../model/results/size-result';
+import type { Bottleneck, Measurement, Need, NodeMachine, SizeResult } from '../../model/results/size-result';
 import { mainFiguresOf } from '../../model/results/size-result';
 import { countedName } from '../../model/sizing/components';
-import type { Section, Summary, Table, Value } from '../summary';
+import type { Section, Summary, Value } from '../summary';
 import { withDiskContents } from './disk-contents/before-order';
 import { durationRemark } from './durations';
-import { memoryRowsSection } from './memory-rows';
-import { memorySizesParts } from './memory-sizes';
+import { memoryRowsSection } from './memory/rows';
+import { memorySizesParts } from './memory/sizes';
 import {
   commandForSameCluster,
   detailSection,
   leftColumn,
   repairPriceNotes,
-  rightColumn,
   type SummaryOptions,
   sampleSteps,
   summaryOf,
@@ -40,11 +32,12 @@ import {
 import { remedyChoices, savingSteps } from './remedies';
 import { basisSection, shortageSections } from './size-basis';
 import { budgetSection, componentName } from './size-budgets';
+import { figureSection } from './size-figures';
 import { headroomNotes, holdingSection } from './size-headroom';
 import { comparisonSection, firstScreenLines, guessSentences, horizonMonthsOf } from './size-lines';
 import { hasSchedule, ordersTable } from './size-orders';
 import { foldedRoomSection, roomSection } from './size-room';
-import { needsTable } from './size-table';
+import { needsTable, otherThanNodes } from './size-table';
 
 const messages = {
   sentence: tr('{due}.'),
@@ -71,14 +64,6 @@ const messages = {
   schedule: tr('the dates'),
   growth: tr('As the data grows, with all stores up'),
   measure: tr('For a narrower range'),
-  figures: tr('All figures'),
-  someFigures: tr('all figures'),
-  explain: tr('`--explain FIGURE` shows how a figure is calculated.'),
-  figure: tr('Figure'),
-  scope: trAs('scope', 'Of'),
-  value: tr('Value'),
-  byProfile: tr('By {profile}'),
-  meaning: tr('Meaning'),
 };
 
 const workloadKeys = ['workload.data', 'workload.qps'];
@@ -105,7 +90,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
   );
   // The next step is to add nodes, or else to measure. So only an order needs a note on what is estimated.
   const estimates = result.additions.length > 0 ? doubtsOf(result).slice(0, 1) : [];
-  const reasons = shortageSections(result.needs, language);
+  const reasons = shortageSections(result.needs, language, otherThanNodes(result));
   const memory = memorySizesParts(result, language);
   const machines = result.memoryByProcess.map((machine) => ({
     ...memoryRowsSection(machine, language, machine.title === outcome.headline),
@@ -237,7 +222,7 @@ export function isHeadlineAboutNodeCount({ decidedBy }: AnswerOutcome): boolean 
 function billNotes(result: SizeResult, format: Format): string[] {
   const grows =
     result.forecast.length > 0 && result.bill.some(({ costPerMonth: { low, high } }) => low < high);
-  const costWithNewNodes = priceAfterOrder(result);
+  const costWithNewNodes = otherThanNodes(result) ? undefined : priceAfterOrder(result);
   return [
     ...(grows ? [format(messages.billed, { month: horizonMonthsOf(result) })] : []),
     ...(result.oneTimeCost
@@ -365,45 +350,4 @@ function nextSteps(
     .slice(0, 1)
     .filter(({ commands }) => !commands)
     .map(({ sentence, key }) => ({ title: sentence, commands: [], keys: [key] }));
-}
-
-/** Returns the section of all figures. They are derived only if its table is shown. */
-function figureSection(result: SizeResult, language: Language): Section {
-  const format = formatIn(language);
-  return withFields(
-    {
-      id: 'figures',
-      title: format(messages.figures),
-      contents: format(messages.someFigures),
-      text: format(messages.explain),
-    },
-    lazyFields({ table: () => figureTable(result.figures, language) }),
-  );
-}
-
-/**
- * Returns the table of all figures, with their values under both profiles. The other profile's figures are named
- * `name@profile`.
- */
-function figureTable(figures: readonly Figure[], language: Language): Table {
-  const format = formatIn(language);
-  const chosenProfileFigures = figures.filter(({ name }) => !name.includes('@'));
-  const otherProfile = figures.find(({ name }) => name.includes('@'))?.name.split('@')[1] ?? '';
-  const texts = new Map(figures.map(({ name, scope, text }) => [`${name} ${scope}`, text]));
-  return {
-    columns: [
-      leftColumn(format(messages.figure)),
-      leftColumn(format(messages.scope)),
-      rightColumn(format(messages.value)),
-      rightColumn(format(messages.byProfile, { profile: otherProfile })),
-      leftColumn(format(messages.meaning)),
-    ],
-    rows: chosenProfileFigures.map(({ name, scope, text, title }) => [
-      name,
-      scope,
-      text,
-      texts.get(`${name}@${otherProfile} ${scope}`) ?? '',
-      title,
-    ]),
-  };
 }

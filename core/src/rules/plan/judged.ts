@@ -14,6 +14,8 @@ import { type Description, describeCluster } from '../../model/description/descr
 /** A judgement with the place in the plan at which it is reported. */
 export interface PlacedJudgement extends NamedObjectiveJudgement {
   readonly at: Place;
+  /** True if the objective is met today, and missed by the horizon. */
+  readonly isLater: boolean;
 }
 
 /** Above this number of stores, placing a sample of Regions would take too long. */
@@ -52,7 +54,9 @@ const unmetJudgementsOf = remembered((cluster: Description): PlacedJudgement[] =
       (judgement.objective === 'headroom' && judgement.status === 'missed'
         ? objectives.survive?.at
         : undefined);
-    return at === undefined || judgement.status === 'met' ? [] : [{ ...judgement, at }];
+    return at === undefined || judgement.status === 'met'
+      ? []
+      : [{ ...judgement, at, isLater: atHorizon.includes(judgement) }];
   });
   return [...groupBy(unmet, ({ at }) => at).values()].map(
     (atSamePlace) => atSamePlace.find(({ status }) => status === 'missed') ?? atSamePlace[0],

@@ -1,4 +1,6 @@
 import { guessNoteOf } from '../../answers/conditions/guesses';
+import { isOrderForSpace } from '../../answers/size/disk-contents/contents';
+import { proposedOrdersOf } from '../../answers/size/needs';
 import { unhashed } from '../../base/findings/fingerprint';
 import { tr } from '../../base/messages/message';
 import { monthDays } from '../../base/units/day';
@@ -9,6 +11,8 @@ import { isAnyDiskFullerThan } from '../../model/disks/fill-date';
 import { deadlineName } from '../../model/results/size/dates';
 import { firstTimeOf } from '../../model/sizing/forecast/deadline';
 import { related } from '../messages';
+import { firstOrderOf } from '../plan/first-order';
+import { unmetObjectives } from '../plan/judged';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
 import { clusterSizingOf } from './sized';
@@ -23,6 +27,7 @@ export const lowSpaceAhead: Rule = {
   severity: 'information',
   title: tr('The disks reach PD’s low-space-ratio within a year'),
   judgesLoad: true,
+  usesSample: true,
   check: function* (cluster, context) {
     const sizing = clusterSizingOf(cluster, context);
     if (sizing === undefined) return;
@@ -39,6 +44,9 @@ export const lowSpaceAhead: Rule = {
     const load = guessedLoadIn(description, 'disk-space', 'tikv');
     const isGuess =
       load && !isAnyDiskFullerThan(atLowEnd(description), maxDiskFill, { month: monthsAhead, end: 'mid' });
+    // The room for a repair usually ends earlier, and a later date would make the user order too late.
+    const isOrdered = proposedOrdersOf(description).some((order) => order.short && isOrderForSpace(order));
+    if (isOrdered && unmetObjectives(cluster, context.plan).some(({ cause }) => cause === 'capacity')) return;
     yield {
       at: sectionKey(cluster, 'tikv'),
       guess: isGuess ? guessNoteOf(description, { load }) : undefined,
@@ -50,6 +58,7 @@ export const lowSpaceAhead: Rule = {
         time: unhashed(forecast.today ? deadlineName(days, forecast.today) : printDuration(ms)),
         share: printShare(diskLimitsOf(description).lowSpace),
       },
+      ...(isOrdered && firstOrderOf(description)),
       related: [related(growthAt, tr('The planned growth.'))],
     };
   },

@@ -7,8 +7,7 @@ import { quickSize } from '#core/answers/size/quick-size';
 import { ordersOf } from '#core/answers/size/verdict/accepted-orders';
 import { basisOf } from '#core/answers/size/verdict/basis';
 import { toEnd } from '#core/base/steps';
-import { openWithFlags } from '#core/commands/size';
-import { remediesOf } from '#core/commands/what-if/remedies';
+import { findingRemedies, openWithFlags } from '#core/commands/size';
 import { describeCluster } from '#core/model/description/describe';
 import type { Proposal } from '#core/workspace/proposal/proposal';
 import { runs } from '../../../../tools/mocha/runs';
@@ -166,7 +165,7 @@ describe('a count', () => {
     'can be bought, and then no shortage is left',
     holds((drawn) => {
       const proposal = opened(drawn);
-      const { tried, noRemedy } = toEnd(remediesOf(proposal, { language }));
+      const { tried, noRemedy } = toEnd(findingRemedies(proposal, { language }));
       const isShort = ordersOf(described(proposal)).some(({ short }) => short !== null);
       assert.equal(
         tried.some(({ remedy }) => remedy.kind === 'nodes'),

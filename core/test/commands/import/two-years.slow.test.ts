@@ -3,7 +3,7 @@ import { render } from '#core/base/messages/message';
 import { addDays, daysBetween } from '#core/base/units/day';
 import { openFolder } from '#core/commands/import/folder';
 import { updateImport } from '#core/commands/import/update';
-import { sizeWithoutRemedies } from '#core/commands/size';
+import { sizeAnswer } from '#core/commands/size';
 
 const start = '2027-01-01';
 const reviews = [2027, 2028].flatMap((year) =>
@@ -115,7 +115,7 @@ describe('two years of quarterly reviews', () => {
           for (const { path, text } of update.result.files) files.set(path, String(text));
           const options = { language: 'en', today } as const;
           const { proposal } = openFolder({ topology: 'topology.yaml', files: folder() }, options);
-          const sized = proposal && sizeWithoutRemedies(proposal, options);
+          const sized = proposal && sizeAnswer(proposal, options);
           assert.ok(sized?.ok);
           const outcomes = [update.result.result.outcome, sized.result.outcome];
           const said = `${today}: ${outcomes.map(({ headline }) => headline).join('; ')}`;

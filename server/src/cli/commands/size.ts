@@ -28,6 +28,7 @@ const messages = {
   chooseWithoutRequest: tr('--choose says which option to request. Add --format markdown.'),
   deployedWithoutRequest: tr('--deployed says what has been bought already. Add --format markdown.'),
   noRemedy: tr('This cluster has no option of the kind {kind}. Leave out --choose.'),
+  otherRemedy: tr('This cluster has no option of the kind {kind}. It has these: {kinds}.'),
   noFigure: tr('no figure "{name}"{near}'),
   didYouMean: tr('. Did you mean {near}?'),
 } as const;
@@ -129,9 +130,12 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   if (flags.has('deployed') && !isRequest) return refuse(message(messages.deployedWithoutRequest));
   const answer = sizeLazily(input.files, {
     ...options,
-    // The first remedy may still join the headline, so the early one does not stay on the screen.
-    onStep: (_, preview) =>
-      isSummary && preview && terminal.showMeanwhile?.(`${outcomeLine(preview.outcome, call.style)} …`),
+    // The recommended option may change the headline, so the early one does not stay on the screen.
+    ...(isSummary &&
+      terminal.showMeanwhile && {
+        onStep: (_, preview) =>
+          preview && terminal.showMeanwhile?.(`${outcomeLine(preview.outcome, call.style)} …`),
+      }),
   });
   if (!answer.ok) return refuse(answer.problem);
   const { result } = answer;
@@ -142,7 +146,12 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     const opened = openWithFlags(input.files, options, options.flags);
     const pending = opened.ok ? toEnd(pendingOrder(opened.result, deployed, kind, options)) : undefined;
     if (kind !== undefined && pending?.remedy.kind !== kind && chosenRemedy(result, kind) === undefined)
-      return refuse(message(messages.noRemedy, { kind }));
+      return refuse(
+        message(result.remedies.length > 0 ? messages.otherRemedy : messages.noRemedy, {
+          kind,
+          kinds: result.remedies.map((one) => one.kind).join(', '),
+        }),
+      );
     printWarnings(result, call);
     const metGoal = opened.ok ? metGoalOf(pending?.today ?? opened.result, language) : undefined;
     terminal.out(purchaseRequest(pending?.size ?? result, language, pending?.remedy ?? kind, metGoal));

@@ -2,7 +2,7 @@
 
 import { judgingObjectives, type NamedObjectiveJudgement, provenOf, survivalOutcome } from '#core/answers';
 import { type Analysis, errorsFirst, withErrors } from '#core/check';
-import { objectiveVerdict, sizeDescribed, withProportionateHeadline, withSaving } from '#core/commands';
+import { objectiveVerdict, sizingForPage } from '#core/commands';
 import type { JudgedObjective } from '#core/input';
 import {
   type AnswerOutcome,
@@ -70,15 +70,9 @@ export function* plan(
   };
   if (question === 'needs') {
     const options = { language, today: analysis.today };
-    const answer = yield* sizeCache.getOrCompute(checkedCacheKey(cluster, analysis, options), function* () {
-      const size = yield* withSaving(
-        sizeDescribed(cluster, clusterPlan, language, options),
-        cluster,
-        analysis,
-        options,
-      );
-      return yield* withProportionateHeadline(size, cluster, analysis, options);
-    });
+    const answer = yield* sizeCache.getOrCompute(checkedCacheKey(cluster, analysis, options), () =>
+      sizingForPage(cluster, analysis, options),
+    );
     const { outcome } = answer;
     const summary = sizeSummary(withErrors(answer, cluster, analysis, language), { language });
     // A hover omits the next steps that have shell commands.

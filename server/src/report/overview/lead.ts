@@ -95,5 +95,9 @@ export function leadOf(cluster: ClusterReport, outcomes: TabHeadlines, view: Vie
 
 /** Returns true if the overall verdict is the recommendation of the `size` command to add nodes. */
 export function isVerdictToAddNodes({ overall, size }: ClusterReport): boolean {
-  return size !== undefined && size.additions.length > 0 && overall?.decidedBy === 'nodes';
+  return (
+    size !== undefined &&
+    size.additions.length > 0 &&
+    (overall?.decidedBy === 'nodes' || overall?.headline === size.outcome.headline)
+  );
 }

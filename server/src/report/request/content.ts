@@ -3,12 +3,13 @@
  * saved page all show these texts.
  */
 
-import { lacksCapacity, orderReasons } from '#core/answers';
+import { datedOption, lacksCapacity, orderReasons } from '#core/answers';
 import {
   asClause,
   formatIn,
   joinList,
   type Language,
+  message,
   printNumber,
   printShare,
   punctuation,
@@ -17,16 +18,16 @@ import {
   type Template,
   tr,
   trAs,
-  withFields,
+  verbatim,
 } from '#core/base';
 import {
-  dueText,
   formatOutcome,
   type Purchase,
   type PurchasePlan,
   type Remedy,
   resourceNames,
   type SizeResult,
+  shownRemedies,
 } from '#core/model';
 import {
   arePriced,
@@ -49,11 +50,6 @@ import { type BillCourse, billCourseOf, periodName } from './bill';
 const messages = {
   title: tr('Purchase request: {cluster}'),
   newCluster: tr('Buy a new cluster of {nodes}'),
-  due: tr('{order} {due}'),
-  starting: tr('{order}, starting {due}'),
-  ordered: tr('{order} (order {due})'),
-  firstOrdered: tr('{order}, with the first order {due}'),
-  inAll: tr('{cost} {currency} once for temporary nodes'),
   nodes: tr('{count} {name}'),
   times: tr('{count} × {item}'),
   disk: tr('The fullest {name} disk is {use} full today.'),
@@ -128,7 +124,7 @@ export function requestOf(
     blocks.flatMap((block) => (block === undefined || block === '' ? [] : [block]));
   const section = (heading: Template, ...blocks: readonly (Block | undefined)[]) =>
     filled(...blocks).length > 0 ? [{ heading: format(heading), blocks: filled(...blocks) }] : [];
-  const alternatives = remedies
+  const alternatives = shownRemedies(size)
     .filter((other) => other !== remedy)
     .map((other) => {
       const facts = [...(arePriced(remedies) ? [remedyCost(other, currency, language)] : []), other.until];
@@ -212,36 +208,11 @@ export function requestOf(
 
 /** Returns the first line of a request, such as `Add 3 TiKV before May 2027: +2,590 USD a month`. */
 function leadOf(remedy: Remedy, size: SizeResult, language: Language): string {
-  const format = formatIn(language);
-  const { title, purchases, kind } = remedy;
-  const { additions, today, currency = 'USD' } = size;
-  // A setting or an objective changes when the shortage begins, and may put off the new nodes.
-  const isBought = kind !== 'setting' && kind !== 'objective';
-  const [first] = isBought ? purchases : additions;
-  const { daysLeft = 0, daysToOrder = 0 } = first ?? {};
-  const isAtOnce = purchases.every((one) => Math.max(0, one.daysLeft) === Math.max(0, daysLeft));
-  const [atOnce, inSteps] =
-    isBought && daysToOrder < daysLeft
-      ? [messages.ordered, messages.firstOrdered]
-      : [messages.due, messages.starting];
-  const due = dueText(isBought ? daysToOrder : daysLeft, today);
-  // A decision about the objectives has no date.
-  const isDecision = kind === 'objective' && purchases.length === 0;
-  const order = isDecision ? title : format(isAtOnce ? atOnce : inSteps, { order: title, due });
-  if (!arePriced([remedy])) return order;
-  // Nodes that are given back cost only for their days.
-  const brief = purchases.filter(({ costInAll }) => costInAll !== undefined);
-  const total = (cost: 'costInAll' | 'costPerMonth') => sum(brief.map((one) => one[cost] ?? 0));
-  const costPerMonth = remedy.costPerMonth && remedy.costPerMonth - total('costPerMonth');
-  const costs = [
-    ...(brief.length === 0 || brief.length < purchases.length
-      ? [remedyCost(withFields(remedy, { costPerMonth }), currency, language)]
-      : []),
-    ...(brief.length > 0
-      ? [format(messages.inAll, { cost: printNumber(total('costInAll')), currency })]
-      : []),
-  ];
-  return format(messages.priced, { order, reason: joinList(costs, language) });
+  const { needs, today, currency = 'USD' } = size;
+  const order = render(datedOption(message(verbatim(remedy.title)), remedy, needs, today), language);
+  return arePriced([remedy])
+    ? formatIn(language)(messages.priced, { order, reason: remedyCost(remedy, currency, language) })
+    : order;
 }
 
 /** Returns the first line of a new cluster's request, such as `Buy a new cluster of 9 TiKV, 8 TiDB and 3 PD`. */

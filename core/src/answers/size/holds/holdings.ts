@@ -30,6 +30,7 @@ const messages = {
   ifEachHas: tr('{figure} if each disk has {size}'),
   mysql: tr('{range} in MySQL'),
   range: tr('about {mid} QPS ({low} to {high})'),
+  limitedBy: tr('{amount}, limited by {name}'),
   serves: tr('Serves {range}'),
   cores: tr('{cores} cores'),
   ifEach: tr('{figure}, if each has {cores} cores'),
@@ -165,7 +166,11 @@ function qpsWords(cluster: Description, server: 'tikv' | 'tidb'): HoldingWords |
   const node = lacking.find(({ role }) => role === limit?.component) ?? lacking[0];
   if (limit === null) return node && askingWords('cpu', node);
   if (limit.most.mid === 0) return exhaustedWords(limit);
-  const amount = printMostQps(limit);
+  // The figure stands in TiDB's row, so a reader would otherwise add TiDB.
+  const amount =
+    limit.component === server
+      ? printMostQps(limit)
+      : message(messages.limitedBy, { amount: printMiddleQps(limit), name: componentNames[limit.component] });
   const figure = message(messages.serves, { range: amount });
   const arithmetic = qpsArithmetic(equipped, limit);
   const [cores, otherCores] = new Set(node && assumedOf(cluster, 'cpu', node.role).map(({ value }) => value));

@@ -112,12 +112,12 @@ function tableOf(
       round(one.needs.bytes),
     ].join();
   const rows = [...groupBy(limited, keyOf).values()].map((alike): Unrendered<MemoryRow> => {
-    const [process] = alike;
-    const { role, id } = process.instance;
+    const [first] = alike;
+    const { role, id } = first.instance;
     const advised = sizes.flatMap((size) =>
       size.instance.id === id ? sizeWords(size.key, print(size.bytes)) : [],
     );
-    const use = useOf(process, print);
+    const use = useOf(first, print);
     return {
       name:
         alike.length === 1
@@ -125,10 +125,10 @@ function tableOf(
           : message(cells.several, { count: alike.length, name: roleName(role) }),
       role: role === 'tidb' || role === 'tiflash' ? role : 'tikv',
       uses: alike.length === 1 ? use : message(cells.each, { use }),
-      mayTakeBytes: alike.length * round(mayTakeBytes(process)),
-      setBy: setByOf(cluster, process, print),
+      mayTakeBytes: alike.length * round(mayTakeBytes(first)),
+      setBy: setByOf(cluster, first, print),
       ...(advised.length > 0 && { advised: joined(advised, 'comma') }),
-      ...(sizes.length > 0 && { advisedBytes: alike.length * round(mayTakeWith(process, sizes)) }),
+      ...(sizes.length > 0 && { advisedBytes: alike.length * round(mayTakeWith(first, sizes)) }),
     };
   });
   rows.sort((a, b) => Number(b.role === 'tikv') - Number(a.role === 'tikv'));

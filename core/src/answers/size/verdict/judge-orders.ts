@@ -7,15 +7,16 @@ import type { Description } from '../../../model/description/describe';
 import { type Check, isWorse, type Trouble, trouble } from '../../../model/results/verdict';
 import { needsSampleOf } from '../../judge/losses';
 import { judgingObjectives } from '../../objectives/objectives';
+import { isOrderForSpace } from '../disk-contents/contents';
 import type { Order } from '../order';
 import { isEnough } from '../order';
-import { sizeChecks, sizeOutcome } from '../outcome';
+import { nodesTrouble, sizeChecks, sizeOutcome } from '../outcome';
 import { asStated } from '../schedule/expected';
-import type { Step } from '../schedule/steps';
 import { ordersOf } from './accepted-orders';
 import { laterOrderOf } from './later-order';
 import { sizeLossChecks } from './losses';
 import { measuredShortageOf } from './measured-shortage';
+import type { OrderWording } from './option-headline';
 
 const uncountedEvent = {
   ...tr('Cannot tell: an event adds QPS, but today’s QPS is unknown'),
@@ -26,14 +27,14 @@ type ObjectiveNames = readonly ('survive' | 'rpo' | 'p99' | 'restore')[];
 
 /**
  * Returns the verdict for the orders in `needs` and the objectives in `objectiveNames`, without computing ranges or
- * figures. `steps` say how many nodes to add when.
+ * figures. The headline of `outcome` has the whole order, and `outcomeFor` words it for users.
  */
 export function judgeOrders(
   described: Description,
   needs: readonly Order[],
   horizon: number,
   objectiveNames: ObjectiveNames = ['survive', 'rpo', 'p99', 'restore'],
-  dated: { readonly steps?: readonly Step[]; readonly today?: string | undefined } = {},
+  today?: string,
 ) {
   const { plan } = described.demand.subject;
   const uses = usesOf(described, horizon, needsSampleOf(described));
@@ -48,13 +49,13 @@ export function judgeOrders(
   const objectives = toEnd(
     judgingObjectives(described, horizon, { only: objectivesToJudge, depth: 'sample' }),
   ).filter(({ objective, cause }) => !(objective === 'restore' && addsStores && cause === 'capacity'));
-  const losses = sizeLossChecks(described, horizon, dated.today);
+  const losses = sizeLossChecks(described, horizon, today, needs.find(isOrderForSpace)?.short?.daysLeft);
   const checks = withoutProofByEstimate(
-    sizeChecks(described, { needs, uses, horizon, ...dated }, objectives, losses),
+    sizeChecks(described, { needs, uses, horizon, today }, objectives, losses),
     described,
     objectiveNames,
   );
-  const laterOrder = laterOrderOf(described, needs, horizon, dated.today);
+  const laterOrder = laterOrderOf(described, needs, horizon, today);
   const ofTime = laterOrder?.isDue
     ? trouble('warning', laterOrder.headline)
     : uncountedEventTrouble(described);
@@ -63,9 +64,23 @@ export function judgeOrders(
       ? { ...check, trouble: ofTime }
       : check,
   );
-  const ofMeasuredQps = measuredShortageOf(described, needs, horizon, dated.today) ?? [];
+  const ofMeasuredQps = measuredShortageOf(described, needs, horizon, today) ?? [];
+  const outcome = sizeOutcome(described, allChecks.concat(ofMeasuredQps), needs, horizon);
+  const outcomeFor = (wording: OrderWording) => {
+    const nodes = allChecks.find(({ what, trouble }) => what === 'nodes' && trouble !== ofTime);
+    const headlines = nodes?.trouble && nodesTrouble(described, needs, horizon, wording)?.headlines;
+    if (!nodes?.trouble || !headlines) return outcome;
+    const worded = { ...nodes, trouble: { ...nodes.trouble, headlines } };
+    return sizeOutcome(
+      described,
+      allChecks.map((check) => (check === nodes ? worded : check)).concat(ofMeasuredQps),
+      needs,
+      horizon,
+    );
+  };
   return {
-    outcome: sizeOutcome(described, allChecks.concat(ofMeasuredQps), needs, horizon),
+    outcome,
+    outcomeFor,
     uses,
     objectives,
     checks,

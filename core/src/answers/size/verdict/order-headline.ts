@@ -22,7 +22,7 @@ const messages = {
   limited: tr('limited by {reasons}'),
   refusing: tr('TiKV’s disks are so full that it refuses writes'),
   repair: tr('no disk space to repair a lost {lost}'),
-  or: tr('{nodes} or {instead}'),
+  inTotal: { ...tr('{order}, {total} in total'), short: tr('{order}') },
   named: tr('{more} {name}'),
   total: tr('{more} {name} ({total} in all)'),
   redundancy: tr('redundancy'),
@@ -62,15 +62,11 @@ function dueSteps(steps: readonly Step[]): Step[] {
   }));
 }
 
-/**
- * Returns alternative headlines for the first of the `steps`, longest first. They give a reason only if all its orders
- * have the same one. `instead` names a remedy that is offered beside the nodes.
- */
+/** Returns alternative headlines for the first of the `steps`, longest first. If more nodes follow, they also give the total. */
 export function orderHeadlines(
   allOrders: readonly Order[],
   steps: readonly Step[],
   today: string | undefined,
-  instead?: Message,
 ): Message[] {
   const [first] = steps;
   if (first === undefined) return [];
@@ -82,37 +78,52 @@ export function orderHeadlines(
     const [order, reasons] = [message(messages.rulesFirst), message(reasonOf(blocked))];
     return [message(messages.because, { order, reason: message(messages.limited, { reasons }) }), order];
   }
-  const addNodesText = (nodesTemplate: Template) => {
-    const nodes = listOf(
-      orders
-        .flatMap((order) => stepOf(order) ?? [])
-        .map(({ component, more, count }) =>
-          message(nodesTemplate, { name: countedName(component, more), more, total: count }),
-        ),
+  const nodesText = (template: Template, some: readonly Pick<Step, 'component' | 'more' | 'count'>[]) =>
+    listOf(
+      some.map(({ component, more, count }) =>
+        message(template, { name: countedName(component, more), more, total: count }),
+      ),
     );
-    return orderText(instead ? message(messages.or, { nodes, instead }) : nodes, first, today);
-  };
-  const withoutReason = message(messages.bare, { order: addNodesText(messages.named) });
-  if (orders.some(({ short }) => short?.refusesWrites))
-    return [
-      message(messages.because, { order: withoutReason, reason: message(messages.refusing) }),
-      withoutReason,
-    ];
+  const firstOrder = (template: Template) =>
+    orderText(
+      nodesText(
+        template,
+        orders.flatMap((order) => stepOf(order) ?? []),
+      ),
+      first,
+      today,
+    );
+  const order = message(messages.bare, { order: firstOrder(messages.named) });
+  const all = allOrders.map(({ component, count, present }) => ({
+    component,
+    more: count.mid - present,
+    count: count.mid,
+  }));
+  const [only, other] = all;
+  if (sum(all.map(({ more }) => more)) <= sum(due.map(({ more }) => more)))
+    return [...withReason([...(other ? [] : [firstOrder(messages.total)]), order], orders), order];
+  const whole = message(messages.inTotal, {
+    order,
+    total: other ? nodesText(messages.named, all) : (only?.more ?? 0),
+  });
+  return [...withReason([whole], orders), whole, order];
+}
+
+/** Returns each of the texts with the reason of the orders, longest first. Empty if the orders have different reasons. */
+export function withReason(texts: readonly Message[], orders: readonly Order[]): Message[] {
   const [firstReason, otherReason] = withoutRepeats(orders.map((order) => message(reasonOf(order))));
-  if (firstReason === undefined || otherReason !== undefined) return [withoutReason];
-  const orderTexts = [
-    ...(orders.length === 1 && !instead ? [addNodesText(messages.total)] : []),
-    withoutReason,
-  ];
-  const limited = message(messages.limited, { reasons: firstReason });
   // The headline can name the repair if all orders lack the disk space to repair the same kind of loss.
   const [lost, otherLost] = new Set(orders.map(decidingLossOf));
   const isRepair = orders.every(lacksRepairRoom) && lost !== undefined && otherLost === undefined;
-  const reasonTexts = isRepair ? [message(messages.repair, { lost }), limited] : [limited];
-  const withReason = reasonTexts.flatMap((reason) =>
-    orderTexts.map((order) => message(messages.because, { order, reason })),
-  );
-  return [...withReason, withoutReason];
+  const because = (reason: Message, some = texts) =>
+    some.map((order) => message(messages.because, { order, reason }));
+  if (orders.some(({ short }) => short?.refusesWrites))
+    return because(message(messages.refusing), texts.slice(-1));
+  if (firstReason === undefined || otherReason !== undefined) return [];
+  return [
+    ...(isRepair ? because(message(messages.repair, { lost })) : []),
+    ...because(message(messages.limited, { reasons: firstReason })),
+  ];
 }
 
 function reasonOf(order: Order): Template {

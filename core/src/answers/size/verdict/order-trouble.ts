@@ -12,8 +12,8 @@ import { guessedTrouble } from '../../conditions/guesses';
 import { unknownIfGuessed } from '../../objectives/capacity';
 import type { Judgement } from '../../objectives/judgement';
 import type { Order } from '../order';
-import type { Step } from '../schedule/steps';
-import { orderHeadlines } from './order-headline';
+import { type OrderWording, shortageHeadlines } from './option-headline';
+import { wholeSteps } from './order-headline';
 
 const assumed = { ...tr('{headline} (assumed)'), short: tr('{headline} (assumed)') };
 
@@ -21,14 +21,13 @@ const assumed = { ...tr('{headline} (assumed)'), short: tr('{headline} (assumed)
 export function orderTrouble(
   cluster: Description,
   needs: readonly Order[],
-  steps: readonly Step[],
-  today?: string,
+  wording: OrderWording = { steps: wholeSteps(needs), today: undefined },
 ): Trouble | undefined {
   const shortNeeds = needs.filter((need) => need.short !== null);
   if (shortNeeds.length === 0) return undefined;
   const shortages = shortNeeds.flatMap(({ short }) => short ?? []);
   const isDue = shortages.some((short) => shortageMark(short) === 'failed');
-  const headlines = orderHeadlines(shortNeeds, steps, today);
+  const headlines = shortageHeadlines(shortNeeds, wording);
   const guesses = guessesOf(cluster);
   const isGuessed = shortNeeds.every(({ component, because }) =>
     guesses.some((guess) => guess.component === component && guess.resource === because),

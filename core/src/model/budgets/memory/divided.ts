@@ -103,7 +103,7 @@ function divisionOf(cluster: Cluster, budget: MemoryBudget): Division & { readon
   const usualBytes = Math.min(mostBytes, usualShareOf(usual.map(({ role }) => role)) * totalBytes);
   const usualParts = partsOf(usualBytes - keptBytes, usual);
   const parts = usualParts ?? partsOf(mostBytes - keptBytes, tight);
-  const fitsCaps = fixed.every((process) => mayTakeBytes(process) <= (process.capBytes ?? totalBytes));
+  const fitsCaps = fixed.every((one) => mayTakeBytes(one) <= (one.capBytes ?? totalBytes));
   return {
     sizes: parts && fitsCaps ? adjustables.flatMap(({ sizesFor }, index) => sizesFor(parts[index] ?? 0)) : [],
     leastBytes: (sum(tight.map(({ least }) => least)) + keptBytes) * withSystem + mid('operating_system'),
@@ -182,10 +182,10 @@ function adjustableOf(
 }
 
 /** Returns the most that a process may take once it has its sizes. */
-export function mayTakeWith(process: BudgetedProcess, allSizes: readonly NewSize[]): number {
-  const sizes = allSizes.filter(({ instance }) => instance.id === process.instance.id);
+export function mayTakeWith(budgeted: BudgetedProcess, allSizes: readonly NewSize[]): number {
+  const sizes = allSizes.filter(({ instance }) => instance.id === budgeted.instance.id);
   const sizeOf = (key: string | undefined) => sizes.find((size) => size.key === key)?.bytes;
-  const { needs, instance } = process;
+  const { needs, instance } = budgeted;
   const [cache, cap] = [sizeOf(cacheKey), sizeOf(processLimitKey)];
   const freedBytes =
     cache === undefined
@@ -197,6 +197,6 @@ export function mayTakeWith(process: BudgetedProcess, allSizes: readonly NewSize
     (buffers && buffers / buffersShare) ??
     (cache && cache / cacheShareOfLimit) ??
     (cap && cap * defaultLimitShares.tidb);
-  if (limitBytes === undefined) return mayTakeBytes(process);
+  if (limitBytes === undefined) return mayTakeBytes(budgeted);
   return buffers ? limitBytes : Math.max(limitBytes, needs.bytes - freedBytes);
 }

@@ -38,12 +38,16 @@ export function daysLeftField(
 /** The limit of a search without a horizon: a century. */
 const maxMonths = 1200;
 
-/** Returns the first whole month that is short, and the days left. Undefined if no month within a century is short. */
+/**
+ * Returns the first whole month that is short, and the days left. Undefined if no month up to `lastMonth` is. The search
+ * begins at `lastMonth` if there is one, because most limits are not reached by then.
+ */
 export function firstTimeOf(
   isShort: (month: number) => boolean,
   forecast: Forecast,
+  lastMonth?: number,
 ): { readonly month: number; readonly daysLeft: number } | undefined {
-  const month = fewest(isShort, 0, maxMonths);
+  const month = fewest(isShort, lastMonth ?? 0, lastMonth ?? maxMonths);
   return month === undefined
     ? undefined
     : lazyFields({ month: () => month, daysLeft: () => daysLeftUntil(isShort, month, forecast) });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { openWithFlags, sizeWithoutRemedies } from '#core/commands/size';
+import { openWithFlags, sizeAnswer } from '#core/commands/size';
 
 const topology = { path: 'a.yaml', text: readFileSync('samples/quarterly/topology.yaml', 'utf8') };
 
@@ -13,7 +13,7 @@ describe('the reason of the first order', () => {
     it(`is not ${last}, which only decides the last count`, () => {
       const text = `workload: { qps: 1000, ${workload} }\nobserved: { tikvCpu: ${cpu} % }\nhardware: { tikv: { cpu: 16, disk: 2 TB } }`;
       const opened = openWithFlags([topology, { path: 'a.plan.yaml', text }], { language: 'en' });
-      const answer = opened.ok ? sizeWithoutRemedies(opened.result, { language: 'en' }) : opened;
+      const answer = opened.ok ? sizeAnswer(opened.result, { language: 'en' }) : opened;
       assert.ok(answer.ok);
       assert.equal(answer.result.needs.find(({ component }) => component === 'tikv')?.because, last);
       assert.match(answer.result.outcome.headline, headline);

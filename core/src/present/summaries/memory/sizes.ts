@@ -1,21 +1,21 @@
 /** Builds the table of what TiKV's memory buys, for the `size` command, the memory hover and the tab *Capacity*. */
 
-import { lazyFields, withFields } from '../../base/collections/lazy-fields';
-import { formatIn, type Language, render, tr } from '../../base/messages/message';
-import { punctuation } from '../../base/messages/punctuation';
+import { lazyFields, withFields } from '../../../base/collections/lazy-fields';
+import { formatIn, type Language, render, tr } from '../../../base/messages/message';
+import { punctuation } from '../../../base/messages/punctuation';
 import {
   naturalByteFamily,
   printBytes,
   printHardwareBytes,
   printNumber,
   printShare,
-} from '../../base/units/print';
-import type { Interval } from '../../base/units/quantity';
-import type { MemoryBasis, MemorySize } from '../../model/results/memory-sizes';
-import { statusMarks } from '../../model/results/outcome';
-import type { SizeResult } from '../../model/results/size-result';
-import type { Cell, Section, Summary, Table } from '../summary';
-import { leftColumn, rightColumn } from './parts';
+} from '../../../base/units/print';
+import type { Interval } from '../../../base/units/quantity';
+import type { MemoryBasis, MemorySize } from '../../../model/results/memory-sizes';
+import { statusMarks } from '../../../model/results/outcome';
+import type { SizeResult } from '../../../model/results/size-result';
+import type { Cell, Section, Summary, Table } from '../../summary';
+import { leftColumn, rightColumn } from '../parts';
 
 const messages = {
   title: tr('What memory buys'),

@@ -1,11 +1,11 @@
 /** Builds the table of what each process of a machine may take, for the `size` command, the hover and the tab *Capacity*. */
 
-import { formatIn, type Language, tr } from '../../base/messages/message';
-import { naturalByteFamily, printBytes } from '../../base/units/print';
-import { statusMarks } from '../../model/results/outcome';
-import type { MachineMemory } from '../../model/results/size/memory-rows';
-import type { Section } from '../summary';
-import { leftColumn, rightColumn } from './parts';
+import { formatIn, type Language, tr } from '../../../base/messages/message';
+import { naturalByteFamily, printBytes } from '../../../base/units/print';
+import { statusMarks } from '../../../model/results/outcome';
+import type { MachineMemory } from '../../../model/results/size/memory-rows';
+import type { Section } from '../../summary';
+import { leftColumn, rightColumn } from '../parts';
 
 const messages = {
   process: tr('Process'),
@@ -42,7 +42,7 @@ export function memoryRowsSection(
         uses,
         printBytes(mayTakeBytes, naturalByteFamily(totalBytes)),
         setBy,
-        ...(hasAdvice ? [{ text: advised, isStrong: true }] : []),
+        ...(hasAdvice ? [{ text: advised, isStrong: advised !== '' }] : []),
       ]),
     },
     items: advice ? [advice] : [],

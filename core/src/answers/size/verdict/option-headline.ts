@@ -1,0 +1,121 @@
+/** Words an option of `size` with its first date, for the headline, the lens and the purchase request. */
+
+import { type Message, message, type Template, tr, verbatim } from '../../../base/messages/message';
+import { lastsFor, type Remedy } from '../../../model/results/remedy';
+import { dueText } from '../../../model/results/size/dates';
+import type { Order } from '../order';
+import type { Step } from '../schedule/steps';
+import { orderHeadlines, withReason } from './order-headline';
+
+/** Each of these continues “Needs …”. */
+const words = {
+  disk: tr('larger disks'),
+  cpu: tr('more cores'),
+  memory: tr('more memory'),
+  speed: tr('faster disks'),
+  machines: tr('larger machines'),
+  setting: tr('another setting'),
+  nodes: tr('more nodes'),
+};
+
+const messages = {
+  needs: tr('Needs {what}'),
+  needsMore: { ...tr('Needs {what} and more nodes'), short: tr('Needs {what} and nodes') },
+  due: { ...tr('{order} {due}'), short: tr('{order} {due}') },
+  starting: { ...tr('{order}, starting {due}'), short: tr('{order}') },
+  ordered: { ...tr('{order} (order {due})'), short: tr('{order}') },
+  firstOrdered: { ...tr('{order}, with the first order {due}'), short: tr('{order}') },
+  longest: tr('No option is enough. This lasts longest: {order}'),
+  noneLasts: { ...tr('No option is enough, and the best {what}'), short: tr('No option is enough') },
+  best: tr('needs {what}'),
+};
+
+type Shortage = Pick<Order, 'component' | 'short'>;
+
+/** What the headline of a shortage names. Without an `option`, it names the nodes of the first of the `steps`. */
+export interface OrderWording {
+  readonly steps: readonly Step[];
+  readonly today: string | undefined;
+  readonly option?: Remedy | undefined;
+  /** The months for which the option must last. */
+  readonly horizon?: number;
+}
+
+/** Returns the headlines for a shortage of nodes, the longest first. */
+export function shortageHeadlines(
+  orders: readonly Order[],
+  { steps, today, option, horizon = 0 }: OrderWording,
+): Message[] {
+  if (option === undefined || (isJustTheOrder(option, orders) && lastsFor(option, horizon)))
+    return orderHeadlines(orders, steps, today);
+  const title = message(verbatim(option.title));
+  if (!lastsFor(option, horizon))
+    return [
+      message(messages.longest, { order: title }),
+      message(messages.noneLasts, { what: message(messages.best, { what: message(wordsFor(option)) }) }),
+    ];
+  const whole = datedOption(title, option, orders, today);
+  return [...withReason([whole], orders), whole, ...optionTitles(option, orders, today).slice(0, 1)];
+}
+
+/** Returns an option in a few words, with its date and without it. */
+export function optionTitles(
+  option: Remedy,
+  orders: readonly Shortage[],
+  today: string | undefined,
+): Message[] {
+  const addsNodes =
+    option.kind !== 'nodes' &&
+    option.changes.some(({ key }) => orders.some(({ component }) => component === key));
+  const summary = message(addsNodes ? messages.needsMore : messages.needs, {
+    what: message(wordsFor(option)),
+  });
+  return [datedOption(summary, option, orders, today), summary];
+}
+
+/** Adds the first date of an option to its `title`. A setting is due when the shortage begins, and may put off the new nodes. */
+export function datedOption(
+  title: Message,
+  { kind, purchases }: Remedy,
+  orders: readonly Shortage[],
+  today: string | undefined,
+): Message {
+  // A decision about the objectives has no date.
+  if (kind === 'objective' && purchases.length === 0) return title;
+  const isBought = kind !== 'setting' && kind !== 'objective';
+  const shortages = orders.flatMap(({ short }) => short ?? []).sort((a, b) => a.daysLeft - b.daysLeft);
+  const { daysLeft = 0, daysToOrder = 0 } = (isBought ? purchases : shortages)[0] ?? {};
+  const isAtOnce = purchases.every((one) => Math.max(0, one.daysLeft) === Math.max(0, daysLeft));
+  const [atOnce, inSteps] =
+    isBought && daysToOrder < daysLeft
+      ? [messages.ordered, messages.firstOrdered]
+      : [messages.due, messages.starting];
+  return message(isAtOnce ? atOnce : inSteps, {
+    order: title,
+    due: dueText(isBought ? daysToOrder : daysLeft, today),
+  });
+}
+
+/** Returns true if the option adds the nodes of these orders, and no others. */
+function isJustTheOrder({ kind, changes }: Remedy, orders: readonly Order[]): boolean {
+  const counts = changes.filter(({ key }) => !key.includes('.'));
+  return (
+    kind === 'nodes' &&
+    counts.length === orders.length &&
+    orders.every(({ component, count }) =>
+      counts.some(({ key, value }) => key === component && value === count.mid),
+    )
+  );
+}
+
+function wordsFor({ kind, changes }: Remedy): Template {
+  if (kind === 'setting' || kind === 'nodes') return words[kind];
+  const [resource, other] = (['disk', 'cpu', 'memory', 'speed'] as const).filter((name) =>
+    changes.some(
+      ({ key }) =>
+        key.startsWith('hardware.') &&
+        (name === 'speed' ? key.includes('.disks.') : key.endsWith(`.${name}`)),
+    ),
+  );
+  return resource === undefined || other !== undefined ? words.machines : words[resource];
+}
