@@ -108,7 +108,7 @@ function* makeSample(spec: RegionSampleSpec): Generator<void, RegionSample[]> {
     count: Math.round(regions * Math.max(share, minClassShare)),
   }));
   const samples: RegionSample[] = [];
-  for (const sample of yield* samplingOf(config, spec, classes)) {
+  for (const sample of yield* samplingOf(config, spec, classes, { ignoresLeaders: true })) {
     const counted = yield* countingSample(sample, config.schedule.enableWitness, down);
     samples.push({ ...counted, count: sample.rows.count, stuckShare: sample.stuckShare });
   }

@@ -46,6 +46,8 @@ export interface SampleSpec {
    * PD's best placement.
    */
   readonly isAllData?: boolean | undefined;
+  /** True if the caller reads no leaders, so that they may be left unchosen. */
+  readonly ignoresLeaders?: boolean;
   readonly dice: Dice;
 }
 
@@ -76,7 +78,11 @@ export function* sampling(spec: SampleSpec): Generator<void, Sample[]> {
     yield* shuffleSample(rows, dice);
     // Place the copies that still have no store, because the moves may have made room for them.
     for (let row = 0; row < rows.count; row++) placer.place(row);
-    const leaders = yield* chooseLeaders(rows, view, dice);
+    // The choice rolls the dice, so skipping it before the last class would change the rows of the next.
+    const isSkipped = spec.ignoresLeaders === true && placer === placers.at(-1);
+    const leaders = isSkipped
+      ? new Int8Array(rows.count).fill(noStore)
+      : yield* chooseLeaders(rows, view, dice);
     samples.push({ rows, leaders, ...sharesOf(rows, leaders), stuckShare: stuckShareOf(rows) });
   }
   return samples;

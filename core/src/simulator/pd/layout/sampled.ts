@@ -108,6 +108,7 @@ export function samplingOf(
   config: Config,
   empty: Omit<EmptyStores, 'disks'>,
   classes: readonly ClassToSample[],
+  { ignoresLeaders = false } = {},
 ): Generator<void, Sample[]> {
   const { stores, peers, hasUniformRules } = empty;
   const dataBytes = sampledBytes(empty);
@@ -123,5 +124,6 @@ export function samplingOf(
     dice: random,
     peers,
     isAllData: hasUniformRules,
+    ignoresLeaders,
   });
 }
