@@ -58,6 +58,7 @@ const messages = {
   shortNow: tr('too little today'),
   shortByEstimate: tr('too little, by an estimate'),
   cost: tr('Cost a month'),
+  costs: tr('{today} {currency} now, {cost} in {months} months'),
   errors: tr('Errors in the files'),
   change: tr('Getting there'),
   writeFiles: tr('Write its files with --output DIR, or a page with --html FILE.'),
@@ -232,9 +233,14 @@ export function compareTable({ options }: CompareResult, language: Language): Ta
       if (isShortByEstimate) return { text: format(messages.shortByEstimate), status: 'warning' };
       return untilMonth === 0 ? { text: format(messages.shortNow), status: 'failed' } : until || undefined;
     }),
-    ...row(messages.cost, ({ costPerMonth, currency }) =>
-      costPerMonth === null ? undefined : `${printNumber(Math.round(costPerMonth))} ${currency}`,
-    ),
+    ...row(messages.cost, ({ costPerMonth, bill, currency }) => {
+      if (costPerMonth === null) return undefined;
+      const cost = printNumber(Math.round(costPerMonth));
+      const now = bill ? printNumber(Math.round(bill.today)) : cost;
+      return bill && now !== cost
+        ? format(messages.costs, { today: now, currency, cost, months: bill.months })
+        : `${cost} ${currency}`;
+    }),
     ...(options.some(({ errors }) => errors)
       ? row(messages.errors, ({ errors }) =>
           errors ? { text: String(errors), status: 'failed' } : errors?.toString(),

@@ -130,7 +130,16 @@ describe('the gains and drawbacks of an option', () => {
     [{ costPerMonth: 500, nodes: [], untilMonth: 2 }, '✓ B costs 50 % less, but has no TiFlash left'],
     [{ ...survivalOf('machine ✓, zone ✓, 2 machine ✕') }, '▲ B no longer survives the loss of two machines'],
     [{ costPerMonth: 500 }, '▲ B costs 50 % less, but has no safe change plan', false],
-    [{ costPerMonth: 2000 }, '▲ B costs 100 % more, and has no safe change plan', false],
+    [{ costPerMonth: 2000 }, '▲ B has no safe change plan', false],
+    [{ nodes: [] }, '▲ B has no TiFlash left, and has no safe change plan', false],
+    [
+      { costPerMonth: 2000, untilMonth: 30, outcome: { status: 'unknown', headline: 'Zones are unknown' } },
+      '? B lasts 10 months longer. Zones are unknown',
+    ],
+    [
+      { costPerMonth: 2000, outcome: { status: 'warning', headline: 'PD lacks memory' } },
+      '▲ B: PD lacks memory',
+    ],
     [
       { costPerMonth: 500, ...survivalOf('machine ✓, zone ✕✕') },
       '▲ B loses data for good if one zone is lost',
@@ -206,6 +215,11 @@ describe('a comparison on a screen', () => {
   ])[] = [
     [{}, {}],
     [{}, { costPerMonth: 1001 }, 'Cost a month|1,000 USD|1,001 USD'],
+    [
+      {},
+      { costPerMonth: 1200, bill: { today: 1100, months: 12 } },
+      'Cost a month|1,000 USD|1,100 USD now, 1,200 in 12 months',
+    ],
     [{ ...survivalOf('machine ✓, rack ?, zone ✕') }, {}, 'One rack fails||', 'One zone fails||'],
     [{ untilMonth: 0 }, {}, 'Capacity lasts until|too little today|too little today'],
     [{ yearlyOutageMs: 300_000 }, { yearlyOutageMs: 600_000 }, 'Outage in a year|5 min|10 min'],

@@ -11,8 +11,8 @@ import type { DataUnit, Holds } from '../size-result';
 export interface CompareResult {
   readonly schema: 'regionwise/compare/1';
   /**
-   * The mark of the last option, with its largest gain and its largest drawback. A tick becomes a warning if the option
-   * has no safe way, survives or repairs less than today, or enlarges a measured size.
+   * The mark of the last option, with its main gain, and the cause of the mark or else its largest drawback. A tick
+   * becomes a warning if the option has no safe way, survives or repairs less than today, or enlarges a measured size.
    */
   readonly outcome: Headline;
   /** Today's amount of data with its measure, such as `6 TB in MySQL`. Absent if it is unknown. */
@@ -54,6 +54,8 @@ export interface ComparedOption extends ApplicationWaits {
   readonly isPending?: true;
   /** The overall verdict, which the first lens of the cluster's file shows too. */
   readonly outcome: Headline;
+  /** Set if a lack of nodes gives that verdict. The words can follow the option's name, such as `has too few TiKV`. */
+  readonly shortage?: { readonly text: string; readonly short: string };
   /** Why the files cannot be used, with the line. The option then has no figures. */
   readonly problem?: string;
   /** What the figures leave out, because a part of the files cannot be read. */
@@ -137,7 +139,10 @@ export interface ComparedOption extends ApplicationWaits {
   readonly isShortByEstimate?: true;
   /** The last day in words, rounded down, such as `March 2028` or `over 8 years`. Empty if it is today or unknown. */
   readonly until: string;
+  /** The monthly bill at the end of the planned period, as in `size`. */
   readonly costPerMonth: number | null;
+  /** Set if the bill moves with the load: the bill at today's load, and the months until `costPerMonth` applies. */
+  readonly bill?: { readonly today: number; readonly months: number };
   readonly currency: string;
   /** The number of errors that `check` finds in the option's files. */
   readonly errors: number | null;

@@ -1,0 +1,45 @@
+/** Words the lack of nodes that gives an option its mark. The verdict of `size` names the cure instead. */
+
+import { firstReasonOf } from '../../answers/size/order';
+import { type Language, message, render, tr, trAs } from '../../base/messages/message';
+import type { Headline } from '../../model/results/outcome';
+import type { ComparedOption } from '../../model/results/proposal/compare-result';
+import { resourceNames } from '../../model/results/resource';
+import { dueText } from '../../model/results/size/dates';
+import type { QuickSizeResult } from '../../model/results/size-result';
+import { countedName } from '../../model/sizing/components';
+
+const messages = {
+  now: tr('has too few {name}'),
+  later: tr('needs more {name} {due}'),
+  probably: trAs('difference', 'probably {difference}'),
+  because: tr('{order}: {reason}'),
+  limited: tr('limited by {reasons}'),
+};
+
+/** Returns the first shortage of `size`, or undefined if something else decides the option's `verdict`. */
+export function shortageOf(
+  verdict: Headline,
+  { needs, outcome, today }: QuickSizeResult,
+  language: Language,
+): ComparedOption['shortage'] {
+  const [first] = needs
+    .flatMap(({ short, component, because }) =>
+      short ? { ...short, component, because: firstReasonOf({ because, short }) } : [],
+    )
+    .sort((a, b) => Number(Boolean(a.guess)) - Number(Boolean(b.guess)) || a.daysLeft - b.daysLeft);
+  if (verdict.decidedBy !== 'nodes' || outcome.hasNoCount || !first) return undefined;
+  const { component, because, month, daysLeft, guess, isExpected } = first;
+  const args = { name: countedName(component, 2), due: dueText(daysLeft, today) };
+  const difference = message(month === 0 ? messages.now : messages.later, args);
+  const isProved = verdict.status !== 'unknown' && !guess && !(isExpected && month === 0);
+  const order = isProved ? difference : message(messages.probably, { difference });
+  const reason =
+    because !== null &&
+    because !== 'failures' &&
+    message(messages.limited, { reasons: message(resourceNames[because]) });
+  return {
+    text: render(reason ? message(messages.because, { order, reason }) : order, language),
+    short: render(order, language),
+  };
+}
