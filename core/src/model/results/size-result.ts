@@ -13,6 +13,7 @@ import type { UnreadValue } from '../../input/formats/plan/plan';
 import type { Budget, MemoryUse } from './budget';
 import type { MemoryBasis, MemorySize } from './memory-sizes';
 import type { Addition, Need } from './need';
+import type { NextStep } from './next-step';
 import type { Saving } from './proposal/saving';
 import type { Remedy, RemedyKind } from './remedy';
 import type { Component, DecidingLimit, Resource } from './resource';
@@ -62,6 +63,8 @@ export interface SizeResult extends Warned {
   readonly billToday?: { readonly total: number; readonly estimated: number };
   /** A sentence that says where the prices come from. Absent without prices. */
   readonly priceSource?: Words;
+  /** The fix of `check` that ends a missed `objectives.survive`. Absent if no fix was found to do that. */
+  readonly cure?: NextStep;
   /** The machines to add, the earliest first. */
   readonly additions: readonly Addition[];
   /** The measurements that would narrow the ranges of the counts, best first. */

@@ -164,6 +164,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
     ],
     notes,
     next: [
+      ...(result.cure ? [result.cure] : []),
       ...(saving ? savingSteps(saving, result, options) : nextSteps(result, language)),
       ...sampleSteps(result.measureNext, language),
     ],

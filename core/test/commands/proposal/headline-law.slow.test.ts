@@ -12,6 +12,9 @@ const stores = zones.flatMap((zone) =>
       `{ host: 10.0.${zone}.${host}, config: { server.labels: { zone: z${zone}, host: h${zone}${host} } } }`,
   ),
 );
+const hosts = zones.flatMap((zone) =>
+  [1, 2].map((host) => `10.0.${zone}.${host}: { labels: { zone: z${zone} } }`),
+);
 const topology = `server_configs: { pd: { replication.location-labels: [zone, host] } }
 pd_servers: [${servers(1)}]
 tidb_servers: [${servers(2)}]
@@ -26,6 +29,7 @@ const filesOf = (used: number) =>
 workload: { growth: 40 %/year, qps: 2000 }
 observed: { storeUsed: ${used} % }
 hardware: { default: { cpu: 16, memory: 64 GiB, disk: 2 TB } }
+hosts: { ${hosts.join(', ')} }
 prices: { node: 100 USD/month }
 `,
   });
