@@ -147,8 +147,12 @@ function wordingsOf(today: ComparedOption, last: ComparedOption): { wordings: Wo
     );
     return { wordings: [...withOther, ...beside(gain, cause)] };
   }
-  const isNews = isNew && !last.differsOnlyIn && !fatal && (status === 'failed' || !(gain || drawback));
-  const wordings = (isNews ? [] : changes).flatMap((change) =>
+  const isNewFailure = isNew && status === 'failed' && !fatal;
+  const standsAlone = !last.differsOnlyIn && (isNewFailure || !(gain || drawback));
+  // The wait between distant sites also stands directly below the headline, so it gives way to the purpose.
+  const purpose = gain && drawback?.clause && last.distantSites ? beside(gain, undefined) : [];
+  const fitted = [...changes.slice(0, -1), ...purpose, ...changes.slice(-1)];
+  const wordings = (standsAlone ? [] : fitted).flatMap((change) =>
     [headline, short ?? []].flat().map(
       (verdict): Wording =>
         (name) =>
