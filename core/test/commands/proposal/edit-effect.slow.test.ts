@@ -170,7 +170,7 @@ describe('one yardstick', () => {
       } = compared(start, { ...start, plan: text });
       assert.deepEqual(
         [outcome.headline, option?.gains, option?.drawbacks],
-        [`B differs only in its ${section}`, [], []],
+        [`B differs only in its ${section}. Probably survives the loss of any one zone`, [], []],
       );
     });
 
