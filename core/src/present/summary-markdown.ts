@@ -74,7 +74,7 @@ function joinParagraphs(texts: readonly string[]): string {
 function cellMarkdown(cell: Cell, language: Language): string {
   const { text, note, isStrong } = toValue(cell);
   const markdown = inlineMarkdown(note === undefined ? text : text + punctuation(language).remark(note));
-  return isStrong ? `**${markdown}**` : markdown;
+  return isStrong && markdown !== '' ? `**${markdown}**` : markdown;
 }
 
 /** Renders a table. `gap` is added before each separator between cells. */

@@ -6,13 +6,22 @@ import { analyse } from '#core/check/analyse';
 import { exampleFiles } from '#core/check/example-files';
 import type { Example } from '#core/check/read-page';
 import { catalogue } from '#core/rules/catalogue';
+import type { InputFile } from '#core/workspace/files';
 import { edited } from '../check/harm';
 import { pagesOf } from '../examples/pages';
 
-function findings(example: Example, text: string): readonly Finding[] {
-  const { byFile } = analyse(exampleFiles(example, text), { language: 'en' });
-  return byFile.get(example.path) ?? [];
+/** Most examples put TiDB on the machines of TiKV to stay short. That gives a note, which only its own page must show. */
+const sharedMemory = 'resources/memory-on-machine';
+
+function findingsIn(files: readonly InputFile[], example: Example): readonly Finding[] {
+  const isOwnPage = pages.some((page) => page.code === sharedMemory && page.example === example);
+  return (analyse(files, { language: 'en' }).byFile.get(example.path) ?? []).filter(
+    ({ code, severity }) => isOwnPage || code !== sharedMemory || severity !== 'information',
+  );
 }
+
+const pages = pagesOf(catalogue);
+const findings = (example: Example, text: string) => findingsIn(exampleFiles(example, text), example);
 
 const codes = (example: Example, text: string) => [
   ...new Set(findings(example, text).map(({ code }) => code)),
@@ -41,7 +50,7 @@ describe('the catalogue of rules', () => {
     for (const code of all) assert.match(code, /^[a-z][a-z0-9-]*\/[a-z][a-z0-9-]*$/);
   });
 
-  for (const rule of pagesOf(catalogue)) {
+  for (const rule of pages) {
     describe(rule.code, () => {
       const found = findings(rule.example, rule.example.bad);
 
@@ -86,9 +95,7 @@ describe('the catalogue of rules', () => {
               const after = edited(exampleFiles(rule.example, text), edits);
               const fixed = after.find((file) => file.path === path)?.text ?? '';
               assert.deepEqual(
-                analyse(after, { language: 'en' })
-                  .byFile.get(path)
-                  ?.map(({ code }) => code),
+                findingsIn(after, rule.example).map(({ code }) => code),
                 remainingCodes[rule.code] ?? [],
                 fixed,
               );

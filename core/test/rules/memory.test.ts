@@ -92,9 +92,10 @@ describe('the default block cache of the partitioned engine is 30 %', () => {
   for (const engine of [partitioned, 'storage.engine: raft-kv2']) {
     const large = [engine, cache('30GiB')];
     const rows = [
-      ['resources/cache-beyond-limit', tiup('v8.5.0', large, limited), /6 GiB \(30 %\)/],
-      ['resources/block-caches', tiup('v8.5.0', large), /at most 12 GiB\./],
-      ['k8s/block-cache', manifest('limits: { memory: 40Gi }', ...large), /12 GiB \(30 %\)/],
+      ['resources/cache-beyond-limit', tiup('v8.5.0', large, limited), /to 6GiB\./],
+      // The system takes its part of the machine first.
+      ['resources/block-caches', tiup('v8.5.0', large), /to 11GiB\./],
+      ['k8s/block-cache', manifest('limits: { memory: 40Gi }', ...large), /to 12GiB\./],
       ['k8s/no-memory-limit', manifest('', engine), /30 % of its Node/],
     ] as const;
     for (const [code, files, expected] of rows)

@@ -87,7 +87,7 @@ describe('the report page', () => {
     [
       'overview',
       [
-        'Overview ▲ Memory is overcommitted',
+        'Overview ▲ The processes may take 103 GB of memory, but each machine has 64 GB',
         'Survival ✓ Survives the loss of any one zone',
         'Files ✓ 1 note',
       ],

@@ -3,7 +3,6 @@
  * only a limited rate: its ceiling.
  */
 
-import { fewest } from '../../base/collections/fewest';
 import { type Message, message, type Template, tr, type Wording } from '../../base/messages/message';
 import { printNumber, printShare } from '../../base/units/print';
 import { type HotRegion, hotLeaderUse, hotRegionOf } from '../../model/capacity/limit/hot-region';
@@ -11,7 +10,7 @@ import { isBeyond } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
 import { busyShare } from '../../model/results/overload';
 import type { Check, Trouble } from '../../model/results/verdict';
-import { deadlineText } from '../../model/sizing/forecast/deadline';
+import { deadlineText, firstTimeOf } from '../../model/sizing/forecast/deadline';
 import { isClustered } from '../../model/sizing/tables/bytes';
 
 const messages = {
@@ -76,14 +75,9 @@ export function hotRegionCheck({ demand }: Description, months: number, day?: st
   }
   // Find the first month in which the Region is over its ceiling.
   const isOver = (time: number) => isOverCeiling(hotRegionOf(demand, time));
-  const month = fewest(isOver, months, months);
-  if (month !== undefined)
-    return troubledCheck(
-      'warning',
-      atHorizon,
-      deadlineText(isOver, month, demand.forecast, day),
-      messages.later,
-    );
+  const first = firstTimeOf(isOver, demand.forecast, months);
+  if (first !== undefined)
+    return troubledCheck('warning', atHorizon, deadlineText(first, demand.forecast, day), messages.later);
   if (isBeyond(hotLeaderUse(demand, months), busyShare))
     return troubledCheck('warning', atHorizon, '', messages.cpu);
   return { what, rests: assumptions };

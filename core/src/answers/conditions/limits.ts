@@ -3,7 +3,6 @@
  * commands `size`, `design` and `simulate --writes` share these conditions.
  */
 
-import { fewest } from '../../base/collections/fewest';
 import { type Message, message, tr } from '../../base/messages/message';
 import { printBytes, printShare } from '../../base/units/print';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
@@ -14,7 +13,7 @@ import type { Description } from '../../model/description/describe';
 import { resourceNames } from '../../model/results/resource';
 import { type Check, type Trouble, trouble } from '../../model/results/verdict';
 import { componentNames, roleOf } from '../../model/sizing/components';
-import { deadlineText } from '../../model/sizing/forecast/deadline';
+import { deadlineText, firstTimeOf } from '../../model/sizing/forecast/deadline';
 import type { Work } from '../../model/sizing/work';
 import { busyLinkCheck } from './busy-link';
 import { unknownSpeedCheck } from './disk-speed';
@@ -115,12 +114,12 @@ function modelledLimitCheck(
       .sort((a, b) => b.use - a.use)[0];
   // Find the first month in which the limit is exceeded.
   const isOver = (time: number) => worstExcessIn(time) !== undefined;
-  const month = fewest(isOver, months, months);
-  const usage = month === undefined ? undefined : worstExcessIn(month);
-  if (month === undefined || usage === undefined) return { what };
+  const first = firstTimeOf(isOver, demand.forecast, months);
+  const usage = first && worstExcessIn(first.month);
+  if (first === undefined || usage === undefined) return { what };
   const limitTrouble = troubleOf(
     usage,
-    month === 0 ? undefined : deadlineText(isOver, month, demand.forecast, today),
+    first.month === 0 ? undefined : deadlineText(first, demand.forecast, today),
   );
   const role = roleOf(usage.component);
   if (!usage.isAssumed || demand.subject.shapes[role].cpuCores !== undefined)

@@ -3,7 +3,6 @@
  * `Trouble` says why it does not hold.
  */
 
-import { fewest } from '../../base/collections/fewest';
 import { sum } from '../../base/collections/sum';
 import { roleName } from '../../base/facts/roles';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
@@ -15,7 +14,7 @@ import type { Component } from '../../model/results/resource';
 import { type Check, type Trouble, trouble } from '../../model/results/verdict';
 import { roleOf } from '../../model/sizing/components';
 import { familiesOf } from '../../model/sizing/families';
-import { deadlineText } from '../../model/sizing/forecast/deadline';
+import { deadlineText, firstTimeOf } from '../../model/sizing/forecast/deadline';
 import { type BudgetExcess, worstExcesses } from '../../model/sizing/memory/machines';
 import { memoryTitleOf } from './memory/by-process';
 import { poolTrouble } from './memory/pools';
@@ -111,7 +110,8 @@ function budgetTrouble(
       ),
     )[0];
   const failsIn = (month: number) => worstIn(month)?.status === 'failed';
-  const month = fewest(failsIn, horizon, horizon) ?? horizon;
+  const first = firstTimeOf(failsIn, cluster.demand.forecast, horizon);
+  const month = first?.month ?? horizon;
   const worst = worstIn(month);
   if (worst === undefined) return undefined;
   const { subject } = cluster.demand;
@@ -128,13 +128,13 @@ function budgetTrouble(
       amount,
     };
   }
-  return month === 0
+  return !first?.month
     ? { ...trouble('failed', ...failedHeadlines(worst, scope, print)), amount }
     : trouble(
         'warning',
         message(messages.later, {
           scope,
-          when: deadlineText(failsIn, month, cluster.demand.forecast, today),
+          when: deadlineText(first, cluster.demand.forecast, today),
         }),
       );
 }

@@ -1,6 +1,5 @@
 /** Describes the workload of a plan in sentences, for a purchase request. */
 
-import { fewest } from '../../base/collections/fewest';
 import { sum } from '../../base/collections/sum';
 import { type Message, message, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
@@ -15,7 +14,7 @@ import { levelWord } from '../../model/results/names';
 import { deadlineName } from '../../model/results/size/dates';
 import { printedGrowth, statedAmount } from '../../model/sizing/data-unit';
 import { type Demand, withForecast } from '../../model/sizing/demand';
-import { daysLeftUntil } from '../../model/sizing/forecast/deadline';
+import { firstTimeOf } from '../../model/sizing/forecast/deadline';
 import { forecastOf, upcomingEvents } from '../../model/sizing/forecast/forecast';
 import { growsByBytes, withRate } from '../../model/sizing/forecast/rates';
 import { statedFillOf } from '../../model/sizing/measured/stated-fill';
@@ -89,11 +88,11 @@ export function fasterGrowthText(
   const faster = withoutGuessedDisks(withForecast(demand, forecast));
   const isShort = (month: number) =>
     exceedsAnyLimit(placedFleetOf(cluster), faster, { month, end: 'mid' }, needsNodes);
-  const month = fewest(isShort, lastMonth, lastMonth);
-  if (month === undefined) return undefined;
+  const first = firstTimeOf(isShort, forecast, lastMonth);
+  if (first === undefined) return undefined;
   return message(growsByBytes(demand.subject.plan) ? messages.fasterByAmount : messages.fasterByShare, {
     share: printShare(rate),
     bytes: printedGrowth(rate, demand),
-    when: deadlineName(Math.max(0, daysLeftUntil(isShort, month, forecast)), today),
+    when: deadlineName(Math.max(0, first.daysLeft), today),
   });
 }

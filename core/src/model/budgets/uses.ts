@@ -5,7 +5,6 @@
  * - A `Use` is this module's result: today's fraction, and the first month in which it exceeds its limit.
  */
 
-import { fewest } from '../../base/collections/fewest';
 import { cached, groupBy } from '../../base/collections/maps';
 import { placedFleetOf } from '../capacity/assumed-domains';
 import { placesTikvLearners } from '../capacity/copy-rules';
@@ -20,7 +19,7 @@ import { fullestInService } from '../disks/fills';
 import type { Use } from '../results/size-result';
 import { componentOf, roleOf } from '../sizing/components';
 import type { Demand } from '../sizing/demand';
-import { daysLeftField } from '../sizing/forecast/deadline';
+import { firstTimeOf, timeFields } from '../sizing/forecast/deadline';
 import { memoryLoadsByComponent } from '../sizing/memory/loads';
 import { worstExcesses } from '../sizing/memory/machines';
 import { memoryBudgetsOf } from './memory/loaded';
@@ -42,10 +41,10 @@ export function usesOf(cluster: Description, horizon: number, needsSample: boole
   const uses = usagesIn(0).flatMap(({ component, scope, resource, use, limit, isDeadline }, index): Use[] => {
     // The first month in which the use exceeds its limit, or null if that does not happen within the horizon.
     const isOver = (time: number) => isBeyond(usagesIn(time)[index]?.use ?? 0, limit);
-    const month = fewest(isOver, horizon, horizon) ?? null;
+    const first = firstTimeOf(isOver, demand.forecast, horizon);
     // `isDeadline` marks the brief load of queries that must finish in time. That load is left out if the queries
     // always meet their deadline, because it does not show how busy the nodes usually are.
-    if (isDeadline && month === null) return [];
+    if (isDeadline && first === undefined) return [];
     const isEstimated =
       resource === 'cpu' && !(`${roleOf(component)}Cpu` in (demand.subject.plan?.observed ?? {}));
     return Number.isFinite(use) && use > 0
@@ -56,8 +55,7 @@ export function usesOf(cluster: Description, horizon: number, needsSample: boole
             resource,
             use,
             limit,
-            month,
-            ...daysLeftField(isOver, month, demand.forecast),
+            ...timeFields(first),
             ...(isEstimated && { isEstimated }),
           },
         ]
@@ -95,9 +93,9 @@ function memoryUses(cluster: Description, horizon: number): Use[] {
         ({ capped: cappedProcess }) => !cappedProcess || componentOf(cappedProcess.instance) === component,
       );
     const isOver = (time: number) => excessesIn(time).length > 0;
-    const month = fewest(isOver, horizon, horizon);
-    const [worst, ...otherExcesses] = month === undefined ? [] : excessesIn(month);
-    if (month === undefined || worst === undefined) return [];
+    const first = firstTimeOf(isOver, cluster.demand.forecast, horizon);
+    const [worst, ...otherExcesses] = first === undefined ? [] : excessesIn(first.month);
+    if (first === undefined || worst === undefined) return [];
     const { budget, capped: cappedProcess, bytes, availableBytes } = worst;
     const budgetToday = budgetsIn(0).find(({ scope }) => scope === budget.scope) ?? budget;
     const neededBytesToday =
@@ -117,10 +115,9 @@ function memoryUses(cluster: Description, horizon: number): Use[] {
       scope,
       component,
       resource: 'memory',
-      use: (month === 0 ? bytes : neededBytesToday) / availableBytes,
+      use: (first.month === 0 ? bytes : neededBytesToday) / availableBytes,
       limit: 1,
-      month,
-      ...daysLeftField(isOver, month, cluster.demand.forecast),
+      ...timeFields(first),
     };
   });
 }

@@ -78,8 +78,9 @@ describe('what takes memory', () => {
     ['tikv', {}, { workload: 'qps: 300000' }, 1],
     ['tidb', {}, { memoryGib: 512 }, 0],
     ['tidb', {}, { workload: 'qps: 100000' }, 1],
-    ['tidb', {}, { workload: 'connections: 20000, costPerQuery: heavy' }, 1.7],
-    ['tidb', {}, { workload: 'connections: 20000, costPerQuery: typical' }, 5.3],
+    // Each server has 10,000 connections of 0.16 MiB, which keep 2.5 or 7 MiB more once they have worked.
+    ['tidb', {}, { workload: 'connections: 20000, costPerQuery: heavy' }, 25.9],
+    ['tidb', {}, { workload: 'connections: 20000, costPerQuery: typical' }, 69.9],
     ['tidb', {}, { workload: 'tableCount: 100000' }, 4.2],
     ['tidb', {}, { workload: 'tableCount: 3000000' }, 13.3],
     ['tiflash', { workload: table('1e6') }, { workload: table('4e9') }, 6.3],
@@ -135,7 +136,7 @@ describe('the observed memory', () => {
     [
       { observed: 'tidbMemory: 9 GiB', workload: 'connections: 20000' },
       'within',
-      'tidb_session_plan_cache_size',
+      'instance.max_connections',
       [],
     ],
     [{ observed: 'pdMemory: 600 MiB' }, 'within', null, []],
@@ -163,7 +164,7 @@ describe('the observed memory', () => {
     });
 
   it('is only information while the process could still double', () => {
-    const setup = { observed: 'tidbMemory: 12 GiB' };
+    const setup = { observed: 'tikvMemory: 30 GiB', tikv: 'storage.block-cache.capacity: 4GiB' };
     const findings = check(filesOf(setup), { language: 'en' }).files.flatMap((file) => file.findings);
     assert.equal(findings.find(({ code }) => code === rule)?.severity, 'information');
     assert.equal(sized(setup).outcome.conditions.find(({ what }) => what === 'memory')?.status, 'ok');

@@ -168,7 +168,13 @@ hosts: { m2: { memory: 128 GiB, disk: 4 TB } }`,
         const usages = usagesAllUp(placedFleetOf(cluster), cluster.demand, { month: 12, end: 'mid' });
         for (const { component, use } of usages.filter(({ resource }) => resource === 'memory')) {
           const own = budgets.filter(({ components }) => components.includes(component));
-          const fullest = Math.max(...own.map((one) => one.neededBytes.mid / (one.totalBytes ?? 0)));
+          // A guess at the caches of connections adds no node, so the judge leaves it out.
+          const fullest = Math.max(
+            ...own.map(
+              ({ neededBytes, processes, totalBytes }) =>
+                (neededBytes.mid - sum(processes.map(({ needs }) => needs.guessedBytes))) / (totalBytes ?? 0),
+            ),
+          );
           assert.ok(Math.abs(use / fullest - 1) < 1e-6, `${component}: ${use} is not ${fullest}`);
         }
       }),

@@ -90,7 +90,6 @@ describe('the first screen of size', () => {
       /Storage 2 TB on disk in 4 replicas today/,
     ],
     [load, topology, /TiKV memory [\d.]+ GiB: block cache 28\.8, the rest [\d.]+$/m],
-    [load, shared, /Machine memory [\d.]+ GiB for PD \+ TiDB \+ TiKV: block cache 28\.8,/],
   ] as const)
     it(`has the line ${line}`, () => {
       const { figures } = summaryOf(plan + hardware, '', nodes);

@@ -1,13 +1,12 @@
 /** Completes the steps of an order for a buyer: the day with fast growth, the event behind it, and the day to give nodes back. */
 
-import { fewest } from '../../../base/collections/fewest';
 import { groupBy } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
 import { addDays, type Day, monthDays } from '../../../base/units/day';
 import type { Description } from '../../../model/description/describe';
 import type { PurchaseDates } from '../../../model/results/size/deadline';
 import { withForecast } from '../../../model/sizing/demand';
-import { daysLeftUntil } from '../../../model/sizing/forecast/deadline';
+import { firstTimeOf } from '../../../model/sizing/forecast/deadline';
 import { fastForecastOf } from '../../../model/sizing/forecast/forecast';
 import { countersOf } from '../count-nodes';
 import type { Order } from '../order';
@@ -62,9 +61,7 @@ export function deliveryOf(cluster: Description, { count, ...step }: Step): Deli
   const { component, month, more, daysLeft } = step;
   const counter = fastCountersOf(cluster).find((one) => one.component === component);
   const isShort = (time: number) => (counter?.count({ month: time, end: 'mid' }) ?? 0) > count - more;
-  const fastMonth = counter && fewest(isShort, month, month);
-  const fastDays =
-    fastMonth === undefined ? daysLeft : daysLeftUntil(isShort, fastMonth, cluster.demand.forecast);
+  const fastDays = (counter && firstTimeOf(isShort, cluster.demand.forecast, month)?.daysLeft) ?? daysLeft;
   return { ...step, fewestDaysLeft: Math.min(daysLeft, fastDays), ...eventAfter(cluster, daysLeft) };
 }
 

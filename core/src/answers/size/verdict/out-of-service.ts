@@ -1,6 +1,5 @@
 /** Decides whether a cluster has enough nodes when some are *out of service*: down, or being removed. */
 
-import { fewest } from '../../../base/collections/fewest';
 import { type Message, message, tr } from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';
 import { fleetInService } from '../../../model/capacity/in-service';
@@ -15,7 +14,7 @@ import type { Need, OutOfService } from '../../../model/results/size-result';
 import { type Check, trouble } from '../../../model/results/verdict';
 import { componentOf, countedName } from '../../../model/sizing/components';
 import type { Demand } from '../../../model/sizing/demand';
-import { daysLeftField } from '../../../model/sizing/forecast/deadline';
+import { firstTimeOf, timeFields } from '../../../model/sizing/forecast/deadline';
 
 const messages = {
   now: {
@@ -63,15 +62,14 @@ export function withOutOfService<Order extends CountedOrder>(
       ? present - count < order.count.mid
       : lacksNodes(fleetInService(cluster), withoutGuessedDisks(demand), { month, end: 'mid' }, [component]);
   const zones = zonesOf(cluster, absent);
-  const month = fewest(lacksNodesIn, 0, horizon) ?? null;
+  const first = firstTimeOf(lacksNodesIn, demand.forecast, horizon, 0);
   return {
     ...order,
     outOfService: {
       count,
       down,
-      month,
-      ...daysLeftField(lacksNodesIn, month, demand.forecast),
-      ...(month !== null && zones.length > 0 && { zones }),
+      ...timeFields(first),
+      ...(first && zones.length > 0 && { zones }),
     },
   };
 }

@@ -1,4 +1,4 @@
-/** Finds the day of a deadline, once a search over months has found its month. */
+/** Finds the first month that is short of something, and the last day that is not. */
 
 import { fewest } from '../../../base/collections/fewest';
 import { lazyFields } from '../../../base/collections/lazy-fields';
@@ -26,39 +26,40 @@ export function daysLeftUntil(
   return enough;
 }
 
-/** Returns the field `daysLeft` of a result, which it has only if its first short `month` is after today. */
-export function daysLeftField(
-  isShort: (month: number) => boolean,
-  month: number | null,
-  forecast: Forecast,
-): { readonly daysLeft?: number } {
-  return month ? { daysLeft: daysLeftUntil(isShort, month, forecast) } : {};
+/** The first whole month that is short, and the days from today to the last day that is not. */
+export interface FirstTime {
+  readonly month: number;
+  readonly daysLeft: number;
+}
+
+/** Returns the fields of a result for its first short time. It has `daysLeft` only if that time is after today. */
+export function timeFields(time: FirstTime | undefined): {
+  readonly month: number | null;
+  readonly daysLeft?: number;
+} {
+  return time?.month ? { month: time.month, daysLeft: time.daysLeft } : { month: time?.month ?? null };
 }
 
 /** The limit of a search without a horizon: a century. */
 const maxMonths = 1200;
 
 /**
- * Returns the first whole month that is short, and the days left. Undefined if no month up to `lastMonth` is. The search
- * begins at `lastMonth` if there is one, because most limits are not reached by then.
+ * Returns the first time that is short, or undefined if no month up to `lastMonth` is. By default, the search begins at
+ * `lastMonth`, because most limits are not reached by then. The day is searched only when it is read.
  */
 export function firstTimeOf(
   isShort: (month: number) => boolean,
   forecast: Forecast,
   lastMonth?: number,
-): { readonly month: number; readonly daysLeft: number } | undefined {
-  const month = fewest(isShort, lastMonth ?? 0, lastMonth ?? maxMonths);
+  likelyMonth = lastMonth ?? 0,
+): FirstTime | undefined {
+  const month = fewest(isShort, likelyMonth, lastMonth ?? maxMonths);
   return month === undefined
     ? undefined
     : lazyFields({ month: () => month, daysLeft: () => daysLeftUntil(isShort, month, forecast) });
 }
 
-/** Names the last time that is not short, rounded down. `month` is the first whole month that is. */
-export function deadlineText(
-  isShort: (month: number) => boolean,
-  month: number,
-  forecast: Forecast,
-  today: Day | undefined,
-): Message {
-  return deadlineName(daysLeftUntil(isShort, month, forecast), forecast.today ?? today);
+/** Names the last time that is not short, rounded down. */
+export function deadlineText({ daysLeft }: FirstTime, forecast: Forecast, today: Day | undefined): Message {
+  return deadlineName(daysLeft, forecast.today ?? today);
 }
