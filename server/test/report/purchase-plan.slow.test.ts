@@ -70,6 +70,11 @@ describe('the purchase plan in the tab Capacity', () => {
       /6\.3 TB on disk on 3 December 2026, which makes about 6\.6 TB.*is estimated to take about.*already meets its goal/s,
     ));
 
+  // Six disks of 2 TB refuse writes at 95 %, and the placeholder file takes 1 %: 11.28 TB. With the event, the data is
+  // 10.3 TB plus 10 GB a day, so that takes 98 days of growth. Those have passed when the event begins.
+  it('says when writes would stop', () =>
+    assert.match(markdown(), /last until September 2027\. TiKV then refuses writes/));
+
   it('keeps the name of an event as text', () => {
     const escaped = '&lt;img src=x&gt; *a* | [b](c) &#123;&#123;nonce}}';
     for (const markup of [tab(), tab({ request: 'open' }), reasonsPart(planned.plan, view).text, page()])

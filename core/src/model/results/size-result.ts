@@ -104,6 +104,8 @@ export interface SizeResult extends Warned {
   readonly noRemedy?: Words;
   /** True if the placement rules must change before the nodes are added. `noRemedy` has the reason. */
   readonly costsQuorum?: boolean;
+  /** When TiKV refuses writes if nothing is bought. Null unless its disks are short and such a day lies ahead. */
+  readonly writeStop: Words | null;
   /** When the first shortage comes if the data grows half as fast again. Absent if that is no earlier. */
   readonly ifFaster?: Words;
   /** The factor by which the data grows until the horizon, by the middle figures. */

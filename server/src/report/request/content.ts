@@ -134,6 +134,7 @@ export function requestOf(
   const reasons = remedy
     ? [
         ...shortageSentences(size, language),
+        size.writeStop ?? undefined,
         remedy.until && remedy.untilMonth !== 0 && format(messages.lasts, { until: remedy.until }),
         remedyNote(remedy, language),
       ]

@@ -1,0 +1,24 @@
+/** Predicts when writes stop if nothing is bought. That day tells a buyer more than a share of the disks does. */
+
+import { type Message, message, tr } from '../../base/messages/message';
+import type { Description } from '../../model/description/describe';
+import { diskLimitsOf } from '../../model/disks/account/limits';
+import { componentsWithUnknownDisks } from '../../model/disks/account/stated-disks';
+import { isAnyDiskFullerThan } from '../../model/disks/fill-date';
+import { deadlineName } from '../../model/results/size/dates';
+import { firstTimeOf } from '../../model/sizing/forecast/deadline';
+
+const writesStop = tr(
+  'Without more space, the disks are expected to last until {when}. TiKV then refuses writes.',
+);
+
+/** Returns the sentence, or undefined if the disks are of unknown size, are full today, or are not full in sight. */
+export function writeStopText(cluster: Description, today: string | undefined): Message | undefined {
+  const { subject, sheet, forecast } = cluster.demand;
+  const { refusing } = diskLimitsOf(cluster, subject.shapes.tikv.diskBytes);
+  if (componentsWithUnknownDisks(subject).includes('tikv') || !Number.isFinite(refusing)) return undefined;
+  // The placeholder file takes space too.
+  const maxFill = refusing - (sheet.value('placeholder_share')?.mid ?? 0);
+  const full = firstTimeOf((month) => isAnyDiskFullerThan(cluster, maxFill, { month, end: 'mid' }), forecast);
+  return full?.month ? message(writesStop, { when: deadlineName(full.daysLeft, today) }) : undefined;
+}
