@@ -24,8 +24,8 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.clickUntil(lens, field('Data'));
     await field('Data').fill('90T');
     await workbench.webview().getByRole('radio', { name: 'before compression' }).check();
-    await field('TiKV').fill('16c 64G');
-    await field('TiKV: with a disk of').fill('2T');
+    await field('TiKV’s shared machine').fill('16c 64G');
+    await field('TiKV’s shared machine: with a disk of').fill('2T');
     await workbench.openMore();
     await workbench.webview().getByRole('radio', { name: 'AWS list' }).check();
     await workbench.lenses(/Needs\s\d+/);

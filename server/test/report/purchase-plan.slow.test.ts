@@ -75,6 +75,13 @@ describe('the purchase plan in the tab Capacity', () => {
   it('says when writes would stop', () =>
     assert.match(markdown(), /last until September 2027\. TiKV then refuses writes/));
 
+  it('has the price of each option on its switch, and the recommended one first', () => {
+    const buttons = [...tab().matchAll(/data-choice="option" data-value="(\w+)".*?<\/button>/g)];
+    assert.equal(buttons[0]?.[1], planned.plan.size.recommended);
+    for (const [button, kind] of buttons)
+      assert.match(button, kind === 'objective' ? /<small>/ : /<small>\+[\d,]+ USD a month/);
+  });
+
   it('keeps the name of an event as text', () => {
     const escaped = '&lt;img src=x&gt; *a* | [b](c) &#123;&#123;nonce}}';
     for (const markup of [tab(), tab({ request: 'open' }), reasonsPart(planned.plan, view).text, page()])

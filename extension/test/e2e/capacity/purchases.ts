@@ -166,7 +166,7 @@ export async function purchases(workbench: Workbench, editor: Editor, tally: Tal
     await saveForm();
     await counted(choose('2 years'));
     await settled()
-      .getByRole('button', { name: /^Larger disks \+[\d,]+ USD a month$/ })
+      .getByRole('button', { name: /^Larger disks \+[\d,]+ USD a month$/, pressed: true })
       .waitFor();
     await workbench.screenshot('fresh-plan');
     await click(button('Purchase request…'), button('Save as page…'));
@@ -193,6 +193,7 @@ export async function purchases(workbench: Workbench, editor: Editor, tally: Tal
       await workbench.openFile('billing/prod.yaml');
       await workbench.showReport('Capacity');
       await choose('2 years');
+      await choose('Add nodes');
       await workbench.screenshot('plan-two-years');
       const orders = settled().locator('.purchase-plan .orders');
       assert.match(await orders.innerText(), /3 TiKV.*3 TiDB\s+Sale.*3 TiKV.*in 2 years/s);

@@ -1,7 +1,7 @@
 /** Draws the remedies side by side. In an editor, a click makes one the proposal, and *Apply* then writes it. */
 
 import { formatIn, tr } from '#core/base';
-import { type RemedyKind, type SizeResult, statusMarks } from '#core/model';
+import { type RemedyKind, type SizeResult, shownRemedies, statusMarks } from '#core/model';
 import { arePriced, remedyCost, remedyNote } from '#core/present';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
@@ -33,7 +33,7 @@ function remedyList(
   { id, language, hrefOf }: View,
   chosen: RemedyKind | undefined,
 ): Markup {
-  const { remedies, currency = 'USD' } = size;
+  const [remedies, { currency = 'USD' }] = [shownRemedies(size), size];
   const isSavedPage = hrefOf !== undefined;
   const cards = remedies.map((remedy) => {
     const { kind, title, until, status } = remedy;

@@ -21,6 +21,7 @@ import {
   type RemedyKind,
   resourceNames,
   type SizeResult,
+  shownRemedies,
   statusMarks,
 } from '#core/model';
 import {
@@ -69,7 +70,6 @@ const messages = {
   table: tr('The chart as a table'),
 };
 
-/** The options keep this order, whatever their prices are in a period. */
 const optionNames: Readonly<Record<RemedyKind, Template>> = {
   nodes: tr('Add nodes'),
   machines: tr('Larger machines'),
@@ -191,17 +191,17 @@ function planBlock(plan: PurchasePlan, view: View, asked: PlanRequest | undefine
       periods.map((one) => [String(one), periodName(one, language)]),
       String(months),
     );
+  // The chosen option stays on the switch, although another period may put it out of proportion.
+  const options = [
+    ...new Set([...shownRemedies(size), ...size.remedies.filter(({ kind }) => kind === plan.option)]),
+  ];
   const optionSwitch =
     asked &&
     switchOf(
       view,
       'option',
       format(messages.options),
-      Object.keys(optionNames).flatMap((kind) =>
-        size.remedies
-          .filter((one) => one.kind === kind)
-          .map((one) => [kind, optionLabel(one, size, language)] as const),
-      ),
+      options.map((one) => [one.kind, optionLabel(one, size, language)]),
       plan.option,
     );
   const title = chart && html`<b>${chartTitle(chart, language)}</b>`;
