@@ -23,7 +23,7 @@ workload:
   events: [{ name: "${name}", from: 2027-10-01, sizeOnDisk: 4 TB }]
 ${benchPlan.slice(benchPlan.indexOf('objectives:'))}`;
 
-function planOf(shown: PlanView) {
+function planOf(months: number) {
   const files = [
     { path: 'topology.yaml', text: topology },
     { path: 'topology.plan.yaml', text: planText },
@@ -32,7 +32,7 @@ function planOf(shown: PlanView) {
   const [cluster] = workspace.clusters;
   assert.ok(cluster);
   const trial = new WhatIf(workspace, cluster, { language: 'en', today });
-  const planned = toEnd(planningPurchases(trial, {}, shown, undefined));
+  const planned = toEnd(planningPurchases(trial, {}, { months, option: 'nodes' }, undefined));
   assert.ok(planned.ok);
   return { plan: planned.result, trial };
 }
@@ -40,7 +40,7 @@ function planOf(shown: PlanView) {
 describe('the purchase plan in the tab Capacity', () => {
   let planned: ReturnType<typeof planOf>;
   before(() => {
-    planned = planOf({ months: 24, option: 'nodes' });
+    planned = planOf(24);
   });
   const view = { id: 'a', language: 'en' } as const;
   const tab = (shown: PlanView = {}) =>
