@@ -1,0 +1,74 @@
+/** The law that every entrance names the recommended option of `size`, with the same first date and the same price. */
+
+import { strict as assert } from 'node:assert';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { toEnd } from '#core/base';
+import { openCluster } from '#core/commands/answer';
+import { quickRemedies } from '#core/commands/size';
+import { sizeLenses } from '#core/editor';
+import { chosenRemedy, type SizeResult } from '#core/model';
+import { runInProcess } from '../in-process';
+
+const folder = 'server/test/acceptance/size';
+const today = '2027-01-04';
+const read = (...path: readonly string[]) => readFileSync(join(folder, ...path), 'utf8');
+
+/** The cases that consist of a topology and its plan file, and whose stored screens offer something to do. */
+const cases = readdirSync(folder).filter(
+  (name) =>
+    readdirSync(join(folder, name)).toSorted().join() ===
+      'case.json,screens.txt,topology.plan.yaml,topology.yaml' &&
+    existsSync(join(folder, name, 'screens.txt')) &&
+    /Do this|Do one of these/.test(read(name, 'screens.txt')),
+);
+
+const dateIn = (text: string) => /\bnow\b|\b(?:before|by) (?:\d+ )?[A-Z][a-z]+(?: \d{4})?/.exec(text)?.[0];
+const priceIn = (text: string) => /[+−][\d,.]+ [A-Z]{3} (?:a month|once)/.exec(text)?.[0];
+
+describe('the recommended option of size', () => {
+  it('is checked on many cases', () => assert.ok(cases.length > 20, `${cases.length}`));
+
+  for (const name of cases)
+    it(`is the same at every entrance in ${name}`, async () => {
+      const run = async (command: string, ...flags: readonly string[]) =>
+        (await runInProcess({ args: [command, '.', '--today', today, ...flags], cwd: join(folder, name), env: {} }))
+          .out;
+      const result: SizeResult = JSON.parse(await run('size', '--format', 'json', '--brief'));
+      const option = chosenRemedy(result);
+      if (option === undefined) return assert.ok(result.remedies.every(({ givesUpSafety }) => givesUpSafety));
+      const { headline, decidedBy } = result.outcome;
+
+      const screen = await run('size');
+      const listed = /^ {2}1 {2}(.*(?:\n {5}.*)*)/m.exec(screen)?.[1]?.replace(/\s+/g, ' ') ?? '';
+      assert.ok(listed.startsWith(option.title.slice(0, 40)), `${listed} is not ${option.title}`);
+
+      const lead = /^\*\*(.*)\*\*$/m.exec(await run('size', '--format', 'markdown'))?.[1]?.replaceAll('\\', '') ?? '';
+      assert.ok(lead.startsWith(option.title), `The request says ${lead}, not ${option.title}`);
+      assert.equal(priceIn(lead), priceIn(listed));
+
+      // A worse condition, such as a lost quorum, takes the headline.
+      if (decidedBy !== 'nodes') return;
+      const date = dateIn(lead);
+      assert.equal(dateIn(headline), date, `${headline} and ${lead}`);
+      if (option.kind !== 'nodes') assert.ok(headline.startsWith(option.title) || /^Needs /.test(headline), headline);
+
+      const counts = option.changes.filter(({ key }) => key === 'tikv' || key === 'tidb');
+      for (const { key, value } of counts)
+        assert.match(screen, new RegExp(`^ {2}${key} +\\d+ +${value}\\b`, 'im'), 'the table of roles');
+
+      const findings = (await run('check', '--all')).split('\n').filter((line) => line.includes('`regionwise size` shows'));
+      if (option.kind === 'nodes') for (const finding of findings) assert.equal(dateIn(finding), date, finding);
+
+      const files = ['topology.yaml', 'topology.plan.yaml'].map((path) => ({ path, text: read(name, path) }));
+      const opened = openCluster(files, { language: 'en', today });
+      assert.ok(opened.ok);
+      const { cluster, plan, workspace } = opened.result;
+      const inLens = chosenRemedy(toEnd(quickRemedies(cluster, workspace, { language: 'en', today })));
+      if (inLens !== undefined) assert.equal(inLens.title, option.title);
+      const dates = sizeLenses(cluster, plan, 'en', { today, option: inLens })
+        .flatMap(({ figures }) => figures.map(({ titles }) => dateIn(titles[0] ?? '')))
+        .filter((one) => one !== undefined);
+      if (dates.length > 0) assert.ok(dates.includes(date ?? ''), `The lenses say ${dates}, not ${date}`);
+    });
+});
