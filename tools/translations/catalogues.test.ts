@@ -18,6 +18,7 @@ const readersOfChinese = [
   'core/src/generate/edit-forms/address-list.ts',
   'core/src/generate/import/addition.ts',
   'core/src/generate/import/measured-values.ts',
+  'core/src/generate/plan/data-fields.ts',
   'core/src/generate/plan/read-shape.ts',
   'core/src/generate/reshape/stale-comments.ts',
   'core/src/input/formats/schema/amount.ts',

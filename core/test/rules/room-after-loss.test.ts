@@ -124,12 +124,15 @@ describe('room for the copies of a lost machine', () => {
           repair?.includes(', but ') === true,
       );
       const { month, daysLeft = 0 } = uses.find(({ resource }) => resource === 'disk-space') ?? {};
-      assert.equal(found('low-space-ahead') !== undefined, Boolean(month));
+      // A missed objective names the same order, so the note is then left out.
+      const missed = findings.find(({ code }) => code === 'plan/objective-missed');
+      const ahead = found('low-space-ahead');
+      assert.equal(ahead !== undefined || (missed !== undefined && Boolean(month)), Boolean(month));
       if (!month) return;
       assert.equal(growth.find(({ limit }) => limit === 'lowSpace')?.month, month);
       const wholeMonths = Math.floor((daysLeft * 12) / 365);
-      if (wholeMonths > 2)
-        assert.match(found('low-space-ahead') ?? '', new RegExp(`in about ${wholeMonths}\\smonths`));
+      if (ahead?.startsWith('Add')) assert.ok(answer.result.needs.some(({ short }) => short));
+      else if (ahead && wholeMonths > 2) assert.match(ahead, new RegExp(`in about ${wholeMonths}\\smonths`));
     });
     fc.assert(property, runs(25));
   });

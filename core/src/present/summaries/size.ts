@@ -52,6 +52,7 @@ const messages = {
   limit: tr('Limited by'),
   billed: tr('The bill is that of month {month}.'),
   ordered: tr('With the new nodes, the bill is {cost} {currency} a month.'),
+  changed: tr('With this change, the bill is {cost} {currency} a month.'),
   once: tr('The machines cost {cost} {currency} once, which is not in the monthly cost.'),
   cores: tr('{cores} cores'),
   redundancy: tr('redundancy'),
@@ -223,17 +224,17 @@ export function isHeadlineAboutNodeCount({ decidedBy }: AnswerOutcome): boolean 
 function billNotes(result: SizeResult, format: Format): string[] {
   const grows =
     result.forecast.length > 0 && result.bill.some(({ costPerMonth: { low, high } }) => low < high);
-  const costWithNewNodes = otherThanNodes(result) ? undefined : priceAfterOrder(result);
+  const costAfterOrder = priceAfterOrder(result);
   return [
     ...(grows ? [format(messages.billed, { month: horizonMonthsOf(result) })] : []),
     ...(result.oneTimeCost
       ? [format(messages.once, { cost: printNumber(result.oneTimeCost), currency: result.currency ?? 'USD' })]
       : []),
-    ...(costWithNewNodes === undefined
+    ...(costAfterOrder === undefined
       ? []
       : [
-          format(messages.ordered, {
-            cost: printNumber(costWithNewNodes),
+          format(otherThanNodes(result) ? messages.changed : messages.ordered, {
+            cost: printNumber(costAfterOrder),
             currency: result.currency ?? 'USD',
           }),
         ]),

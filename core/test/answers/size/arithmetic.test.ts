@@ -109,11 +109,11 @@ describe('the headline', () => {
     it(`is “${headline}” for ${bytes}`, () =>
       assert.equal(sized(six, `workload: { sizeOnDisk: ${bytes}, qps: 100 }`).outcome.headline, headline));
 
-  it('names the first remedy beside the nodes', () => {
+  it('names the recommended option instead of the nodes', () => {
     const { outcome, remedies } = sized(six, 'workload: { sizeOnDisk: 3 TB }\nprices: { list: aws }');
     assert.deepEqual(
       [remedies[0]?.kind, outcome.headline.split(':')[0]],
-      ['machines', 'Add 3 TiKV or larger disks now'],
+      ['machines', 'Grow the 6 TiKV disks to 1.5 TB now'],
     );
   });
 

@@ -158,12 +158,19 @@ hosts: { m2: { memory: 128 GiB, disk: 4 TB } }`,
         const budgets = memoryBudgetsOf(cluster, 12);
         const merged = mergedBudgets(budgets);
         assert.equal(sum(merged.map(({ count }) => count)), new Set(text.match(/host: m\d/g)).size);
-        for (const { neededBytes, parts, totalBytes, limitBytes, status } of merged) {
+        for (const { neededBytes, parts } of merged) {
           assert.equal(neededBytes.mid, sum(parts.map(({ bytes }) => bytes.mid)));
           for (const { low, mid, high } of [neededBytes, ...parts.map(({ bytes }) => bytes)])
             assert.ok(0 <= low && low <= mid && mid <= high);
+        }
+        for (const { neededBytes, processes, totalBytes, limitBytes, status } of budgets) {
           const exceeds = (bytes: number | null) => (bytes ?? 0) > (totalBytes ?? 0);
-          assert.equal(status, exceeds(neededBytes.mid) ? 'failed' : exceeds(limitBytes) ? 'warning' : 'ok');
+          const guessed = sum(processes.map(({ needs }) => needs.guessedBytes));
+          const mayExceed = processes.some(
+            ({ needs }) => needs.guessedBytes > 0 && needs.bytes > (needs.limitBytes ?? Infinity),
+          );
+          assert.equal(status === 'failed', exceeds(neededBytes.mid - guessed));
+          if (status !== 'failed') assert.equal(status, exceeds(limitBytes) || mayExceed ? 'warning' : 'ok');
         }
         const usages = usagesAllUp(placedFleetOf(cluster), cluster.demand, { month: 12, end: 'mid' });
         for (const { component, use } of usages.filter(({ resource }) => resource === 'memory')) {

@@ -16,6 +16,7 @@ import {
 } from '#core/base';
 import {
   type ClusterReport,
+  chosenRemedy,
   componentNames,
   dataAmount,
   type Headline,
@@ -54,6 +55,7 @@ const messages = {
   size: tr('Size this cluster…'),
   price: tr('{cost} {currency} a month'),
   once: tr('{cost} {currency} once'),
+  priceWithOption: tr('{price}. In {period}, with the recommended option: {cost}'),
   priceWithOrder: tr('{price}. In {period}, with {nodes}: {cost}'),
   priceLater: tr('{price}. In {period}: {cost}'),
   billAtEnd: tr('This is the bill at the load in {period}, before any order.'),
@@ -235,7 +237,13 @@ function costRow(size: SizeResult, view: View): Markup {
   );
   const period = periodName(size, language);
   const followsLoad = printNumber(today ?? 0) !== printNumber(costPerMonth ?? 0);
-  const later = costAfterOrder === undefined ? messages.priceLater : messages.priceWithOrder;
+  const addsNodes = (chosenRemedy(size)?.kind ?? 'nodes') === 'nodes';
+  const later =
+    costAfterOrder === undefined
+      ? messages.priceLater
+      : addsNodes
+        ? messages.priceWithOrder
+        : messages.priceWithOption;
   const cost = printNumber(costAfterOrder ?? costPerMonth ?? 0);
   const text =
     costAfterOrder !== undefined || followsLoad

@@ -32,33 +32,44 @@ describe('the recommended option of size', () => {
   for (const name of cases)
     it(`is the same at every entrance in ${name}`, async () => {
       const run = async (command: string, ...flags: readonly string[]) =>
-        (await runInProcess({ args: [command, '.', '--today', today, ...flags], cwd: join(folder, name), env: {} }))
-          .out;
+        (
+          await runInProcess({
+            args: [command, '.', '--today', today, ...flags],
+            cwd: join(folder, name),
+            env: {},
+          })
+        ).out;
       const result: SizeResult = JSON.parse(await run('size', '--format', 'json', '--brief'));
       const option = chosenRemedy(result);
       if (option === undefined) return assert.ok(result.remedies.every(({ givesUpSafety }) => givesUpSafety));
-      const { headline, decidedBy } = result.outcome;
+      const { headline, decidedBy, guess } = result.outcome;
 
       const screen = await run('size');
       const listed = /^ {2}1 {2}(.*(?:\n {5}.*)*)/m.exec(screen)?.[1]?.replace(/\s+/g, ' ') ?? '';
       assert.ok(listed.startsWith(option.title.slice(0, 40)), `${listed} is not ${option.title}`);
 
-      const lead = /^\*\*(.*)\*\*$/m.exec(await run('size', '--format', 'markdown'))?.[1]?.replaceAll('\\', '') ?? '';
+      const lead =
+        /^\*\*(.*)\*\*$/m.exec(await run('size', '--format', 'markdown'))?.[1]?.replaceAll('\\', '') ?? '';
       assert.ok(lead.startsWith(option.title), `The request says ${lead}, not ${option.title}`);
       assert.equal(priceIn(lead), priceIn(listed));
 
-      // A worse condition, such as a lost quorum, takes the headline.
-      if (decidedBy !== 'nodes') return;
+      // A worse condition takes the headline, and so does a guess that should be measured first.
+      if (decidedBy !== 'nodes' || guess !== undefined) return;
       const date = dateIn(lead);
       assert.equal(dateIn(headline), date, `${headline} and ${lead}`);
-      if (option.kind !== 'nodes') assert.ok(headline.startsWith(option.title) || /^Needs /.test(headline), headline);
+      if (option.kind !== 'nodes')
+        assert.ok(headline.startsWith(option.title) || /^Needs /.test(headline), headline);
 
       const counts = option.changes.filter(({ key }) => key === 'tikv' || key === 'tidb');
       for (const { key, value } of counts)
         assert.match(screen, new RegExp(`^ {2}${key} +\\d+ +${value}\\b`, 'im'), 'the table of roles');
 
-      const findings = (await run('check', '--all')).split('\n').filter((line) => line.includes('`regionwise size` shows'));
-      if (option.kind === 'nodes') for (const finding of findings) assert.equal(dateIn(finding), date, finding);
+      const findings = (await run('check', '--all'))
+        .split('\n')
+        .filter((line) => line.includes('`regionwise size` shows'));
+      // Findings do not read the clock, so without `asOf` they count months instead of naming a date.
+      if (option.kind === 'nodes' && /^asOf:/m.test(read(name, 'topology.plan.yaml')))
+        for (const finding of findings) assert.equal(dateIn(finding), date, finding);
 
       const files = ['topology.yaml', 'topology.plan.yaml'].map((path) => ({ path, text: read(name, path) }));
       const opened = openCluster(files, { language: 'en', today });

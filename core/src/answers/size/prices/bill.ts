@@ -12,6 +12,7 @@ import { exactly } from '../../../base/units/quantity';
 import { followsHardware, hasMachinePrices, pricesOf } from '../../../input/formats/plan/plan';
 import { backupSheet } from '../../../model/capacity/durations';
 import type { Description } from '../../../model/description/describe';
+import { chosenRemedy } from '../../../model/results/remedy';
 import type { BillLine, SizeResult } from '../../../model/results/size-result';
 import { lazyInterval } from '../../../model/sizing/intervals';
 import { plannedMonths } from '../schedule/period';
@@ -82,8 +83,14 @@ export function priceFacts(
   };
 }
 
-/** Returns the monthly total once all additions are bought. Undefined if nothing is added or a price is unknown. */
-export function priceAfterOrder({ costPerMonth, additions }: SizeResult): number | undefined {
+/** Returns the monthly total once the recommended option is bought. Undefined if nothing is, or a price is unknown. */
+export function priceAfterOrder(size: SizeResult): number | undefined {
+  const { costPerMonth, additions } = size;
+  const option = chosenRemedy(size);
+  if (option !== undefined && option.kind !== 'nodes')
+    return costPerMonth !== null && option.costPerMonth
+      ? cents(costPerMonth + option.costPerMonth - (option.temporary?.costPerMonth ?? 0))
+      : undefined;
   const addedCosts = additions.flatMap((addition) => addition.costPerMonth ?? []);
   const isKnown = costPerMonth !== null && addedCosts.length > 0 && addedCosts.length === additions.length;
   return isKnown ? cents(costPerMonth + sum(addedCosts)) : undefined;
