@@ -125,7 +125,7 @@ describe('the purchase request', () => {
   it('names the price that the files have after the order, and the later orders in a table', () => {
     const plan = planOf('data: 9.5 TB, qps: 5k, growth: 50 %/year', prices);
     const before = sized(plan);
-    assert.match(before.outcome.headline, /^Add 3 TiKV now, 9 in total/);
+    assert.match(before.outcome.headline, /^Add 3 TiKV now, \+9 in total/);
     assert.equal(sizeSummary(before, { language: 'en' }).orders?.rows.length, 3);
     const analysis = analyse(filesOf(plan), { language: 'en' });
     const [cluster] = analysis.clusters;

@@ -1,6 +1,6 @@
 /** Summarises the cost and the benefit of a change in a few words, for its lens. */
 
-import { quickSizing } from '../../answers/size/quick-size';
+import { trialSizing } from '../../answers/size/quick-size';
 import { type Language, message, render, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import { type Description, describeCluster } from '../../model/description/describe';
@@ -32,5 +32,5 @@ export function* priceTag(
 
 function* sizing(described: Description, options: ProspectOptions): Steps<Capacity> {
   yield;
-  return capacityOf(described, options, yield* quickSizing(described, options));
+  return capacityOf(described, options, yield* trialSizing(described, options));
 }

@@ -85,7 +85,9 @@ export function chosenRemedy(
 /** Returns the options that screens list: the recommended one first, and none that nobody would choose. */
 export function shownRemedies(options: Options): Remedy[] {
   const first = chosenRemedy(options);
-  const others = options.remedies.filter((remedy) => remedy !== first && !remedy.isOutOfProportion);
+  const others = options.remedies.filter(
+    (remedy) => remedy !== first && (!remedy.isOutOfProportion || first?.isOutOfProportion),
+  );
   return first ? [first, ...others] : others;
 }
 

@@ -24,7 +24,9 @@ export function* stepsOf(cluster: Description, order: Order, horizon: number): G
   let [countSoFar, guess] = [present, short.month];
   while (countSoFar < order.count.mid) {
     const isShort = (time: number) => neededIn(time) > countSoFar;
-    const month = fewest(isShort, guess, horizon) ?? horizon;
+    // The order has found the first month already. Each other month takes a whole search for the count.
+    const isFirst = countSoFar === present && isShort(Math.min(horizon, guess + minMonthsApart - 1));
+    const month = isFirst ? guess : (fewest(isShort, guess, horizon) ?? horizon);
     const count = neededIn(Math.min(horizon, month + minMonthsApart - 1));
     // The order knows when the present nodes end, also if that day has passed.
     const isKnown = countSoFar === present && short.month <= month;

@@ -22,7 +22,7 @@ const messages = {
   limited: tr('limited by {reasons}'),
   refusing: tr('TiKV’s disks are so full that it refuses writes'),
   repair: tr('no disk space to repair a lost {lost}'),
-  inTotal: { ...tr('{order}, {total} in total'), short: tr('{order}') },
+  inTotal: { ...tr('{order}, +{total} in total'), short: tr('{order}') },
   named: tr('{more} {name}'),
   total: tr('{more} {name} ({total} in all)'),
   redundancy: tr('redundancy'),
