@@ -14,13 +14,13 @@ export async function bare(workbench: Workbench, editor: Editor, tally: Tally): 
   const { page } = workbench;
   const folder = join(editor.workspace, 'bare');
 
-  await tally.step('a topology alone has lenses for storage and QPS', async () => {
+  await tally.step('a topology alone has lenses for storage, memory and QPS', async () => {
     mkdirSync(folder);
     writeFileSync(join(folder, 'mine.yaml'), topology);
     await workbench.closeAll();
     await workbench.openFile('bare/mine.yaml');
-    await workbench.lenses(/Serves\sabout.*QPS.*,\sif\seach\shas\s16\scores/);
-    await workbench.lenses(/Fits\s3.5\sTB\son\sdisk.*if\seach\sdisk\shas\s1.5\sTB.*below\s79\s%/);
+    await workbench.lenses(/Serves.*QPS,\sif\seach\shas\s16\scores/);
+    await workbench.lenses(/Fits\s3.5\sTB\son\sdisk.*if\seach\sdisk\shas\s1.5\sTB.*Memory:\s64\sGB/);
   });
 
   await tally.step('a click asks for the disk, shows its effect, and writes the plan', async () => {
@@ -57,6 +57,33 @@ export async function bare(workbench: Workbench, editor: Editor, tally: Tally): 
       .locator('.capacity [data-part=status]', { hasText: /Holds\s9.1\sTB\son\sdisk/ })
       .waitFor();
     await workbench.screenshot('bare-capacity');
+  });
+
+  await tally.step('on shared machines, one typed size gives caches and limits that fit', async () => {
+    const shared = ['pd', 'tidb', 'tikv'].map((role) => `${role}_servers:\n${hosts(21, 22, 23)}`).join('');
+    writeFileSync(join(folder, 'shared.yaml'), shared);
+    await workbench.closeAll();
+    await workbench.openFile('bare/shared.yaml');
+    const box = page.locator('.quick-input-widget', { hasText: /How large is a machine/ });
+    await workbench.clickUntil(page.locator('.codelens-decoration a', { hasText: /memory/i }).first(), box);
+    await box.locator('input[type=text]').fill('64 GiB');
+    await page.keyboard.press('Enter');
+    await workbench.lenses(/▲\sMemory.*of\s64\sGiB/);
+    await workbench.runCommand('Notifications: Clear All Notifications');
+    await workbench.showReport('Capacity');
+    const write = workbench.webview().locator('.memory-rows').getByRole('button');
+    await write.waitFor();
+    await workbench.screenshot('bare-memory');
+    await write.click();
+    await page
+      .locator('.view-line', { hasText: /block-cache\.capacity/ })
+      .first()
+      .waitFor();
+    await workbench.lenses(/Memory:\s64\sGiB\sshared|Memory\s\d+\s%/);
+    await workbench.screenshot('bare-memory-divided');
+    await workbench.runCommand('File: Save All');
+    await workbench.closeAll();
+    for (const file of ['shared.yaml', 'shared.plan.yaml']) rmSync(join(folder, file));
   });
 
   const verdict = page.locator('.statusbar-item[id$=".verdict"]');

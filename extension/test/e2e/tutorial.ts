@@ -41,7 +41,7 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.openFile('tutorial/shop.yaml');
     await workbench.setSideBar('hidden');
     await workbench.lenses(quoted('✕ Zone loss destroys data'));
-    await workbench.lenses(quoted('Serves about 18k QPS (9k to 57k), if each has 16 cores'));
+    await workbench.lenses(quoted('Serves 9k to 57k QPS, if each has 16 cores'));
     await workbench.lenses(quoted('Fits 9.4 TB on disk if each disk has 1.5 TB'));
     await workbench.clickUntil(lens('Report'), verdict(/✕/));
     await workbench.screenshot('tutorial-overview');
@@ -53,7 +53,7 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.save();
     await workbench.lenses(quoted('? Probably survives a zone'));
     await verdict(/Probably/).waitFor();
-    await workbench.lenses(quoted('Keep disks below 70 %'));
+    await workbench.lenses(quoted('Memory: 64 GB advised'));
     await drawnHint(workbench, '✓ data now survives a lost zone');
     await workbench.goTo(topology.split('\n').indexOf('tikv_servers:') + 1, 3);
     await workbench.hover(/7.1\sTB.*9.4\sTB.*10.6\sTB/s);

@@ -32,6 +32,7 @@ const messages = {
   range: tr('about {mid} QPS ({low} to {high})'),
   limitedBy: tr('{amount}, limited by {name}'),
   serves: tr('Serves {range}'),
+  servesRange: tr('Serves {low} to {high} QPS'),
   cores: tr('{cores} cores'),
   ifEach: tr('{figure}, if each has {cores} cores'),
   ifEachOf: tr('{figure}, if each {name} has {cores} cores'),
@@ -176,7 +177,7 @@ function qpsWords(cluster: Description, server: 'tikv' | 'tidb'): HoldingWords |
   const [cores, otherCores] = new Set(node && assumedOf(cluster, 'cpu', node.role).map(({ value }) => value));
   if (node === undefined || cores === undefined) return { amount, titles: [figure], arithmetic };
   const name = componentNames[node.role === 'tikv' ? 'tikv' : 'tidb'];
-  const title =
+  const assuming = (figure: Message) =>
     cores !== assumedCores && otherCores === undefined
       ? message(messages.ifMachines, { figure, cores })
       : message(node.role === server ? messages.ifEach : messages.ifEachOf, {
@@ -184,9 +185,13 @@ function qpsWords(cluster: Description, server: 'tikv' | 'tidb'): HoldingWords |
           name,
           cores: assumedCores,
         });
+  // Beside the lens for memory, the range alone leaves room for the assumption.
+  const [low, high] = [printQps(limit.most.low), printQps(limit.most.high)];
+  const ranges =
+    limit.component === server && low !== high ? [message(messages.servesRange, { low, high })] : [];
   return {
     amount,
-    titles: [title, message(sharedWords.assumed, { headline: amount })],
+    titles: [...[figure, ...ranges].map(assuming), message(sharedWords.assumed, { headline: amount })],
     unknown: { resource: 'cpu', node: node.id },
     arithmetic: [message(messages.assumedCores, { cores: assumedCores }), ...arithmetic],
   };
