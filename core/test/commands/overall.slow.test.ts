@@ -34,7 +34,13 @@ describe('the overall verdict', () => {
       /^▲ Add 3 TiKV by /,
       'capacity',
     ],
-    ['too little memory, and no workload', shared, machines, /^▲ Memory is overcommitted/, 'capacity'],
+    [
+      'too little memory, and no workload',
+      shared,
+      machines,
+      /^▲ The processes may take \d+ GiB of memory/,
+      'capacity',
+    ],
     [
       'nodes are due now',
       zones,

@@ -81,7 +81,8 @@ export async function bare(workbench: Workbench, editor: Editor, tally: Tally): 
       .waitFor();
     await workbench.lenses(/Memory:\s64\sGiB\sshared|Memory\s\d+\s%/);
     await workbench.screenshot('bare-memory-divided');
-    await workbench.runCommand('File: Save All');
+    await workbench.runCommand('Notifications: Clear All Notifications');
+    await workbench.save();
     await workbench.closeAll();
     for (const file of ['shared.yaml', 'shared.plan.yaml']) rmSync(join(folder, file));
   });

@@ -2,6 +2,7 @@
 
 import { fileSystemAssumptions } from '../../answers/size/disk-contents/file-system';
 import { lacksCapacity } from '../../answers/size/outcome';
+import { datedOption, optionTitles } from '../../answers/size/verdict/option-headline';
 import { present } from '../../base/collections/present';
 import { type Message, message, render, tr, verbatim } from '../../base/messages/message';
 import { rendered } from '../../base/messages/rendered';
@@ -11,6 +12,7 @@ import type { EarlierImport } from '../../generate/import/earlier';
 import { growthKeys } from '../../generate/import/measured-values';
 import { describeCluster } from '../../model/description/describe';
 import type { ImportedHistory, ImportResult } from '../../model/results/import-result';
+import { chosenRemedy } from '../../model/results/remedy';
 import { deadlineName } from '../../model/results/size/dates';
 import type { SizeResult } from '../../model/results/size-result';
 import { trouble, verdictOf } from '../../model/results/verdict';
@@ -20,7 +22,7 @@ import { findingRemedies, sizeAnswer } from '../size';
 import { type OpenedFolder, openFolder } from './folder';
 
 const messages = {
-  order: tr('{order} ({news})'),
+  order: tr('{order}: {reason}'),
   noOrder: tr('The planned order can wait'),
   tooLow: tr('the plan file expects too little data'),
   twoLimits: tr('{limit} (by the plan file: {plannedLimit})'),
@@ -80,11 +82,11 @@ export function withReview(result: ImportResult, versions: Versions, options: An
   const short = leading && lacksCapacity(leading.outcome) ? leading.outcome : undefined;
   const isRelieved =
     oldSize && lacksCapacity(oldSize.outcome) && leading && !leading.unread && !history.isInDoubt;
-  const order = short ? (short.short ?? short.headline) : isRelieved && message(messages.noOrder);
+  const orders = leading && short ? datedOrders(leading) : isRelieved ? [message(messages.noOrder)] : [];
   const told = history.isInDoubt && course !== 'faster' ? 'doubtful' : course;
   const reason = leading === planned ? told && news[told][1] : messages.tooLow;
   const headlines = [
-    ...(order && reason ? [message(messages.order, { order, news: message(reason) })] : []),
+    ...(reason ? orders.map((order) => message(messages.order, { order, reason: message(reason) })) : []),
     short ? message(verbatim(short.headline)) : told ? message(news[told][0]) : imported,
   ];
   const check =
@@ -164,6 +166,17 @@ function sizeOf(
     namesOption ? toEnd(findingRemedies(proposal, options)) : undefined,
   );
   return answer.ok ? answer.result : undefined;
+}
+
+/** Returns the headline of a shortage without its reason, longest first. Each form has the first date. */
+function datedOrders(size: SizeResult): (Message | string)[] {
+  const { outcome, needs, today } = size;
+  const option = outcome.decidedBy === 'nodes' && !outcome.guess ? chosenRemedy(size) : undefined;
+  if (option === undefined || option.kind === 'nodes') return [outcome.short ?? outcome.headline];
+  return [
+    datedOption(message(verbatim(option.title)), option, needs, today),
+    ...optionTitles(option, needs, today).slice(0, 1),
+  ];
 }
 
 /** Names the last day on which the TiKV are enough. */

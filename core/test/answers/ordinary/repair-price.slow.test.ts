@@ -51,7 +51,7 @@ describe('the price of a repair', () => {
       if (crowdedExample === undefined) return;
       const domains = crowdedExample.after.stores.map((address) => address.split('.')[2]);
       const most = Math.max(...domains.map((domain) => domains.filter((one) => one === domain).length));
-      assert.equal(shown.at(-1)?.fate, `get ${most} replicas in one ${layout.level ?? 'zone'}`);
+      assert.equal(shown.at(-1)?.fate, `end with ${most} replicas in one ${layout.level ?? 'zone'}`);
       assert.ok(most > 1);
     });
 

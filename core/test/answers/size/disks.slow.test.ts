@@ -47,7 +47,7 @@ describe('the headline of size on disks', () => {
     [
       'data: 3 TB, growth: 50 %/year',
       disks('1 TB'),
-      'failed: Add 3 TiKV (12 in all) now: no disk space to repair a lost store',
+      'failed: Add 3 TiKV now, +6 in total: no disk space to repair a lost store',
     ],
     [
       'data: 2 TB',

@@ -32,17 +32,17 @@ hardware:
 describe('memory in the verdict of size', () => {
   const rows: readonly (readonly [workload: string, cache: string, status: string, headline: RegExp])[] = [
     ['', '28GB', 'ok', /^The nodes are enough/],
-    ['', '42GB', 'warning', /^Memory is overcommitted: k1 has 64 GiB, and its limits allow 70 GiB$/],
+    ['', '42GB', 'warning', /^TiKV may take 75 GiB of memory, but each machine has 64 GiB$/],
     // No store is ordered, however little of the memory is left for peers.
-    ['', '50GB', 'warning', /^Memory is overcommitted/],
+    ['', '50GB', 'warning', /^TiKV may take 89 GiB/],
     ['', '60GB', 'failed', /^k1 needs 7\d.* GiB of memory and has 64 GiB: block caches take 60 GiB$/],
-    // One server could not carry them after the other has failed.
-    ['connections: 100000', '28GB', 'failed', /^Add 1 TiDB .* now: limited by memory$/],
+    // One server could not carry them after the other has failed. A setting comes before a purchase.
+    ['connections: 100000', '28GB', 'failed', /^Shrink the connection pools .* now: limited by memory$/],
     [
       'connections: 50000, qpsGrowth: 100 %/year',
       '28GB',
       'warning',
-      /^Add 1 TiDB .* by month \d+: .* memory$/,
+      /^Shrink the connection pools .* by month \d+/,
     ],
   ];
   for (const [workload, cache, status, headline] of rows) {
@@ -56,7 +56,7 @@ describe('memory in the verdict of size', () => {
   it('outranks an order for redundancy only if a process would be killed today', () => {
     const headline = (cache: string) => sized('', cache, '16 GiB', '{ host: d1 }').outcome.headline;
     assert.match(headline('60GB'), /^k1 needs/);
-    assert.match(headline('50GB'), /^Add 1 TiDB/);
+    assert.match(headline('50GB'), /add 1 TiDB now: limited by redundancy$/);
   });
 
   it('warns of a machine that becomes too small later', () => {
