@@ -72,7 +72,7 @@ describe('findings on memory sit on the line that was typed', () => {
       'defaults on shared machines',
       exampleTopology({ version: 'v8.5.0' }),
       machines(64),
-      /^information 10\.0\.1\.1 .* allow 99\.2 GiB on each of 2 machines.* Try .*block-cache\.capacity: \d+GiB[^\n]*$/,
+      /^information 10\.0\.1\.1 .* may take 103 GiB of memory on each of 2 machines.* Set .*block-cache\.capacity` to \d+GiB[^\n]*$/,
     ],
     [
       'a Pod that is too small',
@@ -118,12 +118,12 @@ describe('the fix that shares the memory out', () => {
       exampleTopology({ ...apart, tidb: hosts, tiflash: hosts }),
       machines(120),
       [
-        ...hosts.flatMap(() => ['resource_control:', 'memory_limit: "40G"']),
+        ...hosts.map(() => 'resource_control: { memory_limit: 29G }'),
         'server_configs:',
         'tikv:',
-        cache('"19GiB"'),
+        cache('"23GiB"'),
         'tiflash:',
-        `profiles.default.max_memory_usage_for_all_queries: ${32 * 2 ** 30}`,
+        `profiles.default.max_memory_usage_for_all_queries: ${39 * 2 ** 30}`,
       ],
     ],
     [

@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert';
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
-import { Desk, topologyText } from './command';
+import { cleanTopologyText, Desk } from './command';
 
-const good = topologyText(3, 2);
+const good = cleanTopologyText(3, 2);
 /** One PD of the three: an error. */
 const bad = good.replace('  - host: 10.0.2.1\n  - host: 10.0.3.1\n', '');
 
@@ -157,7 +157,7 @@ describe('exit codes of the command', () => {
       'good.yaml': good,
       'bad.yaml': bad,
       'foreign.yaml': 'version: "3"\nservices: {}\n',
-      'no-count.yaml': good.replace('  pd:\n', '  pd:\n    replication.max-replicas: -1\n'),
+      'no-count.yaml': good.replace('  pd: { ', '$&replication.max-replicas: -1, '),
       'part.yaml': 'tikv_servers:\n  - host: 10.0.0.1\n',
       'template.yaml': good.replaceAll(/10\.0\.1\.1$/gm, '{{ host }}'),
       'named.yaml': `${good}monitored:\n  log_dir: {{ logs }}\n`,

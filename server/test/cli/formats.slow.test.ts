@@ -3,15 +3,15 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CheckResult } from '#core/model/results/check-result';
 import type { SurviveResult } from '#core/model/results/results';
-import { Desk, topologyText } from './command';
+import { cleanTopologyText, Desk } from './command';
 
 /** The one warning of these tests: a zone that is a letter off. */
-const slip = topologyText(3, 3).replace('zone: "z3", host: h3-3', 'zone: "z3 ", host: h3-3');
+const slip = cleanTopologyText(3, 3).replace('zone: "z3", host: h3-3', 'zone: "z3 ", host: h3-3');
 
 describe('the formats of check', () => {
   const desk = new Desk();
   before(() => {
-    desk.write({ 'deep/a,b.yaml': slip, 'good.yaml': topologyText(3, 2) });
+    desk.write({ 'deep/a,b.yaml': slip, 'good.yaml': cleanTopologyText(3, 2) });
   });
   after(() => desk.clear());
 
@@ -115,7 +115,7 @@ describe('the formats of check', () => {
 });
 
 describe('the formats of survive', () => {
-  const desk = new Desk().write({ 'shop.yaml': topologyText(3, 2) });
+  const desk = new Desk().write({ 'shop.yaml': cleanTopologyText(3, 2) });
   after(() => desk.clear());
 
   it('json: has the documented keys, with shares from 0 to 1', () => {
@@ -148,7 +148,7 @@ describe('the formats of survive', () => {
 });
 
 describe('the report of the demo', () => {
-  const desk = new Desk().write({ 'shop/topology.yaml': topologyText(3, 2) });
+  const desk = new Desk().write({ 'shop/topology.yaml': cleanTopologyText(3, 2) });
   after(() => desk.clear());
 
   it('is the same for the same input, and its path is printed', () => {
@@ -183,7 +183,7 @@ describe('the text output', () => {
   after(() => desk.clear());
 
   it('a finding that a template repeats for every store is reported once, with the other lines', () => {
-    const text = topologyText(3, 20).replaceAll(
+    const text = cleanTopologyText(3, 20).replaceAll(
       '    config:\n',
       '    config:\n      raftstore.sync-log: true\n',
     );

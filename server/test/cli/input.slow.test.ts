@@ -2,9 +2,9 @@ import { strict as assert } from 'node:assert';
 import { symlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { CheckResult } from '#core/model/results/check-result';
-import { Desk, type RunOptions, topologyText } from './command';
+import { cleanTopologyText, Desk, type RunOptions } from './command';
 
-const good = topologyText(3, 2);
+const good = cleanTopologyText(3, 2);
 const scaleOut = 'tikv_servers:\n  - host: 10.0.1.9\n';
 
 describe('the input of the command', () => {

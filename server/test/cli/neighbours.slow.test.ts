@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { chmodSync, mkdirSync, symlinkSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { Desk, topologyText } from './command';
+import { cleanTopologyText, Desk } from './command';
 
 const stores = JSON.stringify({ count: 0, stores: [] });
 
@@ -23,7 +23,7 @@ const odd: Readonly<Record<string, (path: string) => void | Promise<void>>> = {
 };
 
 describe('a path beside a topology that is not a regular file', () => {
-  const files = { 'a/topology.yaml': topologyText(3, 2), 'state/store.json': stores };
+  const files = { 'a/topology.yaml': cleanTopologyText(3, 2), 'state/store.json': stores };
   const [plain, desk] = [new Desk().write(files), new Desk().write(files)];
   before(async () => {
     for (const [at, make] of Object.values(odd).entries()) {
@@ -58,7 +58,7 @@ describe('a path beside a topology that is not a regular file', () => {
 describe('a scale-out file in another folder than its base', () => {
   it('has the policies of the base', () => {
     const desk = new Desk().write({
-      'topology.yaml': topologyText(3, 2),
+      'topology.yaml': cleanTopologyText(3, 2),
       'policies.sql': 'CREATE PLACEMENT POLICY five FOLLOWERS=4;\nALTER TABLE d.t PLACEMENT POLICY = five;\n',
       'new/more.yaml': '# regionwise: base=../topology.yaml\ntidb_servers: [{ host: 10.0.9.1 }]\n',
     });
@@ -72,9 +72,9 @@ describe('what must not be read beside a topology', () => {
   const desk = new Desk();
   before(() => {
     desk.write({
-      'w/a/topology.yaml': topologyText(3, 2),
-      'w/locked/b.yaml': topologyText(3, 2),
-      'w/secret.yaml': topologyText(3, 2),
+      'w/a/topology.yaml': cleanTopologyText(3, 2),
+      'w/locked/b.yaml': cleanTopologyText(3, 2),
+      'w/secret.yaml': cleanTopologyText(3, 2),
     });
     for (const path of ['w/locked', 'w/secret.yaml']) chmodSync(join(desk.folder, path), 0);
   });

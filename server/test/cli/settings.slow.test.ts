@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert';
 import type { CheckResult } from '#core/model/results/check-result';
-import { Desk, topologyText } from './command';
+import { cleanTopologyText, Desk } from './command';
 
 /** One error, labels/value-pattern. */
-const slip = topologyText(3, 3).replace('zone: "z3", host: h3-3', 'zone: "z3 ", host: h3-3');
+const slip = cleanTopologyText(3, 3).replace('zone: "z3", host: h3-3', 'zone: "z3 ", host: h3-3');
 const code = 'labels/value-pattern';
 
 describe('the settings of a folder', () => {

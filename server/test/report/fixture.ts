@@ -30,6 +30,14 @@ export function topologyText(zones: number, hosts: number, zoneName = (zone: num
   ].join('\n');
 }
 
+/** Works like `topologyText`, and has no finding: TiKV shares machines with TiDB, so its cache is set. */
+export function cleanTopologyText(...shape: Parameters<typeof topologyText>): string {
+  return topologyText(...shape).replace(
+    '  pd:\n    replication.location-labels: [zone, host]',
+    '  tikv: { storage.block-cache.capacity: 8GiB }\n  pd: { replication.location-labels: [zone, host] }',
+  );
+}
+
 /** Three zones of `racks` racks. A rack has five machines with two stores each. */
 export function rackedText(racks = 5): string {
   const second = (store: string) =>

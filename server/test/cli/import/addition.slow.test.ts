@@ -47,7 +47,7 @@ describe('import FILE --update', () => {
     // The guide shows this screen.
     const guide = readFileSync('docs/guide/quarterly-review.md', 'utf8');
     const lines = add('excel.csv').out.split('\n').slice(0, 9);
-    assert.match(lines[0] ?? '', /Order 3 TiKV .* faster than expected/);
+    assert.match(lines[0] ?? '', /Order larger disks by .* faster than expected/);
     assert.deepEqual(
       lines.filter((line) => !guide.includes(line)),
       ['  own/shop.plan.yaml'],

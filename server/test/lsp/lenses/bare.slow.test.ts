@@ -83,7 +83,7 @@ describe('language server: the lenses of a cluster without a plan', () => {
     const titles = await titlesOf(
       open({ platform: 'kubernetes' }, { plan: 'workload: { data: 2 TB, qps: 5000 }' }),
     );
-    assert.ok(titles.includes('✕ Needs larger disks'), titles.join());
+    assert.ok(titles.includes('✕ Needs larger disks now'), titles.join());
   });
 
   it('names the loss of TiFlash once', async () => {

@@ -121,9 +121,10 @@ describe('language server: sizing', () => {
       'server_configs: Simulate…',
       'server_configs: Size…',
       'server_configs: Report',
-      'tidb_servers: Serves about 9k QPS (4.5k to 29k), if each has 16 cores',
-      'tikv_servers: Fits 3.5 TB on disk (assumed)',
-      'tikv_servers: Keep disks below 39 % for repairs',
+      'tidb_servers: Serves 4.5k to 29k QPS, if each has 16 cores',
+      'tidb_servers: Memory: 48 GB advised',
+      'tikv_servers: Fits 3.5 TB on disk if each disk has 1.5 TB',
+      'tikv_servers: Memory: 64 GB advised',
     ]);
   });
 

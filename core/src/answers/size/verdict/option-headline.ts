@@ -5,7 +5,7 @@ import { lastsFor, type Remedy } from '../../../model/results/remedy';
 import { dueText } from '../../../model/results/size/dates';
 import type { Order } from '../order';
 import type { Step } from '../schedule/steps';
-import { orderHeadlines, withReason } from './order-headline';
+import { orderHeadlines, orderText, withReason } from './order-headline';
 
 /** Each of these continues “Needs …”. */
 const words = {
@@ -70,7 +70,14 @@ export function optionTitles(
   const summary = message(addsNodes ? messages.needsMore : messages.needs, {
     what: message(wordsFor(option)),
   });
-  return [datedOption(summary, option, orders, today), summary];
+  const [first] = option.kind === 'machines' && !addsNodes ? option.purchases : [];
+  const hasLeadTime = first !== undefined && first.daysToOrder < first.daysLeft;
+  return [
+    hasLeadTime
+      ? orderText(message(wordsFor(option)), first, today)
+      : datedOption(summary, option, orders, today),
+    summary,
+  ];
 }
 
 /** Adds the first date of an option to its `title`. A setting is due when the shortage begins, and may put off the new nodes. */
