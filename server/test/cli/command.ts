@@ -156,4 +156,4 @@ export class Desk {
   }
 }
 
-export { topologyText } from '../report/fixture';
+export { cleanTopologyText, topologyText } from '../report/fixture';

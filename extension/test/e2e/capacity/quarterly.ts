@@ -56,9 +56,12 @@ export async function quarterly(workbench: Workbench, editor: Editor, tally: Tal
     await workbench.showReport('Capacity');
     await choose('store-size.csv', 'quarterly-offer');
     await showChart().waitFor();
-    await workbench.lenses(/Order\s3\sTiKV\sby.*Survives/);
+    await workbench.lenses(/Order\slarger\sdisks\sby.*Survives/);
     await workbench.screenshot('quarterly-check');
-    assert.match(await view().locator('main').innerText(), /3 TiKV.*faster than expected.*5 GB.*14 GB/s);
+    assert.match(
+      await view().locator('main').innerText(),
+      /larger disks.*faster than expected.*5 GB.*14 GB/s,
+    );
     assert.match(textOf('quarterly/topology.plan.yaml'), /sizeOnDisk: 6\.78 TB/);
     assert.match(textOf('quarterly/state/history.csv'), /^date,bytes/);
   });

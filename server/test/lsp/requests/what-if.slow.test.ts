@@ -42,11 +42,11 @@ describe('language server: What if', () => {
     // The disks are 55 % full, and pass the 65 % that a repair allows within the year.
     [
       {},
-      /^▲ Add 3 TiKV .*(?:by \d+|before) \w+ \d{4}:.*Data before compression 2 TB.*TiKV − 6 \+.*Role Has Needs/,
+      /^▲ Lower the caches .* add 3 TiKV (?:by \d+|before) \w+ \d{4}:.*Data before compression 2 TB.*TiKV − 6 \+.*Role Has Needs/,
     ],
     [
       { tikv: 9 },
-      /^▲ 9 TiKV would last until .*The 6 in the files last until.*overcommitted.*\+2,190 USD a month\..*TiKV 9 /,
+      /^▲ 9 TiKV would last until .*The 6 in the files last until.*may take 205 GiB.*\+2,190 USD a month\..*TiKV 9 /,
     ],
     [
       { data: '8000000000000' },
