@@ -41,6 +41,12 @@ describe('the recommended option for 12 months', () => {
   for (const [what, remedies, expected] of rows)
     it(`is ${what}`, () => {
       const offered = offeredRemedies(remedies.map((one) => ({ remedy: one, provenRemains: 0 })));
-      assert.equal(recommendedOf(offered.map((one) => one.remedy), 12), expected);
+      assert.equal(
+        recommendedOf(
+          offered.map((one) => one.remedy),
+          12,
+        ),
+        expected,
+      );
     });
 });
