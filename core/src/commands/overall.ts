@@ -21,7 +21,7 @@ import type { Description } from '../model/description/describe';
 import { type AnswerOutcome, type Headline, headlineOf } from '../model/results/outcome';
 import type { ObjectiveVerdict, OverallVerdict } from '../model/results/report';
 import { isWorse, trouble, verdictOf } from '../model/results/verdict';
-import { missedOnSameLine } from '../rules/plan/judged';
+import { missedOnSameLine } from '../rules/judged-objectives';
 import type { Workspace } from '../workspace/workspace';
 
 const messages = {

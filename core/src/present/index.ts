@@ -9,6 +9,7 @@ export {
   withoutBaselineFindings,
 } from './baseline';
 export { changeDocument, changeHeadings, maxLinksPerStep, stepFacts } from './change-document';
+export { withoutDetails } from './first-screen';
 export { cutLinksIn, drawnLinksOf, reachesByZone } from './picture/cut';
 export { type FollowedChoice, type FollowedRequest, followedRequestOf } from './picture/followed';
 export { addressOf, componentKeyOf, machinesIn } from './picture/machines';
@@ -17,16 +18,14 @@ export { zoneRemarksAt } from './picture/remarks';
 export { topologyOf } from './picture/topology';
 export { sarif } from './sarif';
 export { changeSummary } from './summaries/change';
+export { compareNotes, compareSummary, compareTroubles } from './summaries/compare/summary';
 export {
   compareCost,
-  compareNotes,
-  compareSummary,
   compareTable,
-  compareTroubles,
   equalRowsText,
   isEqualRow,
   pendingFigure,
-} from './summaries/compare';
+} from './summaries/compare/table';
 export { compareWaits } from './summaries/compare/waits';
 export { type DesignSummaryOptions, designSummary, machineSize, priceSourceText } from './summaries/design';
 export { purchaseNotes, serviceCosts } from './summaries/design/bill';

@@ -6,6 +6,7 @@ import { punctuation } from '../base/messages/punctuation';
 import { sanitize, sanitizeLine } from '../base/messages/sanitize';
 import type { NextStep } from '../model/results/next-step';
 import { formatOutcome } from '../model/results/outcome';
+import { withoutDetails } from './first-screen';
 import { type Cell, type ListItem, type Section, type Summary, type Table, toValue } from './summary';
 
 const messages = {
@@ -21,7 +22,8 @@ export function summaryMarkdown(
   summary: Summary,
   { language, showsAll = false }: { readonly language: Language; readonly showsAll?: boolean },
 ): string {
-  const { outcome, explanation = '', subject, diff = [], figures, table, notes, next, sections } = summary;
+  const shown = showsAll ? summary : withoutDetails(summary);
+  const { outcome, explanation = '', subject, diff = [], figures, table, notes, next, sections } = shown;
   const { colon } = punctuation(language);
   return joinParagraphs([
     `**${inlineMarkdown(formatOutcome(outcome))}**`,
@@ -36,7 +38,7 @@ export function summaryMarkdown(
     figures
       .map((figure) => `- ${inlineMarkdown(figure.label)}${colon}${cellMarkdown(figure, language)}`)
       .join('\n'),
-    ...(summary.reasons ?? []).map((reason) => reasonMarkdown(reason, language, showsAll ? '' : '&emsp;')),
+    ...(shown.reasons ?? []).map((reason) => reasonMarkdown(reason, language, showsAll ? '' : '&emsp;')),
     ...notes.map((note) => cellMarkdown(note, language)),
     ...next.map((step, index) => stepMarkdown(step, index === 0 ? messages.next : messages.later, language)),
     ...(showsAll ? sections.map((section) => sectionMarkdown(section, language)) : []),

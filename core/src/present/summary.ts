@@ -21,6 +21,8 @@ export interface Summary {
   readonly choices?:
     | {
         readonly title: string;
+        /** True if the headline and the next step say as much. */
+        readonly isDetail?: boolean;
         readonly options: readonly {
           readonly title: string;
           readonly facts: readonly string[];
@@ -58,6 +60,8 @@ export interface Value {
   readonly isEssential?: boolean;
   /** True for an essential note that is left to `--all` if the main table would not fit otherwise. */
   readonly yieldsToTable?: boolean;
+  /** True for a text that only `--all` shows, because it changes neither the headline nor the next step. */
+  readonly isDetail?: boolean;
   /** True if the text only qualifies the answer. The report may fold such a text away. */
   readonly isCaveat?: boolean;
   /** The file and the line, starting at 0, that the report links the text to. */
@@ -87,7 +91,7 @@ export interface Section {
   readonly id: string;
   readonly title: string;
   /** A phrase such as `8 events`. It names this section in the list of details that are folded away. */
-  readonly contents?: string;
+  readonly contents?: string | undefined;
   readonly text?: string;
   readonly items?: readonly ListItem[];
   readonly table?: Table | undefined;

@@ -2,6 +2,7 @@
 
 import { cached } from '../base/collections/maps';
 import { remembered, rememberedEach } from '../base/collections/remembered';
+import { isNearMatch } from '../base/findings/nearest';
 import type { MapNode, Place, ScalarNode } from '../base/text/tree/node';
 import { asMap, asScalar } from '../base/text/tree/walk';
 import type { Cluster, Instance, Role } from '../input/cluster/cluster';
@@ -25,12 +26,27 @@ export function findSetting(
   role: Role,
   path: string,
 ): readonly Found[] {
-  const settings = cached(settingsCacheOf(context), role, () =>
-    settingsIn(configMaps(cluster, context, role)),
-  );
+  const settings = settingsOf(cluster, context, role);
   return settings.keys.has(path)
     ? cached(settings.lookupCache, path, () => pairsWithKey(settings.maps, path))
     : [];
+}
+
+/** Returns the first setting of a role whose key is a likely misspelling of `path`. */
+export function findMisspelt(
+  cluster: Cluster,
+  context: RuleContext,
+  role: Role,
+  path: string,
+): Found | undefined {
+  const key = [...settingsOf(cluster, context, role).keys].find(
+    (one) => one !== path && isNearMatch(one, path),
+  );
+  return key === undefined ? undefined : findSetting(cluster, context, role, key)[0];
+}
+
+function settingsOf(cluster: Cluster, context: RuleContext, role: Role): Settings {
+  return cached(settingsCacheOf(context), role, () => settingsIn(configMaps(cluster, context, role)));
 }
 
 function pairsWithKey(maps: readonly MapEntries[], path: string): Found[] {

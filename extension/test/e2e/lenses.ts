@@ -21,8 +21,8 @@ export async function lenses(workbench: Workbench, editor: Editor, tally: Tally)
     await workbench.closeAll();
     await workbench.openFile('short/shop.yaml');
     const rows = await workbench.lenses(/▲\sAdd\s\d+\sTiKV\s(?:by|before).*Survives/);
-    await workbench.lenses(/^Simulate….*Report.*USD/);
-    assert.equal(rows.length, 4, 'the verdicts, the commands, TiDB and TiKV');
+    await workbench.lenses(/Survives.*Simulate….*USD/);
+    assert.equal(rows.length, 3, 'the verdicts, TiDB and TiKV');
     await page.locator('.view-line', { hasText: /28GB.*·\s44\s%\sof\smemory/ }).waitFor();
     await drawnHint(workbench, 'no room to repair');
     await workbench.screenshot('lenses');

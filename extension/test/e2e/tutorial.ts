@@ -80,7 +80,7 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.clickUntil(lens('Clear'), lens('Survives'));
   });
 
-  await tally.step('the tutorial’s workload needs 12 TiKV', async () => {
+  await tally.step('the tutorial’s workload needs larger disks', async () => {
     await workbench.runCommand('Regionwise: Size This Cluster…');
     await radio('before compression').check();
     for (const [name, value] of Object.entries(answers))
@@ -89,23 +89,25 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
     // The form offers a zone twice: first to survive, and then to rebuild.
     for (const index of [0, 1]) await radio('a zone').nth(index).check();
     await radio('AWS list').check();
-    await workbench.lenses(quoted('| Disk 45 % of 2 TB | Memory 58 %'));
+    await workbench.lenses(/Disk\s45\s%.*Memory\s58\s%/);
     await button('Save plan file').click();
     await workbench.tab(/^Size /).waitFor({ state: 'detached' });
-    await workbench.lenses(quoted('Add 3 TiKV'));
+    await workbench.lenses(quoted('Needs larger disks before'));
+    await workbench.lenses(quoted('| Disk 45 % | Memory 58 %'));
   });
 
   await tally.step('three more TiKV are planned, added and taken back', async () => {
     await workbench.showReport('Capacity');
     const add = button('Add 3 TiKV to the file');
     await panel()
-      .locator('.purchase-plan:not([aria-busy])', { hasText: /Add 3 TiKV.*USD a month/s })
+      .locator('.purchase-plan:not([aria-busy])', { hasText: /TiKV disk, from 2 TB to 3 TB/ })
       .waitFor();
     await workbench.screenshot('tutorial-remedies');
+    await workbench.clickUntil(panel().getByText('Add nodes'), add);
     await workbench.clickUntil(add, workbench.tab('Change plan'));
     await workbench.webview().getByRole('heading', { name: '1. Add 3 TiKV' }).waitFor();
     await workbench.clickUntil(button('Undo'), page.locator('body:not(:has(.tab:has-text("Change plan")))'));
-    await add.waitFor();
+    await panel().getByText('Add nodes').waitFor();
     await workbench.save();
   });
 

@@ -50,7 +50,7 @@ export async function acts(page: Page, tally: Tally, report: () => FrameLocator)
       await button('disks 60 % full').press('Enter');
       assert.equal(await field('Data').inputValue(), '2 TX');
       await field('Data').fill('2T');
-      await field('TiKV: with a disk of').fill('1T');
+      await field('TiKV’s shared machine: with a disk of').fill('1T');
       await form.getByRole('button', { name: 'Save plan file' }).click();
       await report().locator('.purchase-plan .orders').waitFor();
       await report().getByRole('tab', { name: 'Overview' }).click();

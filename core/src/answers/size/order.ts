@@ -265,3 +265,8 @@ export function newLocationsText({ add }: Order): Wording {
   );
   return listOf(locations);
 }
+
+/** Returns true if TiKV is short of disk space. */
+export function isOrderForSpace({ component, short, because }: Order): boolean {
+  return component === 'tikv' && short !== null && because === 'disk-space';
+}

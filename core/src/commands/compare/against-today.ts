@@ -31,7 +31,7 @@ const messages = {
   measured: tr(
     'The {used} on disk would become about {scaled}, and the disks have room for {room}. Of the figures for {name}, only the room for data includes that.',
   ),
-  unmodelled: tr('The figures do not show the effect of {keys}, which Regionwise does not model.'),
+  unmodelled: tr('The effect of {keys} is not modelled.'),
   price: tr('{name}: {headline}'),
   restated: tr(
     'Today’s files do not state these round trips. With them, a write waits {time} today, and gains and drawbacks count from there.',

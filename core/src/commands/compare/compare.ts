@@ -5,7 +5,7 @@
 
 import { expectedOf } from '../../answers/size/schedule/expected';
 import { ordersOf } from '../../answers/size/verdict/accepted-orders';
-import { formatIn, type Language, render, tr } from '../../base/messages/message';
+import { detailsAmong, formatIn, type Language, render, tr } from '../../base/messages/message';
 import { rendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import { Preview, type Steps } from '../../base/steps';
@@ -193,10 +193,12 @@ export function* comparingVersions(
           )
         : { caveats: [], differences: [] };
     const caveats = [...ofGoal, ...(version.caveats ?? [])].map((one) => render(one, language));
+    const details = detailsAmong(version.notes ?? [], language);
     const option = {
       name: version.name,
       ...(edits && { edits }),
       ...((edits || notes.length > 0) && { notes: [...notesOf(version, language), ...notes] }),
+      ...(details.length > 0 && { details }),
       ...(caveats.length > 0 && { caveats }),
       ...shown(own),
       ...besideToday,

@@ -10,9 +10,7 @@ import { componentNames, componentOf } from '../../model/sizing/components';
 import type { Proposal } from '../../workspace/proposal/proposal';
 
 const messages = {
-  standIns: tr(
-    'The new machines have placeholder addresses: {addresses}. Replace each with the real address.',
-  ),
+  standIns: tr('Replace the placeholder addresses: {addresses}.'),
   guessed: tr(
     'The locations of {addresses} are guessed from the subnets of stores that leave, so the new files will not show them. State them with the edit `place`.',
   ),
@@ -23,11 +21,12 @@ const messages = {
 export function addressNotes(proposal: Proposal): Message[] {
   const { cluster } = proposal;
   const lists = [
-    [messages.standIns, standInsOf(cluster)],
-    [messages.guessed, guessedOnlyToday(cluster)],
+    // One placeholder shows what to search for.
+    [messages.standIns, standInsOf(cluster), 1],
+    [messages.guessed, guessedOnlyToday(cluster), 5],
   ] as const;
-  const open = lists.flatMap(([template, addresses]) =>
-    addresses.length === 0 ? [] : message(template, { addresses: abbreviatedList(addresses) }),
+  const open = lists.flatMap(([template, addresses, maxNames]) =>
+    addresses.length === 0 ? [] : message(template, { addresses: abbreviatedList(addresses, maxNames) }),
   );
   return [...open, ...placedNotes(proposal)];
 }

@@ -10,7 +10,7 @@ import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { podShareOf } from '../../base/facts/pod-share';
 import { atLeast } from '../../base/facts/versions';
-import { type Message, message, tr } from '../../base/messages/message';
+import { asDetail, type Message, message, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import { asMap, find } from '../../base/text/tree/walk';
 import { printBytes } from '../../base/units/print';
@@ -53,10 +53,12 @@ const messages = {
   oldProxy: tr(
     'TiProxy needs TiDB v6.5 or later, and the plan file has {version}. Raise `version`, or remove `proxy`.',
   ),
-  sharedMonitoring: tr(
-    'Monitoring shares a machine with TiDB. To separate it, list a machine with `for: [monitoring]`.',
+  sharedMonitoring: asDetail(
+    tr('Monitoring shares a machine with TiDB. To separate it, list a machine with `for: [monitoring]`.'),
   ),
-  noMonitoring: tr('The manifest has no TidbMonitor. To get one, list a machine with `for: [monitoring]`.'),
+  noMonitoring: asDetail(
+    tr('The manifest has no TidbMonitor. To get one, list a machine with `for: [monitoring]`.'),
+  ),
   twice: tr('The zone {zone} occurs twice. Give each site a zone of its own.'),
   zone: tr('A cluster in the zones of `sites`'),
   region: tr('A cluster in the regions of `sites`'),

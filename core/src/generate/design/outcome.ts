@@ -8,7 +8,7 @@ import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { isCompanion } from '../../base/facts/hardware';
 import type { Finding } from '../../base/findings/finding';
-import { localized, type Message, message, tr } from '../../base/messages/message';
+import { asDetail, localized, type Message, message, tr } from '../../base/messages/message';
 import { listOf, punctuation } from '../../base/messages/punctuation';
 import { rendered } from '../../base/messages/rendered';
 import { printLikelihood, recommendedShare } from '../../model/results/design-result';
@@ -37,7 +37,10 @@ const messages = {
   unfit: tr('The design has machines that are not for production'),
   forTests: tr('For tests, not for production: {headline}'),
   testMachines: tr('A cluster for tests, not for production'),
-  short: tr('It is only {share} likely to last {horizon} months. The main risk is {name} {resource}.'),
+  // The table of the designs has both facts.
+  short: asDetail(
+    tr('It is only {share} likely to last {horizon} months. The main risk is {name} {resource}.'),
+  ),
   undecidedStart: tr('{reason}, because there are too many placements to try.'),
   noQps: tr('The QPS is unknown, so only the data decides the counts. Give it with --qps or workload.qps.'),
   earlierWarnings: tr('The topology had warnings before, and still has them. `regionwise check` lists them.'),

@@ -4,7 +4,7 @@ import { speedNotes } from '../../answers/conditions/disk-speed';
 import { applicationWaitsOf } from '../../answers/network/application-waits';
 import { firstShortageOf, futureCount, holdingShareOf, shortagesOf } from '../../answers/size/futures';
 import { sizeAssumptions } from '../../answers/size/size';
-import { type Message, message, render, tr } from '../../base/messages/message';
+import { detailsAmong, type Message, message, render, tr } from '../../base/messages/message';
 import { rendered } from '../../base/messages/rendered';
 import type { Steps } from '../../base/steps';
 import { durationsOf } from '../../model/capacity/durations';
@@ -54,6 +54,7 @@ export function* judgementOf(
   return {
     outcome: designOutcome(wish, found, (yield* simulatingWorst(cluster, wish)).problem),
     doubts: [...new Set(doubts.map(renderText))],
+    details: detailsAmong([...doubts, ...found.notes], language),
     notes: [
       ...new Set(
         [

@@ -32,6 +32,7 @@ const messages = {
   unplaced: tr(
     'The zone of these machines is unknown. If you leave one open, the layout keeps that machine.',
   ),
+  guessed: tr('These zones are guessed from the subnets. Correct any that is wrong.'),
   farSite: tr('{zone} (far)'),
   propose: tr('Propose'),
 };
@@ -82,7 +83,10 @@ export function layoutForm(proposal: Proposal, key: string): EditForm | undefine
     return [
       ...(isSpread ? placing(typed) : []),
       ...(typed.where === 'together' ? [{ field: 'where', edit: `place all zone=${siteNames[0]}` }] : []),
-      ...unplaced.flatMap(({ id }) => stepFor(typed, id, (zone) => `place ${id} ${level}=${zone}`)),
+      ...unplaced.flatMap(({ id, value }) => {
+        const zone = typed[id] ?? value;
+        return zone === '' ? [] : { field: id, edit: `place ${id} ${level}=${zone}` };
+      }),
       ...(trip?.stepsOf(typed) ?? []),
       ...objective.map((edit) => ({ edit })),
       { field: far?.id, edit: farName ? `layout ${name} far=${farName}` : `layout ${name}` },
@@ -93,7 +97,10 @@ export function layoutForm(proposal: Proposal, key: string): EditForm | undefine
     question: where ? message(messages.where, { count }) : far && message(messages.far),
     fields: [where, ...sorting, far, trip?.field, ...unplaced].filter((field) => field !== undefined),
     submits: [{ id: 'set', label: message(messages.propose), stepsOf }],
-    hint: unplaced.length > 0 ? message(messages.unplaced) : undefined,
+    hint:
+      unplaced.length > 0
+        ? message(unplaced.some(({ value }) => value) ? messages.guessed : messages.unplaced)
+        : undefined,
   };
 }
 
@@ -124,14 +131,19 @@ function sortingFields({ nodes }: Description, { hasFarCity }: NamedLayout): Edi
   }));
 }
 
-/** Returns an optional field for each machine that a layout counts, but whose zone no file states. */
+/** Returns an optional field for each machine that a layout counts, but whose zone no file states. It starts with the guess. */
 function unplacedFields({ nodes }: Description, level: string): EditField[] {
   const options = nameOptions(nodes.flatMap((node) => domainOf(node, level) ?? []));
   return machinesOf(
     options.length > 0 ? nodes.filter(({ role }) => ['tikv', 'pd', 'tidb'].includes(role)) : [],
   )
     .filter((machine) => machine.every((node) => domainOf(node, level) === undefined))
-    .map((machine) => ({ ...fieldFor(machine), value: '', placeholder: notGiven, options }));
+    .map((machine) => ({
+      ...fieldFor(machine),
+      value: machine[0].likelyDomains?.get(level) ?? '',
+      placeholder: notGiven,
+      options,
+    }));
 }
 
 function fieldFor([{ machineName, role }, other]: readonly [Node, ...Node[]]) {

@@ -1,7 +1,7 @@
 /** Reads and rewrites `leaders.json`, the placement rules that the edits and `design` write beside a topology. */
 
 import { atLeast } from '../../base/facts/versions';
-import { type Language, message, tr } from '../../base/messages/message';
+import { asDetail, type Language, message, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import { changeBetween } from '../../base/text/edit/checked-edits';
 import { fittingIsolation } from '../../edits/lower-isolation';
@@ -27,9 +27,11 @@ const messages = {
     '{file} would not be read, because its folder has several clusters or placement rules are off.',
   ),
   tooOld: tr('PD {version} has no placement rules. Upgrade the cluster first.'),
-  enabled: tr('enable-placement-rules is switched on, because it is off by default in {version}.'),
-  run: tr(
-    'The change plan gives PD the rules in {file}, and the priorities of its members. {script} does that for a new cluster.',
+  enabled: asDetail(tr('enable-placement-rules is switched on, because it is off by default in {version}.')),
+  run: asDetail(
+    tr(
+      'The change plan gives PD the rules in {file}, and the priorities of its members. {script} does that for a new cluster.',
+    ),
   ),
   dropped: tr(
     '{file} no longer keeps the leaders in {place}, because that location now has no TiKV or all of them.',

@@ -1,7 +1,7 @@
 /** The edit `place MACHINES zone=Z[,Z…]`: it states where existing machines are, and adds or removes none. */
 
 import { groupBy } from '../../base/collections/maps';
-import { type Message, message, tr } from '../../base/messages/message';
+import { asDetail, type Message, message, tr } from '../../base/messages/message';
 import { abbreviatedList } from '../../base/messages/name-lists';
 import { type Result, refused } from '../../base/result';
 import { isMachineLevel, isWithinZone, levelNamed, rankOf } from '../../input/cluster/level-names';
@@ -30,7 +30,7 @@ const messages = {
     '“{key}” is not a location label of this cluster. Use one of: {levels}. For other labels, such as tiers of disks, compare a second topology.',
   ),
   twice: tr('The edit names {level} twice. Write its values with commas, as in `{level}=a,b`.'),
-  placed: tr('These machines are in {place}: {addresses}.'),
+  placed: asDetail(tr('These machines are in {place}: {addresses}.')),
   waiting: tr(
     'Only the plan file has {level} so far. The stores and PD get it once you also `place` {addresses}.',
   ),

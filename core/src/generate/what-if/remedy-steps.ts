@@ -58,10 +58,10 @@ const titles = {
 };
 
 const drawbacks = {
-  stores: tr('PD has to move about {share} of the data to the new stores.'),
-  storesAt: tr('Add {places}. PD has to move about {share} of the data to them.'),
-  disk: tr('Today’s disks grow in place. A fuller store takes longer to repair.'),
-  restart: tr('Each {name} is resized in place, and has to be restarted.'),
+  stores: tr('PD moves about {share} of the data.'),
+  storesAt: tr('Add {places}. PD moves about {share} of the data.'),
+  disk: tr('A larger store takes longer to repair.'),
+  restart: tr('Each {name} must restart.'),
   isolation: tr('A lost {level} is not rebuilt, so the data lacks a replica until it is back.'),
   preferences: tr('PD moves the replicas that are too close together.'),
   caches: tr('More reads go to the disks, and large queries have less memory.'),

@@ -29,7 +29,7 @@ export interface DesignResult extends Warned {
   readonly recommended: 'cheapest' | 'least-regret' | null;
   /** The verdict and the notes on the design whose files are written. Absent if that is the recommended one. */
   readonly written?: Pick<Design, 'name'> &
-    Pick<DesignResult, 'outcome' | 'doubts' | 'notes' | 'assumptions'>;
+    Pick<DesignResult, 'outcome' | 'doubts' | 'notes' | 'details' | 'assumptions'>;
   /** Sentences on the data, the queries and their growth. Absent without a design. */
   readonly workload?: string;
   /** True if the plan has no growth and no upcoming event, so that the horizon asks no more than today. */
@@ -49,6 +49,8 @@ export interface DesignResult extends Warned {
   readonly instead: readonly string[];
   /** The sentences that say why `outcome` is not `ok`. They are also in `notes`. */
   readonly doubts: readonly string[];
+  /** The sentences of `notes` that a first screen leaves out. */
+  readonly details?: readonly string[];
   /** The sentences that offer a cheaper layout than the recommended design. They are also in `notes`. */
   readonly offers?: readonly string[];
   /** Caveats on the answer: unused keys of the plan, and unknown facts. Without a design, the layouts for two sites. */

@@ -1,7 +1,7 @@
 /** Defines a remedy: one complete way to end a shortage of capacity. */
 
 import type { Words } from '../../base/messages/rendered';
-import type { Component } from './resource';
+import type { Component, Resource } from './resource';
 import type { Deadline, PurchaseDates } from './size/deadline';
 
 /**
@@ -55,6 +55,8 @@ export interface Remedy {
 export interface Reason {
   /** Such as `Why 6 TiKV of 4 TB: disk space in December 2027`. */
   readonly title: Words;
+  /** Absent for the budget of a machine. */
+  readonly resource?: Resource;
   /** The sum that gives the demand. */
   readonly sum: Words;
   readonly headings: readonly Words[];

@@ -62,19 +62,19 @@ const messages = {
     '{fewer} of the {all} {name} carry the expected load. The rest is margin for the guess at {key}.',
   ),
   plainMargin: tr('{fewer} of the {all} {name} carry the expected load. The rest is margin.'),
-  assumedCost: tr(
-    'The higher likelihood assumes the middle cost of a query. The lower allows for its whole range.',
-  ),
+  assumedCost: tr('The lower likelihood allows for heavier queries than assumed.'),
   guess: tr('Guess: {sentence}'),
   guesses: tr('Smaller guesses'),
   recommendedGuesses: tr('Guesses of the recommended design'),
-  guessesContents: tr('smaller guesses'),
   twoSites: tr('With two sites, a failover is always by hand. You can have one of these:'),
   relax: tr('Change the plan file as one of the lines above says.'),
 };
 
-/** The number of guessed inputs that are shown as notes, the largest first. The others go into a folded section. */
-const maxGuessNotes = 3;
+/** The most guesses that are shown as notes, the largest first. The others go into a folded section. */
+const maxGuessNotes = 2;
+
+/** A range of likelihoods needs an explanation from this width on. */
+const wideRange = 0.05;
 
 export interface DesignSummaryOptions extends SummaryOptions {
   /** The command-line arguments that repeat this design request. */
@@ -90,12 +90,16 @@ export function designSummary(answer: DesignResult, options: DesignSummaryOption
   const format = formatIn(language);
   const result = { ...answer, ...answer.written };
   const [leading, ...otherDesigns] = shownDesigns(result);
-  // The guesses are weighed for the recommended design, so they are no notes on another.
-  const guessNoteCount = result.written ? 0 : maxGuessNotes;
+  // The guesses are weighed for the recommended design, so they are no notes on another. A guess that only uses up
+  // spare capacity, and whose measurement saves nothing, changes no purchase.
+  const weighty = result.guesses.filter(
+    ({ costPerMonth, savesPerMonth }) => costPerMonth > 0 || savesPerMonth,
+  );
+  const guessNoteCount = result.written ? 0 : Math.min(maxGuessNotes, weighty.length);
   const rejectedSection: Section = {
     id: 'rejected',
     title: format(messages.rejected),
-    contents: format(messages.rejectedContents),
+    contents: leading ? undefined : format(messages.rejectedContents),
     items: result.rejected.map((rejection) => format(messages.reason, rejection)),
   };
   const margins = leading && !result.written ? marginNotes(leading, result, format) : [];
@@ -104,15 +108,31 @@ export function designSummary(answer: DesignResult, options: DesignSummaryOption
   const repairs = leading ? repairNotes(leading, language, result.designs[0]) : [];
   // A guess for which the design would need more nodes, and keeps no margin, comes before the others.
   const uncovered = result.guesses.filter(({ hasNoMargin, costPerMonth }) => hasNoMargin && costPerMonth > 0);
-  const guesses = [...new Set([...uncovered, ...result.guesses])].map(({ sentence }) => sentence);
+  const guesses = [...new Set([...uncovered, ...weighty, ...result.guesses])].map(({ sentence }) => sentence);
   const guessNotes = guesses.slice(0, guessNoteCount).map((sentence) => format(messages.guess, { sentence }));
   const costNotes = guessNotes.slice(0, uncovered.length);
-  const hasRanges = result.designs.some(({ holds, holdsAtAssumedCost }) => holds < holdsAtAssumedCost);
+  const hasRanges = result.designs.some(
+    ({ holds, holdsAtAssumedCost }) => holdsAtAssumedCost - holds >= wideRange,
+  );
   const rangeNotes = hasRanges ? [format(messages.assumedCost)] : [];
   const waits = leading ? waitNotes(leading, language) : [];
   const essentials = [...waits, ...costNotes, ...disks, ...repairs, ...offers];
   const horizonText = format(messages.horizon, { horizon: result.horizon });
   const objectiveCosts = result.objectiveCosts.map(({ text }) => format(messages.sentence, { text }));
+  const remarks = leading
+    ? [
+        ...simulatedRemark(leading, language),
+        ...durationRemark(leading.durations, language),
+        ...(objectiveCosts.length === 0 ? [] : [objectiveCosts.join(punctuation(language).sentence)]),
+        ...limitRemark(leading, result, format),
+      ]
+    : [];
+  const details = [
+    ...remarks,
+    ...(result.details ?? []),
+    // The table has the use of the disks. Their note says more only if fewer stores do for a start.
+    ...(leading?.firstLoad ? [] : disks),
+  ];
   // If no design is possible, show the first reason, and the changes to the plan that would help (`result.instead`).
   const parts =
     leading === undefined
@@ -152,16 +172,14 @@ export function designSummary(answer: DesignResult, options: DesignSummaryOption
             ...billNotes(leading, language),
             ...result.notes.filter((note) => !result.doubts.includes(note) && !offers.includes(note)),
             ...result.priceSources.map((source) => format(priceSourceText, { ...source })),
-            ...simulatedRemark(leading, language),
-            ...durationRemark(leading.durations, language),
-            ...(objectiveCosts.length === 0 ? [] : [objectiveCosts.join(punctuation(language).sentence)]),
-            ...limitRemark(leading, result, format),
+            ...remarks,
           ].map((text) => ({
             text,
             isCaveat: ![...waits, ...costNotes, ...disks, ...offers, ...margins, ...rangeNotes].includes(
               text,
             ),
             isEssential: essentials.includes(text),
+            isDetail: details.includes(text),
           })),
           next: result.designs.some(({ nodes }) => nodes.some(({ added }) => added > 0))
             ? [
@@ -178,7 +196,6 @@ export function designSummary(answer: DesignResult, options: DesignSummaryOption
             {
               id: 'guesses',
               title: format(result.written ? messages.recommendedGuesses : messages.guesses),
-              contents: format(messages.guessesContents),
               items: guesses.slice(guessNoteCount),
             },
             rejectedSection,

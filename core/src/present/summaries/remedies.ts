@@ -13,6 +13,7 @@ import { commandForSameCluster, type SummaryOptions } from './parts';
 const messages = {
   one: tr('Do this'),
   several: tr('Do one of these'),
+  alike: tr('Do one of these, each of which lasts {until}'),
   monthly: tr('{cost} {currency} a month'),
   once: tr('{cost} {currency} once'),
   temporary: tr('{cost} {currency} once for temporary nodes'),
@@ -60,11 +61,21 @@ export function remedyNote({ settings, remains, drawback }: Remedy, language: La
 export function remedyChoices(result: SizeResult, language: Language): Summary['choices'] {
   const [remedies, { currency = 'USD' }] = [shownRemedies(result), result];
   if (remedies.length === 0) return undefined;
+  const title = translate(remedies.length === 1 ? messages.one : messages.several, language);
+  // A period that all choices share stands once, in the title.
+  const [period, ...otherPeriods] = new Set(remedies.map(({ until }) => until));
+  const sharedPeriod = remedies.length > 1 && otherPeriods.length === 0 ? period : undefined;
+  const isPlainOrder = ({ kind, untilMonth, remains }: Remedy) =>
+    kind === 'nodes' && untilMonth === null && remains.length === 0;
   return {
-    title: translate(remedies.length === 1 ? messages.one : messages.several, language),
+    title: sharedPeriod === undefined ? title : formatIn(language)(messages.alike, { until: sharedPeriod }),
+    isDetail: remedies.length === 1 && !arePriced(remedies) && remedies.every(isPlainOrder),
     options: remedies.map((remedy) => ({
       title: remedy.title,
-      facts: [...(arePriced(remedies) ? [remedyCost(remedy, currency, language)] : []), remedy.until],
+      facts: [
+        ...(arePriced(remedies) ? [remedyCost(remedy, currency, language)] : []),
+        ...(sharedPeriod ? [] : [remedy.until]),
+      ],
       note: remedyNote(remedy, language),
     })),
   };

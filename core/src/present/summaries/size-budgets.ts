@@ -55,7 +55,6 @@ const messages = {
   s3: tr('S3 of TiFlash'),
   alike: tr('{scope} and {count} more'),
   title: tr('Parts of memory and disks'),
-  contents: tr('all parts'),
   limit: tr('limit of the processes'),
   part: tr('Part'),
   owner: tr('Of'),
@@ -340,7 +339,6 @@ export function budgetSection(result: SizeResult, month: number, language: Langu
   return {
     id: 'budgets',
     title: format(messages.title),
-    contents: format(messages.contents),
     table: {
       columns: [
         leftColumn(format(messages.part)),

@@ -61,9 +61,11 @@ export function headroomNotes(result: SizeResult, language: Language): Value[] {
     const most = isRough(qps.most) ? message(messages.about, { value }) : value;
     limitTexts.push(format(messages.qps, { most, ...namesOf(qps) }));
   }
+  // Whoever has to order nodes does not act on what else today’s nodes could take.
+  const isDetail = result.additions.length > 0;
   return limitTexts.length === 0
     ? []
-    : [{ text: format(messages.takes, { limits: joinList(limitTexts, language) }) }];
+    : [{ text: format(messages.takes, { limits: joinList(limitTexts, language) }), isDetail }];
 }
 
 /** Returns the arithmetic of what each component holds or serves. It has no items if the files state a workload. */

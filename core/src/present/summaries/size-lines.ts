@@ -78,7 +78,7 @@ export function firstScreenLines(result: SizeResult, language: Language) {
   const waits = result.waits && { label: formatIn(language)(messages.network), text: result.waits.sentence };
   // The rows of a machine that lacks memory say more than this line.
   const hasRows = result.memoryByProcess.some(({ advice }) => advice);
-  const lines = [
+  const lines: SummaryFigure[] = [
     storage,
     hasRows ? undefined : memory,
     waits,
@@ -89,21 +89,31 @@ export function firstScreenLines(result: SizeResult, language: Language) {
   const { colon } = punctuation(language);
   return {
     figures: lines.slice(0, maxFigures),
-    overflow: lines.slice(maxFigures).map(({ label, text }) => ({ text: label + colon + text })),
+    overflow: lines
+      .slice(maxFigures)
+      .map(({ label, text, isDetail = false }) => ({ text: label + colon + text, isDetail })),
   };
 }
 
 /** Returns the line on the CPU time that is assumed for a query, or none if no figure rests on it. */
-export function queryCostLine({ queryCost, needs }: SizeResult, language: Language): SummaryFigure[] {
+export function queryCostLine(
+  { queryCost, needs, holdings }: SizeResult,
+  language: Language,
+): SummaryFigure[] {
   if (queryCost === undefined) return [];
   const { text, brief, ifCached, doubt } = queryCost;
   // The doubt about an order already names the time, and what cached prepared statements would change.
   const mayLack = () =>
     needs.some(({ component, present, count }) => component === 'tidb' && count.high > present);
   const note = doubt === undefined && ifCached !== undefined && mayLack() ? ifCached : undefined;
-  return [
-    { label: formatIn(language)(messages.query), text, note, brief: doubt === undefined ? brief : undefined },
-  ];
+  // The time matters to a headline that gives a QPS, to an order for CPU, and to a tick that slower queries would end.
+  const isDecisive = needs.some(({ short }) => short)
+    ? needs.some(({ short, because }) => short && because === 'cpu')
+    : holdings !== undefined ||
+      mayLack() ||
+      needs.some(({ because, present, count }) => because === 'cpu' && count.high > present);
+  const label = formatIn(language)(messages.query);
+  return [{ label, text, note, brief, isDetail: doubt !== undefined || !isDecisive }];
 }
 
 /** Returns the sentences on the guesses that an order or the mark rests on, and on how to measure them. */

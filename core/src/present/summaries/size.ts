@@ -12,7 +12,7 @@ import type { AnswerOutcome } from '../../model/results/outcome';
 import { countAfter } from '../../model/results/proposal/saving';
 import { chosenRemedy } from '../../model/results/remedy';
 import { resourceNames } from '../../model/results/resource';
-import type { Bottleneck, Measurement, Need, NodeMachine, SizeResult } from '../../model/results/size-result';
+import type { Measurement, Need, NodeMachine, SizeResult } from '../../model/results/size-result';
 import { mainFiguresOf } from '../../model/results/size-result';
 import { countedName } from '../../model/sizing/components';
 import type { Section, Summary, Value } from '../summary';
@@ -30,6 +30,7 @@ import {
   summaryOf,
 } from './parts';
 import { remedyChoices, savingSteps } from './remedies';
+import { limitNotes } from './size/limits';
 import { basisSection, shortageSections } from './size-basis';
 import { budgetSection, componentName } from './size-budgets';
 import { figureSection } from './size-figures';
@@ -45,7 +46,7 @@ const messages = {
   profile: tr('profile {profile}'),
   memoryFirst: tr('Add memory, lower the caches, or move a process.'),
   stateDisks: tr('Give the size of the disks to see how long they last.'),
-  stateWorkload: tr('Give the data, the peak QPS and the growth to see how many machines are needed.'),
+  stateWorkload: tr('Give your workload to see how many nodes it needs.'),
   role: tr('Role'),
   nodes: tr('The nodes and their limits'),
   machine: tr('Each node'),
@@ -62,7 +63,6 @@ const messages = {
   addAt: tr('Add {count} {name}: {places}.'),
   inAll: tr('{name} in all'),
   additions: tr('What to add, and when'),
-  schedule: tr('the dates'),
   growth: tr('As the data grows, with all stores up'),
   measure: tr('For a narrower range'),
 };
@@ -99,29 +99,26 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
     ...(result.remedies.some(({ settings }) => settings) && { items: [] }),
     isShort: machine.advice !== undefined,
   }));
-  // The arithmetic of an order already shows a limit that is passed today.
-  const limits = limitsOf(result).flatMap(({ component, resource, month, sentence }) =>
-    month === 0 &&
-    result.needs.some(
-      (need) => need.component === component && need.short && need.basis?.resource === resource,
-    )
-      ? []
-      : sentence,
-  );
   const essentials = [...(result.onOrder ? [result.onOrder.sentence] : []), ...(result.premises ?? [])];
-  const doubts = [
-    ...(result.measuredNotes ?? []).filter((note) => !essentials.includes(note)),
-    ...estimates.map(({ sentence }) => sentence),
+  const guess = guessSentences(result, language);
+  const doubts: Value[] = [
+    ...(result.measuredNotes ?? []).filter((note) => !essentials.includes(note)).map((text) => ({ text })),
+    // The sentences on a guess already ask for its measurement.
+    ...estimates.map(({ sentence, key }) => ({ text: sentence, isDetail: guess?.includes(key) === true })),
   ];
   const { figures, overflow } = firstScreenLines(result, language);
   const notes: Value[] = [
     ...(result.fileSystemNote ? [{ text: result.fileSystemNote, isEssential: true }] : []),
     ...essentials.map((text) => ({ text, isEssential: true })),
-    ...repairPriceNotes(result),
-    ...(result.manyRegions ? [{ text: result.manyRegions, status: 'warning' as const }] : []),
-    ...[...limits, ...(result.outageRoom ? [result.outageRoom.sentence] : []), ...doubts].map((text) => ({
-      text,
+    // A repair across zones qualifies a tick, but changes no order.
+    ...repairPriceNotes(result).map((note) => ({
+      ...note,
+      isDetail: note.text === result.repairPrice && result.additions.length > 0,
     })),
+    ...(result.manyRegions ? [{ text: result.manyRegions, status: 'warning' as const }] : []),
+    ...limitNotes(result),
+    ...(result.outageRoom ? [{ text: result.outageRoom.sentence }] : []),
+    ...doubts,
     ...headroomNotes(result, language),
     ...(result.notes ?? []).map((text) => ({ text, status: 'warning' as const })),
     ...result.memoryUse.map(({ sentence, details }) => ({
@@ -131,14 +128,17 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
     ...(latency === null ? [] : [{ text: latency }]),
     ...(asksForBackups(result) ? durationRemark(result.durations, language) : []).map((text) => ({ text })),
     ...overflow,
-    ...rates.map(({ title, text }) => ({ text: title + punctuation(language).colon + text })),
+    ...rates.map(({ name, title, text }) => ({
+      text: title + punctuation(language).colon + text,
+      isDetail: name === 'zones.traffic',
+    })),
   ];
   const explanation = [
     result.expected?.advice,
     result.expected?.sentence,
     result.noRemedy ?? saving?.sentence,
     result.laterOrder?.startsWith(outcome.headline) ? undefined : result.laterOrder,
-    guessSentences(result, language),
+    guess,
   ].filter((sentence) => sentence !== undefined);
   const purchases = result.additions.length > 0 ? (chosenRemedy(result)?.purchases ?? []) : [];
   const parts = {
@@ -171,10 +171,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
     ],
     sections: [
       detailSection(result.answer, format),
-      {
-        ...sentenceSection('additions', messages.additions, result.additions),
-        contents: format(messages.schedule),
-      },
+      sentenceSection('additions', messages.additions, result.additions),
       ...result.needs.flatMap((need) =>
         need.short === null && (countAfter(saving, need.component) ?? shownCount(need)) === need.count.mid
           ? basisSection(need, language)
@@ -251,32 +248,6 @@ function asksForBackups(result: SizeResult): boolean {
   );
 }
 
-/**
- * Returns the limits to mention, the earliest first. `bottleneck` is the resource that reaches its limit first, and
- * `curve` is the limit that decides when nodes must be added. If both are about one resource, only the earlier is
- * kept.
- */
-function limitsOf({
-  curve,
-  bottleneck,
-  headroom,
-}: SizeResult): Pick<Bottleneck, 'component' | 'resource' | 'month' | 'sentence'>[] {
-  // A disk that holds nothing has no limit worth a figure.
-  if (
-    curve?.resource === 'disk-space' &&
-    headroom.data?.resource === 'disk-space' &&
-    headroom.data.most.mid === 0
-  )
-    return [];
-  // The headline and the table already show a machine whose memory is short today.
-  if (bottleneck?.resource === 'memory' && bottleneck.month === 0) return curve?.month === 0 ? [curve] : [];
-  if (curve === null) return bottleneck === null ? [] : [bottleneck];
-  if (bottleneck === null || bottleneck.month === null) return [curve];
-  const isSame = bottleneck.component === curve.component && bottleneck.resource === curve.resource;
-  if (curve.month !== null && curve.month <= bottleneck.month) return isSame ? [curve] : [curve, bottleneck];
-  return isSame ? [bottleneck] : [bottleneck, curve];
-}
-
 function nodeSection(needs: readonly Need[], language: Language): Section {
   const format = formatIn(language);
   const rows = needs.map(({ component, each, because }) => {
@@ -347,8 +318,8 @@ function nextSteps(
   const disks = outcome.conditions.find(({ what, status }) => what === 'disks' && status === 'unknown');
   if (disks && measureNext.length > 0)
     return [{ title: format(messages.stateDisks), commands: [], keys: disks.rests }];
-  // A tick says “probably” if a component may need more nodes than it has, so its measurement comes first.
-  return [...doubtsOf({ needs, measureNext }), ...measureNext]
+  // A measurement is a next step only if its component may need more nodes than it has.
+  return doubtsOf({ needs, measureNext })
     .slice(0, 1)
     .filter(({ commands }) => !commands)
     .map(({ sentence, key }) => ({ title: sentence, commands: [], keys: [key] }));

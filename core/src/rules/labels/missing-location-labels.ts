@@ -6,7 +6,7 @@ import type { RuleContext } from '../context';
 import { labelOf } from '../locations';
 import { choiceFix, listed, related, relatedForFirstFew } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { findSetting, isTiUP, onKubernetes, sectionKey } from '../settings';
+import { findMisspelt, findSetting, isTiUP, onKubernetes, sectionKey } from '../settings';
 import { missingOnKubernetes } from './kubernetes-levels';
 import { coarseToFine } from './nesting';
 
@@ -57,13 +57,17 @@ function violation(
   // With no more stores than replicas, each store holds a copy, so labels do not affect placement.
   const labelsAffectPlacement = context.tikv.length > cluster.replication.maxReplicas.value;
   const suggestion = labelsAffectPlacement ? messages.suggest : messages.suggestForFewStores;
+  // After a typo in the key, the labels are correct, so the typo is underlined instead.
+  const typo = findMisspelt(cluster, context, 'pd', 'replication.location-labels');
   return {
-    at: keyPlace(first),
+    at: typo?.pair.key ?? keyPlace(first),
     template: levels.length > 0 ? suggestion : messages.noSuggestion,
     args: { keys: listed(keys), count: others.length + 1, levels: `[${levels.join(', ')}]` },
     related: [
       related(sectionKey(cluster, 'pd'), messages.pd),
-      ...relatedForFirstFew(others, (label) => related(keyPlace(label), messages.alsoIgnored)),
+      ...relatedForFirstFew(typo ? [first, ...others] : others, (label) =>
+        related(keyPlace(label), messages.alsoIgnored),
+      ),
     ],
     fixes:
       levels.length > 0

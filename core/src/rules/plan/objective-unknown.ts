@@ -1,8 +1,8 @@
 /** Reports an objective of the plan that cannot be judged. */
 
 import { tr } from '../../base/messages/message';
+import { unmetObjectives } from '../judged-objectives';
 import type { Rule } from '../rule';
-import { unmetObjectives } from './judged';
 
 /** The advice for each kind of missing input. `places` is for unknown locations of machines. */
 const messages = {

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { staysSynchronous } from '#core/commands/compare/store-loss';
 import { compare } from '#core/index';
-import { compareSummary } from '#core/present/summaries/compare';
+import { compareSummary } from '#core/present/summaries/compare/summary';
 import { toValue } from '#core/present/summary';
 import { noCompression, staticLevels, type Tuning, tunedCluster } from '../tuned-cluster';
 import { describedIn } from '../what-if/tried';

@@ -8,7 +8,7 @@ import { compareHeadline, optionVerdict } from '#core/commands/compare/headline'
 import { type OptionFigures, unreadFigures } from '#core/commands/compare/option';
 import { formatOutcome, type Headline } from '#core/model/results/outcome';
 import type { ComparedOption } from '#core/model/results/proposal/compare-result';
-import { compareSummary } from '#core/present/summaries/compare';
+import { compareSummary } from '#core/present/summaries/compare/summary';
 import { toValue } from '#core/present/summary';
 
 /** Reads losses such as `machine ✓, zone ?, 2 machine ✕`. `✓?` and `✕?` are probable, and `▲` is a warning. */
@@ -225,7 +225,7 @@ describe('a comparison on a screen', () => {
     [{ yearlyOutageMs: 300_000 }, { yearlyOutageMs: 600_000 }, 'Outage in a year|5 min|10 min'],
     [{ errors: 2 }, {}, 'Errors in the files|2|2'],
     [{}, { revealsDistances: true }, 'A write takes (p99)|10 ms (assumed distances)|10 ms'],
-    [warned, {}, '▲ Today, B: Add 3 TiKV'],
+    [warned, { added: 0 }],
     [{}, warned],
   ];
   for (const [both, last, ...expected] of rows)
@@ -245,9 +245,10 @@ describe('a comparison on a screen', () => {
       const { table, notes } = compareSummary({ schema: 'regionwise/compare/1', outcome, options }, 'en', {
         folds: true,
       });
-      const [folded = '', ...others] = notes.map((note) => toValue(note).text);
+      const others = notes.map((note) => toValue(note).text);
+      const folded = others.pop() ?? '';
       const shown = table?.rows.map((row) => row.map((cell) => toValue(cell).text).join('|')) ?? [];
-      assert.match(folded, /^\d more rows are equal/);
+      assert.match(folded, /^--all shows \d equal rows/);
       assert.deepEqual([...shown, ...others], expected);
     });
 });

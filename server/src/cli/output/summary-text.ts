@@ -5,7 +5,15 @@
 
 import { formatIn, joinList, punctuation, sanitizeLine, tr, translate } from '#core/base';
 import { type NextStep, padEnd, width } from '#core/model';
-import { type ListItem, nextBlock, pasteBlocks, type Section, type Summary, toValue } from '#core/present';
+import {
+  type ListItem,
+  nextBlock,
+  pasteBlocks,
+  type Section,
+  type Summary,
+  toValue,
+  withoutDetails,
+} from '#core/present';
 import { outcomeLine } from '../text/outcome';
 import { screen, sentencesOf, wrapFirstParts, wrapParagraph } from '../text/screen';
 import { fittedTable, fullTable, withWrappedLastColumn } from '../text/summary-table';
@@ -36,7 +44,7 @@ const tableAndFigureLines = 16;
 
 /** Formats a summary to fit one screen, or in full if `all` is true. Only commands may exceed the screen's width. */
 export function summaryText(summary: Summary, print: PrintOptions & { readonly all: boolean }): string {
-  return joinBlocks(print.all ? allBlocks(summary, print) : oneScreenBlocks(summary, print));
+  return joinBlocks(print.all ? allBlocks(summary, print) : oneScreenBlocks(withoutDetails(summary), print));
 }
 
 /**
@@ -47,7 +55,7 @@ export function summaryHead(
   { comparison: _, ...summary }: Summary,
   print: PrintOptions & { readonly all: boolean },
 ): string {
-  return joinBlocks(headBlocks(summary, print, print.all));
+  return joinBlocks(headBlocks(print.all ? summary : withoutDetails(summary), print, print.all));
 }
 
 function joinBlocks(blocks: readonly Block[]): string {

@@ -21,8 +21,8 @@ const verdictColumns = { alone: 37, paired: 22 };
 
 /**
  * Returns the top row of lenses for each cluster. A cluster with a workload has two verdict lenses, for survival and
- * for capacity, with the worse verdict first. `codeLens/resolve` fills in their titles later. Two verdicts or a
- * cost leave no room for the commands, which then get the next free line.
+ * for capacity, with the worse verdict first. `codeLens/resolve` fills in their titles later. Each verdict opens the
+ * report, so two of them leave only *Simulate…* beside them.
  */
 export function clusterRows(session: Session, document: OpenDocument, reading: Reading): LensRow[] {
   const { uri, path } = document;
@@ -38,28 +38,25 @@ export function clusterRows(session: Session, document: OpenDocument, reading: R
   });
   const reportLens = (title: string, place: ReportPlace) => commandLens([title], commands.showReport, place);
   const sizeTitles = [messages.sizeCluster, messages.size].map((template) => translate(template, language));
-  return verdictLines(reading, path).flatMap(({ cluster, index, line }): LensRow[] => {
+  return verdictLines(reading, path).map(({ cluster, index, line }): LensRow => {
     const plan = analysis.plans.get(cluster);
     const canBeModelled = unanswerable(cluster, analysis) === undefined;
     const cost = canBeModelled ? costLens(cluster, plan, language) : undefined;
     const workload = canBeModelled ? describeCluster(cluster, plan).demand.subject.workload : undefined;
     const verdictSlots: readonly VerdictSlot[] =
       workload?.knowsData || workload?.knowsQueries ? ['worst', 'other'] : ['alone'];
-    const columns = verdictSlots.length === 1 ? verdictColumns.alone : verdictColumns.paired;
-    const lacksFacts = index === 0 && missingPlanKeys(session, document, reading).length > 0;
+    const isAlone = verdictSlots.length === 1;
+    const columns = isAlone ? verdictColumns.alone : verdictColumns.paired;
     const verdicts = verdictSlots.map((slot) => ({ data: { uri, cluster: index, half: slot }, columns }));
     const others = [
       commandLens([translate(messages.simulate, language)], commands.simulateFailure),
-      ...(lacksFacts ? [commandLens(sizeTitles, commands.sizeCluster)] : []),
-      reportLens(translate(messages.openReport, language), 'overview'),
-      ...(cost === undefined ? [] : [reportLens(cost, 'bill')]),
+      ...(isAlone && index === 0 && missingPlanKeys(session, document, reading).length > 0
+        ? [commandLens(sizeTitles, commands.sizeCluster)]
+        : []),
+      ...(isAlone ? [reportLens(translate(messages.openReport, language), 'overview')] : []),
+      ...(cost === undefined ? [] : [{ ...reportLens(cost, 'bill'), isTrailing: true as const }]),
     ];
-    const lines = { first: line, last: line };
-    if (verdicts.length === 1 && cost === undefined) return [{ lines, lenses: [...verdicts, ...others] }];
-    return [
-      { lines, lenses: verdicts },
-      { lines: { first: line, last: document.lastLine }, lenses: others, givesWay: true },
-    ];
+    return { lines: { first: line, last: line }, lenses: [...verdicts, ...others] };
   });
 }
 

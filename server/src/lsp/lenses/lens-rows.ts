@@ -7,15 +7,13 @@ export interface LensRow {
   /** The range of lines, counted from 0, above which the row may appear. The first line is preferred. */
   readonly lines: { readonly first: number; readonly last: number };
   readonly lenses: readonly LensText[];
-  /** True if all other rows choose their lines first. */
-  readonly givesWay?: boolean;
 }
 
 /** Places each row on the first free line of its range. If no line is free, the row shares its first line. */
 export function placeRows(rows: readonly LensRow[]): LensDraft[] {
   const takenLines = new Set<number>();
   const lineByRow = new Map<LensRow, number>();
-  for (const row of [...rows].sort((a, b) => Number(a.givesWay ?? 0) - Number(b.givesWay ?? 0))) {
+  for (const row of rows) {
     let line = row.lines.first;
     while (takenLines.has(line)) line += 1;
     if (line > row.lines.last) continue;

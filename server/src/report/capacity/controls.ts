@@ -30,13 +30,19 @@ export function controlButtons({ id, language, cluster }: View): Markup {
 
 /**
  * Returns sliders for the workload and steppers for the other controls. A disabled control has a `refusal`, which says
- * why it is disabled. These reasons are listed in the collapsed section.
+ * why it is disabled. These reasons are listed in the collapsed section, which also has the sliders without a value.
  */
 export function controlPanel(controls: readonly WhatIfControl[], view: View): Markup {
   const { id, language } = view;
   const format = formatIn(language);
   const isSlider = ({ key }: WhatIfControl) => workloadKeys.some((workloadKey) => workloadKey === key);
-  const sliders = controls.filter(isSlider).map((control) => slider(control, view));
+  const slidersWhere = (isKnown: boolean) =>
+    controls
+      .filter((control) => isSlider(control) && (displayedValue(control) !== '?') === isKnown)
+      .map((control) => slider(control, view));
+  const [sliders, collapsedSliders] = [slidersWhere(true), slidersWhere(false)];
+  const sliderRow = (row: readonly Markup[]) =>
+    row.length > 0 ? html`<div class="sliders">${row}</div>` : undefined;
   const steppersWhere = (isVisible: boolean) =>
     controls
       .filter((control) => !isSlider(control) && visibleStepperKeys.includes(control.key) === isVisible)
@@ -50,8 +56,8 @@ export function controlPanel(controls: readonly WhatIfControl[], view: View): Ma
   const moreSection =
     controls.length === 0
       ? undefined
-      : html`<details id="${id}-more"><summary>${format(messages.moreControls, { count: collapsedSteppers.length })}</summary><div class="steppers">${collapsedSteppers}</div>${refusals}</details>`;
-  return html`<div class="controls" role="group" aria-label="${format(messages.title)}" data-was="${translate(messages.was, language)}"><div class="sliders">${sliders}</div><div class="steppers">${steppersWhere(true)}</div>${moreSection}</div>`;
+      : html`<details id="${id}-more"><summary>${format(messages.moreControls, { count: collapsedSliders.length + collapsedSteppers.length })}</summary>${sliderRow(collapsedSliders)}<div class="steppers">${collapsedSteppers}</div>${refusals}</details>`;
+  return html`<div class="controls" role="group" aria-label="${format(messages.title)}" data-was="${translate(messages.was, language)}">${sliderRow(sliders)}<div class="steppers">${steppersWhere(true)}</div>${moreSection}</div>`;
 }
 
 function slider(control: WhatIfControl, { id }: View): Markup {

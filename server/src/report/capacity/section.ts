@@ -64,13 +64,22 @@ function drawTab(
   );
   const { status } = size.outcome;
   // The next steps are visible only if there is a problem. Otherwise they go into the collapsed section of caveats.
-  const steps = html`${nextSteps(next, view)}${button && html`<p class="acts">${button}</p>`}`;
+  // A link to this tab would lead nowhere.
+  const ownSteps = next.map((step) => ({
+    ...step,
+    commands: step.commands.filter((command) => view.hrefOf || !command.startsWith('regionwise size')),
+  }));
+  const steps = html`${nextSteps(ownSteps, view)}${button && html`<p class="acts">${button}</p>`}`;
   // A date to buy by may rest on an estimate, so the way to measure it stays in view.
   const doubt = size.additions.length > 0 ? doubtsOf(size)[0]?.sentence : undefined;
   const guess = guessSentences(size, language);
+  const repairNotes = [size.repairPrice, size.unaskedRepair];
   const leading = [
     ...(guess ? [{ text: guess }] : []),
-    ...notes.filter(({ text, isEssential }) => isEssential || text === doubt),
+    // What a repair across zones costs matters during a failure, and changes no order.
+    ...notes.filter(
+      ({ text, isEssential }) => (isEssential && !repairNotes.includes(text)) || text === doubt,
+    ),
   ];
   const costNotes = queryCostLine(size, language)
     .map(({ label, text }) => ({ text: label + punctuation(language).colon + text }))

@@ -19,6 +19,7 @@ import {
   tr,
   trAs,
   verbatim,
+  withFields,
 } from '#core/base';
 import {
   formatOutcome,
@@ -100,6 +101,16 @@ export interface PurchaseRequest {
 }
 
 type Ordered = Pick<PurchasePlan, 'deployed' | 'remedy'>;
+
+/** Leaves out the rows of disks that are too small. The day on which writes stop tells a buyer more than “149 %”. */
+function withoutOverfullRows(remedy: Remedy): Remedy {
+  const reasons = remedy.reasons?.map((reason) =>
+    reason.resource === 'disk-space'
+      ? { ...reason, rows: reason.rows.filter(({ isEnough }) => isEnough), notes: [] }
+      : reason,
+  );
+  return reasons ? withFields(remedy, { reasons }) : remedy;
+}
 
 /**
  * Returns the request for a remedy: what to buy, by when, for how much and why. A new cluster requests all its machines.
@@ -188,7 +199,11 @@ export function requestOf(
               goal: asClause(goal),
             }),
         ),
-        ...shortageSections(size.needs, language, remedy),
+        ...shortageSections(
+          size.needs,
+          language,
+          remedy && size.writeStop ? withoutOverfullRows(remedy) : remedy,
+        ),
       ),
       ...section(messages.alternatives, alternatives.length > 0 ? alternatives : undefined),
       ...section(messages.machines, isIdle ? machines : undefined),

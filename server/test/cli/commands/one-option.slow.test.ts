@@ -44,7 +44,7 @@ describe('the recommended option of size', () => {
       if (option === undefined) return assert.ok(result.remedies.every(({ givesUpSafety }) => givesUpSafety));
       const { headline, decidedBy, guess } = result.outcome;
 
-      const screen = await run('size');
+      const screen = await run('size', '--all');
       const listed = /^ {2}1 {2}(.*(?:\n {5}.*)*)/m.exec(screen)?.[1]?.replace(/\s+/g, ' ') ?? '';
       assert.ok(listed.startsWith(option.title.slice(0, 40)), `${listed} is not ${option.title}`);
 
@@ -58,7 +58,7 @@ describe('the recommended option of size', () => {
       const date = dateIn(lead);
       assert.equal(dateIn(headline), date, `${headline} and ${lead}`);
       if (option.kind !== 'nodes')
-        assert.ok(headline.startsWith(option.title) || /^Needs /.test(headline), headline);
+        assert.ok(headline.startsWith(option.title) || /^(?:Needs|Order) /.test(headline), headline);
 
       const counts = option.changes.filter(({ key }) => key === 'tikv' || key === 'tidb');
       for (const { key, value } of counts)

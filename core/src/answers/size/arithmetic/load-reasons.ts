@@ -103,6 +103,7 @@ function reasonOf(
       name: isLarger ? message(tableWords.sized, { name, size: sizeOf(after) }) : name,
       resource: topicOf(after, month, today),
     }),
+    resource,
     sum: demandSum(after, month),
     headings: [message(messages.nodes), ...useHeadings(givesUpRoom ? [after] : rows)],
     rows: rows.map((row) => {

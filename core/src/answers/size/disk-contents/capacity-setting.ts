@@ -5,8 +5,7 @@ import { printBytes } from '../../../base/units/print';
 import type { Cluster } from '../../../input/cluster/cluster';
 import { cappedStores } from '../../../input/config/capped-stores';
 import type { SizeResult } from '../../../model/results/size-result';
-import type { Order } from '../order';
-import { isOrderForSpace } from './contents';
+import { isOrderForSpace, type Order } from '../order';
 
 const note = tr(
   'raftstore.capacity limits {store} to {bytes}. Raise it before you buy, if the disk is larger.',

@@ -6,7 +6,7 @@ import { enlargingSettingsOf } from '../../../model/budgets/disk/enlarging-setti
 import { shownDiskOf } from '../../../model/budgets/disk/shown-disk';
 import type { Description } from '../../../model/description/describe';
 import type { DiskContents } from '../../../model/results/size/disk-contents';
-import { firstReasonOf, type Order } from '../order';
+import { firstReasonOf, isOrderForSpace, type Order } from '../order';
 import { gcStep, otherFilesStep } from './steps';
 import { exceedsTikvDisk, withoutOtherFiles } from './without-other-files';
 
@@ -81,8 +81,4 @@ function isSpaceShortFirst(orders: readonly Order[]): boolean {
     due.length === 0 ||
     due.some((order) => order.component === 'tikv' && firstReasonOf(order) === 'disk-space')
   );
-}
-
-export function isOrderForSpace({ component, short, because }: Order): boolean {
-  return component === 'tikv' && short !== null && because === 'disk-space';
 }

@@ -4,9 +4,8 @@ import type { Unrendered } from '../../../base/messages/rendered';
 import { shownDiskOf } from '../../../model/budgets/disk/shown-disk';
 import type { Description } from '../../../model/description/describe';
 import { type AnswerOutcome, headlineOf } from '../../../model/results/outcome';
-import type { Order } from '../order';
+import { isOrderForSpace, type Order } from '../order';
 import { withUnlikelyEstimate } from '../outcome';
-import { isOrderForSpace } from './contents';
 import { exceedsTikvDisk, withoutOtherFiles } from './without-other-files';
 
 /** Returns the verdict with the headline that users read. The mark and the conditions stay. */

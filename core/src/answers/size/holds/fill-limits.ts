@@ -37,11 +37,9 @@ const messages = {
   ceiling: tr(
     'PD stops filling a disk at {limit}, and TiKV’s placeholder file takes {placeholder}. That leaves {rest}.',
   ),
-  inMysql: tr(
-    '{total} on disk include all {count} replicas. That is {range} in MySQL, depending on how TiKV compresses it.',
-  ),
+  inMysql: tr('{total} on disk in {count} replicas are {range} in MySQL.'),
   raftLog: tr('The Raft log takes about {bytes} of each disk.'),
-  oneInMysql: tr('{total} on disk are {range} in MySQL, depending on how TiKV compresses it.'),
+  oneInMysql: tr('{total} on disk are {range} in MySQL.'),
 };
 
 const effects = {

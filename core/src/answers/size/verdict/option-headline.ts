@@ -25,6 +25,8 @@ const messages = {
   starting: { ...tr('{order}, starting {due}'), short: tr('{order}') },
   ordered: { ...tr('{order} (order {due})'), short: tr('{order}') },
   firstOrdered: { ...tr('{order}, with the first order {due}'), short: tr('{order}') },
+  /** A lens shows only a headline that has a short form. */
+  alsoShort: { ...verbatim('{order}'), short: verbatim('{order}') },
   longest: tr('No option is enough. This lasts longest: {order}'),
   noneLasts: { ...tr('No option is enough, and the best {what}'), short: tr('No option is enough') },
   best: tr('needs {what}'),
@@ -74,7 +76,7 @@ export function optionTitles(
   const hasLeadTime = first !== undefined && first.daysToOrder < first.daysLeft;
   return [
     hasLeadTime
-      ? orderText(message(wordsFor(option)), first, today)
+      ? message(messages.alsoShort, { order: orderText(message(wordsFor(option)), first, today) })
       : datedOption(summary, option, orders, today),
     summary,
   ];

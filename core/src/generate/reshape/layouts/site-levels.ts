@@ -1,6 +1,6 @@
 /** Finds the location labels that a layout uses as regions and as zones, and adds those that are missing. */
 
-import { message, tr } from '../../../base/messages/message';
+import { asDetail, message, tr } from '../../../base/messages/message';
 import { type SiteLevels, siteLevelsAmong } from '../../../input/cluster/distance-labels';
 import { levelNamed } from '../../../input/cluster/level-names';
 import type { Description } from '../../../model/description/describe';
@@ -15,13 +15,15 @@ const messages = {
   oneZone: tr(
     'No file gives zones, so today’s machines are taken to be in one, named {name}. If they are in three already, put the edit `{edit}` first.',
   ),
-  zoneByRegion: tr('No file gives zones, so each region is taken to have one.'),
-  oneRegion: tr('No file gives regions, so today’s zones are taken to be in one, which is named {name}.'),
+  zoneByRegion: asDetail(tr('No file gives zones, so each region is taken to have one.')),
+  oneRegion: asDetail(
+    tr('No file gives regions, so today’s zones are taken to be in one, which is named {name}.'),
+  ),
   ownRegion: tr(
     'The labels put all zones into one region. {zone} is far, so its region is now named {name}.',
   ),
-  twoRegions: tr(
-    'No file gives regions, so the near city is named {near}, and the city of {zone} is named {far}.',
+  twoRegions: asDetail(
+    tr('No file gives regions, so the near city is named {near}, and the city of {zone} is named {far}.'),
   ),
 };
 

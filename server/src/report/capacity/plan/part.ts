@@ -22,7 +22,6 @@ import {
   resourceNames,
   type SizeResult,
   shownRemedies,
-  statusMarks,
 } from '#core/model';
 import {
   arePriced,
@@ -55,6 +54,7 @@ const messages = {
   disks: tr('Larger disks'),
   pending: tr('The deployed cluster lacks these, so they must be bought:'),
   nothing: tr('Nothing has to be bought within {period}.'),
+  optionLasts: tr('It lasts {until}.'),
   lasts: tr('{name} has enough {resource} until {when}.'),
   byLoad: tr('More traffic and backups as the load grows'),
   bill: tr('The monthly bill in {currency}, today and in {period}'),
@@ -206,18 +206,26 @@ function planBlock(plan: PurchasePlan, view: View, asked: PlanRequest | undefine
     );
   const title = chart && html`<b>${chartTitle(chart, language)}</b>`;
   const pending = deployed === size ? undefined : html`<p class="option">${format(messages.pending)}</p>`;
-  const note = remedy && remedyNote(remedy, language);
+  const note = remedy && optionNote(remedy, language);
   return html`<div class="switches${months === (asked?.ownMonths ?? months) ? '' : ' other-period'}">${chartSwitch ?? title}${periodSwitch}</div>${chart && useChart(chart, language)}${optionSwitch}${pending}${optionLine(plan, language)}${ordersBlock(plan, language)}${note && html`<p class="note">${prose(note)}</p>`}${noRemedy}<p class="acts">${hasRequest ? buttonsOf(plan, view, asked) : undefined}${alerts}</p>${history}`;
 }
 
-/** Says what the chosen option is and how long it lasts, or else when the present nodes end. */
+/** Says how long the chosen option lasts, and what its orders leave out. */
+function optionNote(remedy: Remedy, language: Language): string {
+  const lasts =
+    remedy.until &&
+    remedy.untilMonth !== 0 &&
+    formatIn(language)(messages.optionLasts, { until: remedy.until });
+  return [lasts, remedyNote(remedy, language)].filter(Boolean).join(punctuation(language).sentence);
+}
+
+/** Names an option that changes more than its table of orders shows, or else says when the present nodes end. */
 function optionLine({ remedy, deployed, months }: PurchasePlan, language: Language): Markup | undefined {
   const format = formatIn(language);
-  const { currency = 'USD', curve, outcome, today } = deployed;
+  const { curve, outcome, today } = deployed;
   if (remedy !== undefined) {
-    const { title, status, until } = remedy;
-    const cost = remedy.costOnce && arePriced([remedy]) ? ` ${remedyCost(remedy, currency, language)}` : '';
-    return html`<p class="option"><b>${prose(title)}</b> <small>${until && html`<span class="value ${status}">${statusMarks[status]}</span> ${until}`}${cost}</small></p>`;
+    const isOnlyBought = remedy.purchases.length > 0 && !remedy.settings && !remedy.givesUpSafety;
+    return isOnlyBought ? undefined : html`<p class="option"><b>${prose(remedy.title)}</b></p>`;
   }
   if (outcome.status !== 'ok' || deployed.isNew) return undefined;
   const end =

@@ -1,15 +1,15 @@
-import { hasLearnersAmongVoters } from '../../answers/judge/losses';
-import { judgingObjectives, type NamedObjectiveJudgement } from '../../answers/objectives/objectives';
-import { plannedMonths } from '../../answers/size/schedule/period';
-import { groupBy } from '../../base/collections/maps';
-import { remembered } from '../../base/collections/remembered';
-import { toEnd } from '../../base/steps';
-import type { Place } from '../../base/text/tree/node';
-import type { Cluster } from '../../input/cluster/cluster';
-import type { Plan } from '../../input/formats/plan/plan';
-import { judgedObjectives } from '../../input/formats/plan/plan';
-import { hasGrowth } from '../../model/capacity/limit/deciding';
-import { type Description, describeCluster } from '../../model/description/describe';
+import { hasLearnersAmongVoters } from '../answers/judge/losses';
+import { judgingObjectives, type NamedObjectiveJudgement } from '../answers/objectives/objectives';
+import { plannedMonths } from '../answers/size/schedule/period';
+import { groupBy } from '../base/collections/maps';
+import { remembered } from '../base/collections/remembered';
+import { toEnd } from '../base/steps';
+import type { Place } from '../base/text/tree/node';
+import type { Cluster } from '../input/cluster/cluster';
+import type { Plan } from '../input/formats/plan/plan';
+import { judgedObjectives } from '../input/formats/plan/plan';
+import { hasGrowth } from '../model/capacity/limit/deciding';
+import { type Description, describeCluster } from '../model/description/describe';
 
 /** A judgement with the place in the plan at which it is reported. */
 export interface PlacedJudgement extends NamedObjectiveJudgement {

@@ -1,29 +1,26 @@
-/** Builds the summary of the `compare` command: one table with a column for each option. */
+/** Builds the table of a comparison, with a column for each option. */
 
-import { shellWord } from '../../answers/actions/shell';
-import { stepCount } from '../../answers/change/step-count';
-import { groupBy } from '../../base/collections/maps';
-import { formatIn, type Language, render, type Template, tr, trAs } from '../../base/messages/message';
-import { punctuation } from '../../base/messages/punctuation';
-import { printDuration, printNumber, printWait } from '../../base/units/print';
-import type { Waits } from '../../model/network/waits';
-import { levelWord } from '../../model/results/names';
-import { statusMarks } from '../../model/results/outcome';
-import { addedCost } from '../../model/results/proposal/added-cost';
-import type { ComparedOption, CompareResult } from '../../model/results/proposal/compare-result';
+import { stepCount } from '../../../answers/change/step-count';
+import { formatIn, type Language, render, type Template, tr, trAs } from '../../../base/messages/message';
+import { punctuation } from '../../../base/messages/punctuation';
+import { printDuration, printNumber, printWait } from '../../../base/units/print';
+import type { Waits } from '../../../model/network/waits';
+import { levelWord } from '../../../model/results/names';
+import { addedCost } from '../../../model/results/proposal/added-cost';
+import type { ComparedOption, CompareResult } from '../../../model/results/proposal/compare-result';
 import {
   assumesDisks,
   bothRooms,
   buysOnlyRepair,
   roomText,
   withoutRepair,
-} from '../../model/results/proposal/room-text';
-import { differsInSpace, unsizedRatio } from '../../model/results/proposal/space-ratio';
-import type { Component } from '../../model/results/resource';
-import { componentNames } from '../../model/sizing/components';
-import { type Cell, type Summary, type Table, toValue, type Value } from '../summary';
-import { compareWaits, differsInWaits } from './compare/waits';
-import { expectedNotes, guessText, leftColumn, markedValue } from './parts';
+} from '../../../model/results/proposal/room-text';
+import { differsInSpace, unsizedRatio } from '../../../model/results/proposal/space-ratio';
+import type { Component } from '../../../model/results/resource';
+import { componentNames } from '../../../model/sizing/components';
+import { type Cell, type Table, toValue, type Value } from '../../summary';
+import { leftColumn, markedValue } from '../parts';
+import { differsInWaits } from './waits';
 
 const messages = {
   today: trAs('option', 'Today'),
@@ -53,7 +50,6 @@ const messages = {
   fatal: tr('fails without {names}'),
   equalRow: tr('1 more row is equal'),
   equalRows: tr('{count} more rows are equal'),
-  unfold: tr('{rows}. --all shows the whole table.'),
   until: tr('Capacity lasts until'),
   shortNow: tr('too little today'),
   shortByEstimate: tr('too little, by an estimate'),
@@ -61,11 +57,9 @@ const messages = {
   costs: tr('{today} {currency} now, {cost} in {months} months'),
   errors: tr('Errors in the files'),
   change: tr('Getting there'),
-  writeFiles: tr('Write its files with --output DIR, or a page with --html FILE.'),
   machines: tr('It has {count} machines instead of {before}.'),
   dearer: tr('It costs {cost} {currency} more a month.'),
   cheaper: tr('It costs {cost} {currency} less a month.'),
-  seeSteps: tr('Read the steps of the change.'),
 };
 
 type Loss = ComparedOption['losses'][number];
@@ -78,6 +72,9 @@ const noFigure = '–';
 
 /** The cell of a figure that is still being worked out. */
 export const pendingFigure = '…';
+
+/** Election timeouts are random, so simulated pauses that differ by this much tell no options apart. */
+const pauseNoiseMs = 2000;
 
 /** The most characters of a name above a column. The end of a path tells options apart. */
 const maxTitleLength = 28;
@@ -174,10 +171,12 @@ export function compareTable({ options }: CompareResult, language: Language): Ta
       const repair = repairs?.find((one) => one.level === level);
       return repair && { text: repair.effect, status: repair.status };
     });
+  const pauses = options.map(({ downtimeMs }) => downtimeMs?.mid ?? Number.NaN);
+  const arePausesAlike = Math.max(...pauses) - Math.min(...pauses) <= pauseNoiseMs;
   const rows = [
     ...(isDistant ? waitRows : []),
     ...row(messages.machineCount, ({ machines, added, removed }) =>
-      added + removed > 0
+      added > 0 && removed > 0
         ? format(messages.exchanged, { count: machines ?? 0, added, removed })
         : machines?.toString(),
     ),
@@ -204,7 +203,7 @@ export function compareTable({ options }: CompareResult, language: Language): Ta
         own.some(
           ({ isPlanned, level }) => isPlanned && planned && rowLevel(level) === rowLevel(planned.level),
         )
-          ? time(downtimeMs.mid)
+          ? { text: time(downtimeMs.mid), isDetail: arePausesAlike }
           : undefined,
     ),
     ...row(messages.outage, ({ yearlyOutageMs: ms }) => (ms === undefined ? undefined : time(ms))),
@@ -260,13 +259,14 @@ export function compareTable({ options }: CompareResult, language: Language): Ta
   return { columns: ['', ...titles].map(leftColumn), rows };
 }
 
-/** Returns true if a screen folds a row away: all options have the same cell, and it shows no essential failure or doubt. */
+/** Returns true if a screen folds a row away: all options have the same cell, apart from noise, and it shows no essential failure or doubt. */
 export function isEqualRow([, ...cells]: readonly Cell[]): boolean {
   const values = cells.map(toValue);
   return (
     values.length > 1 &&
     values.every(
-      ({ text, status = 'ok', isEssential = status !== 'ok' }) => text === values[0]?.text && !isEssential,
+      ({ text, status = 'ok', isEssential = status !== 'ok', isDetail }) =>
+        (isDetail || text === values[0]?.text) && !isEssential,
     )
   );
 }
@@ -277,95 +277,6 @@ export function equalRowsText({ rows }: Table, language: Language): string | und
   return count === 0
     ? undefined
     : formatIn(language)(count === 1 ? messages.equalRow : messages.equalRows, { count });
-}
-
-export interface CompareSummaryOptions {
-  /** True to leave out the equal rows, and to say how many there are. */
-  readonly folds?: boolean;
-  /** The flags that the suggested command repeats. */
-  readonly flags?: readonly string[];
-  /** The path to which the topology of the last option was written. */
-  readonly written?: string | undefined;
-}
-
-/** Returns the table, and the notes below it. */
-export function compareSummary(
-  result: CompareResult,
-  language: Language,
-  { flags = [], written, folds }: CompareSummaryOptions = {},
-): Summary {
-  const { outcome, options } = result;
-  const format = formatIn(language);
-  const table = compareTable(result, language);
-  const folded = folds ? equalRowsText(table, language) : undefined;
-  const rows = table.rows.filter((row) => !folds || !isEqualRow(row));
-  const [today] = options;
-  const last = options.findLast(({ change }) => change !== null && (change.steps > 0 || !change.ok));
-  const wanted = last?.edits ? written : last?.name;
-  const seeSteps = today &&
-    wanted && {
-      title: format(messages.seeSteps),
-      commands: [['regionwise', 'change', today.name, wanted, ...flags].map(shellWord).join(' ')],
-    };
-  const writeFiles = options.at(-1)?.edits &&
-    written === undefined && { title: format(messages.writeFiles), commands: [] };
-  const next = writeFiles || seeSteps;
-  return {
-    outcome,
-    explanation: compareCaveats(result, language),
-    subject: [
-      ...options.flatMap(({ name, edits }) => edits ?? name),
-      ...(result.data === undefined ? [] : [result.data]),
-    ],
-    figures: [],
-    ...(rows.length > 0 && { table: { ...table, rows } }),
-    notes: [
-      ...(folded ? [{ text: format(messages.unfold, { rows: folded }) }] : []),
-      ...compareNotes(result, language),
-    ],
-    next: next ? [next] : [],
-    sections: [],
-  };
-}
-
-/** Returns the sentences that stand directly under the headline: the waits, and the guesses behind a mark or an edit. */
-export function compareCaveats(result: CompareResult, language: Language): string | undefined {
-  const { options } = result;
-  const guess = options.findLast(({ outcome }) => outcome.guess)?.outcome.guess;
-  const sentences = [
-    ...compareWaits(result, language),
-    ...(guess ? [guessText(guess, language)] : []),
-    ...(options.at(-1)?.caveats ?? []),
-  ];
-  return sentences.join(punctuation(language).sentence) || undefined;
-}
-
-/** Returns the bad verdicts that the headline does not give, each once, and why an option has no change plan. */
-export function compareTroubles(result: CompareResult, language: Language): Value[] {
-  const { colon, comma } = punctuation(language);
-  const [, ...columns] = compareTable(result, language).columns;
-  const troubles = result.options.flatMap(({ outcome: { status, headline }, problem, isPending }, index) =>
-    isPending || status === 'ok' ? [] : { status, index, text: problem ?? headline },
-  );
-  return [
-    ...[...groupBy(troubles, ({ status, text }) => status + text).values()].flatMap((alike) => {
-      const [{ status, text, index }] = alike;
-      if (index === result.options.length - 1 && result.outcome.headline.endsWith(text)) return [];
-      const names = alike.map((one) => columns[one.index]?.title).join(comma);
-      return { text: `${statusMarks[status]} ${names}${colon}${text}`, status };
-    }),
-    ...result.options.flatMap(({ noChange }) => (noChange === undefined ? [] : { text: noChange })),
-  ];
-}
-
-/** Returns the troubles of the options, and then the notes on the edits. */
-export function compareNotes(result: CompareResult, language: Language): Value[] {
-  const notes = new Set(result.options.flatMap((option) => option.notes ?? []));
-  return [
-    ...expectedNotes(result),
-    ...compareTroubles(result, language),
-    ...[...notes].map((text) => ({ text })),
-  ];
 }
 
 /** Returns a sentence such as `9 more machines, for 5,310 USD more a month.`, or undefined if neither differs. */

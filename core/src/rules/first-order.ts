@@ -1,13 +1,13 @@
 /** Gives a finding about a later shortage the first order of `size`, so that both name the same nodes and the same date. */
 
-import { plannedMonths } from '../../answers/size/schedule/period';
-import { firstStepsOf } from '../../answers/size/schedule/steps';
-import { ordersOf } from '../../answers/size/verdict/accepted-orders';
-import { orderHeadlines } from '../../answers/size/verdict/order-headline';
-import { unhashed } from '../../base/findings/fingerprint';
-import { tr } from '../../base/messages/message';
-import type { Description } from '../../model/description/describe';
-import type { Violation } from '../rule';
+import { plannedMonths } from '../answers/size/schedule/period';
+import { firstStepsOf } from '../answers/size/schedule/steps';
+import { ordersOf } from '../answers/size/verdict/accepted-orders';
+import { orderHeadlines } from '../answers/size/verdict/order-headline';
+import { unhashed } from '../base/findings/fingerprint';
+import { tr } from '../base/messages/message';
+import type { Description } from '../model/description/describe';
+import type { Violation } from './rule';
 
 const template = tr('{order}. `regionwise size` shows the figures and the other options.');
 

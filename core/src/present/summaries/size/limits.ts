@@ -1,0 +1,49 @@
+/** Builds the notes of `size` on the limits that the nodes reach first. */
+
+import type { Bottleneck, SizeResult } from '../../../model/results/size-result';
+import type { Value } from '../../summary';
+
+/** A use above this fraction of its limit is news, even if it does not grow. */
+const nearShare = 0.8;
+
+/** Returns a note for each limit. It is a detail if the limit is far away, or if an order is already due to it. */
+export function limitNotes(result: SizeResult): Value[] {
+  return limitsOf(result).flatMap(({ component, resource, month, sentence, share }) => {
+    const hasArithmetic = result.needs.some(
+      (need) => need.component === component && need.short && need.basis?.resource === resource,
+    );
+    // The arithmetic of an order already shows a limit that is passed today.
+    if (hasArithmetic && month === 0) return [];
+    return { text: sentence, isDetail: hasArithmetic || (month === null && share < nearShare) };
+  });
+}
+
+/**
+ * Returns the limits to mention, the earliest first. `bottleneck` is the resource that reaches its limit first, and
+ * `curve` is the limit that decides when nodes must be added. If both are about one resource, only the earlier is
+ * kept.
+ */
+function limitsOf({
+  curve: decidingLimit,
+  bottleneck,
+  headroom,
+}: SizeResult): Pick<Bottleneck, 'component' | 'resource' | 'month' | 'sentence' | 'share'>[] {
+  const curve = decidingLimit && {
+    ...decidingLimit,
+    share: (decidingLimit.points.at(-1)?.use.mid ?? 0) / decidingLimit.limit,
+  };
+  // A disk that holds nothing has no limit worth a figure.
+  if (
+    curve?.resource === 'disk-space' &&
+    headroom.data?.resource === 'disk-space' &&
+    headroom.data.most.mid === 0
+  )
+    return [];
+  // The headline and the table already show a machine whose memory is short today.
+  if (bottleneck?.resource === 'memory' && bottleneck.month === 0) return curve?.month === 0 ? [curve] : [];
+  if (curve === null) return bottleneck === null ? [] : [bottleneck];
+  if (bottleneck === null || bottleneck.month === null) return [curve];
+  const isSame = bottleneck.component === curve.component && bottleneck.resource === curve.resource;
+  if (curve.month !== null && curve.month <= bottleneck.month) return isSame ? [curve] : [curve, bottleneck];
+  return isSame ? [bottleneck] : [bottleneck, curve];
+}
