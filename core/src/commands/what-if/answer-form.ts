@@ -89,5 +89,6 @@ function problemOf(field: EditField, text: string | undefined): Message | undefi
   if (text === undefined && (value !== '' || !isRequired)) return undefined;
   if (options && !takesNewName && options.every((option) => option.value !== text))
     return message(messages.choose);
+  if (text === '' && options?.some((option) => option.value === '')) return undefined;
   return text ? field.problemOf?.(text) : message(messages.empty);
 }

@@ -138,12 +138,12 @@ function unplacedFields({ nodes }: Description, level: string): EditField[] {
     options.length > 0 ? nodes.filter(({ role }) => ['tikv', 'pd', 'tidb'].includes(role)) : [],
   )
     .filter((machine) => machine.every((node) => domainOf(node, level) === undefined))
-    .map((machine) => ({
-      ...fieldFor(machine),
-      value: machine[0].likelyDomains?.get(level) ?? '',
-      placeholder: notGiven,
-      options,
-    }));
+    .map((machine) => {
+      const value = machine[0].likelyDomains?.get(level) ?? '';
+      // The user can take a guess back.
+      const open = value === '' ? [] : [{ value: '', label: notGiven }];
+      return { ...fieldFor(machine), value, placeholder: notGiven, options: [...options, ...open] };
+    });
 }
 
 function fieldFor([{ machineName, role }, other]: readonly [Node, ...Node[]]) {

@@ -13,7 +13,7 @@ import { commandForSameCluster, type SummaryOptions } from './parts';
 const messages = {
   one: tr('Do this'),
   several: tr('Do one of these'),
-  alike: tr('Do one of these, each of which lasts {until}'),
+  alike: tr('Do one of these; each is enough {until}'),
   monthly: tr('{cost} {currency} a month'),
   once: tr('{cost} {currency} once'),
   temporary: tr('{cost} {currency} once for temporary nodes'),
@@ -64,7 +64,8 @@ export function remedyChoices(result: SizeResult, language: Language): Summary['
   const title = translate(remedies.length === 1 ? messages.one : messages.several, language);
   // A period that all choices share stands once, in the title.
   const [period, ...otherPeriods] = new Set(remedies.map(({ until }) => until));
-  const sharedPeriod = remedies.length > 1 && otherPeriods.length === 0 ? period : undefined;
+  const areAlike = otherPeriods.length === 0 && remedies.every(({ remains }) => remains.length === 0);
+  const sharedPeriod = remedies.length > 1 && areAlike ? period : undefined;
   const isPlainOrder = ({ kind, untilMonth, remains }: Remedy) =>
     kind === 'nodes' && untilMonth === null && remains.length === 0;
   return {

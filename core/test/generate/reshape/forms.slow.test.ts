@@ -37,6 +37,10 @@ function answer(start: string, form: string, values: Record<string, string> = {}
 }
 
 const objective = 'set objectives.survive=zone';
+/** PD and TiDB are in the zone of the TiKV in their subnet. */
+const guessedPlaces = [101, 111].flatMap((host) =>
+  [1, 2, 3].map((z) => `place machine=10.0.${z}.${host} zone=z${z}`),
+);
 const kv = 'machine=10.0.1.1';
 const [first, second] = ['new-tikv-1.invalid', 'new-tikv-2.invalid'];
 
@@ -83,7 +87,8 @@ describe('the forms of the tab Design', () => {
     ['hybrid', 'layout three-zones: set', { where: 'spread', [kv]: 'z2' }, `place all zone=z1,z2,z3; place ${kv} zone=z2; layout three-zones`],
     ['hybrid', 'layout two-cities: set', { where: 'spread' }, `place all zone=z1,z2,z3; ${objective}; layout two-cities far=z3`],
     ['zones', 'layout two-cities: set', { far: 'z2', trip: '8ms' }, `set network.region=8ms; ${objective}; layout two-cities far=z2`],
-    ['guessed', 'layout two-cities: set', { far: 'z3', 'machine=10.0.1.101': 'z2' }, `place machine=10.0.1.101 zone=z2; ${objective}; layout two-cities far=z3`],
+    ['guessed', 'layout two-cities: set', { far: 'z3' }, `${guessedPlaces.join('; ')}; ${objective}; layout two-cities far=z3`],
+    ['guessed', 'layout two-cities: set', { far: 'z3', 'machine=10.0.1.101': 'z2', 'machine=10.0.2.101': '' }, `place machine=10.0.1.101 zone=z2; ${guessedPlaces.slice(2).join('; ')}; ${objective}; layout two-cities far=z3`],
     ['hybrid', 'layout two-cities: set', { where: 'together' }, `place all zone=z1; ${objective}; layout two-cities`],
     ['cities', 'layout two-cities: set', { far: 'far3' }, 'layout two-cities far=far3'],
     ['zones; set objectives.survive=host', 'layout two-cities: set', { far: 'z3' }, 'layout two-cities far=z3'],
@@ -134,7 +139,7 @@ describe('a fact that a form states', () => {
     const notes = JSON.stringify(compare(clusters.hybrid(), [], { edits })).match(
       /(?<=machines are in )zone[^"]*/g,
     );
-    assert.deepEqual(notes, ['zone=b: 10.0.1.1, 10.0.2.1.', 'zone=d: 10.0.3.1.']);
+    assert.deepEqual([...new Set(notes)], ['zone=b: 10.0.1.1, 10.0.2.1.', 'zone=d: 10.0.3.1.']);
   });
 
   for (const [name, edit, isCompared] of [

@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert';
+import { withoutDetails } from '#core/present/first-screen';
 import { sizeSummary } from '#core/present/summaries/size';
 import { toValue } from '#core/present/summary';
 import { size } from '../../lazy-size/command';
@@ -41,6 +42,25 @@ describe('the first screen of size', () => {
       assert.match(row?.slice(4).join(', ') ?? '', cells);
     });
   }
+
+  // Four disks of 2 TB may hold 3 × 2 TB × 79 % = 4.7 TB. Two TiDB of 16 cores serve about 9,000 QPS after a loss.
+  // biome-ignore format: a table
+  for (const [workload, text, isShown] of [
+    ['sizeOnDisk: 1 TB', /^Fullest TiKV disk/, false],
+    ['sizeOnDisk: 4.4 TB', /^Fullest TiKV disk/, true],
+    ['sizeOnDisk: 1 TB, growth: 50 %', /^Fullest TiKV disk/, true],
+    ['sizeOnDisk: 1 TB', /^The nodes can take/, true],
+    ['sizeOnDisk: 5.5 TB', /^The nodes can take/, false],
+    ['sizeOnDisk: 1 TB, qps: 500', /^Query CPU/, false],
+    ['sizeOnDisk: 1 TB, qps: 8k', /^Query CPU/, true],
+    ['sizeOnDisk: 5.5 TB, qps: 8k', /^Query CPU/, false],
+  ] as const)
+    it(`${isShown ? 'has' : 'leaves to --all'} ${text} for ${workload}`, () => {
+      const whole = summaryOf(`workload: { ${workload} }\n${hardware}`);
+      const has = ({ figures, notes }: typeof whole) =>
+        figures.some(({ label }) => text.test(label)) || notes.some((note) => text.test(note.text));
+      assert.deepEqual([has(whole), has(withoutDetails(whole))], [true, isShown]);
+    });
 
   it('asks for the size of the disks before any measurement', () => {
     const growth = 'growthOnDisk: { low: 5 GB/day, mid: 8 GB/day, high: 40 GB/day }';

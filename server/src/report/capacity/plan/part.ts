@@ -54,7 +54,7 @@ const messages = {
   disks: tr('Larger disks'),
   pending: tr('The deployed cluster lacks these, so they must be bought:'),
   nothing: tr('Nothing has to be bought within {period}.'),
-  optionLasts: tr('It lasts {until}.'),
+  optionLasts: tr('This is enough {until}.'),
   lasts: tr('{name} has enough {resource} until {when}.'),
   byLoad: tr('More traffic and backups as the load grows'),
   bill: tr('The monthly bill in {currency}, today and in {period}'),
@@ -215,6 +215,7 @@ function optionNote(remedy: Remedy, language: Language): string {
   const lasts =
     remedy.until &&
     remedy.untilMonth !== 0 &&
+    remedy.remains.length === 0 &&
     formatIn(language)(messages.optionLasts, { until: remedy.until });
   return [lasts, remedyNote(remedy, language)].filter(Boolean).join(punctuation(language).sentence);
 }
