@@ -75,7 +75,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
   const reports = new ReportPanel(context.extensionUri, session, outcomes, changes, context.workspaceState);
   const imports: ImportPanel = new ImportPanel(
     (clusterUri) => void importClipboard(session, imports, clusterUri),
-    (uri, column) => void reports.open(uri, { tab: 'capacity' }, column),
+    (uri, review, column) => void reports.open(uri, { tab: 'capacity', review }, column),
   );
   const form = new FormPanel(
     session,

@@ -5,6 +5,7 @@
  * - The *frame* is the webview or iframe that holds the page.
  */
 
+import { reviewSlot } from '../../server/src/protocol/import';
 import {
   type LossVerdict,
   type LossVerdictParams,
@@ -76,6 +77,8 @@ export interface ShowOptions {
   readonly tab?: ReportPlace | undefined;
   /** The answer to use, if the run has just been simulated. */
   readonly answer?: Answer | undefined;
+  /** What a history that has just been read says. *Capacity* shows it until a file changes. */
+  readonly review?: string | undefined;
 }
 
 /** Keeps one report up to date. The latest request wins, and the page is marked as stale until its answer arrives. */
@@ -90,6 +93,7 @@ export class ReportHost {
   private status: Pick<ReportUpdate, 'stale' | 'notice'> = {};
   /** The tab to open with the next answer. */
   private tab: ReportPlace | undefined;
+  private review: string | undefined;
   /** The HTML that the frame was loaded with. */
   private loadedHtml = '';
   /**
@@ -128,10 +132,11 @@ export class ReportHost {
     return this.update(uri, options);
   }
 
-  private async update(uri: string, { shown, tab, answer }: ShowOptions): Promise<void> {
+  private async update(uri: string, { shown, tab, answer, review }: ShowOptions): Promise<void> {
     if (uri !== this.uri) this.discardPage();
     else if (JSON.stringify(shown) !== JSON.stringify(this.shown)) this.markStale('run');
     [this.uri, this.shown, this.tab] = [uri, shown, tab];
+    this.review = review ?? this.review;
     this.cancel();
     if (answer === undefined) await this.refresh();
     else this.showAnswer(answer);
@@ -146,6 +151,7 @@ export class ReportHost {
 
   /** Handles an edit of one of the report's files. The page fades immediately, and is refreshed once typing pauses. */
   edited(): void {
+    this.review = undefined;
     this.whatIfRequests.cancel();
     this.cancel();
     this.markStale('files');
@@ -174,7 +180,7 @@ export class ReportHost {
     this.whatIfRequests.cancel();
     this.cancel();
     this.markStale('files');
-    [this.page, this.frame, this.step] = [undefined, undefined, undefined];
+    [this.page, this.frame, this.step, this.review] = [undefined, undefined, undefined, undefined];
   }
 
   /** Cancels the running request and the scheduled refresh. */
@@ -338,8 +344,9 @@ export class ReportHost {
     return page && { ...page, ...(simulation?.problem !== undefined && { problem: simulation.problem }) };
   }
 
-  private showAnswer(answer: Answer): void {
-    const { page, tab } = this;
+  private showAnswer(plain: Answer): void {
+    const { page, tab, review = '' } = this;
+    const answer = { ...plain, html: plain.html.replace(reviewSlot, () => reviewSlot + review) };
     const { broken, problem } = answer;
     // `broken` describes a syntax error. A file with such an error may describe only a part of the cluster, so keep
     // the last good page unless the user asked for a tab.

@@ -6,7 +6,7 @@ import { showPage } from './show-page';
 
 /**
  * Shows the page of the latest import, which lists the commands whose output is still missing. It stays open while
- * the user runs them.
+ * the user runs them. A history that was added to a cluster is shown in that cluster's report instead.
  */
 export class ImportPanel {
   private panel: WebviewPanel | undefined;
@@ -15,8 +15,8 @@ export class ImportPanel {
   /** `importClipboard` imports the clipboard's text into the cluster that `clusterFile` belongs to. */
   constructor(
     private readonly importClipboard: (clusterFile: Uri) => void,
-    /** Opens the tab *Capacity*. A new report opens in `column`. */
-    private readonly showCapacity: (clusterFile: Uri, column: ViewColumn | undefined) => void,
+    /** Opens the tab *Capacity* with what a history says. A new report opens in `column`. */
+    private readonly showReview: (clusterFile: Uri, review: string, column: ViewColumn) => void,
   ) {}
 
   /** A file of the imported cluster, or undefined if the page does not have the focus. */
@@ -24,11 +24,19 @@ export class ImportPanel {
     return this.panel?.active === true ? this.clusterFile : undefined;
   }
 
-  show({ title, html }: ImportPage, cluster: Uri, column = ViewColumn.Beside): void {
+  show(
+    { page, review }: { page: ImportPage; review?: string },
+    cluster: Uri,
+    column = ViewColumn.Beside,
+  ): void {
+    if (review !== undefined) {
+      this.showReview(cluster, review, column);
+      return;
+    }
     this.clusterFile = cluster;
-    this.panel ??= this.create(title, column);
+    this.panel ??= this.create(page.title, column);
     this.panel.reveal(undefined, true);
-    showPage(this.panel.webview, html, 'regionwise.import');
+    showPage(this.panel.webview, page.html, 'regionwise.import');
   }
 
   dispose(): void {
@@ -50,7 +58,6 @@ export class ImportPanel {
       const { clusterFile: cluster } = this;
       if (cluster === undefined) return;
       if (type === 'paste') this.importClipboard(cluster);
-      if (type === 'capacity') this.showCapacity(cluster, panel.viewColumn);
       if (type === 'size') void editorCommands.executeCommand(commands.sizeCluster, cluster);
       if (type === 'designs') void editorCommands.executeCommand(commands.design, cluster);
     });

@@ -55,7 +55,7 @@ export interface PlainButtonMessage {
  * The buttons without parameters, by page:
  * - Simulation: `another`, `scenarios`, `compare`, `save`, `clear`.
  * - Steps of a change: `markdown`, `undo`.
- * - Import: `paste`, `size`, `designs`, `capacity`.
+ * - Import: `paste`, `size`, `designs`.
  * - Sizing form: `save`.
  * - A report that failed: `retry`.
  */
@@ -70,7 +70,6 @@ export const plainButtonTypes = [
   'paste',
   'size',
   'designs',
-  'capacity',
   'retry',
 ] as const;
 

@@ -34,7 +34,7 @@ export async function importClipboard(
   const clusterUri = isAddition
     ? await addToCluster(openUri, answer.files, 'clean')
     : await createCluster(answer.files, answer.name);
-  if (clusterUri !== undefined) panel.show(answer.page, clusterUri);
+  if (clusterUri !== undefined) panel.show(answer, clusterUri);
 }
 
 /** Returns true if the text is to be imported. For a list of stores, the user may have it explained instead. */

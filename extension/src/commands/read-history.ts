@@ -37,5 +37,5 @@ export async function readHistory(
   const answer = await requestImport(session, { text: read.text, name, into: cluster.toString() });
   // The plan and the history fit only together, so the plan is saved even if the form has edited it.
   if (answer?.isAddition && (await addToCluster(cluster, answer.files, 'all')))
-    panel.show(answer.page, cluster, column);
+    panel.show(answer, cluster, column);
 }

@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { mock } from 'node:test';
+import { reviewSlot } from '../../../server/src/protocol/import';
 import { lossVerdictRequest } from '../../../server/src/protocol/loss-verdict';
 import type { Shown } from '../../../server/src/protocol/requests';
 import { failedParts } from '../../../server/src/protocol/run-name';
@@ -18,6 +19,7 @@ const replies: Readonly<Record<string, (html: string) => Answer | null | Promise
     html,
     stepLines: ['up', 'down'].map((text) => [{ line: 0, text, hover: '', state: 'same' }]),
   }),
+  slot: (html) => ({ title: '', html: html + reviewSlot }),
   broken: () => ({ title: '', html: 'half', broken: syntaxError }),
   gone: () => ({ title: '', html: '', problem: 'no z1' }),
   nothing: () => null,
@@ -77,6 +79,7 @@ async function run(steps: string): Promise<{ page: string; requests: number }> {
   const gestures: Readonly<Record<string, (word: string) => unknown>> = {
     open: (uri) => void host.show(uri),
     lens: () => void host.show(host.uri, { shown: host.shown, tab: 'findings' }),
+    history: (review) => void host.show(host.uri, { tab: 'capacity', review }),
     menu: (fail) => void host.simulate({ fail }),
     ready: (uri) => host.handleMessage({ type: 'ready', uri }),
     fail: (part) => click([part], []),
@@ -108,7 +111,7 @@ async function run(steps: string): Promise<{ page: string; requests: number }> {
     await new Promise(setImmediate);
   }
   host.cancel();
-  return { page: [html, ...marks].filter(Boolean).join(', '), requests };
+  return { page: [html.replace(reviewSlot, ':'), ...marks].filter(Boolean).join(', '), requests };
 }
 
 describe('the host of a report', () => {
@@ -152,6 +155,13 @@ describe('the host of a report', () => {
     ['fail z1, last steps, step 9', 'a0+z1', 1],
     ['fail z1, last steps, type, step 1', 'a0+z1, stale', 1],
     ['fail z1, last steps, step 0, status, pause, last steps', 'a0+z1, up', 2],
+    // What a history says stays until a file changes.
+    ['history $&held, last slot', 'a0:$&held, capacity', 1],
+    ['history held, last slot, status, pause, last slot', 'a0:held', 2],
+    ['history held, last slot, lens, last slot', 'a0:held, findings', 2],
+    ['history held, last slot, history faster, last slot', 'a0:faster, capacity', 2],
+    ['history held, last slot, type, pause, last slot', 'a1:', 2],
+    ['history held, last slot, open b, last slot, ready b', 'b0:', 2],
     // No answer.
     ['type, pause, last broken', 'a0, stale, line 3', 1],
     ['type, pause, last broken, fail z1, last broken, type, pause, last page', 'a2+z1', 3],

@@ -37,6 +37,9 @@ export interface ImportPage {
   readonly html: string;
 }
 
+/** The start tag of an empty element in the tab *Capacity*, which a client fills with the `review` of an import. */
+export const reviewSlot = '<div class="review of-today">';
+
 export type ImportAnswer =
   | {
       readonly problem: string;
@@ -58,4 +61,6 @@ export type ImportAnswer =
       /** Warnings for the user, such as which facts are missing and how to get them. */
       readonly warnings: readonly string[];
       readonly page: ImportPage;
+      /** Set if a history was added to a cluster. This HTML belongs into `reviewSlot`, and takes the place of `page`. */
+      readonly review?: string;
     };

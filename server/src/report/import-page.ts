@@ -23,7 +23,6 @@ const messages = {
   copy: tr('Copy command'),
   paste: tr('Paste'),
   size: tr('Size this cluster…'),
-  capacity: tr('Show the chart and the orders'),
   designs: tr('Design…'),
 };
 
@@ -45,7 +44,7 @@ export function importPage(result: ImportResult, isAddition: boolean, language: 
     files.length === 0 ? messages.nothingNew : isAddition ? messages.added : messages.written;
   const commandWithPasteButton = (command: string) =>
     html`<div class="import-step">${commandBlock(command, language, messages.copy)}<button type="button" class="again" data-ask="paste" hidden>${translate(messages.paste, language)}</button></div>`;
-  const editorButton = (ask: 'size' | 'designs' | 'capacity') =>
+  const editorButton = (ask: 'size' | 'designs') =>
     html`<div class="import-step"><button type="button" class="again" data-ask="${ask}" hidden>${translate(messages[ask], language)}</button></div>`;
   // The user runs a command and pastes its output. A `regionwise` command is the exception: the page shows a button
   // in its place.
@@ -57,7 +56,7 @@ export function importPage(result: ImportResult, isAddition: boolean, language: 
   const hasCommands = missing.some(({ command }) => needsPastedOutput(command));
   const written = formatIn(language)(filesMessage, { files: files.join(', ') });
   const found = result.history
-    ? historyBlock(result, written, language, isAddition ? editorButton('capacity') : undefined)
+    ? historyBlock(result, written, language)
     : html`${verdictHeading(outcome)}
 <p><small>${written}</small></p>
 ${warningList(warnings)}
@@ -67,19 +66,14 @@ ${missingItems.length === 0 ? undefined : html`<h3>${translate(messages.missing,
   return wholePage(translate(importTitle, language), language, pageStyle + style, body);
 }
 
-/** Returns the screen that the command line prints for a history. A button takes the place of its next command. */
-function historyBlock(
-  result: ImportResult,
-  written: string,
-  language: Language,
-  button: Markup | undefined,
-): Markup {
+/** Returns the screen that the command line prints for a history. */
+function historyBlock(result: ImportResult, written: string, language: Language): Markup {
   const summary = importSummary({ ...result, missing: [] }, language, true);
   const shown = { ...summary, explanation: written, next: [] };
   return summaryBlock(
     shown,
     { id: 'import', language },
-    button,
+    undefined,
     warningList(result.warnings.map(withoutCommandLineAdvice)),
   );
 }

@@ -4,7 +4,7 @@ import { fileSystemAssumptions } from '../../answers/size/disk-contents/file-sys
 import { lacksCapacity } from '../../answers/size/outcome';
 import { datedOption, optionTitles } from '../../answers/size/verdict/option-headline';
 import { present } from '../../base/collections/present';
-import { type Message, message, render, tr, verbatim } from '../../base/messages/message';
+import { type Message, message, render, type Template, tr, verbatim } from '../../base/messages/message';
 import { rendered } from '../../base/messages/rendered';
 import { toEnd } from '../../base/steps';
 import { printBytes, printBytesRange } from '../../base/units/print';
@@ -45,6 +45,15 @@ const news = {
   slower: [tr('The data grew less than expected'), tr('the data grew less than expected')],
 } as const;
 
+function newsOf(isInDoubt: boolean | undefined, course: ReturnType<typeof courseOf> | undefined) {
+  return isInDoubt && course !== 'faster' ? news.doubtful : course && news[course];
+}
+
+/** Returns the sentence on what became of the last forecast, or undefined if there was none and the history fits. */
+export function forecastNews({ isInDoubt, expected }: ImportedHistory): Template | undefined {
+  return newsOf(isInDoubt, expected?.course)?.[0];
+}
+
 /** The cluster of an update at three points. */
 export interface Versions {
   readonly before: OpenedFolder;
@@ -83,11 +92,11 @@ export function withReview(result: ImportResult, versions: Versions, options: An
   const isRelieved =
     oldSize && lacksCapacity(oldSize.outcome) && leading && !leading.unread && !history.isInDoubt;
   const orders = leading && short ? datedOrders(leading) : isRelieved ? [message(messages.noOrder)] : [];
-  const told = history.isInDoubt && course !== 'faster' ? 'doubtful' : course;
-  const reason = leading === planned ? told && news[told][1] : messages.tooLow;
+  const told = newsOf(history.isInDoubt, course);
+  const reason = leading === planned ? told?.[1] : messages.tooLow;
   const headlines = [
     ...(reason ? orders.map((order) => message(messages.order, { order, reason: message(reason) })) : []),
-    short ? message(verbatim(short.headline)) : told ? message(news[told][0]) : imported,
+    short ? message(verbatim(short.headline)) : told ? message(told[0]) : imported,
   ];
   const check =
     expected &&

@@ -37,7 +37,7 @@ export async function quarterly(workbench: Workbench, editor: Editor, tally: Tal
   const button = (name: string) => view().getByRole('button', { name, exact: true });
   const field = (name: string) => view().getByRole('textbox', { name, exact: true });
   const measuredLine = () => view().locator('.what-if:not(:has([aria-busy])) path.measured');
-  const showChart = () => button('Show the chart and the orders');
+  const review = () => view().locator('.review b');
   const open = async (path: string) => {
     await workbench.closeAll();
     await workbench.openFile(path);
@@ -55,7 +55,7 @@ export async function quarterly(workbench: Workbench, editor: Editor, tally: Tal
     await open('quarterly/topology.yaml');
     await workbench.showReport('Capacity');
     await choose('store-size.csv', 'quarterly-offer');
-    await showChart().waitFor();
+    await review().waitFor();
     await workbench.lenses(/Order\slarger\sdisks\sby.*Survives/);
     await workbench.screenshot('quarterly-check');
     assert.match(
@@ -67,7 +67,6 @@ export async function quarterly(workbench: Workbench, editor: Editor, tally: Tal
   });
 
   await tally.step('the chart has the history and the dropped table', async () => {
-    await showChart().click();
     await measuredLine().waitFor();
     await view()
       .getByText(/^−\d{3} GB, /)
@@ -102,16 +101,14 @@ export async function quarterly(workbench: Workbench, editor: Editor, tally: Tal
     await view().locator('[name="hardware.tikv.disk"]').fill('2 TB');
     await field('QPS growth').fill('much');
     await choose('excel.csv', 'quarterly-form');
-    await showChart().waitFor();
+    await review().waitFor();
+    await measuredLine().waitFor();
     await workbench.screenshot('quarterly-first');
     assert.match(textOf('review/first.plan.yaml'), /disk: 2 TB/);
     await workbench.tab(/^Size /).click();
     await view().locator('[name="workload.data"][value="6.78 TB"]').waitFor();
     assert.equal(await field('QPS growth').inputValue(), 'much');
     await workbench.screenshot('quarterly-form-filled');
-    await workbench.tab('Import').click();
-    await showChart().click();
-    await measuredLine().waitFor();
   });
 
   await tally.step(
@@ -121,7 +118,7 @@ export async function quarterly(workbench: Workbench, editor: Editor, tally: Tal
       await workbench.showReport('Capacity');
       await choose('notes.csv', 'quarterly-bare');
       await workbench.pick('The day');
-      await showChart().click();
+      await review().waitFor();
       await view().getByText('The limit is unknown until').waitFor();
       await workbench.screenshot('quarterly-no-disks');
       assert.match(textOf('by-hand/noted.plan.yaml'), /asOf: 2026-04-03/);

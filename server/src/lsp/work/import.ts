@@ -6,6 +6,7 @@ import { importWarnings, updateImport, wholeFiles } from '#core/commands';
 import { type EarlierImport, importFiles } from '#core/generate';
 import { type InputFile, planPath, proposalOf, relativePath } from '#core/workspace';
 import type { ImportAnswer } from '../../protocol/import';
+import { historyReview } from '../../report/capacity/review';
 import { importPage, importTitle } from '../../report/import-page';
 import { withoutCommandLineAdvice, withoutLaterSentences } from '../../report/sentences';
 
@@ -31,10 +32,14 @@ export function* importInto(
   const others = proposalOf(analysis, cluster)
     .files.map((file) => ({ ...file, path: relativePath(cluster.path, file.path) }))
     .filter((file) => earlier.files.every((own) => own.path !== file.path));
-  return importAnswer({ ...params, earlier: { ...earlier, files: [...earlier.files, ...others] } });
+  return importAnswer({ ...params, earlier: { ...earlier, files: [...earlier.files, ...others] } }, true);
 }
 
-export function importAnswer({ file, earlier, isChosen, options }: ImportJobParams): ImportAnswer {
+/** `hasReport` is true if the files that are added to describe a cluster, and not only a workload. */
+export function importAnswer(
+  { file, earlier, isChosen, options }: ImportJobParams,
+  hasReport = false,
+): ImportAnswer {
   const { language } = options;
   const addition = earlier && updateImport(earlier, [file], options);
   // Pasted text that does not belong to the earlier import (`isUnrelated`) is imported on its own.
@@ -48,6 +53,7 @@ export function importAnswer({ file, earlier, isChosen, options }: ImportJobPara
     return { problem: ownWords, ...(asks && { asks }), ...(columns && { columns }) };
   }
   const { result } = answer.result;
+  const review = isAddition && hasReport ? historyReview(result, language) : undefined;
   const previousTexts = new Map(isAddition ? earlier?.files.map((file) => [file.path, file.text]) : []);
   return {
     files: wholeFiles(answer.result).map(({ path, text }) => {
@@ -58,5 +64,6 @@ export function importAnswer({ file, earlier, isChosen, options }: ImportJobPara
     ...(result.name !== undefined && { name: result.name }),
     warnings: importWarnings(result, language),
     page: { title: translate(importTitle, language), html: importPage(result, isAddition, language) },
+    ...(review !== undefined && { review }),
   };
 }

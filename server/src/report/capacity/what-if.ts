@@ -9,9 +9,10 @@ import type { CapacityHeadline, ProposalPart, WhatIfResult } from '#core/command
 import type { WhatIfControl } from '#core/generate';
 import type { Budget, PurchasePlan, QuickSizeResult, SizeResult } from '#core/model';
 import { roomSection } from '#core/present';
+import { reviewSlot } from '../../protocol/import';
 import { partChips } from '../compare/tab';
 import type { View } from '../links';
-import { html, type Markup, prose } from '../markup';
+import { html, type Markup, prose, trusted } from '../markup';
 import { reasonBlocks, statusSign, verdictHeading } from '../summary';
 import { calculationSection, mainBars } from './budgets';
 import { controlButtons, controlPanel } from './controls';
@@ -80,7 +81,7 @@ export function capacityFrame(
     html`<div class="of-today">${memoryRowsBlock(machine, tab, machine.advice ? memoryFix : undefined)}</div>`;
   const lead = ofFiles(
     'lead',
-    html`${aged && html`<p class="note aged of-today">${aged}</p>`}${hasOtherFiles ? contents : undefined}${machine?.advice ? memory : undefined}`,
+    html`${tab.hrefOf ? undefined : trusted(`${reviewSlot}</div>`)}${aged && html`<p class="note aged of-today">${aged}</p>`}${hasOtherFiles ? contents : undefined}${machine?.advice ? memory : undefined}`,
   );
   // Without a workload, the limits stand below the table of roles, and follow the controls.
   const limits = size.holdings ? [] : reasonBlocks(roomSection(size, language), tab);

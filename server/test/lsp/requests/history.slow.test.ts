@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import type { WorkspaceEdit } from 'vscode-languageserver';
 import { addDays } from '#core/base/units/day';
-import type { ImportAnswer, ImportParams } from '#server/protocol/import';
+import { type ImportAnswer, type ImportParams, reviewSlot } from '#server/protocol/import';
 import { today } from '#server/today';
 import { topologyText } from '../../cli/command';
 import { textOf } from '../../report/fixture';
@@ -99,6 +99,11 @@ describe('language server: the quarterly review', () => {
     const answer = await read();
     assert.ok('files' in answer, JSON.stringify(answer));
     assert.match(textOf(answer.page.html), /Expected Found.*5\.7 TB 6 TB.*2 GB 12 GB.*contradicts your/);
+    assert.match(
+      textOf(answer.review ?? ''),
+      /grew faster than expected.*contradicts your.*Expected Found.*5\.7 TB 6 TB.*2 GB 12 GB/,
+    );
+    assert.ok((await tab()).includes(`${reviewSlot}</div>`));
     const history = 'file:///shop/state/history.csv';
     files.set(history, answer.files[1]?.text ?? '');
     await client.connection.sendNotification('workspace/didChangeWatchedFiles', {

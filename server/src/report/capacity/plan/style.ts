@@ -1,10 +1,11 @@
 import { historyOfferStyle } from '../../acts/history';
+import { reviewStyle } from '../review';
 
 /**
  * The styles of the purchase plan. `.switch` is a row of buttons of which one is pressed. `.use` is the chart, whose
  * `.pointed` shows the label of the point that has the focus or the pointer. `.request` is the purchase request.
  */
-export const planStyle = `${historyOfferStyle}
+export const planStyle = `${historyOfferStyle}${reviewStyle}
 .purchase-plan { margin: -4px -4px 0; padding: 4px 4px 3px; overflow: auto hidden; }
 .what-if .purchase-plan:empty[aria-busy] { min-height: 35px; }
 .offers { display: flex; justify-content: space-between; align-items: flex-start; gap: 12px; min-height: 28px; }
