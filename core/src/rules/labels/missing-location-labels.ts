@@ -57,18 +57,18 @@ function violation(
   // With no more stores than replicas, each store holds a copy, so labels do not affect placement.
   const labelsAffectPlacement = context.tikv.length > cluster.replication.maxReplicas.value;
   const suggestion = labelsAffectPlacement ? messages.suggest : messages.suggestForFewStores;
-  // After a typo in the key, the labels are correct, so the typo is underlined instead.
+  // After a typo in the key, the labels are correct, so only the typo is marked.
   const typo = findMisspelt(cluster, context, 'pd', 'replication.location-labels');
   return {
     at: typo?.pair.key ?? keyPlace(first),
     template: levels.length > 0 ? suggestion : messages.noSuggestion,
     args: { keys: listed(keys), count: others.length + 1, levels: `[${levels.join(', ')}]` },
-    related: [
-      related(sectionKey(cluster, 'pd'), messages.pd),
-      ...relatedForFirstFew(typo ? [first, ...others] : others, (label) =>
-        related(keyPlace(label), messages.alsoIgnored),
-      ),
-    ],
+    related: typo
+      ? []
+      : [
+          related(sectionKey(cluster, 'pd'), messages.pd),
+          ...relatedForFirstFew(others, (label) => related(keyPlace(label), messages.alsoIgnored)),
+        ],
     fixes:
       levels.length > 0
         ? choiceFix(messages.set, { levels: `[${levels.join(', ')}]` }, setLocationLabels(cluster, levels))

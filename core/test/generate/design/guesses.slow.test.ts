@@ -53,10 +53,13 @@ describe('the guesses of a design', () => {
     );
   });
 
-  it('take three lines of the first screen, and the rest is folded', () => {
+  it('stand on the first screen only if they change a purchase, and at most two do', () => {
     const { result } = designed(planOf('data: 500 GB, qps: 5k'), { onlyCheapest: false });
     const { notes, sections } = designSummary(result, { language: 'en', input: [] });
-    assert.equal(notes.filter(({ text }) => text.startsWith('Guess')).length, 3);
-    assert.equal(sections.find(({ id }) => id === 'guesses')?.items?.length, result.guesses.length - 3);
+    const shown = result.guesses.filter(({ sentence }) => notes.some(({ text }) => text.endsWith(sentence)));
+    assert.ok(shown.length >= 1 && shown.length <= 2, `${shown.length} guesses`);
+    assert.ok(shown.every(({ costPerMonth, savesPerMonth }) => costPerMonth > 0 || savesPerMonth));
+    const folded = sections.find(({ id }) => id === 'guesses')?.items ?? [];
+    assert.equal(folded.length, result.guesses.length - shown.length);
   });
 });

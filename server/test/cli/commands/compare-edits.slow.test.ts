@@ -31,7 +31,7 @@ describe('compare with edits', () => {
 
   it('writes files that compare as the edits did, and overwrites nothing', () => {
     const lastOption = (...args: string[]) => {
-      const { name, edits, notes, ...figures } = JSON.parse(compare(...args, '--format', 'json').out)
+      const { name, edits, notes, details, ...figures } = JSON.parse(compare(...args, '--format', 'json').out)
         .options[1];
       return figures;
     };
