@@ -21,7 +21,6 @@ export { figurePassages, memoryHover } from './hover/sizing';
 export { storeRestrictions } from './hover/store-restrictions';
 export { type Derivation, derivationOf } from './hover/survival-derivation';
 export { answerEffect } from './lenses/answer-effect';
-export { costLens } from './lenses/cost';
 export { heldDataTitle } from './lenses/holds';
 export { type SizeRow, sizeLenses } from './lenses/size';
 export { whyNoTopology } from './look-alike';

@@ -21,16 +21,17 @@ export async function lenses(workbench: Workbench, editor: Editor, tally: Tally)
     await workbench.closeAll();
     await workbench.openFile('short/shop.yaml');
     const rows = await workbench.lenses(/▲\sAdd\s\d+\sTiKV\s(?:by|before).*Survives/);
-    await workbench.lenses(/Survives.*Simulate….*USD/);
+    await workbench.lenses(/Survives.*Simulate…/);
     assert.equal(rows.length, 3, 'the verdicts, TiDB and TiKV');
     await page.locator('.view-line', { hasText: /28GB.*·\s44\s%\sof\smemory/ }).waitFor();
     await drawnHint(workbench, 'no room to repair');
     await workbench.screenshot('lenses');
   });
 
-  await tally.step('a click on the price opens its bill', async () => {
+  await tally.step('the price in the report opens its bill', async () => {
+    await workbench.showReport('Overview');
     await workbench.clickUntil(
-      page.locator('.codelens-decoration a', { hasText: 'USD' }),
+      workbench.webview().getByText('Bill ›'),
       workbench.webview().locator('details[id$="-bill"][open]'),
     );
     await workbench.screenshot('lenses-bill');

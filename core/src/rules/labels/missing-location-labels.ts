@@ -57,7 +57,7 @@ function violation(
   // With no more stores than replicas, each store holds a copy, so labels do not affect placement.
   const labelsAffectPlacement = context.tikv.length > cluster.replication.maxReplicas.value;
   const suggestion = labelsAffectPlacement ? messages.suggest : messages.suggestForFewStores;
-  // After a typo in the key, the labels are correct, so only the typo is marked.
+  // After a typo in the key, the labels are correct, so only the typo is marked. `config/unknown-key` mends it.
   const typo = findMisspelt(cluster, context, 'pd', 'replication.location-labels');
   return {
     at: typo?.pair.key ?? keyPlace(first),
@@ -70,7 +70,7 @@ function violation(
           ...relatedForFirstFew(others, (label) => related(keyPlace(label), messages.alsoIgnored)),
         ],
     fixes:
-      levels.length > 0
+      levels.length > 0 && typo === undefined
         ? choiceFix(messages.set, { levels: `[${levels.join(', ')}]` }, setLocationLabels(cluster, levels))
         : [],
   };

@@ -5,7 +5,6 @@ import { render } from '#core/base/messages/message';
 import { toEnd } from '#core/base/steps';
 import { size } from '#core/commands/size';
 import { survive } from '#core/commands/survive';
-import { costLens } from '#core/editor/lenses/cost';
 import type { Wanted } from '#core/generate/what-if/control-definition';
 import { isWorse } from '#core/model/results/verdict';
 import { sizeLines } from '#core/present/summaries/size-lines';
@@ -15,7 +14,7 @@ import { runs } from '../../../../tools/mocha/runs';
 import { zoned } from '../../cluster-of';
 import { runFixtures } from '../../fixtures';
 import { commands } from './commands';
-import { opened, today, whatIfOn } from './tried';
+import { today, whatIfOn } from './tried';
 
 const sample = (path: string): InputFile => ({
   path: path.replace(/.*\//, ''),
@@ -158,11 +157,7 @@ describe('What if, once it is applied', function () {
         for (const { name, value } of figures)
           assert.equal(value, sized.result.figures.find((figure) => figure.name === name)?.value, name);
         assert.deepEqual(sizeLines(quick, 'en'), sizeLines(sized.result, 'en'));
-        const { cluster, plan } = opened(applied);
-        const lens = costLens(cluster, plan, 'en')?.replace(/\D/g, '');
-        const { costPerMonth, billToday } = sized.result;
-        assert.equal(cost, costPerMonth);
-        assert.equal(lens, billToday && String(Math.round(billToday.total)));
+        assert.equal(cost, sized.result.costPerMonth);
       }),
       runs(10),
     );

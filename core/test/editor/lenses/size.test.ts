@@ -5,7 +5,6 @@ import { analyse } from '#core/check/analyse';
 import { hoverContextAt } from '#core/editor/hover/context';
 import { fitted } from '#core/editor/hover/fit';
 import { figurePassages, memoryHover } from '#core/editor/hover/sizing';
-import { costLens } from '#core/editor/lenses/cost';
 import { sizeLenses } from '#core/editor/lenses/size';
 import { type FixtureCommand, type FixtureInput, runFixtures } from '../../fixtures';
 
@@ -40,15 +39,15 @@ function opened({ args, files: given }: FixtureInput) {
   return { analysis, files, cluster, plan, rows, language } as const;
 }
 
-/** The cost, and each row with its longest titles and its note; with `short`, its shortest. */
+/** Each row with its longest titles and its note; with `short`, its shortest. */
 const lenses: FixtureCommand = (input) => {
-  const { cluster, plan, rows, language } = opened(input);
+  const { rows } = opened(input);
   const at = input.args.has('short') ? -1 : 0;
   const lines = rows.map(
     ({ section, figures, note }) =>
       `${section.name}: ${figures.map(({ titles }) => titles.at(at)).join(' | ')}${note ? `  # ${note.text}` : ''}`,
   );
-  return [costLens(cluster, plan, language) ?? '', ...lines].join('\n') || '(nothing)';
+  return lines.join('\n') || '(nothing)';
 };
 
 /** On the setting behind `‸`, else on the sections. */

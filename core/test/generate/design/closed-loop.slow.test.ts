@@ -3,12 +3,9 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { Preview } from '#core/base/steps';
-import { printNumber } from '#core/base/units/print';
-import { costLens } from '#core/editor/lenses/cost';
 import { designing } from '#core/generate/design/design';
 import { check, type InputFile, simulate, survive } from '#core/index';
 import type { Design, DesignResult } from '#core/model/results/design-result';
-import { openWorkspace } from '#core/workspace/workspace';
 import { runs } from '../../../../tools/mocha/runs';
 import { size } from '../../lazy-size/library';
 import { ask } from './wishes';
@@ -101,7 +98,7 @@ function offersFor(wish: Wish) {
 function assertSameFigures(design: Design, files: readonly InputFile[]): void {
   const sized = size(files);
   assert.ok(sized.ok);
-  const { lasts, needs, bill, billToday, costPerMonth } = sized.result;
+  const { lasts, needs, bill, costPerMonth } = sized.result;
   assert.equal(lasts, design.holds, design.name);
   if (design.holds >= 0.8)
     assert.deepEqual(
@@ -110,9 +107,6 @@ function assertSameFigures(design: Design, files: readonly InputFile[]): void {
     );
   const isPriced = design.costUnit === 'USD';
   assert.deepEqual([bill, costPerMonth], isPriced ? [design.bill, design.costPerMonth] : [[], null]);
-  const { clusters, plans } = openWorkspace(files);
-  const [lens] = clusters.flatMap((cluster) => costLens(cluster, plans.get(cluster), 'en') ?? []);
-  assert.equal(lens, billToday && `${printNumber(billToday.total)} USD a month`);
 }
 
 function assertHolds(files: readonly InputFile[], level: string, failure: string | undefined): void {

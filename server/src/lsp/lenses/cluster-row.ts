@@ -1,11 +1,10 @@
-/** This module builds the row of lenses above the first line of a cluster: its verdict, its commands and its cost. */
+/** This module builds the row of lenses above the first line of a cluster: its verdict and its commands. */
 
 import { translate } from '#core/base';
-import { costLens } from '#core/editor';
 import { type Cluster, isIn } from '#core/input';
 import { describeCluster } from '#core/model';
 import { unanswerable } from '#core/workspace';
-import { commands, type ReportPlace } from '../../protocol/requests';
+import { commands } from '../../protocol/requests';
 import { toRange } from '../convert';
 import type { OpenDocument, Reading } from '../documents/document';
 import { messages } from '../messages';
@@ -22,7 +21,7 @@ const verdictColumns = { alone: 37, paired: 22 };
 /**
  * Returns the top row of lenses for each cluster. A cluster with a workload has two verdict lenses, for survival and
  * for capacity, with the worse verdict first. `codeLens/resolve` fills in their titles later. Each verdict opens the
- * report, so two of them leave only *Simulate…* beside them.
+ * report, so two of them take the place of the lens *Report*.
  */
 export function clusterRows(session: Session, document: OpenDocument, reading: Reading): LensRow[] {
   const { uri, path } = document;
@@ -36,12 +35,10 @@ export function clusterRows(session: Session, document: OpenDocument, reading: R
     titles,
     command: { command, arguments: [uri, ...extraArguments] },
   });
-  const reportLens = (title: string, place: ReportPlace) => commandLens([title], commands.showReport, place);
   const sizeTitles = [messages.sizeCluster, messages.size].map((template) => translate(template, language));
   return verdictLines(reading, path).map(({ cluster, index, line }): LensRow => {
     const plan = analysis.plans.get(cluster);
     const canBeModelled = unanswerable(cluster, analysis) === undefined;
-    const cost = canBeModelled ? costLens(cluster, plan, language) : undefined;
     const workload = canBeModelled ? describeCluster(cluster, plan).demand.subject.workload : undefined;
     const verdictSlots: readonly VerdictSlot[] =
       workload?.knowsData || workload?.knowsQueries ? ['worst', 'other'] : ['alone'];
@@ -50,11 +47,12 @@ export function clusterRows(session: Session, document: OpenDocument, reading: R
     const verdicts = verdictSlots.map((slot) => ({ data: { uri, cluster: index, half: slot }, columns }));
     const others = [
       commandLens([translate(messages.simulate, language)], commands.simulateFailure),
-      ...(isAlone && index === 0 && missingPlanKeys(session, document, reading).length > 0
+      ...(index === 0 && missingPlanKeys(session, document, reading).length > 0
         ? [commandLens(sizeTitles, commands.sizeCluster)]
         : []),
-      ...(isAlone ? [reportLens(translate(messages.openReport, language), 'overview')] : []),
-      ...(cost === undefined ? [] : [{ ...reportLens(cost, 'bill'), isTrailing: true as const }]),
+      ...(isAlone
+        ? [commandLens([translate(messages.openReport, language)], commands.showReport, 'overview')]
+        : []),
     ];
     return { lines: { first: line, last: line }, lenses: [...verdicts, ...others] };
   });

@@ -24,8 +24,6 @@ export type LensText =
       readonly note?: LensNote;
       /** True if the lens is left out where even the shortest titles of its line do not fit. */
       readonly isSpare?: true;
-      /** True for a last lens that takes no room from the others, so that a narrow editor may hide it. */
-      readonly isTrailing?: true;
     }
   /**
    * An unresolved lens, whose title is computed later. It reserves `columns`. Its final width, which adds a share of
@@ -55,11 +53,7 @@ function fitLine(drafts: readonly LensDraft[]): CodeLens[] {
     titledDrafts.map((draft) => [draft, draft.titles.at(-1)]),
   );
   const minColumns = (draft: LensDraft) =>
-    'data' in draft
-      ? draft.columns + separatorColumns
-      : draft.isTrailing
-        ? 0
-        : columnsOf(chosenTitles.get(draft));
+    'data' in draft ? draft.columns + separatorColumns : columnsOf(chosenTitles.get(draft));
   // Each lens is counted with a separator, but the last lens has none. Add that width back.
   let freeColumns = drafts.reduce(
     (remaining, draft) => remaining - minColumns(draft),

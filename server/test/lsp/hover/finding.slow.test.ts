@@ -26,9 +26,13 @@ describe('language server: the hover of a finding', () => {
     client = await LanguageClient.ready({ initializationOptions });
     const uri = client.open(wrong);
     const words = async () => (await hover(uri)).replace(/\([^)]*\)/g, '');
-    assert.equal(await words(), '[Fix it] · [About this rule]');
+    const rules = ['[About config/unknown-key]', '[About labels/missing-location-labels]'];
+    assert.equal(await words(), `[Fix it] · ${rules.join('\n\n')}`);
     while (!(await words()).includes('✕')) await pause(20);
-    assert.match(await words(), /^.*20\s%.*\n\[Fix it\] · \[Show what fails\] · \[About this rule\]$/);
+    assert.match(
+      await words(),
+      /^.*20\s%.*\n\[Fix it\] · \[Show what fails\] · \[About config\/unknown-key\]\n/,
+    );
     const [action] = JSON.parse(decodeURIComponent(/applyFix\?([^)]*)/.exec(await hover(uri))?.[1] ?? ''));
     client.apply((await client.request<CodeAction>('codeAction/resolve', action)).edit);
     assert.equal(client.text(uri), right);

@@ -63,8 +63,7 @@ describe('language server: sizing', () => {
     assert.deepEqual((await lenses(uri)).map(withoutMemory), [
       '# regionwise: version=v8.5.0 ?',
       '# regionwise: version=v8.5.0 ?',
-      'global: Simulate…',
-      'global: Report',
+      '# regionwise: version=v8.5.0 Simulate…',
       'tidb_servers: ✓ 3 are enough',
       'tidb_servers: CPU 44 %',
       'tidb_servers: Memory limit 25.6 of 32 GB',
@@ -74,10 +73,9 @@ describe('language server: sizing', () => {
     ]);
     const found = await client.ask<CodeLens[]>('textDocument/codeLens', uri);
     assert.deepEqual(
-      found.slice(2, 5).map(({ command }) => [command?.command, command?.arguments]),
+      found.slice(2, 4).map(({ command }) => [command?.command, command?.arguments]),
       [
         ['regionwise.simulateFailure', [uri]],
-        ['regionwise.showReport', [uri, 'overview']],
         ['regionwise.showReport', [uri, 'capacity']],
       ],
     );

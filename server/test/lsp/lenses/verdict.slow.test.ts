@@ -90,7 +90,7 @@ tikv_servers: [${each('{ host: 10.0.#.1, config: { server.labels: { zone: z#, ho
     ['33 s', /^✕ Recovery takes up to \d+ s$/],
   ] as const;
   const pairs = [
-    ['data: 1 TB', /^✓ Survives any one zone$/, /^The nodes are enough for 12 months$/, 'capacity'],
+    ['data: 1 TB', /^✓ Survives any one zone$/, /^Enough capacity$/, 'capacity'],
     ['data: 6 TB', /^▲ Add \d+ TiKV (?:by|before) /, /^Survives any one zone$/, 'failures'],
   ] as const;
   for (const [data, worst, other, tab] of pairs)
