@@ -60,7 +60,7 @@ export async function quarterly(workbench: Workbench, editor: Editor, tally: Tal
     await workbench.screenshot('quarterly-check');
     assert.match(
       await view().locator('main').innerText(),
-      /larger disks.*faster than expected.*5 GB.*14 GB/s,
+      /6 TiKV disks.*faster than expected.*5 GB.*14 GB/s,
     );
     assert.match(textOf('quarterly/topology.plan.yaml'), /sizeOnDisk: 6\.78 TB/);
     assert.match(textOf('quarterly/state/history.csv'), /^date,bytes/);
