@@ -74,11 +74,12 @@ export function recordAt(lines: readonly Line[], from: number, layout: Layout): 
   const { length: width } = layout.columns;
   // Tab-separated text may or may not use quoting. Treat quotes as plain text if quoting gives the wrong cell count.
   if (quoted?.cells.length !== width || startsRawStatement(text)) return rawRecord(lines, from, layout);
-  if (quoted.end === from + 1 || joined(lines, from, quoted.end).split('\t').length === width) return quoted;
+  const quotedTabs = joined(lines, from, quoted.end).split('\t').length - width;
+  if (quoted.end === from + 1 || quotedTabs === 0) return quoted;
   // A quoted cell seems to span several lines. But it may be a table comment that merely begins with a quote. So treat
-  // quotes as plain text if that gives the right cell count.
+  // quotes as plain text if that gives the right cell count, or if the cell could hide a whole row.
   const raw = rawRecord(lines, from, layout);
-  return raw.cells.length === width ? raw : quoted;
+  return raw.cells.length === width || quotedTabs >= width - 1 ? raw : quoted;
 }
 
 /** Returns the cells of a row that consists of SQL literals, or undefined for any other text. */

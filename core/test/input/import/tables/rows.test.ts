@@ -33,6 +33,7 @@ describe('the rows of a pasted table', () => {
     ['a quoted comment of three lines', `${tabs}a\t1\t"x\n\ny ""z"""\nb\t2\t\n`, 'a=1 b=2'],
     ['a quoted comment with a tab', `${middle}a\t"x\ny\tz"\t1\nb\t\t2\n`, 'a=1 b=2'],
     ['quotes that are text', `${tabs}a\t1\t"old\nb\t2\tdisks of 5"\n`, 'a=1 b=2'],
+    ['two quotes around a prompt and a row', `${middle}a\t\t1\nb\t"\n$ ls\n\t2\nc\t"\t3\n`, 'refused in 3'],
     ['a quote before each comment', `${tabs}a\t1\t"x\nb\t2\t"y\nc\t3\t"z\n`, 'a=1 b=2 c=3'],
     ['quotes that are text in a CSV', `${commas}a,1,5" x\nb,2,y\nc,3,7" z\n`, 'a=1 b=2 c=3'],
     ['a raw comment at the end', `${tabs}a\t1\tx\nsince\n2020\nb\t2\ty\nold\n`, 'a=1 b=2'],
