@@ -56,6 +56,7 @@ export async function quarterly(workbench: Workbench, editor: Editor, tally: Tal
     await workbench.showReport('Capacity');
     await choose('store-size.csv', 'quarterly-offer');
     await review().waitFor();
+    await measuredLine().waitFor();
     await workbench.lenses(/Order\slarger\sdisks\sby.*Survives/);
     await workbench.screenshot('quarterly-check');
     assert.match(
@@ -67,7 +68,6 @@ export async function quarterly(workbench: Workbench, editor: Editor, tally: Tal
   });
 
   await tally.step('the chart has the history and the dropped table', async () => {
-    await measuredLine().waitFor();
     await view()
       .getByText(/^−\d{3} GB, /)
       .waitFor();

@@ -124,12 +124,16 @@ export function barsPart(budgets: readonly Budget[], view: View): Markup {
 /**
  * Returns all parts for the tried values. If `result` is a string, it is an error message. The old results then stay,
  * marked as stale. `replacement` has the edits that buy new machines instead of resizing today's.
+ * Without `hasHeadline`, the page keeps its headline.
  */
 export function whatIfParts(
   controls: readonly WhatIfControl[],
   result: WhatIfResult | string,
   view: View,
-  replacement?: readonly string[],
+  {
+    replacement,
+    hasHeadline = true,
+  }: { replacement?: readonly string[] | undefined; hasHeadline?: boolean } = {},
 ): Markup {
   const { language } = view;
   if (typeof result === 'string') {
@@ -150,7 +154,7 @@ export function whatIfParts(
     findings: newFindings(result, language),
     bars: mainBars(budgets, language),
   };
-  return html`${statusPart(verdict, view, isChanged)}${controlsPart(controls, view)}${resultParts(results, view)}`;
+  return html`${hasHeadline ? statusPart(verdict, view, isChanged) : undefined}${controlsPart(controls, view)}${resultParts(results, view)}`;
 }
 
 /** Returns the result parts for a sizing. */

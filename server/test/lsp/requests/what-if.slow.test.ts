@@ -99,6 +99,17 @@ describe('language server: What if', () => {
     assert.match(requestIn(html), /add 6 TiKV.* in 2 years.*grows by 60 %/);
   });
 
+  it('sends the headline of a shortage only once it names the recommended option', async () => {
+    const { uri } = open();
+    const hasHeadline = async (params: object) => {
+      const answer = await client.request<WhatIfAnswer>('regionwise/whatIf', { uri, ...params });
+      return 'html' in answer && answer.html.includes('data-part="status"');
+    };
+    assert.equal(await hasHeadline({ wanted: {}, stage: 'verdict' }), false);
+    assert.equal(await hasHeadline({ wanted: {} }), true);
+    assert.equal(await hasHeadline({ wanted: { tikv: 9 }, stage: 'verdict' }), true);
+  });
+
   it('lets a foreseen request wait for a real one, and never replace it', async () => {
     const { uri } = open();
     const order: string[] = [];
