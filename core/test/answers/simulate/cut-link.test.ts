@@ -249,3 +249,21 @@ describe('the requests that lose their TiDB', () => {
       assert.equal(percent(errors[0]?.share ?? 0), percent(share));
     });
 });
+
+describe('the advice on the load balancer after a partition', () => {
+  // Without location-labels, some Regions have two replicas in z1. The other TiDB cannot serve those either.
+  const unlabelled = replaced(
+    sitedFiles(zones),
+    /replication\.location-labels: .*/,
+    'replication.max-replicas: 3',
+  );
+  const rows = [
+    ['every Region keeps its majority', sitedFiles(zones), true],
+    ['some Regions lose their majority', unlabelled, false],
+  ] as const;
+  for (const [name, files, isGiven] of rows)
+    it(`is ${isGiven ? 'given' : 'not given'} if ${name}`, () => {
+      const { cut } = simulated(files, 'zone=z1', { how: 'partition' });
+      assert.equal(/load balancer/.test(cut?.sentence ?? assert.fail()), isGiven);
+    });
+});

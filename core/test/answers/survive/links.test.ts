@@ -65,6 +65,18 @@ describe('survive on cut links', () => {
       assert.equal(JSON.stringify([notes, next]).includes('enable-forwarding'), isShown);
     });
 
+  const steps = [
+    ['stated', /--fail link=z\d:z\d/],
+    ['guessed', /Add the zone of/],
+  ] as const;
+  for (const [zones, step] of steps)
+    it(`leads from --require link to ${step} if the zones are ${zones}`, () => {
+      const forwards = zones === 'guessed';
+      const { next } = surviveSummary(answer({ zones, forwards }, { require: 'link' }), options);
+      assert.match(JSON.stringify(next), step);
+      assert.equal(JSON.stringify(next).includes('--fail link='), !forwards);
+    });
+
   it('does not judge the links for the screen of an ordinary cluster', () => {
     const result = answer({});
     assert.ok(Object.getOwnPropertyDescriptor(result, 'links')?.get);
