@@ -86,14 +86,31 @@ export function regionPlacesOf(
   const wanted = leaderSites
     ? sharesBySite(leaderSites.map((site) => [site, 1]))
     : leadersAmong(({ isDown, mayLead }) => !isDown && mayLead);
-  const places = (wanted.length > 0 ? wanted : leadersAmong(({ isDown }) => !isDown)).flatMap(
-    ({ site, share }) =>
-      scaled(
-        sets.flatMap((set) => ledFrom(site, set)),
-        share,
-      ),
+  const leading = wanted.length > 0 ? wanted : leadersAmong(({ isDown }) => !isDown);
+  const places = leading.flatMap(({ site, share }) =>
+    scaled(
+      sets.flatMap((set) => ledFrom(site, set)),
+      share,
+    ),
   );
-  return scaled(places, 1);
+  // A Region without a living voter at those sites elects any other of its voters.
+  const elsewhere = leaderSites
+    ? []
+    : sets
+        .filter((set) => !set.places.some((slot) => canLeadAt(slot, leading)))
+        .flatMap((set) =>
+          scaled(
+            [...new Set(set.places.map(({ site }) => site))].flatMap((site) => ledFrom(site, set)),
+            set.share,
+          ),
+        );
+  if (elsewhere.length === 0) return scaled(places, 1);
+  const ledAsWanted = sets.filter((set) => leading.some(({ site }) => ledFrom(site, set).length > 0));
+  return scaled([...scaled(places, sum(ledAsWanted.map(({ share }) => share))), ...elsewhere], 1);
+}
+
+function canLeadAt({ site, isVoter, isDown }: Slot, leading: readonly { readonly site: Site }[]): boolean {
+  return isVoter && !isDown && leading.some((one) => one.site === site);
 }
 
 /** Groups the TiKV stores. A cluster without any gets one at each site for each replica. */

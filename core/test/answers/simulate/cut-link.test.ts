@@ -267,3 +267,16 @@ describe('the advice on the load balancer after a partition', () => {
       assert.equal(/load balancer/.test(cut?.sentence ?? assert.fail()), isGiven);
     });
 });
+
+describe('a partition into equal sides', () => {
+  // Each zone has two TiKV and one of the two PD members, so neither has PD's majority.
+  const files = sitedFiles({ sites: ['z1', 'z2'] });
+  const rows = [
+    ['link=z1:z2', {}],
+    ['zone=z1', { how: 'partition' }],
+    ['zone=z2', { how: 'partition' }],
+  ] as const;
+  for (const [fail, more] of rows)
+    it(`cuts off the later side for ${fail}`, () =>
+      assert.deepEqual(simulated(files, fail, more).cut?.domains, ['zone=z2']));
+});

@@ -32,6 +32,14 @@ describe('survive on cut links', () => {
       'unknown',
     ],
     ['z3 is down, so nobody can forward', { forwards: true }, ['zone=z3'], ['failed', 'ok', 'ok'], 'unsafe'],
+    // Half of the Regions have lost their replica in z1. Their other four are two in z2 and two in z3.
+    [
+      'a store of the leaders is down',
+      { forwards: true, replicas: 5, placement: 'kept', application: 0 },
+      ['store=10.0.1.30:20160'],
+      ['ok', 'ok', 'failed'],
+      'unsafe',
+    ],
     ['the DR site is cut off', { sites: 2, placement: 'dr-auto-sync' }, [], ['ok'], 'safe'],
     [
       'the application is at the DR site',

@@ -144,7 +144,7 @@ export function sitesCutOffBy(
  * Returns the index of the side that continues when the cluster is split. Nothing is served without PD's timestamps,
  * so that is the side with PD's majority, provided that it has stores. Otherwise it is a side on which Regions keep a
  * majority, because the loss of that side would be a failure that no file proves. Of equal sides, it is the one with the
- * most stores, and the first of those.
+ * most stores, and then the one with the earliest node in the files, so that the order of the sides does not matter.
  */
 export function continuingSide({ nodes, network }: LinkedLayout, sides: readonly Side[]): number {
   const countOf = (some: readonly Node[], wanted: Node['role']) =>
@@ -157,7 +157,8 @@ export function continuingSide({ nodes, network }: LinkedLayout, sides: readonly
   const scores = members.map((there) => {
     const others = new Set(nodes.flatMap((node) => (there.includes(node) ? [] : node.id)));
     const keepsRegions = withNodesDown(network, others).regions.length > 0;
-    return countOf(there, 'tikv') + (keepsRegions ? nodes.length : 0);
+    const firstIndex = Math.min(nodes.length, ...there.map((node) => nodes.indexOf(node)));
+    return countOf(there, 'tikv') + (keepsRegions ? nodes.length : 0) - firstIndex / (nodes.length + 1);
   });
   return scores.indexOf(Math.max(...scores));
 }
