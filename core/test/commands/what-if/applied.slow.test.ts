@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { render } from '#core/base/messages/message';
 import { toEnd } from '#core/base/steps';
-import { size } from '#core/commands/size';
+import { openWithFlags, size, sizeAnswer } from '#core/commands/size';
 import { survive } from '#core/commands/survive';
 import type { Wanted } from '#core/generate/what-if/control-definition';
 import { isWorse } from '#core/model/results/verdict';
@@ -129,7 +129,7 @@ describe('What if, once it is applied', function () {
     );
   });
 
-  it('gives the previewed answers in survive, size and the lens', () => {
+  it('gives the previewed answers in survive and size', () => {
     fc.assert(
       fc.property(questions, (question) => {
         const { whatIf, wanted, applied } = asked(question);
@@ -144,7 +144,12 @@ describe('What if, once it is applied', function () {
         assert.ok(survived.ok && sized.ok && quick !== null);
         assert.deepEqual(survival, survived.result.outcome);
         const { needs, figures, ...whole } = quick;
-        assert.deepEqual({ ...sized.result, ...whole }, sized.result);
+        // A preview does not try the other options, so it has the words of `size` before that has tried them.
+        const proposal = openWithFlags(applied, { language: 'en' });
+        const early = proposal.ok ? sizeAnswer(proposal.result, { language: 'en', today }) : proposal;
+        assert.ok(early.ok);
+        assert.deepEqual({ ...early.result, ...whole }, early.result);
+        assert.equal(quick.outcome.status, sized.result.outcome.status);
         assert.deepEqual(
           needs.map(({ count }) => count.mid),
           sized.result.needs.map(({ count }) => count.mid),

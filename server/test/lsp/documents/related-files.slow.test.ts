@@ -121,7 +121,7 @@ describe('language server: files beside a document', () => {
     const [lens] = await client.ask<CodeLens[]>('textDocument/codeLens', uri);
     const { command } = await client.request<CodeLens>('codeLens/resolve', lens ?? {});
     // The plan settles the zones, and has data without disks.
-    assert.match(command?.title ?? '', /^\? Each store needs a disk/);
+    assert.match(command?.title ?? '', /^\? Capacity is unknown/);
   });
 
   it('include the topology of a plan', async () => {

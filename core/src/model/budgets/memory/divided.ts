@@ -40,8 +40,9 @@ export interface Division {
 /** A process whose settings can lower its memory. */
 interface Adjustable {
   readonly process: BudgetedProcess;
-  /** Its claim if there is enough memory, and its claim if there is hardly enough. */
+  /** Its claim if there is enough memory, if there is little, and if there is none for the guessed connections. */
   readonly usual: Claim;
+  readonly modest: Claim;
   readonly tight: Claim;
   readonly sizesFor: (partBytes: number) => NewSize[];
 }
@@ -102,7 +103,8 @@ function divisionOf(cluster: Cluster, budget: MemoryBudget): Division & { readon
   const mostBytes = (totalBytes - mid('operating_system')) / withSystem;
   const usualBytes = Math.min(mostBytes, usualShareOf(usual.map(({ role }) => role)) * totalBytes);
   const usualParts = partsOf(usualBytes - keptBytes, usual);
-  const parts = usualParts ?? partsOf(mostBytes - keptBytes, tight);
+  const modest = adjustables.map((one) => one.modest);
+  const parts = usualParts ?? partsOf(mostBytes - keptBytes, modest) ?? partsOf(mostBytes - keptBytes, tight);
   const fitsCaps = fixed.every((one) => mayTakeBytes(one) <= (one.capBytes ?? totalBytes));
   return {
     sizes: parts && fitsCaps ? adjustables.flatMap(({ sizesFor }, index) => sizesFor(parts[index] ?? 0)) : [],
@@ -124,13 +126,19 @@ function adjustableOf(
   if (!Number.isFinite(visibleBytes) || (role === 'tikv' && isCacheKeyIgnored(settings))) return undefined;
   const mid = (name: string) => needs.sheet.value(name)?.mid ?? 0;
   const nowBytes = mayTakeBytes(process);
-  const claims = (usualLeast: number, tightLeast: number) => ({
+  const lowClaim = (least: number) => ({
+    role,
+    least: Math.min(least, nowBytes),
+    most: Math.min(nowBytes, visibleBytes),
+  });
+  const claims = (usualLeast: number, tightLeast: number, modestLeast = tightLeast) => ({
     usual: {
       role,
       least: Math.min(usualLeast, nowBytes),
       most: Math.min(nowBytes, defaultLimitShares[role] * visibleBytes),
     },
-    tight: { role, least: Math.min(tightLeast, nowBytes), most: Math.min(nowBytes, visibleBytes) },
+    modest: lowClaim(modestLeast),
+    tight: lowClaim(tightLeast),
   });
   // A process that already fits its part keeps its settings.
   const lowering =
@@ -172,7 +180,11 @@ function adjustableOf(
   if (isSetBySql && instance.host === undefined) return undefined;
   return {
     process,
-    ...claims(leastBytes + 1.5 * needs.guessedBytes, leastBytes),
+    ...claims(
+      leastBytes + 1.5 * needs.guessedBytes,
+      leastBytes,
+      Math.max(leastBytes, needs.bytes + 0.5 * needs.guessedBytes),
+    ),
     sizesFor: lowering((part) => [
       isSetBySql
         ? [processLimitKey, part / defaultLimitShares.tidb, visibleBytes]
