@@ -117,7 +117,16 @@ export function clustersFor(
   const nearest = nearestFirst.find((found) => found.length > 0);
   if (nearest === undefined) {
     const inTree = ofOneCluster(possibleOwners(file, { clusters, files }));
-    return inTree.filter((cluster) => reachesTree || path.startsWith(commonFolder([cluster.path])));
+    // A file that is opened alone cannot tell that the manifests of another subfolder are no whole cluster.
+    const ownsTree = (cluster: Cluster) => {
+      const folder = commonFolder([cluster.path]);
+      const isBelow = (other: Cluster) =>
+        other.path.startsWith(folder) && !sameFolder(other.path, cluster.path);
+      return (
+        path.startsWith(folder) && !clusters.some((one) => one.kubernetes && one.fragment && isBelow(one))
+      );
+    };
+    return inTree.filter((cluster) => reachesTree || ownsTree(cluster));
   }
   const owners = ofOneCluster(nearest);
   if (owners.length > 0 || !isNamed(file)) return owners;

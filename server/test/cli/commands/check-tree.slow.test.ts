@@ -134,6 +134,13 @@ describe('a tree of files', () => {
   const rows: [what: string, files: Files, line: string, code: number, output: RegExp][] = [
     ['keeps named environments apart', twoEnvironments, 'check dev prod', 1, /more-than-stores/],
     ['offers each environment', twoEnvironments, 'survive .', 2, /shop \(dev\/.*shop \(prod\//],
+    [
+      'leaves policies that may be those of an unfinished cluster',
+      { 'a.yaml': manifest, 'sql/policy.sql': policy, 'next/pd.yaml': group('PDGroup', 3) },
+      'check .',
+      0,
+      /^(?!.*label disk)/s,
+    ],
     ['joins named folders', farPolicy, 'check db sql', 1, /label disk/],
     ['gives the policies to the only cluster', farPolicy, 'survive .', 0, /No store matches the rule/],
     [

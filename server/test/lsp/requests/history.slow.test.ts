@@ -103,7 +103,8 @@ describe('language server: the quarterly review', () => {
       textOf(answer.review ?? ''),
       /grew faster than expected.*contradicts your.*Expected Found.*5\.7 TB 6 TB.*2 GB 12 GB/,
     );
-    assert.ok((await tab()).includes(`${reviewSlot}</div>`));
+    const report = await client.request<{ html: string }>('regionwise/report', { uri });
+    assert.ok(report.html.includes(`${reviewSlot}</div>`));
     const history = 'file:///shop/state/history.csv';
     files.set(history, answer.files[1]?.text ?? '');
     await client.connection.sendNotification('workspace/didChangeWatchedFiles', {
