@@ -79,7 +79,7 @@ function foldedNote(count: number, hasNotes: boolean, language: Language): Value
 }
 
 /** Returns the sentences that stand directly under the headline: the waits, and the guesses behind a mark or an edit. */
-export function compareCaveats(result: CompareResult, language: Language): string | undefined {
+function compareCaveats(result: CompareResult, language: Language): string | undefined {
   const { options } = result;
   const guess = options.findLast(({ outcome }) => outcome.guess)?.outcome.guess;
   const sentences = [
