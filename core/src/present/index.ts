@@ -81,7 +81,7 @@ export {
   printBudgetBytesRoughly,
   tightestBudgetOf,
 } from './summaries/size-budgets';
-export { holdingSection } from './summaries/size-headroom';
+export { headroomLine, holdingSection } from './summaries/size-headroom';
 export {
   comparisonSection,
   guessSentences,

@@ -11,7 +11,7 @@ export interface Summary {
   readonly outcome: Headline;
   /** The reason for the headline, shown directly below it. */
   readonly explanation?: string | undefined;
-  /** A few short texts that say what the answer is about: the cluster first, and the path of its file last. */
+  /** A few short texts that say what the answer is about: the cluster, unless its path names it, and that path last. */
   readonly subject: readonly string[];
   /** What to know before acting on the headline. It stands before the choices and the table. */
   readonly lead?: string;
@@ -62,6 +62,8 @@ export interface Value {
   readonly yieldsToTable?: boolean;
   /** True for a text that only `--all` shows, because it changes neither the headline nor the next step. */
   readonly isDetail?: boolean;
+  /** True for a cell that differs from the others in its row only by chance. */
+  readonly isNoise?: boolean;
   /** True if the text only qualifies the answer. The report may fold such a text away. */
   readonly isCaveat?: boolean;
   /** The file and the line, starting at 0, that the report links the text to. */

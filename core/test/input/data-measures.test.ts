@@ -31,7 +31,7 @@ describe('the measures of data', () => {
     ['disk', 'sizeOnDisk', '6 TB on disk'],
     ['mysql', 'innodbSize', '6 TB in MySQL'],
     ['export', 'exportSize', '6 TB as an export'],
-    ['raw', 'data', '6 TB of data before compression'],
+    ['raw', 'data', '6 TB before compression'],
   ] as const) {
     it(`--data-kind ${name} writes ${key}`, () => {
       const entries = flagEntries({ data: '6TB', 'data-kind': name });

@@ -44,7 +44,7 @@ describe('the overview', () => {
     );
     assert.match(
       text,
-      /Survival ✓ .* Recovery ✓ Recovers within \d+ s\. The goal is 1 min .* Capacity ▲ Takes up to .* Today: 7 TB of data before compression and 5,000 QPS .* Files .* Cost 16,000 USD a month\. In 1 year, with 3 more TiKV: 19,000 /,
+      /Survival ✓ .* Recovery ✓ Recovers within \d+ s\. The goal is 1 min .* Capacity ▲ Takes up to .* Today: 7 TB before compression and 5,000 QPS .* Files .* Cost 16,000 USD a month\. In 1 year, with 3 more TiKV: 19,000 /,
     );
   });
 

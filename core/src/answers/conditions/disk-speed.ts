@@ -13,7 +13,7 @@ const messages = {
     ...tr('Each TiKV disk needs {speed}, more than an ordinary SSD'),
     short: tr('Each TiKV disk needs {speed}'),
   },
-  note: tr('Each TiKV disk needs {speed}. Give `{keys}` of the disks in the plan file to have it checked.'),
+  note: tr('Each TiKV disk needs {speed}. To check that, give the disks’ `{keys}` in the plan file.'),
 };
 
 /**

@@ -21,9 +21,7 @@ import { nodesPerMachineOf } from './sharing';
 import { forTests, isForTests, likelihoodOf, type Wish } from './wish';
 
 const messages = {
-  shared: tr(
-    'This workload also fits 3 machines of the type {machine} that each run TiKV, TiDB and PD, for {cost}. `{command}` writes that layout.',
-  ),
+  shared: tr('TiKV, TiDB and PD could also share 3 machines of the type {machine}, for {cost}: `{command}`.'),
   tests: tr('For tests, `--environment test` gives a cluster for {cost}.'),
   tooFew: tr(
     'Too few machines are available to give each node its own, so the topology limits the memory of those that share one. They also compete for its cores and its disk.',

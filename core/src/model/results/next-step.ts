@@ -14,7 +14,7 @@ export interface NextStep {
   readonly unless?: Words;
   /** The keys of the plan that the step asks the user to fill in. */
   readonly keys?: readonly string[];
-  /** True if the step is needed only if a lost zone or rack never comes back. The short form of an answer leaves it out. */
+  /** True if the step is needed only if what has failed never comes back. The short form of an answer leaves it out. */
   readonly isFallback?: true;
   /** Set for the steps about a cut in the network. A step for `beforehand` prevents the trouble the next time. */
   readonly when?: 'now' | 'beforehand';

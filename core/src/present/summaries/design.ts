@@ -56,7 +56,7 @@ const messages = {
   reason: tr('{what}: {reason}.'),
   write: tr('Write the topology and its plan file.'),
   choose: tr('Write the recommended design, or use --choose {names}.'),
-  check: tr('Replace the example addresses and names in {folder} with yours, and check the files.'),
+  check: tr('Put your own addresses and names into {folder}, and check it.'),
   change: tr('Give the new nodes in {folder} their real addresses, and plan the steps.'),
   margin: tr(
     '{fewer} of the {all} {name} carry the expected load. The rest is margin for the guess at {key}.',

@@ -126,12 +126,19 @@ export function summaryOf(
     currentOutage === undefined || notes[0]?.text.startsWith(currentOutage.sentence)
       ? []
       : [{ text: currentOutage.sentence }];
+  // A cluster is often named after its file or folder.
+  const namesInPath = result.path.replace(/\.\w+$/, '').split('/');
   return {
     outcome,
     figures: [],
     ...parts,
     ...(guess && { explanation }),
-    subject: [...withFigureDays(parts.subject, result, options.language), result.path],
+    subject: [
+      ...withFigureDays(parts.subject, result, options.language).filter(
+        (part) => !namesInPath.includes(part),
+      ),
+      result.path,
+    ],
     notes: [
       ...(currentOutage === undefined && !isUrgent
         ? [...errorWarning, ...notes]

@@ -1,4 +1,4 @@
-/** Builds the sentence on the maximum data and QPS that a cluster can take, for the terminal and the report. */
+/** Builds the line on the maximum data and QPS that a cluster can take, for the terminal and the report. */
 
 import { namesOf } from '../../answers/size/holds/arithmetic';
 import { exhaustedText } from '../../answers/size/holds/wording';
@@ -8,31 +8,26 @@ import { printMostShare, printNumber } from '../../base/units/print';
 import type { QuickSizeResult, SizeResult } from '../../model/results/size-result';
 import { componentNames } from '../../model/sizing/components';
 import { dataRange, isRough } from '../../model/sizing/data-unit';
-import type { Section, Value } from '../summary';
+import type { Section, SummaryFigure, Value } from '../summary';
 import { namedParts, printBudgetBytes, tightestBudgetOf } from './size-budgets';
 
 const messages = {
-  takes: tr('The nodes can take {limits}.'),
+  takes: tr('Can take'),
   data: tr('{most} ({name}’s {resource})'),
   qps: tr('{most} QPS ({name}’s {resource})'),
   full: tr('The memory of {scope} is full already. Its largest part: {part}, {bytes} of {total}.'),
   sentence: tr('{due}.'),
   holdings: tr('What the nodes hold and serve'),
   about: tr('about {value}'),
-  disks: tr('{most} (TiKV’s disk space, at {fill} full)'),
+  disks: tr('{most} (disks {fill} full)'),
 };
 
-/** Returns a note with the maximum data and QPS, each with its limiting resource. Empty if neither is known. */
-export function headroomNotes(result: SizeResult, language: Language): Value[] {
-  const {
-    headroom: { data, qps },
-    dataUnit,
-    budgetsToday,
-    holdings,
-  } = result;
+/** Returns a note on the memory or the disks that can take nothing more. Empty if there is some room. */
+export function noHeadroomNotes(result: SizeResult, language: Language): Value[] {
+  const { data, qps } = result.headroom;
   const format = formatIn(language);
   const exhausted = [data, qps].find((limit) => limit?.resource === 'memory' && limit.most.mid === 0);
-  const budget = exhausted && tightestBudgetOf(budgetsToday, 'memory', exhausted.component);
+  const budget = exhausted && tightestBudgetOf(result.budgetsToday, 'memory', exhausted.component);
   const [largest] = budget ? namedParts(budget, language).sort((a, b) => b.bytes - a.bytes) : [];
   if (budget?.totalBytes && largest) {
     const total = printBudgetBytes(budget, budget.totalBytes);
@@ -42,10 +37,20 @@ export function headroomNotes(result: SizeResult, language: Language): Value[] {
       },
     ];
   }
+  return result.holdings === undefined && data?.most.mid === 0 && data.resource === 'disk-space'
+    ? [{ text: format(messages.sentence, { due: exhaustedText(data) }) }]
+    : [];
+}
+
+/** Returns the line with the maximum data and QPS, each with its limiting resource. Empty if neither is known. */
+export function headroomLine(result: SizeResult, language: Language): SummaryFigure[] {
   // Without a workload, the table has these limits.
-  if (holdings !== undefined) return [];
-  if (data?.most.mid === 0 && data.resource === 'disk-space')
-    return [{ text: format(messages.sentence, { due: exhaustedText(data) }) }];
+  if (result.holdings !== undefined || noHeadroomNotes(result, language).length > 0) return [];
+  const {
+    headroom: { data, qps },
+    dataUnit,
+  } = result;
+  const format = formatIn(language);
   const limitTexts: string[] = [];
   if (data !== null && data.most.mid > 0) {
     const fill = data.component === 'tikv' && data.resource === 'disk-space' ? data.fill : undefined;
@@ -61,11 +66,11 @@ export function headroomNotes(result: SizeResult, language: Language): Value[] {
     const most = isRough(qps.most) ? message(messages.about, { value }) : value;
     limitTexts.push(format(messages.qps, { most, ...namesOf(qps) }));
   }
-  // Whoever has to order nodes does not act on what else today’s nodes could take.
-  const isDetail = result.additions.length > 0;
+  // Whoever has a shortage to end, or nodes to give back, does not act on what else today’s nodes could take.
+  const isDetail = result.additions.length > 0 || result.remedies.length > 0 || Boolean(result.saving);
   return limitTexts.length === 0
     ? []
-    : [{ text: format(messages.takes, { limits: joinList(limitTexts, language) }), isDetail }];
+    : [{ label: format(messages.takes), text: joinList(limitTexts, language), isDetail }];
 }
 
 /** Returns the arithmetic of what each component holds or serves. It has no items if the files state a workload. */

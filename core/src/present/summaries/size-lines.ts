@@ -1,5 +1,5 @@
 /**
- * Builds the lines below the table of the `size` command: storage, memory, waits, S3 and hot data. Also compares the
+ * Builds the lines below the table of the `size` command: storage, memory, waits, S3, hot data and headroom. Also compares the
  * first two with the usual rules of thumb, which the `textbook` profile computes.
  */
 
@@ -22,6 +22,7 @@ import {
   tightestBudgetOf,
   unitFamilyOf,
 } from './size-budgets';
+import { headroomLine } from './size-headroom';
 
 const messages = {
   storage: tr('Storage'),
@@ -84,6 +85,7 @@ export function firstScreenLines(result: SizeResult, language: Language) {
     waits,
     s3,
     hot,
+    ...headroomLine(result, language),
     ...queryCostLine(result, language),
   ].filter((line) => line !== undefined);
   const { colon } = punctuation(language);

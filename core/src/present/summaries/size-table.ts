@@ -8,17 +8,18 @@ import { sum } from '../../base/collections/sum';
 import { formatIn, type Language, message, render, tr, trAs } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printHardwareBytes, printNumber, printShare } from '../../base/units/print';
-import type { Budget } from '../../model/results/budget';
+import { type Budget, storeComponents } from '../../model/results/budget';
 import { shortageMark } from '../../model/results/outcome';
 import { countAfter } from '../../model/results/proposal/saving';
 import { chosenRemedy, type Remedy } from '../../model/results/remedy';
 import type { Component } from '../../model/results/resource';
 import type { Need, QuickSizeResult, SizeResult } from '../../model/results/size-result';
 import { roleOf } from '../../model/sizing/components';
-import type { Cell, Table } from '../summary';
+import { type Cell, type Table, toValue } from '../summary';
 import { serviceCosts } from './design/bill';
 import { leftColumn, rightColumn } from './parts';
-import { budgetUseCell, componentName, fullestBudget, isMainPartKnown } from './size-budgets';
+import { nearShare } from './size/limits';
+import { budgetUseCell, componentName, fullestBudget, isMainPartKnown, usedBytesOf } from './size-budgets';
 
 const messages = {
   role: tr('Role'),
@@ -37,6 +38,9 @@ const messages = {
   full: tr('{share} full'),
   shared: tr('shared with {name}'),
 };
+
+const isMarked = (cell: Cell) => toValue(cell).status !== undefined;
+const asDetail = (cell: Cell): Cell => ({ ...toValue(cell), isDetail: true });
 
 /**
  * Returns one row for each role, without prices. CPU, memory and disk are today's use on the fullest node.
@@ -82,12 +86,17 @@ export function roleTable(result: QuickSizeResult, language: Language): Table & 
     const need = needs.find((one) => one.component === component);
     if (result.unread)
       return [componentName(component, language), need ? printNumber(need.present) : '', '?', '', '', ''];
+    const disk = statedFillCell(result, component, language) ?? budgetCell('disk', component);
+    const budget = budgetOf('disk', component);
+    const isNearlyFull = budget?.totalBytes && usedBytesOf(budget) >= nearShare * budget.totalBytes;
+    // The disk of a role that holds no table data is news only if it has a mark or is nearly full.
+    const isNews = storeComponents.includes(component) || isMarked(disk) || isNearlyFull;
     return [
       componentName(component, language),
       ...(need === undefined ? ['', ''] : countCells(need, neededCount(result, need), language)),
       cpuCell(result, component, language),
       budgetCell('memory', component),
-      statedFillCell(result, component, language) ?? budgetCell('disk', component),
+      isNews || disk === '' ? disk : asDetail(disk),
     ];
   };
   const columns = [
@@ -134,7 +143,12 @@ export function needsTable(result: SizeResult, language: Language): Table {
   return {
     columns: [...columns, ...(total === null ? [] : [rightColumn(format(messages.cost, { currency }))])],
     rows: [
-      ...components.map((component, index) => [...(rows[index] ?? []), ...costOf(component)]),
+      ...components.map((component, index) => {
+        const [name = '', ...cells] = rows[index] ?? [];
+        // Monitoring serves no query, so it is news only with a mark. A total of costs needs all its rows, though.
+        const isDetail = component === 'monitoring' && total === null && !cells.some(isMarked);
+        return [isDetail ? asDetail(name) : name, ...cells, ...costOf(component)];
+      }),
       ...serviceCosts(result, format).map(({ name, cost }) => costRow(cost, name)),
       ...(total === null
         ? []

@@ -34,7 +34,7 @@ import { limitNotes } from './size/limits';
 import { basisSection, shortageSections } from './size-basis';
 import { budgetSection, componentName } from './size-budgets';
 import { figureSection } from './size-figures';
-import { headroomNotes, holdingSection } from './size-headroom';
+import { holdingSection, noHeadroomNotes } from './size-headroom';
 import { comparisonSection, firstScreenLines, guessSentences, horizonMonthsOf } from './size-lines';
 import { hasSchedule, ordersTable } from './size-orders';
 import { foldedRoomSection, roomSection } from './size-room';
@@ -42,7 +42,7 @@ import { needsTable, otherThanNodes } from './size-table';
 
 const messages = {
   sentence: tr('{due}.'),
-  horizon: tr('for the next {months} months'),
+  horizon: tr('for {horizon} months'),
   profile: tr('profile {profile}'),
   memoryFirst: tr('Add memory, lower the caches, or move a process.'),
   stateDisks: tr('Give the size of the disks to see how long they last.'),
@@ -119,7 +119,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
     ...limitNotes(result),
     ...(result.outageRoom ? [{ text: result.outageRoom.sentence }] : []),
     ...doubts,
-    ...headroomNotes(result, language),
+    ...noHeadroomNotes(result, language),
     ...(result.notes ?? []).map((text) => ({ text, status: 'warning' as const })),
     ...result.memoryUse.map(({ sentence, details }) => ({
       text: [sentence, ...details].join(punctuation(language).sentence),
@@ -148,7 +148,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
       ...(months > 0 &&
       (result.forecast.length > 0 || result.additions.some(({ month }) => month > 0)) &&
       outcome.status !== 'ok'
-        ? [format(messages.horizon, { months })]
+        ? [format(messages.horizon, { horizon: months })]
         : []),
       ...(profile === 'physical' ? [] : [format(messages.profile, { profile })]),
     ],

@@ -78,8 +78,13 @@ export function surviveSummary(result: SurviveResult, options: SummaryOptions): 
     messages.example,
   ];
   const columns = headings.slice(0, hasExamples ? 4 : 3).map((heading) => leftColumn(format(heading)));
+  // The headline and its assumptions then say as much as the sentence on safety.
+  const isPlainlySafe =
+    result.outcome.status === 'ok' && safety?.answer === 'safe' && safety.down.length === 0 && !down;
   const notes: Value[] = [
-    ...(safety === undefined ? [] : [{ text: safety.sentence, status: safetyStatus[safety.answer] }]),
+    ...(safety === undefined
+      ? []
+      : [{ text: safety.sentence, status: safetyStatus[safety.answer], isDetail: isPlainlySafe }]),
     ...(down === undefined || safety !== undefined || result.now !== undefined
       ? []
       : [{ text: format(messages.down, { names: abbreviatedList(down) }), status: 'warning' as const }]),

@@ -128,10 +128,8 @@ function causeLines(causes: readonly CauseResult[], language: Language, isBrief 
       .slice(0, shownCounts.unseen)
       .flatMap((cause) => sentence(messages.possible, [cause]))
       .map((text) => markedValue('unknown', text)),
-    ...[
-      ...sentence(messages.unseen, unseen.slice(shownCounts.unseen)),
-      ...sentence(messages.ruledOut, having('ruled-out')),
-    ].map((text) => ({ text })),
+    ...sentence(messages.unseen, unseen.slice(shownCounts.unseen)).map((text) => ({ text })),
+    ...sentence(messages.ruledOut, having('ruled-out')).map((text) => ({ text, isDetail: true })),
   ];
 }
 

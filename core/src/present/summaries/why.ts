@@ -83,7 +83,10 @@ export function whySummary(result: WhyResult, options: SummaryOptions): Summary 
       verdict.sentence === states[0]?.text ||
       (isGuess &&
         overall.obstacles.every(({ code }) => code === 'store-down' || code === 'store-disconnected')));
-  const sentence = isToldByStates ? [] : [{ text: verdict.sentence }];
+  // The figures of a store and its causes already give the reasons why it takes nothing.
+  const refusals = store && causes.length > 0 ? [...store.takesPeers, ...store.takesLeaders] : [];
+  const isDetail = refusals.some((reason) => verdict.sentence.includes(reason.sentence));
+  const sentence = isToldByStates ? [] : [{ text: verdict.sentence, isDetail }];
   const statesLead = result.outcome.decidedBy === 'states';
   const notes: Value[] = [
     ...(statesLead ? states : []),

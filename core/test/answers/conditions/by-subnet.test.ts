@@ -138,8 +138,8 @@ describe('zones by subnet', () => {
   }
 
   for (const [pd, step] of [
-    [[1, 2, 3], /PD still has its majority, as it does if/],
-    [[2, 2, 3], /PD has no majority if/],
+    [[1, 2, 3], /PD still has its majority\. Its zones are unknown/],
+    [[2, 2, 3], /zones are unknown\. By their subnets, PD has no majority/],
   ] as const)
     it(`word the next step for PD in the subnets ${pd}`, () =>
       assert.match(open(pd).simulate().verdict.next[0]?.title ?? '', step));

@@ -46,7 +46,7 @@ describe('the arithmetic of a count', () => {
     ['workload: { sizeOnDisk: 4 TB, growth: 25 % }', '4 TB today × 1.25 (growth) = 5 TB'],
     [
       'workload: { data: 2 TB, growth: 50 % }\nformulas: { disk_per_byte: 0.5, raft_log: 0 B, mvcc_garbage: 0 B }',
-      '2 TB of data before compression × 1.5 (growth) × 3 replicas × 0.5 (compressed) = 4.5 TB',
+      '2 TB before compression × 1.5 (growth) × 3 replicas × 0.5 (compressed) = 4.5 TB',
     ],
   ] as const;
   for (const [plan, sum] of sums) it(`is ${sum}`, () => assert.equal(tikvOf(six, plan).basis?.sum, sum));

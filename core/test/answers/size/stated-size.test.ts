@@ -28,7 +28,7 @@ function opened(plan: string) {
 describe('answers use the kind of size and the unit of the plan', () => {
   const rows = [
     // the plan, the slider, the words after an amount, another step of the slider, and what it writes
-    ['workload: { data: 5 TB }', '5 TB', 'TB of data before compression', '10 TB', 'data: 10 TB }'],
+    ['workload: { data: 5 TB }', '5 TB', 'TB before compression', '10 TB', 'data: 10 TB }'],
     ['workload: { sizeOnDisk: 13 TB }', '13 TB', 'TB on disk', '20 TB', '{ sizeOnDisk: 20 TB }'],
     ['workload: { sizeOnDisk: 7.2 TiB }', '7.2 TiB', 'TiB on disk', '10 TiB', '{ sizeOnDisk: 10 TiB }'],
     ['workload: { innodbSize: 3T }', '3 TB', 'TB in MySQL', '6 TB', '{ innodbSize: 6 TB }'],
@@ -38,9 +38,9 @@ describe('answers use the kind of size and the unit of the plan', () => {
   ] as const;
   for (const [plan, today, words, step, written] of rows)
     it(plan, () => {
-      const { figures, notes } = sizeSummary(sized(plan), { language });
+      const { figures } = sizeSummary(sized(plan), { language });
       assert.ok(figures[0]?.text.startsWith(today), figures[0]?.text);
-      assert.ok(notes.some(({ text }) => text.includes(words)));
+      assert.ok(figures.some(({ label, text }) => label === 'Can take' && text.includes(words)));
       const { whatIf } = opened(plan);
       const [slider] = whatIf.controls();
       assert.equal(slider?.presentText, today);

@@ -248,7 +248,7 @@ describe('a comparison on a screen', () => {
       const others = notes.map((note) => toValue(note).text);
       const folded = others.pop() ?? '';
       const shown = table?.rows.map((row) => row.map((cell) => toValue(cell).text).join('|')) ?? [];
-      assert.match(folded, /^--all shows \d equal rows/);
+      assert.match(folded, /^--all shows the rest/);
       assert.deepEqual([...shown, ...others], expected);
     });
 });

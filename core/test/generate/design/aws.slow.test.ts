@@ -75,7 +75,7 @@ describe('catalogue: aws', () => {
     const { notes } = whole('data: 50 GB, qps: 500', 'host');
     assert.match(
       notes.join('\n'),
-      /also fits 3 machines .* `regionwise new --machines 3`.*\nFor tests, `--environment test`/,
+      /also share 3 machines .* `regionwise new --machines 3`.*\nFor tests, `--environment test`/,
     );
   });
 

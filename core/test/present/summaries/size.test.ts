@@ -47,10 +47,11 @@ describe('the first screen of size', () => {
   // biome-ignore format: a table
   for (const [workload, text, isShown] of [
     ['sizeOnDisk: 1 TB', /^Fullest TiKV disk/, false],
-    ['sizeOnDisk: 4.4 TB', /^Fullest TiKV disk/, true],
+    ['sizeOnDisk: 4.4 TB', /^Fullest TiKV disk/, false],
+    ['sizeOnDisk: 4.4 TB', /^Can take/, true],
     ['sizeOnDisk: 1 TB, growth: 50 %', /^Fullest TiKV disk/, true],
-    ['sizeOnDisk: 1 TB', /^The nodes can take/, true],
-    ['sizeOnDisk: 5.5 TB', /^The nodes can take/, false],
+    ['sizeOnDisk: 1 TB', /^Can take/, true],
+    ['sizeOnDisk: 5.5 TB', /^Can take/, false],
     ['sizeOnDisk: 1 TB, qps: 500', /^Query CPU/, false],
     ['sizeOnDisk: 1 TB, qps: 8k', /^Query CPU/, true],
     ['sizeOnDisk: 5.5 TB, qps: 8k', /^Query CPU/, false],
@@ -60,6 +61,22 @@ describe('the first screen of size', () => {
       const has = ({ figures, notes }: typeof whole) =>
         figures.some(({ label }) => text.test(label)) || notes.some((note) => text.test(note.text));
       assert.deepEqual([has(whole), has(withoutDetails(whole))], [true, isShown]);
+    });
+
+  const monitoring = 'monitoring_servers: [{ host: m }]\n';
+  // biome-ignore format: a table
+  for (const [what, plan, roles, disks] of [
+    ['all disks are large enough', hardware, 'TiKV TiDB PD', 'TiKV'],
+    ['the disk of PD is too small', hardware.replace('{', '{ pd: { disk: 1 GB },'), 'TiKV TiDB PD', 'TiKV PD'],
+    ['the disk of monitoring is too small', hardware.replace('{', '{ monitoring: { disk: 10 GB },'), 'TiKV TiDB PD Monitoring', 'TiKV Monitoring'],
+    ['a total adds up the costs', `${hardware}\nprices: { list: aws }`, 'TiKV TiDB PD Monitoring Total', 'TiKV'],
+  ] as const)
+    it(`has the rows ${roles} and the disks of ${disks} if ${what}`, () => {
+      const whole = summaryOf(`workload: { data: 1 TB, qps: 500 }\n${plan}`, monitoring);
+      const namesIn = ({ table }: typeof whole, index: number) =>
+        table?.rows.flatMap((row) => (toValue(row[index] ?? '').text ? toValue(row[0] ?? '').text : [])).join(' ');
+      assert.deepEqual([0, 5].map((index) => namesIn(withoutDetails(whole), index)), [roles, disks]);
+      assert.equal(namesIn(whole, 5), 'TiKV TiDB PD Monitoring');
     });
 
   it('asks for the size of the disks before any measurement', () => {

@@ -75,7 +75,7 @@ ${text}`,
 
   private summaryOf(result: Result): Summary {
     const { flags, paths, language } = this.call;
-    return this.summarize(result, {
+    const summary = this.summarize(result, {
       language,
       input: [...paths, ...inputFlagsOf(flags, [...inputFlags, 'set'])],
       workload: inputFlagsOf(
@@ -83,6 +83,10 @@ ${text}`,
         workloadFlags.map(({ name }) => name).filter((name) => name !== 'set'),
       ),
     });
+    // On a first screen, the paths that the user typed stand in the command above it.
+    return this.showsAll
+      ? summary
+      : { ...summary, subject: summary.subject.filter((part) => !paths.includes(part)) };
   }
 }
 

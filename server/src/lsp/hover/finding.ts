@@ -77,8 +77,9 @@ export function findingHover(
   return shown.map((finding, index) => {
     const cost = costs[index];
     const isRepeated = index > 0 && cost?.markdown === costs[0]?.markdown;
+    const isSameFailure = index > 0 && cost?.fail === costs[0]?.fail;
     const actions = [
-      ...actionsOf(session, document, finding, cost),
+      ...actionsOf(session, document, finding, cost, !isSameFailure),
       ...rulePointer(session, document, finding, shown.length > 1),
     ];
     return [!isRepeated && cost?.markdown, actions.join(' · ')].filter(Boolean).join('  \n');
@@ -86,13 +87,20 @@ export function findingHover(
 }
 
 /** Returns the links to the fix and to the failure. A client that cannot follow them gets only the name of the fix. */
-function actionsOf(session: Session, document: OpenDocument, finding: Finding, cost: KnownCost): string[] {
+function actionsOf(
+  session: Session,
+  document: OpenDocument,
+  finding: Finding,
+  cost: KnownCost,
+  linksFailure: boolean,
+): string[] {
   const format = formatIn(languageOf(session, document.uri));
   const fix = finding.fixes[cost?.fixIndex ?? 0];
   const action = fix && unresolvedFix(session, document, { finding, fix });
   const title = asLiteralMarkdown(shortened(action?.title ?? '', maxTitleColumns));
   if (!session.client.appliesFixLinks) return action ? [format(messages.fix, { title })] : [];
   const failure =
+    linksFailure &&
     cost?.fail &&
     commandUri(commands.simulateFailure, ...failureArguments(document.uri, cost.fail, cost.cluster));
   // A fix that needs the user's judgement says what it does.

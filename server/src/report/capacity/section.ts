@@ -6,7 +6,7 @@
 import { punctuation, remembered, tr, translate, withFields } from '#core/base';
 import { filesHeadline } from '#core/commands';
 import type { ClusterReport, SizeResult } from '#core/model';
-import { doubtsOf, guessSentences, queryCostLine, sizeSummary } from '#core/present';
+import { doubtsOf, guessSentences, headroomLine, queryCostLine, sizeSummary } from '#core/present';
 import { chipRows, missingValuesRow } from '../acts/chips';
 import { fixButton } from '../findings';
 import type { View } from '../links';
@@ -81,10 +81,10 @@ function drawTab(
       ({ text, isEssential }) => (isEssential && !repairNotes.includes(text)) || text === doubt,
     ),
   ];
-  const costNotes = queryCostLine(size, language)
+  const figureNotes = [...queryCostLine(size, language), ...headroomLine(size, language)]
     .map(({ label, text }) => ({ text: label + punctuation(language).colon + text }))
     .filter((line) => !notes.some(({ text }) => text === line.text));
-  const noteItems = [...costNotes, ...notes]
+  const noteItems = [...figureNotes, ...notes]
     .filter((note) => !leading.includes(note))
     .map((note) => html`<li>${valueMarkup(note, view)}</li>`);
   const caveats = html`<p class="note of-files">${translate(messages.aboutFilesOnly, language)}</p><ul class="items">${noteItems}</ul>${status === 'ok' ? steps : undefined}${table && tableBlock(table, view)}${collapsedSections(

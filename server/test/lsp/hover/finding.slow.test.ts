@@ -33,6 +33,7 @@ describe('language server: the hover of a finding', () => {
       await words(),
       /^.*20\s%.*\n\[Fix it\] · \[Show what fails\] · \[About config\/unknown-key\]\n/,
     );
+    assert.equal((await words()).split('[Show what fails]').length, 2);
     const [action] = JSON.parse(decodeURIComponent(/applyFix\?([^)]*)/.exec(await hover(uri))?.[1] ?? ''));
     client.apply((await client.request<CodeAction>('codeAction/resolve', action)).edit);
     assert.equal(client.text(uri), right);

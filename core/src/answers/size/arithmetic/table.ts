@@ -18,7 +18,7 @@ import { useSum } from './sums';
 export const tableWords = {
   why: tr('Why {count} {name}: {resource}'),
   sized: tr('{name} of {size}'),
-  present: tr('{name} (as it is)'),
+  present: tr('{name} (present)'),
 };
 
 const messages = {
@@ -32,7 +32,7 @@ const messages = {
   worstMean: tr('Mean after the worst loss is repaired'),
   worst: tr('After the worst loss'),
   lost: tr('After one {lost} is lost'),
-  within: tr('{use}, and the limit is {limit}'),
+  within: tr('{use} (limit {limit})'),
   noneLeft: tr('no node is left'),
   busiest: tr('{name}, all up: {sum}.'),
   busiestAfter: tr('{name}, after one {lost} is lost: {sum}.'),

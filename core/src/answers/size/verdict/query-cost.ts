@@ -28,7 +28,7 @@ import { assumedHeadroomOf } from '../holds/holds';
 import type { Order } from '../order';
 
 const classTexts: Readonly<Record<QueryClass, Template>> = {
-  unknown: tr('about {times}, assumed for an application'),
+  unknown: tr('assumed {times}'),
   heavy: tr('about {times}, without cached prepared statements'),
   typical: tr('about {times}, with cached prepared statements'),
   simple: tr('about {times}, as in sysbench'),

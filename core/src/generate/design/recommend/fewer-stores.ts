@@ -15,10 +15,10 @@ import { disksOf } from './disks';
 
 const messages = {
   upTo: tr(
-    '{count} TiKV instead of {own} can rebuild a lost machine only up to {share} full. Beyond that, a second failure can stop service. Their plan file accepts that, with `repair` set to `replace`.',
+    '{count} TiKV instead of {own} can rebuild a lost machine only up to {share} full. Beyond that, a second failure can stop service. Their plan file sets `repair` to `replace`.',
   ),
   withRoom: tr(
-    '{count} TiKV instead of {own} keep no room to rebuild a lost machine. Until you replace it, a second failure can stop service. Their plan file accepts that, with `repair` set to `replace`.',
+    '{count} TiKV instead of {own} keep no room to rebuild a lost machine. Until you replace it, a second failure can stop service. Their plan file sets `repair` to `replace`.',
   ),
 };
 

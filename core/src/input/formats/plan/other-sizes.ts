@@ -123,7 +123,7 @@ export const dataMeasures = {
     name: 'raw',
     flag: 'data',
     words: tr('before compression'),
-    amount: tr('{bytes} of data before compression'),
+    amount: tr('{bytes} before compression'),
     hint: tr(
       'Keys and values of rows and indexes in one replica. If the cluster runs, give the size on disk instead.',
     ),

@@ -6,18 +6,15 @@ import { formatIn, type Language, tr } from '../../../base/messages/message';
 import { punctuation } from '../../../base/messages/punctuation';
 import { statusMarks } from '../../../model/results/outcome';
 import type { CompareResult } from '../../../model/results/proposal/compare-result';
-import type { Summary, Value } from '../../summary';
+import { type Summary, toValue, type Value } from '../../summary';
 import { expectedNotes, guessText } from '../parts';
 import { compareTable, isEqualRow } from './table';
 import { compareWaits } from './waits';
 
 const messages = {
-  unfoldRow: tr('--all shows 1 equal row.'),
-  unfoldRows: tr('--all shows {count} equal rows.'),
-  unfoldNotes: tr('--all shows further notes.'),
-  unfoldBoth: tr('--all shows the equal rows and further notes.'),
+  unfold: tr('--all shows the rest.'),
   writeFiles: tr('Write its files with --output DIR.'),
-  seeSteps: tr('Read the steps of the change.'),
+  seeSteps: tr('Plan the change.'),
 };
 
 export interface CompareSummaryOptions {
@@ -38,9 +35,10 @@ export function compareSummary(
   const { outcome, options } = result;
   const format = formatIn(language);
   const table = compareTable(result, language);
-  const rows = table.rows.filter((row) => !folds || !isEqualRow(row));
+  const rows = table.rows.filter((row) => !folds || !(isEqualRow(row) || toValue(row[0] ?? '').isDetail));
   const notes = compareNotes(result, language);
   const shownNotes = notes.filter(({ isDetail }) => !folds || !isDetail);
+  const isFolded = rows.length < table.rows.length || shownNotes.length < notes.length;
   const [today] = options;
   const last = options.findLast(({ change }) => change !== null && (change.steps > 0 || !change.ok));
   const wanted = last?.edits ? written : last?.name;
@@ -56,26 +54,16 @@ export function compareSummary(
     outcome,
     explanation: compareCaveats(result, language),
     subject: [
-      // On a first screen, the edits stand in the command above it.
-      ...options.flatMap(({ name, edits }) => (folds && edits ? [] : (edits ?? name))),
+      // On a first screen, the paths and the edits stand in the command above it.
+      ...(folds ? [] : options.flatMap(({ name, edits }) => edits ?? name)),
       ...(result.data === undefined ? [] : [result.data]),
     ],
     figures: [],
     ...(rows.length > 0 && { table: { ...table, rows } }),
-    notes: [
-      ...shownNotes,
-      ...foldedNote(table.rows.length - rows.length, shownNotes.length < notes.length, language),
-    ],
+    notes: [...shownNotes, ...(isFolded ? [{ text: format(messages.unfold) }] : [])],
     next: next ? [next] : [],
     sections: [],
   };
-}
-
-/** Returns the note on what `--all` adds, or none if nothing is left out. */
-function foldedNote(count: number, hasNotes: boolean, language: Language): Value[] {
-  const rows = hasNotes ? messages.unfoldBoth : count === 1 ? messages.unfoldRow : messages.unfoldRows;
-  if (count === 0 && !hasNotes) return [];
-  return [{ text: formatIn(language)(count > 0 ? rows : messages.unfoldNotes, { count }) }];
 }
 
 /** Returns the sentences that stand directly under the headline: the waits, and the guesses behind a mark or an edit. */

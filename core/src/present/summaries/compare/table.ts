@@ -1,6 +1,7 @@
 /** Builds the table of a comparison, with a column for each option. */
 
 import { stepCount } from '../../../answers/change/step-count';
+import { sum } from '../../../base/collections/sum';
 import { formatIn, type Language, render, type Template, tr, trAs } from '../../../base/messages/message';
 import { punctuation } from '../../../base/messages/punctuation';
 import { printDuration, printNumber, printWait } from '../../../base/units/print';
@@ -175,10 +176,13 @@ export function compareTable({ options }: CompareResult, language: Language): Ta
   const arePausesAlike = Math.max(...pauses) - Math.min(...pauses) <= pauseNoiseMs;
   const rows = [
     ...(isDistant ? waitRows : []),
-    ...row(messages.machineCount, ({ machines, added, removed }) =>
-      added > 0 && removed > 0
-        ? format(messages.exchanged, { count: machines ?? 0, added, removed })
-        : machines?.toString(),
+    ...detailsIf(
+      options.every(({ added, removed }) => added === 0 || removed === 0) && machinesFollowNodes(options),
+      row(messages.machineCount, ({ machines, added, removed }) =>
+        added > 0 && removed > 0
+          ? format(messages.exchanged, { count: machines ?? 0, added, removed })
+          : machines?.toString(),
+      ),
     ),
     ...componentRows.flatMap((inRow) =>
       row(inRow.map((component) => componentNames[component]).join(', '), ({ nodes }) =>
@@ -203,11 +207,17 @@ export function compareTable({ options }: CompareResult, language: Language): Ta
         own.some(
           ({ isPlanned, level }) => isPlanned && planned && rowLevel(level) === rowLevel(planned.level),
         )
-          ? { text: time(downtimeMs.mid), isDetail: arePausesAlike }
+          ? { text: time(downtimeMs.mid), isNoise: arePausesAlike }
           : undefined,
     ),
     ...row(messages.outage, ({ yearlyOutageMs: ms }) => (ms === undefined ? undefined : time(ms))),
-    ...(!isDistant && options.some(differsInWaits) ? waitRows : []),
+    // The time of a query includes its wait.
+    ...(!isDistant && options.some(differsInWaits)
+      ? detailsIf(
+          options.every(({ writeMs }) => writeMs),
+          waitRows,
+        )
+      : []),
     ...row(messages.write, latency('writeMs')),
     ...row(messages.read, latency('readMs')),
     ...row(messages.mostQps, ({ mostQps }) =>
@@ -245,9 +255,11 @@ export function compareTable({ options }: CompareResult, language: Language): Ta
           errors ? { text: String(errors), status: 'failed' } : errors?.toString(),
         )
       : []),
-    ...row(messages.change, ({ change }) =>
-      change ? markedValue(change.outcome.status, changeText(change, language)) : undefined,
-    ),
+    ...row(
+      messages.change,
+      ({ change }) => (change ? markedValue(change.outcome.status, changeText(change, language)) : undefined),
+      // No change leads to today’s cluster, so that cell is empty and not unknown.
+    ).map((cells) => cells.with(1, '')),
   ];
   const titles = options.map(({ name }, index) =>
     index === 0
@@ -259,14 +271,27 @@ export function compareTable({ options }: CompareResult, language: Language): Ta
   return { columns: ['', ...titles].map(leftColumn), rows };
 }
 
+/** Marks rows as details, which a first screen leaves out because other rows imply them. */
+function detailsIf(isDetail: boolean, rows: readonly Cell[][]): Cell[][] {
+  return rows.map(([title = '', ...cells]) => [isDetail ? { ...toValue(title), isDetail } : title, ...cells]);
+}
+
+/** Returns true if the options differ by one machine for each node, so that the counts of nodes tell the machines. */
+function machinesFollowNodes(options: readonly ComparedOption[]): boolean {
+  const surpluses = options.map(
+    ({ machines, nodes }) => (machines ?? 0) - sum(nodes.map(({ count }) => count)),
+  );
+  return new Set(surpluses).size === 1;
+}
+
 /** Returns true if a screen folds a row away: all options have the same cell, apart from noise, and it shows no essential failure or doubt. */
 export function isEqualRow([, ...cells]: readonly Cell[]): boolean {
   const values = cells.map(toValue);
   return (
     values.length > 1 &&
     values.every(
-      ({ text, status = 'ok', isEssential = status !== 'ok', isDetail }) =>
-        (isDetail || text === values[0]?.text) && !isEssential,
+      ({ text, status = 'ok', isEssential = status !== 'ok', isNoise }) =>
+        (isNoise || text === values[0]?.text) && !isEssential,
     )
   );
 }

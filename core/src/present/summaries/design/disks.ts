@@ -13,7 +13,7 @@ const messages = {
   ),
   grown: tr('With these nodes, today’s data fills the fullest TiKV disk to about {share}.'),
   firstLoad: tr(
-    'The TiKV disks would start about {share} full, but that is an estimate. Start with {count} TiKV (about {first} full), load the data and measure it. Then add the other {rest} only if `size` asks for them.',
+    'The disk use of {share} is an estimate. Start with {count} TiKV (about {first} full), load the data and measure it. Add the other {rest} only if `size` asks.',
   ),
   rebuilds: tr('PD rebuilds a lost TiKV machine.'),
   rebuildsNoLevel: tr('PD rebuilds a lost TiKV machine, but not a lost {level:term}.'),

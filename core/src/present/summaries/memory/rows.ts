@@ -14,7 +14,6 @@ const messages = {
   setBy: tr('Set by'),
   advised: tr('Advised'),
   title: tr('What each process may take'),
-  contents: tr('the memory by process'),
 };
 
 /** Returns the table under its title, unless that `isHeadline` already. The advice stands below it, because it has the keys to set. */
@@ -28,7 +27,6 @@ export function memoryRowsSection(
   return {
     id: 'memory-rows',
     title: isHeadline ? format(messages.title) : status === 'ok' ? title : `${statusMarks[status]} ${title}`,
-    contents: format(messages.contents),
     table: {
       columns: [
         leftColumn(format(messages.process)),

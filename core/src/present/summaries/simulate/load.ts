@@ -55,7 +55,9 @@ export function loadValue(result: SimulateResult, language: Language): Value {
   const format = formatIn(language);
   const share = (value: number) => render(printShare(value), language);
   const busiest = peakLoad(result);
-  if (busiest === undefined) return { text: format(messages.unknown), note: format(messages.noLoad) };
+  // A verdict that depends on an unknown load names it as an assumption, so the figure would only repeat that.
+  if (busiest === undefined)
+    return { text: format(messages.unknown), note: format(messages.noLoad), isDetail: true };
   const { scope, resource, before, peak } = busiest;
   const name = format(resourceNames[resource]).trim();
   return {

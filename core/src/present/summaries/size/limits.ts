@@ -4,9 +4,9 @@ import type { Bottleneck, SizeResult } from '../../../model/results/size-result'
 import type { Value } from '../../summary';
 
 /** A use above this fraction of its limit is news, even if it does not grow. */
-const nearShare = 0.8;
+export const nearShare = 0.8;
 
-/** Returns a note for each limit. It is a detail if the limit is far away, or if an order is already due to it. */
+/** Returns a note for each limit. It is a detail if the limit is far away, or if an order or the headroom shows it. */
 export function limitNotes(result: SizeResult): Value[] {
   return limitsOf(result).flatMap(({ component, resource, month, sentence, share }) => {
     const hasArithmetic = result.needs.some(
@@ -14,7 +14,15 @@ export function limitNotes(result: SizeResult): Value[] {
     );
     // The arithmetic of an order already shows a limit that is passed today.
     if (hasArithmetic && month === 0) return [];
-    return { text: sentence, isDetail: hasArithmetic || (month === null && share < nearShare) };
+    const isInHeadroom =
+      result.additions.length + result.remedies.length === 0 &&
+      [result.headroom.data, result.headroom.qps].some(
+        (limit) => limit?.component === component && limit.resource === resource && limit.most.mid > 0,
+      );
+    return {
+      text: sentence,
+      isDetail: hasArithmetic || (month === null && (share < nearShare || isInHeadroom)),
+    };
   });
 }
 

@@ -79,7 +79,7 @@ describe('the reason for more cores', () => {
     assert.deepEqual(
       reason?.rows.map(({ cells }) => cells.slice(0, 2)),
       [
-        ['3 TiDB of 10 cores (as it is)', '80 %'],
+        ['3 TiDB of 10 cores (present)', '80 %'],
         ['3 TiDB of 20 cores', '40 %'],
       ],
     );

@@ -83,7 +83,7 @@ describe('the CPU time of a query', () => {
   it('is on the first screen, with what prepared statements would change if the count may rise', () => {
     const lineOf = (workload: string) =>
       sizeSummary(sized(workload), { language: 'en' }).figures.find(({ label }) => label === 'Query CPU');
-    assert.match(lineOf(light)?.text ?? '', /ms on TiDB and [\d.]+ ms on TiKV, assumed for an application/);
+    assert.match(lineOf(light)?.text ?? '', /^assumed [\d.]+ ms on TiDB and [\d.]+ ms on TiKV/);
     assert.equal(lineOf(light)?.note, undefined);
     assert.match(lineOf('data: 100 GB, qps: 8000')?.note ?? '', /ms on TiDB with cached prepared statements/);
   });

@@ -29,8 +29,10 @@ const messages = {
 
 /** The step for an unknown majority, by PD's state in the guessed zones. */
 const lookAtPd = {
-  quorum: tr('Confirm that PD still has its majority, as it does if the zones follow the subnets.'),
-  lost: tr('Check which PD members are up. PD has no majority if the zones follow the subnets.'),
+  quorum: tr(
+    'Confirm that PD still has its majority. Its zones are unknown, so they are guessed from the subnets.',
+  ),
+  lost: tr('Check which PD members are up. Their zones are unknown. By their subnets, PD has no majority.'),
   unknown: tr('Check which PD members are up. It is unknown whether PD still has a majority.'),
 };
 

@@ -99,7 +99,8 @@ export const adviseReplacingNodes: Adviser = ({ trouble, listNames }) => {
           { title: message(messages.prune, { nodes: listNames(addressesToPrune) }), commands: [prune(true)] },
         ]),
   ];
-  // `wideDomains` lists the zones or racks that have failed as a whole. They nearly always come back, so the steps
-  // are then marked as only a fallback.
-  return trouble.wideDomains?.length ? steps.map((step) => ({ ...step, isFallback: true })) : steps;
+  // A replacement is needed only if the nodes never come back. `wideDomains` lists the zones or racks that have failed
+  // as a whole. They nearly always come back, so even the removal of their emptied stores is only a fallback.
+  const isFallback = Boolean(trouble.wideDomains?.length) || forgotten.length + emptied.length === 0;
+  return isFallback ? steps.map((step) => ({ ...step, isFallback: true })) : steps;
 };
