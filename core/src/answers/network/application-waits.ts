@@ -11,9 +11,6 @@ import { worstSiteLoss } from './site-loss';
 const messages = {
   mean: tr('On average, a write waits {write} on the network, and a read {read}.'),
   meanFrom: tr('On average, a write from {site} waits {write} on the network, and a read {read}.'),
-  that: tr('That is the mean time on the network.'),
-  thatFrom: tr('That is the mean time on the network, from {site}.'),
-  today: tr('Today a write waits {write}.'),
   afterLoss: tr('While {site} is down, a write waits {write}.'),
 };
 
@@ -39,29 +36,14 @@ export function applicationWaitsOf(cluster: Description, language: Language): Ap
   };
 }
 
-export interface WaitContext {
-  /** What a write waits today, in ms. */
-  readonly todayMs?: number | undefined;
-  /** True if the sentences follow a headline that ends with the wait of a write. */
-  readonly followsWait?: boolean;
-}
-
 /** Returns the sentences on a cluster whose sites are far apart, and none for another. */
-export function waitSentences(
-  { waits, distantSites }: ApplicationWaits,
-  language: Language,
-  { todayMs, followsWait }: WaitContext = {},
-): string[] {
+export function waitSentences({ waits, distantSites }: ApplicationWaits, language: Language): string[] {
   if (!waits || !distantSites) return [];
   const format = formatIn(language);
   const { from, afterLoss, assumes } = distantSites;
-  const [fromAll, fromOne] = followsWait
-    ? [messages.that, messages.thatFrom]
-    : [messages.mean, messages.meanFrom];
   const args = { write: printWait(waits.writeMs), read: printWait(waits.readMs), site: from ?? '' };
   return [
-    format(from === undefined ? fromAll : fromOne, args),
-    todayMs !== undefined && format(messages.today, { write: printWait(todayMs) }),
+    format(from === undefined ? messages.mean : messages.meanFrom, args),
     afterLoss && format(messages.afterLoss, { site: afterLoss.site, write: printWait(afterLoss.writeMs) }),
     assumes,
   ].flatMap((text) => text || []);

@@ -30,7 +30,6 @@ import { expectedNotes, leftColumn, rightColumn, type SummaryOptions, sampleStep
 export const priceSourceText = tr('{what} prices: {terms}, {date}, from {source}');
 
 const messages = {
-  recommended: tr('the recommended design'),
   replicas: tr('{replicas} replicas'),
   horizon: tr('for {horizon} months'),
   role: tr('Role'),
@@ -152,9 +151,9 @@ export function designSummary(answer: DesignResult, options: DesignSummaryOption
         }
       : {
           subject: [
-            output === undefined
-              ? (options.from ?? format(messages.recommended))
-              : format(messages.written, { name: designTitle(leading, result, format), folder: output }),
+            ...(output === undefined
+              ? [options.from ?? []].flat()
+              : [format(messages.written, { name: designTitle(leading, result, format), folder: output })]),
             ...(result.data === undefined ? [] : [result.data]),
             format(messages.replicas, { replicas: leading.replicas }),
           ],

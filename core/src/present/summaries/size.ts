@@ -24,6 +24,7 @@ import {
   commandForSameCluster,
   detailSection,
   leftColumn,
+  markedValue,
   repairPriceNotes,
   type SummaryOptions,
   sampleSteps,
@@ -93,8 +94,13 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
   const estimates = result.additions.length > 0 ? doubtsOf(result).slice(0, 1) : [];
   const reasons = shortageSections(result.needs, language, otherThanNodes(result));
   const memory = memorySizesParts(result, language);
+  // A headline that only lacks the workload must not push a warning on memory to the end.
+  const overcommitted =
+    outcome.status === 'unknown'
+      ? result.memoryByProcess.find(({ advice, status }) => advice && status === 'warning')
+      : undefined;
   const machines = result.memoryByProcess.map((machine) => ({
-    ...memoryRowsSection(machine, language, machine.title === outcome.headline),
+    ...memoryRowsSection(machine, language, machine.title === outcome.headline || machine === overcommitted),
     // The remedy already names the settings.
     ...(result.remedies.some(({ settings }) => settings) && { items: [] }),
     isShort: machine.advice !== undefined,
@@ -134,6 +140,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
     })),
   ];
   const explanation = [
+    overcommitted && markedValue('warning', overcommitted.title + punctuation(language).stop).text,
     result.expected?.advice,
     result.expected?.sentence,
     result.noRemedy ?? saving?.sentence,

@@ -191,6 +191,14 @@ describe('the first screen of size', () => {
         headline,
       ));
 
+  // By default, TiKV may take 75 % of 64 GiB and TiDB 80 %.
+  it('warns of the memory of shared machines directly below a headline that lacks the workload', () => {
+    const { outcome, explanation = '', reasons = [] } = summaryOf(hardware, '', shared);
+    assert.equal(outcome.status, 'unknown');
+    assert.match(explanation, /^▲ The processes may take 10\d GiB of memory, but each machine has 64 GiB/);
+    assert.ok(reasons.every(({ title }) => !title.includes('may take')));
+  });
+
   it('names the block cache, and not PD, if it fills a shared machine', () => {
     const { notes } = summaryOf(load + hardware, cache, shared);
     assert.match(notes.map(({ text }) => text).join(), /block cache, 60 GiB of 64 GiB/);
