@@ -41,7 +41,7 @@ export async function whatIf(page: Page, tally: Tally): Promise<void> {
       const seen = await data.evaluate(drag);
       assert.ok(seen.length > 1, 'pictures before the end');
       const last = (await data.getAttribute('aria-valuetext'))?.split(',')[0];
-      await answered(new RegExp(`Storage: ${last} of`));
+      await answered(new RegExp(`Storage: ${last} before`));
       assert.ok(Math.abs(((await data.boundingBox())?.y ?? 0) - (place?.y ?? 0)) <= 2);
     },
   );

@@ -4,7 +4,7 @@ import { newLocationsText, shownCount } from '../../answers/size/order';
 import { priceAfterOrder } from '../../answers/size/prices/bill';
 import { dueReplacement } from '../../answers/size/verdict/out-of-service';
 import { withFields } from '../../base/collections/lazy-fields';
-import { type Format, formatIn, type Language, type Template, tr } from '../../base/messages/message';
+import { type Format, formatIn, type Language, type Template, tr, trAs } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printHardwareBytes, printNumber } from '../../base/units/print';
 import type { NextStep } from '../../model/results/next-step';
@@ -43,7 +43,7 @@ import { needsTable, otherThanNodes } from './size-table';
 
 const messages = {
   sentence: tr('{due}.'),
-  horizon: tr('for {horizon} months'),
+  horizon: trAs('planning period', 'for {horizon} months'),
   profile: tr('profile {profile}'),
   memoryFirst: tr('Add memory, lower the caches, or move a process.'),
   stateDisks: tr('Give the size of the disks to see how long they last.'),

@@ -207,6 +207,7 @@ describe('an option that no longer survives a zone', () => {
 });
 
 describe('a comparison on a screen', () => {
+  const tikv = (count: number) => [{ component: 'tikv', count, byZone: {} }] as const;
   const warned = { outcome: { status: 'warning', headline: 'Add 3 TiKV' } } as const;
   const rows: readonly (readonly [
     both: Partial<ComparedOption>,
@@ -223,6 +224,18 @@ describe('a comparison on a screen', () => {
     [{ ...survivalOf('machine ✓, rack ?, zone ✕') }, {}, 'One rack fails||', 'One zone fails||'],
     [{ untilMonth: 0 }, {}, 'Capacity lasts until|too little today|too little today'],
     [{ yearlyOutageMs: 300_000 }, { yearlyOutageMs: 600_000 }, 'Outage in a year|5 min|10 min'],
+    [
+      { machines: 3, nodes: tikv(3) },
+      { machines: 6, nodes: tikv(6), added: 3 },
+      'TiKV, TiDB, PD|3, 0, 0|6, 0, 0',
+    ],
+    [
+      { machines: 3, nodes: tikv(3) },
+      { machines: 6, nodes: tikv(9), added: 3 },
+      'Machines|3|6',
+      'TiKV, TiDB, PD|3, 0, 0|9, 0, 0',
+    ],
+    [{ machines: 3, nodes: tikv(3) }, { added: 1, removed: 1 }, 'Machines|3|3 (1 new, 1 removed)'],
     [{ errors: 2 }, {}, 'Errors in the files|2|2'],
     [{}, { revealsDistances: true }, 'A write takes (p99)|10 ms (assumed distances)|10 ms'],
     [warned, { added: 0 }],

@@ -196,7 +196,7 @@ describe('the first screen of size', () => {
     const { outcome, explanation = '', reasons = [] } = summaryOf(hardware, '', shared);
     assert.equal(outcome.status, 'unknown');
     assert.match(explanation, /^▲ The processes may take 10\d GiB of memory, but each machine has 64 GiB/);
-    assert.ok(reasons.every(({ title }) => !title.includes('may take')));
+    assert.ok(reasons.every(({ title }) => !title.includes('GiB')));
   });
 
   it('names the block cache, and not PD, if it fills a shared machine', () => {

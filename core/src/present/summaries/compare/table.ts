@@ -255,10 +255,9 @@ export function compareTable({ options }: CompareResult, language: Language): Ta
           errors ? { text: String(errors), status: 'failed' } : errors?.toString(),
         )
       : []),
-    ...row(
-      messages.change,
-      ({ change }) => (change ? markedValue(change.outcome.status, changeText(change, language)) : undefined),
-      // No change leads to today’s cluster, so that cell is empty and not unknown.
+    // No change leads to today’s cluster, so that cell is empty and not unknown.
+    ...row(messages.change, ({ change }) =>
+      change ? markedValue(change.outcome.status, changeText(change, language)) : undefined,
     ).map((cells) => cells.with(1, '')),
   ];
   const titles = options.map(({ name }, index) =>

@@ -1,0 +1,25 @@
+import { strict as assert } from 'node:assert';
+import { cleanTopologyText, Desk } from '../command';
+
+describe('a first screen', () => {
+  const desk = new Desk();
+  before(() => desk.write({ 'shop/topology.yaml': cleanTopologyText(3, 2) }));
+  after(() => desk.clear());
+
+  // biome-ignore format: a table
+  for (const [command, text, isShown] of [
+    ['size shop/topology.yaml', /^ {2}shop\/topology\.yaml$/m, false],
+    ['size shop', /^ {2}shop\/topology\.yaml$/m, true],
+    ['survive shop --require zone', /^Safe:/m, false],
+    ['survive shop --require zone', /^Assumes .* can carry the load/m, true],
+    ['survive shop --require zone --down host=h1-1', /^Not safe:/m, true],
+    ['simulate shop --fail host=h1-2', /Peak load +unknown/, false],
+    ['simulate shop --fail host=h1-2', /^Assumes .* can carry the load/m, true],
+    ['simulate shop --fail host=h1-2', /tiup cluster start/, true],
+    ['simulate shop --fail host=h1-2', /tiup cluster scale-in/, false],
+  ] as const)
+    it(`of ${command} ${isShown ? 'has' : 'leaves to --all'} ${text}`, () => {
+      const has = (...flags: string[]) => text.test(desk.run([...command.split(' '), ...flags]).out);
+      assert.deepEqual([has('--all'), has()], [true, isShown]);
+    });
+});
