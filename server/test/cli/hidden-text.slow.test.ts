@@ -38,7 +38,7 @@ const further: Readonly<Record<string, readonly string[]>> = {
   simulate: ['--until', '1min', '--fail', 'machine=10.0.1.1'],
   explain: ['--'],
   change: ['before'],
-  compare: ['--edit', 'add tidb'],
+  compare: ['--all', '--edit', 'add tidb'],
 };
 
 describe('hidden characters in the names of a file', () => {

@@ -82,7 +82,7 @@ catalogue: [{ name: large, cpu: 48, memory: 192 GiB, disk: 8 TB }]
       assert.ok(Math.abs(nine.firstLoad.fill - ((nine.disks?.fill ?? 0) * 9) / 6) < 0.005);
       const { notes } = designSummary(answer.result, { language: 'en', input: [] });
       const text = notes.map((note) => note.text).join('\n');
-      assert.match(text, /Start with 6 TiKV .* load the data and measure it\. Then add the other 3/);
+      assert.match(text, /Start with 6 TiKV .* load the data and measure it\. Add the other 3/);
       assert.doesNotMatch(text, /are needed/);
     });
 

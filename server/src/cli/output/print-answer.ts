@@ -83,8 +83,8 @@ ${text}`,
         workloadFlags.map(({ name }) => name).filter((name) => name !== 'set'),
       ),
     });
-    // On a first screen, the paths that the user typed stand in the command above it.
-    return this.showsAll
+    // On a first screen, the only path that the user typed stands in the command above it.
+    return this.showsAll || paths.length > 1
       ? summary
       : { ...summary, subject: summary.subject.filter((part) => !paths.includes(part)) };
   }
