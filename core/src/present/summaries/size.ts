@@ -46,7 +46,7 @@ const messages = {
   horizon: trAs('planning period', 'for {horizon} months'),
   profile: tr('profile {profile}'),
   memoryFirst: tr('Add memory, lower the caches, or move a process.'),
-  stateDisks: tr('Give the size of the disks to see how long they last.'),
+  stateDisks: tr('Give the size of the disks in the plan file.'),
   stateWorkload: tr('Give your workload to see how many nodes it needs.'),
   role: tr('Role'),
   nodes: tr('The nodes and their limits'),
@@ -113,6 +113,9 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
     ...estimates.map(({ sentence, key }) => ({ text: sentence, isDetail: guess?.includes(key) === true })),
   ];
   const { figures, overflow } = firstScreenLines(result, language);
+  // The sentence on the verdict's assumptions names the keys of unknown disks, so a note need not ask for them again.
+  const diskKeys = outcome.conditions.find(({ what }) => what === 'disks')?.rests ?? [];
+  const assumedKeys = diskKeys.every((key) => outcome.assumes?.includes(key)) ? diskKeys : [];
   const notes: Value[] = [
     ...(result.fileSystemNote ? [{ text: result.fileSystemNote, isEssential: true }] : []),
     ...essentials.map((text) => ({ text, isEssential: true })),
@@ -126,7 +129,11 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
     ...(result.outageRoom ? [{ text: result.outageRoom.sentence }] : []),
     ...doubts,
     ...noHeadroomNotes(result, language),
-    ...(result.notes ?? []).map((text) => ({ text, status: 'warning' as const })),
+    ...(result.notes ?? []).map((text) => ({
+      text,
+      status: 'warning' as const,
+      isDetail: assumedKeys.length > 0 && assumedKeys.every((key) => text.includes(key)),
+    })),
     ...result.memoryUse.map(({ sentence, details }) => ({
       text: [sentence, ...details].join(punctuation(language).sentence),
     })),
@@ -198,7 +205,10 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
   };
   const summary = summaryOf(result, options, withDiskContents(parts, result, language));
   // Without a workload, the way to state one is shown even if another step is more urgent.
-  const hasLoad = result.needs.some(({ because }) => because !== null && because !== 'failures');
+  // Monitoring needs its disk with or without one.
+  const hasLoad = result.needs.some(
+    ({ component, because }) => component !== 'monitoring' && because !== null && because !== 'failures',
+  );
   const missingKeys = outcome.conditions.find(({ what }) => what === 'nodes')?.rests ?? [];
   if (hasLoad || result.now !== undefined || !workloadKeys.every((key) => missingKeys.includes(key)))
     return summary;
@@ -323,8 +333,7 @@ function nextSteps(
   if (orders.length > 0) return [{ title: titles.join(punctuation(language).sentence), commands: [] }];
   // No measurement leads to a date while the size of the disks is unknown.
   const disks = outcome.conditions.find(({ what, status }) => what === 'disks' && status === 'unknown');
-  if (disks && measureNext.length > 0)
-    return [{ title: format(messages.stateDisks), commands: [], keys: disks.rests }];
+  if (disks) return [{ title: format(messages.stateDisks), commands: [], keys: disks.rests }];
   // A measurement is a next step only if its component may need more nodes than it has.
   return doubtsOf({ needs, measureNext })
     .slice(0, 1)

@@ -79,6 +79,16 @@ describe('the first screen of size', () => {
       assert.equal(namesIn(whole, 5), 'TiKV TiDB PD Monitoring');
     });
 
+  for (const more of ['', monitoring])
+    it(`asks a bare file for its workload, ${more ? 'with' : 'without'} monitoring`, () =>
+      assert.deepEqual(summaryOf('', more).next.at(-1)?.keys, ['workload.data', 'workload.qps']));
+
+  it('names an unknown disk in one note, and asks for it as the next step', () => {
+    const { notes, next } = withoutDetails(summaryOf('workload: { sizeOnDisk: 2 TB }'));
+    assert.equal(notes.filter(({ text }) => text.includes('hardware.tikv.disk')).length, 1);
+    assert.deepEqual(next[0]?.keys, ['hardware.tikv.disk']);
+  });
+
   it('asks for the size of the disks before any measurement', () => {
     const growth = 'growthOnDisk: { low: 5 GB/day, mid: 8 GB/day, high: 40 GB/day }';
     const { next } = summaryOf(`workload: { sizeOnDisk: 4.4 TB, ${growth} }`);
