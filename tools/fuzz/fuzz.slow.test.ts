@@ -39,6 +39,8 @@ describe('the fuzzer', () => {
     '%YAML 1.2',
     'a: &b {\nc: d}',
     'a: &b !!seq [\nc]',
+    'a:\n  b: c "\n  d: [\n]\n  e: f"',
+    'a:\n  b: c\n   "\n  d: [\n]\n  e: f"',
     'a: &b\n  c: &b d\n<<: *b',
   ])
     it(`finds nothing in the YAML text ${JSON.stringify(text)}`, () =>

@@ -1,5 +1,16 @@
 /** What the package `yaml` reads, printed like our own tree. */
-import { type Document, isAlias, isMap, isScalar, isSeq, parseAllDocuments, type Scalar, visit } from 'yaml';
+import {
+  CST,
+  type Document,
+  isAlias,
+  isMap,
+  isScalar,
+  isSeq,
+  Lexer,
+  parseAllDocuments,
+  type Scalar,
+  visit,
+} from 'yaml';
 
 const options = { prettyErrors: false, logLevel: 'silent', uniqueKeys: false, schema: 'failsafe' } as const;
 
@@ -24,6 +35,18 @@ export function hasKeyWithoutValue(text: string): boolean {
       },
     });
   return isFound;
+}
+
+/** Indents each line at which the package gives up on an open bracket, because that line is indented too little. */
+export function deeperInBrackets(text: string): string {
+  let offset = 0;
+  for (const token of new Lexer().lex(text)) {
+    if (token === CST.FLOW_END && text.slice(offset).trim() !== '')
+      return deeperInBrackets(text.slice(0, offset) + ' '.repeat(40) + text.slice(offset));
+    // These tokens are signals of the lexer, and stand for no text.
+    if (![CST.DOCUMENT, CST.FLOW_END, CST.SCALAR].includes(token)) offset += token.length;
+  }
+  return text;
 }
 
 /** Of a document without a value only a mark is left. */

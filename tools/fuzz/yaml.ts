@@ -6,7 +6,7 @@ import { absolute } from '#core/base/text/tree/place';
 import { change, excerpt } from './change';
 import { expand, type Grammar } from './grammar';
 import { differs, type Reader } from './reader';
-import { answerOf, hasKeyWithoutValue, joined } from './yaml-package';
+import { answerOf, deeperInBrackets, hasKeyWithoutValue, joined } from './yaml-package';
 
 const grammar: Grammar = {
   file: [
@@ -185,9 +185,8 @@ export const yaml: Reader = {
     const reference = answerOf(lines);
     if (problems.length === 0 && reference === undefined) {
       // The decoders of Go do not look at the indentation within brackets. Those of a block scalar are none.
-      const indented = /[|>]/.test(text) ? undefined : deeperInBrackets(lines);
-      if (indented === undefined) return undefined;
-      const deeper = answerOf(indented, false);
+      if (/[|>]/.test(text)) return undefined;
+      const deeper = answerOf(deeperInBrackets(lines), false);
       if (deeper === undefined) return { ours: 'no problem', reference: 'refused' };
       return differs(printAll(documents), deeper);
     }
@@ -199,20 +198,6 @@ export const yaml: Reader = {
     return differs(printAll(documents, mark), reference);
   },
 };
-
-/** Nothing where a bracket is left open: then one of them was none, but a letter of a word. */
-function deeperInBrackets(text: string): string | undefined {
-  let depth = 0;
-  const indented = text.replace(
-    /(?<=^|[\s[{,:])(?:"(?:[^"\\]|\\.)*"|'(?:[^']|'')*')|(?<=^|\s)#[^\n]*|(?<=(?:^|[:?,[{-])\s*(?:[&!]\S*\s+)*)[[{]|[\]}]|\n/gms,
-    (found) => {
-      if (found === '[' || found === '{') depth++;
-      if (found === ']' || found === '}') depth = Math.max(0, depth - 1);
-      return depth > 0 ? found.replaceAll('\n', `\n${' '.repeat(40)}`) : found;
-    },
-  );
-  return depth === 0 ? indented : undefined;
-}
 
 /** A problem after which the text was read as if it were mended, or not at all. */
 function isReadOtherwise({ code, repair, args }: SyntaxProblem): boolean {
