@@ -22,7 +22,7 @@ function answersOf(drawn: Bare, files: readonly InputFile[]): unknown {
     simulate: resultOf(simulate(files, { fail: bareFailureOf(drawn) })),
   };
   return JSON.parse(
-    JSON.stringify(answers, (key, value) => (['source', 'edits'].includes(key) ? undefined : value)),
+    JSON.stringify(answers, (key, value) => (['source', 'edits', 'line'].includes(key) ? undefined : value)),
   );
 }
 

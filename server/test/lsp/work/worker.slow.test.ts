@@ -34,7 +34,8 @@ class Place {
 
   private start(...[hear, onEnd]: Parameters<NonNullable<Host['startThread']>>) {
     // Enough for a few stores, and not for thousands.
-    const resourceLimits = { maxOldGenerationSizeMb: 64 };
+    // Node gives a full worker 16 MB more while it stops it. A larger young generation can overrun that, and abort the process.
+    const resourceLimits = { maxOldGenerationSizeMb: 64, maxYoungGenerationSizeMb: 8 };
     const worker = new Worker(resolve(serverBundle), { argv: [workerName], resourceLimits });
     worker.on('message', hear);
     worker.on('error', ({ message }) => onEnd(message));
