@@ -14,11 +14,20 @@ export function withoutDetails(summary: Summary): Summary {
   };
 }
 
+/** Marks a cell as a detail. If it is the first cell of its row, the whole row is one. */
+export function detailCell(cell: Cell): Cell {
+  return { ...toValue(cell), isDetail: true };
+}
+
+/** Returns true if a first screen leaves the cell out. */
+export function isDetailCell(cell: Cell = ''): boolean {
+  return toValue(cell).isDetail === true;
+}
+
 /** Empties the cells that are details, and drops the rows whose first cell is one and the columns without any text. */
 function tableWithoutDetails({ columns, rows }: Table): Table {
-  const isDetail = (cell: Cell = '') => toValue(cell).isDetail === true;
   const shown = rows.flatMap((row) =>
-    isDetail(row[0]) ? [] : [row.map((cell) => (isDetail(cell) ? '' : cell))],
+    isDetailCell(row[0]) ? [] : [row.map((cell) => (isDetailCell(cell) ? '' : cell))],
   );
   const hasText = (_: unknown, index: number) => shown.some((row) => row[index] !== '');
   return { columns: columns.filter(hasText), rows: shown.map((row) => row.filter(hasText)) };

@@ -1,6 +1,6 @@
 /**
- * Builds the lines below the table of the `size` command: storage, memory, waits, S3, hot data and headroom. Also compares the
- * first two with the usual rules of thumb, which the `textbook` profile computes.
+ * Builds the lines below the table of the `size` command: storage, memory, waits, S3, hot data and headroom. Also
+ * compares the first two with the usual rules of thumb, which the `textbook` profile computes.
  */
 
 import { sum } from '../../base/collections/sum';

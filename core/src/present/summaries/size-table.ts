@@ -15,6 +15,7 @@ import { chosenRemedy, type Remedy } from '../../model/results/remedy';
 import type { Component } from '../../model/results/resource';
 import type { Need, QuickSizeResult, SizeResult } from '../../model/results/size-result';
 import { roleOf } from '../../model/sizing/components';
+import { detailCell } from '../first-screen';
 import { type Cell, type Table, toValue } from '../summary';
 import { serviceCosts } from './design/bill';
 import { leftColumn, rightColumn } from './parts';
@@ -40,7 +41,6 @@ const messages = {
 };
 
 const isMarked = (cell: Cell) => toValue(cell).status !== undefined;
-const asDetail = (cell: Cell): Cell => ({ ...toValue(cell), isDetail: true });
 
 /**
  * Returns one row for each role, without prices. CPU, memory and disk are today's use on the fullest node.
@@ -96,7 +96,7 @@ export function roleTable(result: QuickSizeResult, language: Language): Table & 
       ...(need === undefined ? ['', ''] : countCells(need, neededCount(result, need), language)),
       cpuCell(result, component, language),
       budgetCell('memory', component),
-      isNews || disk === '' ? disk : asDetail(disk),
+      isNews || disk === '' ? disk : detailCell(disk),
     ];
   };
   const columns = [
@@ -147,7 +147,7 @@ export function needsTable(result: SizeResult, language: Language): Table {
         const [name = '', ...cells] = rows[index] ?? [];
         // Monitoring serves no query, so it is news only with a mark. A total of costs needs all its rows, though.
         const isDetail = component === 'monitoring' && total === null && !cells.some(isMarked);
-        return [isDetail ? asDetail(name) : name, ...cells, ...costOf(component)];
+        return [isDetail ? detailCell(name) : name, ...cells, ...costOf(component)];
       }),
       ...serviceCosts(result, format).map(({ name, cost }) => costRow(cost, name)),
       ...(total === null

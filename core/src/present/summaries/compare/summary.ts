@@ -6,7 +6,8 @@ import { formatIn, type Language, tr } from '../../../base/messages/message';
 import { punctuation } from '../../../base/messages/punctuation';
 import { statusMarks } from '../../../model/results/outcome';
 import type { CompareResult } from '../../../model/results/proposal/compare-result';
-import { type Summary, toValue, type Value } from '../../summary';
+import { isDetailCell } from '../../first-screen';
+import type { Summary, Value } from '../../summary';
 import { expectedNotes, guessText } from '../parts';
 import { compareTable, isEqualRow } from './table';
 import { compareWaits } from './waits';
@@ -35,7 +36,7 @@ export function compareSummary(
   const { outcome, options } = result;
   const format = formatIn(language);
   const table = compareTable(result, language);
-  const rows = table.rows.filter((row) => !folds || !(isEqualRow(row) || toValue(row[0] ?? '').isDetail));
+  const rows = table.rows.filter((row) => !folds || !(isEqualRow(row) || isDetailCell(row[0])));
   const notes = compareNotes(result, language);
   const shownNotes = notes.filter(({ isDetail }) => !folds || !isDetail);
   const isFolded = rows.length < table.rows.length || shownNotes.length < notes.length;

@@ -19,6 +19,7 @@ import {
 import { differsInSpace, unsizedRatio } from '../../../model/results/proposal/space-ratio';
 import type { Component } from '../../../model/results/resource';
 import { componentNames } from '../../../model/sizing/components';
+import { detailCell } from '../../first-screen';
 import { type Cell, type Table, toValue, type Value } from '../../summary';
 import { leftColumn, markedValue } from '../parts';
 import { differsInWaits } from './waits';
@@ -272,7 +273,7 @@ export function compareTable({ options }: CompareResult, language: Language): Ta
 
 /** Marks rows as details, which a first screen leaves out because other rows imply them. */
 function detailsIf(isDetail: boolean, rows: readonly Cell[][]): Cell[][] {
-  return rows.map(([title = '', ...cells]) => [isDetail ? { ...toValue(title), isDetail } : title, ...cells]);
+  return rows.map(([title = '', ...cells]) => [isDetail ? detailCell(title) : title, ...cells]);
 }
 
 /** Returns true if the options differ by one machine for each node, so that the counts of nodes tell the machines. */
