@@ -42,6 +42,11 @@ export function noHeadroomNotes(result: SizeResult, language: Language): Value[]
     : [];
 }
 
+/** Returns true if the user has a shortage to end or nodes to give back, and so does not act on the headroom. */
+export function isHeadroomDetail({ additions, remedies, saving }: SizeResult): boolean {
+  return additions.length > 0 || remedies.length > 0 || Boolean(saving);
+}
+
 /** Returns the line with the maximum data and QPS, each with its limiting resource. Empty if neither is known. */
 export function headroomLine(result: SizeResult, language: Language): SummaryFigure[] {
   // Without a workload, the table has these limits.
@@ -66,8 +71,7 @@ export function headroomLine(result: SizeResult, language: Language): SummaryFig
     const most = isRough(qps.most) ? message(messages.about, { value }) : value;
     limitTexts.push(format(messages.qps, { most, ...namesOf(qps) }));
   }
-  // Whoever has a shortage to end, or nodes to give back, does not act on what else today’s nodes could take.
-  const isDetail = result.additions.length > 0 || result.remedies.length > 0 || Boolean(result.saving);
+  const isDetail = isHeadroomDetail(result);
   return limitTexts.length === 0
     ? []
     : [{ label: format(messages.takes), text: joinList(limitTexts, language), isDetail }];

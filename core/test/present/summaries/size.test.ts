@@ -89,6 +89,18 @@ describe('the first screen of size', () => {
     assert.deepEqual(next[0]?.keys, ['hardware.tikv.disk']);
   });
 
+  it('keeps a near limit in view if a saving takes the place of the headroom', () => {
+    const manyTidb = topology.replace(
+      '{ host: e }',
+      [...'eghijkl'].map((host) => `{ host: ${host} }`).join(),
+    );
+    const plan = `workload: { sizeOnDisk: 4.4 TB, qps: 500 }\n${hardware}`;
+    const { explanation = '', figures, notes } = withoutDetails(summaryOf(plan, '', manyTidb));
+    assert.match(explanation, /of 8 TiDB would be enough/);
+    assert.ok(figures.every(({ label }) => label !== 'Can take'));
+    assert.ok(notes.some(({ text }) => text.startsWith('Fullest TiKV disk')));
+  });
+
   it('asks for the size of the disks before any measurement', () => {
     const growth = 'growthOnDisk: { low: 5 GB/day, mid: 8 GB/day, high: 40 GB/day }';
     const { next } = summaryOf(`workload: { sizeOnDisk: 4.4 TB, ${growth} }`);

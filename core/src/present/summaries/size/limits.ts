@@ -2,6 +2,7 @@
 
 import type { Bottleneck, SizeResult } from '../../../model/results/size-result';
 import type { Value } from '../../summary';
+import { isHeadroomDetail } from '../size-headroom';
 
 /** A use above this fraction of its limit is news, even if it does not grow. */
 export const nearShare = 0.8;
@@ -15,7 +16,7 @@ export function limitNotes(result: SizeResult): Value[] {
     // The arithmetic of an order already shows a limit that is passed today.
     if (hasArithmetic && month === 0) return [];
     const isInHeadroom =
-      result.additions.length + result.remedies.length === 0 &&
+      !isHeadroomDetail(result) &&
       [result.headroom.data, result.headroom.qps].some(
         (limit) => limit?.component === component && limit.resource === resource && limit.most.mid > 0,
       );
