@@ -140,6 +140,35 @@ describe('zones_even', () => {
     });
 });
 
+describe('until_rolled', () => {
+  /** A TidbCluster of generation 5, and a StatefulSet of two Pods on which the operator has noted `seen`. */
+  const rows = (seen: string, updated = 2, status = 'True|Normal Normal') =>
+    `5||||||${status}\n3|${seen}|3|2|${updated || ''}|2||`;
+  // Each `sleep` moves on to the next reply, and the last one stays. The command prints how often it slept.
+  for (const [name, replies, wanted] of [
+    ['waits a minute if the patch is in force', [rows('5')], '0 6'],
+    [
+      'waits for the operator to begin',
+      [rows('4'), rows('4'), rows('5', 0), rows('5', 1), rows('5')],
+      '0 10',
+    ],
+    ['begins the minute anew', [rows('5'), rows('5', 2, 'False|Normal'), rows('5')], '0 8'],
+    ['waits for another component', [rows('5', 2, 'True|Upgrade Normal'), rows('5')], '0 7'],
+    ['fails if the operator never begins', [rows('4')], '1 60'],
+    ['follows an old operator', [rows(''), rows('', 1), rows('')], '0 8'],
+    ['fails if an old operator never begins', [rows('')], '1 60'],
+    ['fails if kubectl fails', [rows('5'), ''], '1 1'],
+  ] as const)
+    it(name, () => {
+      const command = [
+        `slept=0; kubectl() { echo "$REPLY_OF_PD" | awk -v RS=@ -v n=$slept 'NR <= n + 1 { last = $0 } END { print last; exit last !~ /5/ }'; }`,
+        'sleep() { slept=$((slept + 1)); }',
+        'until_rolled tidbcluster/a statefulset/a-tikv; code=$?; echo $slept; exit $code',
+      ].join('\n');
+      assert.deepEqual(run(command, replies.join('@')), [wanted, wanted]);
+    });
+});
+
 describe('the commands of a recovery', () => {
   it('are valid for a shell', () => {
     const { status, stderr } = spawnSync('sh', ['-n'], { input: allLines().join('\n'), encoding: 'utf8' });

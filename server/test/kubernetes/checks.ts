@@ -86,7 +86,9 @@ function scriptOf(
 ): string {
   const commands = steps
     .flatMap((step) => step.commands)
-    .filter((command) => /^kubectl (?!exec|delete .* statefulset|wait .* pd -l)/m.test(command));
+    .filter((command) => /^kubectl (?!exec|delete .* statefulset|wait .* pd -l)/m.test(command))
+    // No operator runs, so a wait for it would not end.
+    .map((command) => command.replace(/(?:until_rolled|kubectl wait .* tidbcluster) [^&\n]*/g, 'true '));
   return [...setup.filter((line) => !line.startsWith('export ')), ...commands].join('\n');
 }
 

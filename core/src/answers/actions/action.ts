@@ -8,6 +8,7 @@ import type { SshLogin } from '../../input/cluster/cluster';
 import type { Description } from '../../model/description/describe';
 import type { KubernetesObjects } from '../../model/difference/kubectl-objects';
 import type { MasterKey } from './encryption/master-key';
+import { chained } from './shell';
 import type { StoredTopology } from './stored-topology';
 
 /** The names and addresses that commands need to reach a cluster. An empty or absent value becomes a shell variable. */
@@ -20,6 +21,10 @@ export interface ClusterAccess {
   readonly namespace?: string;
   /** The namespace of each Pod that is outside `namespace`, by the Pod's id. */
   readonly podNamespaces?: ReadonlyMap<string, string>;
+  /** The shell variable that holds kubectl's context. Absent if all objects are in one Kubernetes cluster. */
+  readonly context?: string;
+  /** The same variable for each object, by its `objectKey`, and for each Pod, by its id. */
+  readonly contexts?: ReadonlyMap<string, string>;
   /** The shell variables that commands have in place of guessed Pods, by the Pod's id. */
   readonly podVariables?: ReadonlyMap<string, string>;
   readonly version: string;
@@ -82,6 +87,8 @@ export interface Action {
   readonly undo: (before: ClusterState) => readonly Action[] | Loss;
   /** Set on an undo action that stops working once the original step has finished. The message says why. */
   readonly expires?: Message;
+  /** True if the commands may run only after those of the step's earlier such actions have succeeded. */
+  readonly isInTurn?: true;
 }
 
 /** Describes what an action destroys and no command can restore. */
@@ -113,8 +120,13 @@ export function readOnly(commands: Action['commands']): Action {
   return { commands, apply: (state) => ({ state }), undo: () => [] };
 }
 
+/** Returns the lines of the commands. Actions that take turns become one command, because a pasted block goes on after an error. */
 export function commandLines(commands: readonly Command[], access: ClusterAccess): string[] {
-  return commands.flatMap((command) => (typeof command === 'string' ? command : command.commands(access)));
+  const lines = commands.map((one) => (typeof one === 'string' ? [one] : one.commands(access)));
+  const turns = commands.map((one) => typeof one !== 'string' && one.isInTurn === true);
+  const [from, to] = [turns.indexOf(true), turns.lastIndexOf(true) + 1];
+  if (from < 0) return lines.flat();
+  return [...lines.slice(0, from).flat(), chained(lines.slice(from, to).flat()), ...lines.slice(to).flat()];
 }
 
 /** Returns the state in which these nodes answer again. */

@@ -13,7 +13,7 @@ import {
 } from '../../model/difference/kubectl-objects';
 import { type Action, type ActionResult, type ClusterAccess, type ClusterState, withEntry } from './action';
 import { checkEncryptedStart, noWayBack, rollbackStateWithKeys } from './encryption/starts';
-import { commandsByNamespace, podWord } from './pods';
+import { accessForObject, accessForPod, commandsByNamespace, podWord, scopeFlags } from './pods';
 import { type Secrets, SecretVariables } from './secret-variables';
 import { shellWord, wordOrVariable } from './shell';
 
@@ -35,8 +35,12 @@ export interface PodWorkload {
 export const restartAnnotation = 'tidb.pingcap.com/restartedAt';
 
 /** Returns a kubectl command in the cluster's namespace. Example: `kubectl(access, 'get', 'pod -o wide')`. */
-export function kubectl({ namespace }: Pick<ClusterAccess, 'namespace'>, verb: string, rest: string): string {
-  return `kubectl ${verb} -n ${wordOrVariable('NAMESPACE', namespace)} ${rest}`;
+export function kubectl(
+  access: Pick<ClusterAccess, 'context' | 'namespace'>,
+  verb: string,
+  rest: string,
+): string {
+  return `kubectl ${verb} ${scopeFlags(access)} ${rest}`;
 }
 
 /** Returns one kubectl command for each namespace of the Pods with these ids. */
@@ -58,21 +62,19 @@ export function podCommands(
   );
 }
 
-/** Returns the commands that list the Pods in all namespaces of the cluster. */
-export function showPods(access: ClusterAccess): string {
-  const others = [...new Set(access.podNamespaces?.values())].map((namespace) => ({ namespace }));
-  return [access, ...others]
-    .map((namespaceAccess) => kubectl(namespaceAccess, 'get', 'pod -o wide'))
-    .join('\n');
+/** Returns the commands that list the Pods in all namespaces of the cluster, and in the contexts of `podIds`. */
+export function showPods(access: ClusterAccess, podIds: readonly string[] = []): string {
+  const others = [...(access.podNamespaces?.keys() ?? []), ...podIds].map((id) => accessForPod(access, id));
+  return [...new Set([access, ...others].map((one) => kubectl(one, 'get', 'pod -o wide')))].join('\n');
 }
 
 /** Returns a kubectl command for one object. An empty name becomes a variable such as `${TIKV_GROUP}`. */
-function objectCommand(access: ClusterAccess, verb: string, object: ObjectName, rest = ''): string {
+export function objectCommand(access: ClusterAccess, verb: string, object: ObjectName, rest = ''): string {
   const { kind, name } = object;
   const variable = kind.endsWith('group')
     ? `${kind.slice(0, -'group'.length).toUpperCase()}_GROUP`
     : 'CLUSTER';
-  return kubectl({ ...access, ...object }, verb, `${kind} ${wordOrVariable(variable, name)}${rest}`);
+  return kubectl(accessForObject(access, object), verb, `${kind} ${wordOrVariable(variable, name)}${rest}`);
 }
 
 /**
@@ -178,7 +180,9 @@ export function createObject(object: ObjectName, manifest: JsonObject, undoneSec
   const variables = new SecretVariables(undoneSecrets);
   const json = variables.json(secretPrefixOf(object), manifest);
   return {
-    commands: (access) => [variables.asInput(kubectl({ ...access, ...object }, 'apply', '-f -'), [json])],
+    commands: (access) => [
+      variables.asInput(kubectl(accessForObject(access, object), 'apply', '-f -'), [json]),
+    ],
     apply: (state) =>
       state.objects.has(objectKey(object))
         ? refusal(messages.exists, object)
@@ -212,7 +216,7 @@ export function deleteObject(object: ObjectName): Action {
 /** Returns an action that runs `command` for a set of Pods and leaves the manifests unchanged. */
 function workloadAction({ object }: PodWorkload, command: (access: ClusterAccess) => string): Action {
   return {
-    commands: (access) => [command({ ...access, ...object })],
+    commands: (access) => [command(accessForObject(access, object))],
     apply: (state) => (state.objects.has(objectKey(object)) ? { state } : refusal(messages.missing, object)),
     undo: () => [],
   };
@@ -249,7 +253,7 @@ export function waitUntilGone(pods: PodWorkload): Action {
   );
 }
 
-function statefulSetName({ object, path }: PodWorkload): string {
+export function statefulSetName({ object, path }: PodWorkload): string {
   return [object.name, ...path].join('-');
 }
 

@@ -2,7 +2,7 @@
 
 import { atLeast } from '../../base/facts/versions';
 import type { ClusterAccess } from './action';
-import { accessForPod, pdPodName, podAddressWord } from './pods';
+import { accessForPod, pdPodName, podAddressWord, scopeFlags } from './pods';
 import { hostPort, shellWord, withHereDocument, wordOrVariable } from './shell';
 
 /** Returns the flags for the client certificate. Sources: TiUP's `pkg/cluster/spec`, TiDB Operator's mounts for PD. */
@@ -20,8 +20,8 @@ export function pdUrl({ platform, pdAddress = '', hasTls }: ClusterAccess): stri
 
 /** Returns the prefix that runs a command inside PD's Pod. `flags` are for `kubectl exec`. */
 export function execInPdPod(access: ClusterAccess, flags = ''): string {
-  const { namespace } = accessForPod(access, access.pdAddress);
-  return `kubectl exec${flags} -n ${wordOrVariable('NAMESPACE', namespace)} ${wordOrVariable('PD', pdPodName(access))} --`;
+  const scope = scopeFlags(accessForPod(access, access.pdAddress));
+  return `kubectl exec${flags} ${scope} ${wordOrVariable('PD', pdPodName(access))} --`;
 }
 
 /**

@@ -6,7 +6,7 @@ import { zoneKey } from '../../input/formats/operator/pod-outcomes';
 import type { ClusterAccess } from './action';
 import { kubectl } from './kubectl';
 import { accessForPod, podName } from './pods';
-import { shellWord } from './shell';
+import { shellWord, wordOrVariable } from './shell';
 
 /** Returns the Node label that names the zones of these Pods. */
 export function zoneKeyOf(sets: readonly PodSet[]): string {
@@ -23,8 +23,10 @@ export function checkZones(access: ClusterAccess, set: PodSet, leaving: readonly
   const keys =
     access.operator === 'v2' ? ['pingcap.com/group', 'pingcap.com/component'] : [instanceKey, componentKey];
   const labels = shellWord(keys.map((key) => `${key}=${set.constraints.labels.get(key)}`).join());
-  const pods = kubectl(accessForPod(access, set.instances[0]), 'get', `pod -l ${labels} -o wide`);
+  const podAccess = accessForPod(access, set.instances[0]);
+  const context = podAccess.context === undefined ? [] : [wordOrVariable(podAccess.context, '')];
+  const pods = kubectl(podAccess, 'get', `pod -l ${labels} -o wide`);
   // TiDB Operator v2 generates the names of its Pods.
   const names = access.operator === 'v2' ? [] : leaving.map((id) => shellWord(podName(id)));
-  return `${pods} |\n  ${['zones_even', zoneKeyOf([set]), zoneCountOf(set), ...names].join(' ')}`;
+  return `${pods} |\n  ${['zones_even', ...context, zoneKeyOf([set]), zoneCountOf(set), ...names].join(' ')}`;
 }

@@ -1,11 +1,12 @@
 /**
  * Resolves the name and namespace of a Pod for kubectl. The Pods of one cluster can be in several namespaces, because
- * a TidbCluster can join a TidbCluster in another namespace.
+ * a TidbCluster can join a TidbCluster in another namespace, or in another Kubernetes cluster.
  */
 
 import { groupBy } from '../../base/collections/maps';
+import { type ObjectName, objectKey } from '../../model/difference/kubectl-objects';
 import type { ClusterAccess } from './action';
-import { shellWord } from './shell';
+import { shellWord, wordOrVariable } from './shell';
 
 /** Returns the name of a Pod. A Pod's id is its name, or `NAME.NAMESPACE` if several Pods have that name. */
 export function podName(id: string): string {
@@ -29,19 +30,35 @@ export function pdPodName({ pdAddress = '', podVariables }: ClusterAccess): stri
   return podVariables?.has(pdAddress) ? '' : podName(pdAddress);
 }
 
-/** Returns `access` with the namespace of the Pod `id`. */
-export function accessForPod(access: ClusterAccess, id = ''): ClusterAccess {
-  const namespace = access.podNamespaces?.get(id);
-  return namespace === undefined ? access : { ...access, namespace };
+/** Returns the flags that tell kubectl where to look: the context, if there are several, and the namespace. */
+export function scopeFlags({ context, namespace }: Pick<ClusterAccess, 'context' | 'namespace'>): string {
+  const contextFlag = context === undefined ? '' : `--context ${wordOrVariable(context, '')} `;
+  return `${contextFlag}-n ${wordOrVariable('NAMESPACE', namespace)}`;
 }
 
-/** Groups `pods` by namespace, and returns the commands for each group. */
+function withContextOf(access: ClusterAccess, key: string): ClusterAccess {
+  const context = access.contexts?.get(key);
+  return context === undefined ? access : { ...access, context };
+}
+
+/** Returns `access` with the namespace and the context of an object. */
+export function accessForObject(access: ClusterAccess, object: ObjectName): ClusterAccess {
+  return withContextOf({ ...access, ...object }, objectKey(object));
+}
+
+/** Returns `access` with the namespace and the context of the Pod `id`. */
+export function accessForPod(access: ClusterAccess, id = ''): ClusterAccess {
+  const namespace = access.podNamespaces?.get(id);
+  return withContextOf(namespace === undefined ? access : { ...access, namespace }, id);
+}
+
+/** Groups `pods` by context and namespace, and returns the commands for each group. */
 export function commandsByNamespace<Pod extends { readonly id: string }>(
   access: ClusterAccess,
   pods: readonly Pod[],
   commands: (access: ClusterAccess, pods: readonly Pod[]) => string | readonly string[],
 ): string[] {
-  return [...groupBy(pods, ({ id }) => accessForPod(access, id).namespace).values()].flatMap(
+  return [...groupBy(pods, ({ id }) => scopeFlags(accessForPod(access, id))).values()].flatMap(
     (namespacePods) => commands(accessForPod(access, namespacePods[0].id), namespacePods),
   );
 }

@@ -32,6 +32,11 @@ const messages = {
   memberName: tr('the name of the PD member in this Pod'),
   zonesEven: tr('takes a label, a number of zones and Pods to leave out; fails unless the rest run evenly'),
   uneven: tr('The zones are not even, or a Pod is not running.'),
+  untilRolled: tr(
+    'waits until TiDB Operator has restarted these Pods, and all have been healthy for a minute',
+  ),
+  notRolled: tr('TiDB Operator has not begun within 10 minutes, or not finished within a day:'),
+  context: tr('set it to the context that has this object, as in kubectl config get-contexts'),
   mustShow: tr('prints its input, and fails unless a line matches'),
   jsonText: tr('escapes a text for a string of JSON or YAML'),
   clusterName: tr('set it as in tiup cluster list, or give regionwise --cluster-name'),
@@ -125,13 +130,42 @@ const shellFunctions: Readonly<
   // The line of a Node without the label ends with its version.
   zones_even: {
     about: messages.zonesEven,
-    body: (_, language) => [
-      `{ kubectl get nodes -L "$1" --no-headers; cat; } | awk -v zones="$2" -v skip=" $* " '`,
+    body: ({ context }, language) => [
+      // With several Kubernetes clusters, the first argument is the context of the Pods.
+      ...(context === undefined ? [] : ['context=$1; shift']),
+      `{ kubectl get nodes${context === undefined ? '' : ' --context "$context"'} -L "$1" --no-headers; cat; } | awk -v zones="$2" -v skip=" $* " '`,
       '  $1 == "NAME" { pods = 1; next } !pods { zone[$1] = $NF; next } index(skip, " " $1 " ") { next }',
       '  { z = zone[$(NF - 2)]; print $1, $3, z; if (z ~ /^$|^v1[.]/ || $3 != "Running") bad = 1 }',
       '  !count[z]++ { used++ } count[z] > most { most = count[z] }',
       '  END { for (z in count) if (most - (used < zones ? 0 : count[z]) > 1) bad = 1',
       `    if (bad || !used) { print "${translate(messages.uneven, language)}" > "/dev/stderr"; exit 1 } }'`,
+    ],
+  },
+  // The arguments are those of `kubectl get`: a TidbCluster, and then its StatefulSets. Right after a patch they still
+  // look finished, and a TidbCluster has no observedGeneration. Since v1.6, TiDB Operator writes the generation that it
+  // has seen on each StatefulSet (pkg/manager/utils/statefulset.go). With an older one, the restart itself must be seen.
+  // The quiet minute covers the operator's resync of 30 s, and the 20 s until PD shows a silent store as Disconnected.
+  until_rolled: {
+    about: messages.untilRolled,
+    body: (_, language) => [
+      "begun='' quiet=0 polls=0",
+      String.raw`columns='{.metadata.generation}|{.metadata.annotations.tidb\.pingcap\.com/owner-generation}|{.status.observedGeneration}'`,
+      `columns=$columns'|{.spec.replicas}|{.status.updatedReplicas}|{.status.readyReplicas}'`,
+      `columns=$columns'|{.status.conditions[?(@.type=="Ready")].status}|{.status.*.phase}'`,
+      String.raw`while rows=$(kubectl get "$@" -o jsonpath="{range .items[*]}$columns{'\n'}{ end }"); do`,
+      `  state=$(echo "$rows" | awk -F '|' -v begun="$begun" 'NR == 1 { wanted = $1; busy = $7 != "True" || $8 ~ /Upgrade|Scale/; next }`,
+      '    $2 == "" { unmarked = 1 } $2 != "" && $2 < wanted { behind = 1 } $5 + 0 != $4 { begun = busy = 1 } $3 != $1 || $6 + 0 != $4 { busy = 1 }',
+      `    END { print (NR < 2 || behind || (unmarked && !begun) ? "pending" : busy ? "rolling" : "healthy") }')`,
+      '  echo "$1 $state"; polls=$((polls + 1))',
+      '  if [ "$state" != pending ]; then begun=1; fi',
+      '  if [ "$state" = healthy ]; then quiet=$((quiet + 1)); else quiet=0; fi',
+      '  if [ "$quiet" -gt 6 ]; then return 0; fi',
+      '  if [ "$polls" -gt 8640 ] || { [ -z "$begun" ] && [ "$polls" -gt 60 ]; }; then',
+      `    echo "${translate(messages.notRolled, language)} $1" >&2; return 1`,
+      '  fi',
+      '  sleep 10',
+      'done',
+      'return 1',
     ],
   },
   must_show: {
@@ -151,7 +185,7 @@ const shellFunctions: Readonly<
 
 /** Removes a `<<'EOF'` here-document from a command, because the shell expands nothing inside it. */
 function withoutQuotedHeredoc(command: string): string {
-  return command.replace(/<<'EOF'.*/s, '');
+  return command.replace(/<<'EOF'.*?(?:\nEOF\n|$)/gs, '');
 }
 
 /** Returns true if one of the commands calls the shell function `name`. */
@@ -188,7 +222,9 @@ function variableLine(name: string, access: ClusterAccess): Wording {
   const pdMember = platform === 'kubernetes' ? pdPodName(access) : hostPort(pdAddress);
   const value = name === 'PD' ? pdMember : name === 'VERSION' ? version : '';
   if (value !== '') return sanitizeLine(`${name}=${shellWord(value)}`);
-  const hint = name === 'CLUSTER' && platform === 'tiup' ? message(messages.clusterName) : '';
+  const isContext = [...(access.contexts?.values() ?? [])].includes(name);
+  const otherHint = name === 'CLUSTER' && platform === 'tiup' ? message(messages.clusterName) : '';
+  const hint = isContext ? message(messages.context) : otherHint;
   return message(verbatim(`export ${name}="\${${name}:?{hint}}"`), { hint });
 }
 

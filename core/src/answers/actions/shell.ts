@@ -47,3 +47,9 @@ export function withOutputCheck(command: string, success: string): string {
 export function withHereDocument(command: string, lines: readonly string[]): string {
   return [`${command} <<'EOF'`, ...lines, 'EOF'].join('\n');
 }
+
+/** Returns one command that stops at the first failure. Braces keep the lines of a longer command together. */
+export function chained(commands: readonly string[]): string {
+  if (commands.length === 1) return commands.join();
+  return commands.map((one) => (/(?<!&&|\|)\n/.test(one) ? `{ ${one}\n}` : one)).join(' &&\n  ');
+}

@@ -14,7 +14,9 @@ import { findPath } from '../../input/formats/keys';
 import type { Difference } from '../../model/difference/difference';
 import { objectKey, withValueAt } from '../../model/difference/kubectl-objects';
 import { fullPath, type Manifest, type ManifestChange, manifestsOf } from '../../model/difference/manifests';
+import { podMovesOf } from '../../model/difference/pod-moves';
 import type { Action, ClusterAccess, ClusterState } from '../actions/action';
+import { inTurn, rolledInTurn, scaledInTurn } from '../actions/in-turn';
 import {
   createObject,
   deleteClaims,
@@ -28,6 +30,7 @@ import {
   waitUntilGone,
 } from '../actions/kubectl';
 import type { Deployer } from './deployer';
+import { hasSeveralClusters, isComponent, runningComponents, upgradePatches } from './several-clusters';
 
 /** Sets the field at `path` to `value`, or deletes it if `value` is null. An empty `path` means the whole object. */
 type Patch = Pick<ManifestChange, 'manifest' | 'path' | 'value'>;
@@ -81,25 +84,36 @@ export function kubectlDeployer(
 ): Deployer {
   const { before, after, manifests } = difference;
   const wantedIds = new Set(after.instances.map(({ id }) => id));
+  const isSeveral = hasSeveralClusters(difference);
+  const scale = isSeveral ? scaledInTurn : scalePods;
+  const create = (pods: LocatedPodSet) => {
+    const action = createFirstPods(pods, manifests, state());
+    return isSeveral ? inTurn(action) : action;
+  };
+  const versionChanges = manifests.filter(({ what }) => what === 'version');
   return {
-    show: showPods({
-      ...access,
-      podNamespaces: new Map(
-        [...before.instances, ...after.instances].flatMap(({ id, namespace }) =>
-          namespace ? [[id, namespace]] : [],
+    show: showPods(
+      {
+        ...access,
+        podNamespaces: new Map(
+          [...before.instances, ...after.instances].flatMap(({ id, namespace }) =>
+            namespace ? [[id, namespace]] : [],
+          ),
         ),
-      ),
-    }),
+      },
+      [...before.instances, ...after.instances].map(({ id }) => id),
+    ),
     // A set in which all Pods are new is created, and any other set is only scaled.
     scaleOut: (instances) =>
       podSetsWith(after, instances).map((pods) =>
         pods.set.instances.every((id) => instances.some((added) => added.id === id))
-          ? createFirstPods(pods, manifests, state())
-          : scalePods(pods, pods.set.instances.length),
+          ? create(pods)
+          : scale(pods, pods.set.instances.length),
       ),
+    // The last TidbCluster shrinks first, as in the simulation.
     scaleIn: (instances) =>
-      podSetsWith(before, instances).map((pods) =>
-        scalePods(
+      (isSeveral ? podSetsWith(before, instances).reverse() : podSetsWith(before, instances)).map((pods) =>
+        scale(
           pods,
           pods.set.instances.filter(
             (id) => wantedIds.has(id) && instances.every((leaving) => leaving.id !== id),
@@ -108,11 +122,50 @@ export function kubectlDeployer(
       ),
     cleanUp: (instances) =>
       podSetsWith(before, instances).flatMap((pods) => cleanUpActions(pods, difference, state())),
-    edit: ({ manifests: changes = [] }, restarted) =>
-      writeActions(changes, restartedByHand(after, changes, restarted)),
+    edit: ({ manifests: changes = [] }, restarted) => {
+      const byHand = restartedByHand(after, changes, restarted);
+      return isSeveral ? writeInTurn(changes, byHand, difference, state()) : writeActions(changes, byHand);
+    },
     restartsOnEdit: (instance) => podSetsWith(after, [instance]).some(restartsOnConfig),
-    upgrade: () => writeActions(manifests.filter(({ what }) => what === 'version')),
+    upgrade: () =>
+      isSeveral
+        ? upgradePatches(versionChanges, state().objects).flatMap((patch) =>
+            writeInTurn(patch, [], difference, state()),
+          )
+        : writeActions(versionChanges),
   };
+}
+
+/** Returns the actions of `writeActions` for several TidbClusters. Each waits for the Pods that it restarts. */
+function writeInTurn(
+  changes: readonly ManifestChange[],
+  restarted: readonly LocatedPodSet[],
+  difference: Difference,
+  { objects }: ClusterState,
+): Action[] {
+  const pdMoves = podMovesOf(difference).filter(({ set, isReplaced }) => isReplaced && set.role === 'pd');
+  const turns = [...groupBy(changes, ({ manifest }) => objectKey(manifest))].map(([key, ofObject]) => {
+    const [{ manifest }] = ofObject;
+    const restartsFor = (set: PodSet) => restartsOnConfig({ object: manifest, set, path: [] });
+    const rolled = runningComponents(objects.get(key)).filter(
+      (component) =>
+        restarted.some(({ object, path }) => objectKey(object) === key && path[0] === component) ||
+        ofObject.some(
+          ({ what, path: [first = ''], sets }) =>
+            (first === component || !isComponent(first)) &&
+            (what === 'pods' || what === 'version' || (what === 'config' && sets.some(restartsFor))),
+        ),
+    );
+    // A Pod of PD that must be replaced stays Pending until a later step, so its patch comes last and has no wait.
+    const strandsPd = pdMoves.some((move) =>
+      move.changes.some((one) => one.what === 'pods' && ofObject.includes(one)),
+    );
+    const actions = writeActions(ofObject, restarted).map((action) =>
+      rolled.length === 0 ? action : strandsPd ? inTurn(action) : rolledInTurn(action, manifest, rolled),
+    );
+    return { strandsPd, actions };
+  });
+  return turns.sort((a, b) => Number(a.strandsPd) - Number(b.strandsPd)).flatMap(({ actions }) => actions);
 }
 
 /** Returns the sets that need an explicit restart. TiDB Operator restarts a Pod on any change but one of its configuration. */

@@ -30,6 +30,7 @@ import { followRules, type Part, partsOf, withParts, withTiflashSize } from './p
 import type { RefusalKind } from './refusal-kind';
 import { type DeadNodes, deadNodesOf } from './running/dead-machines';
 import { obstacleTo } from './running/obstacles';
+import { contextsOf } from './several-clusters';
 import type { Sides } from './sides';
 import { startState } from './state';
 import { tiupDeployer } from './tiup';
@@ -152,6 +153,7 @@ export class Runbook {
   private readonly scriptStart: Pick<Script, 'start' | 'cluster'>;
   /** The nodes that are in the cluster after the steps so far. */
   private presentNodes: Set<Node>;
+  private readonly contexts: Pick<ClusterAccess, 'context' | 'contexts'>;
 
   constructor(
     readonly sides: Sides,
@@ -168,6 +170,7 @@ export class Runbook {
     this.state = this.start;
     this.scriptStart = { start, cluster: this.cluster };
     this.presentNodes = new Set(start.nodes);
+    this.contexts = contextsOf(difference);
     this.deployer = start.isKubernetes
       ? kubectlDeployer(this.commandTarget, difference, () => this.state)
       : tiupDeployer(this.commandTarget, difference, () => this.state);
@@ -186,7 +189,7 @@ export class Runbook {
    * The target of commands: a PD and a TiDB that exist at this step. It prefers nodes that stay in the cluster, and
    * avoids nodes that may be dead (`doubtful`).
    */
-  get commandTarget(): CommandTarget {
+  get commandTarget(): CommandTarget & ClusterAccess {
     const preference = (node: Node) =>
       Number(this.sides.wanted.description.nodes.some(({ id }) => id === node.id)) -
       2 * Number(this.deadNodes.doubtful.some(({ id }) => id === node.id));
@@ -202,7 +205,11 @@ export class Runbook {
       [],
     );
     // TiUP's own copy of the topology has no comments, so the login is often only in the wanted file.
-    return { ...target, sshLogin: this.difference.after.sshLogin ?? this.difference.before.sshLogin };
+    return {
+      ...target,
+      ...this.contexts,
+      sshLogin: this.difference.after.sshLogin ?? this.difference.before.sshLogin,
+    };
   }
 
   get script(): Script {
@@ -231,8 +238,10 @@ export class Runbook {
     const [stateBefore, refusalCount] = [this.state, this.refusals.length];
     const recordUndo = (action: Action) => {
       const undo = action.undo(this.state);
-      if ('destroys' in undo) losses.push(undo);
-      else rollback.unshift(...undo);
+      if (!('destroys' in undo)) rollback.unshift(...undo);
+      // An upgrade of several TidbClusters patches each more than once, with the same loss.
+      else if (!action.isInTurn || losses.every((one) => JSON.stringify(one) !== JSON.stringify(undo)))
+        losses.push(undo);
     };
     for (const action of draft.undoneAs ?? []) if (typeof action !== 'string') recordUndo(action);
     for (const action of draft.commands) {

@@ -5,7 +5,7 @@ import { asMap, mapAt, textAt } from '../../base/text/tree/walk';
 import type { Cluster } from './cluster';
 
 /** Returns true if the manifest sets `acrossK8s`, so that other members and stores run in other Kubernetes clusters. */
-export function spansKubernetesClusters(cluster: Cluster): boolean {
+export function spansKubernetesClusters(cluster: Pick<Cluster, 'root'>): boolean {
   const spec = mapAt(asMap(cluster.root), 'spec');
   return booleanOf(textAt(spec, 'acrossK8s'), 'kubernetes') === true;
 }

@@ -27,7 +27,7 @@ import { patchOf } from '../kubectl';
 import { scaleInOperations, storePodsStepOf } from '../phases/scale-in';
 import { addServersStep } from '../phases/scale-out';
 import { takeWantedCapacities } from '../phases/server-settings';
-import { allHealthy, type Phase, type Runbook, type StepKind } from '../runbook';
+import { allHealthy, type Phase, type RefusalKind, type Runbook, type StepKind } from '../runbook';
 import { type Interim, interimManifest, interimsOf } from './interim';
 import { addMemberSteps, addSpareMembers } from './members';
 
@@ -81,6 +81,11 @@ const certificates = tr(
   'The TLS Secrets for {interim} exist. Their certificates name its Services, and come from the cluster’s CA.',
 );
 
+const severalPdMoves: RefusalKind = {
+  reason: tr('The Pods of PD must be replaced in {names}. Each would lose a member at the same time.'),
+  instead: tr('Move the PD of one TidbCluster at a time, each as a change of its own.'),
+};
+
 /** Returns true if a replaced set of stores also shrinks. It then shrinks first, under the checks of any scale-in. */
 export function shrinksBeforeMove({ difference }: Runbook): boolean {
   return interimsOf(difference).some(({ move, ids }) => ids.length < move.oldSet.instances.length);
@@ -92,6 +97,10 @@ export const movePodsPhase: Phase = (runbook) => {
   if (moves.length === 0) return;
   const interims = interimsOf(runbook.difference);
   const pdMoves = moves.filter(({ set }) => set.role === 'pd');
+  if (pdMoves.length > 1 && runbook.difference.after.kind === 'tidbcluster') {
+    const names = abbreviatedList(pdMoves.map(({ object }) => object.name));
+    runbook.refuse(severalPdMoves, 'PD', { names }, pdMoves[1]?.changes[0]?.at);
+  }
   for (const move of pdMoves) addSpareMembers(runbook, move);
   for (const interim of interims) addHandOverSteps(runbook, interim);
   addScheduleStep(runbook, interims);

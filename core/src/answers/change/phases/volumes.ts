@@ -9,6 +9,7 @@ import { asSequence, find } from '../../../base/text/tree/walk';
 import { withFigures } from '../../../model/description/with-stores';
 import { changesInPlace } from '../../../model/difference/pod-moves';
 import { deleteStatefulSet, kubectl } from '../../actions/kubectl';
+import { accessForObject } from '../../actions/pods';
 import { type LocatedPodSet, podSetsWith } from '../kubectl';
 import { allHealthy, type Phase, type StepKind } from '../runbook';
 
@@ -78,7 +79,7 @@ export const volumesPhase: Phase = (runbook) => {
       commands: [
         ...runbook.deployer.edit({ manifests }, []),
         ...statefulSetDeletion,
-        kubectl(runbook.commandTarget, 'get', 'pvc'),
+        kubectl(accessForObject(runbook.commandTarget, pods.object), 'get', 'pvc'),
       ],
       operations: [runbook.configureOperation('set'), ...runbook.restart(restarts ? instances : [])],
       at: manifests.map(({ at }) => at),
