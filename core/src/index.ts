@@ -15,6 +15,7 @@ import { call } from './commands/library/call';
 import { linkFiles } from './commands/library/link-files';
 import { withOneEntryPerSource } from './commands/library/origins';
 import { withPasted, withPastedSteps } from './commands/library/pasted';
+import { publishedAnswer } from './commands/library/published';
 import { inOwnFiles } from './commands/library/set-findings';
 import { withSetKeys } from './commands/library/set-keys';
 import { plainSize, sizeLazily } from './commands/library/size';
@@ -45,6 +46,14 @@ import type { SimulateResult, SurviveResult } from './model/results/results';
 import type { AlertsResult } from './model/results/size/alerts-result';
 import type { SizeResult } from './model/results/size-result';
 import type { WhyResult } from './model/results/why-result';
+import { changeSummary } from './present/summaries/change';
+import { compareSummary } from './present/summaries/compare/summary';
+import { designSummary } from './present/summaries/design';
+import { networkSummary } from './present/summaries/network/summary';
+import { simulateSummary } from './present/summaries/simulate';
+import { sizeSummary } from './present/summaries/size';
+import { surviveSummary } from './present/summaries/survive';
+import { whySummary } from './present/summaries/why';
 import type { InputFile } from './workspace/files';
 
 export type * from './commands/library/types';
@@ -89,40 +98,45 @@ export function check(files: readonly InputFile[], options: CheckOptions = {}): 
 
 /** Reports which failures a cluster survives, and the impact of the others. */
 export function survive(files: readonly InputFile[], options: SurviveOptions = {}): Outcome<SurviveResult> {
-  return surviveFor('everything', files, options);
+  const found = surviveFor('everything', files, options);
+  return publishedAnswer(found, options, surviveSummary);
 }
 
 /** Simulates one failure or a scenario file in virtual time. The same seed gives the same result. */
 export function simulate(files: readonly InputFile[], options: SimulateOptions): Outcome<SimulateResult> {
-  return options?.scenario === undefined
-    ? call('failure', [files], options, (validOptions) =>
-        withPastedSteps(files, validOptions, (preparedFiles, onStep) =>
-          withSetKeys(preparedFiles, validOptions, (edited) =>
-            simulateFailure(edited, { seed: 1, how: 'crash', fail: '', ...validOptions, onStep }),
+  const found =
+    options?.scenario === undefined
+      ? call('failure', [files], options, (validOptions) =>
+          withPastedSteps(files, validOptions, (preparedFiles, onStep) =>
+            withSetKeys(preparedFiles, validOptions, (edited) =>
+              simulateFailure(edited, { seed: 1, how: 'crash', fail: '', ...validOptions, onStep }),
+            ),
           ),
-        ),
-      )
-    : call('scenario', [files], options, (validOptions) =>
-        withPastedSteps(files, validOptions, (preparedFiles, onStep) =>
-          withSetKeys(preparedFiles, validOptions, (edited) =>
-            simulateScenario(edited, { ...validOptions, onStep }),
+        )
+      : call('scenario', [files], options, (validOptions) =>
+          withPastedSteps(files, validOptions, (preparedFiles, onStep) =>
+            withSetKeys(preparedFiles, validOptions, (edited) =>
+              simulateScenario(edited, { ...validOptions, onStep }),
+            ),
           ),
-        ),
-      );
+        );
+  return publishedAnswer(found, options, simulateSummary);
 }
 
 /** Calculates how many machines the workload in the cluster's plan needs. */
 export function size(files: readonly InputFile[], options: SizeOptions = {}): Outcome<SizeResult> {
-  return sizeLazily(files, options, (result) => plainSize(result, options));
+  const found = sizeLazily(files, options, (result) => plainSize(result, options));
+  return publishedAnswer(found, options, sizeSummary);
 }
 
 /** Reports what the requests from each site wait on the network, what each link carries, and where the leaders belong. */
 export function network(files: readonly InputFile[], options: NetworkOptions = {}): Outcome<NetworkResult> {
-  return call('network', [files], options, (validOptions) =>
+  const found = call('network', [files], options, (validOptions) =>
     withPasted(files, validOptions, (preparedFiles) =>
       withSetKeys(preparedFiles, validOptions, (edited) => networkOf(edited, validOptions)),
     ),
   );
+  return publishedAnswer(found, options, networkSummary);
 }
 
 /** Makes alerting rules for Prometheus from the limits that `size` finds. */
@@ -136,11 +150,12 @@ export function alerts(files: readonly InputFile[], options: AlertsOptions = {})
 
 /** Explains what PD does with a cluster, a store or a Region. */
 export function why(files: readonly InputFile[], options: WhyOptions = {}): Outcome<WhyResult> {
-  return call('why', [files], options, (validOptions) =>
+  const found = call('why', [files], options, (validOptions) =>
     withPasted(files, { ...validOptions, isWhy: true }, (preparedFiles) =>
       withSetKeys(preparedFiles, validOptions, (edited) => explain(edited, validOptions)),
     ),
   );
+  return publishedAnswer(found, options, whySummary);
 }
 
 /**
@@ -152,7 +167,7 @@ export function design(
   files: readonly InputFile[],
   options: DesignOptions = {},
 ): Outcome<DesignResult & { readonly files: readonly (readonly InputFile[])[] }> {
-  return call(
+  const found = call(
     'design',
     [files],
     options,
@@ -167,6 +182,9 @@ export function design(
         : answer;
     },
   );
+  return publishedAnswer(found, options, (result, { language }) =>
+    designSummary(result, { language, input: [] }),
+  );
 }
 
 /** Plans the steps from today's cluster to the wanted one. A refused change gives a result, not a `problem`. */
@@ -175,13 +193,14 @@ export function change(
   wanted: readonly InputFile[],
   options: ChangeOptions = {},
 ): Outcome<ChangeResult> {
-  return call('change', [today, wanted], options, (validOptions) =>
+  const found = call('change', [today, wanted], options, (validOptions) =>
     withSetKeys(linkFiles(today), validOptions, (before) =>
       withSetKeys(linkFiles(wanted), { ...validOptions, todaysFiles: linkFiles(today) }, (after) =>
         planChange({ today: before, wanted: after }, validOptions),
       ),
     ),
   );
+  return publishedAnswer(found, options, (result, { language }) => changeSummary(result, language));
 }
 
 /**
@@ -193,11 +212,17 @@ export function compare(
   others: readonly (readonly InputFile[])[] = [],
   options: CompareOptions = {},
 ): Outcome<CompareResult> {
-  return call('compare', [today, ...(Array.isArray(others) ? others : [others])], options, (validOptions) => {
-    const compared = toEnd(
-      comparing(linkFiles(today), others.map(linkFiles), validOptions),
-      validOptions.onStep,
-    );
-    return compared.ok ? { ok: true, result: plainComparison(compared.result.result) } : compared;
-  });
+  const found = call(
+    'compare',
+    [today, ...(Array.isArray(others) ? others : [others])],
+    options,
+    (validOptions) => {
+      const compared = toEnd(
+        comparing(linkFiles(today), others.map(linkFiles), validOptions),
+        validOptions.onStep,
+      );
+      return compared.ok ? { ok: true, result: plainComparison(compared.result.result) } : compared;
+    },
+  );
+  return publishedAnswer(found, options, (result, { language }) => compareSummary(result, language));
 }

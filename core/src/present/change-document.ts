@@ -102,7 +102,7 @@ export function changeDocument(
   };
   const paragraphs = [
     `# ${heading('title')}${punctuation(language).colon}${escapeMarkdown(`${result.from} → ${result.to}`)}`,
-    summaryMarkdown(summary, { language }),
+    summaryMarkdown(summary, language, 'page'),
     ...result.refused.flatMap(({ subject, reason, instead, lines }) => [
       `## ${heading('refused')}${punctuation(language).colon}${escapeMarkdown(subject)}`,
       links(lines),

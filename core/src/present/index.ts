@@ -9,7 +9,6 @@ export {
   withoutBaselineFindings,
 } from './baseline';
 export { changeDocument, changeHeadings, maxLinksPerStep, stepFacts } from './change-document';
-export { withoutDetails } from './first-screen';
 export { cutLinksIn, drawnLinksOf, reachesByZone } from './picture/cut';
 export { type FollowedChoice, type FollowedRequest, followedRequestOf } from './picture/followed';
 export { addressOf, componentKeyOf, machinesIn } from './picture/machines';
@@ -17,6 +16,16 @@ export { pictureOf } from './picture/picture';
 export { zoneRemarksAt } from './picture/remarks';
 export { topologyOf } from './picture/topology';
 export { sarif } from './sarif';
+export {
+  asSentence,
+  composeScreen,
+  type Line,
+  markedText,
+  reasonOf,
+  type Screen,
+  stepNumbers,
+  type TitledPart,
+} from './screen';
 export { changeSummary } from './summaries/change';
 export { compareNotes, compareSummary, compareTroubles } from './summaries/compare/summary';
 export {
@@ -64,11 +73,11 @@ export {
   storySpeaker,
 } from './summaries/simulate/region-table';
 export {
-  doubtsOf,
   isHeadlineAboutNodeCount,
   printNodeHardware,
   sizeSummary,
 } from './summaries/size';
+export { doubtsOf } from './summaries/size/actions';
 export { shortageSections } from './summaries/size-basis';
 export {
   budgetScope,
@@ -81,12 +90,11 @@ export {
   printBudgetBytesRoughly,
   tightestBudgetOf,
 } from './summaries/size-budgets';
-export { headroomLine, holdingSection } from './summaries/size-headroom';
+export { holdingSection } from './summaries/size-headroom';
 export {
   comparisonSection,
   guessSentences,
   horizonMonthsOf,
-  queryCostLine,
   sizeLines,
 } from './summaries/size-lines';
 export { ordersTable } from './summaries/size-orders';
@@ -101,10 +109,17 @@ export {
   type Column,
   type ListItem,
   type Section,
+  type Statement,
   type Summary,
   type SummaryFigure,
   type Table,
   toValue,
   type Value,
 } from './summary';
-export { inlineMarkdown, reasonMarkdown, summaryMarkdown, tableMarkdown } from './summary-markdown';
+export {
+  inlineMarkdown,
+  reasonMarkdown,
+  summaryMarkdown,
+  summaryParagraphs,
+  tableMarkdown,
+} from './summary-markdown';

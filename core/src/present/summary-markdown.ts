@@ -1,48 +1,66 @@
 /** Renders the summary of any answer as Markdown, for hovers, runbooks and pull requests. */
 
 import { nextBlock, pasteBlocks } from '../answers/actions/questions';
-import { type Language, type Template, tr, translate } from '../base/messages/message';
+import { type Language, translate } from '../base/messages/message';
 import { punctuation } from '../base/messages/punctuation';
 import { sanitize, sanitizeLine } from '../base/messages/sanitize';
-import type { NextStep } from '../model/results/next-step';
 import { formatOutcome } from '../model/results/outcome';
-import { withoutDetails } from './first-screen';
+import { composeScreen, type Line, markedText, stepNumbers, type TitledPart } from './screen';
 import { type Cell, type ListItem, type Section, type Summary, type Table, toValue } from './summary';
 
-const messages = {
-  next: tr('Next'),
-  later: tr('Then'),
-};
-
 /**
- * Renders the headline, table, figures, notes and next steps. `showsAll` adds the cluster's name and the detail
- * sections. Do not set it for a hover, which cannot show the sections' `<details>` elements.
+ * Renders a summary. `hover` gives the first screen. `all` adds the cluster's name, every statement and the sections,
+ * whose `<details>` elements a hover cannot show.
  */
 export function summaryMarkdown(
   summary: Summary,
-  { language, showsAll = false }: { readonly language: Language; readonly showsAll?: boolean },
+  language: Language,
+  extent: 'hover' | 'page' | 'all',
 ): string {
-  const shown = showsAll ? summary : withoutDetails(summary);
-  const { outcome, explanation = '', subject, diff = [], figures, table, notes, next, sections } = shown;
+  return joinParagraphs(summaryParagraphs(summary, language, extent));
+}
+
+/** Returns the parts of `summaryMarkdown`. The first is the headline, and no title is parted from its statements. */
+export function summaryParagraphs(
+  summary: Summary,
+  language: Language,
+  extent: 'hover' | 'page' | 'all',
+): string[] {
+  const screen = composeScreen(summary, language, extent);
+  const { outcome, sentence, reason, subject, diff, table, figures, titled, sections } = screen;
+  // The tables of a hover have no cell padding, so a gap is added.
+  const gap = extent === 'hover' ? '&emsp;' : '';
   const { colon } = punctuation(language);
-  return joinParagraphs([
-    `**${inlineMarkdown(formatOutcome(outcome))}**`,
-    inlineMarkdown(explanation),
-    showsAll ? inlineMarkdown(subject.join(' · ')) : '',
+  const belowText = ({ table: own, step }: Line) => [
+    own ? tableMarkdown(own, language, gap) : '',
+    commandsMarkdown([...(step?.setup ?? []), ...(step?.commands ?? [])], language),
+  ];
+  const partMarkdown = (part: TitledPart) => {
+    const lines = screen[part];
+    const numbers = stepNumbers(lines);
+    // A code block stands outside the list, so that it is copied without indentation.
+    return lines.flatMap((line, index) => {
+      const marker = part !== 'todo' ? '- ' : numbers[index] ? `${numbers[index]}. ` : '';
+      return [marker + inlineMarkdown(markedText(line, part)), ...belowText(line)];
+    });
+  };
+  return [
+    `**${inlineMarkdown(formatOutcome({ ...outcome, headline: sentence }))}**`,
+    ...reason.map((line) => joinParagraphs([inlineMarkdown(line.text), ...belowText(line)])),
+    extent === 'all' ? inlineMarkdown(subject.join(' · ')) : '',
     codeBlock(
       diff.map(({ text }) => sanitizeLine(text)),
       'diff',
     ),
-    // Without `showsAll`, the Markdown may be shown in a hover. Tables have no cell padding there, so a gap is added.
-    table === undefined ? '' : tableMarkdown(table, language, showsAll ? '' : '&emsp;'),
+    table === undefined ? '' : tableMarkdown(table, language, gap),
     figures
       .map((figure) => `- ${inlineMarkdown(figure.label)}${colon}${cellMarkdown(figure, language)}`)
       .join('\n'),
-    ...(shown.reasons ?? []).map((reason) => reasonMarkdown(reason, language, showsAll ? '' : '&emsp;')),
-    ...notes.map((note) => cellMarkdown(note, language)),
-    ...next.map((step, index) => stepMarkdown(step, index === 0 ? messages.next : messages.later, language)),
-    ...(showsAll ? sections.map((section) => sectionMarkdown(section, language)) : []),
-  ]);
+    ...titled.map(({ part, title }) =>
+      joinParagraphs([`**${inlineMarkdown(title)}**`, ...partMarkdown(part)]),
+    ),
+    ...sections.map((section) => sectionMarkdown(section, language)),
+  ].filter((paragraph) => paragraph !== '');
 }
 
 /**
@@ -101,20 +119,6 @@ export function reasonMarkdown(
     inlineMarkdown(text),
     table === undefined ? '' : tableMarkdown(table, language, gap),
     ...items.map((item) => cellMarkdown(item, language)),
-  ]);
-}
-
-function stepMarkdown(
-  { title, setup = [], commands, unless }: NextStep,
-  label: Template,
-  language: Language,
-): string {
-  const { colon, sentence: sentenceSeparator } = punctuation(language);
-  // `unless` is a sentence that says when not to take the step.
-  const text = unless === undefined ? title : title + sentenceSeparator + unless;
-  return joinParagraphs([
-    `**${translate(label, language)}**${colon}${inlineMarkdown(text)}`,
-    commandsMarkdown([...setup, ...commands], language),
   ]);
 }
 

@@ -2,7 +2,7 @@
 
 import { printDuration, printShare, render, tr, trAs, translate } from '#core/base';
 import type { SimulateResult } from '#core/model';
-import { leftColumn, markedValue, simulateSummary } from '#core/present';
+import { composeScreen, leftColumn, markedValue, simulateSummary } from '#core/present';
 import { lineChart } from './chart';
 import { curveName, failedRequests, fullestDisk, hasVisibleChange, missingCopies } from './curves';
 import type { View } from './links';
@@ -26,7 +26,7 @@ const runClasses = ['information', 'failed dashed'];
 /** Returns a table with the figures of all runs, and their curves on a shared time axis. */
 export function comparisonSection(runs: readonly SimulateResult[], view: View): Markup {
   const { language } = view;
-  const summaries = runs.map((run) => simulateSummary(run, { language }));
+  const summaries = runs.map((run) => composeScreen(simulateSummary(run, { language }), language, 'page'));
   const figureLabels = new Set(summaries.flatMap(({ figures }) => figures.map(({ label }) => label)));
   const table = {
     columns: [translate(messages.figure, language), ...runs.map(nameOf)].map(leftColumn),

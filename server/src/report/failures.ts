@@ -4,7 +4,6 @@ import { tr, translate } from '#core/base';
 import type { ClusterReport, Headline } from '#core/model';
 import { surviveSummary } from '#core/present';
 import { failuresView } from './acts/views';
-import { withCaveatsFolded } from './caveats';
 import { comparisonSection } from './comparison';
 import { actionButton, editorRequestButton, type View } from './links';
 import { html, type Markup } from './markup';
@@ -34,11 +33,9 @@ export function failuresSection(
     const ratesButton = lacksYear
       ? actionButton({ kind: 'ask', keys: ['failures'] }, translate(ratesLabel, language), view)
       : undefined;
-    const answer = summaryBlock(
-      withCaveatsFolded(summary, view),
-      failuresView(cluster, view),
-      html`${drawPresentState()}<p class="acts">${editorRequestButton('scenarios', view)}${ratesButton}</p>`,
-    );
+    const answer = summaryBlock(summary, failuresView(cluster, view), {
+      picture: html`${drawPresentState()}<p class="acts">${editorRequestButton('scenarios', view)}${ratesButton}</p>`,
+    });
     return html`<div class="survival">${answer}</div>`;
   }
   const runSections = simulations.map((run, index) =>

@@ -3,7 +3,7 @@
 import { statusAdvice, statusFile } from '#core/answers';
 import { formatIn, type Language, tr, translate } from '#core/base';
 import type { ImportResult } from '#core/model';
-import { importSummary } from '#core/present';
+import { importSummary, type Statement } from '#core/present';
 import { commandBlock } from './command';
 import { html, type Markup, prose } from './markup';
 import { wholePage } from './page';
@@ -69,13 +69,12 @@ ${missingItems.length === 0 ? undefined : html`<h3>${translate(messages.missing,
 /** Returns the screen that the command line prints for a history. */
 function historyBlock(result: ImportResult, written: string, language: Language): Markup {
   const summary = importSummary({ ...result, missing: [] }, language, true);
-  const shown = { ...summary, explanation: written, next: [] };
-  return summaryBlock(
-    shown,
-    { id: 'import', language },
-    undefined,
-    warningList(result.warnings.map(withoutCommandLineAdvice)),
-  );
+  const statements: Statement[] = [
+    { id: 'written', topic: 'files:written', part: 'reason', rank: 'vital', text: written },
+    ...summary.statements.filter(({ part }) => part !== 'todo'),
+  ];
+  const aboveWhy = warningList(result.warnings.map(withoutCommandLineAdvice));
+  return summaryBlock({ ...summary, statements }, { id: 'import', language }, { aboveWhy });
 }
 
 function warningList(warnings: readonly string[]): Markup | undefined {

@@ -2,9 +2,8 @@
 
 import { formatIn, joinList, type Language, printDuration, punctuation, tr } from '#core/base';
 import type { ClusterReport, SimulateResult } from '#core/model';
-import { type SummaryFigure, simulateSummary } from '#core/present';
+import { composeScreen, type SummaryFigure, simulateSummary } from '#core/present';
 import { chipRows } from './acts/chips';
-import { withCaveatsFolded } from './caveats';
 import { simulationSteps } from './course/cut-steps';
 import { simulatedLine } from './course/switches';
 import { timeline } from './course/timeline';
@@ -41,8 +40,12 @@ export function simulationSection(result: SimulateResult, cluster: ClusterReport
     view.down && editorRequestButton('save', view),
     (['another', 'compare', 'clear'] as const).map((request) => editorRequestButton(request, view)),
   ];
-  const summary = withCaveatsFolded(simulateSummary(result, { language, input: cluster.input }), view);
-  const { outcome, explanation, figures, notes, next, sections } = summary;
+  const summary = simulateSummary(result, { language, input: cluster.input });
+  const screen = composeScreen(summary, language, 'all');
+  const { outcome, figures, sections } = screen;
+  const explanation = screen.reason.map(({ text }) => text).join(' ');
+  const notes = [...screen.also, ...screen.assumed];
+  const next = screen.todo.map(({ text, step }) => ({ commands: [], ...step, title: text }));
   // The drawing shows what each site lacks, so the sentences on that follow it.
   const isAboutSite = (text: string) => cut?.sites.some(({ cause }) => text.includes(cause));
   const troubles = notes.filter(

@@ -120,7 +120,7 @@ main:has(> .notice > *) { padding-bottom: 96px; }
 
 .verdict { display: flex; gap: 10px; margin: 20px 0 2px; font-size: 21px; font-weight: 650; line-height: 30px; letter-spacing: -.01em; text-wrap: pretty; }
 .verdict .sign { font-size: 16px; margin-top: 1px; }
-.about { margin-left: 37px; }
+.about { margin: 2px 0 2px 37px; color: inherit; font-size: inherit; }
 .tiles { display: grid; gap: 10px; margin-top: 14px; }
 .tiles { grid-template-columns: repeat(4, minmax(0, 1fr)); }
 h4 + .tiles { margin-top: 0; }
@@ -135,6 +135,12 @@ h4 + .tiles { margin-top: 0; }
 .next h4 { margin: 0 0 2px; color: var(--link); }
 .next b, .steps b { font-weight: 600; }
 .steps { padding-left: 24px; }
+.next > .steps { margin: 0; }
+.next > .steps li + li { margin-top: 6px; }
+.steps .bare { list-style: none; }
+.steps:not(:has([value])):has(.bare) { padding-left: 0; }
+.part h4 { margin: 14px 0 0; }
+.part .notes { margin-top: 2px; }
 .steps li + li { margin-top: 14px; }
 .names label { display: inline-flex; gap: 8px; align-items: center; margin: 8px 16px 0 0; font-size: 13px; }
 .names input { width: 18ch; height: 26px; padding: 0 7px; font: inherit; border: 1px solid var(--faint); border-radius: 4px; background: var(--bg); color: var(--fg); }

@@ -6,11 +6,17 @@
 import { formatIn, tr, translate } from '#core/base';
 import { type Headline, type NextStep, type OutcomeStatus, statusMarks } from '#core/model';
 import {
+  composeScreen,
+  type Line,
   type ListItem,
+  markedText,
+  type Screen,
   type Section,
   type Summary,
   type SummaryFigure,
+  stepNumbers,
   type Table,
+  type TitledPart,
   toValue,
 } from '#core/present';
 import { askStepButton, chipRows } from './acts/chips';
@@ -19,23 +25,75 @@ import { placeLink, type View } from './links';
 import { html, type Markup, prose } from './markup';
 
 const messages = {
-  next: tr('Next'),
+  next: tr('To do'),
+  rest: tr('More about this answer'),
   later: tr('Further steps'),
   commands: tr('Commands'),
   commandsAndLater: tr('Commands and further steps'),
   line: tr('line {line}'),
 };
 
-/** Draws a summary. The caller's optional markup goes around the notes: `beforeNotes` above them, and `picture` below. */
-export function summaryBlock(summary: Summary, view: View, picture?: Markup, beforeNotes?: Markup): Markup {
-  const { outcome, subject, figures, table, comparison, notes, next, sections } = summary;
-  // `subject` lists what the answer is about. Drop its first and last entries, because the page already names the
-  // cluster and its file.
-  const subtitle = summary.explanation ?? subject.slice(1, -1).join(' · ');
-  const chips = chipRows(view);
-  return html`${view.button && html`<div class="actions">${view.button}</div>`}${verdictHeading(outcome)}${subtitle && html`<p class="about">${prose(subtitle)}</p>`}${summary.lead && html`<p>${prose(summary.lead)}</p>`}
-${tiles(figures)}${[table, comparison].map((one) => one && tableBlock(one, view, 'answer'))}${beforeNotes}${nestedList(notes, view, 'notes')}
-${picture}${chips.shown}${nextSteps(next, view)}${collapsedSections(sections, view)}`;
+/** The caller's markup: `aboveWhy` follows the figures, and `picture` stands above the actions. */
+interface Extras {
+  readonly aboveWhy?: Markup | undefined;
+  readonly picture?: Markup | undefined;
+}
+
+/** Draws the first screen of a summary, and folds the rest below it. */
+export function summaryBlock(summary: Summary, view: View, { aboveWhy, picture }: Extras = {}): Markup {
+  const screen = composeScreen(summary, view.language, 'page');
+  const { outcome, figures, table } = screen;
+  return html`${view.button && html`<div class="actions">${view.button}</div>`}${verdictHeading(outcome)}${reasonBlock(screen, view)}
+${tiles(figures)}${table && tableBlock(table, view, 'answer')}${aboveWhy}${partBlock(screen, 'why', view)}
+${picture}${partBlock(screen, 'todo', view)}${partBlock(screen, 'also', view)}${partBlock(screen, 'assumed', view)}${chipRows(view).shown}${foldedRest(summary, view)}`;
+}
+
+/** Returns the sentences below a headline. */
+export function reasonBlock({ reason }: Screen, view: View): Markup[] {
+  return reason.map(
+    (line) =>
+      html`<p class="about">${valueMarkup({ ...line, status: undefined }, view)}</p>${lineTable(line, view)}`,
+  );
+}
+
+/** Returns one part of a screen under its title, or undefined if it is empty. */
+export function partBlock(screen: Screen, part: TitledPart, view: View): Markup | undefined {
+  const title = screen.titled.find((one) => one.part === part)?.title;
+  if (title === undefined) return undefined;
+  const lines = screen[part];
+  if (part !== 'todo') {
+    const items = lines.map(
+      (line) =>
+        html`<li>${valueMarkup({ ...line, text: markedText(line, part) }, view)}${lineTable(line, view)}</li>`,
+    );
+    return html`<div class="part" data-part="${part}"><h4>${title}</h4><ul class="notes">${items}</ul></div>`;
+  }
+  const numbers = stepNumbers(lines);
+  const items = lines.map((line, index) => {
+    const { text, shell } = stepMarkup({ title: line.text, commands: [], ...line.step }, view);
+    const number = numbers[index];
+    return html`<li${number === undefined ? html` class="bare"` : html` value="${number}"`}>${text}${lineTable(line, view)}${shell}</li>`;
+  });
+  return html`<div class="next" data-part="todo"><h4>${title}</h4><ol class="steps">${items}</ol></div>`;
+}
+
+function lineTable({ table }: Line, view: View): Markup | undefined {
+  return table && tableBlock(table, view);
+}
+
+/** Returns what a first screen leaves out: one fold for the further statements, and one for each section. */
+export function foldedRest(summary: Summary, view: View): Markup {
+  const rest = composeScreen(summary, view.language, 'rest');
+  const statements = restBlock(rest, view);
+  return html`${statements && collapsedSection(`${view.id}-rest`, translate(messages.rest, view.language), undefined, statements)}${collapsedSections(rest.sections, view)}`;
+}
+
+/** Returns the figures, the table and the statements of a screen without its headline, or undefined if it has none. */
+export function restBlock(rest: Screen, view: View): Markup | undefined {
+  const { figures, table, titled } = rest;
+  if (figures.length + titled.length === 0 && table === undefined) return undefined;
+  const own = { ...view, id: `${view.id}-rest` };
+  return html`${tiles(figures)}${table && tableBlock(table, view)}${titled.map(({ part }) => partBlock(rest, part, own))}`;
 }
 
 /**
@@ -157,24 +215,27 @@ export function nextSteps(
 ): Markup | undefined {
   if (first === undefined) return undefined;
   const { id, language } = view;
-  // `unless` is a warning that says when to skip the step. `keys` are the plan keys that the user should fill in.
-  const step = ({ title, setup = [], commands, unless: exception, keys = [] }: NextStep) => {
-    // In an editor, where `hrefOf` is undefined, buttons replace the `regionwise` commands. It cannot ask a PD.
-    const buttonCommands =
-      view.hrefOf === undefined ? commands.filter((command) => /^regionwise (?!why --pd)/.test(command)) : [];
-    const shellCommands = commands.filter((command) => !buttonCommands.includes(command));
-    const text = html`<p>${prose(title)}${exception && html` <b>${prose(exception)}</b>`} ${askStepButton(keys, view)}${buttonCommands.map((one) => (one.startsWith('regionwise import') ? undefined : commandButton(one, view)))}</p>`;
-    const shell = [setupBlock(setup, view) ?? [], commandBlocks(shellCommands, language)].flat();
-    return { text, shell };
-  };
-  const { text, shell } = step(first);
+  const { text, shell } = stepMarkup(first, view);
   const box = (content: Markup) =>
     html`<div class="next"><h4>${translate(messages.next, language)}</h4>${content}</div>`;
-  const items = laterSteps.map(step).map((one) => html`<li>${one.text}${one.shell}</li>`);
+  const items = laterSteps
+    .map((one) => stepMarkup(one, view))
+    .map((one) => html`<li>${one.text}${one.shell}</li>`);
   const list = items.length === 0 ? undefined : html`<ol class="steps" start="2">${items}</ol>`;
   if (foldsCommands && shell.length > 0) {
     const title = translate(list ? messages.commandsAndLater : messages.commands, language);
     return box(html`${text}${collapsedSection(`${id}-steps`, title, undefined, html`${shell}${list}`)}`);
   }
   return html`${box(html`${text}${shell}`)}${list && collapsedSection(`${id}-steps`, translate(messages.later, language), items.length, list)}`;
+}
+
+/** Returns the sentence of a step with its buttons, and its shell commands. `keys` are the plan keys to fill in. */
+function stepMarkup({ title, setup = [], commands, unless: exception, keys = [] }: NextStep, view: View) {
+  // In an editor, where `hrefOf` is undefined, buttons replace the `regionwise` commands. It cannot ask a PD.
+  const buttonCommands =
+    view.hrefOf === undefined ? commands.filter((command) => /^regionwise (?!why --pd)/.test(command)) : [];
+  const shellCommands = commands.filter((command) => !buttonCommands.includes(command));
+  const text = html`<p>${prose(title)}${exception && html` <b>${prose(exception)}</b>`} ${askStepButton(keys, view)}${buttonCommands.map((one) => (one.startsWith('regionwise import') ? undefined : commandButton(one, view)))}</p>`;
+  const shell = [setupBlock(setup, view) ?? [], commandBlocks(shellCommands, view.language)].flat();
+  return { text, shell };
 }

@@ -189,9 +189,18 @@ function withoutQuotedHeredoc(command: string): string {
 }
 
 /** Returns true if one of the commands calls the shell function `name`. */
-function callsFunction(commands: readonly string[], name: string): boolean {
+export function callsFunction(commands: readonly string[], name: string): boolean {
   const call = new RegExp(String.raw`(?:^ *|\$\(|[|;&] |\b(?:if|until|while|do|then) )${name} `, 'm');
   return commands.some((command) => call.test(withoutQuotedHeredoc(command)));
+}
+
+/** Returns the name of each `${NAME}` and `${NAME:?}` that the shell expands in the commands. */
+export function variablesIn(commands: readonly string[]): string[] {
+  return commands.flatMap((text) =>
+    [...withoutQuotedHeredoc(text).matchAll(/(?<!\\)\$\{([A-Z][A-Z0-9_]*)(?::\?)?\}/g)].map(
+      ([, name = '']) => name,
+    ),
+  );
 }
 
 /** Returns the definitions that a block needs, by name: variables first, then functions. */
@@ -207,12 +216,7 @@ function definitionsOf({ commands, access }: CommandBlock): Map<string, Wording>
     functions.unshift([name, text]);
     texts.push(render(text, 'en'));
   }
-  // Find each `${NAME}` and `${NAME:?}` that the shell expands.
-  const variables = texts.flatMap((text) =>
-    [...withoutQuotedHeredoc(text).matchAll(/(?<!\\)\$\{([A-Z][A-Z0-9_]*)(?::\?)?\}/g)].map(
-      ([, name = '']): [string, Wording] => [name, variableLine(name, access)],
-    ),
-  );
+  const variables = variablesIn(texts).map((name): [string, Wording] => [name, variableLine(name, access)]);
   return new Map([...variables, ...functions]);
 }
 

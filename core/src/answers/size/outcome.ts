@@ -277,6 +277,7 @@ export function nodesTrouble(
   horizon: number,
   wording: OrderWording,
 ): Trouble | undefined {
+  const plain = { ...wording, namesCause: false };
   const noCount = noCountTrouble(cluster, horizon);
   if (noCount !== undefined)
     return wording.option
@@ -284,13 +285,14 @@ export function nodesTrouble(
           ...noCount,
           headlines: shortageHeadlines(
             needs.filter(({ short }) => short),
-            wording,
+            plain,
           ),
         }
       : noCount;
-  const order = orderTrouble(cluster, needs, wording);
+  const order = orderTrouble(cluster, needs, plain);
   const question = order && ownDisksQuestion(cluster, needs, horizon);
-  return question ? { ...order, headlines: [question.headline] } : order;
+  if (question) return { ...order, headlines: [question.headline] };
+  return order && { ...order, reason: orderTrouble(cluster, needs, wording)?.headlines[0] };
 }
 
 function largerPdTrouble(needs: readonly Order[]): Trouble | undefined {

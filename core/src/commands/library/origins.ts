@@ -4,6 +4,7 @@
  * that the user never sees.
  */
 
+import { unpublished } from '../../base/messages/rendered';
 import { LineIndex, type Position, type Range } from '../../base/text/tree/lines';
 import type { CheckedFile, CheckResult } from '../../model/results/check-result';
 import type { InputFile } from '../../workspace/files';
@@ -55,7 +56,7 @@ export function withOrigins<Data>(data: Data, origins: readonly Origin[]): Data 
     const origin =
       'path' in value && typeof value.path === 'string' ? byPath.get(value.path) : enclosingOrigin;
     const locate = origin && locators.get(origin);
-    const entries = Object.entries(value).map(([key, item]) => {
+    const entries = Object.entries(value).map(([key, item]): [PropertyKey, unknown] => {
       if (key === 'fixes' && (origin !== undefined || editsAnyPath(item, byPath))) return [key, []];
       if (locate !== undefined && key === 'range' && item?.start?.line !== undefined)
         return [key, locate(item)];
@@ -63,6 +64,7 @@ export function withOrigins<Data>(data: Data, origins: readonly Origin[]): Data 
         return [key, locate({ start: item, end: item }).start];
       return [key, copy(item, origin)];
     });
+    if (unpublished in value) entries.push([unpublished, copy(value[unpublished], origin)]);
     return Object.fromEntries(entries);
   };
   return copy(data, undefined) as Data;

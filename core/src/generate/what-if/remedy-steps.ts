@@ -54,7 +54,7 @@ const titles = {
   preferences: tr('add {clause} to the policy {names}'),
   caches: tr('lower the caches and memory limits'),
   pools: tr('shrink the connection pools to {count} connections in all'),
-  replace: tr('keep no room to rebuild a store'),
+  replace: tr('do without automatic repair'),
 };
 
 const drawbacks = {

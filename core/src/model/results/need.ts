@@ -119,6 +119,8 @@ export interface Basis {
   readonly fewer: { readonly count: number; readonly use: number };
   /** Such as `Why 9 TiKV: disk space in December 2027`. */
   readonly title: Words;
+  /** Compares the use with the present count and with this one. */
+  readonly sentence: Words;
   /** The sum that gives `total`. */
   readonly sum: Words;
   /** The headings of the three figures of a row. */

@@ -113,6 +113,8 @@ export const nowCondition = 'now';
 
 /** The verdict of an answer, built by `verdict.ts`. Its status is that of the worst condition. */
 export interface AnswerOutcome extends Headline {
+  /** The one or two sentences below the headline. The library and the JSON have it, unless the headline says all. */
+  readonly reason?: Words;
   readonly conditions: readonly Condition[];
   /** A sentence on the assumptions that are most likely to change the verdict. */
   readonly assumes?: Words;

@@ -57,6 +57,8 @@ export interface Reason {
   readonly title: Words;
   /** Absent for the budget of a machine. */
   readonly resource?: Resource;
+  /** Compares the first row with the last. Absent for the budget of a machine. */
+  readonly sentence?: Words;
   /** The sum that gives the demand. */
   readonly sum: Words;
   readonly headings: readonly Words[];

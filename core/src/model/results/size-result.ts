@@ -26,8 +26,9 @@ import type { MachineMemory } from './size/memory-rows';
 import type { NetworkWaits } from './size/network-waits';
 import type { OutageRoom } from './size/outage-room';
 import type { QueryCost } from './size/query-cost';
+import type { Remarked } from './statements/remark';
 
-export interface SizeResult extends Warned {
+export interface SizeResult extends Warned, Remarked {
   readonly schema: 'regionwise/size/1';
   readonly cluster: string;
   readonly path: string;
@@ -379,6 +380,8 @@ export interface Holding {
   readonly assumed: readonly Words[];
   /** The fact that the figure lacks, and the id of a node that lacks it. */
   readonly unknown?: { readonly resource: 'cpu' | 'disk'; readonly node: string };
+  /** What sets the figure, and what it means, in statements of their own. */
+  readonly why?: readonly Words[];
   /** The sentences from which a reader can redo the figure. */
   readonly arithmetic: readonly Words[];
 }

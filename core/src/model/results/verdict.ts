@@ -28,6 +28,8 @@ export interface Trouble {
   readonly status: Exclude<OutcomeStatus, 'ok'>;
   /** Alternative wordings of the headline, longest first. */
   readonly headlines: readonly Message[];
+  /** The trouble with its cause, for where no reason stands below it. The default is the first headline. */
+  readonly reason?: Message | undefined;
   /** Among troubles of one status, the highest weight gives the headline, and the first wins a tie. Default: 0. */
   readonly weight?: number;
   /**
@@ -129,7 +131,7 @@ export function verdictSentence({ headline, conditions }: Unrendered<AnswerOutco
 }
 
 function conditionOf({ what, trouble, rests = [] }: Check): Unrendered<Condition> {
-  const [reason] = trouble?.headlines ?? [];
+  const reason = trouble?.reason ?? trouble?.headlines[0];
   return {
     what,
     status: trouble?.status ?? 'ok',

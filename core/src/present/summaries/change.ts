@@ -14,6 +14,7 @@ import {
   interrupts,
   timeAssumedBy,
 } from '../../model/results/proposal/change-result';
+import { legacyStatements } from '../legacy';
 import type { Summary, Value } from '../summary';
 import { leftColumn, markedValue, rightColumn, withFigureDays } from './parts';
 
@@ -65,19 +66,20 @@ export function changeSummary(result: ChangeResult, language: Language): Summary
     outcome,
     subject: withFigureDays([`${from} → ${to}`], result, language),
     diff: lines,
-    figures: [],
     ...(rows.length > 0 && {
       table: { columns: columns.slice(0, columnCount), rows: rows.map((row) => row.slice(0, columnCount)) },
     }),
     // Add a note on the current outage only if the change is accepted. The verdict of a refused change already mentions
     // the outage.
-    notes: [
-      ...(currentOutage === undefined || !result.ok ? [] : [{ text: currentOutage.sentence }]),
-      ...(timeAssumes === undefined ? [] : [{ text: render(assumedDataNote(timeAssumes), language) }]),
-      ...(outcome.assumes === undefined ? [] : [{ text: outcome.assumes }]),
-    ],
-    next: currentOutage?.next.slice(0, 1) ?? [],
-    sections: [],
+    statements: legacyStatements({
+      notes: [
+        ...(currentOutage === undefined || !result.ok ? [] : [{ text: currentOutage.sentence }]),
+        ...(timeAssumes === undefined ? [] : [{ text: render(assumedDataNote(timeAssumes), language) }]),
+        ...(outcome.assumes === undefined ? [] : [{ text: outcome.assumes }]),
+      ],
+      next: currentOutage?.next.slice(0, 1) ?? [],
+    }),
+    sections: () => [],
   };
 }
 

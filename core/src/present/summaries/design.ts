@@ -18,13 +18,14 @@ import {
 import { partName } from '../../model/results/names';
 import type { NextStep } from '../../model/results/next-step';
 import { componentNames, countedName } from '../../model/sizing/components';
+import { legacySummaryOf } from '../legacy';
 import type { Section, Summary, Table } from '../summary';
 import { billNotes, serviceCosts } from './design/bill';
 import { diskNotes, repairNotes } from './design/disks';
 import { poolList, poolStep } from './design/pools';
 import { comparisonOf, designComparisonFigures, designTitle } from './design-comparison';
 import { durationRemark } from './durations';
-import { expectedNotes, leftColumn, rightColumn, type SummaryOptions, sampleSteps, summaryOf } from './parts';
+import { expectedNotes, leftColumn, rightColumn, type SummaryOptions, sampleSteps } from './parts';
 
 /** The sentence that says where the prices come from. */
 export const priceSourceText = tr('{what} prices: {terms}, {date}, from {source}');
@@ -202,7 +203,7 @@ export function designSummary(answer: DesignResult, options: DesignSummaryOption
         };
   // `summaryOf` shows `path` at the end of the line that names the cluster. A design has no path, so the horizon is
   // shown there.
-  return summaryOf({ ...result, path: horizonText }, options, {
+  return legacySummaryOf({ ...result, path: horizonText }, options, {
     ...parts,
     notes: [...expectedNotes(result), ...parts.notes],
   });

@@ -5,7 +5,7 @@ import { byteUnitOf, printBytes, printNumber } from '../../base/units/print';
 import { printDay } from '../../base/units/print-day';
 import type { Interval } from '../../base/units/quantity';
 import type { ImportedHistory } from '../../model/results/import-result';
-import type { Summary } from '../summary';
+import type { SummaryFigure, Table } from '../summary';
 import { leftColumn } from './parts';
 
 const messages = {
@@ -21,7 +21,7 @@ const messages = {
 export function historySummary(
   { to, lastBytes, growth, limit, expected }: ImportedHistory,
   language: Language,
-): Pick<Summary, 'figures' | 'table'> {
+): { figures: SummaryFigure[]; table?: Table } {
   const format = formatIn(language);
   const print = (range: Interval, digits: number) => {
     const { size, symbol } = byteUnitOf(Math.abs(range.mid || range.high), 'decimal');

@@ -11,6 +11,7 @@ import { formatIn, type Language, render, tr } from '../../base/messages/message
 import { printBytes, printDuration, printNumber, printShare } from '../../base/units/print';
 import { sizeKeys } from '../../input/formats/plan/other-sizes';
 import type { ImportResult } from '../../model/results/import-result';
+import { legacyStatements } from '../legacy';
 import type { Section, Summary, SummaryFigure } from '../summary';
 import { historySummary } from './import-history';
 import { assumptionSection, leftColumn, rightColumn } from './parts';
@@ -151,41 +152,44 @@ export function importSummary(result: ImportResult, language: Language, isWritte
   return {
     outcome,
     subject: [...(version === undefined ? [] : [version]), ...(isWritten ? files.slice(0, 1) : [])],
-    figures: [...(history?.figures ?? []), ...(result.load ? loadFigures(result.load, language) : [])],
     ...(nodes.length > 0
       ? { table: componentTable }
       : databaseTables.length > 0 && { table: overviewOf(databaseTables.slice(0, maxTablesShown)) }),
     ...(history?.table && { table: history.table }),
-    notes: [
-      ...(result.notes ?? []).map((text) => ({ text, isEssential: true })),
-      ...changeLines,
-      ...missing
-        .filter((one) => one !== missingLoad && changes === undefined)
-        .map(({ what, how }) => ({
-          text: format(messages.missing, { what: what.replace(/^The /, 'the '), how }),
-        })),
-      ...(isWritten ? [] : [{ text: format(messages.write) }]),
-    ],
-    next: [
-      ...(measureLoad ? [measureLoad] : []),
-      ...(isWritten && files.length > 0 ? [isSized ? sizeStep : next] : []),
-    ],
-    sections: [
-      { id: 'nodes', title: format(messages.nodes), contents: format(messages.allNodes), table: nodeTable },
-      {
-        id: 'tables',
-        title: format(messages.tables),
-        contents: format(messages.allTables),
-        table: overviewOf(databaseTables),
-      },
-      {
-        id: 'measured',
-        title: format(messages.measured),
-        contents: format(messages.allMeasured),
-        items: measured.map(({ key, value, source }) => ({ text: `${key}: ${value}`, note: source })),
-      },
-      assumptionSection(result.assumptions ?? [], language),
-    ].filter(({ table, items }: Section) => (table?.rows ?? items ?? []).length > 0),
+    statements: legacyStatements({
+      figures: [...(history?.figures ?? []), ...(result.load ? loadFigures(result.load, language) : [])],
+      notes: [
+        ...(result.notes ?? []).map((text) => ({ text, isEssential: true })),
+        ...changeLines,
+        ...missing
+          .filter((one) => one !== missingLoad && changes === undefined)
+          .map(({ what, how }) => ({
+            text: format(messages.missing, { what: what.replace(/^The /, 'the '), how }),
+          })),
+        ...(isWritten ? [] : [{ text: format(messages.write) }]),
+      ],
+      next: [
+        ...(measureLoad ? [measureLoad] : []),
+        ...(isWritten && files.length > 0 ? [isSized ? sizeStep : next] : []),
+      ],
+    }),
+    sections: () =>
+      [
+        { id: 'nodes', title: format(messages.nodes), contents: format(messages.allNodes), table: nodeTable },
+        {
+          id: 'tables',
+          title: format(messages.tables),
+          contents: format(messages.allTables),
+          table: overviewOf(databaseTables),
+        },
+        {
+          id: 'measured',
+          title: format(messages.measured),
+          contents: format(messages.allMeasured),
+          items: measured.map(({ key, value, source }) => ({ text: `${key}: ${value}`, note: source })),
+        },
+        assumptionSection(result.assumptions ?? [], language),
+      ].filter(({ table, items }: Section) => (table?.rows ?? items ?? []).length > 0),
   };
 }
 

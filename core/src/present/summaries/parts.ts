@@ -2,21 +2,31 @@
 
 import { sampleAdvice } from '../../answers/actions/measuring/sample-commands';
 import { shellWord } from '../../answers/actions/shell';
-import { type Format, formatIn, type Language, render, tr } from '../../base/messages/message';
+import {
+  type Format,
+  formatIn,
+  type Language,
+  message,
+  render,
+  tr,
+  type Wording,
+} from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
+import { printDay } from '../../base/units/print-day';
 import type { NextStep } from '../../model/results/next-step';
 import type { GuessNote } from '../../model/results/outcome';
 import { type OutcomeStatus, statusMarks } from '../../model/results/outcome';
 import type { Warned } from '../../model/results/results';
 import type { Expected } from '../../model/results/size/deadline';
 import { type FigureDays, figureDaysText } from '../../model/results/size/figure-days';
-import type { Column, Section, Summary, Value } from '../summary';
+import type { Rank } from '../../model/results/statements/remark';
+import type { Column, Section, Statement, Summary, Table, Value } from '../summary';
 import { inputFilesSection } from './input-files';
 
 const messages = {
   assumptions: tr('Assumptions'),
-  oneAssumption: tr('1 assumption'),
-  someAssumptions: tr('{count} assumptions'),
+  stated: tr('The figures in the files are from {day}.'),
+  expected: tr('The figures for {today} are estimated from those of {day}.'),
   details: tr('In detail'),
   fixErrors: tr('Fix the errors in the files first.'),
   errors: tr('The files have errors, so this answer may be wrong. `regionwise check` lists them.'),
@@ -57,6 +67,12 @@ export function barCell(bar: number, width = 10): Value {
   return { text: '█'.repeat(Math.round(width * bar)) || '▏', bar };
 }
 
+/** Returns the table without the columns in which no row has a text. */
+export function withoutEmptyColumns({ columns, rows }: Table): Table {
+  const hasText = (_: unknown, index: number) => rows.some((row) => row[index] !== '');
+  return { columns: columns.filter(hasText), rows: rows.map((row) => row.filter(hasText)) };
+}
+
 export function leftColumn(title: string): Column {
   return { title, align: 'left' };
 }
@@ -85,84 +101,111 @@ export function expectedNotes({ expected }: { readonly expected?: Expected }): V
 /** What the result of every command has. `errors` counts the errors in the files, and `now` describes a current outage. */
 type Answer = Warned & { readonly path: string; readonly assumptions: readonly string[] };
 
+/** What a command lists. With `isUrgent`, its steps repair a running cluster, and so come before errors in the files. */
+type Listed = Omit<Summary, 'outcome' | 'sections' | 'assumptionCount'> & {
+  readonly sections?: Summary['sections'];
+  readonly isUrgent?: boolean;
+};
+
 /**
- * Completes a summary: adds the assumptions, drops empty sections, and chooses the next steps. The first matching case
- * decides the steps:
- * - The cluster has an outage now: the steps that end it.
- * - The caller's steps repair a running cluster (`isUrgent`): those steps.
- * - The files have errors: one step that says to fix them.
- * - Otherwise: the caller's steps.
+ * Completes a summary with the statements that every answer can have: an outage now, errors in the files, a guess that
+ * decides the mark, and the assumptions. A command's own statement with the same id replaces one of these.
+ * During an outage, the only actions are those that end it. Errors in the files replace the actions too.
  */
-export function summaryOf(
-  result: Answer,
-  options: SummaryOptions,
-  {
-    isUrgent = false,
-    ...parts
-  }: Partial<Summary> & Pick<Summary, 'subject'> & { readonly isUrgent?: boolean },
-): Summary {
-  const { assumptions, errors, outcome, now: currentOutage } = result;
-  const { notes = [], sections = [] } = parts;
-  // A guess and the way to measure it come before any other step, unless the explanation has both already.
-  const guess =
-    outcome.guess && !parts.explanation?.includes(outcome.guess.advice) ? outcome.guess : undefined;
-  const next = [
-    ...(guess ? [{ title: guess.advice, commands: [], keys: [guess.key] }] : []),
-    ...(parts.next ?? []),
+export function summaryOf(result: Answer, options: SummaryOptions, listed: Listed): Summary {
+  const { isUrgent = false, statements: own, sections = () => [], ...parts } = listed;
+  const { assumptions, errors, outcome, now } = result;
+  const { language } = options;
+  const { guess } = outcome;
+  const isStep = ({ part }: Statement) => part === 'todo';
+  const unlessOwn = (...some: Statement[]) => some.filter(({ id }) => !own.some((one) => one.id === id));
+  const steps = [
+    ...(guess
+      ? unlessOwn(
+          ...stepStatements('measure-guess', [{ title: guess.advice, commands: [], keys: [guess.key] }]),
+        )
+      : []),
+    ...own.filter(isStep),
   ];
-  const explanation = [guess?.sentence, parts.explanation]
-    .filter(Boolean)
-    .join(punctuation(options.language).sentence);
-  const format = formatIn(options.language);
-  const fixErrorsStep: NextStep = {
-    title: format(messages.fixErrors),
+  const fixesErrors = errors !== undefined && now === undefined && !(isUrgent && steps.length > 0);
+  const fixErrors = {
+    title: formatIn(language)(messages.fixErrors),
     commands: [commandForSameCluster(result, options, 'check')],
   };
-  const skipsFixStep = errors === undefined || currentOutage !== undefined || (isUrgent && next.length > 0);
-  const errorWarning: Value[] =
-    errors !== undefined && skipsFixStep ? [{ text: format(messages.errors), status: 'warning' }] : [];
-  // Mention a current outage, unless the first note already does.
-  const outageNote: Value[] =
-    currentOutage === undefined || notes[0]?.text.startsWith(currentOutage.sentence)
-      ? []
-      : [{ text: currentOutage.sentence }];
+  const statements = [
+    ...unlessOwn(
+      ...statementsOf({ id: 'outage-now', topic: 'now', part: 'reason', rank: 'vital' }, now?.sentence),
+      ...statementsOf({ id: 'guess', topic: 'measurements', part: 'reason', rank: 'vital' }, guess?.sentence),
+    ),
+    ...own.filter((one) => !isStep(one)),
+    ...unlessOwn(
+      ...statementsOf(
+        { id: 'errors', topic: 'files', part: 'also', rank: 'vital', status: 'warning' },
+        errors !== undefined && !fixesErrors && message(messages.errors),
+      ),
+      ...statementsOf(
+        { id: 'assumes', topic: 'cause:assumed', part: 'assumed', rank: 'main' },
+        outcome.assumes,
+      ),
+      ...figureDayStatements(result),
+    ),
+    ...(now
+      ? stepStatements('end-outage', now.next)
+      : fixesErrors
+        ? stepStatements('fix-errors', [fixErrors])
+        : steps),
+  ];
   // A cluster is often named after its file or folder.
   const namesInPath = result.path.replace(/\.\w+$/, '').split('/');
   return {
-    outcome,
-    figures: [],
     ...parts,
-    ...(guess && { explanation }),
-    subject: [
-      ...withFigureDays(parts.subject, result, options.language).filter(
-        (part) => !namesInPath.includes(part),
-      ),
-      result.path,
+    outcome,
+    subject: [...parts.subject.filter((part) => !namesInPath.includes(part)), result.path],
+    statements,
+    assumptionCount: assumptions.length,
+    sections: () => [
+      ...sections(),
+      assumptionSection(assumptions, language),
+      inputFilesSection(result.inputFiles ?? [], formatIn(language)),
     ],
-    notes: [
-      ...(currentOutage === undefined && !isUrgent
-        ? [...errorWarning, ...notes]
-        : [...outageNote, ...notes, ...errorWarning]),
-      ...(outcome.assumes === undefined ? [] : [{ text: outcome.assumes, isCaveat: true }]),
-    ],
-    next: currentOutage?.next ?? (skipsFixStep ? next : [fixErrorsStep]),
-    sections: [
-      ...sections,
-      assumptionSection(assumptions, options.language),
-      inputFilesSection(result.inputFiles ?? [], format),
-    ].filter(
-      // A table may be costly, so it is read only for a section that has nothing else.
-      (section) =>
-        Boolean(section.text) || Boolean(section.items?.length) || Boolean(section.table?.rows.length),
-    ),
   };
+}
+
+/** Returns one statement for each of the texts that apply. */
+export function statementsOf(
+  head: Omit<Statement, 'text'>,
+  ...texts: readonly (Wording | false | null | undefined)[]
+): Statement[] {
+  return texts.flatMap((text) => (text ? { text, ...head } : []));
+}
+
+/** Returns the steps as actions. A later step that is needed only if the failed nodes never come back waits for `--all`. */
+export function stepStatements(id: string, steps: readonly NextStep[], rank: Rank = 'main'): Statement[] {
+  return steps.map(({ title, ...step }, index) => ({
+    id,
+    topic: `step:${id}-${index}`,
+    part: 'todo',
+    rank: step.isFallback && index > 0 ? 'detail' : rank,
+    text: title,
+    step,
+  }));
+}
+
+/** Says of which day the figures are, if the plan file has `asOf`. */
+export function figureDayStatements({ asOf, expectedOn }: FigureDays): Statement[] {
+  return statementsOf(
+    { id: 'figure-days', topic: 'date:figures', part: 'assumed', rank: 'main' },
+    asOf !== undefined &&
+      message(expectedOn === undefined ? messages.stated : messages.expected, {
+        day: printDay(asOf),
+        today: printDay(expectedOn ?? asOf),
+      }),
+  );
 }
 
 /** Returns the folded section with the assumptions of an answer. */
 export function assumptionSection(items: readonly string[], language: Language): Section {
-  const [format, count] = [formatIn(language), items.length];
-  const contents = format(count === 1 ? messages.oneAssumption : messages.someAssumptions, { count });
-  return { id: 'assumptions', title: format(messages.assumptions), contents, items };
+  return { id: 'assumptions', title: formatIn(language)(messages.assumptions), items };
 }
 
 /** Returns the step that samples rows, if a sample settles the largest unknown, which is the first. */
@@ -181,7 +224,18 @@ export function sampleSteps(
     : [];
 }
 
-/** Returns the note on the price of a repair across zones, if the answer has one. */
+/** Returns the statements on a repair that needs other zones, and on one for which the disks have no room. */
+export function repairStatements(
+  { repairPrice, unaskedRepair }: { readonly repairPrice?: string; readonly unaskedRepair?: string },
+  rank: Rank = 'main',
+): Statement[] {
+  return [
+    ...statementsOf({ id: 'repair-price', topic: 'repair:other-zones', part: 'also', rank }, repairPrice),
+    ...statementsOf({ id: 'unasked-repair', topic: 'repair:room', part: 'also', rank }, unaskedRepair),
+  ];
+}
+
+/** LEGACY Returns the note on the price of a repair across zones, if the answer has one. */
 export function repairPriceNotes(result: {
   readonly repairPrice?: string;
   readonly unaskedRepair?: string;

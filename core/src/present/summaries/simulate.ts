@@ -12,9 +12,10 @@ import type { SimulateResult } from '../../model/results/results';
 import { hasOnlySlowDisks, usualDowntimeMs } from '../../model/results/simulation/downtime';
 import { lastingErrors } from '../../model/results/simulation/lasting';
 import type { WritesResult } from '../../model/results/simulation/writes-result';
+import { legacySummaryOf } from '../legacy';
 import type { Summary, SummaryFigure, Value } from '../summary';
 import { blockedRepair } from './blocked-repair';
-import { repairPriceNotes, type SummaryOptions, summaryOf } from './parts';
+import { repairPriceNotes, type SummaryOptions } from './parts';
 import { repairBlock, shareWithoutQuorumAtEnd } from './simulate/block-reason';
 import { fullestDiskNote, loadValue } from './simulate/load';
 import { cutExplanation, failedDomains, failingNote, networkNotes } from './simulate/network';
@@ -111,7 +112,7 @@ export function simulateSummary(result: SimulateResult, options: SummaryOptions)
   const isOutageInHeadline = result.outcome.decidedBy === outage?.what && result.outcome.status === 'failed';
   // Errors that the mistake explains need no warning of their own.
   const { errors: _, ...withoutErrors } = result;
-  return summaryOf(result.mistake?.errorsLeft === 0 ? withoutErrors : result, options, {
+  return legacySummaryOf(result.mistake?.errorsLeft === 0 ? withoutErrors : result, options, {
     subject: [cluster, scenario ?? simulationTitle(result, language)],
     figures: allFigures.filter((candidate) => !overflowFigures.includes(candidate)),
     notes: [

@@ -4,11 +4,19 @@
  */
 
 import { sum } from '../../base/collections/sum';
-import { formatIn, type Language, type Template, tr } from '../../base/messages/message';
-import { punctuation } from '../../base/messages/punctuation';
+import {
+  formatIn,
+  type Language,
+  type Message,
+  message,
+  type Template,
+  tr,
+} from '../../base/messages/message';
+import { paragraph, punctuation } from '../../base/messages/punctuation';
 import { byteUnitOf, printBytes, printNumber, printShare } from '../../base/units/print';
 import type { Derivation } from '../../engines/formula/derivation';
 import type { Budget } from '../../model/results/budget';
+import { dateAfter, monthName } from '../../model/results/size/dates';
 import type { Figure, QuickSizeResult, SizeResult } from '../../model/results/size-result';
 import { mainFiguresOf } from '../../model/results/size-result';
 import { dataAmount } from '../../model/sizing/data-unit';
@@ -22,7 +30,6 @@ import {
   tightestBudgetOf,
   unitFamilyOf,
 } from './size-budgets';
-import { headroomLine } from './size-headroom';
 
 const messages = {
   storage: tr('Storage'),
@@ -48,11 +55,17 @@ const messages = {
   ),
   bucket: tr('{bytes} in {bucket} today'),
   bucketLater: tr('{bytes} in month {month}'),
-  network: tr('Network'),
-  query: tr('Query CPU'),
   hot: tr('Hot data'),
   blockCaches: tr('TiKV’s block caches hold {share}'),
   computeCaches: tr('the caches of the Compute Nodes hold {share}'),
+};
+
+const sentences = {
+  stored: tr('The {replicas} replicas of the data take {stored} on disk.'),
+  expected: tr('The {replicas} replicas of the data take about {stored} on disk.'),
+  converted: tr('The data has {data}. Its {replicas} replicas take about {stored} on disk.'),
+  dated: tr('By {when}, that grows to {stored}.'),
+  later: tr('In {months} months, that grows to {stored}.'),
 };
 
 /** The default block cache as a fraction of the machine's memory. Source: TiKV, `storage.block-cache.capacity`. */
@@ -71,51 +84,16 @@ export function sizeLines(
   };
 }
 
-const maxFigures = 4;
-
-/** Returns the lines below the table. Those that do not fit there are in `overflow`, to be shown as notes. */
-export function firstScreenLines(result: SizeResult, language: Language) {
-  const { storage, memory, s3, hot } = sizeLines(result, language);
-  const waits = result.waits && { label: formatIn(language)(messages.network), text: result.waits.sentence };
-  // The rows of a machine that lacks memory say more than this line.
-  const hasRows = result.memoryByProcess.some(({ advice }) => advice);
-  const lines: SummaryFigure[] = [
-    storage,
-    hasRows ? undefined : memory,
-    waits,
-    s3,
-    hot,
-    ...headroomLine(result, language),
-    ...queryCostLine(result, language),
-  ].filter((line) => line !== undefined);
-  const { colon } = punctuation(language);
-  return {
-    figures: lines.slice(0, maxFigures),
-    overflow: lines
-      .slice(maxFigures)
-      .map(({ label, text, isDetail = false }) => ({ text: label + colon + text, isDetail })),
-  };
-}
-
-/** Returns the line on the CPU time that is assumed for a query, or none if no figure rests on it. */
-export function queryCostLine(
-  { queryCost, needs, holdings }: SizeResult,
-  language: Language,
-): SummaryFigure[] {
-  if (queryCost === undefined) return [];
-  const { text, brief, ifCached, doubt } = queryCost;
-  // The doubt about an order already names the time, and what cached prepared statements would change.
-  const mayLack = () =>
-    needs.some(({ component, present, count }) => component === 'tidb' && count.high > present);
-  const note = doubt === undefined && ifCached !== undefined && mayLack() ? ifCached : undefined;
-  // The time matters to a headline that gives a QPS, to an order for CPU, and to a tick that slower queries would end.
-  const isDecisive = needs.some(({ short }) => short)
-    ? needs.some(({ short, because }) => short && because === 'cpu')
-    : holdings !== undefined ||
-      mayLack() ||
-      needs.some(({ because, present, count }) => because === 'cpu' && count.high > present);
-  const label = formatIn(language)(messages.query);
-  return [{ label, text, note, brief, isDetail: doubt !== undefined || !isDecisive }];
+/** Returns true if the CPU time of a query sets a QPS in the headline, decides an order, or could end a tick. */
+export function isQueryCostDecisive({ needs, holdings }: SizeResult): boolean {
+  if (needs.some(({ short }) => short)) return needs.some(({ short, because }) => short && because === 'cpu');
+  return (
+    holdings === undefined &&
+    needs.some(
+      ({ component, because, present, count }) =>
+        (component === 'tidb' || because === 'cpu') && count.high > present,
+    )
+  );
 }
 
 /** Returns the sentences on the guesses that an order or the mark rests on, and on how to measure them. */
@@ -133,27 +111,59 @@ export function horizonMonthsOf({ needs }: QuickSizeResult): number {
   return needs[0]?.byMonth.at(-1)?.month ?? 0;
 }
 
-function storageLine(result: QuickSizeResult, language: Language): SummaryFigure | undefined {
-  const format = formatIn(language);
+/** Returns the printed amounts of the storage. `later` is set if it grows. */
+function storageOf(result: QuickSizeResult) {
   const { dataUnit, dataGrowth, storageGrowth } = result;
   const [data, replicated, stored] = ['logical', 'replicated', 'provisioned'].map(
     (name) => figureNamed(result, `storage.${name}`)?.value,
   );
   if (!data || !replicated || !stored) return undefined;
   const { dataFactor = 1, storageFactor = 1 } = result.expected ?? {};
-  const onDisk = dataFactor === 1 ? messages.stored : messages.expected;
-  const today = format(dataUnit.kind === 'sizeOnDisk' ? onDisk : messages.converted, {
-    data: dataAmount(data * dataFactor, dataUnit),
-    replicas: printNumber(dataUnit.measuredCopies ?? replicated / data),
-    stored: printBytes(stored * storageFactor, dataUnit.family),
-  });
-  const months = horizonMonthsOf(result);
-  const later = { today, months, stored: printBytes(stored * storageGrowth, dataUnit.family) };
+  const later = {
+    months: horizonMonthsOf(result),
+    stored: printBytes(stored * storageGrowth, dataUnit.family),
+  };
+  return {
+    isOnDisk: dataUnit.kind === 'sizeOnDisk',
+    isExpected: dataFactor !== 1,
+    args: {
+      data: dataAmount(data * dataFactor, dataUnit),
+      replicas: printNumber(dataUnit.measuredCopies ?? replicated / data),
+      stored: printBytes(stored * storageFactor, dataUnit.family),
+    },
+    later: dataGrowth === dataFactor ? undefined : later,
+  };
+}
+
+function storageLine(result: QuickSizeResult, language: Language): SummaryFigure | undefined {
+  const format = formatIn(language);
+  const storage = storageOf(result);
+  if (storage === undefined) return undefined;
+  const { isOnDisk, isExpected, args, later } = storage;
+  const today = format(
+    isOnDisk ? (isExpected ? messages.expected : messages.stored) : messages.converted,
+    args,
+  );
   return {
     label: format(messages.storage),
-    text:
-      dataGrowth === dataFactor ? today : format(months === 12 ? messages.inYear : messages.inMonths, later),
+    text: later
+      ? format(later.months === 12 ? messages.inYear : messages.inMonths, { today, ...later })
+      : today,
   };
+}
+
+/** Says how much space the data takes, today and at the horizon. It is undefined if the amount of data is unknown. */
+export function storageSentence(result: QuickSizeResult): Message | undefined {
+  const storage = storageOf(result);
+  if (storage === undefined) return undefined;
+  const { isOnDisk, isExpected, args, later } = storage;
+  const today = isOnDisk ? (isExpected ? sentences.expected : sentences.stored) : sentences.converted;
+  const month = horizonMonthsOf(result);
+  const when = result.today && monthName({ month, date: dateAfter(result.today, month) });
+  return paragraph([
+    message(today, args),
+    later ? message(when ? sentences.dated : sentences.later, { when: when ?? '', ...later }) : '',
+  ]);
 }
 
 /** Returns the line on TiKV's memory. If other processes share the machine, the line is about the machine. */

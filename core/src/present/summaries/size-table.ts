@@ -13,21 +13,26 @@ import { shortageMark } from '../../model/results/outcome';
 import { countAfter } from '../../model/results/proposal/saving';
 import { chosenRemedy, type Remedy } from '../../model/results/remedy';
 import type { Component } from '../../model/results/resource';
+import { dateAfter, monthName } from '../../model/results/size/dates';
 import type { Need, QuickSizeResult, SizeResult } from '../../model/results/size-result';
 import { roleOf } from '../../model/sizing/components';
-import { detailCell } from '../first-screen';
 import { type Cell, type Table, toValue } from '../summary';
 import { serviceCosts } from './design/bill';
-import { leftColumn, rightColumn } from './parts';
+import { leftColumn, rightColumn, withoutEmptyColumns } from './parts';
 import { nearShare } from './size/limits';
 import { budgetUseCell, componentName, fullestBudget, isMainPartKnown, usedBytesOf } from './size-budgets';
+import { horizonMonthsOf } from './size-lines';
 
 const messages = {
   role: tr('Role'),
-  has: tr('Has'),
-  needs: tr('Needs'),
-  assumed: tr('Assumed for each'),
-  takes: trAs('load', 'Takes'),
+  has: tr('Have'),
+  needs: tr('Need'),
+  needsBy: tr('Need by {when}'),
+  cpuToday: tr('CPU today'),
+  memoryToday: tr('Memory today'),
+  diskToday: tr('Disk today'),
+  assumed: tr('Each node (assumed)'),
+  takes: trAs('of nodes', 'Capacity'),
   notSized: tr('not sized'),
   memory: tr('Memory'),
   disk: tr('Disk'),
@@ -40,13 +45,20 @@ const messages = {
   shared: tr('shared with {name}'),
 };
 
+/** A first screen leaves out the cells that change nothing for the user. */
+type Extent = 'first' | 'all';
+
 const isMarked = (cell: Cell) => toValue(cell).status !== undefined;
 
 /**
  * Returns one row for each role, without prices. CPU, memory and disk are today's use on the fullest node.
  * Memory or a disk that roles share is shown once. Without a workload, the table says what each role takes.
  */
-export function roleTable(result: QuickSizeResult, language: Language): Table & { components: Component[] } {
+export function roleTable(
+  result: QuickSizeResult,
+  language: Language,
+  extent: Extent = 'all',
+): Table & { components: Component[] } {
   const { needs, budgetsToday } = result;
   const holdings = result.unread ? undefined : result.holdings;
   const format = formatIn(language);
@@ -96,15 +108,20 @@ export function roleTable(result: QuickSizeResult, language: Language): Table & 
       ...(need === undefined ? ['', ''] : countCells(need, neededCount(result, need), language)),
       cpuCell(result, component, language),
       budgetCell('memory', component),
-      isNews || disk === '' ? disk : detailCell(disk),
+      isNews || extent === 'all' ? disk : '',
     ];
   };
+  const month = horizonMonthsOf(result);
+  const grows = needs.some(({ short }) => short) && result.dataGrowth > 1;
+  const when = grows && monthName({ month, date: dateAfter(result.today, month) });
   const columns = [
     leftColumn(format(messages.role)),
     rightColumn(format(messages.has)),
-    leftColumn(format(messages.needs)),
-    rightColumn('CPU'),
-    ...[messages.memory, messages.disk].map((heading) => leftColumn(format(heading))),
+    leftColumn(when ? format(messages.needsBy, { when }) : format(messages.needs)),
+    rightColumn(holdings ? 'CPU' : format(messages.cpuToday)),
+    ...(holdings ? [messages.memory, messages.disk] : [messages.memoryToday, messages.diskToday]).map(
+      (heading) => leftColumn(format(heading)),
+    ),
   ];
   if (holdings === undefined) return { columns, rows: components.map(row), components };
   const { comma } = punctuation(language);
@@ -114,24 +131,20 @@ export function roleTable(result: QuickSizeResult, language: Language): Table & 
     const isCounted = needs.some(
       (need) => need.component === component && (need.short || need.because === 'cpu'),
     );
-    const takes = own.flatMap(({ amount }) => amount ?? []).join(comma);
+    // On a first screen, the headline has these figures.
+    const isInHeadline =
+      extent === 'first' && result.outcome.decidedBy === 'nodes' && roleOf(component) !== 'tiflash';
+    const takes = isInHeadline ? '' : own.flatMap(({ amount }) => amount ?? []).join(comma);
     return [name, has, isCounted ? needed : '', ...uses, own[0]?.assumed.join(comma) ?? '', takes];
   });
-  const hasText = (_: unknown, index: number) => rows.some((cells) => cells[index] !== '');
-  return {
-    columns: [
-      ...columns,
-      ...[messages.assumed, messages.takes].map((title) => leftColumn(format(title))),
-    ].filter(hasText),
-    rows: rows.map((cells) => cells.filter(hasText)),
-    components,
-  };
+  const more = [messages.assumed, messages.takes].map((title) => leftColumn(format(title)));
+  return { ...withoutEmptyColumns({ columns: [...columns, ...more], rows }), components };
 }
 
 /** Returns the table of the roles, with their costs and the total. */
-export function needsTable(result: SizeResult, language: Language): Table {
+export function needsTable(result: SizeResult, language: Language, extent: Extent): Table {
   const { needs, costPerMonth: total, currency = 'USD' } = result;
-  const { columns, rows, components } = roleTable(result, language);
+  const { columns, rows, components } = roleTable(result, language, extent);
   const format = formatIn(language);
   const costCell = (text: string): Cell[] => (total === null ? [] : [text]);
   const costOf = (component: Component) => costCell(printNumber(Math.round(costIn(result, component))));
@@ -140,14 +153,14 @@ export function needsTable(result: SizeResult, language: Language): Table {
     cost,
   ];
   const printTotal = (countOf: (need: Need) => number) => printNumber(sum(needs.map(countOf)));
-  return {
+  return withoutEmptyColumns({
     columns: [...columns, ...(total === null ? [] : [rightColumn(format(messages.cost, { currency }))])],
     rows: [
-      ...components.map((component, index) => {
-        const [name = '', ...cells] = rows[index] ?? [];
+      ...components.flatMap((component, index) => {
+        const cells = rows[index] ?? [];
         // Monitoring serves no query, so it is news only with a mark. A total of costs needs all its rows, though.
-        const isDetail = component === 'monitoring' && total === null && !cells.some(isMarked);
-        return [isDetail ? detailCell(name) : name, ...cells, ...costOf(component)];
+        const isIdle = component === 'monitoring' && total === null && !cells.some(isMarked);
+        return isIdle && extent === 'first' ? [] : [[...cells, ...costOf(component)]];
       }),
       ...serviceCosts(result, format).map(({ name, cost }) => costRow(cost, name)),
       ...(total === null
@@ -161,7 +174,7 @@ export function needsTable(result: SizeResult, language: Language): Table {
             ),
           ]),
     ],
-  };
+  });
 }
 
 /** Returns TiKV's cell of the column *Disk* if only the fill of its disks is known. */

@@ -17,9 +17,10 @@ import type { ComparedOption } from '../../model/results/proposal/compare-result
 import type { FailureEffect, FailureResult, FailureTable, SurviveResult } from '../../model/results/results';
 import { stopsService } from '../../model/results/service';
 import { isWorse } from '../../model/results/verdict';
+import { legacySummaryOf } from '../legacy';
 import type { Cell, Summary, Value } from '../summary';
 import { repairCell, serviceCell, withFileDoubt } from './failure-cells';
-import { commandForSameCluster, leftColumn, repairPriceNotes, type SummaryOptions, summaryOf } from './parts';
+import { commandForSameCluster, leftColumn, repairPriceNotes, type SummaryOptions } from './parts';
 import { linkNotes, linkRows, linkSections, linkSteps } from './survive/links';
 import { surviveSections } from './survive-sections';
 import { yearlyNotes, yearlySections } from './yearly';
@@ -96,7 +97,7 @@ export function surviveSummary(result: SurviveResult, options: SummaryOptions): 
       .map(({ verdict }) => ({ text: verdict })),
     ...yearlyNotes(result.yearly, format),
   ];
-  return summaryOf(result, options, {
+  return legacySummaryOf(result, options, {
     subject: [
       cluster,
       format(stores === 1 ? messages.oneStore : messages.stores, { count: stores }),

@@ -10,9 +10,10 @@ import { partNames } from '../../model/budgets/part-names';
 import { partName } from '../../model/results/names';
 import type { DiskAccount } from '../../model/results/symptom';
 import type { OverallWhy, RegionWhy, StoreWhy, WhyResult } from '../../model/results/why-result';
+import { legacySummaryOf } from '../legacy';
 import type { Summary, SummaryFigure, Table, Value } from '../summary';
 import { diskContentsTable, diskContentsText } from './disk-contents/account';
-import { commandForSameCluster, leftColumn, markedValue, type SummaryOptions, summaryOf } from './parts';
+import { commandForSameCluster, leftColumn, markedValue, type SummaryOptions } from './parts';
 import { regionAmount, whySections } from './why-sections';
 import { causeNotes, storesTable } from './why-symptoms';
 
@@ -98,7 +99,7 @@ export function whySummary(result: WhyResult, options: SummaryOptions): Summary 
     ...(verdict.ok && !isOdd ? sentence : []),
     ...(store ? diskNotes(store, language) : []),
   ];
-  return summaryOf(result, options, {
+  return legacySummaryOf(result, options, {
     subject: [
       cluster,
       ...(failedDomains.length > 0 ? [failedDomainsText] : []),

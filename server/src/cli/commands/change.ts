@@ -1,4 +1,5 @@
 import { message, tr } from '#core/base';
+import { published } from '#core/commands';
 import { change as planChange } from '#core/index';
 import { toJson } from '#core/model';
 import { changeDocument, changeSummary } from '#core/present';
@@ -90,7 +91,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const format = flags.text('format');
   terminal.out(
     format === 'json'
-      ? toJson(result)
+      ? toJson(published(result, changeSummary(result, language), language))
       : format === 'markdown'
         ? changeDocument(result, changeSummary(result, language), language, linkTo)
         : changeText(result, call),

@@ -1,5 +1,5 @@
 import { message, type OnStep, toEnd, tr, translate, verbatim } from '#core/base';
-import { type Comparison, comparing, wholeCluster } from '#core/commands';
+import { type Comparison, comparing, published, wholeCluster } from '#core/commands';
 import { isSettings } from '#core/input';
 import { type CompareResult, toJson } from '#core/model';
 import { compareSummary, summaryMarkdown } from '#core/present';
@@ -137,9 +137,9 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     written: written.operand,
     folds: format !== 'markdown' && !flags.has('all'),
   });
-  if (format === 'json') terminal.out(toJson(result));
-  else if (format === 'markdown') terminal.out(`${summaryMarkdown(summary, { language, showsAll: true })}\n`);
-  else terminal.out(summaryText(summary, { ...call, all: true }));
+  if (format === 'json') terminal.out(toJson(published(result, summary, language)));
+  else if (format === 'markdown') terminal.out(`${summaryMarkdown(summary, language, 'all')}\n`);
+  else terminal.out(summaryText(summary, { ...call, all: flags.has('all') }));
   const problems = [
     ...others.flatMap((files) => (isRefusal(files) ? [files.refused] : [])),
     ...result.options.flatMap(({ problem }) => problem ?? []),
@@ -157,9 +157,7 @@ function progressOf(call: Call): OnStep<CompareResult> {
   return (_, preview) => {
     if (preview !== undefined && show !== undefined) {
       const { table } = compareSummary(preview, language, { folds: !flags.has('all') });
-      const lines = table
-        ? fittedTable(table, call, table.rows.length, Math.min(terminal.columns, screen.columns))
-        : [];
+      const lines = table ? fittedTable(table, call, Math.min(terminal.columns, screen.columns)) : [];
       show(
         outcomeLine(preview.outcome, style),
         '',

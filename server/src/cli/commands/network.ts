@@ -31,7 +31,7 @@ export const network: Command = {
     },
   ],
   flags: [
-    formatFlag('text', 'json'),
+    formatFlag('text', 'json', 'markdown'),
     clusterFlag,
     clusterNameFlag,
     setFlag,

@@ -124,7 +124,7 @@ export const simulate: Command = {
     todayFlag,
     stateFlag,
     clusterVersionFlag,
-    formatFlag('text', 'json'),
+    formatFlag('text', 'json', 'markdown'),
     htmlFlag,
   ],
   exits: {
@@ -156,7 +156,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   if (isRefusal(answer)) return answer;
   if (!answer.ok) return refuse(answer.problem);
   const { result } = answer;
-  if (flags.has('regions') && flags.text('format') !== 'json') {
+  if (flags.has('regions') && (flags.text('format') ?? 'text') === 'text') {
     printer.preview(result);
     call.terminal.out(regionsText(result, call, flags.has('all')));
   }

@@ -77,7 +77,7 @@ export const why: Command = {
     stateFlag,
     ...pdFlags,
     clusterVersionFlag,
-    formatFlag('text', 'json'),
+    formatFlag('text', 'json', 'markdown'),
   ],
   exits: {
     clean: tr('PD can place every replica of the Regions in question'),

@@ -1,7 +1,8 @@
-/** This module prints the result of a command, as JSON or as a summary for the terminal. */
+/** This module prints the result of a command, as JSON, as Markdown or as a summary for the terminal. */
 
+import { published } from '#core/commands';
 import { toJson, type Warned } from '#core/model';
-import type { Summary, SummaryOptions } from '#core/present';
+import { type Summary, type SummaryOptions, summaryMarkdown } from '#core/present';
 import type { Call } from '../command';
 import { workloadFlags } from '../workload-flags';
 import { summaryHead, summaryText } from './summary-text';
@@ -13,7 +14,7 @@ const inputFlags = ['state', 'cluster', 'cluster-name', 'cluster-version', 'toda
 type Summarize<Result> = (result: Result, options: SummaryOptions) => Summary;
 
 /**
- * Prints the warnings of an answer, and then the answer as JSON or as a summary. A summary is limited to one screen,
+ * Prints the warnings of an answer, and then the answer as JSON or as a summary. A terminal gets the first screen,
  * unless `showsAll` is true.
  */
 export function printAnswer<Result extends Warned>(
@@ -42,29 +43,26 @@ export class AnswerPrinter<Result extends Warned> {
 
   /**
    * Prints the head of the summary. Only the first call prints, because the head does not change. Does nothing for
-   * JSON.
+   * JSON and Markdown.
    */
   preview(result: Result): void {
-    const { call, showsAll } = this;
-    if (call.flags.text('format') === 'json' || this.printedHead !== '') return;
+    const { call } = this;
+    if ((call.flags.text('format') ?? 'text') !== 'text' || this.printedHead !== '') return;
     printWarnings(result, call);
     this.printedWarnings = result.warnings ?? [];
-    this.printedHead = summaryHead(this.summaryOf(result), { ...call, all: showsAll });
+    this.printedHead = summaryHead(this.summaryOf(result), this.options);
     call.terminal.out(this.printedHead);
   }
 
   /** Prints the rest of the answer. If the final text does not begin with the printed head, prints the whole text. */
   finish(result: Result): void {
-    const { call, showsAll, printedHead } = this;
+    const { call, printedHead } = this;
     call.terminal.onResult?.(result);
     printWarnings(
       { warnings: (result.warnings ?? []).filter((one) => !this.printedWarnings.includes(one)) },
       call,
     );
-    const text =
-      call.flags.text('format') === 'json'
-        ? toJson(result)
-        : summaryText(this.summaryOf(result), { ...call, all: showsAll });
+    const text = this.textOf(result);
     call.terminal.out(
       text.startsWith(printedHead)
         ? text.slice(printedHead.length)
@@ -73,9 +71,23 @@ ${text}`,
     );
   }
 
+  private textOf(result: Result): string {
+    const { flags, language } = this.call;
+    const [format, summary] = [flags.text('format'), this.summaryOf(result)];
+    if (format === 'json') return toJson(published(result, summary, language));
+    return format === 'markdown'
+      ? `${summaryMarkdown(summary, language, 'all')}\n`
+      : summaryText(summary, this.options);
+  }
+
+  private get options() {
+    // The only path that the user typed stands in the command above the answer.
+    return { ...this.call, all: this.showsAll, namesSubject: this.call.paths.length > 1 };
+  }
+
   private summaryOf(result: Result): Summary {
     const { flags, paths, language } = this.call;
-    const summary = this.summarize(result, {
+    return this.summarize(result, {
       language,
       input: [...paths, ...inputFlagsOf(flags, [...inputFlags, 'set'])],
       workload: inputFlagsOf(
@@ -83,10 +95,6 @@ ${text}`,
         workloadFlags.map(({ name }) => name).filter((name) => name !== 'set'),
       ),
     });
-    // On a first screen, the only path that the user typed stands in the command above it.
-    return this.showsAll || paths.length > 1
-      ? summary
-      : { ...summary, subject: summary.subject.filter((part) => !paths.includes(part)) };
   }
 }
 

@@ -4,17 +4,16 @@ import { punctuation, sanitizeLine } from '#core/base';
 import { width, wrapped } from '#core/model';
 import { type Table, toValue } from '#core/present';
 import type { PrintOptions } from '../output/check-text';
-import { screen, wrapParagraph } from './screen';
+import { screen } from './screen';
 import { formatTable } from './table';
 
 /** Formats a table to fit the screen, by wrapping the cells of its widest columns. A cell's note is printed inside the cell. */
 export function fittedTable(
   { columns, rows }: Table,
   { style, language }: PrintOptions,
-  maxRows: number,
   screenColumns = screen.columns,
 ): string[] {
-  const cells = rows.slice(0, maxRows).map((row) =>
+  const cells = rows.map((row) =>
     row.map(toValue).map(({ text, note, status }) => ({
       text: sanitizeLine(note === undefined ? text : text + punctuation(language).remark(note)),
       status,
@@ -29,8 +28,7 @@ export function fittedTable(
     const height = Math.max(...linesByCell.map(({ length }) => length));
     return Array.from({ length: height }, (_, line) => linesByCell.map((lines) => lines[line] ?? ''));
   });
-  const lines = [...formatTable(columns, colouredRows, style.faint), ...(rows.length > maxRows ? ['…'] : [])];
-  return lines.map((line) => `  ${line}`);
+  return formatTable(columns, colouredRows, style.faint).map((line) => `  ${line}`);
 }
 
 /** The further lines of a cell are indented, so that they do not look like another row. */
@@ -71,27 +69,6 @@ function fittedWidths(
     widest.size.now--;
   }
   return sizes.map(({ now }) => now);
-}
-
-/** Continues each plain text of the last column in further rows, so that the table fits the screen after `indent` columns. */
-export function withWrappedLastColumn({ columns, rows }: Table, indent: number): Table {
-  const others = columns.slice(0, -1);
-  const start = others.reduce(
-    (sum, { title }, column) =>
-      sum + 2 + Math.max(width(title), ...rows.map((row) => width(toValue(row[column] ?? '').text))),
-    indent,
-  );
-  return {
-    columns,
-    rows: rows.flatMap((row) => {
-      const last = row[others.length];
-      if (typeof last !== 'string' || start + width(last) <= screen.columns) return [row];
-      return wrapParagraph(last, { indent: start }).map((line, index) => [
-        ...(index === 0 ? row.slice(0, -1) : others.map(() => '')),
-        line,
-      ]);
-    }),
-  };
 }
 
 /** Formats a table in full, with each distinct note as a footnote. */

@@ -8,7 +8,7 @@ import type { CancellationToken } from 'vscode-languageserver';
 import { asMap, find, joinList, type Language, message, punctuation, render } from '#core/base';
 import { scenarioAnnotations } from '#core/editor';
 import { formatOutcome, partNames, type SimulateResult } from '#core/model';
-import { simulateSummary } from '#core/present';
+import { composeScreen, simulateSummary } from '#core/present';
 import type { OutcomeLine, Run, SimulateAnswer, SimulateParams } from '../../protocol/requests';
 import { runName } from '../../protocol/run-name';
 import type { ProposalParams } from '../../protocol/what-if';
@@ -198,7 +198,7 @@ function eventsLine({ documents }: Session, scenario: OpenDocument): number {
 }
 
 function summaryLine(result: SimulateResult, language: Language): string {
-  const { outcome, figures } = simulateSummary(result, { language });
+  const { outcome, figures } = composeScreen(simulateSummary(result, { language }), language, 'hover');
   const { colon } = punctuation(language);
   return [
     formatOutcome(outcome),

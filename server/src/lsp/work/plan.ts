@@ -75,11 +75,9 @@ export function* plan(
     );
     const { outcome } = answer;
     const summary = sizeSummary(withErrors(answer, cluster, analysis, language), { language });
-    // A hover omits the next steps that have shell commands.
-    const nextSteps = summary.next.filter(({ commands }) => commands.length === 0);
     return {
       ...answerOf(outcome, '', 'capacity'),
-      markdown: summaryMarkdown({ ...summary, next: nextSteps }, { language }),
+      markdown: summaryMarkdown(summary, language, 'hover'),
     };
   }
   const description = describeCluster(cluster, clusterPlan);

@@ -3,7 +3,7 @@
 import { formatIn, type Language, punctuation, tr } from '#core/base';
 import { forecastNews } from '#core/commands';
 import type { ImportResult } from '#core/model';
-import { importSummary } from '#core/present';
+import { composeScreen, importSummary } from '#core/present';
 import { html, prose } from '../markup';
 import { withoutCommandLineAdvice } from '../sentences';
 import { statusSign, tableBlock } from '../summary';
@@ -19,7 +19,7 @@ export const reviewStyle = `
 /** Returns the content of `reviewSlot`. It leaves out the order, which is the tab's own headline. */
 export function historyReview(result: ImportResult, language: Language): string | undefined {
   if (result.history === undefined) return undefined;
-  const { figures, table } = importSummary(result, language, true);
+  const { figures, table } = composeScreen(importSummary(result, language, true), language, 'page');
   const { colon } = punctuation(language);
   const warnings = result.warnings.map(
     (text) => html`<p>${statusSign('warning')} ${prose(withoutCommandLineAdvice(text))}</p>`,

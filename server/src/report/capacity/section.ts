@@ -3,15 +3,15 @@
  * the caveats.
  */
 
-import { punctuation, remembered, tr, translate, withFields } from '#core/base';
+import { remembered, tr, translate, withFields } from '#core/base';
 import { filesHeadline } from '#core/commands';
 import type { ClusterReport, SizeResult } from '#core/model';
-import { doubtsOf, guessSentences, headroomLine, queryCostLine, sizeSummary } from '#core/present';
+import { composeScreen, type Statement, sizeSummary } from '#core/present';
 import { chipRows, missingValuesRow } from '../acts/chips';
 import { fixButton } from '../findings';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
-import { collapsedSection, collapsedSections, nextSteps, tableBlock, valueMarkup } from '../summary';
+import { collapsedSection, collapsedSections, partBlock, restBlock } from '../summary';
 import { capacityFrame } from './what-if';
 
 const messages = {
@@ -57,51 +57,70 @@ function drawTab(
   memoryFix: Markup | undefined,
 ): Markup {
   const { language, button } = view;
-  const { table, notes, next, sections } = sizeSummary(
+  const whole = sizeSummary(
     // The tab draws what fills the disks itself, in a fold.
     withFields(size, { diskContents: undefined }),
     { language, input: commandArguments },
   );
+  const summary = { ...whole, statements: whole.statements.flatMap((one) => forTab(one, view)) };
+  const screen = composeScreen(summary, language, 'page');
+  const rest = composeScreen(summary, language, 'rest');
   const { status } = size.outcome;
-  // The next steps are visible only if there is a problem. Otherwise they go into the collapsed section of caveats.
-  // A link to this tab would lead nowhere.
-  const ownSteps = next.map((step) => ({
-    ...step,
-    commands: step.commands.filter((command) => view.hrefOf || !command.startsWith('regionwise size')),
-  }));
-  const steps = html`${nextSteps(ownSteps, view)}${button && html`<p class="acts">${button}</p>`}`;
-  // A date to buy by may rest on an estimate, so the way to measure it stays in view.
-  const doubt = size.additions.length > 0 ? doubtsOf(size)[0]?.sentence : undefined;
-  const guess = guessSentences(size, language);
-  const repairNotes = [size.repairPrice, size.unaskedRepair];
-  const leading = [
-    ...(guess ? [{ text: guess }] : []),
-    // What a repair across zones costs matters during a failure, and changes no order.
-    ...notes.filter(
-      ({ text, isEssential }) => (isEssential && !repairNotes.includes(text)) || text === doubt,
-    ),
-  ];
-  const figureNotes = [...queryCostLine(size, language), ...headroomLine(size, language)]
-    .map(({ label, text }) => ({ text: label + punctuation(language).colon + text }))
-    .filter((line) => !notes.some(({ text }) => text === line.text));
-  const noteItems = [...figureNotes, ...notes]
-    .filter((note) => !leading.includes(note))
-    .map((note) => html`<li>${valueMarkup(note, view)}</li>`);
-  const caveats = html`<p class="note of-files">${translate(messages.aboutFilesOnly, language)}</p><ul class="items">${noteItems}</ul>${status === 'ok' ? steps : undefined}${table && tableBlock(table, view)}${collapsedSections(
-    sections.filter(({ id }) => id !== 'memory-sizes' && id !== 'memory-rows' && id !== 'room'),
+  // The actions are visible only if there is a problem. Otherwise they go into the fold.
+  const steps = html`${partBlock(screen, 'todo', view)}${button && html`<p class="acts">${button}</p>`}`;
+  const folded = html`<p class="note of-files">${translate(messages.aboutFilesOnly, language)}</p>${partBlock(screen, 'why', view)}${status === 'ok' ? steps : undefined}${restBlock(rest, view)}${collapsedSections(
+    rest.sections.filter(({ id }) => !drawnSections.includes(id)),
     view,
   )}`;
-  // The count in a doubt is that of the plan file's horizon, so another period hides it.
-  const leadingNotes = leading.map(
-    ({ text }) => html`<p class="note of-today${text === doubt ? ' own-period' : ''}">${prose(text)}</p>`,
+  // The count in an estimate is that of the plan file's horizon, so another period hides it.
+  const notes = [...screen.reason, ...screen.also, ...screen.assumed].map(
+    ({ id, text }) =>
+      html`<p class="note of-today${id === 'estimate' ? ' own-period' : ''}">${prose(text)}</p>`,
   );
-  const missing = status === 'unknown' ? missingValuesRow(next[0]?.keys ?? [], view) : undefined;
-  const basis = html`${missing}${chipRows(view).shown}${leadingNotes}${status === 'ok' ? undefined : html`<div class="files-steps">${steps}</div>`}`;
+  const missing = status === 'unknown' ? missingValuesRow(screen.todo[0]?.step?.keys ?? [], view) : undefined;
+  const basis = html`${missing}${chipRows(view).shown}${notes}${status === 'ok' ? undefined : html`<div class="files-steps">${steps}</div>`}`;
   const content = {
     verdict: filesHeadline({ size, noSpare }, language),
     basis,
     plan: purchasePlan,
     memoryFix,
   };
-  return html`<div class="capacity">${capacityFrame(size, content, view)}${collapsedSection(`${view.id}-caveats`, translate(messages.caveats, language), undefined, caveats)}</div>`;
+  return html`<div class="capacity">${capacityFrame(size, content, view)}${collapsedSection(`${view.id}-caveats`, translate(messages.caveats, language), undefined, folded)}</div>`;
+}
+
+/** The statements and the sections that the tab's own charts, options and tables show. */
+const drawnStatements = [
+  'shortage',
+  'late',
+  'no-remedy',
+  'saving',
+  'option',
+  'memory-rows',
+  'memory-advice',
+  'memory-sizes',
+  'expected',
+  'later-order',
+];
+const drawnSections = ['memory-sizes', 'memory-rows', 'room', 'basis'];
+
+/** These statements qualify the answer, as the chips do, so the tab folds them. */
+const foldedStatements = [
+  'assumes',
+  'query-cost',
+  'headroom',
+  'no-workload',
+  'assumed-hardware',
+  'repair-price',
+  'unasked-repair',
+  'outage-room',
+  'waits',
+];
+
+/** Returns a statement as the tab shows it, or nothing. A link to this tab would lead nowhere, so its command goes. */
+function forTab(statement: Statement, { hrefOf }: View): Statement[] {
+  const { id, step } = statement;
+  if (drawnStatements.includes(id)) return [];
+  const commands = step?.commands.filter((command) => hrefOf || !command.startsWith('regionwise size')) ?? [];
+  const rank = foldedStatements.includes(id) ? 'detail' : statement.rank;
+  return [{ ...statement, rank, step: step && { ...step, commands } }];
 }

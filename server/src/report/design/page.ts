@@ -5,7 +5,7 @@
 
 import { formatIn, type Language, printShare, tr, translate } from '#core/base';
 import { analyse } from '#core/check';
-import { type AnswerField, type Designed, relativeCostsNote } from '#core/generate';
+import type { AnswerField, Designed } from '#core/generate';
 import { componentNames, type Design, shownDesigns } from '#core/model';
 import {
   type DesignSummaryOptions,
@@ -26,7 +26,7 @@ import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
 import { wholePage } from '../page';
 import { pageStyle } from '../style';
-import { reasonBlocks, statusSign, summaryBlock, tableBlock } from '../summary';
+import { statusSign, summaryBlock, tableBlock } from '../summary';
 import { designWords } from './names';
 import { designPlot, plotStyle } from './plot';
 import { designRequest } from './request';
@@ -159,44 +159,22 @@ function designsBlock(designed: Designed, options: Options, isLive: boolean): Ma
   const designs = shownDesigns(result);
   const [firstDesign] = designs;
   // The cards replace the comparison table.
-  const { table, comparison, ...summary } = designSummary(result, { ...options, input: input ?? [] });
+  const { table, ...summary } = designSummary(result, { ...options, input: input ?? [] });
   const risksOnCards = designs.flatMap(({ risks }) => risks);
   // If the verdict is not a tick, show the reason (the first note) and the advice (`instead`) before the buttons.
   const { outcome, notes } = result.written ?? result;
   const needsExplanation = firstDesign !== undefined && outcome.status !== 'ok';
   const explanations = needsExplanation ? [...notes.slice(0, 1), ...result.instead] : [];
-  // Leave out the notes that the page shows in another form. A live page has a switch for prices, which replaces the
-  // note on relative costs.
-  const redundantNotes = [
-    ...risksOnCards,
-    ...explanations,
-    ...(isLive ? [translate(relativeCostsNote, language)] : []),
-  ];
-  const otherNotes = summary.notes.filter(({ text }) => !redundantNotes.includes(text));
-  const caveats = otherNotes.filter(({ isCaveat }) => isCaveat);
-  const visibleSummary = {
-    ...summary,
-    // Pad the list, because `summaryBlock` drops its first and last entries.
-    subject: ['', ...summary.subject, ''],
-    notes: otherNotes.filter(({ isCaveat }) => !isCaveat),
-    sections: [
-      ...(caveats.length > 0
-        ? [{ id: 'notes', title: translate(messages.notes, language), items: caveats }]
-        : []),
-      ...summary.sections,
-    ],
-    next: summary.next.filter(({ commands }) => input !== undefined || commands.length === 0),
-  };
+  const visibleSummary = summary;
   const heading = html`<h2 class="unseen">${result.summary}</h2>`;
-  if (firstDesign === undefined)
-    return html`${heading}${summaryBlock(visibleSummary, view, html`${reasonBlocks(summary.reasons ?? [], view)}`)}`;
+  if (firstDesign === undefined) return html`${heading}${summaryBlock(visibleSummary, view)}`;
   const cards = html`<div class="designs">${designs.map((design, index) => designCard(design, index, designed, view, isLive))}</div>`;
   const { name } = designWords(firstDesign, result, language);
   const orderTable =
     table &&
     html`<h3>${formatIn(language)(messages.order, { name })}</h3>${tableBlock(table, view, 'answer')}`;
   const explanationsAndCards = html`${explanations.filter((text) => !risksOnCards.includes(text)).map((text) => html`<p class="doubt">${prose(text)}</p>`)}${cards}`;
-  return html`${heading}${summaryBlock(visibleSummary, view, html`${orderTable}${designPlot(result, language)}`, explanationsAndCards)}`;
+  return html`${heading}${summaryBlock(visibleSummary, view, { picture: html`${orderTable}${designPlot(result, language)}`, aboveWhy: explanationsAndCards })}`;
 }
 
 /** Returns the card of a design. `index` is its position on the page. */

@@ -22,6 +22,6 @@ export function oddStoresBlock(result: WhyResult, view: View): Markup {
         row.map(toValue).map((cell) => (cell.bar === undefined ? cell : { ...cell, text: '' })),
       ),
     };
-  const summary = { ...rest, ...(drawn && { table: drawn }), subject: [], sections: [] };
-  return html`<div class="odd-stores">${summaryBlock(summary, { ...view, id: `${view.id}-why`, chips: undefined, button: undefined }, bar)}</div>`;
+  const summary = { ...rest, ...(drawn && { table: drawn }), sections: () => [] };
+  return html`<div class="odd-stores">${summaryBlock(summary, { ...view, id: `${view.id}-why`, chips: undefined, button: undefined }, { picture: bar })}</div>`;
 }

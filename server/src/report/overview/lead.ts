@@ -6,7 +6,7 @@
 import { orderReasons } from '#core/answers';
 import { render, tr, translate } from '#core/base';
 import { type ClusterReport, type Headline, hasSameCause, verdictSentence } from '#core/model';
-import { guessText, surviveSummary } from '#core/present';
+import { composeScreen, guessText, surviveSummary } from '#core/present';
 import type { ReportTab } from '../../protocol/requests';
 import { askStepButton } from '../acts/chips';
 import { capacityView, failuresView } from '../acts/views';
@@ -64,7 +64,11 @@ export function leadOf(cluster: ClusterReport, outcomes: TabHeadlines, view: Vie
   if (overall?.guess !== undefined) return { outcome, reason: guessText(overall.guess, language) };
   // If survival is unknown, the first suggested step says which facts are missing.
   if (outcome.status === 'unknown' && overall?.topic === 'failures' && survive !== undefined) {
-    const [{ title = '', keys = [] } = {}] = surviveSummary(survive, { language, input }).next;
+    const [{ text: title = '', step: { keys = [] } = {} } = {}] = composeScreen(
+      surviveSummary(survive, { language, input }),
+      language,
+      'page',
+    ).todo;
     return {
       outcome,
       reason: sentencesOf(title)[0],

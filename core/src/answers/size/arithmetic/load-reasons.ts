@@ -14,6 +14,7 @@ import { countersOf } from '../count-nodes';
 import { type FleetUse, fleetUses, isTooHigh, losesOnlyNode, sameLoadIn } from './fleet-use';
 import { demandSum, hasAmounts, printAmountOf } from './sums';
 import {
+  comparingSentence,
   countedNodes,
   judgedCell,
   jumpSentences,
@@ -26,6 +27,8 @@ import {
 const messages = {
   whyChange: tr('What this changes for {name}: {resource}'),
   nodes: tr('Nodes'),
+  asItIs: tr('today’s setup'),
+  change: tr('this change'),
   changed: tr('{name} (with this change)'),
   otherTotal: tr('On the present nodes, the same workload takes {total}.'),
   noRoom: tr('With this change, no room is kept for a repair. So only the use with all nodes up counts.'),
@@ -94,6 +97,12 @@ function reasonOf(
     if (row === before) return message(tableWords.present, { name });
     return row.count === before.count && !isLarger ? message(messages.changed, { name }) : name;
   };
+  const nodesOf = (row: FleetUse) => {
+    if (isLarger) return message(tableWords.sized, { name: countedNodes(row), size: sizeOf(row) });
+    return after.count === before.count
+      ? message(row === before ? messages.asItIs : messages.change)
+      : countedNodes(row);
+  };
   const name = countedName(component, after.count);
   const keepsRoom = ({ cluster }: FleetUse) => keepsRepairRoom(cluster.demand.subject.plan);
   const givesUpRoom = resource === 'disk-space' && keepsRoom(before) && !keepsRoom(after);
@@ -104,6 +113,7 @@ function reasonOf(
       resource: topicOf(after, month, today),
     }),
     resource,
+    sentence: comparingSentence([before, after], nodesOf, month, today),
     sum: demandSum(after, month),
     headings: [message(messages.nodes), ...useHeadings(givesUpRoom ? [after] : rows)],
     rows: rows.map((row) => {

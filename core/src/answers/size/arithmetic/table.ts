@@ -1,6 +1,7 @@
 /** Words what the table of a count and the table of a remedy have in common. */
 
-import { type Message, message, tr, type Wording } from '../../../base/messages/message';
+import { localized, type Message, message, render, tr, type Wording } from '../../../base/messages/message';
+import { asClause, listOf, paragraph } from '../../../base/messages/punctuation';
 import { addDays } from '../../../base/units/day';
 import { printMostBytes, printShare } from '../../../base/units/print';
 import { printMonth } from '../../../base/units/print-day';
@@ -50,12 +51,14 @@ export function countedNodes({ count, worst }: FleetUse): Message {
 
 /** Returns a topic with the month in which its demand is highest, such as `disk space in December 2027`. */
 export function inMonth(topic: Message, series: Series, horizon: number, today: string | undefined): Message {
+  return message(messages.inMonth, { resource: topic, when: peakMonth(series, horizon, today) });
+}
+
+function peakMonth(series: Series, horizon: number, today: string | undefined): Wording {
   const day = peakDayOf(series, horizon);
-  const when =
-    day === undefined || today === undefined
-      ? monthName({ month: horizon, date: dateAfter(today, horizon) })
-      : printMonth(addDays(today, day));
-  return message(messages.inMonth, { resource: topic, when });
+  return day === undefined || today === undefined
+    ? monthName({ month: horizon, date: dateAfter(today, horizon) })
+    : printMonth(addDays(today, day));
 }
 
 /** Returns a row's resource, with the month if the demand grows until then. */
@@ -81,6 +84,53 @@ export function useHeadings(rows: readonly FleetUse[]): Message[] {
         : [messages.repaired, messages.worstRepaired];
   const judged = lost === undefined ? messages.judged : otherLost === undefined ? afterLoss : afterWorst;
   return [message(messages.allUp), message(judged, { lost: lost ?? '' })];
+}
+
+const comparisons = {
+  inMonth: tr('In {when}, {clause}'),
+  disks: tr('The data would fill the disks to {uses}.'),
+  repaired: tr('Repairing a lost {lost} would fill the other disks to {uses}.'),
+  load: tr('The busiest {name} would use {uses} of its {resource}.'),
+  afterLoss: tr('After the loss of one {lost}, the busiest {name} would use {uses} of its {resource}.'),
+  before: tr('{use} with {nodes}'),
+  limit: tr('The limit is {limit}.'),
+};
+
+/** Says in words how the use falls from the row `before` to the row `after`. `nameOf` names the nodes of a row. */
+export function comparingSentence(
+  [before, after]: readonly [FleetUse, FleetUse],
+  nameOf: (row: FleetUse) => Wording,
+  month: number,
+  today: string | undefined,
+): Message {
+  const { cluster, worst, total, totalToday } = after;
+  const { component, resource, limit } = worst;
+  const { data, queries } = cluster.demand.forecast;
+  const series = resource === 'disk-space' || resource === 'regions' ? data : queries;
+  const sentenceOf = (rows: readonly FleetUse[]) => {
+    const lost = rows[0]?.lost;
+    const [allUp, afterLoss] =
+      resource === 'disk-space'
+        ? [comparisons.disks, comparisons.repaired]
+        : [comparisons.load, comparisons.afterLoss];
+    return message(lost ? afterLoss : allUp, {
+      lost: lost ?? '',
+      name: countedName(component, 1),
+      resource: message(resourceNames[resource]),
+      uses: listOf(
+        rows.map((row) =>
+          message(comparisons.before, { use: printShare(row.use, 'rough'), nodes: nameOf(row) }),
+        ),
+      ),
+    });
+  };
+  const [first = '', ...others] = (before.lost === after.lost ? [[before, after]] : [[before], [after]]).map(
+    sentenceOf,
+  );
+  const clause = localized((language) => asClause(render(first, language)));
+  const dated =
+    total > totalToday && message(comparisons.inMonth, { when: peakMonth(series, month, today), clause });
+  return paragraph([dated || first, ...others, message(comparisons.limit, { limit: printShare(limit) })]);
 }
 
 /** Returns the cell of the use that is judged, and whether that use is within its limit. */

@@ -11,8 +11,12 @@ import { gcStep, otherFilesStep } from './steps';
 import { exceedsTikvDisk, withoutOtherFiles } from './without-other-files';
 
 const messages = {
-  gc: tr('`pd-ctl service-gc-safepoint` shows whether GC is stalled.'),
-  both: tr('First check for other files (`du`) and for a stalled GC (`pd-ctl service-gc-safepoint`).'),
+  gc: tr(
+    'Before you buy, check with `pd-ctl service-gc-safepoint` that GC advances. Old versions take space.',
+  ),
+  both: tr(
+    'Before you buy, check whether other files (`du`) or a stalled GC (`pd-ctl service-gc-safepoint`) fill the disks.',
+  ),
 };
 
 /**

@@ -37,7 +37,7 @@ const messages = {
   ceiling: tr(
     'PD stops filling a disk at {limit}, and TiKV’s placeholder file takes {placeholder}. That leaves {rest}.',
   ),
-  inMysql: tr('{total} on disk in {count} replicas are {range} in MySQL.'),
+  inMysql: tr('With {count} replicas, {total} on disk hold {range} of MySQL data, depending on compression.'),
   raftLog: tr('The Raft log takes about {bytes} of each disk.'),
   oneInMysql: tr('{total} on disk are {range} in MySQL.'),
 };

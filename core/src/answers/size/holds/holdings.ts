@@ -5,7 +5,13 @@ import { advisedShapes } from '../../../base/facts/hardware';
 import { type Message, message, tr } from '../../../base/messages/message';
 import { paragraph } from '../../../base/messages/punctuation';
 import type { Unrendered } from '../../../base/messages/rendered';
-import { printBytes, printBytesRange, printMostBytes, printThousands } from '../../../base/units/print';
+import {
+  printBytes,
+  printBytesRange,
+  printMostBytes,
+  printMostShare,
+  printThousands,
+} from '../../../base/units/print';
 import type { Description } from '../../../model/description/describe';
 import type { HeadroomLimit, Holding } from '../../../model/results/size-result';
 import { componentNames } from '../../../model/sizing/components';
@@ -14,7 +20,7 @@ import { dataRange, dataUnitOf } from '../../../model/sizing/data-unit';
 import { knowsLoad } from '../../../model/sizing/demand';
 import { reserveNotes, reserveShortageOf } from '../../conditions/reserve-shortage';
 import { unreadForCounts } from '../../conditions/unread';
-import { dataArithmetic, qpsArithmetic } from './arithmetic';
+import { dataArithmetic, namesOf, qpsArithmetic } from './arithmetic';
 import { type AssumedValue, nodesWithoutCores, storesWithoutDisk } from './assumed-hardware';
 import { fillAdvice, mysqlSentence } from './fill-limits';
 import { assumedHeadroomOf } from './holds';
@@ -24,6 +30,11 @@ import { tiflashHoldings } from './tiflash';
 import { askingWords, exhaustedWords, type HoldingWords, sharedWords } from './wording';
 
 const messages = {
+  below: tr('The fullest disk must stay below {fill}.'),
+  setsQps: tr(
+    '{name}’s {resource} sets the QPS. Expect {low} with heavy queries, and {high} with simple ones.',
+  ),
+  setsExactQps: tr('{name}’s {resource} sets the QPS.'),
   onDisk: tr('{bytes} on disk'),
   holds: tr('Holds {amount}'),
   fits: tr('Fits {amount}'),
@@ -143,6 +154,13 @@ function dataWords(cluster: Description): HoldingWords | undefined {
       limitSentence(equipped, room),
       ...reserveNotes(equipped),
     ]),
+    why: [
+      paragraph([
+        message(messages.below, { fill: printMostShare(room.fill) }),
+        limitSentence(equipped, room),
+      ]),
+      mysqlSentence(equipped, room),
+    ],
     arithmetic: dataArithmetic(equipped, room, family),
   };
   if (store === undefined) return { ...words, titles: [fits] };
@@ -174,8 +192,12 @@ function qpsWords(cluster: Description, server: 'tikv' | 'tidb'): HoldingWords |
       : message(messages.limitedBy, { amount: printMiddleQps(limit), name: componentNames[limit.component] });
   const figure = message(messages.serves, { range: amount });
   const arithmetic = qpsArithmetic(equipped, limit);
+  const [low, high] = [printQps(limit.most.low), printQps(limit.most.high)];
+  const why = [
+    message(low === high ? messages.setsExactQps : messages.setsQps, { low, high, ...namesOf(limit) }),
+  ];
   const [cores, otherCores] = new Set(node && assumedOf(cluster, 'cpu', node.role).map(({ value }) => value));
-  if (node === undefined || cores === undefined) return { amount, titles: [figure], arithmetic };
+  if (node === undefined || cores === undefined) return { amount, titles: [figure], why, arithmetic };
   const name = componentNames[node.role === 'tikv' ? 'tikv' : 'tidb'];
   const assuming = (figure: Message) =>
     cores !== assumedCores && otherCores === undefined
@@ -186,10 +208,10 @@ function qpsWords(cluster: Description, server: 'tikv' | 'tidb'): HoldingWords |
           cores: assumedCores,
         });
   // Beside the lens for memory, the range alone leaves room for the assumption.
-  const [low, high] = [printQps(limit.most.low), printQps(limit.most.high)];
   const ranges =
     limit.component === server && low !== high ? [message(messages.servesRange, { low, high })] : [];
   return {
+    why,
     amount,
     titles: [...[figure, ...ranges].map(assuming), message(sharedWords.assumed, { headline: amount })],
     unknown: { resource: 'cpu', node: node.id },

@@ -10,6 +10,7 @@ import { statedFillOf } from '../../../model/sizing/measured/stated-fill';
 import { fleetUses, isTooHigh, losesOnlyNode, sameLoadIn } from '../arithmetic/fleet-use';
 import { demandSum, printAmountOf, useSum } from '../arithmetic/sums';
 import {
+  comparingSentence,
   countedNodes,
   jumpSentences,
   repairOnlySentences,
@@ -68,6 +69,7 @@ export function basisOf(
       name: countedName(component, own.count),
       resource: topicOf(own, month, today),
     }),
+    sentence: comparingSentence([todays ?? fewer, own], countedNodes, month, today),
     sum: demandSum(own, month),
     headings: [
       size ? message(tableWords.sized, { name, size: printAmountOf(own, size) }) : name,

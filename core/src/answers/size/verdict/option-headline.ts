@@ -41,15 +41,17 @@ export interface OrderWording {
   readonly option?: Remedy | undefined;
   /** The months for which the option must last. */
   readonly horizon?: number;
+  /** False if a reason stands below the headline. */
+  readonly namesCause?: boolean;
 }
 
 /** Returns the headlines for a shortage of nodes, the longest first. */
 export function shortageHeadlines(
   orders: readonly Order[],
-  { steps, today, option, horizon = 0 }: OrderWording,
+  { steps, today, option, horizon = 0, namesCause = true }: OrderWording,
 ): Message[] {
   if (option === undefined || (isJustTheOrder(option, orders) && lastsFor(option, horizon)))
-    return orderHeadlines(orders, steps, today);
+    return orderHeadlines(orders, steps, today, namesCause);
   const title = message(verbatim(option.title));
   if (!lastsFor(option, horizon))
     return [
@@ -57,7 +59,11 @@ export function shortageHeadlines(
       message(messages.noneLasts, { what: message(messages.best, { what: message(wordsFor(option)) }) }),
     ];
   const whole = datedOption(title, option, orders, today);
-  return [...withReason([whole], orders), whole, ...optionTitles(option, orders, today).slice(0, 1)];
+  return [
+    ...(namesCause ? withReason([whole], orders) : []),
+    whole,
+    ...optionTitles(option, orders, today).slice(0, 1),
+  ];
 }
 
 /** Returns an option in a few words, with its date and without it. */

@@ -23,6 +23,9 @@ const messages = {
   refusing: tr('TiKV’s disks are so full that it refuses writes'),
   repair: tr('no disk space to repair a lost {lost}'),
   inTotal: { ...tr('{order}, +{total} in total'), short: tr('{order}') },
+  counts: tr('{order}. You have {present} and need {count}'),
+  moreLater: tr('{order}, and {more} more later'),
+  othersLater: tr('{order}, and more nodes later'),
   named: tr('{more} {name}'),
   total: tr('{more} {name} ({total} in all)'),
   redundancy: tr('redundancy'),
@@ -62,11 +65,15 @@ function dueSteps(steps: readonly Step[]): Step[] {
   }));
 }
 
-/** Returns alternative headlines for the first of the `steps`, longest first. If more nodes follow, they also give the total. */
+/**
+ * Returns alternative headlines for the first of the `steps`, longest first. If more nodes follow, they also give the total.
+ * Without `namesCause`, they leave the cause to the reason below them.
+ */
 export function orderHeadlines(
   allOrders: readonly Order[],
   steps: readonly Step[],
   today: string | undefined,
+  namesCause = true,
 ): Message[] {
   const [first] = steps;
   if (first === undefined) return [];
@@ -76,6 +83,7 @@ export function orderHeadlines(
   const blocked = allOrders.find(({ costsQuorum }) => costsQuorum);
   if (blocked !== undefined) {
     const [order, reasons] = [message(messages.rulesFirst), message(reasonOf(blocked))];
+    if (!namesCause) return [order];
     return [message(messages.because, { order, reason: message(messages.limited, { reasons }) }), order];
   }
   const nodesText = (template: Template, some: readonly Pick<Step, 'component' | 'more' | 'count'>[]) =>
@@ -100,7 +108,14 @@ export function orderHeadlines(
     count: count.mid,
   }));
   const [only, other] = all;
-  if (sum(all.map(({ more }) => more)) <= sum(due.map(({ more }) => more)))
+  const laterCount = sum(all.map(({ more }) => more)) - sum(due.map(({ more }) => more));
+  if (!namesCause && only !== undefined) {
+    const args = { order, more: laterCount, present: only.count - only.more, count: only.count };
+    const [ofOne, ofSeveral] =
+      laterCount > 0 ? [messages.moreLater, messages.othersLater] : [messages.counts, messages.bare];
+    return [message(other ? ofSeveral : ofOne, args), order];
+  }
+  if (laterCount <= 0)
     return [...withReason([...(other ? [] : [firstOrder(messages.total)]), order], orders), order];
   const whole = message(messages.inTotal, {
     order,

@@ -6,7 +6,7 @@ import { formatIn, type Language, tr } from '../../../base/messages/message';
 import { punctuation } from '../../../base/messages/punctuation';
 import { statusMarks } from '../../../model/results/outcome';
 import type { CompareResult } from '../../../model/results/proposal/compare-result';
-import { isDetailCell } from '../../first-screen';
+import { isDetailCell, legacyStatements } from '../../legacy';
 import type { Summary, Value } from '../../summary';
 import { expectedNotes, guessText } from '../parts';
 import { compareTable, isEqualRow } from './table';
@@ -53,17 +53,18 @@ export function compareSummary(
   const next = writeFiles || seeSteps;
   return {
     outcome,
-    explanation: compareCaveats(result, language),
     subject: [
       // On a first screen, the paths and the edits stand in the command above it.
       ...(folds ? [] : options.flatMap(({ name, edits }) => edits ?? name)),
       ...(result.data === undefined ? [] : [result.data]),
     ],
-    figures: [],
     ...(rows.length > 0 && { table: { ...table, rows } }),
-    notes: [...shownNotes, ...(isFolded ? [{ text: format(messages.unfold) }] : [])],
-    next: next ? [next] : [],
-    sections: [],
+    statements: legacyStatements({
+      explanation: compareCaveats(result, language),
+      notes: [...shownNotes, ...(isFolded ? [{ text: format(messages.unfold) }] : [])],
+      next: next ? [next] : [],
+    }),
+    sections: () => [],
   };
 }
 

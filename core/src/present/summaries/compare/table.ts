@@ -19,7 +19,7 @@ import {
 import { differsInSpace, unsizedRatio } from '../../../model/results/proposal/space-ratio';
 import type { Component } from '../../../model/results/resource';
 import { componentNames } from '../../../model/sizing/components';
-import { detailCell } from '../../first-screen';
+import { detailCell } from '../../legacy';
 import { type Cell, type Table, toValue, type Value } from '../../summary';
 import { leftColumn, markedValue } from '../parts';
 import { differsInWaits } from './waits';

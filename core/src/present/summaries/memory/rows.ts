@@ -13,20 +13,18 @@ const messages = {
   mayTake: tr('May take'),
   setBy: tr('Set by'),
   advised: tr('Advised'),
-  title: tr('What each process may take'),
 };
 
-/** Returns the table under its title, unless that `isHeadline` already. The advice stands below it, because it has the keys to set. */
+/** Returns the table under its title. The advice stands below it, because it has the keys to set. */
 export function memoryRowsSection(
   { title, status, totalBytes, rows, advice }: MachineMemory,
   language: Language,
-  isHeadline = false,
 ): Section {
   const format = formatIn(language);
   const hasAdvice = rows.some(({ advised }) => advised);
   return {
     id: 'memory-rows',
-    title: isHeadline ? format(messages.title) : status === 'ok' ? title : `${statusMarks[status]} ${title}`,
+    title: status === 'ok' ? title : `${statusMarks[status]} ${title}`,
     table: {
       columns: [
         leftColumn(format(messages.process)),

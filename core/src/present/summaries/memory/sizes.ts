@@ -14,7 +14,7 @@ import type { Interval } from '../../../base/units/quantity';
 import type { MemoryBasis, MemorySize } from '../../../model/results/memory-sizes';
 import { statusMarks } from '../../../model/results/outcome';
 import type { SizeResult } from '../../../model/results/size-result';
-import type { Cell, Section, Summary, Table } from '../../summary';
+import type { Cell, Section, Table } from '../../summary';
 import { leftColumn, rightColumn } from '../parts';
 
 const messages = {
@@ -61,18 +61,6 @@ export function memorySizesSections(result: Sizes, language: Language): Section[
     text: format(basis.hasHotData ? messages.blocks : messages.onlyHot),
   };
   return [withFields(heading, lazyFields({ table, items }))];
-}
-
-/** Returns the parts of the summary of `size`. If reads set the limit, the table is on the first screen. */
-export function memorySizesParts(
-  result: Sizes,
-  language: Language,
-): Pick<Summary, 'comparison' | 'sections'> {
-  const sections = memorySizesSections(result, language);
-  const [section] = sections;
-  if (!section || !result.memoryBasis?.readsSetLimit) return { sections };
-  const { table, ...remarks } = section;
-  return { ...(table && { comparison: table }), sections: [remarks] };
 }
 
 /** Returns true if the table has disk reads that a measured hit rate would replace. */

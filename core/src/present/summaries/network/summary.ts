@@ -9,8 +9,9 @@ import { linkTitle, partName } from '../../../model/results/names';
 import type { LinkResult, NetworkResult, SiteWaits } from '../../../model/results/network/network-result';
 import type { NextStep } from '../../../model/results/next-step';
 import { isBusyLink } from '../../../model/sizing/link-traffic';
+import { legacySummaryOf } from '../../legacy';
 import type { Cell, Section, Summary, Table } from '../../summary';
-import { commandForSameCluster, leftColumn, rightColumn, type SummaryOptions, summaryOf } from '../parts';
+import { commandForSameCluster, leftColumn, rightColumn, type SummaryOptions } from '../parts';
 
 const messages = {
   without: tr('without {failed}'),
@@ -66,7 +67,7 @@ export function networkSummary(result: NetworkResult, options: SummaryOptions): 
       ? { text: reason + stop, status }
       : [],
   );
-  return summaryOf(result, options, {
+  return legacySummaryOf(result, options, {
     explanation: showsWaits ? undefined : application.sentence + stop,
     subject: [result.cluster, ...(down.length > 0 ? [format(messages.without, { failed })] : [])],
     ...(sites.length > 0 && { table: waitTable(sites, options) }),

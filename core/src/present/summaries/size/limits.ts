@@ -1,28 +1,22 @@
-/** Builds the notes of `size` on the limits that the nodes reach first. */
+/** Lists the statements of `size` on the limits that the nodes reach first. */
 
 import type { Bottleneck, SizeResult } from '../../../model/results/size-result';
-import type { Value } from '../../summary';
-import { isHeadroomDetail } from '../size-headroom';
+import type { Statement } from '../../summary';
 
 /** A use above this fraction of its limit is news, even if it does not grow. */
 export const nearShare = 0.8;
 
-/** Returns a note for each limit. It is a detail if the limit is far away, or if an order or the headroom shows it. */
-export function limitNotes(result: SizeResult): Value[] {
-  return limitsOf(result).flatMap(({ component, resource, month, sentence, share }) => {
-    const hasArithmetic = result.needs.some(
-      (need) => need.component === component && need.short && need.basis?.resource === resource,
-    );
-    // The arithmetic of an order already shows a limit that is passed today.
-    if (hasArithmetic && month === 0) return [];
-    const isInHeadroom =
-      !isHeadroomDetail(result) &&
-      [result.headroom.data, result.headroom.qps].some(
-        (limit) => limit?.component === component && limit.resource === resource && limit.most.mid > 0,
-      );
+/** Returns a statement for each limit. It is a detail if the limit is far away, or if an order already shows it. */
+export function limitStatements(result: SizeResult): Statement[] {
+  return limitsOf(result).map(({ component, resource, month, sentence, share }) => {
+    const isOrdered = result.needs.some((need) => need.component === component && need.short);
+    const isNear = month !== null || (share >= nearShare && Boolean(result.saving));
     return {
+      id: 'limit',
+      topic: `limits:${component}-${resource}`,
+      part: 'why',
+      rank: isNear && !isOrdered ? 'main' : 'detail',
       text: sentence,
-      isDetail: hasArithmetic || (month === null && (share < nearShare || isInHeadroom)),
     };
   });
 }

@@ -1,0 +1,73 @@
+/**
+ * Makes the commands of a step work without the steps before it. A list of steps defines each shell variable and
+ * function only once, in the `setup` of the first step that needs it, but a screen may leave that step out.
+ */
+
+import type { NextStep } from '../../model/results/next-step';
+import { callsFunction, variablesIn } from './setup';
+
+type Script = Pick<NextStep, 'commands' | 'setup'>;
+
+const nameOf = (definition: string) => /^(?:export )?(\w+)/.exec(definition)?.[1] ?? '';
+const isFunction = (definition: string) => /^\w+\(\)/.test(definition);
+
+function uses(texts: readonly string[], definition: string): boolean {
+  const name = nameOf(definition);
+  return isFunction(definition) ? callsFunction(texts, name) : variablesIn(texts).includes(name);
+}
+
+/** Returns those of the definitions that the commands use, also through a function. */
+function usedBy(commands: readonly string[], definitions: readonly string[]): string[] {
+  const used = new Set<string>();
+  for (let count = -1; count < used.size; ) {
+    count = used.size;
+    for (const definition of definitions) if (uses([...commands, ...used], definition)) used.add(definition);
+  }
+  return definitions.filter((definition) => used.has(definition));
+}
+
+/**
+ * Maps each of the `shown` steps to a copy whose `setup` has what no shown step before it defines. With `each`, every
+ * step gets all that it needs.
+ */
+export function withOwnSetup<Step extends Script>(
+  steps: readonly Step[],
+  shown: readonly Step[] | 'each',
+): Map<Step, Step> {
+  const known = new Map<string, string>();
+  const printed = new Map<string, string>();
+  const copies = new Map<Step, Step>();
+  for (const step of steps) {
+    for (const definition of step.setup ?? []) known.set(nameOf(definition), definition);
+    if (shown !== 'each' && !shown.includes(step)) continue;
+    const setup = usedBy(step.commands, [...known.values()]).filter(
+      (one) => printed.get(nameOf(one)) !== one,
+    );
+    if (shown !== 'each') for (const definition of setup) printed.set(nameOf(definition), definition);
+    copies.set(step, { ...step, setup });
+  }
+  return copies;
+}
+
+/**
+ * Returns commands that need no shell function, with the known values in place of their variables. It is undefined if
+ * the step needs a function, except for plain calls of `pd`. `setup` must have all that the commands use.
+ */
+export function standaloneCommands({ commands, setup = [] }: Script): string[] | undefined {
+  const functions = setup.filter(isFunction);
+  const pdCtl = /^pd\(\).*\n +(.*) "\$@"/.exec(functions.find((one) => nameOf(one) === 'pd') ?? '')?.[1];
+  // A call whose result decides what runs next needs the function, because pd-ctl itself never fails.
+  const plain = commands.map((command) =>
+    pdCtl === undefined ? command : command.replace(/^pd (?!.*(?:&&|\|))/gm, () => `${pdCtl} `),
+  );
+  if (functions.some((one) => uses(plain, one))) return undefined;
+  const values = new Map(
+    setup.flatMap((one) => (/^\w+=[\w.:/-]+$/.test(one) ? [[nameOf(one), one.replace(/^\w+=/, '')]] : [])),
+  );
+  const filled = plain.map((command) =>
+    command.includes("<<'EOF'")
+      ? command
+      : command.replace(/(?<!\\)\$\{(\w+)(?::\?)?\}/g, (whole, name: string) => values.get(name) ?? whole),
+  );
+  return [...setup.filter((one) => uses(filled, one)), ...filled];
+}

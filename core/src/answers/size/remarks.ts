@@ -1,0 +1,94 @@
+/** Lists the remarks of `size` that several keys of its JSON hold. A new remark is one row here. */
+
+import type { Wording } from '../../base/messages/message';
+import { manyRegionsOf } from '../../model/capacity/many-regions';
+import type { Description } from '../../model/description/describe';
+import type { SizeResult } from '../../model/results/size-result';
+import { type Rank, type RemarkRow, remarksFrom, type Topic } from '../../model/results/statements/remark';
+import { scaledSizeNotes } from '../../model/sizing/data-unit';
+import { speedNotes } from '../conditions/disk-speed';
+import { capacityNotes } from './disk-contents/capacity-setting';
+import {
+  compressionNotes,
+  measuredNodesNotes,
+  measuredPremises,
+  placeholderNotes,
+  statedFillNotes,
+} from './measured-notes';
+import { littleMemoryNotes } from './memory/little-memory';
+import { newTablesNote } from './memory/new-tables';
+import type { Order } from './order';
+import { diskSpeedMonths } from './outcome';
+import { smallFirstDiskNotes, unknownDiskNotes } from './verdict/disks';
+import { ownDisksQuestion } from './verdict/own-disks';
+import { throttleNotes } from './verdict/throttle-notes';
+
+type Key = 'notes' | 'premises' | 'measuredNotes' | 'manyRegions';
+type Row = RemarkRow<Key>;
+
+/** Returns the list of remarks, and the keys of the JSON that it fills. `problem` says why no count is enough. */
+export function sizeRemarks(
+  described: Description,
+  orders: readonly Order[],
+  horizon: number,
+  found: Pick<SizeResult, 'remedies' | 'recommended'>,
+  problem: Wording | undefined,
+) {
+  const { cluster } = described.demand.subject;
+  const many = manyRegionsOf(cluster, () => described);
+  const warning = (id: string, topic: Topic, rank: Rank, texts: Row['texts'], key: Key = 'notes'): Row => ({
+    id,
+    topic,
+    part: 'also',
+    rank,
+    status: 'warning',
+    keys: [key],
+    texts,
+  });
+  const note = (id: string, part: Row['part'], texts: Row['texts'], ...keys: Key[]): Row => ({
+    id,
+    topic: `measurements:${id}`,
+    part,
+    rank: 'main',
+    keys: ['measuredNotes', ...keys],
+    texts,
+  });
+  const { field, textsOf } = remarksFrom<Key>([
+    warning('own-disks', 'disks:shared', 'vital', [ownDisksQuestion(described, orders, horizon)?.note]),
+    warning('small-first-disk', 'disks:tiflash', 'main', smallFirstDiskNotes(cluster)),
+    warning('little-memory', 'memory:little', 'main', littleMemoryNotes(cluster)),
+    { ...warning('unknown-disks', 'disks', 'main', unknownDiskNotes(described, horizon)), status: 'unknown' },
+    {
+      ...warning('disk-speed', 'disk-speed', 'main', speedNotes(described, diskSpeedMonths(orders, horizon))),
+      status: 'unknown',
+    },
+    warning(
+      'many-regions',
+      'regions',
+      'main',
+      [many?.severity === 'warning' ? many.text : newTablesNote(described)],
+      'manyRegions',
+    ),
+    note('premise', 'assumed', measuredPremises(described, orders), 'premises'),
+    { ...note('capacity', 'also', capacityNotes(cluster, orders, found), 'premises'), rank: 'vital' },
+    note(
+      'throttle',
+      'also',
+      throttleNotes(described).filter((one) => one !== problem),
+    ),
+    note('stated-fill', 'why', statedFillNotes(described)),
+    note('scaled-size', 'assumed', scaledSizeNotes(described.demand)),
+    note('placeholder', 'why', placeholderNotes(described)),
+    note('compression', 'also', compressionNotes(described)),
+    note('measured-nodes', 'assumed', measuredNodesNotes(described, orders)),
+  ]);
+  const [notes, premises, measuredNotes] = (['notes', 'premises', 'measuredNotes'] as const).map(textsOf);
+  const [manyRegions] = textsOf('manyRegions');
+  return {
+    ...field,
+    ...(premises?.length && { premises }),
+    ...(manyRegions && { manyRegions }),
+    ...(notes?.length && { notes }),
+    ...(measuredNotes?.length && { measuredNotes }),
+  };
+}
