@@ -74,10 +74,10 @@ export {
 } from './summaries/simulate/region-table';
 export {
   isHeadlineAboutNodeCount,
-  printNodeHardware,
   sizeSummary,
 } from './summaries/size';
 export { doubtsOf } from './summaries/size/actions';
+export { printNodeHardware } from './summaries/size/sections';
 export { shortageSections } from './summaries/size-basis';
 export {
   budgetScope,

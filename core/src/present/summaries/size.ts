@@ -1,41 +1,21 @@
 /** Builds the summary of the `size` command: its table, its statements and its sections. */
 
-import { shownCount } from '../../answers/size/order';
 import { withFields } from '../../base/collections/lazy-fields';
-import { formatIn, type Language, message, type Template, tr, trAs } from '../../base/messages/message';
-import { printHardwareBytes, printNumber } from '../../base/units/print';
+import { formatIn, message, tr, trAs } from '../../base/messages/message';
 import type { AnswerOutcome } from '../../model/results/outcome';
-import { countAfter } from '../../model/results/proposal/saving';
-import { resourceNames } from '../../model/results/resource';
-import type { Need, NodeMachine, SizeResult } from '../../model/results/size-result';
-import type { Section, Summary } from '../summary';
+import type { SizeResult } from '../../model/results/size-result';
+import type { Summary } from '../summary';
 import { diskContentsTable } from './disk-contents/account';
-import { memoryRowsSection } from './memory/rows';
-import { memorySizesSections } from './memory/sizes';
-import { detailSection, leftColumn, type SummaryOptions, summaryOf } from './parts';
+import { type SummaryOptions, summaryOf } from './parts';
+import { sizeSections } from './size/sections';
 import { sizeStatements } from './size/statements';
-import { basisSection, shortageSections } from './size-basis';
-import { budgetSection, componentName } from './size-budgets';
-import { figureSection } from './size-figures';
-import { holdingSection } from './size-headroom';
-import { comparisonSection, horizonMonthsOf } from './size-lines';
-import { foldedRoomSection, roomSection } from './size-room';
-import { needsTable, otherThanNodes } from './size-table';
+import { horizonMonthsOf } from './size-lines';
+import { needsTable } from './size-table';
 
 const messages = {
   horizon: trAs('planning period', 'for {horizon} months'),
   profile: tr('profile {profile}'),
   everyFigure: tr('every figure'),
-  role: tr('Role'),
-  nodes: tr('The nodes and their limits'),
-  machine: tr('Each node'),
-  limit: tr('Limited by'),
-  cores: tr('{cores} cores'),
-  redundancy: tr('redundancy'),
-  unknown: tr('not sized'),
-  additions: tr('What to add, and when'),
-  growth: tr('As the data grows, with all stores up'),
-  measure: tr('For a narrower range'),
 };
 
 /** Returns what the cluster has and needs, with the cost if the plan has prices. */
@@ -66,68 +46,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
   });
 }
 
-function sizeSections(result: SizeResult, language: Language): Section[] {
-  const format = formatIn(language);
-  const sentenceSection = (id: string, title: Template, rows: readonly { readonly sentence: string }[]) => ({
-    id,
-    title: format(title),
-    items: rows.map(({ sentence }) => sentence),
-  });
-  return [
-    detailSection(result.answer, format),
-    sentenceSection('additions', messages.additions, result.additions),
-    ...shortageSections(result.needs, language, otherThanNodes(result)),
-    ...result.needs.flatMap((need) =>
-      need.short === null &&
-      (countAfter(result.saving, need.component) ?? shownCount(need)) === need.count.mid
-        ? basisSection(need, language)
-        : [],
-    ),
-    holdingSection(result, language),
-    ...(result.holdings ? roomSection(result, language) : foldedRoomSection(result, language)),
-    nodeSection(result.needs, language),
-    ...result.memoryByProcess.flatMap((machine) =>
-      machine.advice ? [] : memoryRowsSection(machine, language),
-    ),
-    ...memorySizesSections(result, language),
-    budgetSection(result, horizonMonthsOf(result), language),
-    comparisonSection(result, language),
-    sentenceSection('growth', messages.growth, result.growth),
-    sentenceSection('measure', messages.measure, result.measureNext),
-    figureSection(result, language),
-  ];
-}
-
 /** Returns true if the verdict is not a tick and its headline is about the number of nodes. */
 export function isHeadlineAboutNodeCount({ decidedBy }: AnswerOutcome): boolean {
   return decidedBy === 'nodes';
-}
-
-function nodeSection(needs: readonly Need[], language: Language): Section {
-  const format = formatIn(language);
-  const rows = needs.map(({ component, each, because }) => {
-    // `because` names what determines the needed number of nodes.
-    const reason =
-      because === null
-        ? messages.unknown
-        : because === 'failures'
-          ? messages.redundancy
-          : resourceNames[because];
-    return [componentName(component, language), printNodeHardware(each, language), format(reason)];
-  });
-  const columns = [messages.role, messages.machine, messages.limit].map((heading) =>
-    leftColumn(format(heading)),
-  );
-  return { id: 'nodes', title: format(messages.nodes), table: { columns, rows } };
-}
-
-/** Formats the hardware of a node, such as `16 cores · 64 GiB · 2 TB`. */
-export function printNodeHardware(
-  { cores, memoryBytes, diskBytes }: NodeMachine,
-  language: Language,
-): string {
-  return [
-    formatIn(language)(messages.cores, { cores: printNumber(cores) }),
-    ...[memoryBytes, diskBytes].filter((bytes) => bytes > 0).map(printHardwareBytes),
-  ].join(' · ');
 }
