@@ -135,8 +135,12 @@ function lineOf(statement: Statement, step: Statement['step'], language: Languag
   const commands = step && extent === 'first' ? standaloneCommands(step) : undefined;
   const fits = commands !== undefined && commands.join('\n').split('\n').length <= maxCommandLines;
   const waits = extent === 'first' && !fits && Boolean(step?.commands.length);
+  const own = worded(statement.text, language);
+  // A colon introduces the commands, so it ends the sentence if they are left out.
+  const losesCommands = (extent === 'hover' || waits) && Boolean(step?.commands.length);
+  const text = losesCommands ? own.replace(/[:：]$/, punctuation(language).stop) : own;
   // `unless` is a sentence that warns when not to take the step.
-  const sentences = [statement.text, step?.unless, waits ? message(messages.commandsWait) : undefined];
+  const sentences = [text, step?.unless, waits ? message(messages.commandsWait) : undefined];
   const isBare = extent === 'first' || extent === 'hover';
   return {
     id,

@@ -5,7 +5,6 @@ import { codeBlock, inlineMarkdown, summaryMarkdown } from '#core/present/summar
 const summary: Summary = {
   outcome: { status: 'ok', headline: 'Survives the loss of zone z3' },
   subject: ['orders', 'orders.yaml'],
-  figures: [{ label: 'Downtime', text: '18 s', note: 'at most 37 s' }],
   table: {
     columns: [
       { title: 'Role', align: 'left' },
@@ -13,31 +12,51 @@ const summary: Summary = {
     ],
     rows: [['TiKV', { text: '6' }]],
   },
-  notes: [{ text: 'The amount of data is assumed.' }],
-  next: [{ title: 'Bring back z3.', unless: 'Stop no other node.', commands: ['tiup cluster start orders'] }],
-  sections: [{ id: 'events', title: 'Events <8>', items: [{ text: 'z3 fails', items: ['3 stores'] }] }],
+  statements: [
+    { id: 'quorum', topic: 'quorums', part: 'reason', rank: 'main', text: 'Two replicas are left.' },
+    {
+      id: 'downtime',
+      topic: 'downtime',
+      part: 'figures',
+      rank: 'main',
+      label: 'Downtime',
+      text: '18 s',
+      note: 'at most 37 s',
+    },
+    {
+      id: 'start',
+      topic: 'step',
+      part: 'todo',
+      rank: 'main',
+      text: 'Bring back z3.',
+      step: { unless: 'Stop no other node.', commands: ['tiup cluster start orders'] },
+    },
+    { id: 'data', topic: 'data', part: 'assumed', text: 'The amount of data is assumed.' },
+  ],
+  sections: () => [{ id: 'events', title: 'Events <8>', items: [{ text: 'z3 fails', items: ['3 stores'] }] }],
 };
 
 describe('a summary as Markdown', () => {
+  const head = ['**✓ Survives the loss of zone z3.**', 'Two replicas are left.'];
   const inView = (gap: string) => [
     `| Role${gap} | Has |\n| :-- | --: |\n| TiKV${gap} | 6 |`,
     '- Downtime: 18 s (at most 37 s)',
-    'The amount of data is assumed.',
-    '**Next**: Bring back z3. Stop no other node.',
-    '```sh\ntiup cluster start orders\n```',
+    '**To do**',
+    'Bring back z3. Stop no other node.',
   ];
 
-  it('has the headline, the figures, the notes and the next step', () => {
-    assert.deepEqual(summaryMarkdown(summary, { language: 'en' }).split('\n\n'), [
-      '**✓ Survives the loss of zone z3**',
-      ...inView('&emsp;'),
-    ]);
+  it('has the first screen without commands in a hover', () => {
+    assert.deepEqual(summaryMarkdown(summary, 'en', 'hover').split('\n\n'), [...head, ...inView('&emsp;')]);
   });
 
-  it('folds the rest', () => {
-    assert.deepEqual(summaryMarkdown(summary, { language: 'en', showsAll: true }).split('\n\n').slice(1), [
+  it('has every statement, and folds the sections', () => {
+    assert.deepEqual(summaryMarkdown(summary, 'en', 'all').split('\n\n'), [
+      ...head,
       'orders · orders.yaml',
       ...inView(''),
+      '```sh\ntiup cluster start orders\n```',
+      '**Assumed**',
+      '- The amount of data is assumed.',
       '<details><summary>Events &lt;8></summary>',
       '- z3 fails\n  - 3 stores',
       '</details>',

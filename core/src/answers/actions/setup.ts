@@ -190,7 +190,7 @@ function withoutQuotedHeredoc(command: string): string {
 
 /** Returns true if one of the commands calls the shell function `name`. */
 export function callsFunction(commands: readonly string[], name: string): boolean {
-  const call = new RegExp(String.raw`(?:^ *|\$\(|[|;&] |\b(?:if|until|while|do|then) )${name} `, 'm');
+  const call = new RegExp(String.raw`(?:^ *|\$\(|[|;&{] |\b(?:if|until|while|do|then) )${name} `, 'm');
   return commands.some((command) => call.test(withoutQuotedHeredoc(command)));
 }
 

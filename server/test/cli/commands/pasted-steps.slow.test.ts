@@ -4,13 +4,20 @@ import { strict as assert } from 'node:assert';
 import { change } from '#core/commands/change';
 import { simulate } from '#core/commands/simulate';
 import { why } from '#core/commands/why';
-import { changeDocument, changeSummary, simulateSummary, summaryMarkdown, whySummary } from '#core/present';
+import {
+  changeDocument,
+  changeSummary,
+  composeScreen,
+  simulateSummary,
+  summaryMarkdown,
+  whySummary,
+} from '#core/present';
 import { changeText } from '#server/cli/output/change-text';
 import { summaryText } from '#server/cli/output/summary-text';
 import { createStyle } from '#server/cli/style';
 import type { Terminal } from '#server/cli/terminal';
 import { changePage } from '#server/report/change-page';
-import { nextSteps } from '#server/report/summary';
+import { partBlock } from '#server/report/summary';
 import { adding, base, cluster, configured } from '../../../../core/test/answers/change/table';
 import { inputFiles } from '../../../../core/test/answers/change/written';
 
@@ -83,9 +90,13 @@ function adviceForms(command: 'simulate' | 'why', fail: string): string[][] {
   const summary =
     'next' in answer.result ? whySummary(answer.result, options) : simulateSummary(answer.result, options);
   return [
-    summaryText(summary, { style, language, all: true }).split(/\n(?=\S).*/),
-    inMarkdown(summaryMarkdown(summary, { language })),
-    inPage(String(nextSteps(summary.next, { id: 'next', language })?.text)),
+    summaryText(summary, { style, language, all: true }).split(
+      /\n(?=\S| +(?:\d+ {2}[A-Z]|When that has ended)).*/,
+    ),
+    inMarkdown(summaryMarkdown(summary, language, 'all')),
+    inPage(
+      String(partBlock(composeScreen(summary, language, 'all'), 'todo', { id: 'next', language })?.text),
+    ),
   ];
 }
 

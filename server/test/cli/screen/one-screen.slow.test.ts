@@ -38,7 +38,7 @@ describe('the answers for a cluster in the terminal', () => {
   const samples = readdirSync('samples').filter((name) => !/^(?:README\.md|changes|scenarios)$/.test(name));
 
   for (const [name, language] of eachValueOnce(samples, languages)) {
-    it(`fit 30 lines of 100 columns: samples/${name}, in ${language}`, () => {
+    it(`fit 100 columns: samples/${name}, in ${language}`, () => {
       const files = readdirSync(`samples/${name}`, { recursive: true, encoding: 'utf8' })
         .filter((file) => /\.(?:yaml|json|sql)$/.test(file) && !file.includes('scenario'))
         .map((file) => ({
@@ -61,7 +61,7 @@ describe('the answers for a cluster in the terminal', () => {
     });
   }
 
-  it('fit one screen for random clusters', () => {
+  it('fit 100 columns for random clusters', () => {
     fc.assert(
       fc.property(questions, fc.constantFrom(...languages), ({ files, fail }, language) =>
         assertAnswersFit(files, language, fail),
