@@ -5,15 +5,16 @@
 
 import { withUnread, withUnreadFile } from '../answers/conditions/unread';
 import { withFields } from '../base/collections/lazy-fields';
-import { type Language, message, tr } from '../base/messages/message';
-import { rendered } from '../base/messages/rendered';
+import { type Language, message, tr, withoutRepeats } from '../base/messages/message';
+import { rendered, type Unrendered } from '../base/messages/rendered';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesWithNodesOf } from '../input/cluster/described-in';
 import { dumpCode } from '../input/formats/pd/messages';
 import { startTroubleOf } from '../model/description/pods/pending';
-import { type AnswerOutcome, nowCondition } from '../model/results/outcome';
+import { type AnswerOutcome, markOf, nowCondition } from '../model/results/outcome';
 import type { Warned } from '../model/results/results';
-import { trouble, withCheck } from '../model/results/verdict';
+import type { Remark } from '../model/results/statements/remark';
+import { trouble, withCheck, withRemarks } from '../model/results/verdict';
 import { type UnreadFile, unreadHeadlines } from '../workspace/record/entry';
 import { unreadFiles } from '../workspace/record/record';
 import type { Workspace } from '../workspace/workspace';
@@ -27,8 +28,16 @@ const messages = {
     ...tr('{count} errors: {deployer} refuses this file'),
     short: tr('{count} errors: cannot deploy'),
   },
-  one: { ...tr('{headline}; the files have 1 error'), short: tr('1 error to fix first') },
-  several: { ...tr('{headline}; the files have {count} errors'), short: tr('{count} errors to fix first') },
+  one: { ...tr('{headline}, but the files have 1 error'), short: tr('1 error to fix first') },
+  several: {
+    ...tr('{headline}, but the files have {count} errors'),
+    short: tr('{count} errors to fix first'),
+  },
+  unread: tr('{path} cannot be fully read'),
+  mayBeWrong: tr('This answer may be wrong, because {why}.'),
+  patches: tr(
+    'The Kustomize patches are not applied. To include them, run Regionwise on the output of `kubectl kustomize`.',
+  ),
 };
 
 /** Returns the outcome with all that its files add: errors, unread parts, and patches that were left out. */
@@ -51,7 +60,40 @@ export function errorsFirst(
       )
     : plainOutcome;
   const outcome = withFilesCondition(started, cluster, workspace, language, unread);
-  return namedAsBase(withPatchCondition(outcome, cluster, workspace, language), cluster, workspace, language);
+  const patched = withPatchCondition(outcome, cluster, workspace, language);
+  const remarks = fileRemarks(patched, bearingFiles(started, unread));
+  const remarked =
+    remarks.length === 0 ? patched : rendered<AnswerOutcome>(withRemarks(patched, remarks), language);
+  return namedAsBase(remarked, cluster, workspace, language);
+}
+
+/** Names the unread files and the unapplied patches that the headline does not name. */
+function fileRemarks(outcome: AnswerOutcome, unread: readonly UnreadFile[]): Unrendered<Remark>[] {
+  const { decidedBy, status } = outcome;
+  const problem = { part: 'also', rank: 'vital', status: 'unknown' } as const;
+  const unnamed = unread.slice(decidedBy === 'files' && status === 'unknown' ? 1 : 0);
+  const clauses = unnamed.map(({ path, doubt }) => doubt.clause ?? message(messages.unread, { path }));
+  return [
+    ...withoutRepeats(clauses).map(
+      (why) =>
+        ({
+          ...problem,
+          id: 'unread-file',
+          topic: 'files:unread',
+          text: message(messages.mayBeWrong, { why }),
+        }) as const,
+    ),
+    ...(markOf({ outcome }, 'patches') && decidedBy !== 'patches'
+      ? [{ ...problem, id: 'unapplied-patches', topic: 'patches', text: message(messages.patches) } as const]
+      : []),
+  ];
+}
+
+/** Returns the unread files that could change this answer. */
+function bearingFiles({ status, conditions }: AnswerOutcome, unread: readonly UnreadFile[]): UnreadFile[] {
+  // The answer of `why` speaks of a store that is not up, and a filtered list does show that.
+  const isAboutListedStore = status !== 'ok' && conditions.some(({ what }) => what === 'scheduling');
+  return unread.filter(({ doubt }) => !isAboutListedStore || doubt.finding?.code !== dumpCode.count);
 }
 
 /**
@@ -80,12 +122,7 @@ function withFilesCondition(
   );
   // An outcome lists `nowCondition` only if some data is offline now.
   const isOffline = outcome.conditions.some(({ what }) => what === nowCondition);
-  // The answer of `why` speaks of a store that is not up, and a filtered list does show that.
-  const isAboutListedStore =
-    outcome.status !== 'ok' && outcome.conditions.some(({ what }) => what === 'scheduling');
-  const unreadableFile = unread.find(
-    ({ doubt }) => !isAboutListedStore || doubt.finding?.code !== dumpCode.count,
-  );
+  const [unreadableFile] = bearingFiles(outcome, unread);
   if (unreadableFile !== undefined && !isRefused) {
     // The unreadable file takes the headline from other unknown conditions, because it may be their cause. Only data
     // that is offline now is more urgent.

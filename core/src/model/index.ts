@@ -98,7 +98,7 @@ export type { LimitStep, PurchasePlan, UseChart } from './results/size/purchase-
 export type { Figure, Holding, LimitCurve, QuickSizeResult, SizeResult } from './results/size-result';
 export { recoveryOf } from './results/state';
 export type { DiskAccount } from './results/symptom';
-export { isWorse, trouble, verdictOf, verdictSentence } from './results/verdict';
+export { assumesId, isWorse, trouble, verdictOf, verdictSentence } from './results/verdict';
 export type { WhyResult } from './results/why-result';
 export { padEnd, padStart, shortened, width, wrapped } from './results/width';
 export { componentNames, scopeName } from './sizing/components';

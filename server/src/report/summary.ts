@@ -4,7 +4,7 @@
  */
 
 import { formatIn, tr, translate } from '#core/base';
-import { type Headline, type NextStep, type OutcomeStatus, statusMarks } from '#core/model';
+import { assumesId, type Headline, type NextStep, type OutcomeStatus, statusMarks } from '#core/model';
 import {
   composeScreen,
   type Line,
@@ -40,12 +40,22 @@ interface Extras {
 }
 
 /** Draws the first screen of a summary, and folds the rest below it. */
-export function summaryBlock(summary: Summary, view: View, { aboveWhy, picture }: Extras = {}): Markup {
+export function summaryBlock(whole: Summary, view: View, { aboveWhy, picture }: Extras = {}): Markup {
+  const summary = withChipsFolded(whole, view);
   const screen = composeScreen(summary, view.language, 'page');
   const { outcome, figures, table } = screen;
   return html`${view.button && html`<div class="actions">${view.button}</div>`}${verdictHeading(outcome)}${reasonBlock(screen, view)}
 ${tiles(figures)}${table && tableBlock(table, view, 'answer')}${aboveWhy}${partBlock(screen, 'why', view)}
 ${picture}${partBlock(screen, 'todo', view)}${partBlock(screen, 'also', view)}${partBlock(screen, 'assumed', view)}${chipRows(view).shown}${foldedRest(summary, view)}`;
+}
+
+/** Folds the verdict's assumptions, because the chips show them. A page that is saved as a file has no chips. */
+function withChipsFolded(summary: Summary, { hrefOf }: View): Summary {
+  if (hrefOf !== undefined) return summary;
+  const statements = summary.statements.map((one) =>
+    one.id === assumesId ? { ...one, rank: 'detail' as const } : one,
+  );
+  return { ...summary, statements };
 }
 
 /** Returns the sentences below a headline. */

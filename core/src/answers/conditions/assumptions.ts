@@ -1,11 +1,10 @@
 /**
  * Lists the assumptions behind the conditions of a verdict. An assumption replaces a fact that no file gives. Its
- * `sources` are the plan keys or commands that would give the fact. Its `clause` is the text that follows "Assumes
- * that" in a verdict. An assumption without a clause is not shown.
+ * `sources` are the plan keys or commands that would give the fact. Only some are `shown` with the verdict.
  */
 
 import { type Role, roleName } from '../../base/facts/roles';
-import { message, type Template, tr } from '../../base/messages/message';
+import { type Arguments, message, type Template, tr } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
 import { find } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
@@ -17,63 +16,67 @@ import { type Fact, factSources } from '../../model/description/facts';
 import { guessedMachines } from '../../model/description/nodes';
 import { mustPodsBeApart } from '../../model/description/pods-apart';
 import type { Service } from '../../model/results/service';
+import type { Topic } from '../../model/results/statements/remark';
 import type { Assumption } from '../../model/results/verdict';
 import { scopeName } from '../../model/sizing/components';
 import { statedFillOf } from '../../model/sizing/measured/stated-fill';
-import { threeZones } from './placement';
 
 const messages = {
-  withSource: tr('{clause} (`{source}`)'),
-  noTidb: tr('a TiDB server stays up, although the files list none'),
-  ownNodes: tr('each Pod has a Node of its own'),
-  guessedNodes: tr('each Pod runs on the Node that is guessed for it'),
-  bySubnet: tr('the zones follow the subnets'),
-  anySite: tr('{roles} may be at any site'),
-  leaving: tr('the stores with `offline: true` are leaving'),
-  roundRobinZones: tr('the Pods are spread over the zones round-robin'),
-  equalDisks: tr('all TiKV disks have the same size'),
-  room: tr('the TiKV disks have room for the data'),
-  load: tr('the remaining {scopes} can carry the load'),
+  noTidb: tr('The files list no TiDB server, so one is assumed to stay up.'),
+  ownNodes: tr('Each Pod is assumed to have a Node of its own. Check with `{source}`.'),
+  guessedNodes: tr('The Node on which each Pod runs is guessed. Check with `{source}`.'),
+  bySubnet: tr(
+    'The zones of some machines are guessed from their subnets. To confirm them, set `hosts` in the plan file.',
+  ),
+  threeZones: tr('The Nodes are assumed to be in three zones. To name them, set `sites` in the plan file.'),
+  anySite: tr(
+    'No file gives the site of {roles}, so any site is assumed possible. To state it, set `{source}` in the plan file.',
+  ),
+  leaving: tr('The stores with `offline: true` are assumed to be leaving. Check with `{source}`.'),
+  roundRobinZones: tr('The Pods are assumed to be spread over the zones round-robin. Check with `{source}`.'),
+  equalDisks: tr('All TiKV disks are assumed to have the same size. To state it, set `hardware.tikv.disk`.'),
+  room: tr('The TiKV disks are assumed to have room for the data. To check that, set `hardware.tikv.disk`.'),
+  load: tr('The remaining {scopes} are assumed to carry the load. To check that, set `{source}`.'),
 };
 
 /** The command that shows the states of Pods and their Nodes. */
 const podsSource = 'kubectl get pods -o wide';
 
-/** The clauses for facts of `unknown` standing. Each clause states the default that is assumed. */
-const defaultClauses: Partial<Record<Fact, Template>> = {
-  replicas: tr('PD keeps 3 replicas'),
-  policies: tr('the tables’ placement policies keep the default rules'),
-  storeStates: tr('all stores are up'),
-  memberStates: tr('all PD members are up'),
-  storeLabels: tr('no two machines fail together'),
+/** The sentences for facts of `unknown` standing. Each states the default that is assumed. */
+const defaults: Partial<Record<Fact, Template>> = {
+  replicas: tr('PD is assumed to keep 3 replicas. Check with `{source}`.'),
+  policies: tr(
+    'The tables’ placement policies are assumed to keep the default rules. Check with `{source}`.',
+  ),
+  storeStates: tr('All stores are assumed to be up. Check with `{source}`.'),
+  memberStates: tr('All PD members are assumed to be up. Check with `{source}`.'),
+  storeLabels: tr(
+    'The stores’ labels are unknown, so it is assumed that no two machines fail together. Check with `{source}`.',
+  ),
 };
+
+/** Returns an assumption that the verdict shows. Its sentences may name the first source. */
+function shown(topic: Topic, template: Template, sources: readonly string[], args?: Arguments): Assumption {
+  return { sources, shown: { topic, text: message(template, { source: sources[0] ?? '', ...args }) } };
+}
 
 /**
  * Returns an assumption for each fact that is neither measured nor stated. Only an unknown fact, or a store that is
- * assumed to be leaving, gets a clause.
+ * assumed to be leaving, is shown.
  */
 export function assumedFacts({ standings, assumedLeaving }: Description, ...facts: Fact[]): Assumption[] {
-  return facts.flatMap((fact): Assumption[] => {
-    const [source, defaultClause] = [factSources[fact], defaultClauses[fact]];
+  return facts.flatMap((fact) => {
+    const [sources, template] = [[factSources[fact]], defaults[fact]];
     if (fact === 'storeStates' && assumedLeaving.length > 0)
-      return [
-        {
-          sources: [source],
-          clause: message(messages.withSource, { clause: message(messages.leaving), source }),
-        },
-      ];
+      return shown('states:leaving', messages.leaving, sources);
     if (standings[fact] === 'measured' || standings[fact] === 'stated') return [];
-    if (standings[fact] === 'assumed' || defaultClause === undefined) return [{ sources: [source] }];
-    return [
-      { sources: [source], clause: message(messages.withSource, { clause: message(defaultClause), source }) },
-    ];
+    return standings[fact] === 'assumed' || template === undefined
+      ? { sources }
+      : shown(`quorums:${fact}`, template, sources);
   });
 }
 
-const unnamedZonesAssumption: Assumption = {
-  sources: ['sites'],
-  clause: message(messages.withSource, { clause: message(threeZones), source: 'sites' }),
-};
+const unnamedZonesAssumption = shown('zones:unnamed', messages.threeZones, ['sites']);
 
 /** Returns the assumptions about where the copies are and which of them are available. */
 export function quorumAssumptions(cluster: Description): Assumption[] {
@@ -98,7 +101,7 @@ export function tidbAssumptions(cluster: Description): Assumption[] {
   const source = cluster.isKubernetes ? podsSource : factSources.serverStates;
   const stateAssumptions = isListed
     ? assumedFacts(cluster, 'serverStates')
-    : [{ sources: [source], clause: message(messages.noTidb) }];
+    : [shown('tidb:unlisted', messages.noTidb, [source])];
   return [
     ...stateAssumptions.map((assumption) => ({ ...assumption, sources: [source] })),
     ...ownNodeAssumptions(cluster, 'tidb'),
@@ -115,9 +118,7 @@ function ownNodeAssumptions(cluster: Description, role: Role): Assumption[] {
     cluster.nodes.some((node) => node.role === role && node.machine === `pod ${node.id}`) &&
     !mustPodsBeApart(cluster, role);
   const template = cluster.crowdings?.length ? messages.guessedNodes : mayShare() && messages.ownNodes;
-  if (!template) return [];
-  const clause = message(messages.withSource, { clause: message(template), source: podsSource });
-  return [{ sources: [podsSource], clause }];
+  return template ? [shown('pods:nodes', template, [podsSource])] : [];
 }
 
 /**
@@ -137,11 +138,9 @@ export function setsShrinkingByGuess({ demand }: Description, removed: readonly 
 
 /** Returns the assumption that the Pods go to the zones round-robin, if a scale-in depends on it. */
 export function scaleInAssumptions(today: Description, removed: readonly Instance[]): Assumption[] {
-  const clause = message(messages.withSource, {
-    clause: message(messages.roundRobinZones),
-    source: podsSource,
-  });
-  return setsShrinkingByGuess(today, removed).length > 0 ? [{ sources: ['hosts'], clause }] : [];
+  return setsShrinkingByGuess(today, removed).length > 0
+    ? [shown('pods:zones', messages.roundRobinZones, ['hosts'], { source: podsSource })]
+    : [];
 }
 
 /** Returns the assumption about the sites of the nodes of these roles, for which no file gives one. */
@@ -152,17 +151,13 @@ export function siteAssumption(cluster: Description, roles: readonly Role[]): As
   );
   const guessed = cluster.hasUnnamedZones ? unnamedZonesAssumption : locationAssumption(cluster);
   if (unplaced.length === 0) return guessed;
-  const clause = message(messages.anySite, { roles: listOf(unplaced.map(roleName)) });
-  return { ...guessed, clause: message(messages.withSource, { clause, source: guessed.sources.join() }) };
+  return shown('zones:sites', messages.anySite, guessed.sources, { roles: listOf(unplaced.map(roleName)) });
 }
 
 /** Returns the assumption about the locations of nodes, with the plan key that would state them. */
 export function locationAssumption({ isKubernetes, nodes }: Description): Assumption {
-  const clause = message(messages.withSource, { clause: message(messages.bySubnet), source: 'hosts' });
-  return {
-    sources: [isKubernetes ? 'sites' : 'hosts'],
-    ...(guessedMachines(nodes).length > 0 && { clause }),
-  };
+  const sources = [isKubernetes ? 'sites' : 'hosts'];
+  return guessedMachines(nodes).length > 0 ? shown('zones:subnets', messages.bySubnet, sources) : { sources };
 }
 
 /**
@@ -179,11 +174,9 @@ export function loadAssumption(cluster: Description, services: readonly Service[
   if (roles.length === 0) return [];
   const scopes = listOf(roles.map(scopeName));
   const source = roles.every((role) => role === 'tiflash') ? 'workload.analytics' : 'workload.qps';
-  const clause = message(messages.withSource, {
-    clause: message(messages.load, { scopes }),
-    source,
-  });
-  return [{ sources: [source, ...roles.map((role) => `observed.${role}Cpu`)], clause }];
+  return [
+    shown('load:assumed', messages.load, [source, ...roles.map((role) => `observed.${role}Cpu`)], { scopes }),
+  ];
 }
 
 /** Returns the assumption that rebuilt copies fit, if the amount of data or the size of the disks is unknown. */
@@ -196,9 +189,5 @@ export function roomAssumptions({ data, stores, demand }: Description): Assumpti
   ];
   if ((data.isAssumed && !hasFill) || !lacksDisk) return sources.length === 0 ? [] : [{ sources }];
   // An assumed amount of data is chosen to fit, but a known amount may not.
-  const clause = message(messages.withSource, {
-    clause: message(hasFill ? messages.equalDisks : messages.room),
-    source: 'hardware.tikv.disk',
-  });
-  return [{ sources, clause }];
+  return [shown('disks', hasFill ? messages.equalDisks : messages.room, sources)];
 }

@@ -97,10 +97,10 @@ const messages = {
   tiproxy: tr('no TiProxy is left'),
   tiflash: tr('TiFlash queries fail'),
   unknownLocation: tr('the location of {roles} is unknown'),
-  cores: tr('the cores are unknown'),
+  cores: tr('the number of cores is unknown'),
   'repair-off': tr('{setting} stops all repair'),
   'no-room': tr('the disks have no room for the repair'),
-  'unknown-room': tr('the repair may not fit: state hardware.tikv.disk'),
+  'unknown-room': tr('the repair may not fit, as hardware.tikv.disk is not set'),
   'no-tiflash-room': tr('the TiFlash disks have no room for the repair'),
   'fills-disk': tr('the repair fills a disk until it takes no more replicas'),
 };

@@ -46,7 +46,7 @@ const messages = {
     short: tr('TiFlash’s location is unknown'),
   },
   replaced: tr(
-    'you replace failed machines, as the plan file says, so no room is kept to rebuild their replicas',
+    'The plan file says that you replace failed machines yourself, so no room is kept to rebuild their replicas.',
   ),
 };
 
@@ -203,7 +203,7 @@ function assumptionsOf(
       const { plan } = cluster.demand.subject;
       if (keepsRepairRoom(plan)) return roomAssumptions(cluster);
       const key = plan?.objectives.rebuild?.unit === 'nothing' ? 'objectives.rebuild' : 'objectives.repair';
-      return [{ sources: [key], clause: message(messages.replaced) }];
+      return [{ sources: [key], shown: { topic: 'repair:replaced', text: message(messages.replaced) } }];
     }
   }
 }

@@ -16,7 +16,9 @@ import type { AfterLoss } from './breaches';
 /** The number of TiFlash replicas that a table has, and the location labels that keep the replicas apart. */
 type Replicas = Pick<Rule, 'count' | 'locationLabels'>;
 
-const keptApart = tr('the TiFlash replicas are set with LOCATION LABELS');
+const keptApart = tr(
+  'The TiFlash replicas are assumed to be set with LOCATION LABELS. Check in `information_schema.tiflash_replica`.',
+);
 
 /**
  * Returns TiFlash's state after a loss. `nodes` are all TiFlash nodes. The nodes in `possiblyLost` have no known
@@ -59,7 +61,14 @@ export function tiflashAssumptions(
     ...(knownReplicas(cluster) === undefined
       ? [{ sources: ['workload.tables[].tiflash', factSources.rules] }]
       : []),
-    ...(states.includes('if-apart') ? [{ sources: [factSources.rules], clause: message(keptApart) }] : []),
+    ...(states.includes('if-apart')
+      ? [
+          {
+            sources: [factSources.rules],
+            shown: { topic: 'tiflash:labels' as const, text: message(keptApart) },
+          },
+        ]
+      : []),
     ...assumedFacts(cluster, 'storeStates'),
   ];
 }

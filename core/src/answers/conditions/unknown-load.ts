@@ -2,13 +2,13 @@
 
 import type { SizedRole } from '../../base/facts/hardware';
 import { type Message, message, tr } from '../../base/messages/message';
-import { listOf, paragraph } from '../../base/messages/punctuation';
+import { listOf } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { rolesWithUnknownCpu } from '../../model/capacity/load-assumptions';
 import type { Description } from '../../model/description/describe';
 import { judgedDiskWorkOf } from '../../model/disks/account/stated-disks';
 import type { AnswerOutcome } from '../../model/results/outcome';
-import { trouble, withCheck } from '../../model/results/verdict';
+import { trouble, withAssumption, withCheck } from '../../model/results/verdict';
 import { componentNames, instancesOf } from '../../model/sizing/components';
 import { knowsLoad } from '../../model/sizing/demand';
 
@@ -57,7 +57,7 @@ export function withUnknownLoad(
   const roles = [...rolesWithUnknownCpu(cluster), ...(['ticdc'] as const).filter(isUnsized)];
   if (roles.length === 0) return outcome;
   const unchecked = message(messages.unchecked, { names: namesOf(roles) });
-  return { ...outcome, assumes: outcome.assumes ? paragraph([unchecked, outcome.assumes]) : unchecked };
+  return withAssumption(outcome, { topic: 'load:assumed', text: unchecked });
 }
 
 /** Returns those of TiDB and TiKV for which the plan gives neither the queries nor the measured CPU. */

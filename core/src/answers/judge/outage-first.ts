@@ -2,7 +2,7 @@
 
 import { withFields } from '../../base/collections/lazy-fields';
 import { unhashed } from '../../base/findings/fingerprint';
-import { type Message, message, tr } from '../../base/messages/message';
+import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { abbreviatedList } from '../../base/messages/name-lists';
 import { paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
@@ -13,7 +13,8 @@ import type { Description } from '../../model/description/describe';
 import type { NextStep } from '../../model/results/next-step';
 import { type Headline, headlineOf, nowCondition } from '../../model/results/outcome';
 import type { Warned } from '../../model/results/results';
-import { trouble, withCheck } from '../../model/results/verdict';
+import type { Remark } from '../../model/results/statements/remark';
+import { outageId, trouble, withCheck, withRemarks } from '../../model/results/verdict';
 import { pdCommand } from '../actions/pd-ctl';
 import { withShortfall } from '../conditions/missing-replicas';
 import { locationStep } from '../diagnosis/advice/collect';
@@ -60,12 +61,35 @@ const causes = {
   ),
 };
 
+/** The cause for below the headline, which has the share already. */
+const reasons = {
+  zones: tr('That depends on whether the unavailable stores {stores} are in one zone.'),
+  pd: tr('Without {members}, PD gives out no timestamps and makes no operators.'),
+  certain: tr('These Regions cannot form a majority without {stores}. PD cannot repair them.'),
+  uncertain: tr('A Region is offline if it cannot form a majority without {stores}.'),
+};
+
+/** What an inexact share rests on. */
+const inexact: Partial<Record<keyof typeof causes, Template>> = {
+  about: tr(
+    'The share of offline data is an estimate. For the exact one, add the output of `pd-ctl region`.',
+  ),
+  bounded: tr(
+    'The list of stores does not show which Regions they share. For the exact share of offline data, add the output of `pd-ctl region`.',
+  ),
+  possible: tr(
+    'Labels or rules that were not seen may keep the replicas elsewhere. To settle that, add the output of `pd-ctl store` and `pd-ctl region`.',
+  ),
+};
+
 /** The wording of an outage. */
 export interface OutageWords {
   readonly isCertain: boolean;
   readonly headline: Message;
   /** The cause, in whole sentences that name the nodes. */
   readonly cause: Message;
+  /** The same for a screen whose headline is that of the outage. */
+  readonly remarks: readonly Unrendered<Remark>[];
 }
 
 /**
@@ -97,9 +121,32 @@ export function outageWords({
     ...(downPdMembers.length > 0 ? [message(causes.pd, args)] : []),
     ...(unavailable > 0 ? [message(causes[wording], args)] : []),
   ];
+  const isPdLost = downPdMembers.length > 0;
+  const ofStores =
+    reasons[
+      wording === 'zones' ? wording : wording === 'exact' || wording === 'about' ? 'certain' : 'uncertain'
+    ];
+  const reason = { id: outageId, topic: 'now', part: 'reason', rank: 'vital' } as const;
+  const basisText = isPdLost ? undefined : inexact[wording];
   return {
-    isCertain: downPdMembers.length > 0 || precision !== 'possible',
-    headline: message(headlines[downPdMembers.length > 0 ? 'pd' : wording], args),
+    remarks: [
+      ...(isPdLost ? [message(reasons.pd, args), ...sentences.slice(1)] : [message(ofStores, args)]).map(
+        (text) => ({ ...reason, text }),
+      ),
+      ...(basisText
+        ? [
+            {
+              id: outageId,
+              topic: 'now:share',
+              part: 'assumed',
+              rank: 'vital',
+              text: message(basisText),
+            } as const,
+          ]
+        : []),
+    ],
+    isCertain: isPdLost || precision !== 'possible',
+    headline: message(headlines[isPdLost ? 'pd' : wording], args),
     cause: paragraph(sentences),
   };
 }
@@ -118,7 +165,7 @@ export function withOutageFirst<Result extends Unrendered<Warned>>(
       ? withFields(result, { outcome: withShortfall(result.outcome, cluster) })
       : result;
   const { unavailable, lost, basis, stores, removed: removedStoreIds, members: downPdMembers } = outage;
-  const { isCertain, headline, cause } = outageWords(outage);
+  const { isCertain, headline, cause, remarks } = outageWords(outage);
   const check = { what: nowCondition, trouble: trouble(isCertain ? 'failed' : 'unknown', headline) } as const;
   const outcome = withCheck(result.outcome, check);
   const isPdLost = downPdMembers.length > 0;
@@ -140,7 +187,10 @@ export function withOutageFirst<Result extends Unrendered<Warned>>(
     outcome:
       outage.lacksZones && !isCertain && outcome.status === 'failed'
         ? outcome
-        : { ...outcome, ...headlineOf(outcome.status, headline), decidedBy: nowCondition },
+        : withRemarks(
+            { ...outcome, ...headlineOf(outcome.status, headline), decidedBy: nowCondition },
+            remarks,
+          ),
     now: {
       unavailable,
       basis,

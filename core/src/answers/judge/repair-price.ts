@@ -26,22 +26,22 @@ import { lacksRoom, repairStop } from './repair-problem';
 
 const messages = {
   two: tr(
-    'If {lost} stays down, the repair fills the other disks in {place}, and some Regions get two replicas in one {level}. Replace it in {place}, not in another {level}.',
+    'If {lost} stays down, the repair fills the other disks in {place}, and some Regions get two replicas in one {level}. Put the replacement in {place}, not in another {level}.',
   ),
   more: tr(
-    'If {lost} stays down, the repair fills the other disks in {place}, and some Regions get more replicas in one {level}. Replace it in {place}, not in another {level}.',
+    'If {lost} stays down, the repair fills the other disks in {place}, and some Regions get more replicas in one {level}. Put the replacement in {place}, not in another {level}.',
   ),
   elsewhere: tr(
-    'If {lost} stays down, the repair fills the disks in {place}, and PD rebuilds the rest elsewhere: some Regions get more replicas in one {level}.',
+    'If {lost} stays down, the repair fills the disks in {place}. PD rebuilds the rest elsewhere, so some Regions get more replicas in one {level}.',
   ),
   twoForLackOfStores: tr(
-    'If {lost} does not come back, PD rebuilds its replicas in other {level}s: Regions get two replicas in one {level}.',
+    'If {lost} does not come back, PD rebuilds its replicas in other {level}s, so Regions get two replicas in one {level}.',
   ),
   moreForLackOfStores: tr(
-    'If {lost} does not come back, PD rebuilds its replicas in other {level}s: Regions get {count} replicas in one {level}.',
+    'If {lost} does not come back, PD rebuilds its replicas in other {level}s, so Regions get {count} replicas in one {level}.',
   ),
-  offline: tr('The loss of that {level} then takes them offline.'),
-  replace: tr('Replace it in {place}.'),
+  offline: tr('Losing that {level} too would take them offline.'),
+  replace: tr('Put the replacement in {place}.'),
   store: tr('a store'),
   own: tr('its own {level}'),
 };
@@ -95,7 +95,7 @@ function lackOfStoresPrice(models: Models, failed: FailedDomains): Message | und
     message(template, { lost: lostName(failed), level, count }),
     ...(costsQuorum ? [message(messages.offline, { level })] : []),
     ...(place && !otherPlace && !isWholeDomain && !cluster.hasUnnamedZones
-      ? [message(messages.replace, { place })]
+      ? [message(messages.replace, { place: placeName(label, place) })]
       : []),
   ]);
 }
@@ -169,14 +169,18 @@ function overflowPrice(model: SurvivalModel, failed: FailedDomains, overflow: Ov
     lostPlaces.every((value) => value.toLowerCase() !== place.toLowerCase());
   return message(isElsewhere ? messages.elsewhere : model.replicas <= 3 ? messages.two : messages.more, {
     lost: lostName(failed),
-    place: place ?? message(messages.own, { level }),
+    place: place === undefined ? message(messages.own, { level }) : placeName(overflow.level, place),
     level,
   });
 }
 
 function lostName([only, other]: FailedDomains) {
   if (only === undefined || other) return message(messages.store);
-  return partName(only.path);
+  return partName(only.path, { withLevel: true });
+}
+
+function placeName(level: string, value: string): string {
+  return partName(`${level}=${value}`, { withLevel: true });
 }
 
 function placesOf(nodes: ReadonlySet<Node>, level: string): string[] {

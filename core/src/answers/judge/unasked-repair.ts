@@ -25,9 +25,13 @@ import { repairStop } from './repair-problem';
 
 const messages = {
   fills: tr(
-    'If a {level} stays down for {time}, PD rebuilds it and fills the other disks to {limit}, so raise max-store-down-time during such an outage. objectives.rebuild: {level} keeps room for it.',
+    'If a {level} stays down for {time}, PD rebuilds its replicas and fills the other disks to {limit}.',
   ),
-  isolation: tr('Or prevent that repair with isolation-level: {level}. These nodes are enough with it.'),
+  raise: tr('To prevent that, raise max-store-down-time during such an outage.'),
+  isolation: tr(
+    'To prevent that, raise max-store-down-time during such an outage, or set isolation-level to {level}, which needs no more nodes.',
+  ),
+  room: tr('To keep room for a whole {level}, set objectives.rebuild to {level}.'),
 };
 
 const today: Outlook = { month: 0, end: 'mid' };
@@ -54,10 +58,8 @@ export function unaskedRepairOf(cluster: Description, outlook = today, until = o
     time: printDuration(cluster.view.config.schedule.maxStoreDownMs),
     limit: printShare(diskLimitsOf(cluster).lowSpace),
   };
-  const note = message(messages.fills, args);
-  return isEnoughIsolated(cluster, key.toLowerCase(), until)
-    ? paragraph([note, message(messages.isolation, args)])
-    : note;
+  const remedy = isEnoughIsolated(cluster, key.toLowerCase(), until) ? messages.isolation : messages.raise;
+  return paragraph([messages.fills, remedy, messages.room].map((template) => message(template, args)));
 }
 
 /** Returns true if `isolation-level` stops the repair of a domain of `level`, and the stores can repair every other loss. */

@@ -17,9 +17,15 @@ const messages = {
   unknownSite: tr('network.links names the unknown site “{name}”, so that entry is ignored'),
   unknownZone: tr('workload.zone names the unknown site “{name}”, so it is ignored'),
   ignored: tr('An entry of network.links is ignored'),
-  region: tr('a round trip between regions takes {time} (`network.links`)'),
-  zone: tr('a round trip between zones takes {time} (`network.links`)'),
-  host: tr('a round trip between two machines takes {time} (`network.host`)'),
+  region: tr(
+    'A round trip between regions is assumed to take {time}. Measure it with ping, and set `network.links`.',
+  ),
+  zone: tr(
+    'A round trip between zones is assumed to take {time}. Measure it with ping, and set `network.links`.',
+  ),
+  host: tr(
+    'A round trip between two machines is assumed to take {time}. Measure it with ping, and set `network.host`.',
+  ),
 };
 
 /** Returns the judge's conditions on whether service continues without the domains `down`. */
@@ -69,6 +75,9 @@ function assumedRoundTrip({ sites, links }: Network): Assumption[] {
     .slice(0, 1)
     .map(({ level, roundTripMs }) => ({
       sources: [`network.${level}`],
-      clause: message(messages[level], { time: printWait(roundTripMs.mid) }),
+      shown: {
+        topic: 'links:round-trip',
+        text: message(messages[level], { time: printWait(roundTripMs.mid) }),
+      },
     }));
 }

@@ -61,7 +61,7 @@ const messages = {
     short: tr('Misses {goal}'),
   },
   noServers: tr('Cannot tell whether it is enough: the files list no TiDB'),
-  empty: tr('the database starts empty (`workload.data`)'),
+  empty: tr('It is assumed that the database starts empty. If it has data, set `workload.data`.'),
   hardware: {
     ...tr('Cannot tell whether it is enough: disks or cores are unknown'),
     short: tr('Disks or cores are unknown'),
@@ -239,7 +239,14 @@ export function sizeChecks(
           : undefined),
       rests: [
         { sources: [...(knowsData ? [] : ['workload.data']), ...(knowsQueries ? [] : ['workload.qps'])] },
-        ...(isAssumedEmpty ? [{ sources: ['workload.data'], clause: message(messages.empty) }] : []),
+        ...(isAssumedEmpty
+          ? [
+              {
+                sources: ['workload.data'],
+                shown: { topic: 'data:empty' as const, text: message(messages.empty) },
+              },
+            ]
+          : []),
         { sources: needs.some(isUnsizedChangefeed) ? ['workload.cdc'] : [] },
         ...guesses.map(assumptionBehind),
       ],

@@ -8,6 +8,7 @@ import { localized, type Message, render } from '../../base/messages/message';
 import type { Unrendered, Words } from '../../base/messages/rendered';
 import { withAcronym } from './names';
 import type { NextStep } from './next-step';
+import type { Remarked } from './statements/remark';
 import { shortened, width } from './width';
 
 export type OutcomeStatus = 'ok' | 'warning' | 'failed' | 'unknown';
@@ -112,11 +113,11 @@ export interface Condition {
 export const nowCondition = 'now';
 
 /** The verdict of an answer, built by `verdict.ts`. Its status is that of the worst condition. */
-export interface AnswerOutcome extends Headline {
+export interface AnswerOutcome extends Headline, Remarked {
   /** The one or two sentences below the headline. The library and the JSON have it, unless the headline says all. */
   readonly reason?: Words;
   readonly conditions: readonly Condition[];
-  /** A sentence on the assumptions that are most likely to change the verdict. */
+  /** The assumptions that are most likely to change the verdict, each with the way to settle it. */
   readonly assumes?: Words;
 }
 

@@ -3,9 +3,9 @@
  * not yet in the user's language.
  */
 
-import { localized, type Message, message, render, tr, withoutRepeats } from '../../base/messages/message';
-import { joined, paragraph, punctuation } from '../../base/messages/punctuation';
-import type { Unrendered } from '../../base/messages/rendered';
+import { localized, type Message, render, withoutRepeats } from '../../base/messages/message';
+import { paragraph, punctuation } from '../../base/messages/punctuation';
+import { type Unrendered, unpublished } from '../../base/messages/rendered';
 import {
   type AnswerOutcome,
   type Condition,
@@ -14,13 +14,14 @@ import {
   headlineOf,
   type OutcomeStatus,
 } from './outcome';
+import type { Remark, Topic } from './statements/remark';
 
 /** A fact that no file gives, and that a condition assumes. */
 export interface Assumption {
   /** The keys in the plan, or the dump, that would give the fact. */
   readonly sources: readonly string[];
-  /** A clause that follows "Assumes that". Only an assumption with a clause is shown with the verdict. */
-  readonly clause?: Message;
+  /** Set if it is shown with the verdict: what is assumed, and how to settle it, in whole sentences. */
+  readonly shown?: { readonly topic: Topic; readonly text: Message };
 }
 
 /** The reason why a condition is not `ok`. */
@@ -64,7 +65,11 @@ const statuses: readonly OutcomeStatus[] = ['ok', 'warning', 'unknown', 'failed'
 /** The maximum number of assumptions in a verdict. People skip longer lists. */
 const maxShownAssumptions = 3;
 
-const assumesTemplate = tr('Assumes that {clauses}.');
+/** The id of the remarks that name the assumptions of a verdict. */
+export const assumesId = 'assumes';
+
+/** The id of the remarks that explain the headline of an ongoing outage. */
+export const outageId = 'outage-now';
 
 export function trouble(status: Trouble['status'], ...headlines: Message[]): Trouble {
   return { status, headlines };
@@ -88,18 +93,44 @@ export function verdictOf(
     .sort((a, b) => rank(b) - rank(a) || (b.weight ?? 0) - (a.weight ?? 0));
   const [worst] = troubles;
   const guess = troubles.find((one) => one.guess && one.status === worst?.status)?.guess;
-  const clauses = checks.flatMap(({ rests = [] }) => rests).flatMap(({ clause }) => clause ?? []);
-  const shownClauses =
-    worst?.status === 'failed' ? [] : withoutRepeats(clauses).slice(0, maxShownAssumptions);
+  const shown = checks.flatMap(({ rests = [] }) => rests).flatMap(({ shown }) => shown ?? []);
   return {
     ...headlineOf(worst?.status ?? 'ok', ...(worst?.headlines ?? okHeadlines)),
     ...(worst && { decidedBy: worst.what }),
     conditions: checks.map(conditionOf),
     ...(guess && { guess }),
-    ...(shownClauses.length > 0 && {
-      assumes: message(assumesTemplate, { clauses: joined(shownClauses, 'semicolon') }),
-    }),
+    ...(worst?.status !== 'failed' && assumedFields(shown)),
   };
+}
+
+type Shown = NonNullable<Assumption['shown']>;
+
+/** Returns the fields of a verdict that name its assumptions. Each topic stands once. */
+function assumedFields(all: readonly Pick<Unrendered<Remark>, 'topic' | 'text'>[]) {
+  const remarks = all
+    .filter(({ topic }, index) => all.findIndex((one) => one.topic === topic) === index)
+    .map(({ topic, text }) => ({ id: assumesId, topic, part: 'assumed', rank: 'main', text }) as const);
+  const texts = remarks.slice(0, maxShownAssumptions).map(({ text }) => text);
+  return remarks.length > 0 && { assumes: paragraph(texts), [unpublished]: remarks };
+}
+
+function assumptionsOf(outcome: Unrendered<AnswerOutcome>) {
+  return (outcome[unpublished] ?? []).filter(({ id }) => id === assumesId);
+}
+
+/** Returns the verdict with one more assumption, which comes first. */
+export function withAssumption(outcome: Unrendered<AnswerOutcome>, first: Shown): Unrendered<AnswerOutcome> {
+  return { ...outcome, ...assumedFields([first, ...assumptionsOf(outcome)]) };
+}
+
+/** Returns the verdict with further remarks, which every command's summary lists. */
+export function withRemarks(
+  outcome: Unrendered<AnswerOutcome>,
+  remarks: readonly Unrendered<Remark>[],
+): Unrendered<AnswerOutcome> {
+  return remarks.length === 0
+    ? outcome
+    : { ...outcome, [unpublished]: [...(outcome[unpublished] ?? []), ...remarks] };
 }
 
 /**
@@ -115,8 +146,7 @@ export function withCheck(
   const { status = 'ok', headlines = [], guess } = check.trouble ?? {};
   const givesHeadline = winsTies ? !isWorse(outcome.status, status) : isWorse(status, outcome.status);
   if (!givesHeadline || status === 'ok') return { ...outcome, conditions };
-  const keptAssumptions = status !== 'failed' &&
-    outcome.assumes !== undefined && { assumes: outcome.assumes };
+  const keptAssumptions = status !== 'failed' && assumedFields(assumptionsOf(outcome));
   const headline = headlineOf(status, ...headlines);
   return { ...headline, decidedBy: check.what, conditions, ...keptAssumptions, ...(guess && { guess }) };
 }

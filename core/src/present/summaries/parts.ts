@@ -19,7 +19,8 @@ import { type OutcomeStatus, statusMarks } from '../../model/results/outcome';
 import type { Warned } from '../../model/results/results';
 import type { Expected } from '../../model/results/size/deadline';
 import { type FigureDays, figureDaysText } from '../../model/results/size/figure-days';
-import type { Rank } from '../../model/results/statements/remark';
+import { type Rank, remarksOf } from '../../model/results/statements/remark';
+import { outageId } from '../../model/results/verdict';
 import type { Column, Section, Statement, Summary, Table, Value } from '../summary';
 import { inputFilesSection } from './input-files';
 
@@ -28,8 +29,10 @@ const messages = {
   stated: tr('The figures in the files are from {day}.'),
   expected: tr('The figures for {today} are estimated from those of {day}.'),
   details: tr('In detail'),
-  fixErrors: tr('Fix the errors in the files first.'),
-  errors: tr('The files have errors, so this answer may be wrong. `regionwise check` lists them.'),
+  fixError: tr('Fix the 1 error in the files first.'),
+  fixErrors: tr('Fix the {count} errors in the files first.'),
+  error: tr('The files have 1 error, so this answer may be wrong. `regionwise check` shows it.'),
+  errors: tr('The files have {count} errors, so this answer may be wrong. `regionwise check` lists them.'),
 };
 
 export interface SummaryOptions {
@@ -129,24 +132,27 @@ export function summaryOf(result: Answer, options: SummaryOptions, listed: Liste
   ];
   const fixesErrors = errors !== undefined && now === undefined && !(isUrgent && steps.length > 0);
   const fixErrors = {
-    title: formatIn(language)(messages.fixErrors),
+    title: formatIn(language)(errors === 1 ? messages.fixError : messages.fixErrors, { count: errors ?? 0 }),
     commands: [commandForSameCluster(result, options, 'check')],
   };
+  // Below another headline, the outage needs its whole sentence.
+  const explainsOutage = outcome.decidedBy === 'now' && remarksOf(outcome).some(({ id }) => id === outageId);
   const statements = [
     ...unlessOwn(
-      ...statementsOf({ id: 'outage-now', topic: 'now', part: 'reason', rank: 'vital' }, now?.sentence),
+      ...(explainsOutage
+        ? remarksOf(outcome).filter(({ id }) => id === outageId)
+        : statementsOf({ id: outageId, topic: 'now', part: 'reason', rank: 'vital' }, now?.sentence)),
       ...statementsOf({ id: 'guess', topic: 'measurements', part: 'reason', rank: 'vital' }, guess?.sentence),
     ),
     ...own.filter((one) => !isStep(one)),
     ...unlessOwn(
       ...statementsOf(
         { id: 'errors', topic: 'files', part: 'also', rank: 'vital', status: 'warning' },
-        errors !== undefined && !fixesErrors && message(messages.errors),
+        errors !== undefined &&
+          !fixesErrors &&
+          message(errors === 1 ? messages.error : messages.errors, { count: errors }),
       ),
-      ...statementsOf(
-        { id: 'assumes', topic: 'cause:assumed', part: 'assumed', rank: 'main' },
-        outcome.assumes,
-      ),
+      ...remarksOf(outcome).filter(({ id }) => id !== outageId),
       ...figureDayStatements(result),
     ),
     ...(now
@@ -226,9 +232,15 @@ export function sampleSteps(
 
 /** Returns the statements on a repair that needs other zones, and on one for which the disks have no room. */
 export function repairStatements(
-  { repairPrice, unaskedRepair }: { readonly repairPrice?: string; readonly unaskedRepair?: string },
-  rank: Rank = 'main',
+  {
+    repairPrice,
+    unaskedRepair,
+    now,
+  }: Pick<Warned, 'now'> & { readonly repairPrice?: string; readonly unaskedRepair?: string },
+  usualRank: Rank = 'main',
 ): Statement[] {
+  // During an outage, nobody asks about a later loss.
+  const rank = now ? 'detail' : usualRank;
   return [
     ...statementsOf({ id: 'repair-price', topic: 'repair:other-zones', part: 'also', rank }, repairPrice),
     ...statementsOf({ id: 'unasked-repair', topic: 'repair:room', part: 'also', rank }, unaskedRepair),

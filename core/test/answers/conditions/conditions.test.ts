@@ -113,10 +113,7 @@ describe('the conditions of a verdict', () => {
     const files = filesOf({ ...usual, tidb: [] });
     for (const answer of [survive(files), simulate(files, { fail: 'zone=z1', untilMs: 120_000 })]) {
       assert.ok(answer.ok);
-      assert.match(
-        answer.result.outcome.assumes ?? '',
-        /a TiDB server stays up, although the files list none/,
-      );
+      assert.match(answer.result.outcome.assumes ?? '', /no TiDB server, so one is assumed to stay up/);
     }
   });
 
@@ -128,7 +125,10 @@ describe('the conditions of a verdict', () => {
       const files = filesOf({ ...usual, tiflash }, 'load');
       for (const answer of [survive(files), simulate(files, { fail: 'zone=z1', untilMs: 120_000 })]) {
         assert.ok(answer.ok);
-        assert.equal(/the remaining (.*) can carry/.exec(answer.result.outcome.assumes ?? '')?.[1], named);
+        assert.equal(
+          /The remaining (.*) are assumed to carry/.exec(answer.result.outcome.assumes ?? '')?.[1],
+          named,
+        );
       }
     });
   }
@@ -136,6 +136,9 @@ describe('the conditions of a verdict', () => {
   it('says that the load was not checked', () => {
     const answer = survive(filesOf(usual, 'load'));
     assert.ok(answer.ok);
-    assert.match(answer.result.outcome.assumes ?? '', /the remaining TiDB and TiKV can carry the load/);
+    assert.match(
+      answer.result.outcome.assumes ?? '',
+      /remaining TiDB and TiKV are assumed to carry the load/,
+    );
   });
 });

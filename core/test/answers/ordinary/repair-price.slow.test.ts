@@ -10,7 +10,9 @@ import { type Layout, layoutFiles } from './layouts';
 
 const none = /^$/;
 const lone = (level: string, place: string) =>
-  new RegExp(`two replicas in one ${level}\\. The loss of that ${level} .* Replace it in ${place}\\.$`);
+  new RegExp(
+    `two replicas in one ${level}\\. Losing that ${level} .* Put the replacement in ${level} ${place}\\.$`,
+  );
 
 describe('the price of a repair', () => {
   // The last store is lost. The share is that of the Regions which end with more replicas in one domain: all that had a
@@ -20,7 +22,7 @@ describe('the price of a repair', () => {
     [{ stores: '2+1+1' }, lone('zone', 'z[23]'), 1],
     [{ stores: '2+2+1', fill: 0.3 }, lone('zone', 'z3'), 1],
     [{ stores: '2+2+1', fill: 0.3, level: 'rack' }, lone('rack', 'r3'), 1],
-    [{ stores: '2+1+1+1+1', fill: 0.3, replicas: 5 }, /two replicas in one zone\. Replace it/, 1],
+    [{ stores: '2+1+1+1+1', fill: 0.3, replicas: 5 }, /two replicas in one zone\. Put the replacement/, 1],
     [{ stores: '3+3+1', fill: 0.2, replicas: 5 }, /3 replicas in one zone\. The loss/, 1],
     [{ stores: '2+2+2', fill: 0.55 }, /fills the other disks .* two replicas in one zone/, (1.1 - 0.8) / 1.1],
     [{ stores: '2+2+2', fill: 0.3 }, none, 0],
@@ -65,7 +67,7 @@ describe('the price of a repair', () => {
       assert.ok(answer.ok);
       assert.match(
         answer.result.repairPrice ?? '',
-        /^If z1 does not come back.*two replicas in one zone.*offline\.$/,
+        /^If zone z1 does not come back.*two replicas in one zone.*offline\.$/,
       );
     }
   });

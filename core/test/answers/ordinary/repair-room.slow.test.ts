@@ -40,7 +40,7 @@ describe('the room for a repair on six stores in three zones', () => {
       assert.equal(answer.result.outcome.conditions.find(({ what }) => what === 'repair')?.status, status);
       assert.match(
         answer.result.repairPrice ?? '',
-        hasPrice ? /fills the other disks in z1.*two replicas in one zone.*in z1/ : /^$/,
+        hasPrice ? /fills the other disks in zone z1.*two replicas in one zone.*in zone z1/ : /^$/,
       );
     });
 

@@ -66,7 +66,7 @@ describe('a zone that stays down', () => {
       const { unaskedRepair = '' } = sized(objectives, percent, perZone);
       const survived = survive(filesOf(objectives, percent, perZone));
       assert.equal(survived.ok && (survived.result.unaskedRepair ?? ''), unaskedRepair);
-      assert.equal(/max-store-down-time.*objectives\.rebuild: zone/.test(unaskedRepair), isNamed);
+      assert.equal(/max-store-down-time.*objectives\.rebuild to zone/.test(unaskedRepair), isNamed);
       assert.equal(unaskedRepair.includes('isolation-level'), namesIsolation);
     });
 });

@@ -65,7 +65,7 @@ describe('network', () => {
 
   it('keeps the longest assumed round trip in view', () => {
     const { outcome } = answerTo(sitedFiles({ sites: ['x/a', 'x/b', 'y/c'] }));
-    assert.match(outcome.assumes ?? '', /between regions takes 30 ms/);
+    assert.match(outcome.assumes ?? '', /between regions is assumed to take 30 ms/);
   });
 
   it('lists 12 of 15 sites, and says so', () => {

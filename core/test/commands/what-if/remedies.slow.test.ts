@@ -154,7 +154,7 @@ function assertAdviceWorks(files: readonly InputFile[]): void {
     assert.match(advice, /^Change the placement rules first|^Add SURVIVAL_PREFERENCES/);
     assert.doesNotMatch(answer.result.outcome.headline, /^Add/);
     for (const { title } of sizeSummary(answer.result, { language }).next)
-      assert.match(title, /^Fix the errors/);
+      assert.match(title, /^Fix the \d+ errors?/);
     if (advice.startsWith('Add')) assert.ok(remedies.some(({ remedy }) => remedy.kind === 'setting'));
     else {
       const mended = files.map(

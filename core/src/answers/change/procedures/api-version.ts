@@ -13,7 +13,7 @@ import type { Assumption } from '../../../model/results/verdict';
 
 const messages = {
   precondition: tr(
-    'TiKV holds only TiDB’s data: no client of RawKV or TxnKV has written to it. A store that finds another key does not start.',
+    'It is assumed that TiKV holds only TiDB’s data.: no client of RawKV or TxnKV has written to it. A store that finds another key does not start.',
   ),
   undo: tr(
     'Do the same with the old values, but only while TiKV holds only TiDB’s data. After another client’s first write there is no rollback.',
@@ -48,7 +48,9 @@ export function apiUndo(settings: readonly SettingChange[]): Template | undefine
 
 /** Returns the precondition of the switch as an assumption of the verdict, because no file or dump shows it. */
 export function apiAssumptions({ settings }: Difference): Assumption[] {
-  return settings.some(changesApiVersion) ? [{ sources: [], clause: message(messages.assumed) }] : [];
+  return settings.some(changesApiVersion)
+    ? [{ sources: [], shown: { topic: 'data:raw', text: message(messages.assumed) } }]
+    : [];
 }
 
 /**

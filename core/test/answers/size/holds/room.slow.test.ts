@@ -172,12 +172,12 @@ describe('the price of a repair across zones', () => {
         [2, 2],
       ],
       'host',
-      /fills the other disks in z1, .* Replace it in z1/,
+      /fills the other disks in zone z1, .* replacement in zone z1/,
     ],
     [
       [[1], [2, 2], [2, 2], [2, 2]],
       'zone',
-      /^If z[234] stays down, the repair fills the disks in z1, (?!.*Replace)/,
+      /^If zone z[234] stays down, the repair fills the disks in zone z1\. (?!.*replacement)/,
     ],
   ] as const)
     it(`sends a replacement only to the zone of the lost ${survive}`, () => {
