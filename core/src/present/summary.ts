@@ -88,6 +88,8 @@ export interface Section {
   /** An id that is the same in every language, such as `events` or `assumptions`. Several sections may share an id. */
   readonly id: string;
   readonly title: string;
+  /** The title under which a terminal groups this section with its neighbours, such as `Disks`. */
+  readonly group?: string;
   readonly contents?: string | undefined; // LEGACY
   readonly text?: string;
   readonly items?: readonly ListItem[];
