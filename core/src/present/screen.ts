@@ -67,7 +67,9 @@ export function composeScreen(summary: Summary, language: Language, extent: Exte
   const { outcome, table, wholeTable } = summary;
   const choice = chooseStatements(summary);
   const isWhole = extent === 'all' || extent === 'rest';
-  const chosen = choice.ordered.filter((one) => extent === 'all' || choice.shown.has(one) !== isWhole);
+  const chosen = choice.ordered.filter(
+    (one) => !(isWhole && one.isDigest) && (extent === 'all' || choice.shown.has(one) !== isWhole),
+  );
   // The reason is the same on every screen, so further reasons stand under *Why*.
   const partOf = (one: Statement) => (one.part === 'reason' && !choice.shown.has(one) ? 'why' : one.part);
   const steps = withOwnSetup(
@@ -134,7 +136,7 @@ function lineOf(statement: Statement, step: Statement['step'], language: Languag
   const { id, topic, rank, isAlternative, status, source, label = '', note, table } = statement;
   const commands = step && extent === 'first' ? standaloneCommands(step) : undefined;
   const fits = commands !== undefined && commands.join('\n').split('\n').length <= maxCommandLines;
-  const waits = extent === 'first' && !fits && Boolean(step?.commands.length);
+  const waits = extent === 'first' && !fits && Boolean(statement.isDigest || step?.commands.length);
   const own = worded(statement.text, language);
   // A colon introduces the commands, so it ends the sentence if they are left out.
   const losesCommands = (extent === 'hover' || waits) && Boolean(step?.commands.length);
@@ -164,7 +166,7 @@ function hasContent(section: Section): boolean {
 
 /** Counts what a first screen leaves out. It is undefined if `--all` would add nothing. */
 function footerOf(summary: Summary, { ordered, shown, crowdedOut }: Choice, language: Language) {
-  const waiting = ordered.filter((one) => !shown.has(one));
+  const waiting = ordered.filter((one) => !shown.has(one) && !one.isDigest);
   const counted = (count: number, one: Template, several: Template) =>
     count === 0 ? [] : [message(count === 1 ? one : several, { count })];
   const countOf = (isCounted: (one: Statement) => boolean | undefined) => waiting.filter(isCounted).length;

@@ -43,6 +43,8 @@ export interface Statement extends Omit<Remark, 'text'> {
   readonly step?: Omit<NextStep, 'title'> | undefined;
   /** True for an action that can replace the one before it. It gets no number. */
   readonly isAlternative?: boolean | undefined;
+  /** True for an action that sums up further ones. It is left out wherever those are shown. */
+  readonly isDigest?: boolean | undefined;
   /** Builds a table that belongs to the text, such as the dates of an order. */
   readonly table?: (() => Table) | undefined;
   readonly source?: Value['source'];

@@ -8,12 +8,13 @@ import {
   type Language,
   message,
   render,
+  type Template,
   tr,
   type Wording,
 } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printDay } from '../../base/units/print-day';
-import type { NextStep } from '../../model/results/next-step';
+import type { NextStep, Procedure } from '../../model/results/next-step';
 import type { GuessNote } from '../../model/results/outcome';
 import { type OutcomeStatus, statusMarks } from '../../model/results/outcome';
 import type { Warned } from '../../model/results/results';
@@ -33,6 +34,17 @@ const messages = {
   fixErrors: tr('Fix the {count} errors in the files first.'),
   error: tr('The files have 1 error, so this answer may be wrong. `regionwise check` shows it.'),
   errors: tr('The files have {count} errors, so this answer may be wrong. `regionwise check` lists them.'),
+};
+
+const procedures: Readonly<Record<Procedure, Template>> = {
+  recovery: tr(
+    'Only if the failed stores can never start again, run an unsafe recovery. It may lose the last writes, and cannot be undone.',
+  ),
+  'pd-recovery': tr('Only if the failed PD members can never start again, rebuild PD. Table data is kept.'),
+  'full-recovery': tr(
+    'Only if the failed nodes can never start again, rebuild PD and then run an unsafe recovery. That may lose the last writes, and cannot be undone.',
+  ),
+  replacement: tr('If the failed nodes can never start again, replace them with new ones.'),
 };
 
 export interface SummaryOptions {
@@ -185,16 +197,29 @@ export function statementsOf(
   return texts.flatMap((text) => (text ? { text, ...head } : []));
 }
 
-/** Returns the steps as actions. A later step that is needed only if the failed nodes never come back waits for `--all`. */
+/**
+ * Returns the steps as actions. Half a procedure is dangerous, so its steps all wait for `--all`, and one action sums them
+ * up. Any other later step waits too if it is needed only if the failed nodes never come back.
+ */
 export function stepStatements(id: string, steps: readonly NextStep[], rank: Rank = 'main'): Statement[] {
-  return steps.map(({ title, ...step }, index) => ({
-    id,
-    topic: `step:${id}-${index}`,
-    part: 'todo',
-    rank: step.isFallback && index > 0 ? 'detail' : rank,
-    text: title,
-    step,
-  }));
+  const vital = rank === 'detail' ? rank : 'vital';
+  return steps.flatMap(({ title, ...step }, index): Statement[] => {
+    const { procedure, isFallback, isVital } = step;
+    const waits = procedure !== undefined || (isFallback && index > 0);
+    const action = { id, topic: `step:${id}-${index}`, part: 'todo', text: title, step } as const;
+    const own: Statement = { ...action, rank: waits ? 'detail' : isVital ? vital : rank };
+    if (procedure === undefined || steps.findIndex((one) => one.procedure === procedure) < index)
+      return [own];
+    const digest: Statement = {
+      id: procedure,
+      topic: `step:${id}-${procedure}`,
+      part: 'todo',
+      rank: procedure === 'replacement' ? rank : vital,
+      text: message(procedures[procedure]),
+      isDigest: true,
+    };
+    return [digest, own];
+  });
 }
 
 /** Says of which day the figures are, if the plan file has `asOf`. */
