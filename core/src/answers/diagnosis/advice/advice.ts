@@ -1,6 +1,7 @@
 /** Defines the types from which the next steps for a troubled cluster are built. */
 
 import type { Message, Wording } from '../../../base/messages/message';
+import type { Procedure } from '../../../model/results/next-step';
 import type { Action, Command } from '../../actions/action';
 import type { ClusterTrouble } from './trouble';
 
@@ -12,6 +13,8 @@ export interface Advice {
   readonly unless?: Message;
   /** True if the step is needed only if the failed nodes do not come back. */
   readonly isFallback?: true;
+  /** Set if the step makes sense only with the others of this procedure. */
+  readonly procedure?: Procedure;
   /** If the step only restarts failed nodes, their ids. */
   readonly bringsBack?: readonly string[];
 }
@@ -33,4 +36,8 @@ export function actionIfAny<Target>(
   action: (nodes: readonly Target[]) => Action,
 ): Action[] {
   return nodes.length === 0 ? [] : [action(nodes)];
+}
+
+export function asProcedure(procedure: Procedure, steps: readonly Advice[]): Advice[] {
+  return steps.map((step) => ({ ...step, procedure }));
 }

@@ -7,7 +7,7 @@ import type { NextStep } from '../../../model/results/next-step';
 import { type ClusterAccess, type Command, commandLines } from '../../actions/action';
 import { withAnswers } from '../../actions/questions';
 import { setupLines } from '../../actions/setup';
-import type { Advice, AdviceContext, Adviser } from './advice';
+import { type Advice, type AdviceContext, type Adviser, asProcedure } from './advice';
 import {
   adviseRestartingPdMembers,
   adviseRestartingStores,
@@ -76,7 +76,7 @@ const advisers: readonly Adviser[] = [
   adviseOnTiflashReplicas,
   adviseOnStuckRemoval,
   adviseReplacingNodes,
-  adviseReplacingPods,
+  (context) => asProcedure('replacement', adviseReplacingPods(context)),
 ];
 
 const restoreNetwork = tr('Restore the network to {nodes}. They still run, and rejoin by themselves.');
@@ -125,11 +125,14 @@ export function nextSteps(trouble: ClusterTrouble): readonly Unrendered<NextStep
       ? pdMembersStartedEmpty(trouble)
       : [trouble.pdAddress];
   return withoutRepeatedSetup(
-    adviceFor(trouble).map(({ title, commands, unless, isFallback }) => ({
+    adviceFor(trouble).map(({ title, commands, unless, isFallback, procedure }) => ({
       title,
       ...commandsWithSetup(commands, { ...trouble, pdAddress }),
       ...(unless === undefined ? {} : { unless }),
       ...(isFallback && { isFallback }),
+      ...(procedure && { procedure }),
+      // A warning says what keeps the cluster safe meanwhile, or which setting to undo.
+      ...(unless && !isFallback && !procedure && { isVital: true }),
     })),
   );
 }

@@ -36,8 +36,12 @@ const messages = {
   inSites: tr('the TiDB in {sites}'),
   perhapsInSites: tr('a TiDB in {sites}, if one runs there'),
   named: tr('the TiDB {servers}'),
-  forwardsAfter: tr('With TiDB’s enable-forwarding, queries return after {time}, at most {longest}.'),
-  forwards: tr('With TiDB’s enable-forwarding, queries return by themselves.'),
+  forwardsAfter: tr(
+    'To prevent this outage, turn on TiDB’s enable-forwarding beforehand. Queries then return after about {time}, and at most {longest}.',
+  ),
+  forwards: tr(
+    'To prevent this outage, turn on TiDB’s enable-forwarding beforehand. Queries then return by themselves.',
+  ),
 } as const;
 
 /** Returns true if a cut takes the majority from PD or from some Regions, so that it returns with the link. */
@@ -83,7 +87,10 @@ function stepsNow({ stage, script, cluster }: Ending, reach: Reach, canServe: bo
   const repair = message(messages.repair[links.length === 1 ? 0 : 1], { links: listOf(links) });
   const fault = situation.forwarding.size > 0 ? forwardingFault(network.facts.version) : undefined;
   const unless = paragraph([message(messages.stopNothing), ...(fault ? [fault] : [])]);
-  return [...steps, { title: paragraph([...detour, repair]), commands: [], unless, when: 'now' }];
+  return [
+    ...steps,
+    { title: paragraph([...detour, repair]), commands: [], unless, when: 'now', isVital: true },
+  ];
 }
 
 /** Says which TiDB serves all queries wherever PD's leader is, or else with PD's leader at one site. */

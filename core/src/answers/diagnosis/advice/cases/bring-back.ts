@@ -20,7 +20,9 @@ const messages = {
   ),
   lookAtPeers: tr('Check which peers of the Regions without a quorum are down. All stores are up.'),
   copiesMissing: tr('Bring back {stores}.'),
-  copiesRebuilt: tr('Bring back {stores}. Otherwise the rebuilt replicas take up space on the other stores.'),
+  copiesRebuilt: tr(
+    'Bring back {stores}. Otherwise the other stores must make room for the rebuilt replicas.',
+  ),
   otherStores: tr('Do not stop or remove another store before that.'),
   others: tr('Start {servers} too.'),
   tidb: tr('Bring back at least one TiDB server.'),
@@ -37,9 +39,7 @@ const lookAtPd = {
 };
 
 /** An unsafe recovery cannot be undone, so a restart is tried first even if the disks count as lost. */
-export const restartOrRecover = tr(
-  'If the disks are really lost, go on to the recovery. If they are intact, bring back {stores} to restore the quorum.',
-);
+export const restartOrRecover = tr('If the disks are intact, bring back {stores} to restore the quorum.');
 
 /** Advises restoring PD's majority. Without it PD has no leader, so there are no timestamps, operators or changes. */
 export const adviseRestoringPdMajority: Adviser = ({ trouble, listNames }) => {

@@ -12,7 +12,9 @@ const messages = {
     'For planned work, stop {stores} one at a time. Together they hold the majority of some Regions.',
   ),
   eachUp: tr('Wait until each is Up again and has no pending peers.'),
-  raiseDownTime: tr('For planned work, raise max-store-down-time first, so that PD does not copy the data.'),
+  raiseDownTime: tr(
+    'For planned work, raise max-store-down-time first, so that PD does not rebuild the replicas.',
+  ),
   evict: tr('Move the leaders off {stores} before the work, so that no request waits for an election.'),
   endEviction: tr('Remove evict-leader-scheduler afterwards.'),
   setBack: tr('Set it back to {down} afterwards, because it also delays real repairs.'),

@@ -9,7 +9,7 @@ import { saveBundles } from '../../../actions/pd-rules';
 import { setPdSetting } from '../../../actions/pd-settings';
 import { bringBack, idsOf } from '../../../actions/processes';
 import { restoreBackup } from '../../../actions/restore';
-import { type Advice, type AdviceContext, type Adviser, actionIfAny } from '../advice';
+import { type Advice, type AdviceContext, type Adviser, actionIfAny, asProcedure } from '../advice';
 import type { ClusterTrouble } from '../trouble';
 import { silentStores } from '../trouble';
 import { adviseRebuildingPd, droppedPdMembers, survivingPdMember } from './pd-rebuild';
@@ -93,7 +93,7 @@ export const adviseRecovery: Adviser = (context) => {
     : [];
   // The last of `regionSteps` checks the tables. It comes after the replacements, because it may need a new TiDB
   // server.
-  return [
+  return asProcedure(needsUnsafeRecovery ? (needsPdRebuild ? 'full-recovery' : 'recovery') : 'pd-recovery', [
     ...(needsUnsafeRecovery && trouble.isDrSiteLost
       ? [{ title: message(messages.drState), commands: [] }]
       : []),
@@ -101,7 +101,7 @@ export const adviseRecovery: Adviser = (context) => {
     ...regionSteps.slice(0, -1),
     ...replacementSteps(context),
     ...regionSteps.slice(-1),
-  ];
+  ]);
 };
 
 /**

@@ -102,5 +102,5 @@ export const adviseReplacingNodes: Adviser = ({ trouble, listNames }) => {
   // A replacement is needed only if the nodes never come back. `wideDomains` lists the zones or racks that have failed
   // as a whole. They nearly always come back, so even the removal of their emptied stores is only a fallback.
   const isFallback = Boolean(trouble.wideDomains?.length) || forgotten.length + emptied.length === 0;
-  return isFallback ? steps.map((step) => ({ ...step, isFallback: true })) : steps;
+  return isFallback ? steps.map((step) => ({ ...step, isFallback: true, procedure: 'replacement' })) : steps;
 };

@@ -24,7 +24,9 @@ const textsByReason: Readonly<Partial<Record<ObstacleReason, StepTexts>>> = {
   },
   'too-few-stores': {
     title: tr('Add a store. There are fewer stores than replicas.'),
-    ifFailed: tr('If {failed} cannot come back, add a store. There are then fewer stores than replicas.'),
+    ifFailed: tr(
+      'If {failed} cannot come back, add a store, because the stores that are left are fewer than the replicas.',
+    ),
     unless: tr('Do not scale in a store before that.'),
   },
   'isolation-level': {
@@ -38,6 +40,7 @@ const textsByReason: Readonly<Partial<Record<ObstacleReason, StepTexts>>> = {
   },
   'label-constraint': {
     title: tr('Add a store with the labels that {rule} asks for.'),
+    ifFailed: tr('If {failed} cannot come back, add a store with the labels that {rule} asks for.'),
     unless: tr('Do not put these labels on a store that is somewhere else.'),
   },
 };
@@ -104,6 +107,7 @@ function stepsForObstacle(
         addNodes(tiflash === undefined ? 'tikv' : 'tiflash'),
       ],
       unless: message(texts.unless, args),
+      ...(title === texts.ifFailed && { procedure: 'replacement' }),
     },
   ];
 }

@@ -18,6 +18,7 @@ import { harmedByFailover, type PodTrouble } from '../pod-trouble';
 import type { ClusterTrouble } from '../trouble';
 
 const messages = {
+  watch: tr('Watch for Pods that stay Pending.'),
   suspected: tr('This step applies only if all Nodes of {zones} are lost.'),
   none: tr('New Pods of {sets} stay Pending during this failure, whether from a scale-out or from failover.'),
   few: tr('At most {count} more {sets} can start during this failure, and further Pods stay Pending.'),
@@ -26,7 +27,9 @@ const messages = {
   untilDeleted: tr(
     'For {sets}, that ends when the lost Nodes return. Deleting their objects ends it too, but lets a majority gather in one place.',
   ),
-  untilAdded: tr('For {sets}, it takes a new Node that the constraints allow, which an autoscaler may add.'),
+  untilAdded: tr(
+    'Pods of {sets} then need a new Node that their constraints allow. An autoscaler may add one.',
+  ),
   deleteNodes: tr(
     'Only if the lost Nodes do not return, delete their objects, so that Pods of {sets} can start.',
   ),
@@ -43,7 +46,7 @@ const messages = {
   localStores: tr(
     'Failover Pods of {sets} can leave an original store Pending, even with recoverFailover. Its local volume ties it to its own Node, so a free Node in its zone does not help.',
   ),
-  prevention: tr('maxFailoverCount: 0 prevents this, but also turns off failover for a single Node.'),
+  prevention: tr('To prevent this, set maxFailoverCount: 0. That also turns off failover for a single Node.'),
   even: tr('After you have replaced a Pod, check that the zones of {sets} are even.'),
   withoutAdded: tr(
     'The check leaves out added Pods. If it fails, do not scale in or set recoverFailover: one zone would keep too many stores, and a restart can leave one Pending.',
@@ -88,19 +91,21 @@ export const adviseOnScheduling: Adviser = ({ trouble }) => {
   const freed = short.filter((one) => one.gainsByDeletion(wanted(one)));
   const say = (template: Template, applies: (one: (typeof short)[number]) => boolean) =>
     about(trouble, template, short.filter(applies));
+  const [restartWarning] = say(messages.restart, ({ volume, blocksRestart }) => blocksRestart(volume));
   const pending: Advice = {
     title: paragraph([
+      message(messages.watch),
       ...(isSuspected ? [message(messages.suspected, { zones: listOf(pods.suspectedZones) })] : []),
       ...say(messages.none, ({ starting, isDealt }) => starting === 0 && !isDealt),
       ...say(messages.dealt, ({ isDealt }) => isDealt),
       ...short.flatMap((one) =>
         one.starting > 0 && !one.isDealt ? about(trouble, messages.few, [one], one.starting) : [],
       ),
-      ...say(messages.restart, ({ volume, blocksRestart }) => blocksRestart(volume)),
       ...about(trouble, messages.untilDeleted, freed),
       ...say(messages.untilAdded, (one) => !freed.includes(one)),
     ]),
     commands: [kubectl(trouble, 'get', 'pod --field-selector status.phase=Pending')],
+    ...(restartWarning && { unless: restartWarning }),
   };
   if (pods.isOver || isSuspected) return [...returnSteps(trouble, pods), pending];
   const key = zoneKeyOf(freed.map(({ set }) => set));
@@ -181,5 +186,6 @@ export function withPodsLookedUp(advice: readonly Advice[], trouble: ClusterTrou
     commands: [showPods(trouble), 'kubectl get nodes --show-labels'],
     unless: message(messages.orSave),
     ...(first.isFallback && { isFallback: true }),
+    ...(first.procedure && { procedure: first.procedure }),
   });
 }

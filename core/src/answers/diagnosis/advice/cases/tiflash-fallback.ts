@@ -6,7 +6,7 @@ import type { Adviser } from '../advice';
 
 const messages = {
   fallback: tr('Let queries fall back to TiKV until TiFlash is back. This applies to new connections.'),
-  load: tr('Skip this if TiKV cannot take their scans.'),
+  load: tr('Skip this if TiKV cannot take the extra scans. Set the variable back once TiFlash is up.'),
 };
 
 /** Advises the fallback only if nothing but TiFlash is down, because it adds load to the other nodes. */

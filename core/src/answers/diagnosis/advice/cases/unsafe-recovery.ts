@@ -24,7 +24,7 @@ import { liveTidbServers } from './pd-rebuild';
 
 const messages = {
   online: tr(
-    'Only if {stores} can never start again, let PD rebuild the Regions from the replicas that are left. {loss} Then wait until PD knows all Regions again, which can take 6 min.',
+    'Only if {stores} can never start again, run an unsafe recovery. PD then rebuilds the Regions from the replicas that are left. {loss} Then wait until PD knows all Regions again, which can take 6 min.',
   ),
   lastWrites: tr('The last writes may be lost.'),
   lossUnderDrAutoSync: tr(
