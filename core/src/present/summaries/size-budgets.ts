@@ -16,7 +16,6 @@ import {
   naturalByteFamily,
   printBytes,
   printHardwareBytes,
-  printInterval,
   printUse,
   roundUpToPrintedBytes,
 } from '../../base/units/print';
@@ -34,8 +33,7 @@ import type { Component } from '../../model/results/resource';
 import type { QuickSizeResult, SizeResult } from '../../model/results/size-result';
 import { isWorse } from '../../model/results/verdict';
 import { componentNames } from '../../model/sizing/components';
-import type { Cell, Section } from '../summary';
-import { leftColumn, rightColumn } from './parts';
+import type { Cell } from '../summary';
 
 type PartName = BudgetPart['name'];
 
@@ -54,12 +52,6 @@ const messages = {
   disk: tr('Disk of {names}'),
   s3: tr('S3 of TiFlash'),
   alike: tr('{scope} and {count} more'),
-  title: tr('Parts of memory and disks'),
-  limit: tr('limit of the processes'),
-  part: tr('Part'),
-  owner: tr('Of'),
-  today: tr('Today'),
-  later: tr('In month {month}'),
 };
 
 /** The total of all parts with the same name in one budget. */
@@ -256,7 +248,7 @@ export function withoutUnitOf(total: string, size: string): string {
 }
 
 /** Formats bytes as "used of total", or as the disk to buy if the total is unknown. */
-function printUsedOfTotal(budget: Budget, bytes: number, language: Language): string {
+export function printUsedOfTotal(budget: Budget, bytes: number, language: Language): string {
   const format = formatIn(language);
   const used = isMainPartKnown(budget) ? printBudgetBytes(budget, bytes) : '?';
   if (
@@ -297,56 +289,4 @@ export function budgetAtHorizon(
   { resource, scope }: Budget,
 ): Budget | undefined {
   return budgets.find((budget) => budget.resource === resource && budget.scope === scope);
-}
-
-/** Returns a table of all budgets with the ranges of their parts: today and, if anything grows, in `month`. */
-export function budgetSection(result: SizeResult, month: number, language: Language): Section {
-  const format = formatIn(language);
-  const grows = result.budgetsToday.some(
-    (budget) => budgetAtHorizon(result, budget)?.neededBytes.mid !== budget.neededBytes.mid,
-  );
-  const rows = result.budgetsToday.flatMap((budget): Cell[][] => {
-    const budgetsByTime = grows ? [budget, budgetAtHorizon(result, budget)] : [budget];
-    const rangeCells = ({ name, of: owner }: BudgetPart) =>
-      budgetsByTime.map((budgetAtTime) => {
-        const bytes = budgetAtTime?.parts.find((part) => part.name === name && part.of === owner)?.bytes;
-        return bytes === undefined ? '' : printInterval(bytes, 'bytes', unitFamilyOf(budget));
-      });
-    return [
-      [
-        budgetTitle(budget, language),
-        budgetScope(budget, language),
-        ...budgetsByTime.map((budgetAtTime) =>
-          budgetAtTime ? printUsedOfTotal(budgetAtTime, budgetAtTime.neededBytes.mid, language) : '',
-        ),
-      ],
-      ...budget.parts.map((part) => [
-        `· ${translate(partNames[part.name], language)}`,
-        part.of ?? '',
-        ...rangeCells(part),
-      ]),
-      ...(budget.limitBytes === null
-        ? []
-        : [
-            [
-              `· ${format(messages.limit)}`,
-              '',
-              ...budgetsByTime.map(() => printBudgetBytes(budget, budget.limitBytes ?? 0)),
-            ],
-          ]),
-    ];
-  });
-  return {
-    id: 'budgets',
-    title: format(messages.title),
-    table: {
-      columns: [
-        leftColumn(format(messages.part)),
-        leftColumn(format(messages.owner)),
-        rightColumn(format(messages.today)),
-        ...(grows ? [rightColumn(format(messages.later, { month }))] : []),
-      ],
-      rows,
-    },
-  };
 }

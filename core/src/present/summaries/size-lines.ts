@@ -212,6 +212,7 @@ export function comparisonSection(
 export function storageComparison(
   result: Pick<QuickSizeResult, 'profile' | 'figures' | 'dataUnit'>,
   language: Language,
+  extent: 'comparison' | 'product' = 'comparison',
 ): string[] {
   const format = formatIn(language);
   const isTextbook = result.profile === 'textbook';
@@ -249,6 +250,7 @@ export function storageComparison(
     factor: printNumber(provisioned.value / data.value / copies),
     stored: textWithoutRange(provisioned),
   });
+  if (extent === 'product') return [product];
   return [template ? product + punctuation(language).sentence + format(template, comparison) : product];
 }
 

@@ -33,7 +33,7 @@ export function summaryText(summary: Summary, print: Options): string {
   return joinBlocks([
     ...headBlocks(screen, print),
     ...screen.titled.map(({ part, title }) => [print.style.strong(title), ...partLines(screen, part, print)]),
-    ...screen.sections.map((section) => sectionLines(section, print)),
+    ...screen.sections.map((section, index) => sectionLines(section, screen.sections[index - 1], print)),
     wrapParagraph(screen.footer ?? '').flatMap((line) => (line ? print.style.faint(line) : [])),
   ]);
 }
@@ -120,21 +120,44 @@ function belowText({ table, step }: Line, indent: number, print: PrintOptions): 
   return [...rows.map((row) => margin + row), ...commands];
 }
 
-function sectionLines({ title, text, items = [], table }: Section, print: PrintOptions): string[] {
-  return [
-    print.style.strong(sanitizeLine(title)),
-    ...(text ? wrapParagraph(text, { indent: 2 }).map((line) => `  ${line}`) : []),
-    ...items.flatMap((item) => itemLines(item, 1, print)),
-    ...(table ? fullTable(table, print) : []),
+/** The first section of a group also has the group's title. A section with that same title needs no other. */
+function sectionLines(section: Section, before: Section | undefined, print: PrintOptions): string[] {
+  const { title, group, text, items = [], table } = section;
+  const heading = (words: string) => print.style.strong(sanitizeLine(words));
+  const opensGroup = group !== undefined && group !== before?.group;
+  const hasTitle = !opensGroup || title !== group;
+  const margin = group !== undefined && hasTitle ? '  ' : '';
+  const columns = terminal.columns - margin.length;
+  const lines = [
+    ...(hasTitle ? [heading(title)] : []),
+    ...(text ? wrapParagraph(text, { indent: margin.length + 2 }).map((line) => `  ${line}`) : []),
+    ...items.flatMap((item) => itemLines(item, '  ', columns, print)),
+    ...(table === undefined ? [] : group ? fittedTable(table, print, columns) : fullTable(table, print)),
   ];
+  return [...(opensGroup ? [heading(group)] : []), ...lines.map((line) => margin + line)];
 }
 
-/** Formats a list item and its children. Items are not wrapped, so that `grep` finds them. */
-function itemLines(item: ListItem, depth: number, print: PrintOptions): string[] {
+/** Formats a list item and its children. */
+function itemLines(item: ListItem, margin: string, columns: number, print: PrintOptions): string[] {
   const { text, status, items = [] } = toValue(item);
   const bullet = status === undefined ? '- ' : '';
   return [
-    '  '.repeat(depth) + bullet + print.style.status(status)(sanitizeLine(text)),
-    ...items.flatMap((child) => itemLines(child, depth + 1, print)),
+    ...sentenceLines(sanitizeLine(text), columns - margin.length - 2).map(
+      (line, index) => margin + (index === 0 ? bullet : '  ') + print.style.status(status)(line),
+    ),
+    ...items.flatMap((child) => itemLines(child, `${margin}  `, columns, print)),
   ];
+}
+
+/** Breaks a long text only between its sentences, so that `grep` finds each of them and a command stays whole. */
+function sentenceLines(text: string, columns: number): string[] {
+  const lines: string[] = [];
+  // A stop inside backticks ends no sentence.
+  for (const sentence of text.split(/(?<=\S\. |。)(?=(?:[^`]*`[^`]*`)*[^`]*$)/u)) {
+    const last = lines.at(-1);
+    if (last !== undefined && width(last + sentence.trimEnd()) <= columns)
+      lines[lines.length - 1] += sentence;
+    else lines.push(sentence);
+  }
+  return lines.map((line) => line.trimEnd());
 }

@@ -14,17 +14,15 @@ export function fittedTable(
   screenColumns = screen.columns,
 ): string[] {
   const cells = rows.map((row) =>
-    row.map(toValue).map(({ text, note, status }) => ({
+    row.map(toValue).map(({ text, note, status, isStrong }) => ({
       text: sanitizeLine(note === undefined ? text : text + punctuation(language).remark(note)),
-      status,
+      paint: isStrong ? style.strong : style.status(status),
     })),
   );
   const textsByColumn = columns.map((_, column) => cells.map((row) => row[column]?.text ?? ''));
   const widths = fittedWidths(columns, textsByColumn, screenColumns);
   const colouredRows = cells.flatMap((row) => {
-    const linesByCell = row.map(({ text, status }, column) =>
-      cellLines(text, widths[column] ?? 0).map(style.status(status)),
-    );
+    const linesByCell = row.map(({ text, paint }, column) => cellLines(text, widths[column] ?? 0).map(paint));
     const height = Math.max(...linesByCell.map(({ length }) => length));
     return Array.from({ length: height }, (_, line) => linesByCell.map((lines) => lines[line] ?? ''));
   });

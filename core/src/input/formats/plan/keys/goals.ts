@@ -315,7 +315,7 @@ export const sizingMethodKeySpecs: readonly KeySpec[] = [
     path: 'profile',
     type: { kind: 'word', words: [...profiles].reverse() },
     description: tr(
-      'The set of sizing formulas. `physical` models the compression, amplification and reserves of the storage engines. `textbook` uses the factors 1.5 × 1.2 of TiDB’s capacity-planning text. `size --all` prints both.',
+      'The set of sizing formulas. `physical` models the compression, amplification and reserves of the storage engines. `textbook` uses the factors 1.5 × 1.2 of TiDB’s capacity-planning text. The JSON of `size` has both.',
     ),
     fallback: 'physical',
     example: 'physical',

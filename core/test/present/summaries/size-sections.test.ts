@@ -1,0 +1,63 @@
+import { strict as assert } from 'node:assert';
+import { sizeSections } from '#core/present/summaries/size/sections';
+import { printEstimate } from '#core/present/summaries/size/topics/estimate';
+import { toValue } from '#core/present/summary';
+import { size } from '../../lazy-size/command';
+
+function sized(stores: number, plan = '') {
+  const hosts = Array.from({ length: stores }, (_, index) => `{ host: k${index} }`);
+  const topology = `pd_servers: [{ host: p }]\ntidb_servers: [{ host: d }]\ntikv_servers: [${hosts}]\n`;
+  const common = `workload: { data: ${stores * 300} GB, qps: 1000 }\nhardware: { default: { cpu: 16, memory: 64 GiB, disk: 2 TB } }`;
+  const files = [
+    { path: 'shop.yaml', text: topology },
+    { path: 'shop.plan.yaml', text: `${common}\n${plan}\n` },
+  ];
+  const answer = size(files, { language: 'en' });
+  assert.ok(answer.ok);
+  const sections = sizeSections(answer.result, 'en');
+  const rows = sections.flatMap(({ table }) => table?.rows ?? []);
+  const lines = rows.map((row) => row.map((cell) => toValue(cell).text).join(' | '));
+  const text = [...sections.map((section) => section.text ?? ''), ...lines].join('\n');
+  return { result: answer.result, sections, lines, text };
+}
+
+describe('the sections of size', () => {
+  it('keep each topic together', () => {
+    const groups = sized(12).sections.flatMap(({ group }) => group ?? []);
+    const runs = groups.filter((group, index) => group !== groups[index - 1]);
+    assert.deepEqual(runs.slice(0, 4), ['Nodes', 'Disks', 'Memory', 'CPU and load']);
+    assert.equal(new Set(runs).size, runs.length);
+  });
+
+  it('give equal stores one row', () => {
+    const { text, lines } = sized(12);
+    assert.match(text, /^Disk \(each of 12 TiKV\) \| 2 TB /m);
+    assert.match(text, /^Each of 12 TiKV \| [\d.]+ of 64 GiB /m);
+    assert.equal(lines.filter((line) => line.includes('memory.blockCache')).length, 1);
+    assert.doesNotMatch(text, /k\d+:20160/);
+  });
+
+  it('name every figure of the profile for --explain', () => {
+    const { result, text } = sized(12);
+    const words = new Set(text.match(/\w+\.\w+/g));
+    const unnamed = result.figures.filter(({ name }) => !name.includes('@') && !words.has(name));
+    assert.deepEqual(unnamed, []);
+  });
+
+  it('show the textbook’s storage only with that profile', () => {
+    assert.doesNotMatch(sized(12).text, /19\.4 TB|textbook/);
+    assert.match(sized(12, 'profile: textbook').text, /× 1\.8 = 19\.4 TB/);
+  });
+
+  for (const [unit, low, mid, high, value, range] of [
+    ['/s', 15_183, 65_915, 345_639, 'about 66,000 a second', '15,000 to 350,000'],
+    ['B', 1.76e12, 3.34e12, 5.5e12, 'about 3.3 TB', '1.8 to 5.5 TB'],
+    ['B', 5e11, 5.04e11, 1e12, 'about 500 GB', '500 GB to 1 TB'],
+    ['share', 0.7, 0.724, 0.75, 'about 72 %', ''],
+    ['USD/month', 12_000, 12_795, 13_000, 'about 12,795 USD a month', ''],
+    ['B', 1.44e12, 1.44e12, 1.44e12, '1.44 TB', ''],
+  ] as const)
+    it(`print ${value}`, () => {
+      assert.deepEqual(printEstimate({ low, mid, high }, unit, 'decimal', 'en'), { value, range });
+    });
+});
