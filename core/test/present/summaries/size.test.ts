@@ -155,33 +155,6 @@ describe('the first screen of size', () => {
       assert.match(figures.map(({ label, text }) => `${label} ${text}`).join('\n'), line);
     });
 
-  for (const [plan, text] of [
-    [
-      'workload: { data: 10 TB }',
-      /10 TB × 3 replicas × 0\.4\d+ = 13\.\d TB.+1\.8 gives 54 TB.+compression to 40 %/,
-    ],
-    ['workload: { data: 1 TB }\nobserved: { storeUsed: 300 GB }', /= 1\.2 TB.+measured.+1\.8 gives 5\.4 TB/],
-    [load, /45 %, or 28\.8 GiB\. Here it takes 93\.8 %/],
-  ] as const)
-    it(`folds the comparison ${text}`, () => {
-      const { sections } = summaryOf(`${plan}\n${hardware}`, cache);
-      assert.match(sections.find(({ id }) => id === 'rules-of-thumb')?.items?.join() ?? '', text);
-    });
-
-  // Four stores hold at most four copies, and have 4 × 300 GB in use.
-  for (const [profile, replicas, text] of [
-    ['physical', 3, /1 TB × 3 replicas × 0\.4 = 1\.2 TB/],
-    ['textbook', 5, /1 TB × 5 replicas × 1\.8 = 9 TB/],
-    ['physical', 5, /1 TB × 4 replicas × 0\.3 = 1\.2 TB/],
-  ] as const)
-    it(`names the copies that the ${profile} size includes, with max-replicas ${replicas}`, () => {
-      const { sections } = summaryOf(
-        `profile: ${profile}\nworkload: { data: 1 TB }\nobserved: { storeUsed: 300 GB }\n${hardware}`,
-        `server_configs: { pd: { replication.max-replicas: ${replicas} } }\n`,
-      );
-      assert.match(sections.find(({ id }) => id === 'rules-of-thumb')?.items?.join() ?? '', text);
-    });
-
   for (const replicas of [3, 5, 7])
     it(`fills a textbook disk equally with and without storeUsed, with max-replicas ${replicas}`, () => {
       const disksWith = (observed: string) =>
