@@ -101,8 +101,9 @@ export { ordersTable } from './summaries/size-orders';
 export { roomSection } from './summaries/size-room';
 export { roleTable } from './summaries/size-table';
 export { surviveSummary } from './summaries/survive';
-export { namedAccount, showsDiskParts, whySummary } from './summaries/why';
-export { type SymptomHint, symptomHint } from './summaries/why-symptoms';
+export { showsDiskParts, whySummary } from './summaries/why';
+export { namedAccount } from './summaries/why/figures';
+export { type SymptomHint, symptomHint } from './summaries/why/symptoms';
 export { yearlyFigures } from './summaries/yearly';
 export {
   type Cell,

@@ -1,15 +1,16 @@
-/** This module draws the page that lists what an import has found and what is still missing. */
+/** This module draws the page that lists what an import type { View } from './links';
+import has found and what is still missing. */
 
 import { statusAdvice, statusFile } from '#core/answers';
 import { formatIn, type Language, tr, translate } from '#core/base';
 import type { ImportResult } from '#core/model';
-import { importSummary, type Statement } from '#core/present';
+import { composeScreen, importSummary, type Summary } from '#core/present';
 import { commandBlock } from './command';
 import { html, type Markup, prose } from './markup';
 import { wholePage } from './page';
 import { withoutCommandLineAdvice } from './sentences';
 import { pageStyle } from './style';
-import { statusSign, summaryBlock, verdictHeading } from './summary';
+import { reasonBlock, statusSign, summaryBlock, verdictHeading } from './summary';
 
 export const importTitle = tr('Import');
 
@@ -55,10 +56,12 @@ export function importPage(result: ImportResult, isAddition: boolean, language: 
   );
   const hasCommands = missing.some(({ command }) => needsPastedOutput(command));
   const written = formatIn(language)(filesMessage, { files: files.join(', ') });
+  const view = { id: 'import', language };
+  const summary = importSummary(result.history ? { ...result, missing: [] } : result, language, true);
   const found = result.history
-    ? historyBlock(result, written, language)
-    : html`${verdictHeading(outcome)}
-<p><small>${written}</small></p>
+    ? historyBlock(result, summary, written, view)
+    : html`${verdictHeading(outcome)}${reasonBlock(composeScreen(summary, language, 'page'), view)}
+${writtenBlock(written, summary)}
 ${warningList(warnings)}
 ${result.notes?.map((text) => html`<p>${prose(text)}</p>`)}`;
   const body = html`<main><h1 class="unseen">${translate(importTitle, language)}</h1>${found}
@@ -67,14 +70,15 @@ ${missingItems.length === 0 ? undefined : html`<h3>${translate(messages.missing,
 }
 
 /** Returns the screen that the command line prints for a history. */
-function historyBlock(result: ImportResult, written: string, language: Language): Markup {
-  const summary = importSummary({ ...result, missing: [] }, language, true);
-  const statements: Statement[] = [
-    { id: 'written', topic: 'files:written', part: 'reason', rank: 'vital', text: written },
-    ...summary.statements.filter(({ part }) => part !== 'todo'),
-  ];
-  const aboveWhy = warningList(result.warnings.map(withoutCommandLineAdvice));
-  return summaryBlock({ ...summary, statements }, { id: 'import', language }, { aboveWhy });
+function historyBlock(result: ImportResult, summary: Summary, written: string, view: View): Markup {
+  const statements = summary.statements.filter(({ part }) => part !== 'todo');
+  const aboveWhy = html`${writtenBlock(written, summary)}${warningList(result.warnings.map(withoutCommandLineAdvice))}`;
+  return summaryBlock({ ...summary, statements }, view, { aboveWhy });
+}
+
+/** Returns the names of the written files, and every value that changed in them. */
+function writtenBlock(written: string, { diff = [] }: Summary): Markup {
+  return html`<p><small>${written}</small></p>${diff.map(({ text }) => html`<div><code>${text}</code></div>`)}`;
 }
 
 function warningList(warnings: readonly string[]): Markup | undefined {

@@ -12,18 +12,20 @@ import { ruleName } from './messages/constraints';
 
 const messages = {
   chosen: tr(
-    'PD chooses {store} for Region {region}: it is the emptiest of the eligible stores that are furthest from the other replicas.',
+    'PD chooses store {store} for Region {region}. It is the emptiest of the eligible stores that are furthest from the other replicas.',
   ),
-  oneOf: tr('PD may choose {store} for Region {region}: it is one of {count} that are equally suitable.'),
-  hasPeer: tr('{store} has a peer of Region {region} already.'),
-  refused: tr('PD does not choose {store} for a peer of {rule}: {why}.'),
+  oneOf: tr(
+    'PD may choose store {store} for Region {region}. It is one of {count} that are equally suitable.',
+  ),
+  hasPeer: tr('Store {store} has a peer of Region {region} already.'),
+  refused: tr('PD does not choose store {store} for a peer of the rule {rule}, because {why}.'),
   lessApart: tr(
-    'PD does not choose {store} for a peer of {rule}: {other} is further from the other replicas (isolation score {better} against {own}).',
+    'PD does not choose store {store} for a peer of the rule {rule}. Store {other} is further from the other replicas (isolation score {better} against {own}).',
   ),
   fuller: tr(
-    'PD does not choose {store} for a peer of {rule}: {other} is as far from the other replicas and emptier (region score {better} against {own}).',
+    'PD does not choose store {store} for a peer of the rule {rule}. Store {other} is as far from the other replicas and emptier (region score {better} against {own}).',
   ),
-  nothing: tr('PD places no peer for Region {region} now, on {store} or elsewhere.'),
+  nothing: tr('PD places no peer for Region {region} now, on store {store} or elsewhere.'),
   replication: tr('max-replicas'),
 };
 

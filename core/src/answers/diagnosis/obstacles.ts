@@ -28,44 +28,46 @@ import { meanRegionMib, storeStateOf } from './store-state';
 
 const messages = {
   rulesOff: tr(
-    'Placement rules are switched off (replication.enable-placement-rules): TiFlash gets no replica.',
+    'Placement rules are switched off (replication.enable-placement-rules), so TiFlash gets no replica.',
   ),
-  limitZero: tr('{key} is 0: {what}.'),
+  limitZero: tr('PD’s {key} is 0, so {what}.'),
   leaders: tr('no scheduler moves a leader'),
   regions: tr('no scheduler moves a peer'),
-  replicas: tr('PD’s checkers repair nothing'),
-  down: tr('{store} is down. PD replaces its peers where there is room.'),
+  replicas: tr('its checkers repair nothing'),
+  down: tr('Store {store} is down. PD replaces its peers where there is room.'),
   disconnected: tr(
-    '{store} is disconnected. PD places nothing there, and replaces its peers only after max-store-down-time.',
+    'Store {store} is disconnected. PD places nothing there, and replaces its peers only after max-store-down-time.',
   ),
-  quorumLost: tr('{store} is {state}. PD cannot replace its peers in Regions without a quorum.'),
-  lowSpace: tr('{store}: {why}.'),
+  quorumLost: tr('Store {store} is {state}. PD cannot replace its peers in Regions without a quorum.'),
+  lowSpace: tr('Store {store} takes no replicas, because {why}.'),
   full: tr(
-    '{store} refuses writes: {available} of the disk is free, and TiKV keeps {reserve} in reserve (storage.reserve-space). DROP, TRUNCATE and DELETE still go through.',
+    'Store {store} refuses writes. Only {available} of the disk is free, and TiKV keeps {reserve} in reserve (storage.reserve-space). DROP, TRUNCATE and DELETE still go through.',
   ),
   fullForAll: tr(
-    '{store} refuses all writes, DROP included: {available} of the disk is free, less than half of the reserve of {reserve} (storage.reserve-space).',
+    'Store {store} refuses all writes, DROP included. Only {available} of the disk is free, which is less than half of the reserve of {reserve} (storage.reserve-space).',
   ),
   statedFull: tr('TiKV refuses writes on disks that are {share} full (observed.storeUsed).'),
   statedLow: tr('PD places no replicas on disks that are {share} full (observed.storeUsed).'),
-  noLeaderWeight: tr('{store} has a leader weight of 0: PD moves its leaders away, and sends none.'),
-  noRegionWeight: tr('{store} has a Region weight of 0: PD moves its Regions away, and balances none to it.'),
-  slow: tr('{store} is slow (score {score}): its leaders may be taken away.'),
-  slowEvicted: tr('{store} is slow (score {score}): evict-slow-store takes its leaders away.'),
-  wasSlow: tr(
-    '{store} was slow, so evict-slow-store likely keeps leaders away until its slow score, now {score}, has been 1 for a while.',
+  noLeaderWeight: tr('Store {store} has a leader weight of 0. PD moves its leaders away, and sends none.'),
+  noRegionWeight: tr(
+    'Store {store} has a Region weight of 0. PD moves its Regions away, and balances none to it.',
   ),
-  noStore: tr('No store fits {rule} ({constraints}): what it asks for is never placed.'),
-  tooFew: tr('{rule} needs {count} stores ({constraints}); {found} of {all} fit.'),
-  fewStores: tr('{rule} needs {count} stores; the cluster has {all}.'),
+  slow: tr('Store {store} is slow (score {score}), so its leaders may be taken away.'),
+  slowEvicted: tr('Store {store} is slow (score {score}), so evict-slow-store takes its leaders away.'),
+  wasSlow: tr(
+    'Store {store} was slow, and its slow score is now {score}. Until that has been 1 for a while, evict-slow-store likely keeps leaders away.',
+  ),
+  noStore: tr('No store fits the rule {rule} ({constraints}), so its replicas are never placed.'),
+  tooFew: tr('The rule {rule} needs {count} stores ({constraints}), but only {found} of {all} fit.'),
+  fewStores: tr('The rule {rule} needs {count} stores, but the cluster has only {all}.'),
   exclusive: tr('{text} {stores} would fit, but the rule does not name the exclusive label {label}.'),
   isolation: tr(
-    '{rule} needs each of {count} replicas in a different {level}, but the matching stores span only {found}: isolation-level forbids the rest.',
+    'The rule {rule} needs each of {count} replicas in a different {level}, but the matching stores span only {found}. Its isolation-level forbids the rest.',
   ),
   anyStore: tr('any without an exclusive label'),
-  mergeOff: tr('{key} is 0: Regions are not merged.'),
+  mergeOff: tr('PD’s {key} is 0, so Regions are not merged.'),
   tablesApart: tr(
-    'enable-cross-table-merge is false: each table keeps its own Region, even one that was dropped or is empty.',
+    'PD’s enable-cross-table-merge is false, so each table keeps its own Region, even one that was dropped or is empty.',
   ),
 };
 

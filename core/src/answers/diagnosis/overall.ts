@@ -4,34 +4,37 @@
  * stores that hinder PD.
  */
 
-import { type Message, message, tr, type Wording } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printShare } from '../../base/units/print';
 import type { RegionIndex } from '../../engines/placement/schedulers/region-index';
-import type { BlockedBy, Obstacle, OverallWhy, RegionCounts } from '../../model/results/why-result';
+import type { BlockedBy, OverallWhy, RegionCounts } from '../../model/results/why-result';
 import type { Census, StuckGroup } from './census';
 import type { Explainer } from './explainer';
 import { ruleName } from './messages/constraints';
 import { reasonMessage } from './messages/reasons';
 import { schedulingObstacles } from './obstacles';
+import { causeTopic, type Diagnosis, obstaclePoints, type Point, point } from './points';
 import type { Circumstances } from './region-need';
 import { schedulersWhy } from './schedulers';
 
 const messages = {
-  nothing: tr('PD makes no operator because nothing is missing: all {count} Regions fulfil their rules.'),
+  nothing: tr('All {count} Regions fulfil their rules, so PD makes no operator.'),
   nothingListed: tr(
-    'PD makes no operator for the Regions in the pd-ctl output: all {count} fulfil their rules.',
+    'All {count} Regions in the pd-ctl output fulfil their rules, so PD makes no operator for them.',
   ),
+  shortfall: tr('No placement rule keeps PD from adding the missing replicas.'),
   nothingMade: tr('PD can place every replica that the rules ask for.'),
-  balancing: tr('All {count} Regions fulfil their rules. PD balances: {names}.'),
-  balancingListed: tr('All {count} Regions in the pd-ctl output fulfil their rules. PD balances: {names}.'),
+  balancing: tr('All {count} Regions fulfil their rules. PD balances them with {names}.'),
+  balancingListed: tr(
+    'All {count} Regions in the pd-ctl output fulfil their rules. PD balances them with {names}.',
+  ),
   helped: tr('PD makes operators for {helped} of {count} Regions. None is stuck.'),
   helpedMade: tr('PD makes operators for {share} of the Regions. None is stuck.'),
-  stuck: tr('{stuck} of {count} Regions are stuck. {reason}'),
-  stuckListed: tr('{stuck} of the {count} Regions in the pd-ctl output are stuck. {reason}'),
-  stuckMade: tr('{share} of the Regions are stuck. {reason}'),
-  leftAlone: tr('{why} Until then balance-region moves none of them.'),
-  butObstacle: tr('{text} But: {obstacle}'),
+  stuck: tr('{stuck} of {count} Regions are stuck.'),
+  stuckListed: tr('{stuck} of the {count} Regions in the pd-ctl output are stuck.'),
+  stuckMade: tr('{share} of the Regions are stuck.'),
+  leftAlone: tr('While they are stuck, balance-region moves none of them.'),
 };
 
 /**
@@ -40,10 +43,8 @@ const messages = {
  */
 export type RegionSource = 'whole' | 'listed' | 'made';
 
-export interface OverallAnswer {
+export interface OverallAnswer extends Diagnosis {
   readonly why: Unrendered<OverallWhy>;
-  readonly ok: boolean;
-  readonly sentence: Wording;
 }
 
 export interface OverallQuestion {
@@ -74,7 +75,19 @@ export function whyOverall(question: OverallQuestion): OverallAnswer {
   return {
     why: { regions, blockedBy, obstacles: foundObstacles, schedulers },
     ok: counts.stuck === 0 && foundObstacles.length === 0,
-    sentence: verdictSentence(origin, counts, blockedBy, foundObstacles, activeSchedulers),
+    points:
+      counts.stuck > 0
+        ? stuckPoints(origin, counts, blockedBy)
+        : [
+            point(
+              'placed',
+              // Generated Regions lack no replica, although the real ones do.
+              origin === 'made' && counts.helped === 0 && explainer.cluster.shortfall
+                ? message(messages.shortfall)
+                : noneStuckMessage(origin, counts, activeSchedulers),
+            ),
+            ...obstaclePoints(foundObstacles[0]),
+          ],
   };
 }
 
@@ -101,32 +114,19 @@ function describeStuckGroup(
 
 type Counts = Omit<RegionCounts, 'source'>;
 
-function verdictSentence(
+function stuckPoints(
   origin: RegionSource,
-  counts: Counts,
+  { count, stuck }: Counts,
   blockedBy: readonly Unrendered<BlockedBy>[],
-  foundObstacles: readonly Unrendered<Obstacle>[],
-  activeSchedulers: readonly string[],
-): Message {
-  const { count, stuck } = counts;
-  if (stuck > 0) {
-    const why = blockedBy[0]?.sentence ?? '';
-    if (origin === 'made') {
-      return message(messages.stuckMade, { share: printShare(stuck / count), reason: why });
-    }
-    const template = origin === 'listed' ? messages.stuckListed : messages.stuck;
-    return message(template, { stuck, count, reason: message(messages.leftAlone, { why }) });
-  }
-  const note = noneStuckMessage(
-    origin,
-    counts,
-    activeSchedulers,
-    printShare(counts.helped / Math.max(1, count)),
-  );
-  const [obstacle] = foundObstacles;
-  return obstacle === undefined
-    ? note
-    : message(messages.butObstacle, { text: note, obstacle: obstacle.sentence });
+): Point[] {
+  const template = { made: messages.stuckMade, listed: messages.stuckListed, whole: messages.stuck }[origin];
+  return [
+    point('stuck', message(template, { stuck, count, share: printShare(stuck / count) })),
+    ...blockedBy
+      .slice(0, 1)
+      .map(({ sentence, reason }) => point('stuck-cause', sentence, causeTopic(reason))),
+    ...(origin === 'made' ? [] : [point('left-alone', message(messages.leftAlone))]),
+  ];
 }
 
 /** Returns the sentence for a cluster without stuck Regions. */
@@ -134,14 +134,13 @@ function noneStuckMessage(
   origin: RegionSource,
   { count, helped }: Counts,
   activeSchedulers: readonly string[],
-  helpedShare: Message,
 ): Message {
   const isGenerated = origin === 'made';
   if (helped > 0)
     return message(isGenerated ? messages.helpedMade : messages.helped, {
       helped,
       count,
-      share: helpedShare,
+      share: printShare(helped / Math.max(1, count)),
     });
   if (isGenerated) return message(messages.nothingMade);
   const [nothing, balancing] =

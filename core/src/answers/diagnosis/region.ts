@@ -4,7 +4,7 @@
  * PD cannot create one.
  */
 
-import { type Message, message, tr, type Wording } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import { joined } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import {
@@ -19,6 +19,7 @@ import { explainStoreChoice } from './chosen';
 import type { Explainer } from './explainer';
 import { ruleName } from './messages/constraints';
 import { reasonMessage } from './messages/reasons';
+import { causeTopic, type Diagnosis, type Point, point } from './points';
 import { type Circumstances, type RegionNeed, regionNeedOf } from './region-need';
 import { storeStateOf } from './store-state';
 import { triedSteps } from './tried';
@@ -28,16 +29,14 @@ const messages = {
   missing: tr('{count} of {all} peers missing'),
   wrongRole: tr('in another role than the rule’s: {peers}'),
   replacing: tr('the peer on {store} has to be replaced'),
-  well: tr('PD leaves Region {region} as it is: it fulfils its rules, and no location is better.'),
-  helped: tr('PD makes an operator for Region {region}: {operator}{others}.'),
-  others: tr(', or another of {count} that are equally suitable'),
-  blocked: tr('PD makes no operator for Region {region}. {reason}'),
+  well: tr('PD leaves Region {region} as it is. The Region fulfils its rules, and no location is better.'),
+  helped: tr('For Region {region}, PD makes the operator {operator}{others}.'),
+  others: tr(', or another of {count} equally suitable ones'),
+  blocked: tr('PD makes no operator for Region {region}.'),
 };
 
-export interface RegionAnswer {
+export interface RegionAnswer extends Diagnosis {
   readonly why: Unrendered<RegionWhy>;
-  readonly ok: boolean;
-  readonly sentence: Wording;
   /** What the Region needs from PD. */
   readonly need: RegionNeed;
 }
@@ -73,8 +72,8 @@ export function whyRegion(
     },
     need,
     ...(choice === undefined
-      ? { ok: need.what !== 'blocked', sentence: verdictSentence(explainer, region, need, descriptions) }
-      : { ok: choice.isChosen, sentence: choice.sentence }),
+      ? { ok: need.what !== 'blocked', points: regionPoints(explainer, region, need, descriptions) }
+      : { ok: choice.isChosen, points: [point('region', choice.sentence)] }),
   };
 }
 
@@ -86,22 +85,27 @@ function orphansOf(fit: RegionExplanation['fit']): readonly Peer[] {
   return fit === undefined || fit.ruleFits.length === 0 ? [] : fit.orphanPeers;
 }
 
-function verdictSentence(
+function regionPoints(
   explainer: Explainer,
   region: Region,
   need: RegionNeed,
   operators: readonly string[],
-): Message {
+): Point[] {
   const name = explainer.region(region);
   switch (need.what) {
     case 'well':
-      return message(messages.well, { region: name });
+      return [point('region', message(messages.well, { region: name }))];
     case 'helped': {
       const others = operators.length > 1 ? message(messages.others, { count: operators.length }) : '';
-      return message(messages.helped, { region: name, operator: operators[0] ?? '', others });
+      return [
+        point('region', message(messages.helped, { region: name, operator: operators[0] ?? '', others })),
+      ];
     }
     case 'blocked':
-      return message(messages.blocked, { region: name, reason: reasonMessage(need, explainer) });
+      return [
+        point('stuck', message(messages.blocked, { region: name })),
+        point('stuck-cause', reasonMessage(need, explainer), causeTopic(need.reason)),
+      ];
   }
 }
 

@@ -9,12 +9,16 @@ import type { Obstacle } from '../../model/results/why-result';
 import type { Explainer } from './explainer';
 
 const messages = {
-  noRegions: tr('{name} does not run: nothing moves Regions to emptier stores, new ones stay empty.'),
-  noLeaders: tr('{name} does not run: nothing spreads the leaders.'),
-  noHot: tr('{name} does not run: nothing spreads hot Regions.'),
-  paused: tr('{name} is paused: it moves nothing until the pause ends.'),
-  evicts: tr('{store} has no leaders: {name} takes them away, and keeps others from coming.'),
-  grants: tr('{name} moves leaders to {store}, and balance-leader-scheduler keeps moving them away again.'),
+  noRegions: tr(
+    'PD’s {name} does not run, so nothing moves Regions to emptier stores. New stores stay empty.',
+  ),
+  noLeaders: tr('PD’s {name} does not run, so nothing spreads the leaders.'),
+  noHot: tr('PD’s {name} does not run, so nothing spreads hot Regions.'),
+  paused: tr('PD’s {name} is paused, so it moves nothing until the pause ends.'),
+  evicts: tr('PD’s {name} takes all leaders away from store {store}, and keeps new ones from coming.'),
+  grants: tr(
+    'PD’s {name} moves leaders to store {store}, and balance-leader-scheduler keeps moving them away again.',
+  ),
 };
 
 /** The schedulers without which nothing is balanced. PD's other default schedulers act only on slow stores. */

@@ -3,8 +3,8 @@
  * why PD rejects this store. An *obstacle* is a setting or a state that keeps PD's scheduling from working.
  */
 
-import { type Message, message, type Template, tr, type Wording } from '../../base/messages/message';
-import { joined } from '../../base/messages/punctuation';
+import { type Message, message, type Template, tr } from '../../base/messages/message';
+import { joined, listOf } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import {
   defaultPeersPerMinute,
@@ -28,6 +28,7 @@ import type {
 import type { Explainer } from './explainer';
 import { constraintText, ruleName } from './messages/constraints';
 import { schedulingObstacles } from './obstacles';
+import { type Diagnosis, obstaclePoints, point } from './points';
 import type { Circumstances } from './region-need';
 import { schedulersWhy } from './schedulers';
 import { mayLead, storeStateOf, usedShare } from './store-state';
@@ -37,34 +38,31 @@ const messages = {
   constraint: tr('may not: {constraint} does not hold for {labels}'),
   exclusive: tr('may not: the label {label} is exclusive, and the rule does not name it'),
   noLabels: tr('no labels'),
-  takes: tr('{store} can take peers'),
-  refuses: tr('{store} takes no peer: {why}'),
+  takes: tr('Store {store} can take peers'),
+  refuses: tr('Store {store} takes no peer, because {why}'),
   noRule: tr('no rule may use it'),
   unknownRules: tr(
-    'Nothing in the state of {store} keeps peers away. Whether a placement rule gives it any is not known: `{command}` shows the rules.',
+    'Nothing in the state of store {store} keeps peers away. To see whether a placement rule gives it any, run `{command}`.',
   ),
   noVoterRule: tr('no rule for voters may use it'),
-  noLeaderRule: tr('{rule} has the leaders elsewhere'),
+  noLeaderRule: tr('the rule {rule} has the leaders elsewhere'),
   andLeaders: tr('{text} and leaders.'),
   perhapsEvicted: tr(
-    '{text}. Whether it takes leaders is not known: evict-leader-scheduler runs, and no pd-ctl output lists its stores.',
+    '{text}. Whether it takes leaders is not known, because evict-leader-scheduler runs and no pd-ctl output lists its stores.',
   ),
-  butNoLeader: tr('{text}, but no leader: {why}.'),
+  butNoLeader: tr('{text}. It takes no leader, because {why}.'),
   gathers: tr(
     '{text}. grant-leader-scheduler moves leaders there, and balance-leader-scheduler keeps moving them away again.',
   ),
   leadersToo: tr('{text}. It takes leaders.'),
-  noLeadersToo: tr('{text}. It takes no leader either: {why}.'),
+  noLeadersToo: tr('{text}. It takes no leader either, because {why}.'),
   plain: tr('{text}.'),
-  butObstacle: tr('{text} But: {obstacle}'),
 };
 
-export interface StoreAnswer {
+export interface StoreAnswer extends Diagnosis {
   readonly why: Unrendered<StoreWhy>;
   /** The store's own obstacles, and the general obstacles that keep PD from moving anything to it. */
   readonly obstacles: readonly Unrendered<Obstacle>[];
-  readonly ok: boolean;
-  readonly sentence: Wording;
 }
 
 export function whyStore(
@@ -126,7 +124,6 @@ export function whyStore(
       : verdictSentence(explainer, why, isTikv);
   const isIdleTiflash =
     !isTikv && !rules?.rules.some(isForTiflash) && peerRefusals.every(({ code }) => code === 'no-rule');
-  const mentionsObstacle = hasNoRefusal && firstObstacle !== undefined;
   return {
     why,
     obstacles: [
@@ -137,9 +134,7 @@ export function whyStore(
     ],
     // No rule uses a TiFlash until a table asks for a replica, and that blocks nothing.
     ok: (hasNoRefusal || isIdleTiflash) && firstObstacle === undefined,
-    sentence: mentionsObstacle
-      ? message(messages.butObstacle, { text: sentence, obstacle: firstObstacle.sentence })
-      : sentence,
+    points: [point('moves', sentence), ...obstaclePoints(hasNoRefusal ? firstObstacle : undefined)],
   };
 }
 
@@ -190,10 +185,7 @@ function refusalsByRules(
 function verdictSentence(explainer: Explainer, why: Unrendered<StoreWhy>, isTikv: boolean): Message {
   const { address: store, takesPeers: peerRefusals, takesLeaders: leaderRefusals } = why;
   const list = (refusals: readonly Unrendered<RefusalResult>[]) =>
-    joined(
-      refusals.map(({ sentence }) => sentence),
-      'semicolon',
-    );
+    listOf(refusals.map(({ sentence }) => sentence));
   const acceptsPeers = peerRefusals.length === 0;
   const peersSentence = acceptsPeers
     ? message(messages.takes, { store })

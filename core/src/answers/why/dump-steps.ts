@@ -66,6 +66,7 @@ export function leaderlessOn({ regions }: Description, storeId: number): Region 
 export function resumeStep(cluster: Description, name: string): Unrendered<NextStep> {
   return {
     title: message(messages.resume, { name }),
+    isVital: true,
     ...commandsWithSetup([resumeScheduler(name)], commandTargetOf(cluster, [])),
   };
 }

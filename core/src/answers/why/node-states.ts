@@ -8,6 +8,7 @@ import { remembered } from '../../base/collections/remembered';
 import { roleName } from '../../base/facts/roles';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { abbreviatedList } from '../../base/messages/name-lists';
+import { paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printNumber } from '../../base/units/print';
 import { absentStores, isAssumedLeaving, isTombstone } from '../../input/cluster/as-running';
@@ -28,6 +29,7 @@ import { commandsWithSetup } from '../diagnosis/advice/next-steps';
 
 interface Step {
   readonly title: Template;
+  readonly isVital?: true;
   readonly commands: (nodes: readonly NodeNotUp[], access: ClusterAccess) => Command[];
 }
 
@@ -60,7 +62,7 @@ const leaving = [
   tr('{role} {nodes} has not left yet'),
   tr('{count} {role} nodes have not left yet'),
 ] as const;
-const left = [tr('{nodes} has left the cluster'), tr('{count} stores have left the cluster')] as const;
+const left = [tr('Store {nodes} has left the cluster'), tr('{count} stores have left the cluster')] as const;
 const added = [
   tr('A failover has added {role} {nodes}'),
   tr('A failover has added {count} {role} Pods'),
@@ -128,6 +130,7 @@ const states: Readonly<Record<NodeStateName, State>> = {
         'Keep {nodes} running until the state is Tombstone. Check in ten minutes that `region_count` has fallen.',
       ),
       commands: () => [pdCommand('store')],
+      isVital: true,
     },
   },
   'down-empty': { ...down, meaning: tr('The store does not answer, and PD has nothing left to rebuild.') },
@@ -194,10 +197,11 @@ const podMeanings: readonly (readonly [RegExp, Template])[] = [
 ];
 
 const messages = {
-  text: tr('{role} {nodes}: {state}. {meaning}'),
+  one: tr('{role} {nodes} has the state {state}.'),
+  several: tr('{role} {nodes} have the state {state}.'),
   counted: tr('{address} ({count} Regions)'),
   store: tr('Store'),
-  notListed: tr('not in the list of stores'),
+  notListed: tr('{role} {nodes} cannot be found in the list of stores.'),
 };
 
 const monitoringRoles: readonly string[] = ['monitoring', 'grafana', 'alertmanager'];
@@ -221,26 +225,30 @@ export function nodesNotUp(cluster: Description, only?: string): NodeGroup[] {
   const groups = groupBy(entries, ({ what, role, state }) => `${what} ${role} ${state}`);
   return [...groups.values()].map((group) => {
     const [{ what, role, state, address }] = group;
-    const { headlines, meaning, step } = states[what];
+    const { headlines, meaning: usual, step } = states[what];
     const nodes = group.map(({ what: _, ...node }) => node);
     const access = commandTargetOf(cluster, []);
     // Pods can be down with different words, and the headline counts them all.
     const count = entries.filter((entry) => entry.what === what && entry.role === role).length;
     const args = { count, role: role === undefined ? message(messages.store) : roleName(role) };
-    const text = message(messages.text, {
-      ...args,
-      nodes: abbreviatedList(nodes.map(nameWithCount), maxNamedNodes),
-      state: state ?? message(messages.notListed),
-      meaning: message(podMeanings.find(([word]) => word.test(state ?? ''))?.[1] ?? meaning),
-    });
+    const named = message(
+      state === undefined ? messages.notListed : nodes.length === 1 ? messages.one : messages.several,
+      {
+        ...args,
+        nodes: abbreviatedList(nodes.map(nameWithCount), maxNamedNodes),
+        state: state ?? '',
+      },
+    );
+    const meaning = message(podMeanings.find(([word]) => word.test(state ?? ''))?.[1] ?? usual);
     return {
-      result: { what, nodes, text },
+      result: { what, nodes, meaning, text: paragraph([named, meaning]) },
       headlines: [address, address.replace(/\..*/, '')].map((name) =>
         message(headlines[count === 1 ? 0 : 1], { ...args, nodes: name }),
       ),
       step: {
         title: message(step.title, { nodes: abbreviatedList(addressesOf(nodes), 3) }),
         ...commandsWithSetup(step.commands(nodes, access), access),
+        ...(step.isVital && { isVital: true }),
       },
     };
   });

@@ -30,13 +30,12 @@ const messages = {
   noQuorum: tr('PD cannot repair Regions that have no quorum'),
   unreported: tr('Some Regions have not reported a leader, as after a restart of PD'),
   stuck: tr('PD cannot place {share} of the Regions as the rules ask'),
-  blocked: tr('Something blocks PD’s scheduling'),
+  notChosen: tr('PD does not choose this store for the Region'),
   unknown: tr('Cannot tell: the location of some nodes is unknown'),
   room: tr('Cannot tell whether the repair fits: the data or the disks are unknown'),
-  rules: tr('Cannot tell: PD’s placement rules are unknown'),
+  rules: tr('Cannot tell, because PD’s placement rules are unknown'),
   rulesRefused: tr('PD would refuse some rules, and goes on without them'),
-  empty: tr('PD keeps {store} empty'),
-  nothingBlocks: tr('Nothing blocks PD’s scheduling'),
+  empty: tr('PD keeps store {store} empty'),
   unseen: {
     ...tr('Nothing in the files blocks PD, but the running cluster was not seen'),
     short: tr('Only the files were seen'),
@@ -50,6 +49,19 @@ const messages = {
   repairs: tr('Nothing blocks the repair'),
 };
 
+/** The headlines if nothing blocks PD, and if something does, by what was asked. */
+const answers = {
+  cluster: [tr('Nothing blocks PD’s scheduling'), tr('Something blocks PD’s scheduling')],
+  store: [
+    tr('Nothing blocks PD’s scheduling for this store'),
+    tr('Something blocks PD’s scheduling for this store'),
+  ],
+  region: [
+    tr('Nothing blocks PD’s scheduling for this Region'),
+    tr('Something blocks PD’s scheduling for this Region'),
+  ],
+} as const;
+
 /**
  * If a repair is blocked for one of these reasons, the rules allow no other store for the lost copy. The copy then
  * waits until its zone or machine returns.
@@ -62,14 +74,20 @@ const waitingReasons: readonly string[] = [
   'removing',
 ];
 
+interface Answered extends Pick<Unrendered<WhyResult>, 'overall' | 'store' | 'region'> {
+  /** True if nothing blocks PD. */
+  readonly isFree: boolean;
+  /** With `region`, true if the question is whether PD chooses a certain store for it. */
+  readonly isChoice: boolean;
+}
+
 /**
  * Returns the verdict on PD's scheduling. After a hypothetical failure, it also includes the standard conditions for a
  * loss (`lossChecks`).
  */
 export function whyOutcome(
   { service, described: cluster, failedStoreIds, domains, outage }: Hypothesis,
-  // `verdict.ok` is true if nothing blocks PD.
-  { verdict, overall, store }: Pick<Unrendered<WhyResult>, 'verdict' | 'overall' | 'store'>,
+  { isFree, isChoice, overall, store, region }: Answered,
   noQuorumShare: number,
   // A node that is not Up is news of the running cluster, even without a dump.
   hasNodeNotUp: boolean,
@@ -116,15 +134,16 @@ export function whyOutcome(
     rests: [...locationAssumptions, ...pdAssumptions(cluster)],
   };
   const isUnseen = domains.length === 0 && cluster.dumps.length === 0;
+  const [free, hindered] = answers[region ? 'region' : store ? 'store' : 'cluster'];
   const blocked = troubleIf(
-    !verdict.ok && !allStuckCopiesWait,
+    !isFree && !allStuckCopiesWait,
     'warning',
-    stuck > 0 ? messages.stuck : messages.blocked,
+    stuck > 0 ? messages.stuck : region && isChoice ? messages.notChosen : hindered,
   );
   const scheduling: Check = {
     what: 'scheduling',
     trouble:
-      troubleIf(noQuorumShare > 0 && !verdict.ok, 'failed', messages.noQuorum) ??
+      troubleIf(noQuorumShare > 0 && !isFree, 'failed', messages.noQuorum) ??
       (afterLoss ? undefined : refusalTrouble(cluster)) ??
       troubleIf(overall?.blockedBy[0]?.reason === 'not-reported', 'warning', messages.unreported) ??
       troubleIf(cluster.openIsolation.length > 0, 'unknown', messages.unknown) ??
@@ -166,7 +185,7 @@ export function whyOutcome(
     ? messages.waits
     : failedStoreIds.size > 0 && overall !== undefined
       ? messages.repairs
-      : messages.nothingBlocks;
+      : free;
   return verdictOf(
     [pd, scheduling, ...(failedStoreIds.size > 0 ? [room] : []), ...otherConditions],
     [message(okHeadline, { failure })],

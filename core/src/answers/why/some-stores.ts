@@ -13,14 +13,15 @@ import { commandTargetOf } from '../diagnosis/advice/command-target';
 import { commandsWithSetup, withoutRepeatedSetup } from '../diagnosis/advice/next-steps';
 import { Explainer } from '../diagnosis/explainer';
 import { findStore } from '../diagnosis/find-store-or-region';
+import { point, verdictFields } from '../diagnosis/points';
 import { nodesNotUp } from './node-states';
 import { withNodesNotUp } from './not-up';
 
 const messages = {
   question: tr('What does the list show of its stores?'),
   headline: tr('Only some stores are listed'),
-  up: tr('{store} is Up.'),
-  refuses: tr('{store} is Up, but takes no replica: {why}.'),
+  up: tr('Store {store} is Up.'),
+  refuses: tr('Store {store} is Up, but takes no replica, because {why}.'),
   others: tr(
     'The other stores are not listed, so this does not show whether data is offline, or whether PD can move it.',
   ),
@@ -58,7 +59,13 @@ export function whyOfSomeStores(
       path: cluster.path,
       question: message(messages.question),
       failed: [],
-      verdict: { ok: false, sentence: paragraph([...upSentences, message(messages.others)]) },
+      ...verdictFields({
+        ok: false,
+        points: [
+          ...(upSentences.length > 0 ? [point('listed', paragraph(upSentences))] : []),
+          point('unseen', message(messages.others)),
+        ],
+      }),
       next: [],
       assumptions: [],
     },

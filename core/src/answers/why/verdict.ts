@@ -1,6 +1,6 @@
-/** Builds the `verdict` field of the `why` command's result for a hypothetical failure: a sentence and an `ok` flag. */
+/** Builds the diagnosis of the `why` command for a hypothetical failure. */
 
-import { type Message, message, type Template, tr } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import { listOf, paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printShare } from '../../base/units/print';
@@ -10,9 +10,10 @@ import { deadMembers } from '../../model/description/nodes';
 import { ifIsolationAllows } from '../../model/description/unknown-labels';
 import { isBucket } from '../../model/results/bucket';
 import { partName } from '../../model/results/names';
-import type { BlockedBy, RegionCounts, WhyResult } from '../../model/results/why-result';
+import type { BlockedBy, RegionCounts } from '../../model/results/why-result';
 import { sameMachineMessage } from '../../simulator/pd/same-machine';
 import { failoverWords, repairWords } from '../diagnosis/messages/repair';
+import { causeTopic, type Diagnosis, type Point, point } from '../diagnosis/points';
 import { backlogOf, s3OutageMessages } from '../judge/without-bucket';
 import { perhapsFailed, unknownLocation } from '../survive/unknown-location';
 import type { Hypothesis } from './hypothesis';
@@ -21,9 +22,9 @@ const messages = {
   noPd: tr(
     'Without {members}, PD has no majority. It gives out no timestamps and makes no operators, however much room there is.',
   ),
-  perhapsPd: tr('This needs PD, and whether PD keeps its majority is not known: {why}.'),
-  noQuorum: tr('{share} of the Regions have no quorum. {why}'),
-  stays: tr('{share} of the Regions keep fewer replicas than they need. {why}'),
+  perhapsPd: tr('This needs PD, and whether PD keeps its majority is not known, because {why}.'),
+  noQuorum: tr('{share} of the Regions have no quorum.'),
+  stays: tr('{share} of the Regions keep fewer replicas than they need.'),
   helped: tr('PD rebuilds all replicas that are lost with {failed}. This affects {share} of the Regions.'),
   nothingMore: tr('No Region loses a replica with {failed}, so it adds nothing to PD’s work.'),
   nothing: tr('No Region loses a replica with {failed}, so PD has nothing to repair.'),
@@ -40,33 +41,34 @@ export interface RepairOutcome {
   readonly roomUpTo: number | undefined;
 }
 
-type Verdict = Unrendered<WhyResult>['verdict'];
-
 /** Returns the verdict after a failure. It reports lost quorums first, and then the repair. */
-export function verdictAfter(hypothesis: Hypothesis, outcome: RepairOutcome): Verdict {
+export function verdictAfter(hypothesis: Hypothesis, outcome: RepairOutcome): Diagnosis {
   const { counts, blockedBy } = outcome;
   const share = (regions: number) => printShare(regions / Math.max(1, counts.count));
-  const withReason = (template: Template, matchesReason: (reason: string) => boolean): Message[] =>
+  const pointsFor = (isLeaderless: boolean): Point[] =>
     blockedBy
-      .filter(({ reason }) => matchesReason(reason))
-      .map(({ regions, sentence }) => message(template, { share: share(regions), why: sentence }));
-  const noQuorumSentences = withReason(messages.noQuorum, (reason) => reason === 'no-leader');
-  const missingCopySentences = withReason(messages.stays, (reason) => reason !== 'no-leader');
+      .filter(({ reason }) => (reason === 'no-leader') === isLeaderless)
+      .flatMap(({ regions, sentence, reason }, at) => [
+        isLeaderless
+          ? point('no-quorum', message(messages.noQuorum, { share: share(regions) }))
+          : point('stuck', message(messages.stays, { share: share(regions) }), `regions:${at}`),
+        point('stuck-cause', sentence, causeTopic(reason)),
+      ]);
+  const [noQuorum, missingCopies] = [pointsFor(true), pointsFor(false)];
   // If TiFlash's S3 bucket fails, describe the effects of that outage.
   const bucketSentences = hypothesis.domains.some(isBucket)
     ? s3OutageMessages(backlogOf(hypothesis.described))
     : [];
-  const parts = [
-    ...noQuorumSentences,
-    ...missingCopySentences,
-    ...repairSentences(hypothesis, outcome, missingCopySentences.length > 0),
-    ...bucketSentences,
+  const points = [
+    ...noQuorum,
+    ...missingCopies,
+    ...repairPoints(hypothesis, outcome, missingCopies.length > 0),
+    ...bucketSentences.map((text) => point('bucket', text)),
   ];
-  const verdict = withPdMajorityChecked(hypothesis, { ok: counts.stuck === 0, sentence: paragraph(parts) });
-  // If PD has lost its majority, the call above has replaced all sentences. Restore those about Regions without a
-  // quorum.
+  const verdict = withPdMajorityChecked(hypothesis, { ok: counts.stuck === 0, points });
+  // If PD has lost its majority, the call above has replaced all points. Restore those about Regions without a quorum.
   if (hypothesis.service.pd !== 'lost') return verdict;
-  return { ok: false, sentence: paragraph([verdict.sentence, paragraph(noQuorumSentences)]) };
+  return { ok: false, points: [...verdict.points, ...noQuorum] };
 }
 
 /**
@@ -75,8 +77,8 @@ export function verdictAfter(hypothesis: Hypothesis, outcome: RepairOutcome): Ve
  */
 export function withPdMajorityChecked(
   { service, domains, described }: Hypothesis,
-  verdict: Verdict,
-): Verdict {
+  verdict: Diagnosis,
+): Diagnosis {
   if (service.pd === 'quorum') return verdict;
   if (service.pd === 'lost') {
     const lost = [
@@ -84,19 +86,19 @@ export function withPdMajorityChecked(
       ...domains.flatMap(({ nodes }) => nodes.filter(({ role }) => role === 'pd')),
     ];
     const members = listOf([...new Set(lost.map(({ name }) => name))]);
-    return { ok: false, sentence: message(messages.noPd, { members }) };
+    return { ok: false, points: [point('no-pd', message(messages.noPd, { members }), causeTopic('no-pd'))] };
   }
   const why = unknownLocation(described, perhapsFailed(domains, 'pd'));
   const doubt = message(messages.perhapsPd, { why });
-  return { ...verdict, sentence: paragraph([verdict.sentence, doubt]) };
+  return { ...verdict, points: [...verdict.points, point('pd-unknown', doubt)] };
 }
 
 /** Returns the sentences on what PD has repaired, and the caveats. */
-function repairSentences(
+function repairPoints(
   { described, domains, failedStoreIds }: Hypothesis,
   { counts, together, roomUpTo }: RepairOutcome,
   areCopiesMissing: boolean,
-): readonly Message[] {
+): Point[] {
   const stores = new Set(domains.flatMap(({ nodes }) => nodes.filter(({ role }) => role === 'tikv')));
   const failover = areCopiesMissing && storeFailoverOf(described, domains, stores.size);
   const failedDomainNames = listOf(domains.map(({ path }) => partName(path, { among: described.nodes })));
@@ -112,12 +114,13 @@ function repairSentences(
       : messages.nothing;
   // Set if unknown labels decide whether `isolation-level` allows the repair.
   const isolationDoubt = hasRepairedCopies ? described.openIsolation[0] : undefined;
+  const summary = message(summaryTemplate, { failed: failedDomainNames, share });
   return [
-    ...(counts.stuck > 0
+    ...(counts.stuck > 0 ? [] : [point('repair', paragraph(ifIsolationAllows(isolationDoubt, summary)))]),
+    ...(failover ? [point('failover', message(failoverWords[failover]))] : []),
+    ...sameMachineMessage(together).map((text) => point('same-machine', text)),
+    ...(roomUpTo === undefined
       ? []
-      : ifIsolationAllows(isolationDoubt, message(summaryTemplate, { failed: failedDomainNames, share }))),
-    ...(failover ? [message(failoverWords[failover])] : []),
-    ...sameMachineMessage(together),
-    ...(roomUpTo === undefined ? [] : [message(repairWords.room, { fill: printShare(roomUpTo) })]),
+      : [point('room', message(repairWords.room, { fill: printShare(roomUpTo) }))]),
   ];
 }

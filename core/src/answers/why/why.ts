@@ -3,7 +3,7 @@
 import { once } from '../../base/collections/remembered';
 import { type Language, type Message, message, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
-import { rendered, type Unrendered } from '../../base/messages/rendered';
+import { rendered, type Unrendered, unpublished } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import type { Region } from '../../engines/placement/model/region';
 import { RegionIndex } from '../../engines/placement/schedulers/region-index';
@@ -25,6 +25,7 @@ import { type Census, censusOf } from '../diagnosis/census';
 import { Explainer } from '../diagnosis/explainer';
 import { findRegion, findStore } from '../diagnosis/find-store-or-region';
 import { schedulingObstacles } from '../diagnosis/obstacles';
+import { type Diagnosis, point, pointsOf, verdictFields } from '../diagnosis/points';
 import { whyRegion } from '../diagnosis/region';
 import { whyStore } from '../diagnosis/store';
 import { nodesThatCanStayDown } from '../judge/losses';
@@ -57,12 +58,12 @@ const messages = {
   region: tr('What does PD do with Region {region}, and why?'),
   choice: tr('Does PD choose store {store} for Region {region}, and why?'),
   overall: tr('Which operators does PD make, and why?'),
-  further: tr('After the further failure: {answer}'),
+  further: tr('The following holds after the further failure. {answer}'),
   generatedRegions: tr(
-    'No pd-ctl output lists all Regions: they are assumed to be where PD’s rules and balancing put them.',
+    'No pd-ctl output lists all Regions, so they are assumed to be where PD’s rules and balancing put them.',
   ),
   manyRegions: tr(
-    'Schedulers are explained by the stores’ scores: the pd-ctl output has too many Regions ({count}) to look at each.',
+    'Schedulers are explained by the stores’ scores, because the pd-ctl output has too many Regions ({count}) to look at each.',
   ),
   noStores: tr('The cluster has no store that holds Regions.'),
 };
@@ -270,7 +271,7 @@ class Question {
 
   private result(
     question: Message,
-    verdict: Unrendered<WhyResult>['verdict'],
+    verdict: Diagnosis,
     part: Pick<Unrendered<WhyResult>, 'overall' | 'store' | 'region'>,
     facts: AdviceFacts,
   ): Result<Unrendered<WhyResult>> {
@@ -284,12 +285,17 @@ class Question {
     const notUp = isAboutStores ? nodesNotUp(this.described, part.store?.address) : [];
     const result: Unrendered<WhyResult> = {
       schema: 'regionwise/why/1',
-      outcome: whyOutcome(this.hypothesis, { verdict, ...part }, facts.noQuorumShare, needsAttention(notUp)),
+      outcome: whyOutcome(
+        this.hypothesis,
+        { isFree: verdict.ok, isChoice: this.request.store !== undefined, ...part },
+        facts.noQuorumShare,
+        needsAttention(notUp),
+      ),
       cluster: this.described.name,
       path: this.described.path,
       question,
       failed: domains.map(({ path }) => path),
-      verdict,
+      ...verdictFields(verdict),
       // Even if PD repairs everything, a lost zone limits which Pods can start.
       next:
         verdict.ok && !(this.described.isKubernetes && domains.some(coversZones))
@@ -326,6 +332,11 @@ class Question {
     return {
       ...result,
       verdict: { ok: false, sentence: paragraph(sentences) },
+      [unpublished]: isAnsweredByOutage
+        ? []
+        : hasHypotheticalFailure
+          ? [point('listed', answerSentence)]
+          : pointsOf(result),
       next: hasHypotheticalFailure ? next : now.next,
     };
   }

@@ -2,9 +2,17 @@
 
 import { fileSystemAssumptions } from '../../answers/size/disk-contents/file-system';
 import { lacksCapacity } from '../../answers/size/outcome';
-import { datedOption, optionTitles } from '../../answers/size/verdict/option-headline';
 import { present } from '../../base/collections/present';
-import { type Message, message, render, type Template, tr, verbatim } from '../../base/messages/message';
+import {
+  type Language,
+  type Message,
+  message,
+  render,
+  type Template,
+  tr,
+  verbatim,
+} from '../../base/messages/message';
+import { paragraph } from '../../base/messages/punctuation';
 import { rendered } from '../../base/messages/rendered';
 import { toEnd } from '../../base/steps';
 import { printBytes, printBytesRange } from '../../base/units/print';
@@ -12,19 +20,20 @@ import type { EarlierImport } from '../../generate/import/earlier';
 import { growthKeys } from '../../generate/import/measured-values';
 import { describeCluster } from '../../model/description/describe';
 import type { ImportedHistory, ImportResult } from '../../model/results/import-result';
-import { chosenRemedy } from '../../model/results/remedy';
 import { deadlineName } from '../../model/results/size/dates';
 import type { SizeResult } from '../../model/results/size-result';
 import { trouble, verdictOf } from '../../model/results/verdict';
 import { type ExpectedSpace, usedSpaceOn } from '../../model/sizing/forecast/used-space';
+import { composeScreen } from '../../present/screen';
+import { sizeSummary } from '../../present/summaries/size';
 import type { AnswerOptions } from '../answer';
 import { findingRemedies, sizeAnswer } from '../size';
 import { type OpenedFolder, openFolder } from './folder';
 
 const messages = {
-  order: tr('{order}: {reason}'),
+  sentence: tr('{news}.'),
   noOrder: tr('The planned order can wait'),
-  tooLow: tr('the plan file expects too little data'),
+  tooLow: tr('The plan file expects too little data'),
   twoLimits: tr('{limit} (by the plan file: {plannedLimit})'),
   noDisks: tr('unknown without hardware.tikv.disk'),
   reached: tr('already'),
@@ -37,12 +46,12 @@ const messages = {
   uncompared: tr('Your own {key} stays. Delete it and import again to use the measured growth.'),
 };
 
-/** What became of the forecast, as a headline and as the clause after an order. */
+/** What became of the forecast. */
 const news = {
-  held: [tr('The last forecast held'), tr('the last forecast held')],
-  faster: [tr('The data grew faster than expected'), tr('the data grew faster than expected')],
-  doubtful: [tr('The history does not fit the earlier figures'), tr('check the history first')],
-  slower: [tr('The data grew less than expected'), tr('the data grew less than expected')],
+  held: tr('The last forecast held'),
+  faster: tr('The data grew faster than expected'),
+  doubtful: tr('The history does not fit the earlier figures'),
+  slower: tr('The data grew less than expected'),
 } as const;
 
 function newsOf(isInDoubt: boolean | undefined, course: ReturnType<typeof courseOf> | undefined) {
@@ -51,7 +60,7 @@ function newsOf(isInDoubt: boolean | undefined, course: ReturnType<typeof course
 
 /** Returns the sentence on what became of the last forecast, or undefined if there was none and the history fits. */
 export function forecastNews({ isInDoubt, expected }: ImportedHistory): Template | undefined {
-  return newsOf(isInDoubt, expected?.course)?.[0];
+  return newsOf(isInDoubt, expected?.course);
 }
 
 /** The cluster of an update at three points. */
@@ -91,13 +100,19 @@ export function withReview(result: ImportResult, versions: Versions, options: An
   const short = leading && lacksCapacity(leading.outcome) ? leading.outcome : undefined;
   const isRelieved =
     oldSize && lacksCapacity(oldSize.outcome) && leading && !leading.unread && !history.isInDoubt;
-  const orders = leading && short ? datedOrders(leading) : isRelieved ? [message(messages.noOrder)] : [];
   const told = newsOf(history.isInDoubt, course);
-  const reason = leading === planned ? told?.[1] : messages.tooLow;
-  const headlines = [
-    ...(reason ? orders.map((order) => message(messages.order, { order, reason: message(reason) })) : []),
-    short ? message(verbatim(short.headline)) : told ? message(told[0]) : imported,
-  ];
+  const cause = leading === planned ? told : messages.tooLow;
+  const order = short
+    ? message(verbatim(short.headline))
+    : isRelieved && cause
+      ? message(messages.noOrder)
+      : undefined;
+  const headlines = [order ?? (told ? message(told) : imported)];
+  const reason = paragraph([
+    order && cause ? message(messages.sentence, { news: message(cause) }) : '',
+    ...(leading && short ? sizeReasons(leading, language).slice(0, cause ? 1 : 2) : []),
+  ]);
+  const outcome = outcomeOf(headlines, warnings.length > 0 || course === 'faster', short);
   const check =
     expected &&
     present<NonNullable<ImportedHistory['expected']>>({
@@ -109,7 +124,7 @@ export function withReview(result: ImportResult, versions: Versions, options: An
     });
   return {
     ...result,
-    outcome: rendered(outcomeOf(headlines, warnings.length > 0 || course === 'faster', short), language),
+    outcome: rendered({ ...outcome, ...(order && { reason }) }, language),
     warnings,
     notes: [
       ...(result.notes ?? []),
@@ -177,15 +192,9 @@ function sizeOf(
   return answer.ok ? answer.result : undefined;
 }
 
-/** Returns the headline of a shortage without its reason, longest first. Each form has the first date. */
-function datedOrders(size: SizeResult): (Message | string)[] {
-  const { outcome, needs, today } = size;
-  const option = outcome.decidedBy === 'nodes' && !outcome.guess ? chosenRemedy(size) : undefined;
-  if (option === undefined || option.kind === 'nodes') return [outcome.short ?? outcome.headline];
-  return [
-    datedOption(message(verbatim(option.title)), option, needs, today),
-    ...optionTitles(option, needs, today).slice(0, 1),
-  ];
+/** Returns what `size` says below its headline. */
+function sizeReasons(size: SizeResult, language: Language): string[] {
+  return composeScreen(sizeSummary(size, { language }), language, 'hover').reason.map(({ text }) => text);
 }
 
 /** Names the last day on which the TiKV are enough. */

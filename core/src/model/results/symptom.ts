@@ -19,6 +19,8 @@ export interface SymptomResult {
   /** The address of a store, or `cluster`. */
   readonly subject: string;
   readonly text: Words;
+  /** `text` in a few words, if it has such a form. */
+  readonly short?: Words;
   readonly causes: readonly CauseResult[];
   /** What fills the disk, for a symptom that is about space. */
   readonly disk?: DiskAccount;
@@ -35,6 +37,8 @@ export interface CauseResult {
   /** A few words that name it in a list. */
   readonly name: Words;
   readonly status: 'found' | 'ruled-out' | 'unseen';
+  /** The `code` of the obstacle, or the `reason` of the stuck Regions, that proves a found cause. */
+  readonly code?: string;
   /** True for what PD does by design. A setting that may be wanted, such as a weight, is not harmless. */
   readonly harmless: boolean;
   /** For a found cause, a sentence with its proof. Otherwise its name. */

@@ -14,9 +14,10 @@ import type { BudgetPart } from './budget';
 import type { NextStep } from './next-step';
 import type { Warned } from './results';
 import type { DiskContents } from './size/disk-contents';
+import type { Remarked } from './statements/remark';
 import type { ComparedStore, SymptomResult } from './symptom';
 
-export interface WhyResult extends Warned {
+export interface WhyResult extends Warned, Remarked {
   readonly schema: 'regionwise/why/1';
   readonly cluster: string;
   readonly path: string;
@@ -64,6 +65,8 @@ export type NodeStateName =
 export interface NodeStateResult {
   readonly what: NodeStateName;
   readonly nodes: readonly NodeNotUp[];
+  /** The part of `text` that says what the state means. */
+  readonly meaning: Words;
   readonly text: Words;
 }
 

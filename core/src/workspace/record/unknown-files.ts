@@ -22,6 +22,8 @@ const messages = {
   syntax: tr(
     '{path} cannot be read: it breaks off or is not valid in line {line}. Save it again, or leave it out.',
   ),
+  hot: tr('{path} has the output of `pd-ctl hot`, which is not used. Leave it out.'),
+  hotHeadline: tr('The output of pd-ctl hot is not used'),
   unknown: tr(
     '{path} was not understood, and it may show a node that is down. Save it again, or leave it out.',
   ),
@@ -54,6 +56,11 @@ export function unknownFile({ path, parsed: given }: AnalysedFile): FileEntry {
   const reason = kubectlErrorIn(head) ?? (/\.sql$/i.test(path) ? faultIn(head, false) : undefined);
   if (reason !== undefined) return refused(messages.failed, { path, reason });
   if (otherNames.test(path)) return other;
+  if (/"as_(?:peer|leader)"\s*:/.test(text.slice(0, headLength)))
+    return notUnderstood(path, message(messages.hot, { path }), {
+      headlines: [message(messages.hotHeadline)],
+      refuses: 'require',
+    });
   const advice = adviceForHistory(path, text);
   if (advice !== undefined) return notUnderstood(path, advice, { refuses: 'require' });
   const isData = /\.(?:ya?ml|json)$/i.test(path);

@@ -12,11 +12,11 @@ export const diskTitle = tr('What fills the disk of {store}');
 const eachDiskTitle = tr('What fills each disk');
 
 /** Returns the account in words. Large other files also get their bar, and the step that finds them. */
-export function diskContentsBlock({ diskContents, outcome }: SizeResult, view: View): Markup | undefined {
+export function diskContentsBlock({ diskContents }: SizeResult, view: View): Markup | undefined {
   if (diskContents === undefined) return undefined;
   const { id, language } = view;
   const { disk, otherFiles, next } = diskContents;
-  const text = diskContentsText(diskContents, [outcome.headline], language);
+  const text = diskContentsText(diskContents, language);
   const title = formatIn(language)(diskContents.isTypical ? eachDiskTitle : diskTitle, {
     store: disk?.address ?? '',
   });

@@ -1,7 +1,7 @@
 /** Explains why PD cannot repair a Region, in a sentence with the figures and the remedy. */
 
 import { type Message, message, render, type Template, tr } from '../../../base/messages/message';
-import { joined } from '../../../base/messages/punctuation';
+import { joined, listOf } from '../../../base/messages/punctuation';
 import { matchesConstraints } from '../../../engines/placement/label-constraint';
 import type { Explainer } from '../explainer';
 import type { BlockedNeed, BlockReason } from '../region-need';
@@ -9,18 +9,23 @@ import { constraintsText, ruleName } from './constraints';
 import { checkerFailureMessages } from './failures';
 
 const messages = {
-  noTarget: tr('PD finds no store for a replica of the rule {rule}. {stores}: {why}.'),
+  noTarget: tr(
+    'PD finds no store for a replica of the rule {rule}. It rejects store {stores}, because {why}.',
+  ),
+  noTargets: tr(
+    'PD finds no store for a replica of the rule {rule}, and rejects the stores {stores}. It rejects the first because {why}.',
+  ),
   nobodyFits: tr(
-    '{rule} needs stores with {constraints}: {count} of them, and {found} of {all} fit. Give more stores such labels, or change the rule.',
+    'The rule {rule} needs {count} stores with {constraints}, and {found} of {all} fit. Give more stores such labels, or change the rule.',
   ),
   exclusive: tr(
-    '{rule} needs {count} stores, and may use {found} of {all}: the others have exclusive labels that it does not name.',
+    'The rule {rule} needs {count} stores, and may use {found} of {all}. The others have exclusive labels that it does not name.',
   ),
   fittingHaveOne: tr(
-    'All stores that fit {rule} ({constraints}) already have a replica of the Region. It needs another such store.',
+    'All stores that fit the rule {rule} ({constraints}) already have a replica of the Region. It needs another such store.',
   ),
-  failed: tr('PD cannot create the operator: {why}.'),
-  andMore: tr('{stores} (and {count} more)'),
+  failed: tr('PD cannot create the operator, because {why}.'),
+  andMore: tr('{stores} and {count} more'),
   replication: tr('max-replicas'),
 };
 
@@ -70,14 +75,14 @@ export function reasonMessage(blocked: BlockedNeed, explainer: Explainer): Messa
   const namedStores = stores
     .filter((_, index) => render(sentences[index] ?? '', 'en') === text)
     .slice(0, maxNamedStores);
-  const names = joined(
-    namedStores.map(({ storeId }) => explainer.nameOf(storeId)),
-    'comma',
-  );
+  const names = namedStores.map(({ storeId }) => explainer.nameOf(storeId));
   const otherCount = stores.length - namedStores.length;
-  return message(messages.noTarget, {
+  return message(stores.length === 1 ? messages.noTarget : messages.noTargets, {
     rule: rule === undefined ? message(messages.replication) : ruleName(rule),
-    stores: otherCount === 0 ? names : message(messages.andMore, { stores: names, count: otherCount }),
+    stores:
+      otherCount === 0
+        ? listOf(names)
+        : message(messages.andMore, { stores: joined(names, 'comma'), count: otherCount }),
     why,
   });
 }
@@ -93,9 +98,9 @@ export const plainReasons = {
   'not-reported': tr(
     'No leader has reported the Region to PD, although most of its stores answer. That is normal for some minutes after PD restarts.',
   ),
-  halted: tr('Scheduling is halted (schedule.halt-scheduling): PD makes no operator at all.'),
+  halted: tr('Scheduling is halted (schedule.halt-scheduling), so PD makes no operator at all.'),
   'no-pd': tr('PD has lost its majority, so it makes no operators, however much room there is.'),
-  'replica-limit-zero': tr('replica-schedule-limit is 0: PD’s checkers repair nothing.'),
+  'replica-limit-zero': tr('PD’s replica-schedule-limit is 0, so its checkers repair nothing.'),
   'not-down-long-enough': tr(
     'A peer is down. PD replaces it only after its store has been silent for max-store-down-time.',
   ),

@@ -23,6 +23,8 @@ export interface Suspect<F extends Field = Field> {
 export interface Proof {
   /** A sentence with the figure that proves the cause. */
   readonly text: Wording;
+  /** The code of the obstacle, or the reason of the stuck Regions, that `text` is about. */
+  readonly code?: string;
   /** True if a cause that is usually by design is a mistake here. */
   readonly isHarmful?: true;
   readonly cure?: () => readonly Unrendered<NextStep>[];
@@ -146,6 +148,7 @@ export function judgeCause(cause: Cause, evidence: Evidence, suspect: Suspect): 
       id,
       name: message(name),
       status: 'found',
+      ...(proof.code && { code: proof.code }),
       harmless,
       text: proof.text,
       next: proof.cure?.() ?? [],
@@ -173,7 +176,9 @@ type Found = Unrendered<Obstacle>;
 export function byObstacle(matches: (obstacle: Found, suspect: Suspect<never>) => boolean): Test<never> {
   return (evidence, suspect) => {
     const obstacle = evidence.obstacles().find((one) => matches(one, suspect));
-    return obstacle && { text: obstacle.sentence, cure: () => cureOf(evidence, obstacle) };
+    return (
+      obstacle && { text: obstacle.sentence, code: obstacle.code, cure: () => cureOf(evidence, obstacle) }
+    );
   };
 }
 

@@ -15,11 +15,17 @@ import { figures } from './fields';
 
 /** Words how many leaders a store has, beside the usual number. */
 export const describeLeaders: Symptom<'leaderCount'>['describe'] = (evidence, store, name) =>
-  message(tr('{name} leads {count} Regions, and the others about {usual}'), {
-    name,
-    count: printNumber(store.leaderCount),
-    usual: printNumber(evidence.median(figures.leaders)),
-  });
+  message(
+    {
+      ...tr('Store {name} leads {count} Regions, and the others about {usual}'),
+      short: tr('Store {name} leads {count} Regions'),
+    },
+    {
+      name,
+      count: printNumber(store.leaderCount),
+      usual: printNumber(evidence.median(figures.leaders)),
+    },
+  );
 
 /** A store has under half the usual leaders. One that also has few Regions cannot lead more, so it is left out. */
 export const fewLeaders = symptomOf({

@@ -40,11 +40,17 @@ export const fewRegions = symptomOf({
   fields: ['regionCount'],
   find: (evidence) => evidence.up.filter((store) => holdsLittle(evidence, store)),
   describe: (evidence, store, name) =>
-    message(tr('{name} has {count} Regions, and the others about {usual}'), {
-      name,
-      count: printNumber(store.regionCount),
-      usual: printNumber(evidence.median(figures.regions)),
-    }),
+    message(
+      {
+        ...tr('Store {name} has {count} Regions, and the others about {usual}'),
+        short: tr('Store {name} has {count} Regions'),
+      },
+      {
+        name,
+        count: printNumber(store.regionCount),
+        usual: printNumber(evidence.median(figures.regions)),
+      },
+    ),
   causes: [
     smallCapacity,
     ownLowSpace,

@@ -35,11 +35,17 @@ export const fuller = symptomOf({
   fields: ['capacityBytes', 'availableBytes'],
   find: fullerStores,
   describe: (evidence, store, name) =>
-    message(tr('{name} is {share} full, and the others about {usual}'), {
-      name,
-      share: printShare(figures.fill(store), 'rough'),
-      usual: printShare(evidence.median(figures.fill, 'lower'), 'rough'),
-    }),
+    message(
+      {
+        ...tr('Store {name} is {share} full, and the others about {usual}'),
+        short: tr('Store {name} is {share} full'),
+      },
+      {
+        name,
+        share: printShare(figures.fill(store), 'rough'),
+        usual: printShare(evidence.median(figures.fill, 'lower'), 'rough'),
+      },
+    ),
   causes: [
     otherFiles,
     worseCompression,

@@ -11,7 +11,7 @@ export const notLeaving = symptomOf({
   find: ({ tikv }) =>
     tikv.flatMap(({ state, store }) => (state === 'Offline' && store.regionCount > 0 ? store : [])),
   describe: (_, store, name) =>
-    message(tr('{name} is leaving, but still has {count} Regions'), {
+    message(tr('Store {name} is leaving, but still has {count} Regions'), {
       name,
       count: printNumber(store.regionCount),
     }),

@@ -11,7 +11,7 @@ export const notRepaired = symptomOf({
   find: ({ tikv }) =>
     tikv.flatMap(({ state, store }) => (state === 'Down' && store.regionCount > 0 ? store : [])),
   describe: (_, store, name) =>
-    message(tr('{name} is down, and still has {count} Regions'), {
+    message(tr('Store {name} is down, and still has {count} Regions'), {
       name,
       count: printNumber(store.regionCount),
     }),

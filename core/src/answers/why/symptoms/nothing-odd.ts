@@ -1,23 +1,25 @@
 /** Words the answer of `why` if no store is odd, so that its ✓ claims no more than the input shows. */
 
 import { type Message, message, tr } from '../../../base/messages/message';
-import { paragraph } from '../../../base/messages/punctuation';
 import type { Unrendered } from '../../../base/messages/rendered';
 import { headlineOf } from '../../../model/results/outcome';
 import { trouble, withCheck } from '../../../model/results/verdict';
 import type { WhyResult } from '../../../model/results/why-result';
 import { withoutRepeatedSetup } from '../../diagnosis/advice/next-steps';
+import { point, pointsOf, verdictFields } from '../../diagnosis/points';
 import { stepsToShow } from './cause';
 import type { Evidence } from './evidence';
 import { type Field, keysOf } from './fields';
 
 const messages = {
   ofAll: tr('The list of stores shows nothing odd'),
-  ofOne: tr('The list of stores shows nothing odd about this one'),
-  lacks: tr('Cannot tell: the list of stores lacks {fields}'),
-  lacksMany: tr('Cannot tell: the list of stores lacks some figures'),
+  ofOne: tr('The list of stores shows nothing odd about this store'),
+  lacks: tr('Cannot tell, because the list of stores lacks {fields}'),
+  lacksMany: tr('Cannot tell, because the list of stores lacks some figures'),
   notCompared: tr('The stores were not compared by {fields}.'),
-  noSettings: tr('PD’s settings and schedulers were not seen. `regionwise why --pd URL` reads them.'),
+  noSettings: tr(
+    'PD’s settings and schedulers were not seen. To check them too, run `regionwise why --pd URL`.',
+  ),
 };
 
 /** Returns the answer with a ? and these headlines, and with the step that shows the fields that it lacks. */
@@ -46,12 +48,12 @@ export function withNothingOdd(
   const hasSettings = evidence.dumped?.config !== undefined;
   // Generated Regions under assumed settings say nothing about the real ones.
   const isGuess = !hasSettings && overall?.regions.source === 'made';
-  const sentence = paragraph([
-    ...(isGuess ? [] : [verdict.sentence]),
-    ...(lacked.length > 0 ? [message(messages.notCompared, { fields })] : []),
-    ...(hasSettings ? [] : [message(messages.noSettings)]),
-  ]);
-  const worded = { ...answer, verdict: { ...verdict, sentence } };
+  const points = [
+    ...(isGuess ? [] : pointsOf(answer)),
+    ...(lacked.length > 0 ? [point('unseen', message(messages.notCompared, { fields }), 'symptoms')] : []),
+    ...(hasSettings ? [] : [point('unseen', message(messages.noSettings), 'settings')]),
+  ];
+  const worded = { ...answer, ...verdictFields({ ok: verdict.ok, points }) };
   if (lacked.length > 0)
     return withoutTick(worded, evidence, lacked, [
       message(messages.lacks, { fields }),

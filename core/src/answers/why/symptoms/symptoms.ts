@@ -51,7 +51,7 @@ const messages = {
     'The list of stores lacks {fields}, so PD’s scores are estimates. A missing weight counts as 1.',
   ),
   askPd: tr(
-    'Let Regionwise read PD’s settings, schedulers and rules. `regionwise collect` saves them instead.',
+    'To find the cause, let Regionwise read PD’s settings, schedulers and rules. If you cannot reach PD from here, save them with `regionwise collect`.',
   ),
 };
 
@@ -70,7 +70,7 @@ export function withSymptoms(modelled: Unrendered<WhyResult>, evidence: Evidence
   if (worst === undefined) return { ...withNothingOdd(answer, evidence, lacked), symptoms: [] };
   const found = { symptoms: sightings.map(({ result }) => result), compared: comparedStores(evidence) };
   // The name of a Pod can be too long for a headline.
-  const headlines = [evidence.addressOf(worst.store), `store ${worst.store.id}`].map((name) =>
+  const headlines = [evidence.addressOf(worst.store), String(worst.store.id)].map((name) =>
     worst.symptom.describe(evidence, worst.store, name),
   );
   if (isHarmless(worst.result)) {
@@ -141,6 +141,7 @@ export function sightingsOf(evidence: Evidence, storeId?: number): Sighting[] {
               what,
               subject: isOfCluster ? 'cluster' : address,
               text,
+              ...(text.template.short && { short: message(text.template.short, text.args) }),
               causes,
               ...(disk && { disk }),
             },
@@ -175,7 +176,11 @@ function stepsFor(
   evidence: Evidence,
 ): Unrendered<NextStep>[] {
   const cures = causes.flatMap(({ status, harmless, next }) => (status === 'found' && !harmless ? next : []));
-  if (cures.length > 0) return withoutRepeatedSetup(cures);
+  // A cure often undoes a setting, so no screen may leave it out.
+  if (cures.length > 0)
+    return withoutRepeatedSetup(
+      cures.map((step) => (step.isFallback || step.procedure ? step : { ...step, isVital: true })),
+    );
   const likeliest = causes.find(({ status }) => status === 'unseen');
   if (
     likeliest &&

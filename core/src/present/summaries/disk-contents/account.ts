@@ -11,7 +11,7 @@ import { barCell, leftColumn, rightColumn } from '../parts';
 const messages = {
   each: tr('On each disk of {size}'),
   one: tr('On the fullest disk ({size})'),
-  other: tr('Not TiKV’s data: often logs or backups'),
+  other: tr('These are often logs or backups'),
 };
 
 /** Returns the parts of the disk with their bars, or undefined if the input does not show them. */
@@ -36,15 +36,15 @@ export function diskContentsTable(contents: DiskContents, language: Language): T
   };
 }
 
-/** Returns the account as one paragraph, without what one of the texts in `said` says already. Empty if there is nothing to say. */
+/** Returns the account as one paragraph. Empty if there is nothing to say. */
 export function diskContentsText(
   { seen, withoutOtherFiles, settings, unseen }: DiskContents,
-  said: readonly string[],
   language: Language,
 ): string {
   const { stop, sentence } = punctuation(language);
   return [
-    seen !== undefined && !said.includes(seen) && seen + stop,
+    // The headline of `size` says how full the disks are if only the other files make them short.
+    seen !== undefined && !withoutOtherFiles?.isEnoughToday && seen + stop,
     withoutOtherFiles?.sentence,
     ...settings.map((setting) => setting.sentence),
     // If removing the other files is enough, nothing else has to be looked for.

@@ -26,9 +26,12 @@ export const smallCapacity = causeOf({
     capacityBytes > 0 &&
     capacityBytes <= leastCapacityBytes &&
     evidence.all(figures.capacity).some((other) => other === 0 || other > leastCapacityBytes) && {
-      text: message(tr('Its capacity is only {size}, which is too small to take a share of the Regions.'), {
-        size: printBytes(capacityBytes, 'binary'),
-      }),
+      text: message(
+        tr('The store’s capacity is only {size}, which is too small to take a share of the Regions.'),
+        {
+          size: printBytes(capacityBytes, 'binary'),
+        },
+      ),
       cure: () =>
         evidence.step(message(tr('Raise or remove its `raftstore.capacity`, or give it a larger disk.'))),
     },
@@ -38,7 +41,7 @@ export const smallCapacity = causeOf({
 function diskSizeText(evidence: EvidenceOf<'capacityBytes'>, store: StoreWith<'capacityBytes'>): Message {
   return message(
     tr(
-      'Its disk has {own}, and the mean is {mean}. PD balances by a score that counts the capacity and the free space.',
+      'The store’s disk has {own}, and the mean is {mean}. PD balances by a score that counts the capacity and the free space.',
     ),
     {
       own: printBytes(store.capacityBytes),
@@ -113,9 +116,14 @@ export const worseCompression = causeOf({
       ratio > 1.3 &&
       store.regionSizeMib > 0 &&
       store.regionCount > leastGap && {
-        text: message(tr('Its data compresses worse: the same Regions take {ratio} times the space.'), {
-          ratio: ratio.toFixed(1),
-        }),
+        text: message(
+          tr(
+            'The store’s data compresses worse, so its Regions take {ratio} times as much space as on the other stores.',
+          ),
+          {
+            ratio: ratio.toFixed(1),
+          },
+        ),
         cure: () =>
           evidence.step(
             message(tr('If the disk gets too full, lower its Region weight.')),

@@ -137,7 +137,9 @@ export const leadersBySize = causeOf({
     const size = printBytes(store.leaderSizeMib * mib);
     return (
       Math.abs(ratio - 1) < 0.25 && {
-        text: message(tr('PD balances the leaders by size, and its {size} are an even share.'), { size }),
+        text: message(tr('PD balances the leaders by size, and this store’s {size} are an even share.'), {
+          size,
+        }),
       }
     );
   },
@@ -155,7 +157,7 @@ export const justRestarted = causeOf({
   prove: (_, { store: { uptimeMs, regionCount } }) =>
     uptimeMs < settlingMs &&
     regionCount > 0 && {
-      text: message(tr('It started {time} ago, and leaders return within minutes.'), {
+      text: message(tr('The store started {time} ago, and leaders return within minutes.'), {
         time: printDuration(uptimeMs),
       }),
     },

@@ -55,7 +55,7 @@ export const stillFilling = causeOf({
   fields: ['uptimeMs', 'regionCount'],
   prove: (evidence, { store }) =>
     isFilling(evidence, store) && {
-      text: message(tr('It started {time} ago, and PD adds up to {limit} Regions a minute.'), {
+      text: message(tr('The store started {time} ago, and PD adds up to {limit} Regions a minute.'), {
         time: printDuration(store.uptimeMs),
         limit: addedPerMinute(evidence, store),
       }),
@@ -84,7 +84,9 @@ export const tinyStoreLimit = causeOf({
     const limit = addedPerMinute(evidence, store);
     return (
       limit < 1 && {
-        text: message(tr('Its store limit lets PD add {limit} Regions a minute.'), { limit: String(limit) }),
+        text: message(tr('The store limit lets PD add only {limit} Regions a minute to this store.'), {
+          limit: String(limit),
+        }),
         cure: () =>
           evidence.step(
             message(
@@ -112,7 +114,9 @@ export const missingLabel = causeOf({
     return (
       level !== undefined && {
         text: message(
-          tr('It has no label {level}, so PD counts it as being in the same {level} as every other store.'),
+          tr(
+            'The store has no label {level}, so PD counts it as being in the same {level} as every other store.',
+          ),
           { level },
         ),
         cure: () =>
@@ -141,7 +145,7 @@ function withoutRule(evidence: EvidenceOf<never>, store: StoreWith<'labels'>): P
   const labels = store.labels.map(({ key, value }) => `${key}=${value}`).join(', ') || '–';
   return {
     isHarmful: true,
-    text: message(tr('No placement rule matches its labels ({labels}), so PD gives it no replica.'), {
+    text: message(tr('No placement rule matches the store’s labels ({labels}), so PD gives it no replica.'), {
       labels,
     }),
     cure: () =>
@@ -155,7 +159,7 @@ function withoutRule(evidence: EvidenceOf<never>, store: StoreWith<'labels'>): P
 /** Source: pkg/schedule/filter/filters.go. */
 export const ruleExcludes = causeOf({
   id: 'rule-excludes',
-  name: tr('a placement rule that treats it differently'),
+  name: tr('a placement rule that treats this store differently'),
   isHarmless: true,
   needs: ['rules'],
   fields: ['labels', 'regionCount'],
@@ -169,7 +173,7 @@ export const ruleExcludes = causeOf({
     return (
       groups.length > 1 &&
       isTypicalOf(own, store, evidence) && {
-        text: message(tr('The placement rules give it other data than they give the other stores.')),
+        text: message(tr('The placement rules give this store other data than they give the other stores.')),
       }
     );
   },
@@ -223,7 +227,7 @@ export const unevenZones = causeOf({
         return {
           text: message(
             tr(
-              'PD keeps the replicas of a Region in different {level}s. Its {level} {name} has {count} of the {all} stores, and each {level} gets its replicas whatever its size.',
+              'PD keeps the replicas of a Region in different {level}s. This store’s {level} {name} has {count} of the {all} stores, and gets its share of the replicas however many stores it has.',
             ),
             { level, name, count: own.length, all: siblings.length },
           ),

@@ -1,7 +1,7 @@
 /** The causes that keep replicas on a store that is leaving or down. The model of PD's checkers finds them. */
 
 import { once, remembered } from '../../../../base/collections/remembered';
-import { message, tr, verbatim } from '../../../../base/messages/message';
+import { message, tr } from '../../../../base/messages/message';
 import { engineKey } from '../../../../engines/placement/store/label';
 import { absentNodes } from '../../../../model/description/absent-nodes';
 import { setPdSetting } from '../../../actions/pd-settings';
@@ -30,6 +30,7 @@ function byStuckRegions(...reasons: readonly string[]): Test<never> {
     return (
       want && {
         text: reasonMessage(want, new Explainer(evidence.cluster)),
+        code: want.reason,
         cure: once(() => evidence.adviceFor(obstaclesOfBlockedRegion(evidence.cluster, want))),
       }
     );
@@ -53,7 +54,7 @@ export const repairCauses: readonly Cause[] = [
   }),
   causeOf({
     id: 'isolation',
-    name: verbatim('isolation-level'),
+    name: tr('a strict isolation-level'),
     needs: ['config', 'rules'],
     fields: ['labels'],
     prove: byStuckRegions('isolation'),
@@ -110,7 +111,7 @@ export const repairCauses: readonly Cause[] = [
     fields: ['isBusy', 'pendingPeerCount'],
     prove: (evidence, suspect) => {
       const proof = hasOnlyBusyTargets(evidence, suspect);
-      return typeof proof === 'object' ? { text: proof.text, cure: () => snapshotSteps(evidence) } : proof;
+      return typeof proof === 'object' ? { ...proof, cure: () => snapshotSteps(evidence) } : proof;
     },
   }),
   causeOf({

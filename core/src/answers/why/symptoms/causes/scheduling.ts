@@ -22,7 +22,7 @@ export const halted = causeOf({
 export function hiddenPause(mover: 'balance-leader' | 'balance-region' | 'checker'): Cause {
   return causeOf({
     id: 'hidden-pause',
-    name: tr('a temporary pause, as set by BR or TiDB Lightning'),
+    name: tr('a temporary pause by BR or TiDB Lightning'),
     fields: [],
     prove: (evidence) => {
       const report = evidence.dumped?.balancerReports?.[mover];
@@ -80,8 +80,18 @@ export function limitZero(kind: 'leader' | 'region' | 'replica'): Cause {
 }
 
 const weightTexts = {
-  leader: [tr('a leader weight'), tr('Its leader weight is {weight}, and the mean is {mean}.')],
-  region: [tr('a Region weight'), tr('Its Region weight is {weight}, and the mean is {mean}.')],
+  leader: [
+    tr('a leader weight'),
+    tr(
+      'The store has a leader weight of {weight}, and the mean of all stores is {mean}. PD shares out the leaders by weight.',
+    ),
+  ],
+  region: [
+    tr('a Region weight'),
+    tr(
+      'The store has a Region weight of {weight}, and the mean of all stores is {mean}. PD shares out the Regions by weight.',
+    ),
+  ],
 } as const;
 
 /** Returns the command that changes one weight. It sets both, so if one is unknown, the command only shows them. */
@@ -131,7 +141,7 @@ export const snapshotsStuck = causeOf({
   fields: ['isBusy', 'pendingPeerCount'],
   prove: (evidence, { store: { isBusy, pendingPeerCount: count } }) =>
     (isBusy || count > (evidence.cluster.view.config.schedule.maxPendingPeerCount || count)) && {
-      text: message(tr('It is busy or behind, with {count} pending peers, so PD sends it nothing.'), {
+      text: message(tr('The store is busy or behind, with {count} pending peers, so PD sends it nothing.'), {
         count,
       }),
       cure: () => snapshotSteps(evidence),

@@ -1,8 +1,8 @@
 /** Builds the folded sections of the `why` command: obstacles, placement rules, schedulers, and what PD tried. */
 
-import { formatIn, type Language, render, tr, translate } from '../../base/messages/message';
-import { punctuation } from '../../base/messages/punctuation';
-import { printNumber, printShare } from '../../base/units/print';
+import { formatIn, type Language, render, tr, translate } from '../../../base/messages/message';
+import { punctuation } from '../../../base/messages/punctuation';
+import { printNumber, printShare } from '../../../base/units/print';
 import type {
   OverallWhy,
   RegionCounts,
@@ -12,25 +12,21 @@ import type {
   StoreWhy,
   TriedStep,
   WhyResult,
-} from '../../model/results/why-result';
-import type { ListItem, Section } from '../summary';
-import { leftColumn, rightColumn } from './parts';
+} from '../../../model/results/why-result';
+import type { ListItem, Section } from '../../summary';
+import { leftColumn, rightColumn } from '../parts';
 
 const messages = {
   blocked: tr('Why Regions are stuck'),
-  reasons: tr('every reason'),
-  reason: tr('{amount}: {reason} Example: Region {example}.'),
+  reason: tr('{reason} This affects {amount} of the Regions, such as Region {example}.'),
   obstacles: tr('Obstacles'),
   schedulers: tr('Schedulers'),
-  theSchedulers: tr('the schedulers'),
   rules: tr('Rules'),
-  theRules: tr('the rules'),
   labels: tr('Role and labels'),
   limits: tr('Store limit, in peers a minute'),
   limitPair: tr('adding {add}, removing {remove}'),
   unlimited: tr('unlimited'),
-  scores: tr('Scores: PD fills the store with the lowest region score first'),
-  theScores: tr('the scores of all stores'),
+  scores: tr('Scores (PD fills the store with the lowest region score first)'),
   store: tr('Store'),
   regionScore: tr('Region score'),
   leaderScore: tr('Leader score'),
@@ -39,11 +35,10 @@ const messages = {
   leaders: tr('Leaders'),
   fill: tr('Disk usage'),
   refused: tr('Refused by'),
-  orphans: tr('No rule needs: {peers}'),
+  orphans: tr('No rule needs the peers on {peers}.'),
   operators: tr('What PD does'),
   oneOf: tr('This is one of {count} equally good operators.'),
   tried: tr('What PD tries'),
-  attempts: tr('what PD tries'),
   targets: tr('Where a peer of {rule} could go'),
 };
 
@@ -75,13 +70,11 @@ function overallSections(
       example,
     }),
   );
-  const contents = format(messages.reasons);
   return [
-    { id: 'blocked', title: format(messages.blocked), contents, items: reasons },
+    { id: 'blocked', title: format(messages.blocked), items: reasons },
     {
       id: 'obstacles',
       title: format(messages.obstacles),
-      contents,
       items: obstacles.map(({ sentence }) => sentence),
     },
     schedulerSection(schedulers, language),
@@ -92,7 +85,6 @@ function schedulerSection(schedulers: readonly SchedulerWhy[], language: Languag
   return {
     id: 'schedulers',
     title: translate(messages.schedulers, language),
-    contents: translate(messages.theSchedulers, language),
     items: schedulers.map(({ name, sentence }) => name + punctuation(language).colon + sentence),
   };
 }
@@ -106,7 +98,6 @@ function ruleSection(
   return {
     id: 'rules',
     title: translate(messages.rules, language),
-    contents: translate(messages.theRules, language),
     items: [
       ...rules.map(
         ({ rule, count, role, sentence }) => rule + inParentheses(`${count} ${role}`) + colon + sentence,
@@ -135,7 +126,6 @@ function storeSections(store: StoreWhy, language: Language): Section[] {
     {
       id: 'scores',
       title: format(messages.scores),
-      contents: format(messages.theScores),
       table: {
         columns: [
           leftColumn(format(messages.store)),
@@ -176,7 +166,6 @@ function regionSections({ rules, orphans, operators, tried }: RegionWhy, languag
     {
       id: 'tried',
       title: format(messages.tried),
-      contents: format(messages.attempts),
       items: tried.map(toListItem),
     },
     ...rules.map(({ rule, stores }) => ({

@@ -1,12 +1,12 @@
 /** Builds the part of an import's summary that shows the history, beside the last forecast if there was one. */
 
-import { formatIn, type Language, tr } from '../../base/messages/message';
-import { byteUnitOf, printBytes, printNumber } from '../../base/units/print';
-import { printDay } from '../../base/units/print-day';
-import type { Interval } from '../../base/units/quantity';
-import type { ImportedHistory } from '../../model/results/import-result';
-import type { SummaryFigure, Table } from '../summary';
-import { leftColumn } from './parts';
+import { formatIn, type Language, tr } from '../../../base/messages/message';
+import { byteUnitOf, printBytes, printNumber } from '../../../base/units/print';
+import { printDay } from '../../../base/units/print-day';
+import type { Interval } from '../../../base/units/quantity';
+import type { ImportedHistory } from '../../../model/results/import-result';
+import type { SummaryFigure, Table } from '../../summary';
+import { leftColumn } from '../parts';
 
 const messages = {
   expected: tr('Expected'),

@@ -1,0 +1,157 @@
+/** Lists everything that `import` says in words. An import cannot simply be repeated with `--all`, so all of it is vital. */
+
+import { statusAdvice, statusFile } from '../../../answers/actions/measuring/status-command';
+import { shellWord } from '../../../answers/actions/shell';
+import { type Message, message, type Template, tr, type Wording } from '../../../base/messages/message';
+import { asClause } from '../../../base/messages/punctuation';
+import { printDuration, printNumber, printShare } from '../../../base/units/print';
+import { sizeKeys } from '../../../input/formats/plan/other-sizes';
+import type { ImportResult } from '../../../model/results/import-result';
+import type { Statement, SummaryFigure } from '../../summary';
+import { statementsOf } from '../parts';
+
+const messages = {
+  oneWarning: tr('The import has 1 warning. Read it before you rely on the result.'),
+  warnings: tr('The import has {count} warnings. Read them before you rely on the result.'),
+  mean: tr('The load is the mean since the server started, so the peak may be higher.'),
+  faster: tr('The disks hold more than the plan file expected for this day.'),
+  oneMissing: tr('The input was understood, but 1 fact is missing.'),
+  someMissing: tr('The input was understood, but {count} facts are missing.'),
+  understood: tr('The input was understood.'),
+  oneChange: tr('The update changed 1 value in the plan file.'),
+  changes: tr('The update changed {count} values in the plan file.'),
+  missing: tr('The input lacks {what}. {how}'),
+  write: tr('Nothing was written. To write the files, add --output DIR.'),
+  survive: tr('Ask what the cluster survives.'),
+  design: tr('Find a cluster for this workload. Without a measured load, give your QPS with --qps.'),
+  designForLoad: tr('Find a cluster for this workload.'),
+  order: tr('See what to buy, and when.'),
+  period: tr('Measured over'),
+  reads: tr('Share of reads'),
+  prepared: tr('Prepared statements'),
+  preparedShare: tr('reused by {share} of the queries'),
+  rowsRead: tr('Rows read'),
+  rowsPerQuery: tr('{rows} for each query'),
+};
+
+const rank = 'vital';
+
+const counted = (count: number, one: Template, several: Template) =>
+  count > 0 && message(count === 1 ? one : several, { count });
+
+const missingFrom = ({ missing }: ImportResult, source: RegExp) =>
+  missing.find(({ command }) => source.test(command));
+
+export function importStatements(
+  result: ImportResult,
+  historyFigures: readonly SummaryFigure[],
+  isWritten: boolean,
+): Statement[] {
+  const { outcome, changes, notes = [], files } = result;
+  const hasFiles = isWritten && files.length > 0;
+  const missingLoad = missingFrom(result, /SHOW GLOBAL STATUS/);
+  // The actions deal with these two.
+  const withSteps = [missingLoad, hasFiles && missingFrom(result, /^regionwise design/)];
+  const missing = changes ? [] : result.missing;
+  const changed = counted(changes?.length ?? 0, messages.oneChange, messages.changes);
+  const reason =
+    outcome.reason ??
+    (markReason(result) ||
+      counted(missing.length, messages.oneMissing, messages.someMissing) ||
+      (!changed && message(messages.understood)));
+  return [
+    ...statementsOf({ id: 'mark', topic: 'sources', part: 'reason', rank }, reason),
+    ...statementsOf(
+      { id: 'changes', topic: 'files:changes', part: 'reason', rank },
+      !outcome.reason && changed,
+    ),
+    ...[...historyFigures, ...loadFigures(result)].map(
+      (figure, at): Statement => ({
+        id: 'figure',
+        topic: `measurements:${at}`,
+        part: 'figures',
+        rank,
+        ...figure,
+      }),
+    ),
+    ...(missingLoad ? [loadStep(result, missingLoad.command, hasFiles)] : []),
+    ...(hasFiles ? [nextStep(result)] : []),
+    ...statementsOf(
+      { id: 'write', topic: 'step:write', part: 'todo', rank },
+      !isWritten && message(messages.write),
+    ),
+    ...statementsOf({ id: 'note', topic: 'measurements', part: 'assumed', rank }, ...notes),
+    ...statementsOf(
+      { id: 'missing', topic: 'sources:missing', part: 'also', rank },
+      ...missing.map(
+        (one) =>
+          !withSteps.includes(one) && message(messages.missing, { what: asClause(one.what), how: one.how }),
+      ),
+    ),
+  ];
+}
+
+/** Says why the import has no ✓, or returns false if it has one. The warnings themselves stand above the answer. */
+function markReason({ warnings, load, history }: ImportResult): Message | false {
+  if (history?.expected?.course === 'faster') return message(messages.faster);
+  return (
+    counted(warnings.length, messages.oneWarning, messages.warnings) ||
+    (load?.sinceStart === true && message(messages.mean))
+  );
+}
+
+function loadFigures({ load }: ImportResult): { label: Wording; text: Wording }[] {
+  if (load === undefined) return [];
+  const { seconds, reads, prepared, rowsRead } = load;
+  const rows = [
+    [messages.period, printDuration(seconds * 1000)],
+    [messages.reads, reads !== undefined && printShare(reads)],
+    [
+      messages.prepared,
+      prepared !== undefined && message(messages.preparedShare, { share: printShare(prepared) }),
+    ],
+    [
+      messages.rowsRead,
+      rowsRead !== undefined && message(messages.rowsPerQuery, { rows: printNumber(rowsRead) }),
+    ],
+  ] as const;
+  return rows.flatMap(([label, text]) => (text ? { label: message(label), text } : []));
+}
+
+function action(id: string, title: Template, ...commands: string[]): Statement {
+  return { id, topic: `step:${id}`, part: 'todo', rank, text: message(title), step: { commands } };
+}
+
+const folderOf = ({ files: [main = ''] }: ImportResult) =>
+  shellWord(main.replace(/[\\/]?[^\\/]*$/, '') || '.');
+
+function loadStep(result: ImportResult, command: string, hasFiles: boolean): Statement {
+  const update = `regionwise import ${statusFile} --output ${folderOf(result)} --update`;
+  return action('measure-load', statusAdvice, command, ...(hasFiles ? [update] : []));
+}
+
+/** Returns the command that asks the first question about the written files. */
+function nextStep(result: ImportResult): Statement {
+  const { files, changes, history, measured, tables } = result;
+  const [mainFile = ''] = files;
+  // An update without a topology has no limit, and so nothing to size.
+  if (changes && (history?.limit !== undefined || !history))
+    return action('size', messages.order, `regionwise size ${folderOf(result)}`);
+  // The first file is the topology, unless only tables were imported. Then it is a plan.
+  if (!mainFile.endsWith('.plan.yaml')) {
+    // The dump of the Regions is read only with `--state`.
+    const state = files.find((path) => /state[\\/]region\.json$/.test(path))?.replace(/.region\.json$/, '');
+    const flag = state === undefined ? '' : ` --state ${shellWord(state)}`;
+    return action('survive', messages.survive, `regionwise survive ${shellWord(mainFile)}${flag}`);
+  }
+  // If no table size is known, `design` needs the total size as a flag.
+  const hasSize =
+    !missingFrom(result, /information_schema\.tables/) || measured.some(({ key }) => sizeKeys.includes(key));
+  const flag = hasSize
+    ? ''
+    : ` --${tables.some(({ diskPerRow }) => diskPerRow) ? 'data' : 'innodb-size'} SIZE`;
+  const title = missingFrom(result, /SHOW GLOBAL STATUS|--prometheus/)
+    ? messages.design
+    : messages.designForLoad;
+  return action('design', title, `regionwise design ${shellWord(mainFile)}${flag}`);
+}

@@ -1,0 +1,197 @@
+/** Builds the comparison of the stores and the list of causes, with which `why` answers if something is odd. */
+
+import { causeTopic } from '../../../answers/diagnosis/points';
+import { groupBy } from '../../../base/collections/maps';
+import type { Language } from '../../../base/messages/catalogues';
+import type { Template } from '../../../base/messages/message';
+import { formatIn, message, render, tr } from '../../../base/messages/message';
+import { abbreviatedList } from '../../../base/messages/name-lists';
+import { listOf, paragraph } from '../../../base/messages/punctuation';
+import { printNumber, printShare } from '../../../base/units/print';
+import type { Topic } from '../../../model/results/statements/remark';
+import type { CauseResult, ComparedStore, SymptomName, SymptomResult } from '../../../model/results/symptom';
+import { isHarmless } from '../../../model/results/symptom';
+import type { WhyResult } from '../../../model/results/why-result';
+import type { Cell, Statement, Table } from '../../summary';
+import { barCell, leftColumn, markedValue, rightColumn, statementsOf } from '../parts';
+
+const messages = {
+  store: tr('Store'),
+  leaders: tr('Leaders'),
+  regions: tr('Regions'),
+  fill: tr('Disk usage'),
+  more: tr('and {count} more'),
+  because: tr('{symptom}: {cause}'),
+  possible: tr('The input does not show the cause. It may be {causes}.'),
+  unseen: tr('Other possible causes are {causes}.'),
+  ruledOut: tr('These causes were ruled out: {causes}.'),
+  noCause: tr('The input shows none of the known causes.'),
+  likewise: tr('The same goes for {stores}.'),
+  sentence: tr('{symptom}.'),
+};
+
+type Measure = 'leaders' | 'regions' | 'fill';
+
+const measures: Readonly<Record<SymptomName, Measure>> = {
+  ...{ 'few-leaders': 'leaders', 'many-leaders': 'leaders', fuller: 'fill', 'disk-use': 'fill' },
+  ...{
+    'few-regions': 'regions',
+    'many-regions': 'regions',
+    'not-leaving': 'regions',
+    'not-repaired': 'regions',
+  },
+};
+
+/** The first screen has a line for so many odd stores, usual stores and unseen causes. */
+const shownCounts = { odd: 3, usual: 2, unseen: 3 };
+
+function shownFigure(store: ComparedStore, measure: Measure): number | null {
+  const isLacked = { leaders: store.lacksLeaders, regions: store.lacksRegions, fill: false }[measure];
+  return isLacked ? null : store[measure];
+}
+
+/** Returns the odd stores beside some usual ones. The figure of the worst symptom has bars. */
+export function storesTable({ symptoms = [], compared = [] }: WhyResult, language: Language): Table {
+  const format = formatIn(language);
+  const barred = measures[symptoms[0]?.what ?? 'fuller'];
+  const subjects = new Set(symptoms.map(({ subject }) => subject));
+  const odd = [...subjects]
+    .slice(0, shownCounts.odd)
+    .flatMap((subject) => compared.find(({ address }) => address === subject) ?? []);
+  const usual = compared.filter(({ address }) => !subjects.has(address)).slice(0, shownCounts.usual);
+  const shown = [...odd, ...usual];
+  const longest = barred === 'fill' ? 1 : Math.max(1, ...shown.map((store) => store[barred]));
+  const columns = (['leaders', 'regions', 'fill'] as const).toSorted(
+    (a, b) => Number(a === barred) - Number(b === barred),
+  );
+  const print = (measure: Measure, value: number | null) =>
+    value === null
+      ? '?'
+      : measure === 'fill'
+        ? render(printShare(value, 'rough'), language)
+        : printNumber(value);
+  const rows = shown.map((store): Cell[] => [
+    { text: store.address, note: store.place || undefined },
+    ...columns.map((measure) => print(measure, shownFigure(store, measure))),
+    barCell(Math.min(1, Math.max(0, (store[barred] ?? 0) / longest))),
+  ]);
+  const rest = compared.length - shown.length;
+  return {
+    columns: [
+      leftColumn(format(messages.store)),
+      ...columns.map((measure) => rightColumn(format(messages[measure]))),
+      leftColumn(''),
+    ],
+    rows: rest > 0 ? [...rows, [format(messages.more, { count: rest }), '', '', '', '']] : rows,
+  };
+}
+
+/** Returns the topic that a cause shares with the obstacle or the stuck Regions that prove it. */
+export function topicOfCause({ id, code = id }: CauseResult): Topic {
+  return causeTopic(code);
+}
+
+/**
+ * Returns the symptoms with their causes. Stores that share their causes are joined. If the headline has the first
+ * symptom, its cause is the reason. Every other symptom is a further problem.
+ */
+export function symptomStatements(symptoms: readonly SymptomResult[], isInHeadline: boolean): Statement[] {
+  const groups = groupBy(symptoms, ({ what, causes }) => `${what} ${causes.map(({ status }) => status)}`);
+  return [...groups.values()].flatMap(([symptom, ...others], at): Statement[] => {
+    const { found, possible, further, ruledOut } = causeWords(symptom);
+    const stores = abbreviatedList(
+      others.map(({ subject }) => subject),
+      3,
+    );
+    const likewise = others.length > 0 && message(messages.likewise, { stores });
+    const sentence = message(messages.sentence, { symptom: symptom.text });
+    const topic = `symptoms:${at}` as const;
+    const leads = isInHeadline && at === 0;
+    const part = leads ? 'why' : 'also';
+    const details = [
+      ...statementsOf({ id: 'further-causes', topic, part }, further),
+      ...statementsOf({ id: 'ruled-out', topic, part }, ruledOut),
+    ];
+    if (!leads) {
+      const text = paragraph([sentence, ...found.map(({ text }) => text), possible ?? '', likewise || '']);
+      const status = isHarmless(symptom) ? 'ok' : 'warning';
+      // Alone, the details would not say which symptom they are about.
+      const rest = details.length > 0 && paragraph([sentence, ...details.map(({ text }) => text)]);
+      return [
+        { id: 'symptom', topic, part, rank: at === 0 && status !== 'ok' ? 'vital' : 'main', status, text },
+        ...statementsOf({ id: 'ruled-out', topic, part: 'why' }, rest),
+      ];
+    }
+    return [
+      ...found.map(
+        (cause, index): Statement => ({
+          id: 'cause',
+          topic: topicOfCause(cause),
+          part: index === 0 ? 'reason' : 'why',
+          rank: 'vital',
+          text: cause.text,
+        }),
+      ),
+      ...statementsOf({ id: 'possible-causes', topic, part: 'reason', rank: 'vital' }, possible),
+      ...statementsOf({ id: 'likewise', topic: 'symptoms:others', part, rank: 'vital' }, likewise),
+      ...details,
+    ];
+  });
+}
+
+/** Returns the causes that were found, the harmful ones first. Without any, `possible` names the likeliest unseen ones. */
+function causeWords({ what, causes }: SymptomResult) {
+  const having = (wanted: CauseResult['status']) => causes.filter(({ status }) => status === wanted);
+  const found = having('found').sort((a, b) => Number(a.harmless) - Number(b.harmless));
+  const unseen = having('unseen');
+  // What fills a disk has only a few causes, and none is likelier than another.
+  const count = found.length > 0 ? 0 : what === 'disk-use' ? unseen.length : shownCounts.unseen;
+  const sentence = (template: Template, listed: readonly CauseResult[], conjunction?: 'or') =>
+    listed.length === 0
+      ? undefined
+      : message(template, {
+          causes: listOf(
+            listed.map(({ name }) => name),
+            conjunction,
+          ),
+        });
+  return {
+    found,
+    possible:
+      found.length > 0
+        ? undefined
+        : (sentence(messages.possible, unseen.slice(0, count), 'or') ?? message(messages.noCause)),
+    further: sentence(messages.unseen, unseen.slice(count)),
+    ruledOut: sentence(messages.ruledOut, having('ruled-out')),
+  };
+}
+
+export interface SymptomHint {
+  readonly subject: string;
+  /** Alternative labels, from the longest to the shortest. */
+  readonly labels: readonly string[];
+  readonly reasons: readonly string[];
+}
+
+/** Returns a symptom as the editor shows it on the line of its store. */
+export function symptomHint(symptom: SymptomResult, language: Language): SymptomHint {
+  const { subject, text, short: brief = text, causes } = symptom;
+  const format = formatIn(language);
+  const isCalm = isHarmless(symptom);
+  const cause = causes.find(({ status, harmless }) => status === 'found' && harmless === isCalm);
+  // If Regions are stuck, the cause explains why they are still on the store, so the whole text must stay.
+  const isStuck = symptom.what === 'not-repaired' || symptom.what === 'not-leaving';
+  const { found, possible, further } = causeWords(symptom);
+  const labels = (isStuck ? [text] : [text, brief, subject]).flatMap((symptom) =>
+    cause ? format(messages.because, { symptom, cause: cause.name }) : [],
+  );
+  return {
+    subject,
+    labels: [...labels, text, brief].map((label) => (isCalm ? label : markedValue('warning', label).text)),
+    reasons: [
+      format(messages.sentence, { symptom: text }),
+      ...found.map(({ harmless, text }) => markedValue(harmless ? 'ok' : 'warning', text).text),
+      ...(possible ? [render(paragraph([possible, further ?? '']), language)] : []),
+    ],
+  };
+}
