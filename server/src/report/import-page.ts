@@ -1,11 +1,11 @@
-/** This module draws the page that lists what an import type { View } from './links';
-import has found and what is still missing. */
+/** This module draws the page that lists what an import has found and what is still missing. */
 
 import { statusAdvice, statusFile } from '#core/answers';
 import { formatIn, type Language, tr, translate } from '#core/base';
 import type { ImportResult } from '#core/model';
 import { composeScreen, importSummary, type Summary } from '#core/present';
 import { commandBlock } from './command';
+import type { View } from './links';
 import { html, type Markup, prose } from './markup';
 import { wholePage } from './page';
 import { withoutCommandLineAdvice } from './sentences';

@@ -21,6 +21,9 @@ const messages = {
   history: tr(
     '{path} looks like a history of the used space. `regionwise import FILE --output DIR --update` writes its growth into the plan file.',
   ),
+  hot: tr(
+    '{path} has the output of `pd-ctl hot`, which is not used. Leave it out. The stores are read from `pd-ctl store`.',
+  ),
   unknownPaste: tr(
     '{path} has no output that Regionwise knows. Paste all that `pd-ctl store` or `tiup cluster display` prints.',
   ),
@@ -62,6 +65,7 @@ export function adviceForUnreadableFile(path: string, text: string): Message | u
   return (
     adviceForOtherForm(path, text) ??
     adviceForHistory(path, text) ??
+    adviceForHotRegions(path, text) ??
     (isUnknownPaste(path, text) ? message(messages.unknownPaste, { path }) : undefined)
   );
 }
@@ -72,6 +76,11 @@ export function adviceForHistory(path: string, text: string): Message | undefine
 }
 
 /** Returns whether a text begins with prompts, tables, quote marks or time stamps, and is not meant as YAML. */
+/** Recognizes what `pd-ctl hot write` and `pd-ctl hot read` print. */
+export function adviceForHotRegions(path: string, text: string): Message | undefined {
+  return /"as_(?:peer|leader)"\s*:/.test(text.slice(0, 2000)) ? message(messages.hot, { path }) : undefined;
+}
+
 function isUnknownPaste(path: string, text: string): boolean {
   if (/\.(?:ya?ml|json|toml|sql)\b/i.test(path) || /_servers:|apiVersion:/.test(text)) return false;
   const head = text.slice(0, 2000);

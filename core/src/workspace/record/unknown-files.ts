@@ -4,7 +4,7 @@ import { firstSyntaxError, isEmptyYaml } from '../../base/findings/broken-text';
 import { message, tr } from '../../base/messages/message';
 import { parseFile } from '../../base/text/parse';
 import { asMap, textAt } from '../../base/text/tree/walk';
-import { adviceForHistory } from '../../input/import/instead';
+import { adviceForHistory, adviceForHotRegions } from '../../input/import/instead';
 import { isKubectlOutput } from '../../input/import/kubectl/detect';
 import { kubectlErrorIn } from '../../input/import/kubectl/gather';
 import { linesOf } from '../../input/import/terminal/lines';
@@ -22,8 +22,7 @@ const messages = {
   syntax: tr(
     '{path} cannot be read: it breaks off or is not valid in line {line}. Save it again, or leave it out.',
   ),
-  hot: tr('{path} has the output of `pd-ctl hot`, which is not used. Leave it out.'),
-  hotHeadline: tr('The output of pd-ctl hot is not used'),
+  hot: tr('The output of pd-ctl hot is not used'),
   unknown: tr(
     '{path} was not understood, and it may show a node that is down. Save it again, or leave it out.',
   ),
@@ -56,11 +55,8 @@ export function unknownFile({ path, parsed: given }: AnalysedFile): FileEntry {
   const reason = kubectlErrorIn(head) ?? (/\.sql$/i.test(path) ? faultIn(head, false) : undefined);
   if (reason !== undefined) return refused(messages.failed, { path, reason });
   if (otherNames.test(path)) return other;
-  if (/"as_(?:peer|leader)"\s*:/.test(text.slice(0, headLength)))
-    return notUnderstood(path, message(messages.hot, { path }), {
-      headlines: [message(messages.hotHeadline)],
-      refuses: 'require',
-    });
+  const hot = adviceForHotRegions(path, text);
+  if (hot) return notUnderstood(path, hot, { headlines: [message(messages.hot)], refuses: 'require' });
   const advice = adviceForHistory(path, text);
   if (advice !== undefined) return notUnderstood(path, advice, { refuses: 'require' });
   const isData = /\.(?:ya?ml|json)$/i.test(path);
