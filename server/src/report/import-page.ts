@@ -78,7 +78,7 @@ function historyBlock(result: ImportResult, summary: Summary, written: string, v
 
 /** Returns the names of the written files, and every value that changed in them. */
 function writtenBlock(written: string, { diff = [] }: Summary): Markup {
-  return html`<p><small>${written}</small></p>${diff.map(({ text }) => html`<div><code>${text}</code></div>`)}`;
+  return html`<p><small>${written}</small></p>${diff.map(({ text }) => html`<div>${text}</div>`)}`;
 }
 
 function warningList(warnings: readonly string[]): Markup | undefined {

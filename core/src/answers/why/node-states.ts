@@ -223,6 +223,7 @@ type Entry = NodeNotUp & { readonly what: NodeStateName };
 export function nodesNotUp(cluster: Description, only?: string): NodeGroup[] {
   const entries = entriesOf(cluster).filter(({ address }) => only === undefined || address === only);
   const groups = groupBy(entries, ({ what, role, state }) => `${what} ${role} ${state}`);
+  const explained = new Set<Template>();
   return [...groups.values()].map((group) => {
     const [{ what, role, state, address }] = group;
     const { headlines, meaning: usual, step } = states[what];
@@ -231,7 +232,7 @@ export function nodesNotUp(cluster: Description, only?: string): NodeGroup[] {
     // Pods can be down with different words, and the headline counts them all.
     const count = entries.filter((entry) => entry.what === what && entry.role === role).length;
     const args = { count, role: role === undefined ? message(messages.store) : roleName(role) };
-    const named = message(
+    const listing = message(
       state === undefined ? messages.notListed : nodes.length === 1 ? messages.one : messages.several,
       {
         ...args,
@@ -240,8 +241,10 @@ export function nodesNotUp(cluster: Description, only?: string): NodeGroup[] {
       },
     );
     const meaning = message(podMeanings.find(([word]) => word.test(state ?? ''))?.[1] ?? usual);
+    const isNew = !explained.has(meaning.template);
+    explained.add(meaning.template);
     return {
-      result: { what, nodes, meaning, text: paragraph([named, meaning]) },
+      result: { what, nodes, text: paragraph([listing, meaning]), listing, ...(isNew && { meaning }) },
       headlines: [address, address.replace(/\..*/, '')].map((name) =>
         message(headlines[count === 1 ? 0 : 1], { ...args, nodes: name }),
       ),

@@ -98,6 +98,7 @@ export function whyOutcome(
     isTrue ? trouble(status, message(template, { share })) : undefined;
   const afterLoss = domains.length === 0 ? undefined : afterNamedLoss(cluster, domains);
   const failure = listOf([...new Set(domains.map(({ path }) => partName(path, { among: cluster.nodes })))]);
+  const withLevels = domains.map(({ path }) => partName(path, { among: cluster.nodes, withLevel: true }));
   const allStuckCopiesWait =
     afterLoss !== undefined &&
     stuck > 0 &&
@@ -188,6 +189,6 @@ export function whyOutcome(
       : free;
   return verdictOf(
     [pd, scheduling, ...(failedStoreIds.size > 0 ? [room] : []), ...otherConditions],
-    [message(okHeadline, { failure })],
+    [listOf([...new Set(withLevels)]), failure].map((named) => message(okHeadline, { failure: named })),
   );
 }

@@ -101,7 +101,9 @@ function repairPoints(
 ): Point[] {
   const stores = new Set(domains.flatMap(({ nodes }) => nodes.filter(({ role }) => role === 'tikv')));
   const failover = areCopiesMissing && storeFailoverOf(described, domains, stores.size);
-  const failedDomainNames = listOf(domains.map(({ path }) => partName(path, { among: described.nodes })));
+  const failedDomainNames = listOf(
+    domains.map(({ path }) => partName(path, { among: described.nodes, withLevel: true })),
+  );
   const share = printShare(counts.helped / Math.max(1, counts.count));
   // Even if the failure hits no store, PD may have unrelated work, such as repairs for a store that was already silent.
   const hasRepairedCopies = failedStoreIds.size > 0 && counts.helped > 0;

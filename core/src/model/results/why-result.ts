@@ -65,8 +65,10 @@ export type NodeStateName =
 export interface NodeStateResult {
   readonly what: NodeStateName;
   readonly nodes: readonly NodeNotUp[];
-  /** The part of `text` that says what the state means. */
-  readonly meaning: Words;
+  /** The first sentence of `text`, which names the nodes and their state. */
+  readonly listing: Words;
+  /** The rest of `text`. Absent if an earlier entry says the same. */
+  readonly meaning?: Words;
   readonly text: Words;
 }
 

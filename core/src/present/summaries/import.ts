@@ -11,7 +11,7 @@ import type { ImportResult } from '../../model/results/import-result';
 import type { Summary } from '../summary';
 import { historySummary } from './import/history';
 import { importStatements } from './import/statements';
-import { assumptionSection, leftColumn, rightColumn } from './parts';
+import { assumptionSection, leftColumn, rightColumn, withoutEmptyColumns } from './parts';
 
 const messages = {
   component: tr('Component'),
@@ -31,6 +31,7 @@ const messages = {
   allTables: tr('all tables'),
   measured: tr('Measured'),
   allMeasured: tr('the measured values'),
+  changes: tr('These values changed in the plan file:'),
   removed: tr('deleted'),
 };
 
@@ -43,29 +44,32 @@ export function importSummary(result: ImportResult, language: Language, isWritte
   const format = formatIn(language);
   const databaseTables = result.tables.toSorted((a, b) => (b.dataBytes ?? 0) - (a.dataBytes ?? 0));
   const hasSamples = databaseTables.some(({ diskPerRow }) => diskPerRow);
-  const overviewOf = (listedTables: typeof databaseTables) => ({
-    columns: [
-      leftColumn(format(messages.table)),
-      rightColumn(format(messages.rows)),
-      rightColumn(format(messages.size)),
-      ...(hasSamples ? [rightColumn(format(messages.diskPerRow)), rightColumn(format(messages.loaded))] : []),
-      leftColumn(format(messages.key)),
-    ],
-    rows: listedTables.map(
-      ({ name, rows, dataBytes, diskPerRow: disk, diskPerLoadedRow: loaded, primary = '' }) => [
-        name,
-        rows === undefined ? '' : printNumber(rows),
-        dataBytes === undefined ? '' : printBytes(dataBytes),
+  const overviewOf = (listedTables: typeof databaseTables) =>
+    withoutEmptyColumns({
+      columns: [
+        leftColumn(format(messages.table)),
+        rightColumn(format(messages.rows)),
+        rightColumn(format(messages.size)),
         ...(hasSamples
-          ? [
-              disk ? `${printBytes(disk.mid)} (${printBytes(disk.low)}–${printBytes(disk.high)})` : '',
-              loaded ? printBytes(loaded) : '',
-            ]
+          ? [rightColumn(format(messages.diskPerRow)), rightColumn(format(messages.loaded))]
           : []),
-        primary,
+        leftColumn(format(messages.key)),
       ],
-    ),
-  });
+      rows: listedTables.map(
+        ({ name, rows, dataBytes, diskPerRow: disk, diskPerLoadedRow: loaded, primary = '' }) => [
+          name,
+          rows === undefined ? '' : printNumber(rows),
+          dataBytes === undefined ? '' : printBytes(dataBytes),
+          ...(hasSamples
+            ? [
+                disk ? `${printBytes(disk.mid)} (${printBytes(disk.low)}–${printBytes(disk.high)})` : '',
+                loaded ? printBytes(loaded) : '',
+              ]
+            : []),
+          primary,
+        ],
+      ),
+    });
   const componentTable = {
     columns: [
       leftColumn(format(messages.component)),
@@ -98,12 +102,15 @@ export function importSummary(result: ImportResult, language: Language, isWritte
     outcome,
     subject: [...(version === undefined ? [] : [version]), ...(isWritten ? files.slice(0, 1) : [])],
     ...(nodes.length > 0
-      ? { table: componentTable }
+      ? { table: withoutEmptyColumns(componentTable) }
       : databaseTables.length > 0 && { table: overviewOf(databaseTables.slice(0, maxTablesShown)) }),
     ...(history?.table && { table: history.table }),
-    diff: changes.map(({ key, before, after }) => ({
-      text: `${before ? (after ? '~' : '-') : '+'} ${key}: ${before ? `${before} → ` : ''}${after || format(messages.removed)}`,
-    })),
+    diff: [
+      ...(changes.length > 0 ? [{ text: format(messages.changes) }] : []),
+      ...changes.map(({ key, before, after }) => ({
+        text: `${before ? (after ? '~' : '-') : '+'} ${key}: ${before ? `${before} → ` : ''}${after || format(messages.removed)}`,
+      })),
+    ],
     statements: importStatements(result, history?.figures ?? [], isWritten),
     more: [
       ...(nodes.length > 0 ? [messages.allNodes] : []),

@@ -17,7 +17,7 @@ import { storesTable } from './why/symptoms';
 
 const messages = {
   without: tr('without {failed}'),
-  causes: tr('the other causes that were checked'),
+  causes: tr('the other causes'),
   cluster: tr('what each scheduler does'),
   scores: tr('the scores of all stores'),
   attempts: tr('what PD tries'),
@@ -37,7 +37,7 @@ export function whySummary(result: WhyResult, options: SummaryOptions): Summary 
   const more = [
     ...(symptoms.length > 0 ? [messages.causes] : []),
     ...(store ? [messages.scores] : region ? [messages.attempts] : []),
-    ...(overall?.schedulers.length ? [messages.cluster] : []),
+    ...(symptoms.length === 0 && overall?.schedulers.length ? [messages.cluster] : []),
   ];
   return summaryOf(result, options, {
     subject: [

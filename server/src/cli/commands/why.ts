@@ -108,6 +108,9 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   if (!answer.ok) return refuse(answer.problem);
   const { result } = answer;
   const warnings = [...input.warnings.map((one) => render(one, language)), ...(result.warnings ?? [])];
-  printAnswer(call, warnings.length === 0 ? result : { ...result, warnings }, whySummary);
+  // A copy of the result lacks the remarks that its summary needs.
+  printAnswer(call, warnings.length === 0 ? result : { ...result, warnings }, (_, options) =>
+    whySummary(result, options),
+  );
   return result.verdict.ok ? exitCode.clean : exitCode.findings;
 }

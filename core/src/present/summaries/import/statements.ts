@@ -13,13 +13,11 @@ import { statementsOf } from '../parts';
 const messages = {
   oneWarning: tr('The import has 1 warning. Read it before you rely on the result.'),
   warnings: tr('The import has {count} warnings. Read them before you rely on the result.'),
-  mean: tr('The load is the mean since the server started, so the peak may be higher.'),
+  mean: tr('The peak load is not known yet.'),
   faster: tr('The disks hold more than the plan file expected for this day.'),
   oneMissing: tr('The input was understood, but 1 fact is missing.'),
   someMissing: tr('The input was understood, but {count} facts are missing.'),
   understood: tr('The input was understood.'),
-  oneChange: tr('The update changed 1 value in the plan file.'),
-  changes: tr('The update changed {count} values in the plan file.'),
   missing: tr('The input lacks {what}. {how}'),
   write: tr('Nothing was written. To write the files, add --output DIR.'),
   survive: tr('Ask what the cluster survives.'),
@@ -53,18 +51,13 @@ export function importStatements(
   // The actions deal with these two.
   const withSteps = [missingLoad, hasFiles && missingFrom(result, /^regionwise design/)];
   const missing = changes ? [] : result.missing;
-  const changed = counted(changes?.length ?? 0, messages.oneChange, messages.changes);
   const reason =
     outcome.reason ??
     (markReason(result) ||
       counted(missing.length, messages.oneMissing, messages.someMissing) ||
-      (!changed && message(messages.understood)));
+      message(messages.understood));
   return [
     ...statementsOf({ id: 'mark', topic: 'sources', part: 'reason', rank }, reason),
-    ...statementsOf(
-      { id: 'changes', topic: 'files:changes', part: 'reason', rank },
-      !outcome.reason && changed,
-    ),
     ...[...historyFigures, ...loadFigures(result)].map(
       (figure, at): Statement => ({
         id: 'figure',

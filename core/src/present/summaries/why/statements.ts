@@ -2,6 +2,7 @@
 
 import { causeTopic } from '../../../answers/diagnosis/points';
 import { formatIn, message, tr } from '../../../base/messages/message';
+import { paragraph } from '../../../base/messages/punctuation';
 import { remarksOf } from '../../../model/results/statements/remark';
 import type { WhyResult } from '../../../model/results/why-result';
 import type { Statement } from '../../summary';
@@ -45,14 +46,16 @@ export function whyStatements(result: WhyResult, options: SummaryOptions): State
   const isDiskNews = symptoms.length === 0 || symptoms.some(({ disk }) => disk);
   const shareCause = symptoms.length === 0 && store?.share?.cause;
   const isEmpty = lead === 'scheduling' && store?.share?.isEmpty;
+  const verdict = verdictStatements(result, lead);
+  const reasons = verdict.flatMap(({ part, topic }) => (part === 'reason' ? topic : []));
   return [
-    ...(now ? [] : symptomStatements(symptoms, lead === 'symptom')),
+    ...(now ? [] : symptomStatements(symptoms, lead === 'symptom', reasons)),
     ...statementsOf(
       { id: 'share-cause', topic: 'cause:share', part: isEmpty ? 'reason' : 'why', rank: 'main' },
       shareCause,
     ),
     ...stateStatements(result, lead),
-    ...verdictStatements(result, lead),
+    ...verdict,
     ...diskStatements(result),
     ...(overall && hasCounts ? regionFigures(overall.regions, language) : []),
     ...(store ? storeFigures(store, isDiskNews, language) : []),
@@ -70,24 +73,25 @@ function isUnseen({ verdict, outcome }: WhyResult): boolean {
   return verdict.ok && outcome.conditions.some(({ rests }) => rests.includes('--state'));
 }
 
-/** Returns the nodes that are not Up. A node that the headline names needs only the meaning of its state. */
+/** Returns the nodes that are not Up, with the meaning of each state. */
 function stateStatements({ notUp = [], symptoms: [worst] = [], now }: WhyResult, lead: Lead): Statement[] {
-  return notUp.map(({ what, nodes, text, meaning }, at) => {
+  return notUp.flatMap(({ what, nodes, listing, meaning }, at): Statement[] => {
     const [node, second] = nodes;
-    const isReason = lead === 'state' && at === 0;
-    const isSymptom = lead === 'symptom' && !second && node?.address === worst?.subject;
+    const parts = (named: Pick<Statement, 'part' | 'rank'>, meant: typeof named) => [
+      ...statementsOf({ id: 'state', topic: `states:${at}`, ...named }, listing),
+      ...statementsOf({ id: 'state-meaning', topic: `states:meaning-${at}`, ...meant }, meaning),
+    ];
+    const [shown, waiting] = [{ part: 'why', rank: 'vital' }, { part: 'why' }] as const;
     const isPlain = !second && notUp.length === 1 && ['Down', 'Disconnected'].includes(node?.state ?? '');
-    const isInOutage = nodes.every(({ address }) => now?.down.includes(address));
-    const part = isReason ? 'reason' : isSymptom || isInOutage ? 'why' : 'also';
-    const isRecord = what === 'tombstone-record';
-    return {
-      id: 'state',
-      topic: `states:${at}`,
-      part,
-      rank: isSymptom || isInOutage ? 'main' : 'vital',
-      status: part === 'also' && !isRecord ? 'warning' : undefined,
-      text: isSymptom || (isReason && isPlain) ? meaning : text,
-    };
+    if (lead === 'state' && at === 0)
+      return parts(isPlain ? waiting : shown, { part: 'reason', rank: 'vital' });
+    // What PD usually does with such a store would contradict the cause, or the outage.
+    if (nodes.every(({ address }) => now?.down.includes(address))) return parts(shown, waiting);
+    if (lead === 'symptom' && !second && node?.address === worst?.subject)
+      return parts(waiting, what === 'leaving-down' ? shown : waiting);
+    const status = what === 'tombstone-record' ? undefined : 'warning';
+    const text = paragraph([listing, meaning ?? '']);
+    return [{ id: 'state', topic: `states:${at}`, part: 'also', rank: 'vital', status, text }];
   });
 }
 
@@ -97,7 +101,11 @@ function verdictStatements(result: WhyResult, lead: Lead): Statement[] {
   const found = now
     ? []
     : symptoms.flatMap(({ causes }) => causes.filter(({ status }) => status === 'found'));
-  const told = new Set([...found.map(topicOfCause), ...(notUp || now ? [causeTopic('store-down')] : [])]);
+  const told = new Set([
+    ...found.map(topicOfCause),
+    ...(notUp || now ? [causeTopic('store-down')] : []),
+    ...(symptoms.some(({ what }) => what === 'disk-use') ? [causeTopic('low-space')] : []),
+  ]);
   const points = remarksOf(result);
   const has = (wanted: string) => points.some(({ id }) => id === wanted);
   const isMade = overall?.regions.source === 'made';

@@ -22,11 +22,16 @@ const messages = {
   fill: tr('Disk usage'),
   more: tr('and {count} more'),
   because: tr('{symptom}: {cause}'),
-  possible: tr('The input does not show the cause. It may be {causes}.'),
+  noProof: tr('The input does not show the cause.'),
+  notMoved: tr('The input does not show why PD has not moved or rebuilt these replicas.'),
+  waste: tr('The input does not show whether space is wasted. Some could be taken by {causes}.'),
+  onlyCause: tr('It may be {causes}.'),
+  likeliest: tr('The likeliest causes are {causes}.'),
+  sameCause: tr('This has the same cause.'),
+  oneMore: tr('Store {stores} is in the same situation.'),
+  severalMore: tr('The stores {stores} are in the same situation.'),
   unseen: tr('Other possible causes are {causes}.'),
   ruledOut: tr('These causes were ruled out: {causes}.'),
-  noCause: tr('The input shows none of the known causes.'),
-  likewise: tr('The same goes for {stores}.'),
   sentence: tr('{symptom}.'),
 };
 
@@ -44,6 +49,8 @@ const measures: Readonly<Record<SymptomName, Measure>> = {
 
 /** The first screen has a line for so many odd stores, usual stores and unseen causes. */
 const shownCounts = { odd: 3, usual: 2, unseen: 3 };
+
+const isAboutRepair = (what: SymptomName) => what === 'not-repaired' || what === 'not-leaving';
 
 function shownFigure(store: ComparedStore, measure: Measure): number | null {
   const isLacked = { leaders: store.lacksLeaders, regions: store.lacksRegions, fill: false }[measure];
@@ -93,9 +100,14 @@ export function topicOfCause({ id, code = id }: CauseResult): Topic {
 
 /**
  * Returns the symptoms with their causes. Stores that share their causes are joined. If the headline has the first
- * symptom, its cause is the reason. Every other symptom is a further problem.
+ * symptom, its cause is the reason. Every other symptom is a further problem. `reasons` are the causes that are given already.
  */
-export function symptomStatements(symptoms: readonly SymptomResult[], isInHeadline: boolean): Statement[] {
+export function symptomStatements(
+  symptoms: readonly SymptomResult[],
+  isInHeadline: boolean,
+  reasons: readonly Topic[],
+): Statement[] {
+  const told = new Set(reasons);
   const groups = groupBy(symptoms, ({ what, causes }) => `${what} ${causes.map(({ status }) => status)}`);
   return [...groups.values()].flatMap(([symptom, ...others], at): Statement[] => {
     const { found, possible, further, ruledOut } = causeWords(symptom);
@@ -103,22 +115,35 @@ export function symptomStatements(symptoms: readonly SymptomResult[], isInHeadli
       others.map(({ subject }) => subject),
       3,
     );
-    const likewise = others.length > 0 && message(messages.likewise, { stores });
+    const likewise =
+      others.length > 0 && message(others.length === 1 ? messages.oneMore : messages.severalMore, { stores });
     const sentence = message(messages.sentence, { symptom: symptom.text });
     const topic = `symptoms:${at}` as const;
     const leads = isInHeadline && at === 0;
-    const part = leads ? 'why' : 'also';
     const details = [
-      ...statementsOf({ id: 'further-causes', topic, part }, further),
-      ...statementsOf({ id: 'ruled-out', topic, part }, ruledOut),
+      ...statementsOf({ id: 'further-causes', topic, part: 'why' }, further),
+      ...statementsOf({ id: 'ruled-out', topic, part: 'why' }, ruledOut),
     ];
+    const fresh = found.filter((cause) => !told.has(topicOfCause(cause)));
+    if (leads) for (const cause of found) told.add(topicOfCause(cause));
     if (!leads) {
-      const text = paragraph([sentence, ...found.map(({ text }) => text), possible ?? '', likewise || '']);
+      const causes =
+        found.length > 0 && fresh.length === 0
+          ? [message(messages.sameCause)]
+          : fresh.map(({ text }) => text);
+      const text = paragraph([sentence, ...causes, possible ?? '', likewise || '']);
       const status = isHarmless(symptom) ? 'ok' : 'warning';
       // Alone, the details would not say which symptom they are about.
       const rest = details.length > 0 && paragraph([sentence, ...details.map(({ text }) => text)]);
       return [
-        { id: 'symptom', topic, part, rank: at === 0 && status !== 'ok' ? 'vital' : 'main', status, text },
+        {
+          id: 'symptom',
+          topic,
+          part: 'also',
+          rank: at === 0 && status !== 'ok' ? 'vital' : 'main',
+          status,
+          text,
+        },
         ...statementsOf({ id: 'ruled-out', topic, part: 'why' }, rest),
       ];
     }
@@ -133,7 +158,7 @@ export function symptomStatements(symptoms: readonly SymptomResult[], isInHeadli
         }),
       ),
       ...statementsOf({ id: 'possible-causes', topic, part: 'reason', rank: 'vital' }, possible),
-      ...statementsOf({ id: 'likewise', topic: 'symptoms:others', part, rank: 'vital' }, likewise),
+      ...statementsOf({ id: 'likewise', topic: 'symptoms:others', part: 'also', rank: 'vital' }, likewise),
       ...details,
     ];
   });
@@ -155,12 +180,17 @@ function causeWords({ what, causes }: SymptomResult) {
             conjunction,
           ),
         });
+  const likeliest = unseen.slice(0, count);
+  const possible =
+    what === 'disk-use'
+      ? sentence(messages.waste, likeliest, 'or')
+      : paragraph([
+          message(isAboutRepair(what) ? messages.notMoved : messages.noProof),
+          sentence(likeliest.length === 1 ? messages.onlyCause : messages.likeliest, likeliest) ?? '',
+        ]);
   return {
     found,
-    possible:
-      found.length > 0
-        ? undefined
-        : (sentence(messages.possible, unseen.slice(0, count), 'or') ?? message(messages.noCause)),
+    possible: found.length > 0 ? undefined : possible,
     further: sentence(messages.unseen, unseen.slice(count)),
     ruledOut: sentence(messages.ruledOut, having('ruled-out')),
   };
@@ -180,9 +210,8 @@ export function symptomHint(symptom: SymptomResult, language: Language): Symptom
   const isCalm = isHarmless(symptom);
   const cause = causes.find(({ status, harmless }) => status === 'found' && harmless === isCalm);
   // If Regions are stuck, the cause explains why they are still on the store, so the whole text must stay.
-  const isStuck = symptom.what === 'not-repaired' || symptom.what === 'not-leaving';
   const { found, possible, further } = causeWords(symptom);
-  const labels = (isStuck ? [text] : [text, brief, subject]).flatMap((symptom) =>
+  const labels = (isAboutRepair(symptom.what) ? [text] : [text, brief, subject]).flatMap((symptom) =>
     cause ? format(messages.because, { symptom, cause: cause.name }) : [],
   );
   return {

@@ -51,7 +51,7 @@ export function hiddenPause(mover: 'balance-leader' | 'balance-region' | 'checke
     look:
       mover === 'checker'
         ? [tr('Ask PD at /pd/api/v1/checker/rule whether its checker is paused.')]
-        : [tr('Ask PD why this scheduler moves nothing.'), `scheduler describe ${mover}-scheduler`],
+        : [tr('Ask PD why its scheduler moves nothing.'), `scheduler describe ${mover}-scheduler`],
   });
 }
 
