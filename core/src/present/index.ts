@@ -36,16 +36,18 @@ export {
   pendingFigure,
 } from './summaries/compare/table';
 export { compareWaits } from './summaries/compare/waits';
-export { type DesignSummaryOptions, designSummary, machineSize, priceSourceText } from './summaries/design';
-export { purchaseNotes, serviceCosts } from './summaries/design/bill';
-export { diskFigures, diskNotes, repairNotes } from './summaries/design/disks';
-export { poolLines, poolList } from './summaries/design/pools';
+export { designSummary } from './summaries/design';
+export { priceSourceText, purchaseNotes, serviceCosts } from './summaries/design/bill';
 export {
   designComparisonFigures,
   designNames,
   designTitle,
   waitFigures,
-} from './summaries/design-comparison';
+} from './summaries/design/comparison';
+export { diskFigures, diskNotes, repairNotes } from './summaries/design/disks';
+export { machineSize } from './summaries/design/machines';
+export { poolLines, poolList } from './summaries/design/pools';
+export type { DesignSummaryOptions } from './summaries/design/steps';
 export { diskContentsText } from './summaries/disk-contents/account';
 export { repairCell, repairNote, serviceCell } from './summaries/failure-cells';
 export { importSummary } from './summaries/import';

@@ -64,7 +64,32 @@ export interface FoundDesign extends Accepted {
   /** Set if the scheduler's engine cannot tell whether all Pods start on the design's pools. */
   readonly undecidedStart?: Message | undefined;
   /** Notes from the search, such as the keys of the plan that it did not use. */
-  readonly notes: readonly Message[];
+  readonly notes: readonly SearchNote[];
+}
+
+/** Says what a note of a search is about. `remarks.ts` gives each kind its place on a screen. */
+export type NoteKind =
+  | 'analytics'
+  | 'compute-pods'
+  | 'dropped-keys'
+  | 'graceful-wait'
+  | 'like-today'
+  | 'measured-disks'
+  | 'monitoring'
+  | 'one-tiflash-replica'
+  | 'pods'
+  | 'scaled-load'
+  | 'shared-machines'
+  | 'unused-keys';
+
+interface SearchNote {
+  readonly kind: NoteKind;
+  readonly text: Message;
+}
+
+/** Returns a note for each of the texts that apply. */
+export function notesOf(kind: NoteKind, ...texts: readonly (Message | false | undefined)[]): SearchNote[] {
+  return texts.flatMap((text) => (text ? { kind, text } : []));
 }
 
 /** The result of one search. `found` is absent if no design meets the wish. */

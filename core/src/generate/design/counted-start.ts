@@ -103,7 +103,11 @@ export function startFromDesign(
   const [topology, plan] = (found?.files ?? []).map((file) => ({ name: file.path, text: file.text }));
   if (found !== undefined && topology !== undefined && plan !== undefined) {
     const risks = risksOf(wish.result, found);
-    const notes = [...risks, ...doubtsOf(found), ...(risks.length > 0 ? [message(messages.cheapest)] : [])];
+    const notes = [
+      ...risks,
+      ...doubtsOf(found).flatMap(({ texts }) => texts),
+      ...(risks.length > 0 ? [message(messages.cheapest)] : []),
+    ];
     return {
       files: [topology, plan],
       pools: found.design.pools,

@@ -11,7 +11,7 @@ import { type Message, message, render, tr } from '../../base/messages/message';
 import { rendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import { Preview, type Steps } from '../../base/steps';
-import type { DesignResult, ObjectiveCost } from '../../model/results/design-result';
+import type { Design, DesignResult, ObjectiveCost } from '../../model/results/design-result';
 import type { Expected } from '../../model/results/size/deadline';
 import { trouble, verdictOf } from '../../model/results/verdict';
 import { statedAmount } from '../../model/sizing/data-unit';
@@ -40,8 +40,8 @@ import {
   withCpuMargin,
 } from './recommend/recommend';
 import { replicaYearNotes } from './recommend/replica-years';
-import { designOf, judgementOf } from './shown-design';
-import { twoSiteNotes } from './sites/two-sites';
+import { noDesignRemarks } from './remarks/remarks';
+import { designOf, type Judgement, judgementOf } from './shown-design';
 import { designSharedCluster, sharedLayoutOffer, testClusterOffer } from './small-layouts';
 import {
   type DesignOptions,
@@ -188,7 +188,7 @@ function* searchDesigns(givenTask: Task): Steps<Designed> {
   const { wish, search } = task;
   const { found: cheapest } = attempt;
   if (cheapest === undefined) return { result: yield* noDesign(task, attempt), files: [] };
-  const { onlyCheapest, isBrief, from, language, horizon, written = 'least-regret' } = wish.options;
+  const { onlyCheapest, isBrief, from, language, horizon, written } = wish.options;
   yield 0.3;
   const soundAttempt = onlyCheapest ? attempt : yield* soundDesign(wish, cheapest, search);
   const recommended = soundAttempt.found ?? (yield* nearestDesign(wish, cheapest, search));
@@ -205,58 +205,64 @@ function* searchDesigns(givenTask: Task): Steps<Designed> {
     ...(isBrief ? [] : yield* alternativesOf(wish, cheapest.candidate)),
   ]);
   if (onlyCheapest) return { result: { ...earlyResult, rejected }, files };
-  const safer = from ? undefined : yield* saferDesign(wish, cheapest, recommended);
-  const designs = [
-    ...earlyResult.designs,
-    ...(safer ? [yield* designOf('safer', task, safer, recommended)] : []),
-  ];
+  // A first screen offers the safer design until files are written, and never the one with a margin for the CPU.
+  const wantsSafer = !from && (!isBrief || (written ?? 'safer') === 'safer');
+  const wantsMargin = !isBrief || written === 'cpu-margin';
+  const safer = wantsSafer ? yield* saferDesign(wish, cheapest, recommended) : undefined;
+  const designs = [...earlyResult.designs, ...(safer ? [yield* designOf('safer', task, safer)] : [])];
   if (safer) yield new Preview({ ...earlyResult, designs });
   yield 0.85;
-  const suggestions = isSound(wish, recommended)
+  const instead = isSound(wish, recommended)
     ? []
     : yield* changesForSoundDesign(task, cheapest, soundAttempt);
-  const margin = yield* cpuMarginDesign(wish, recommended, search);
+  const margin = wantsMargin ? yield* cpuMarginDesign(wish, recommended, search) : undefined;
   const marginDesign =
-    margin && (yield* designOf('cpu-margin', { wish: withCpuMargin(wish), search }, margin, recommended));
+    margin && (yield* designOf('cpu-margin', { wish: withCpuMargin(wish), search }, margin));
   const fewer = yield* fewerStoresDesign(wish, cheapest, recommended);
-  const fewerDesign =
-    fewer && (yield* designOf('fewer-stores', { wish: fewer.wish, search }, fewer.found, recommended));
-  const offers = [
-    ...(fewerDesign ? [fewerStoresOffer(fewerDesign, recommended)] : []),
-    ...(yield* sharedLayoutOffer(wish, recommended)),
-  ];
-  // These notes are on the other number of replicas, a cluster for tests, and reads from TiDB's own zone.
-  const furtherOptions = [
-    ...(yield* replicaYearNotes(wish, earlyResult.designs.at(-1), designs)),
-    ...(yield* testClusterOffer(wish, recommended)),
-    ...(yield* closeReadsOffer(wish, cheapest, search)),
-  ];
-  const renderText = (one: Message) => render(one, language);
-  const writtenDesign =
-    { cheapest, 'least-regret': recommended, safer, 'cpu-margin': margin, 'fewer-stores': fewer?.found }[
-      written
-    ] ?? recommended;
+  const fewerDesign = fewer && (yield* designOf('fewer-stores', { wish: fewer.wish, search }, fewer.found));
+  const { field, ...judgement } = yield* judgementOf(wish, recommended, recommended, {
+    instead,
+    fewerStores: fewerDesign ? [fewerStoresOffer(fewerDesign, recommended)] : [],
+    sharedMachines: yield* sharedLayoutOffer(wish, recommended),
+    // These are on the other number of replicas, a cluster for tests, and reads from TiDB's own zone.
+    further: isBrief
+      ? []
+      : [
+          ...(yield* replicaYearNotes(wish, earlyResult.designs.at(-1), designs)),
+          ...(yield* testClusterOffer(wish, recommended)),
+          ...(yield* closeReadsOffer(wish, cheapest, search)),
+        ],
+  });
+  const others = {
+    cheapest,
+    'least-regret': recommended,
+    safer,
+    'cpu-margin': margin,
+    'fewer-stores': fewer?.found,
+  };
+  const writtenDesign = (written && others[written]) ?? recommended;
   return {
     result: {
       ...earlyResult,
+      ...judgement,
+      ...field,
       designs: [...designs, ...[marginDesign, fewerDesign].flatMap((one) => one ?? [])],
-      ...(writtenDesign !== recommended && {
-        written: { name: written, ...(yield* judgementOf(wish, writtenDesign)) },
+      ...(written &&
+        writtenDesign !== recommended &&
+        writtenFields(written, yield* judgementOf(wish, writtenDesign, recommended))),
+      ...(!isBrief && {
+        guesses: yield* withSavings(wish, cheapest, recommended, weighedGuesses),
+        objectiveCosts: yield* objectiveCosts(wish, cheapest, search),
       }),
-      // If the verdict is not `ok`, the first note says why, so the offers go after it.
-      notes: earlyResult.notes.toSpliced(
-        earlyResult.outcome.status === 'ok' ? 0 : 1,
-        0,
-        ...[...offers, ...furtherOptions].map(renderText),
-      ),
-      offers: offers.map(renderText),
-      guesses: yield* withSavings(wish, cheapest, recommended, weighedGuesses),
-      objectiveCosts: isBrief ? [] : yield* objectiveCosts(wish, cheapest, search),
       rejected,
-      instead: suggestions.map(renderText),
     },
     files: [...files, ...[safer, margin, fewer?.found].flatMap((found) => (found ? [found.files] : []))],
   };
+}
+
+/** Returns `written` with the remarks on that design. They replace the others, because a screen shows that design. */
+function writtenFields(name: Design['name'], { field, offers: _, instead: __, ...judgement }: Judgement) {
+  return { ...field, written: { name, ...judgement } };
 }
 
 /**
@@ -299,6 +305,10 @@ function* noDesign({ wish, search }: Task, attempt: Attempt): Steps<DesignResult
   const { language, horizon } = wish.options;
   const renderText = (one: Message) => render(one, language);
   const rejected = rejectedOf(wish, attempt.rejected);
+  const { field, instead, doubts, notes } = noDesignRemarks(
+    wish,
+    yield* suggestWishChanges(wish, attempt, search),
+  );
   return {
     schema,
     outcome: rendered(
@@ -313,9 +323,10 @@ function* noDesign({ wish, search }: Task, attempt: Attempt): Steps<DesignResult
     objectiveCosts: [],
     priceSources: priceSourcesOf(wish),
     rejected,
-    instead: [...new Set((yield* suggestWishChanges(wish, attempt, search)).map(renderText))],
-    doubts: [],
-    notes: twoSiteNotes(wish).map(renderText),
+    instead,
+    doubts,
+    notes,
+    ...field,
     guesses: [],
     assumptions: [],
   };
@@ -326,10 +337,12 @@ function* resultOf(task: Task, cheapest: FoundDesign, recommended: FoundDesign):
   const { wish } = task;
   const { language, horizon } = wish.options;
   const expected = expectedOf(recommended.cluster.demand, []);
+  const { field, ...judgement } = yield* judgementOf(wish, recommended, recommended);
   return {
     schema,
     ...(expected && { expected: rendered<Expected>(expected, language) }),
-    ...(yield* judgementOf(wish, recommended)),
+    ...judgement,
+    ...field,
     ok: true,
     summary: render(sentenceOf(wish, recommended), language),
     data: render(statedAmount(recommended.cluster.demand), language),
@@ -337,14 +350,13 @@ function* resultOf(task: Task, cheapest: FoundDesign, recommended: FoundDesign):
     ...(!changesOverTime(recommended.cluster.demand.forecast) && { isSteady: true }),
     horizon,
     designs: [
-      yield* designOf('cheapest', task, cheapest, recommended),
-      ...(recommended === cheapest ? [] : [yield* designOf('least-regret', task, recommended, recommended)]),
+      yield* designOf('cheapest', task, cheapest),
+      ...(recommended === cheapest ? [] : [yield* designOf('least-regret', task, recommended)]),
     ],
     recommended: recommended === cheapest ? 'cheapest' : 'least-regret',
     objectiveCosts: [],
     priceSources: priceSourcesOf(wish),
     rejected: [],
-    instead: [],
     guesses: [],
   };
 }

@@ -43,7 +43,7 @@ import { withFlags } from '../what-if/flags';
 import { orderEdits } from '../what-if/nodes';
 import { withControlEdits } from '../what-if/rewrite';
 import { acceptOrRefuse } from './accept';
-import { type Accepted, type Attempt, overBudget, type Rejection } from './attempt';
+import { type Accepted, type Attempt, notesOf, overBudget, type Rejection } from './attempt';
 import { designCostsOf } from './bill/bill';
 import { costOf, mayRun } from './catalogue';
 import { fileNames, hardwareText, priceText } from './files';
@@ -233,16 +233,19 @@ export function* designGrownCluster(
     limit: verdict.size.bottleneck,
   } as const;
   const notes = [
-    ...flagNotes,
-    ...(wish.plan.observed.storeUsed === undefined || flagNotes.length > 0
-      ? []
-      : [message(messages.measured)]),
-    message(messages.alike),
-    ...(ordersWithShortage.some(({ component, present }) => component === 'tiproxy' && present === 0)
-      ? [message(messages.graceful, { seconds: gracefulSeconds })]
-      : []),
-    ...(wish.plan.sharing.length === 0 ? [] : [message(messages.notShared)]),
-    ...droppedKeysNote(wish, today),
+    ...notesOf('scaled-load', ...flagNotes),
+    ...notesOf(
+      'measured-disks',
+      wish.plan.observed.storeUsed !== undefined && flagNotes.length === 0 && message(messages.measured),
+    ),
+    ...notesOf('like-today', message(messages.alike)),
+    ...notesOf(
+      'graceful-wait',
+      ordersWithShortage.some(({ component, present }) => component === 'tiproxy' && present === 0) &&
+        message(messages.graceful, { seconds: gracefulSeconds }),
+    ),
+    ...notesOf('unused-keys', wish.plan.sharing.length > 0 && message(messages.notShared)),
+    ...notesOf('dropped-keys', ...droppedKeysNote(wish, today)),
   ];
   return { found: { ...verdict, design, notes }, rejected: [] };
 }

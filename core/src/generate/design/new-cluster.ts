@@ -10,7 +10,7 @@ import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { podShareOf } from '../../base/facts/pod-share';
 import { atLeast } from '../../base/facts/versions';
-import { asDetail, type Message, message, tr } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import { asMap, find } from '../../base/text/tree/walk';
 import { printBytes } from '../../base/units/print';
@@ -27,6 +27,7 @@ import {
   type Attempt,
   costMessage,
   type FoundDesign,
+  notesOf,
   overBudget,
   type Rejection,
 } from './attempt';
@@ -53,12 +54,10 @@ const messages = {
   oldProxy: tr(
     'TiProxy needs TiDB v6.5 or later, and the plan file has {version}. Raise `version`, or remove `proxy`.',
   ),
-  sharedMonitoring: asDetail(
-    tr('Monitoring shares a machine with TiDB. To separate it, list a machine with `for: [monitoring]`.'),
+  sharedMonitoring: tr(
+    'Monitoring shares a machine with TiDB. To separate it, list a machine with `for: [monitoring]`.',
   ),
-  noMonitoring: asDetail(
-    tr('The manifest has no TidbMonitor. To get one, list a machine with `for: [monitoring]`.'),
-  ),
+  noMonitoring: tr('The manifest has no TidbMonitor. To get one, list a machine with `for: [monitoring]`.'),
   twice: tr('The zone {zone} occurs twice. Give each site a zone of its own.'),
   zone: tr('A cluster in the zones of `sites`'),
   region: tr('A cluster in the regions of `sites`'),
@@ -70,10 +69,10 @@ const messages = {
   ),
   costsMore: tr('It costs {cost}'),
   unused: tr(
-    'The design does not use {keys} of the plan file: it takes machines and prices from `catalogue`.',
+    'The design does not use {keys} of the plan file, because it takes machines and prices from `catalogue`.',
   ),
   tiflash: tr(
-    'The load of analytic queries is unknown, so it does not decide the cores or the number of TiFlash nodes. Give it as `workload.analytics`.',
+    'TiFlash is sized only for its data, because the load of analytic queries is unknown. To size its cores too, set `workload.analytics`.',
   ),
   noTiflash: tr('`workload.analytics` does not count, because no table has `tiflash` replicas.'),
   oneReplica: tr(
@@ -82,7 +81,9 @@ const messages = {
   computePods: tr(
     'TiDB Operator 1 has no settings for Compute Nodes, so they are a second TidbCluster. Try it before you rely on it.',
   ),
-  notShared: tr('On Kubernetes, the design does not use `sharing`: each component has its own node pool.'),
+  notShared: tr(
+    'On Kubernetes, the design does not use `sharing`, because each component has its own node pool.',
+  ),
   pods: tr(
     'Each Pod has a Node of its own, and leaves room for Kubernetes itself. TiKV requests {cores} cores and {memory}.',
   ),
@@ -295,18 +296,28 @@ function toFoundDesign(
     ...accepted,
     candidate,
     notes: [
-      ...(unusedKeys.length === 0 ? [] : [message(messages.unused, { keys: unusedKeys.join(', ') })]),
-      ...(candidate.nodes.monitoring || isForTests(wish)
-        ? []
-        : [message(hasPods ? messages.noMonitoring : messages.sharedMonitoring)]),
-      ...(tiflash && !hasAnalytics ? [message(messages.tiflash)] : []),
-      ...(!tiflash && hasAnalytics ? [message(messages.noTiflash)] : []),
-      ...(wish.plan.workload.tables.some((table) => table.tiflash?.value === 1)
-        ? [message(messages.oneReplica)]
-        : []),
-      ...(hasPods ? [podNote(candidate)] : []),
-      ...(hasPods && tiflash?.computeNodes ? [message(messages.computePods)] : []),
-      ...(hasPods && wish.plan.sharing.length > 0 ? [message(messages.notShared)] : []),
+      ...notesOf(
+        'unused-keys',
+        unusedKeys.length > 0 && message(messages.unused, { keys: unusedKeys.join(', ') }),
+        hasPods && wish.plan.sharing.length > 0 && message(messages.notShared),
+      ),
+      ...notesOf(
+        'monitoring',
+        !candidate.nodes.monitoring &&
+          !isForTests(wish) &&
+          message(hasPods ? messages.noMonitoring : messages.sharedMonitoring),
+      ),
+      ...notesOf(
+        'analytics',
+        tiflash && !hasAnalytics && message(messages.tiflash),
+        !tiflash && hasAnalytics && message(messages.noTiflash),
+      ),
+      ...notesOf(
+        'one-tiflash-replica',
+        wish.plan.workload.tables.some((table) => table.tiflash?.value === 1) && message(messages.oneReplica),
+      ),
+      ...notesOf('pods', hasPods && podNote(candidate)),
+      ...notesOf('compute-pods', hasPods && Boolean(tiflash?.computeNodes) && message(messages.computePods)),
     ],
     design: {
       replicas,

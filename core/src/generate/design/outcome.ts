@@ -8,14 +8,16 @@ import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { isCompanion } from '../../base/facts/hardware';
 import type { Finding } from '../../base/findings/finding';
-import { asDetail, localized, type Message, message, tr } from '../../base/messages/message';
-import { listOf, punctuation } from '../../base/messages/punctuation';
+import { localized, type Message, message, tr } from '../../base/messages/message';
+import { listOf } from '../../base/messages/punctuation';
 import { rendered } from '../../base/messages/rendered';
 import { printLikelihood, recommendedShare } from '../../model/results/design-result';
-import type { AnswerOutcome } from '../../model/results/outcome';
+import type { AnswerOutcome, ConditionName } from '../../model/results/outcome';
 import { resourceNames } from '../../model/results/resource';
 import { type Check, trouble, verdictOf } from '../../model/results/verdict';
 import { componentNames, roleOf } from '../../model/sizing/components';
+import { changesOverTime } from '../../model/sizing/forecast/forecast';
+import { asSentence } from '../../present/screen';
 import { costMessage, type FoundDesign } from './attempt';
 import { largerRegionsAdvice } from './pd-limit';
 import { gradeProblemsOf, unacceptedGradeProblems } from './recommend/grades';
@@ -25,6 +27,9 @@ const messages = {
   nodes: tr('{count} {name}'),
   survives: tr('{nodes} survive the loss of any one {level}'),
   survivesShort: tr('{nodes} survive a {level}'),
+  use: tr('Use {nodes}'),
+  spread: tr('Use {nodes}, spread over {count} zones'),
+  inZones: tr('Use {nodes} in {count} zones'),
   carries: tr('{nodes} carry the workload'),
   add: tr('Add {nodes} to meet the requirements'),
   enough: tr('Today’s nodes meet the requirements'),
@@ -34,12 +39,15 @@ const messages = {
     tr('{nodes} are only {share} likely to last {horizon} months'),
     tr('The design is only {share} likely to last {horizon} months'),
   ],
+  unlikelyToCarry: [
+    tr('{nodes} are only {share} likely to carry your load'),
+    tr('The design is only {share} likely to carry your load'),
+  ],
   unfit: tr('The design has machines that are not for production'),
-  forTests: tr('For tests, not for production: {headline}'),
-  testMachines: tr('A cluster for tests, not for production'),
-  // The table of the designs has both facts.
-  short: asDetail(
-    tr('It is only {share} likely to last {horizon} months. The main risk is {name} {resource}.'),
+  forTests: tr('{nodes} are enough for tests, but not for production'),
+  testMachines: tr('This cluster is for tests, and not for production'),
+  short: tr(
+    'The design is only {share} likely to last {horizon} months. The main risk is {name} {resource}.',
   ),
   undecidedStart: tr('{reason}, because there are too many placements to try.'),
   noQps: tr('The QPS is unknown, so only the data decides the counts. Give it with --qps or workload.qps.'),
@@ -51,37 +59,59 @@ export function isAboutRegionLimit({ code }: Finding): boolean {
   return code === 'resources/region-heartbeats';
 }
 
+/** Returns true for a finding about a key of the plan that has no effect. */
+export function isUnusedKey({ code }: Finding): boolean {
+  return code === 'plan/idle-key';
+}
+
 /** Returns why a design is not sound: unsuitable machines, or a low chance of lasting. Empty if the design is sound. */
 export function risksOf(wish: Wish, found: FoundDesign): Message[] {
+  return [...unacceptedGradeProblems(wish, found).map(({ reason }) => reason), ...shortRiskOf(wish, found)];
+}
+
+/** Returns the sentence on a low chance of lasting, or none. */
+export function shortRiskOf(wish: Wish, found: FoundDesign): Message[] {
   const { horizon } = wish.options;
   const likelihood = likelihoodOf(wish, found.cluster);
   const shortages =
     likelihood < recommendedShare ? shortagesOf(found.cluster, horizon, wish.costs).slice(0, 1) : [];
-  return [
-    ...unacceptedGradeProblems(wish, found).map(({ reason }) => reason),
-    ...shortages.map(({ component, resource }) =>
-      message(messages.short, {
-        share: printLikelihood(likelihood),
-        horizon,
-        name: componentNames[component],
-        resource: message(resourceNames[resource]),
-      }),
-    ),
-  ];
+  return shortages.map(({ component, resource }) =>
+    message(messages.short, {
+      share: printLikelihood(likelihood),
+      horizon,
+      name: componentNames[component],
+      resource: message(resourceNames[resource]),
+    }),
+  );
 }
 
-/** Returns further reasons why the verdict is not `ok`, beyond those of `risksOf`. */
-export function doubtsOf({ size: { outcome }, cluster, findings, undecidedStart }: FoundDesign): Message[] {
+/** Returns further reasons why the verdict is not `ok`, beyond those of `risksOf`, each with its condition. */
+export function doubtsOf({
+  size: { outcome },
+  cluster,
+  findings,
+  undecidedStart,
+}: FoundDesign): { readonly what: ConditionName; readonly texts: readonly Message[] }[] {
+  const doubt = (what: ConditionName | undefined, ...texts: Message[]) =>
+    what && texts.length > 0 ? [{ what, texts }] : [];
+  // The condition has the cause, which the headline of `size` leaves to its reason.
+  const cause = outcome.conditions.find(({ what }) => what === outcome.decidedBy)?.reason ?? outcome.headline;
   return [
-    ...(undecidedStart ? [message(messages.undecidedStart, { reason: undecidedStart })] : []),
-    ...(outcome.status === 'ok'
-      ? []
-      : [localized((language) => outcome.headline + punctuation(language).stop)]),
-    ...findings
-      .filter(isAboutRegionLimit)
-      .flatMap((finding) => [finding.message, ...largerRegionsAdvice(cluster.demand)]),
-    ...(cluster.demand.subject.workload.knowsQueries ? [] : [message(messages.noQps)]),
-    ...(findings.some(({ severity }) => severity === 'warning') ? [message(messages.earlierWarnings)] : []),
+    ...(undecidedStart ? doubt('pods', message(messages.undecidedStart, { reason: undecidedStart })) : []),
+    ...doubt(
+      outcome.decidedBy,
+      localized((language) => asSentence(cause, language)),
+    ),
+    ...doubt(
+      'pd-regions',
+      ...findings
+        .filter(isAboutRegionLimit)
+        .flatMap((finding) => [finding.message, ...largerRegionsAdvice(cluster.demand)]),
+    ),
+    ...(cluster.demand.subject.workload.knowsQueries ? [] : doubt('workload', message(messages.noQps))),
+    ...(findings.some(({ severity }) => severity === 'warning')
+      ? doubt('files', message(messages.earlierWarnings))
+      : []),
   ];
 }
 
@@ -94,12 +124,17 @@ export function sentenceOf(wish: Wish, { design }: FoundDesign): Message {
 /**
  * Returns the verdict from the conditions of the `size` command and those of the design. The headline describes the
  * design. If the design is not sound, the headline names the risk instead. `simulationProblem` says why the design did
- * not survive its simulated failure.
+ * not survive its simulated failure. The headline of the recommended design says to use it.
  */
-export function designOutcome(wish: Wish, found: FoundDesign, simulationProblem?: Message): AnswerOutcome {
+export function designOutcome(
+  wish: Wish,
+  found: FoundDesign,
+  simulationProblem?: Message,
+  isRecommended = false,
+): AnswerOutcome {
   const { size, cluster, findings, design, undecidedStart } = found;
   const { language, from: todaysFiles, horizon, onlyCheapest } = wish.options;
-  const plainHeadlines = headlinesOf(design, wish);
+  const plainHeadlines = isRecommended && !todaysFiles ? adviceOf(design) : headlinesOf(design, wish);
   const cost = costMessage(design.costPerMonth, design.costUnit);
   const pricedHeadlines = plainHeadlines.map((headline) => message(messages.priced, { headline, cost }));
   const headlines =
@@ -112,18 +147,15 @@ export function designOutcome(wish: Wish, found: FoundDesign, simulationProblem?
       : undefined;
   const likelihood = likelihoodOf(wish, cluster);
   const nodes = nodesOf(design, 'count');
-  const unlikelyHeadlines = messages.unlikelyToLast.map((template) =>
-    message(template, { nodes, share: printLikelihood(likelihood), horizon }),
-  );
+  const unlikelyHeadlines = (
+    changesOverTime(cluster.demand.forecast) ? messages.unlikelyToLast : messages.unlikelyToCarry
+  ).map((template) => message(template, { nodes, share: printLikelihood(likelihood), horizon }));
   // The headlines for machines that are not fit for production. The wording is milder if the user accepts such
   // machines, for example for a test cluster.
   const unfitHeadlines =
     unacceptedGradeProblems(wish, found).length > 0
       ? [message(messages.unfit)]
-      : [
-          ...headlines.map((headline) => message(messages.forTests, { headline })),
-          message(messages.testMachines),
-        ];
+      : [message(messages.forTests, { nodes }), message(messages.testMachines)];
   const soundness: Check[] = [
     { what: 'lasts', trouble: warningIf(likelihood < recommendedShare, ...unlikelyHeadlines) },
     { what: 'production', trouble: warningIf(gradeProblemsOf(wish, found).length > 0, ...unfitHeadlines) },
@@ -179,4 +211,12 @@ function headlinesOf(design: FoundDesign['design'], { options }: Wish): [Message
     message(messages.survivesShort, { nodes, level }),
     nodes,
   ];
+}
+
+/** Returns the headlines that recommend a new cluster, from the longest to the shortest. */
+function adviceOf(design: FoundDesign['design']): Message[] {
+  const nodes = nodesOf(design, 'count');
+  const count = new Set(design.nodes.flatMap(({ byZone }) => Object.keys(byZone))).size;
+  const templates = count > 1 ? [messages.spread, messages.inZones, messages.use] : [messages.use];
+  return [...templates.map((template) => message(template, { nodes, count })), nodes];
 }

@@ -4,7 +4,8 @@ import { tikvMibps } from '../../answers/size/prices/aws-prices';
 import { awsInstances, awsOrigins, awsRegion } from '../../base/facts/aws';
 import { formatIn, type Message, message, tr, trAs } from '../../base/messages/message';
 import type { Design, PriceSource } from '../../model/results/design-result';
-import { priceSourceText } from '../../present/summaries/design';
+import type { Rank } from '../../model/results/statements/remark';
+import { priceSourceText } from '../../present/summaries/design/bill';
 import { isOnAws, type Wish } from './wish';
 
 const messages = {
@@ -15,7 +16,7 @@ const messages = {
   terms: tr('{region}, on demand'),
   costsLeftOut: tr('The cost leaves out boot disks, load balancers, EKS, taxes and discounts.'),
   volume: tr('In a name, gp3-2t-4k is a volume of 2 TB with 4,000 IOPS. TiKV’s volumes have {mibps} MiB/s.'),
-  local: tr('An instance loses the data on its local disk when it is stopped.'),
+  local: tr('TiKV is on local disks, so an instance loses its data when it is stopped.'),
 };
 
 /** Returns the source, terms and date of each kind of price that the user did not give. */
@@ -39,14 +40,19 @@ export function priceComments(wish: Wish): string[] {
 }
 
 /** Returns what a buyer should know about the AWS machines of a design. */
-export function catalogueNotes(wish: Wish, { nodes }: Pick<Design, 'nodes'>): Message[] {
+export function catalogueNotes(
+  wish: Wish,
+  { nodes }: Pick<Design, 'nodes'>,
+): { readonly id: string; readonly rank: Rank; readonly text: Message }[] {
   if (!isOnAws(wish)) return [];
   // The name of a machine with a gp3 volume has a suffix, so a bare instance name means a local disk.
   const hasLocalDisks = nodes.some(
     ({ component, machine }) => component === 'tikv' && machine in awsInstances,
   );
   return [
-    message(hasLocalDisks ? messages.local : messages.volume, { mibps: tikvMibps }),
-    message(messages.costsLeftOut),
+    hasLocalDisks
+      ? { id: 'local-disks', rank: 'vital', text: message(messages.local) }
+      : { id: 'volume-names', rank: 'detail', text: message(messages.volume, { mibps: tikvMibps }) },
+    { id: 'costs-left-out', rank: 'detail', text: message(messages.costsLeftOut) },
   ];
 }

@@ -9,10 +9,10 @@ import { remembered } from '../../base/collections/remembered';
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
-import { recommendedShare } from '../../model/results/design-result';
+import { costDifference, recommendedShare } from '../../model/results/design-result';
 import { defaultCopies } from '../new/wishes';
 import { type Arrangement, arrangementsOf, minMachineCount } from './arrangements';
-import { costMessage, type FoundDesign, overBudget } from './attempt';
+import { costMessage, type FoundDesign, notesOf, overBudget } from './attempt';
 import { choicesOf } from './candidate';
 import { costOf, hasAtLeastResourcesOf, mayRun } from './catalogue';
 import { checkCandidate, designNewCluster } from './new-cluster';
@@ -21,10 +21,12 @@ import { nodesPerMachineOf } from './sharing';
 import { forTests, isForTests, likelihoodOf, type Wish } from './wish';
 
 const messages = {
-  shared: tr('TiKV, TiDB and PD could also share 3 machines of the type {machine}, for {cost}: `{command}`.'),
+  shared: tr(
+    'To pay {saving} less, let TiKV, TiDB and PD share 3 machines, where they compete for cores and disk. Take the type {machine}, and run `{command}`.',
+  ),
   tests: tr('For tests, `--environment test` gives a cluster for {cost}.'),
   tooFew: tr(
-    'Too few machines are available to give each node its own, so the topology limits the memory of those that share one. They also compete for its cores and its disk.',
+    'Too few machines are available to give each node its own, so the nodes share them and compete for their cores and disks. The topology limits the memory of each node.',
   ),
 };
 
@@ -98,7 +100,9 @@ function* sharedDesign(
   const candidate = { ...arrangement, isAllShared: true, isPdShared: true, nodes };
   const verdict = yield* checkCandidate(wish, candidate);
   const found =
-    'cause' in verdict ? undefined : { ...verdict, notes: [message(messages.tooFew)].concat(verdict.notes) };
+    'cause' in verdict
+      ? undefined
+      : { ...verdict, notes: notesOf('shared-machines', message(messages.tooFew)).concat(verdict.notes) };
   known.set(key, found);
   return found;
 }
@@ -112,8 +116,10 @@ export function* sharedLayoutOffer(wish: Wish, recommended: FoundDesign): Steps<
   if (count !== defaultCopies || !canShare(wish, arrangement)) return [];
   const found = yield* sharedDesign({ ...wish, isTrial: true }, arrangement, machine, count);
   const command = `regionwise new --machines 3${candidate.level === 'zone' ? ' --zones 3' : ''}`;
-  const cost = found?.size.outcome.status === 'warning' ? undefined : lowerCost(wish, found, recommended);
-  return cost ? [message(messages.shared, { machine: machine.name, command, cost })] : [];
+  if (found === undefined || found.size.outcome.status === 'warning' || !isCheaper(wish, found, recommended))
+    return [];
+  const saving = costDifference(found.design, recommended.design);
+  return [message(messages.shared, { machine: machine.name, command, saving })];
 }
 
 /** Offers a test cluster, if the workload leaves the smallest production cluster of built-in machines nearly idle. */
@@ -123,15 +129,13 @@ export function* testClusterOffer(wish: Wish, recommended: FoundDesign): Steps<M
     candidate && choicesOf(candidate).every(({ role, count }) => count <= minMachineCount(candidate, role));
   if (!hasMinimumCounts || isForTests(wish) || wish.plan.catalogue.length > 0) return [];
   const { found } = yield* designNewCluster(forTests({ ...wish, isTrial: true }), [defaultCopies]);
-  const cost = lowerCost(wish, found, recommended);
-  return cost ? [message(messages.tests, { cost })] : [];
+  if (found === undefined || !isCheaper(wish, found, recommended)) return [];
+  return [message(messages.tests, { cost: costMessage(found.design.costPerMonth, found.design.costUnit) })];
 }
 
-/** Returns the cost of a design, if it is cheaper than the recommended one and likely to last. */
-function lowerCost(wish: Wish, found: FoundDesign | undefined, recommended: FoundDesign) {
-  if (found === undefined || found.design.costPerMonth >= recommended.design.costPerMonth) return undefined;
-  const { costPerMonth, costUnit } = found.design;
-  return likelihoodOf(wish, found.cluster) >= recommendedShare
-    ? costMessage(costPerMonth, costUnit)
-    : undefined;
+/** Returns true if a design is cheaper than the recommended one, and likely to last. */
+function isCheaper(wish: Wish, { design, cluster }: FoundDesign, recommended: FoundDesign): boolean {
+  return (
+    design.costPerMonth < recommended.design.costPerMonth && likelihoodOf(wish, cluster) >= recommendedShare
+  );
 }

@@ -61,9 +61,9 @@ export interface DesignOptions {
   /** True to return only the design that is cheapest under the middle estimates. This skips most of the computation. */
   readonly onlyCheapest?: boolean;
   /**
-   * True if the caller shows only the recommended and the written design in full. The other designs are then not
-   * simulated, their `simulated` is null, and they have no `firstLoad`. `rejected` lacks the alternatives that are tried
-   * only to explain them, and `objectiveCosts` is empty.
+   * True if the caller shows only a first screen. The result then lacks the designs and the options that it does not
+   * offer, the savings of the guesses, `objectiveCosts`, and the alternatives in `rejected`. No design has `simulated`,
+   * `yearly`, `firstLoad` or `purchases`. The verdict still rests on every check.
    */
   readonly isBrief?: boolean | undefined;
   /** The design whose files will be written. The result then has a verdict on it too. */

@@ -4,17 +4,19 @@
  * `outcome`.
  */
 
-import { type Printed, printShare } from '../../base/units/print';
+import { type Message, message, tr } from '../../base/messages/message';
+import { type Printed, printNumber, printShare } from '../../base/units/print';
 import type { ApplicationWaits } from './network/application-waits';
 import type { Resource } from './resource';
 import type { Warned, Yearly } from './results';
 import type { Expected } from './size/deadline';
 import type { BillLine, Bottleneck, Component, Duration, NodeMachine } from './size-result';
+import type { Remarked } from './statements/remark';
 
 /** The least `holdsAtAssumedCost` with which a design is recommended without a warning. */
 export const recommendedShare = 0.8;
 
-export interface DesignResult extends Warned {
+export interface DesignResult extends Warned, Remarked {
   readonly schema: 'regionwise/design/1';
   /** True if a design was found. */
   readonly ok: boolean;
@@ -279,4 +281,16 @@ export function printLikelihood(holds: number): Printed {
 export function shownDesigns({ designs, recommended, written }: DesignResult): Design[] {
   const rank = ({ name }: Design) => [recommended, written?.name].indexOf(name);
   return designs.toSorted((a, b) => rank(b) - rank(a));
+}
+
+const usdAMonth = tr('{cost} USD a month');
+
+type Costed = Pick<Design, 'costPerMonth' | 'costUnit'>;
+
+/** Returns how much more or less a design costs than `base`, without a sign: as money, or else as a share of `base`. */
+export function costDifference({ costPerMonth, costUnit }: Costed, base: Costed): Message | Printed {
+  const difference = Math.abs(costPerMonth - base.costPerMonth);
+  return costUnit === 'USD'
+    ? message(usdAMonth, { cost: printNumber(difference) })
+    : printShare(Math.max(1, Math.round((100 * difference) / base.costPerMonth)) / 100);
 }

@@ -14,6 +14,7 @@ import {
   diskFigures,
   machineSize,
   pictureOf,
+  type Statement,
   topologyOf,
   waitFigures,
   yearlyFigures,
@@ -39,7 +40,6 @@ const messages = {
   costsMore: tr('costs {share} more'),
   costsLess: tr('costs {share} less'),
   order: tr('What to buy: {name}'),
-  notes: tr('Guesses, prices and limits'),
   answers: tr('Your answers'),
   searching: tr('Searching for designs…'),
   searchingMore: tr('Searching for other designs…'),
@@ -50,7 +50,6 @@ const messages = {
 /**
  * The styles of the page.
  * - `.design` is the card of a design, `.leading` marks the first one, and `--design` is its colour.
- * - `.doubt` is a sentence on why the verdict is not a tick.
  * - `.card`, `.store`, `.chip` and `.rack` belong to the cluster drawing, which is shrunk to fit into a `.design`.
  */
 const style = `
@@ -79,8 +78,7 @@ main { max-width: 1440px; }
 .design .cards :is(.store, .chip) { min-width: 16px; height: 16px; min-height: 0; padding: 0 3px; font-size: 10px; line-height: 14px; }
 .design .many .store { width: 16px; }
 .design .named :is(.rows, .rack > div) > [data-node] { font-size: 0; }
-.doubt { margin: 6px 0 0 37px; }
-.designs + .notes { margin-top: 16px; padding-left: 18px; list-style: disc; }
+.designs + .part { margin-top: 16px; }
 .design.leading { border-color: var(--design); }
 .design .risks { display: grid; gap: 4px; align-content: start; font-size: 12.5px; line-height: 1.4; }
 .design .risks li { display: flex; gap: 6px; }
@@ -158,23 +156,23 @@ function designsBlock(designed: Designed, options: Options, isLive: boolean): Ma
   const view = { id: 'design', language };
   const designs = shownDesigns(result);
   const [firstDesign] = designs;
-  // The cards replace the comparison table.
-  const { table, ...summary } = designSummary(result, { ...options, input: input ?? [] });
-  const risksOnCards = designs.flatMap(({ risks }) => risks);
-  // If the verdict is not a tick, show the reason (the first note) and the advice (`instead`) before the buttons.
-  const { outcome, notes } = result.written ?? result;
-  const needsExplanation = firstDesign !== undefined && outcome.status !== 'ok';
-  const explanations = needsExplanation ? [...notes.slice(0, 1), ...result.instead] : [];
-  const visibleSummary = summary;
+  const { wholeTable, table: _, ...whole } = designSummary(result, { ...options, input: input ?? [] });
+  // The cards replace the alternatives and the table of all designs. In an editor, their buttons replace the commands.
+  const isShown = ({ id, step }: Statement) =>
+    id !== 'cheaper' && id !== 'safer' && (input !== undefined || !step?.commands.length);
+  const summary = {
+    ...whole,
+    statements: whole.statements.filter(isShown),
+    sections: () => whole.sections().filter(({ id }) => id !== 'comparison'),
+  };
   const heading = html`<h2 class="unseen">${result.summary}</h2>`;
-  if (firstDesign === undefined) return html`${heading}${summaryBlock(visibleSummary, view)}`;
+  if (firstDesign === undefined) return html`${heading}${summaryBlock(summary, view)}`;
   const cards = html`<div class="designs">${designs.map((design, index) => designCard(design, index, designed, view, isLive))}</div>`;
   const { name } = designWords(firstDesign, result, language);
   const orderTable =
-    table &&
-    html`<h3>${formatIn(language)(messages.order, { name })}</h3>${tableBlock(table, view, 'answer')}`;
-  const explanationsAndCards = html`${explanations.filter((text) => !risksOnCards.includes(text)).map((text) => html`<p class="doubt">${prose(text)}</p>`)}${cards}`;
-  return html`${heading}${summaryBlock(visibleSummary, view, { picture: html`${orderTable}${designPlot(result, language)}`, aboveWhy: explanationsAndCards })}`;
+    wholeTable &&
+    html`<h3>${formatIn(language)(messages.order, { name })}</h3>${tableBlock(wholeTable(), view, 'answer')}`;
+  return html`${heading}${summaryBlock(summary, view, { aboveWhy: cards, picture: html`${orderTable}${designPlot(result, language)}` })}`;
 }
 
 /** Returns the card of a design. `index` is its position on the page. */

@@ -23,16 +23,18 @@ import type { Demand } from '../../../model/sizing/demand';
 import { type OpenGuess, openGuesses } from './open-guesses';
 
 const messages = {
-  nodes: tr('{count} {name}'),
+  nodes: tr('{count} {name} instead of {present}'),
   moreNodes: tr('{count} more {name}'),
-  more: tr('it takes at least {nodes}'),
+  more: tr('you need at least {nodes}'),
   traffic: tr('traffic costs {usd} USD a month more'),
-  both: tr('it takes at least {nodes}, and traffic costs {usd} USD a month more'),
+  both: tr('you need at least {nodes}, and traffic costs {usd} USD a month more'),
   none: tr('the design has less to spare'),
-  saving: tr('{sentence} Measure it, and pay up to {share} less.'),
-  trial: tr('{sentence} Measure it in a trial with real traffic.'),
-  trialSaving: tr('{sentence} Measure it in a trial, and pay up to {share} less.'),
-  measure: tr('{sentence} Measure the CPU use before you buy.'),
+  state: tr('{sentence} If you know better, set {key}.'),
+  growth: tr('{sentence} To plan for growth, set {key}.'),
+  saving: tr('{sentence} Measure it and set {key}, to pay up to {share} less.'),
+  trial: tr('{sentence} Measure it in a trial with real traffic, and set {key}.'),
+  trialSaving: tr('{sentence} Measure it in a trial and set {key}, to pay up to {share} less.'),
+  measure: tr('{sentence} Measure the CPU use before you buy, and set {key}.'),
 };
 
 /** A guess with its effect. `names` are the formulas or inputs that a measurement would make certain. */
@@ -77,10 +79,10 @@ export function* guessesOf(
       .map(({ name, needed, present }) =>
         hasNoMargin
           ? message(messages.moreNodes, { count: needed - present, name })
-          : message(messages.nodes, { count: needed, name }),
+          : message(messages.nodes, { count: needed, name, present }),
       );
     const effect = effectOf(lacking, extraTrafficCost);
-    const sentence = render(message(template, { ...args, key, effect }), language);
+    const sentence = render(message(template, { ...args, effect }), language);
     const format = formatIn(language);
     const needsTrial = needsTraffic && isNewCluster(designed.cluster);
     const loads = atHighEnd.components.flatMap(({ component, use }, index) => {
@@ -94,13 +96,20 @@ export function* guessesOf(
           loads,
           costPerMonth,
           ...(hasNoMargin && { hasNoMargin }),
-          sentence: needsTraffic
-            ? format(needsTrial ? messages.trial : messages.measure, { sentence })
-            : sentence,
+          sentence: format(
+            needsTraffic
+              ? needsTrial
+                ? messages.trial
+                : messages.measure
+              : names.length > 0
+                ? messages.state
+                : messages.growth,
+            { sentence, key },
+          ),
           ...rendered<{ commands?: Words[] }>(commandsToMeasure(demand.subject.plan, key), language),
         },
         sentenceWithSaving: (share) =>
-          format(needsTrial ? messages.trialSaving : messages.saving, { sentence, share }),
+          format(needsTrial ? messages.trialSaving : messages.saving, { sentence, key, share }),
         usedSpareCost,
         names,
       });

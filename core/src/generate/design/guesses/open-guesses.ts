@@ -3,19 +3,15 @@
  * if it turns out badly.
  */
 
-import {
-  cachedDemandOf,
-  printQueryMs,
-  queryCostOf,
-  queryTimeOn,
-} from '../../../answers/size/verdict/query-cost';
+import { cachedDemandOf, printQueryMs, queryCostOf } from '../../../answers/size/verdict/query-cost';
 import { queryRoles } from '../../../base/facts/query-costs';
-import { type Message, message, type Template, tr } from '../../../base/messages/message';
+import { type Message, type Template, tr } from '../../../base/messages/message';
 import { printBytes, printNumber, printShare } from '../../../base/units/print';
 import { exactly } from '../../../base/units/quantity';
 import { defaultSampling } from '../../../engines/formula/sampling';
 import type { Growth } from '../../../input/formats/plan/plan';
 import type { Description } from '../../../model/description/describe';
+import { componentNames } from '../../../model/sizing/components';
 import { type Demand, demandOf } from '../../../model/sizing/demand';
 import { isCpuGuessed } from '../../../model/sizing/measured/query-class';
 
@@ -26,7 +22,7 @@ export interface OpenGuess {
   readonly demand: Demand;
   /** The formulas or inputs that a measurement would make certain. Empty for a growth rate that the plan omits. */
   readonly names: readonly string[];
-  /** A sentence on the guess. The caller fills in `{key}` and `{effect}`, and `args` has the other arguments. */
+  /** A sentence on the guess. The caller fills in `{effect}`, and `args` has the other arguments. */
   readonly template: Template;
   readonly args: Message['args'];
   /** True if only the application's real traffic can settle the guess. */
@@ -51,60 +47,64 @@ const uncertainInputs: readonly UncertainInput[] = [
     key: 'workload.data',
     names: ['data'],
     print: printSize,
-    template: tr('The data is {mid} before compression ({key}). With {high}, {effect}.'),
+    template: tr('The data is assumed to be {mid} before compression. With {high}, {effect}.'),
   },
   {
     key: 'workload.qps',
     names: ['qps'],
     print: printNumber,
-    template: tr('The peak is {mid} QPS ({key}). With {high}, {effect}.'),
+    template: tr('The peak is assumed to be {mid} QPS. With {high}, {effect}.'),
   },
   {
     key: 'formulas.compression_ratio',
     names: ['compression_ratio'],
     print: printShare,
-    template: tr('Data shrinks to {mid} ({key}). At {high}, {effect}.'),
+    template: tr('Compression is assumed to shrink the data to {mid}. At {high}, {effect}.'),
   },
   {
     key: 'workload.autocommit',
     names: ['autocommit_share'],
     print: printShare,
-    template: tr('{mid} of the writes use autocommit ({key}). At {high}, {effect}.'),
+    template: tr('{mid} of the writes are assumed to use autocommit. At {high}, {effect}.'),
   },
   {
     key: 'workload.reads',
     names: ['write_share'],
     print: (writeShare) => printShare(1 - writeShare),
-    template: tr('{mid} of the queries read ({key}). At {high}, {effect}.'),
+    template: tr('{mid} of the queries are assumed to be reads. At {high}, {effect}.'),
   },
   {
     key: 'workload.tables[].row',
     names: ['row_bytes', 'indexed_row_bytes'],
     print: printSize,
-    template: tr('A row has {mid} ({key}). With {high}, {effect}.'),
+    template: tr('A row is assumed to have {mid}. With {high}, {effect}.'),
   },
   {
     key: 'workload.statements',
     names: ['rows_read'],
     print: (rows) => printNumber(Math.round(rows)),
-    template: tr('A read returns {mid} rows ({key}). With {high}, {effect}.'),
+    template: tr('A read is assumed to return {mid} rows. With {high}, {effect}.'),
   },
   {
     key: 'formulas.cold_share',
     names: ['cold_share'],
     print: printShare,
-    template: tr('{mid} of the reads go to cold data ({key}). At {high}, {effect}.'),
+    template: tr('{mid} of the reads are assumed to go to cold data. At {high}, {effect}.'),
   },
 ];
 
 const noGrowthSentences = {
-  growth: tr('The data does not grow ({key}). With {rate} a year, {effect}.'),
-  qpsGrowth: tr('The QPS does not grow ({key}). With {rate} a year, {effect}.'),
+  growth: tr('The data is assumed not to grow. With {rate} a year, {effect}.'),
+  qpsGrowth: tr('The QPS is assumed not to grow. With {rate} a year, {effect}.'),
 };
 
 const queryCostSentences = {
-  guess: tr('A query takes {mid} ({key}). At {high} ms, {effect}.'),
-  orCached: tr('{time}, or {ms} ms if it is prepared once'),
+  guess: tr(
+    'A query is assumed to take {mid} ms of {name}’s CPU. With heavy queries of {high} ms, {effect}.',
+  ),
+  orCached: tr(
+    'A query is assumed to take {mid} ms of {name}’s CPU, or {ms} ms as a cached prepared statement. With heavy queries of {high} ms, {effect}.',
+  ),
 };
 
 /** The yearly growth that is tried if the plan states none. */
@@ -149,14 +149,25 @@ function queryCostGuess(cluster: Description): OpenGuess[] {
   const demand = demandOf(subject, subject.profile, { ...defaultSampling, raised: new Set(names) });
   const [mid = 0, high = 0] = [sheet, demand.sheet].map((one) => one.value(`${role}_cost`)?.mid);
   if (high <= mid) return [];
-  const time = queryTimeOn(cluster.demand, role);
   const cached = cachedDemandOf(cluster);
   const args = {
-    mid: cached ? message(queryCostSentences.orCached, { time, ms: printQueryMs(cached, role) }) : time,
+    name: componentNames[role],
+    mid: printQueryMs(cluster.demand, role),
+    ms: cached ? printQueryMs(cached, role) : '',
     high: printQueryMs(demand, role),
   };
   // Once the class of the queries is stated, only a measurement narrows the range.
   const key = subject.plan?.workload.costPerQuery ? `observed.${role}Cpu` : 'workload.costPerQuery';
   const hasNoMargin = queryRoles.some((one) => isCpuGuessed(subject, one));
-  return [{ key, demand, names, template: queryCostSentences.guess, args, needsTraffic: true, hasNoMargin }];
+  return [
+    {
+      key,
+      demand,
+      names,
+      template: queryCostSentences[cached ? 'orCached' : 'guess'],
+      args,
+      needsTraffic: true,
+      hasNoMargin,
+    },
+  ];
 }

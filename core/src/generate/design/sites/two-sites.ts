@@ -9,10 +9,10 @@ import type { Wish } from '../wish';
 
 const layouts = [
   tr(
-    'A standby cluster through TiCDC. No write waits for the other site, but a failover can lose the last seconds of writes. TiDB’s documentation expects under 10 s of lost writes and under 5 min of downtime, if a round trip is under 100 ms. Regionwise does not model a standby. Design each cluster with `survive: host`.',
+    'One is a standby cluster through TiCDC. No write waits for the other site, but a failover can lose the last seconds of writes. TiDB’s documentation expects under 10 s of lost writes and under 5 min of downtime, if a round trip is under 100 ms. Regionwise does not model a standby. Design each cluster with `survive: host`.',
   ),
   tr(
-    'One cluster with DR auto-sync. Every write waits for the other site, so a round trip should be under 1.5 ms. Losing the primary site stops service until you recover it by hand, and loses writes only if replication had turned asynchronous. Losing the other site pauses writes for a minute or more. `design` does not write this layout; `simulate` can test it.',
+    'The other is one cluster with DR auto-sync. Every write waits for the other site, so a round trip should be under 1.5 ms. Losing the primary site stops service until you recover it by hand, and loses writes only if replication had turned asynchronous. Losing the other site pauses writes for a minute or more. `design` does not write this layout, but `simulate` can test it.',
   ),
 ];
 

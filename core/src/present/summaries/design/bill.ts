@@ -17,8 +17,13 @@ const serviceNames = {
   other: tr('Other'),
 } satisfies Partial<Record<BillLine['what'], Template>>;
 
+/** The sentence that says where the prices come from. */
+export const priceSourceText = tr('{what} prices: {terms}, {date}, from {source}');
+
 const messages = {
-  range: tr('likely {low} to {high}'),
+  range: tr(
+    'The cost of the row “{name}” is an estimate, and is likely between {low} and {high} USD a month.',
+  ),
   nodes: tr('{count} {name}'),
   now: tr('Buy {nodes} now.'),
   nothingNow: tr('Buy nothing now.'),
@@ -32,7 +37,7 @@ const messages = {
   allCached: tr('The Compute Nodes can cache all of TiFlash’s data.'),
 };
 
-/** The formatted monthly cost of one item of the bill that is not a machine. `range` is empty if the cost is certain. */
+/** The formatted monthly cost of one item of the bill that is not a machine. `range` is a sentence, or empty if the cost is certain. */
 export interface ServiceCost {
   readonly name: string;
   readonly range: string;
@@ -44,14 +49,14 @@ export function serviceCosts({ bill }: Pick<Design, 'bill'>, format: Format): Se
   return bill.flatMap(({ what, costPerMonth }) => {
     if (what !== 'traffic' && what !== 's3' && what !== 'backups' && what !== 'other') return [];
     const [low, high] = [printNumber(costPerMonth.low), printNumber(costPerMonth.high)];
-    const range = low === high ? '' : format(messages.range, { low, high });
+    const range = low === high ? '' : format(messages.range, { name: format(serviceNames[what]), low, high });
     return [{ name: format(serviceNames[what]), range, cost: printNumber(costPerMonth.mid) }];
   });
 }
 
-/** Returns notes on what to buy now and later, and on what the Compute Nodes cache. Empty if neither applies. */
-export function billNotes(design: Design, language: Language): string[] {
-  return [...purchaseNotes(design, language), ...cacheNotes(design, language)];
+/** Returns a sentence for each item of the bill whose cost is uncertain. */
+export function costRangeNotes(design: Design, language: Language): string[] {
+  return serviceCosts(design, formatIn(language)).flatMap(({ range }) => range || []);
 }
 
 /** Returns a sentence on what to buy in which month, or none if everything is bought at once. */
@@ -82,7 +87,8 @@ export function purchaseNotes(
   return [firstLoad ? format(messages.unmeasured, { steps: sentences }) : sentences];
 }
 
-function cacheNotes({ computeCache }: Design, language: Language): string[] {
+/** Returns the sentence on what the Compute Nodes cache, or none without them. */
+export function cacheNotes({ computeCache }: Design, language: Language): string[] {
   if (computeCache === undefined) return [];
   const { share, hotShare } = computeCache;
   const template = share >= 1 ? messages.allCached : hotShare === null ? messages.cache : messages.hotCache;

@@ -13,7 +13,7 @@ const messages = {
   ),
   grown: tr('With these nodes, today’s data fills the fullest TiKV disk to about {share}.'),
   firstLoad: tr(
-    'The disk use of {share} is an estimate. Start with {count} TiKV (about {first} full), load the data and measure it. Add the other {rest} only if `size` asks.',
+    'The disk use of {share} is an estimate. If you can buy in two steps, {count} TiKV are enough to load the data and measure it, at about {first} full. `size` then says whether you need the other {rest}.',
   ),
   rebuilds: tr('PD rebuilds a lost TiKV machine.'),
   rebuildsNoLevel: tr('PD rebuilds a lost TiKV machine, but not a lost {level:term}.'),
@@ -21,10 +21,8 @@ const messages = {
   'with-room': tr('The disks keep no room to rebuild a lost TiKV machine.'),
   noLevel: tr('PD cannot rebuild a lost {level:term}.'),
   blocked: tr(
-    'With {count} TiKV, PD never rebuilds a lost machine, so replace it before a second one fails.',
+    'With only {count} TiKV, PD never rebuilds a lost store. If a machine fails, replace it before a second one does.',
   ),
-  cheapest: tr('The cheapest design rebuilds neither.'),
-  cheapestOnly: tr('The cheapest design never does.'),
 };
 
 const figures = {
@@ -38,10 +36,11 @@ const figures = {
   blocked: tr('no'),
 };
 
-const storeCountOf = ({ nodes }: Design) => nodes.find(({ component }) => component === 'tikv')?.count ?? 0;
+export const storeCountOf = ({ nodes }: Design) =>
+  nodes.find(({ component }) => component === 'tikv')?.count ?? 0;
 
 /** Returns true if the disks are too full for a repair from the start. */
-const startsTooFull = ({ disks, repair }: Design) => (disks?.fill ?? 0) > (repair?.maxFill ?? 1);
+export const startsTooFull = ({ disks, repair }: Design) => (disks?.fill ?? 0) > (repair?.maxFill ?? 1);
 
 /** Returns the sentences on the fill of the disks, with the stores to start with if fewer do for the first load. */
 export function diskNotes(design: Design, language: Language): string[] {
@@ -65,20 +64,15 @@ export function diskNotes(design: Design, language: Language): string[] {
   ];
 }
 
-/** Returns the sentences on what PD rebuilds. They also say so if the `cheapest` design gives that up. */
-export function repairNotes(design: Design, language: Language, cheapest?: Design): string[] {
+/** Returns the sentences on what PD rebuilds. */
+export function repairNotes(design: Design, language: Language): string[] {
   if (design.repair === undefined) return [];
   const { machine, maxFill, waitsFor: level } = design.repair;
   const format = formatIn(language);
   if (machine === 'blocked') return [format(messages.blocked, { count: storeCountOf(design) })];
   const sentences =
     machine === 'rebuilds'
-      ? [
-          level ? format(messages.rebuildsNoLevel, { level }) : format(messages.rebuilds),
-          ...(cheapest?.repair?.machine === 'blocked'
-            ? [format(level ? messages.cheapest : messages.cheapestOnly)]
-            : []),
-        ]
+      ? [level ? format(messages.rebuildsNoLevel, { level }) : format(messages.rebuilds)]
       : [
           maxFill && !startsTooFull(design)
             ? format(messages.upTo, { share: printMostShare(maxFill) })

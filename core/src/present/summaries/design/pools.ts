@@ -19,7 +19,7 @@ const messages = {
   sizeInZones: tr('{count} machines with {cores} cores and {memory} ({zones}).'),
   inZone: tr('{nodes} in {zone}'),
   requests: tr('Each Node needs {cores} cores and {memory} free for Pods.'),
-  step: tr('Create a node pool for each role in the table, and label them {labels}.'),
+  step: tr('Before you deploy, create a node pool for each role in the table, and label them {labels}.'),
 };
 
 const labelsOf = ({ labels }: NodePool) => Object.entries(labels).map((label) => label.join('='));

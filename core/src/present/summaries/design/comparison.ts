@@ -1,19 +1,27 @@
 /** Builds the table that compares the results of the `design` command. */
 
-import { type Format, type Template, tr, verbatim } from '../../base/messages/message';
-import { printBytes, printNumber, printShare, printWait } from '../../base/units/print';
-import { differsNoticeably } from '../../model/network/waits';
+import {
+  type Format,
+  formatIn,
+  type Language,
+  type Template,
+  tr,
+  verbatim,
+} from '../../../base/messages/message';
+import { joinList, punctuation } from '../../../base/messages/punctuation';
+import { printBytes, printNumber, printShare, printWait } from '../../../base/units/print';
+import { differsNoticeably } from '../../../model/network/waits';
 import {
   type Design,
   type DesignNodes,
   type DesignResult,
   printLikelihood,
   shownDesigns,
-} from '../../model/results/design-result';
-import { resourceNames } from '../../model/results/resource';
-import { componentNames } from '../../model/sizing/components';
-import type { SummaryFigure, Table } from '../summary';
-import { leftColumn } from './parts';
+} from '../../../model/results/design-result';
+import { resourceNames } from '../../../model/results/resource';
+import { componentNames } from '../../../model/sizing/components';
+import type { Section, SummaryFigure, Table } from '../../summary';
+import { leftColumn } from '../parts';
 
 /** The title of each kind of design. */
 export const designNames: Readonly<Record<Design['name'], Template>> = {
@@ -25,6 +33,12 @@ export const designNames: Readonly<Record<Design['name'], Template>> = {
 };
 
 const messages = {
+  title: tr('The designs side by side'),
+  meaning: tr(
+    'The likelihood is how often a design is enough, over the likely ranges of your figures and of our estimates.',
+  ),
+  heavier: tr('The lower likelihood allows for heavier queries than assumed.'),
+  noMargin: tr('No margin'),
   design: tr('Design'),
   recommendedAndCheapest: tr('Recommended, cheapest'),
   replicas: tr('{replicas} replicas'),
@@ -49,7 +63,8 @@ const messages = {
   notForProduction: tr('not for production'),
   differs: tr('Differs in'),
   nodes: tr('{count} {name}'),
-  nodesOf: tr('{count} {name} of {size}'),
+  nodesOf: tr('{count} {name} with {size}'),
+  disk: tr('{size} disks'),
   nodesOn: tr('{count} {name} on {machine}'),
   cores: tr('{cores} cores'),
   writeWaits: tr('a write waits {time}'),
@@ -58,13 +73,19 @@ const messages = {
   comma: tr(', '),
 };
 
-/** Returns “Recommended”, “Cheapest”, or what makes the safer design safer, such as “5 replicas” or “Across zones”. */
+/**
+ * Returns “Recommended”, “Cheapest”, or what makes the safer design safer, such as “5 replicas” or “Across zones”. The
+ * design `cheapest` keeps room for a repair, so one without that room may cost less. It is then not called the cheapest.
+ */
 export function designTitle(design: Design, { designs, recommended }: DesignResult, format: Format): string {
   const { name, survives, replicas } = design;
-  if (name !== 'safer')
-    return format(
-      name === 'cheapest' && name === recommended ? messages.recommendedAndCheapest : designNames[name],
-    );
+  if (name === 'cheapest') {
+    const [asRecommended, asOther] = designs.some(({ costPerMonth }) => costPerMonth < design.costPerMonth)
+      ? [designNames['least-regret'], messages.noMargin]
+      : [messages.recommendedAndCheapest, designNames.cheapest];
+    return format(name === recommended ? asRecommended : asOther);
+  }
+  if (name !== 'safer') return format(designNames[name]);
   // `survives` is the level whose failure a design tolerates. If it is the same, the extra safety comes from replicas.
   if (survives === designs[0]?.survives) return format(messages.replicas, { replicas });
   return format(survives === 'region' ? messages.region : messages.zone);
@@ -75,8 +96,34 @@ function holdsTitle({ isSteady }: Pick<DesignResult, 'isSteady'>): Template {
   return isSteady ? messages.holdsWithoutGrowth : messages.holds;
 }
 
+/** A range of likelihoods needs an explanation from this width on. */
+const wideRange = 0.05;
+
+/** Returns the table of all designs, with what its likelihoods mean. */
+export function comparisonSection(result: DesignResult, language: Language): Section {
+  const format = formatIn(language);
+  const hasRanges = result.designs.some(
+    ({ holds, holdsAtAssumedCost }) => holdsAtAssumedCost - holds >= wideRange,
+  );
+  const sentences = [messages.meaning, ...(hasRanges ? [messages.heavier] : [])];
+  return {
+    id: 'comparison',
+    title: format(messages.title),
+    text: sentences.map((one) => format(one)).join(punctuation(language).sentence),
+    table: comparisonOf(result, format),
+  };
+}
+
+/** Lists the roles in which a design differs from `base`, such as `9 TiKV with 3 TB disks and 5 PD`. */
+export function differencesOf(design: Design, base: Design, language: Language): string {
+  const [format, { nodes }] = [formatIn(language), design];
+  const listed = (some: readonly DesignNodes[]) => some.flatMap((group) => differenceOf(group, base, format));
+  const main = listed(nodes.filter(({ component }) => component !== 'monitoring'));
+  return joinList(main.length > 0 ? main : listed(nodes), language);
+}
+
 /** Returns one row for each design, in display order. The other rows show how they differ from the first. */
-export function comparisonOf(result: DesignResult, format: Format): Table {
+function comparisonOf(result: DesignResult, format: Format): Table {
   const designs = shownDesigns(result);
   const [first] = designs;
   const costOf = (design: Design) => {
@@ -89,6 +136,7 @@ export function comparisonOf(result: DesignResult, format: Format): Table {
   };
   const titles = [
     messages.design,
+    verbatim('--choose'),
     messages[first?.costUnit ?? 'relative'],
     holdsTitle(result),
     messages.disks,
@@ -101,6 +149,7 @@ export function comparisonOf(result: DesignResult, format: Format): Table {
     rows: designs.map((design) =>
       [
         designTitle(design, result, format),
+        design.name === result.recommended ? 'recommended' : design.name,
         costOf(design),
         likelihoodText(design, format),
         design.disks ? format(verbatim('{share}'), { share: printShare(design.disks.fill, 'rough') }) : '',
@@ -151,7 +200,7 @@ export function waitFigures({ waits, distantSites }: Design, format: Format): Su
   ];
 }
 
-/** Describes how a component differs from `otherDesign`, such as `9 TiKV of 3 TB`. Empty if it is the same. */
+/** Describes how a component differs from `otherDesign`, such as `9 TiKV with 3 TB disks`. Empty if it is the same. */
 function differenceOf(
   { component, count, machine, each: nodeSize }: DesignNodes,
   otherDesign: Design,
@@ -168,8 +217,10 @@ function differenceOf(
     return otherNodes?.count === count ? [] : [format(messages.nodes, args)];
   const sizeDifferences = [
     ...(nodeSize.cores === otherNodes.each.cores ? [] : [format(messages.cores, { cores: nodeSize.cores })]),
-    ...(nodeSize.diskBytes === otherNodes.each.diskBytes ? [] : [printBytes(nodeSize.diskBytes, 'decimal')]),
-  ].join('/');
+    ...(nodeSize.diskBytes === otherNodes.each.diskBytes
+      ? []
+      : [format(messages.disk, { size: printBytes(nodeSize.diskBytes, 'decimal') })]),
+  ].join(format(messages.comma));
   // The name of a machine is long, so it is given only if nothing else differs.
   const withoutSize = otherNodes.count === count ? messages.nodesOn : messages.nodes;
   return [

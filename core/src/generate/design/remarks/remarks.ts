@@ -1,0 +1,155 @@
+/** Lists the remarks on a design, from which the sentences of its JSON are filled. A new remark is one row here. */
+
+import { speedNotes } from '../../../answers/conditions/disk-speed';
+import { type Language, type Message, message, render, tr } from '../../../base/messages/message';
+import { paragraph } from '../../../base/messages/punctuation';
+import { rendered } from '../../../base/messages/rendered';
+import type { AnswerOutcome } from '../../../model/results/outcome';
+import {
+  type Part,
+  type Rank,
+  type Remarked,
+  type RemarkRow,
+  remarksFrom,
+} from '../../../model/results/statements/remark';
+import { scaledSizeNotes } from '../../../model/sizing/data-unit';
+import type { FoundDesign, NoteKind } from '../attempt';
+import { trafficNotes } from '../bill/assumptions';
+import { closeReadsNotes, usesCloseReads } from '../bill/close-reads';
+import { relativeCostsNote } from '../catalogue';
+import { leaderNotes } from '../leaders';
+import { doubtsOf, isUnusedKey, shortRiskOf } from '../outcome';
+import { catalogueNotes } from '../price-notes';
+import { unacceptedGradeProblems } from '../recommend/grades';
+import { moreMemoryAdvice } from '../recommend/more-memory';
+import { linkNotes } from '../sites/links';
+import { twoSiteNotes } from '../sites/two-sites';
+import { isOnAws, type Wish } from '../wish';
+import { countReasons, loadSentence, shortageReason } from './count-reasons';
+
+const messages = {
+  generic: tr('The machines are usual sizes, and not those of any vendor.'),
+  twoSites: tr('With two sites, a failover is always by hand. Two layouts allow one.'),
+};
+
+type Key = 'doubts' | 'notes' | 'offers' | 'instead';
+type Row = RemarkRow<Key>;
+
+/** What the searches after the recommendation have found. The reason of an answer never depends on it. */
+export interface Options {
+  readonly fewerStores?: readonly Message[];
+  readonly sharedMachines?: readonly Message[];
+  readonly further?: readonly Message[];
+  readonly instead?: readonly Message[];
+}
+
+/** The place of each kind of note that a search makes. */
+const notePlaces: Readonly<Record<NoteKind, readonly [Part, Rank]>> = {
+  'shared-machines': ['also', 'main'],
+  'scaled-load': ['assumed', 'main'],
+  'measured-disks': ['assumed', 'main'],
+  'like-today': ['why', 'detail'],
+  'graceful-wait': ['todo', 'main'],
+  'unused-keys': ['also', 'main'],
+  'dropped-keys': ['also', 'detail'],
+  monitoring: ['also', 'detail'],
+  analytics: ['also', 'main'],
+  'one-tiflash-replica': ['also', 'vital'],
+  pods: ['why', 'detail'],
+  'compute-pods': ['also', 'main'],
+};
+
+function row(id: string, part: Part, rank: Rank, texts: Row['texts'], keys: Key[] = ['notes']): Row {
+  return { id, topic: `cause:${id}`, part, rank, keys, texts };
+}
+
+/** Returns the remarks on a design with the keys of the JSON that they fill, and the reason for its verdict. */
+export function designRemarks(wish: Wish, found: FoundDesign, outcome: AnswerOutcome, options: Options) {
+  const { horizon, onlyCheapest, language } = wish.options;
+  const { design, cluster, findings, notes } = found;
+  const { decidedBy } = outcome;
+  const doubt = (id: string, decides: boolean, texts: Row['texts']): Row => ({
+    ...row(id, decides ? 'reason' : 'also', 'vital', texts, ['doubts', 'notes']),
+    status: 'warning',
+  });
+  const [unfit, ...alsoUnfit] = onlyCheapest ? [] : unacceptedGradeProblems(wish, found);
+  const shortRisk = onlyCheapest ? [] : shortRiskOf(wish, found);
+  const isShort = decidedBy === 'lasts';
+  const rows = [
+    doubt('unfit', decidedBy === 'production', [unfit?.reason]),
+    doubt(
+      'also-unfit',
+      false,
+      alsoUnfit.map(({ reason }) => reason),
+    ),
+    // If that risk decides the mark, the headline has its figure.
+    { ...doubt('may-run-short', false, shortRisk), rank: isShort ? 'detail' : 'vital' } as const,
+    row('shortage', 'reason', 'vital', [isShort && shortageReason(wish, found)], []),
+    ...doubtsOf(found).map(({ what, texts }) => doubt(`doubt-${what}`, what === decidedBy, texts)),
+    row('load', 'reason', 'vital', [loadSentence(wish, found, outcome)], []),
+    ...countReasons(wish, found).map(({ id, text }) => row(id, 'why', 'main', [text], [])),
+    row('fewer-stores', 'todo', 'detail', options.fewerStores ?? [], ['notes', 'offers']),
+    row('shared-layout', 'todo', 'main', options.sharedMachines ?? [], ['notes', 'offers']),
+    row('further-option', 'todo', 'detail', options.further ?? []),
+    row('instead', 'todo', 'main', options.instead ?? [], ['instead']),
+    row('scaled-size', 'assumed', 'main', scaledSizeNotes(cluster.demand)),
+    row('more-memory', 'also', 'main', moreMemoryAdvice(found, horizon)),
+    row('relative-costs', 'assumed', 'detail', [
+      design.costUnit === 'relative' && message(relativeCostsNote),
+    ]),
+    row('generic-machines', 'assumed', 'detail', [isGeneric(wish) && message(messages.generic)], []),
+    row('traffic', 'assumed', 'detail', trafficNotes(wish, found, horizon)),
+    row('disk-speed', 'also', decidedBy === 'disk-speed' ? 'detail' : 'main', speedNotes(cluster, horizon)),
+    ...notes.map(({ kind, text }) => row(kind, ...notePlaces[kind], [text])),
+    row('leaders', design.leaders ? 'todo' : 'also', 'main', leaderNotes(design, cluster)),
+    row('links', 'also', 'main', linkNotes(wish.plan, cluster)),
+    row('close-reads', readsClose(wish, found) ? 'todo' : 'also', 'main', closeReadsNotes(wish, found)),
+    ...catalogueNotes(wish, design).map(({ id, rank, text }) => row(id, 'also', rank, [text])),
+    row(
+      'idle-keys',
+      'also',
+      'main',
+      findings.filter(isUnusedKey).map((finding) => finding.message),
+    ),
+  ];
+  const textsWhere = (isWanted: (one: Row) => boolean) =>
+    rows.filter(isWanted).flatMap(({ texts }) => texts.flatMap((text) => text || []));
+  const details = textsWhere(({ keys, rank }) => keys.includes('notes') && rank === 'detail');
+  return {
+    ...fieldsOf(rows, language),
+    details: [...new Set(details.map((text) => render(text, language)))],
+    reason: render(paragraph(textsWhere(({ part }) => part === 'reason')), language),
+  };
+}
+
+/** Returns the remarks of an answer without a design. `instead` are the changes that would allow one. */
+export function noDesignRemarks(wish: Wish, instead: readonly Message[]) {
+  const layouts = twoSiteNotes(wish);
+  const rows = [
+    row('two-sites', 'why', 'main', [layouts.length > 0 && message(messages.twoSites)], []),
+    ...layouts.map((layout, index) => row(`two-sites-${index + 1}`, 'why', 'main', [layout])),
+    row('instead', 'todo', 'main', instead, ['instead']),
+  ];
+  return fieldsOf(rows, wish.options.language);
+}
+
+function fieldsOf(rows: readonly Row[], language: Language) {
+  const { field, textsOf } = remarksFrom(rows);
+  const listed = (key: Key) => [...new Set(textsOf(key).map((text) => render(text, language)))];
+  return {
+    field: rendered<Remarked>(field, language),
+    doubts: listed('doubts'),
+    notes: listed('notes'),
+    offers: listed('offers'),
+    instead: listed('instead'),
+  };
+}
+
+function isGeneric(wish: Wish): boolean {
+  return !isOnAws(wish) && wish.plan.catalogue.length === 0;
+}
+
+/** A design in one zone drops `replicaRead` from its plan file. */
+function readsClose(wish: Wish, { cluster }: FoundDesign): boolean {
+  return usesCloseReads(wish) && cluster.demand.subject.plan?.workload.replicaRead !== undefined;
+}

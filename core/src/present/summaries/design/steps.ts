@@ -1,0 +1,219 @@
+/** Lists the actions of `design`: write one design, with a cheaper and a safer one as alternatives, and deploy it. */
+
+import { shellWord } from '../../../answers/actions/shell';
+import { formatIn, message, tr, type Wording } from '../../../base/messages/message';
+import { paragraph } from '../../../base/messages/punctuation';
+import { printMostShare } from '../../../base/units/print';
+import { costDifference, type Design, type DesignResult } from '../../../model/results/design-result';
+import { resourceNames } from '../../../model/results/resource';
+import { componentNames } from '../../../model/sizing/components';
+import type { Statement } from '../../summary';
+import { type SummaryOptions, sampleSteps, statementsOf, stepStatements } from '../parts';
+import { designTitle, differencesOf } from './comparison';
+import { startsTooFull, storeCountOf } from './disks';
+import { poolStep } from './pools';
+
+const messages = {
+  write: tr('Write this design into the folder “cluster”:'),
+  accept: tr('If you accept the risk, write this design into the folder “cluster”:'),
+  check: tr('Put your own addresses and names into the files in “{folder}”, and check them:'),
+  keep: tr(
+    'To keep the design “{name}” in {folder}, put your own addresses and names into it, and check it:',
+  ),
+  change: tr('Give the new nodes in “{folder}” their real addresses, and plan the steps:'),
+  recommended: tr(
+    'Write the recommended design instead. Add `--choose recommended`, and name another folder.',
+  ),
+  notRecommended: tr('To write the recommended design instead, add `--choose recommended`.'),
+  has: tr('It has {nodes}.'),
+  hasAndMore: tr('It has {nodes}, and costs {amount} more.'),
+  hasAndLess: tr('It has {nodes}, and costs {amount} less.'),
+  relax: tr('Change a requirement, and run `design` again.'),
+  removeRisk: tr('To remove the risk, change the plan file.'),
+  cheaper: tr('To pay {amount} less, use `--choose {name}`.'),
+  noRoom: tr('It has {count} TiKV instead of {own}, and no room to rebuild a lost store.'),
+  roomUpTo: tr(
+    'It has {count} TiKV instead of {own}, which can rebuild a lost store only while they are at most {share} full.',
+  ),
+  secondFailure: tr('Without a rebuild, a second failure can stop service.'),
+  noMargin: tr('It has {nodes}, and {name} runs short of {resource} if the estimates are too low.'),
+  unfit: tr('It has {nodes}, and some of its machines are not for production.'),
+  neverRebuilds: tr('PD then never rebuilds a lost store.'),
+  twoMachines: tr('To survive the loss of any two machines, use `--choose safer`.'),
+  wider: tr('To survive the loss of a {level:term}, use `--choose safer`.'),
+  five: tr('It has {replicas} replicas, and costs {amount} more.'),
+  spread: tr('It costs {amount} more, and its writes wait for another {level:term}.'),
+  spreadFree: tr('It costs no more, but its writes wait for another {level:term}.'),
+};
+
+export interface DesignSummaryOptions extends SummaryOptions {
+  /** The command-line arguments that repeat this design request. */
+  readonly input: readonly string[];
+  /** The folder that the files were written to. Undefined if none were written. */
+  readonly output?: string | undefined;
+  /** The path of the existing topology that the design extends, as given with `--from`. */
+  readonly from?: string | undefined;
+}
+
+function action(id: string, text: Wording, ...words: readonly string[]): Statement {
+  const commands = [['regionwise', ...words].map(shellWord).join(' ')];
+  return {
+    id,
+    topic: `step:${id}`,
+    part: 'todo',
+    rank: 'main',
+    text,
+    step: words.length > 0 ? { commands } : undefined,
+  };
+}
+
+const asAlternative = (statement: Statement): Statement => ({ ...statement, isAlternative: true });
+
+/** Returns the changes to the requirements that would allow a design. */
+export function relaxingSteps(instead: readonly string[]): Statement[] {
+  const options = instead.flatMap((text, index) =>
+    statementsOf(
+      {
+        id: 'instead',
+        topic: `option:${index}`,
+        part: 'todo',
+        rank: index < 3 ? 'vital' : 'main',
+        isAlternative: true,
+      },
+      text,
+    ),
+  );
+  return options.length === 0 ? [] : [action('relax', message(messages.relax)), ...options];
+}
+
+/** Returns the actions for the shown `design`. `remarks` has one statement for each kind of remark. */
+export function designSteps(
+  result: DesignResult,
+  design: Design,
+  remarks: readonly Statement[],
+  options: DesignSummaryOptions,
+): Statement[] {
+  const { language, output } = options;
+  if (!design.nodes.some(({ added }) => added > 0)) return [];
+  const steps = remarks.filter(({ part, rank }) => part === 'todo' && rank !== 'detail');
+  const measurable = result.guesses.filter(({ commands }) => commands && output === undefined);
+  return [
+    ...(output === undefined
+      ? writingSteps(result, design, steps, options)
+      : writtenSteps(result, design, output, options)),
+    ...(design.pools ? stepStatements('pools', [poolStep(design.pools, language)]) : []),
+    ...steps.filter(({ id }) => id !== 'instead' && id !== 'shared-layout'),
+    ...stepStatements('sample', sampleSteps(measurable, language), 'detail'),
+  ];
+}
+
+function writingSteps(
+  { designs }: DesignResult,
+  design: Design,
+  remarks: readonly Statement[],
+  options: DesignSummaryOptions,
+): Statement[] {
+  const choice = designs.length > 1 ? ['--choose', 'recommended'] : [];
+  const command = ['design', ...options.input, ...choice, '--output', 'cluster'];
+  const [instead, shared] = ['instead', 'shared-layout'].map((wanted) =>
+    remarks.find(({ id }) => id === wanted),
+  );
+  if (instead)
+    return [
+      action('instead', paragraph([message(messages.removeRisk), instead.text])),
+      asAlternative(action('write', message(messages.accept), ...command)),
+    ];
+  const [fewer, cheapest, safer] = ['fewer-stores', 'cheapest', 'safer'].map((wanted) =>
+    designs.find((one) => one.name === wanted && one !== design),
+  );
+  // The design with fewer stores still carries the load, and so do shared machines. The cheapest one may not.
+  const cheaper = fewer
+    ? fewerStoresText(fewer, design)
+    : (shared?.text ?? (cheapest && cheapestText(cheapest, design, options)));
+  return [
+    action('write', message(messages.write), ...command),
+    ...(cheaper ? [asAlternative(action('cheaper', cheaper))] : []),
+    ...(safer ? [asAlternative(action('safer', saferText(safer, design)))] : []),
+  ];
+}
+
+/** Returns the actions after `--output`, which writes the cheapest design unless another one is chosen. */
+function writtenSteps(
+  result: DesignResult,
+  design: Design,
+  folder: string,
+  { from, language }: DesignSummaryOptions,
+): Statement[] {
+  const format = formatIn(language);
+  const [plain, command] =
+    from === undefined ? [messages.check, ['check', folder]] : [messages.change, ['change', from, folder]];
+  const next = action('check', message(plain, { folder }), ...command);
+  const recommended = result.designs.find(({ name }) => name === result.recommended);
+  if (recommended === undefined || recommended === design)
+    return [next, ...result.instead.slice(0, 1).map((text) => asAlternative(action('instead', text)))];
+  const extra = recommended.costPerMonth - design.costPerMonth;
+  const difference = message(
+    extra === 0 ? messages.has : extra > 0 ? messages.hasAndMore : messages.hasAndLess,
+    {
+      nodes: differencesOf(recommended, design, language),
+      amount: costDifference(recommended, design),
+    },
+  );
+  if (design.name !== 'cheapest' || design.risks.length === 0)
+    return [
+      next,
+      asAlternative(action('recommended', paragraph([message(messages.notRecommended), difference]))),
+    ];
+  const keep = message(messages.keep, { folder, name: designTitle(design, result, format) });
+  return [
+    action('recommended', paragraph([message(messages.recommended), difference])),
+    asAlternative(from === undefined ? { ...next, text: keep } : next),
+  ];
+}
+
+const savingText = (cheaper: Design, design: Design) =>
+  message(messages.cheaper, { amount: costDifference(cheaper, design), name: cheaper.name });
+
+function fewerStoresText(fewer: Design, design: Design): Wording {
+  const maxFill = startsTooFull(fewer) ? undefined : fewer.repair?.maxFill;
+  return paragraph([
+    savingText(fewer, design),
+    message(maxFill ? messages.roomUpTo : messages.noRoom, {
+      count: storeCountOf(fewer),
+      own: storeCountOf(design),
+      share: printMostShare(maxFill ?? 0),
+    }),
+    message(messages.secondFailure),
+  ]);
+}
+
+function cheapestText(cheapest: Design, design: Design, { language }: SummaryOptions): Wording | undefined {
+  if (cheapest.costPerMonth >= design.costPerMonth) return undefined;
+  const nodes = differencesOf(cheapest, design, language);
+  const [shortage] = cheapest.shortages;
+  const drawback =
+    design.isForProduction && !cheapest.isForProduction
+      ? message(messages.unfit, { nodes })
+      : shortage
+        ? message(messages.noMargin, {
+            nodes,
+            name: componentNames[shortage.component],
+            resource: message(resourceNames[shortage.resource]),
+          })
+        : message(messages.has, { nodes });
+  const losesRepair = cheapest.repair?.machine === 'blocked' && design.repair?.machine !== 'blocked';
+  return paragraph([
+    savingText(cheapest, design),
+    drawback,
+    losesRepair ? message(messages.neverRebuilds) : '',
+  ]);
+}
+
+function saferText(safer: Design, design: Design): Wording {
+  const args = { level: safer.survives, replicas: safer.replicas, amount: costDifference(safer, design) };
+  const templates =
+    safer.survives === design.survives
+      ? [messages.twoMachines, messages.five]
+      : [messages.wider, safer.costPerMonth > design.costPerMonth ? messages.spread : messages.spreadFree];
+  return paragraph(templates.map((template) => message(template, args)));
+}
