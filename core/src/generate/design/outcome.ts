@@ -29,6 +29,7 @@ const messages = {
   survivesShort: tr('{nodes} survive a {level}'),
   use: tr('Use {nodes}'),
   spread: tr('Use {nodes}, spread over {count} zones'),
+  inRegions: tr('Use {nodes} in {count} regions'),
   inZones: tr('Use {nodes} in {count} zones'),
   carries: tr('{nodes} carry the workload'),
   add: tr('Add {nodes} to meet the requirements'),
@@ -217,6 +218,8 @@ function headlinesOf(design: FoundDesign['design'], { options }: Wish): [Message
 function adviceOf(design: FoundDesign['design']): Message[] {
   const nodes = nodesOf(design, 'count');
   const count = new Set(design.nodes.flatMap(({ byZone }) => Object.keys(byZone))).size;
-  const templates = count > 1 ? [messages.spread, messages.inZones, messages.use] : [messages.use];
+  // A design that survives a region has one zone in each.
+  const spread = design.survives === 'region' ? [messages.inRegions] : [messages.spread, messages.inZones];
+  const templates = [...(count > 1 ? spread : []), messages.use];
   return [...templates.map((template) => message(template, { nodes, count })), nodes];
 }

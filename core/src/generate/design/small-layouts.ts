@@ -22,7 +22,7 @@ import { forTests, isForTests, likelihoodOf, type Wish } from './wish';
 
 const messages = {
   shared: tr(
-    'To pay {saving} less, let TiKV, TiDB and PD share 3 machines, where they compete for cores and disk. Take the type {machine}, and run `{command}`.',
+    'To pay {saving} less, let TiKV, TiDB and PD share 3 machines of TiKV’s type ({machine}). They then compete for cores and disk. To write that cluster, run `{command}`.',
   ),
   tests: tr('For tests, `--environment test` gives a cluster for {cost}.'),
   tooFew: tr(

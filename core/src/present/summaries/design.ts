@@ -20,7 +20,7 @@ const messages = {
   pools: tr('the node pools'),
   others: tr('the other designs'),
   likelihoods: tr('how likely each is to carry your load'),
-  likelihood: tr('how likely the design is to carry your load'),
+  likelihood: tr('the likelihood that this design is enough'),
 };
 
 export function designSummary(answer: DesignResult, options: DesignSummaryOptions): Summary {

@@ -11,9 +11,8 @@ import { designNewCluster } from '#core/generate/design/new-cluster';
 import { readWish, type Wish } from '#core/generate/design/wish';
 import { survive } from '#core/index';
 import type { Design } from '#core/model/results/design-result';
-import { designSummary } from '#core/present/summaries/design';
 import { size } from '../../lazy-size/library';
-import { catalogue, designed, type Options } from './wishes';
+import { catalogue, designed, type Options, screenOf } from './wishes';
 
 const prices = 'prices: { traffic: 0.02 USD/GB, s3: 0.02 USD/GB/month }\n';
 
@@ -53,8 +52,7 @@ function lineOf({ bill }: Design, what: string) {
 }
 
 function notesOf(text: string, options?: Options): string {
-  const { notes } = designSummary(designed(text, options).result, { language: 'en', input: [] });
-  return notes.map((note) => note.text).join('\n');
+  return screenOf(designed(text, options).result, 'all').text;
 }
 
 const growing = plan(

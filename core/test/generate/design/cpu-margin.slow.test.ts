@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { type Design, shownDesigns } from '#core/model/results/design-result';
-import { designSummary } from '#core/present/summaries/design';
-import { designed } from './wishes';
+import { designed, screenOf } from './wishes';
 
 const tidbOf = (design: Design | undefined) => design?.nodes.find(({ component }) => component === 'tidb');
 
@@ -16,15 +15,17 @@ describe('the margin of a design for the cost of a query', () => {
   for (const [workload, level, middle, high] of rows)
     it(`recommends ${middle} TiDB for ${workload}, and says that the high end takes ${high}`, () => {
       const plan = `workload: { ${workload} }\nobjectives: { survive: ${level} }\n`;
-      const { result } = designed(plan, { onlyCheapest: false, isBrief: true });
+      const { result } = designed(plan, { onlyCheapest: false });
       const [best] = shownDesigns(result);
       const margin = result.designs.find(({ name }) => name === 'cpu-margin');
       assert.deepEqual([result.outcome.status, tidbOf(best)?.count], ['ok', middle]);
       assert.ok(best && best.holds < 0.8 && best.holdsAtAssumedCost >= 0.8);
       assert.ok(margin && margin.holds >= 0.8 && margin.costPerMonth > best.costPerMonth);
-      const [note] = designSummary(result, { language: 'en', input: [] }).notes;
-      assert.ok(note?.isEssential);
-      assert.match(note.text, new RegExp(`At 2\\.8 ms, it takes at least .*${high - middle} more TiDB`));
+      const [guess] = screenOf(result).assumed;
+      assert.match(
+        guess?.text ?? '',
+        new RegExp(`of 2\\.8 ms, you need at least .*${high - middle} more TiDB`),
+      );
     });
 
   for (const [figure, isGuess] of [

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert';
 import { change, check, type InputFile, survive } from '#core/index';
 import { designSummary } from '#core/present/summaries/design';
 import { size } from '../../lazy-size/library';
-import { catalogue, designed, type Options } from './wishes';
+import { catalogue, designed, type Options, screenOf } from './wishes';
 
 const workload = 'workload: { data: 2 TB, qps: 10k }\n';
 const zone = 'objectives: { survive: zone }\n';
@@ -35,8 +35,7 @@ function assertHolds(files: readonly InputFile[], level: string, horizon?: numbe
 describe('design', () => {
   it('warns on the first screen if PD cannot keep up with the Regions', () => {
     const { result } = designed('workload: { data: 400 TB, qps: 10k }\n');
-    const { notes } = designSummary(result, { language: 'en', input: [] });
-    assert.match(JSON.stringify(notes), /PD falls behind.*region-split-size` at 512 MiB/);
+    assert.match(screenOf(result).text, /PD falls behind.*region-split-size` at 512 MiB/);
     assert.equal(result.outcome.status, 'warning');
   });
 

@@ -1,10 +1,9 @@
 import { strict as assert } from 'node:assert';
 import { shownDesigns } from '#core/model/results/design-result';
-import { designSummary } from '#core/present/summaries/design';
 import { roleTable } from '#core/present/summaries/size-table';
 import { toValue } from '#core/present/summary';
 import { size } from '../../lazy-size/library';
-import { ask, designed } from './wishes';
+import { ask, designed, screenOf } from './wishes';
 
 const zone = 'objectives: { survive: zone }\n';
 const servers = (available: number, more = '') =>
@@ -58,7 +57,7 @@ catalogue: [{ name: large, cpu: 48, memory: 192 GiB, disk: 8 TB }]
   describe('where nine stores start nearly empty', () => {
     const plan = `workload: { innodbSize: 5 TB, qps: 10k, growth: 30 %/year }\n${zone}`;
     const answerTo = (text: string) => {
-      const answer = ask(text, { isBrief: true });
+      const answer = ask(text);
       assert.ok(answer.ok);
       return answer.result;
     };
@@ -76,13 +75,13 @@ catalogue: [{ name: large, cpu: 48, memory: 192 GiB, disk: 8 TB }]
       assert.deepEqual([status, has, needs], ['ok', '6', '6']);
     });
 
-    it('says to start with six and measure, and calls no lower count a need', () => {
+    it('says only with --all that six are enough to load and measure, and calls no lower count a need', () => {
       const [nine] = shownDesigns(answer.result);
       assert.equal(nine?.firstLoad?.count, 6);
       assert.ok(Math.abs(nine.firstLoad.fill - ((nine.disks?.fill ?? 0) * 9) / 6) < 0.005);
-      const { notes } = designSummary(answer.result, { language: 'en', input: [] });
-      const text = notes.map((note) => note.text).join('\n');
-      assert.match(text, /Start with 6 TiKV .* load the data and measure it\. Add the other 3/);
+      const { text } = screenOf(answer.result, 'all');
+      assert.match(text, /6 TiKV are enough to load the data and measure it.* the other 3/);
+      assert.doesNotMatch(screenOf(answer.result).text, /load the data/);
       assert.doesNotMatch(text, /are needed/);
     });
 

@@ -10,7 +10,7 @@ import { describeWritten } from '#core/generate/new/cluster-files';
 import { design, type InputFile } from '#core/index';
 import { futuresOf } from '#core/model/sizing/forecast/futures';
 import { size } from '../../lazy-size/library';
-import { ask, catalogue } from './wishes';
+import { catalogue, designed, screenOf } from './wishes';
 
 const plan = (text: string): InputFile => ({ path: 'shop.plan.yaml', text });
 const zone = 'objectives: { survive: zone }\n';
@@ -90,18 +90,17 @@ describe('the futures of design', () => {
       assert.equal(new Set(result.files.map((files) => JSON.stringify(files))).size, 4);
     });
 
-    it('a brief answer lacks the other simulations, the last rejections and the costs of objectives, and nothing else differs', () => {
-      const [all, few] = [false, true].map((isBrief) => ask(growing, { isBrief, written: 'safer' }));
-      assert.ok(all?.ok && few?.ok);
-      const { result: whole } = all.result;
-      const designs = whole.designs.map((one) => {
-        const { firstLoad: _, ...rest } = one;
-        return one.name === 'cheapest' || one.name === 'fewer-stores' ? { ...rest, simulated: null } : one;
+    for (const written of [undefined, 'cheapest', 'safer'] as const)
+      it(`a brief answer has the same verdict and first screen, if ${written ?? 'no design'} is written`, () => {
+        const [all, few] = [false, true].map((isBrief) => {
+          const { result: one } = designed(growing, { onlyCheapest: false, isBrief, written });
+          const { lines, table, outcome } = screenOf(one, 'first', written && 'out');
+          // Only the whole answer adds what a measurement saves to a guess.
+          const texts = lines.map(({ id, topic, text }) => (id === 'costly-guess' ? topic : text));
+          return { texts, table, outcome, recommended: one.outcome, assumptions: one.assumptions };
+        });
+        assert.deepEqual(few, all);
       });
-      const rejected = whole.rejected.slice(0, few.result.result.rejected.length);
-      assert.ok(rejected.length < whole.rejected.length);
-      assert.deepEqual(few.result.result, { ...whole, designs, rejected, objectiveCosts: [] });
-    });
 
     it('a design runs out in the month for which size first orders', () => {
       const sized = size(result.files[1] ?? [], { horizon: 60 });

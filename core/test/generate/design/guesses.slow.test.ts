@@ -2,9 +2,8 @@ import { strict as assert } from 'node:assert';
 import { toEnd } from '#core/base/steps';
 import { guessesOf } from '#core/generate/design/guesses/guesses';
 import { describeCluster } from '#core/model/description/describe';
-import { designSummary } from '#core/present/summaries/design';
 import { openWorkspace } from '#core/workspace/workspace';
-import { catalogue, designed } from './wishes';
+import { catalogue, designed, screenOf } from './wishes';
 
 const planOf = (workload: string, more = '') =>
   `workload: { ${workload} }\nobjectives: { survive: zone }\n${catalogue}${more}`;
@@ -47,16 +46,18 @@ describe('the guesses of a design', () => {
   it('name the count that a design for the other value has', () => {
     const [grown] = designed(planOf('data: 5 TB, growth: 30 %/year')).result.designs;
     const stores = grown?.nodes.find(({ component }) => component === 'tikv')?.count;
+    const steady = planOf('data: 5 TB', 'formulas: { compression_ratio: 0.4 }');
+    const today = designed(steady).result.designs[0]?.nodes[0]?.count;
     assert.equal(
-      guesses(planOf('data: 5 TB', 'formulas: { compression_ratio: 0.4 }'))[0]?.sentence,
-      `The data does not grow (workload.growth). With 30 % a year, it takes at least ${stores} TiKV.`,
+      guesses(steady)[0]?.sentence,
+      `The data is assumed not to grow. With 30 % a year, you need at least ${stores} TiKV instead of ${today}. To plan for growth, set workload.growth.`,
     );
   });
 
   it('stand on the first screen only if they change a purchase, and at most two do', () => {
     const { result } = designed(planOf('data: 500 GB, qps: 5k'), { onlyCheapest: false });
-    const { notes, sections } = designSummary(result, { language: 'en', input: [] });
-    const shown = result.guesses.filter(({ sentence }) => notes.some(({ text }) => text.endsWith(sentence)));
+    const [{ assumed }, { sections }] = [screenOf(result), screenOf(result, 'all')];
+    const shown = result.guesses.filter(({ sentence }) => assumed.some(({ text }) => text === sentence));
     assert.ok(shown.length >= 1 && shown.length <= 2, `${shown.length} guesses`);
     assert.ok(shown.every(({ costPerMonth, savesPerMonth }) => costPerMonth > 0 || savesPerMonth));
     const folded = sections.find(({ id }) => id === 'guesses')?.items ?? [];

@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
-import { designSummary } from '#core/present/summaries/design';
 import { assertStarts, plansWithPools } from '../new/on-pools';
-import { designed } from './wishes';
+import { designed, screenOf } from './wishes';
 
 describe('the node pools of a design', () => {
   for (const [name, more, plan] of plansWithPools)
@@ -9,7 +8,7 @@ describe('the node pools of a design', () => {
       const { result, files } = designed(plan, { platform: 'kubernetes' });
       const { nodes = [], pools = [] } = result.designs[0] ?? {};
       assert.equal(pools.map(({ labels }) => labels.dedicated).join(' '), `pd tidb tikv ${more}`);
-      const steps = designSummary(result, { language: 'en', input: [] }).next.map(({ title }) => title);
+      const steps = screenOf(result).todo.map(({ text }) => text);
       for (const { component, count, byZone, node } of nodes) {
         const pool = pools.find(({ labels }) => labels.dedicated === component);
         assert.deepEqual(

@@ -6,6 +6,9 @@ import { render } from '#core/base/messages/message';
 import { toEnd } from '#core/base/steps';
 import { designing } from '#core/generate/design/design';
 import type { DesignOptions } from '#core/generate/design/wish';
+import type { DesignResult } from '#core/model/results/design-result';
+import { composeScreen } from '#core/present/screen';
+import { designSummary } from '#core/present/summaries/design';
 
 export type Options = Omit<DesignOptions, 'language'>;
 
@@ -29,4 +32,12 @@ export function designed(text: string, options: Options = {}) {
   if (!answer.ok) assert.fail(render(answer.problem, 'en'));
   const { result, files } = answer.result;
   return { result, files: files[0] ?? [] };
+}
+
+/** Returns the first screen of an answer, or what `--all` shows, with its statements in one list. */
+export function screenOf(result: DesignResult, extent: 'first' | 'all' = 'first', output?: string) {
+  const screen = composeScreen(designSummary(result, { language: 'en', input: [], output }), 'en', extent);
+  const lines = [...screen.reason, ...screen.why, ...screen.todo, ...screen.also, ...screen.assumed];
+  const items = screen.sections.flatMap((section) => section.items ?? []);
+  return { ...screen, lines, text: [...lines.map(({ text }) => text), ...items].join('\n') };
 }

@@ -29,7 +29,7 @@ const messages = {
   traffic: tr('traffic costs {usd} USD a month more'),
   both: tr('you need at least {nodes}, and traffic costs {usd} USD a month more'),
   none: tr('the design has less to spare'),
-  state: tr('{sentence} If you know better, set {key}.'),
+  state: tr('{sentence} If you know the real figure, set {key}.'),
   growth: tr('{sentence} To plan for growth, set {key}.'),
   saving: tr('{sentence} Measure it and set {key}, to pay up to {share} less.'),
   trial: tr('{sentence} Measure it in a trial with real traffic, and set {key}.'),

@@ -1,10 +1,11 @@
 /** Says what load a design is for, and why it has its numbers of TiDB and TiKV. */
 
 import { shortagesOf } from '../../../answers/size/futures';
+import { roomOf } from '../../../answers/size/holds/room';
 import { sum } from '../../../base/collections/sum';
 import { type Message, message, tr } from '../../../base/messages/message';
 import { listOf, paragraph } from '../../../base/messages/punctuation';
-import { printNumber, printShare } from '../../../base/units/print';
+import { printMostShare, printNumber, printShare } from '../../../base/units/print';
 import { placedFleetOf } from '../../../model/capacity/assumed-domains';
 import { judgedUsages, type Shortfall } from '../../../model/capacity/judge';
 import { writableShare } from '../../../model/disks/account/limits';
@@ -21,6 +22,7 @@ const messages = {
   dataAndQps: tr('{data} and {qps} QPS'),
   growing: tr('{load}, with {horizon} months of growth'),
   carries: tr('The cluster carries {load}, and survives the loss of any one {level:term}.'),
+  thenCarries: tr('The cluster then carries {load}, and survives the loss of any one {level:term}.'),
   carriesOnly: tr('The cluster carries {load}, but survives no failure.'),
   isFor: tr('The design is for {load}, and for the loss of any one {level:term}.'),
   isForOnly: tr('The design is for {load}, and survives no failure.'),
@@ -40,11 +42,14 @@ const messages = {
   disksWithRoom: tr(
     'The disks of the {count} TiKV start about {share} full, which leaves room to rebuild a lost store.',
   ),
+  disksBelow: tr(
+    'The disks of the {count} TiKV start about {share} full, and must stay below {limit} to leave room for rebuilding a lost store.',
+  ),
   disksLater: tr('In {horizon} months, they are about {share} full.'),
   textbook: tr(
     '`profile: textbook` sets the number of TiKV by fixed rules of thumb, which keep much space free.',
   ),
-  margin: tr('The design has spare {names}, in case the estimates of data and queries are too low.'),
+  margin: tr('The number of {names} includes a margin, in case the estimates of your load are too low.'),
 };
 
 /** Returns the sentence on the data, the queries and the failure that a design is made for. */
@@ -56,8 +61,11 @@ export function loadSentence({ options }: Wish, { cluster, design }: FoundDesign
   const load = changesOverTime(demand.forecast)
     ? message(messages.growing, { load: today, horizon: options.horizon })
     : today;
+  const isGrown = options.from && design.nodes.some(({ added }) => added > 0);
   const [withLoss, without] =
-    outcome.status === 'ok' ? [messages.carries, messages.carriesOnly] : [messages.isFor, messages.isForOnly];
+    outcome.status === 'ok'
+      ? [isGrown ? messages.thenCarries : messages.carries, messages.carriesOnly]
+      : [messages.isFor, messages.isForOnly];
   return message(design.survives === 'none' ? without : withLoss, { load, level: design.survives });
 }
 
@@ -111,18 +119,20 @@ export function countReasons({ options: { horizon } }: Wish, found: FoundDesign)
   )?.use;
   const laterFill = grows && !isTextbook ? (laterUse ?? 0) * writableShare(demand) : 0;
   const hasRoom = !isFewest && repairOf(found).repair?.machine === 'rebuilds';
+  const room = hasRoom && !isTextbook ? roomOf(cluster, 'anywhere') : undefined;
+  // `fullest` is empty if another resource limits the data before the disks do.
+  const limit = room?.fullest.length && room.fill > Math.max(fill ?? 0, laterFill) ? room.fill : 0;
+  const plainDisks = isFewest && replicas > 1 ? messages.theirDisks : messages.disks;
   const tikvSentences = [
     isFewest
       ? replicas > 1 && message(messages.fewestTikv, { replicas, count })
       : tikv && (tikv.resource === 'disk-space' ? isTextbook && message(messages.textbook) : useText(tikv)),
     fill !== undefined &&
-      message(
-        hasRoom ? messages.disksWithRoom : isFewest && replicas > 1 ? messages.theirDisks : messages.disks,
-        {
-          count,
-          share: printShare(fill, 'rough'),
-        },
-      ),
+      message(limit > 0 ? messages.disksBelow : hasRoom ? messages.disksWithRoom : plainDisks, {
+        count,
+        share: printShare(fill, 'rough'),
+        limit: printMostShare(limit),
+      }),
     laterFill > (fill ?? 1) + 0.01 &&
       message(messages.disksLater, { horizon, share: printShare(laterFill, 'rough') }),
   ].flatMap((sentence) => sentence || []);

@@ -29,7 +29,10 @@ import { countReasons, loadSentence, shortageReason } from './count-reasons';
 
 const messages = {
   generic: tr('The machines are usual sizes, and not those of any vendor.'),
-  twoSites: tr('With two sites, a failover is always by hand. Two layouts allow one.'),
+  checkSpeed: tr(
+    'Before you buy, check the speed of TiKV’s disks, and set their `bandwidth` and `iops` in the plan file.',
+  ),
+  twoSites: tr('With two sites, a failover is always by hand, and you can choose between two layouts.'),
 };
 
 type Key = 'doubts' | 'notes' | 'offers' | 'instead';
@@ -100,6 +103,7 @@ export function designRemarks(wish: Wish, found: FoundDesign, outcome: AnswerOut
     row('generic-machines', 'assumed', 'detail', [isGeneric(wish) && message(messages.generic)], []),
     row('traffic', 'assumed', 'detail', trafficNotes(wish, found, horizon)),
     row('disk-speed', 'also', decidedBy === 'disk-speed' ? 'detail' : 'main', speedNotes(cluster, horizon)),
+    row('check-speed', 'todo', 'main', [decidedBy === 'disk-speed' && message(messages.checkSpeed)], []),
     ...notes.map(({ kind, text }) => row(kind, ...notePlaces[kind], [text])),
     row('leaders', design.leaders ? 'todo' : 'also', 'main', leaderNotes(design, cluster)),
     row('links', 'also', 'main', linkNotes(wish.plan, cluster)),

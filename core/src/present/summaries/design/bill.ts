@@ -21,9 +21,7 @@ const serviceNames = {
 export const priceSourceText = tr('{what} prices: {terms}, {date}, from {source}');
 
 const messages = {
-  range: tr(
-    'The cost of the row “{name}” is an estimate, and is likely between {low} and {high} USD a month.',
-  ),
+  range: tr('{name} may cost between {low} and {high} USD a month. The table has the middle estimate.'),
   nodes: tr('{count} {name}'),
   now: tr('Buy {nodes} now.'),
   nothingNow: tr('Buy nothing now.'),

@@ -63,7 +63,7 @@ const messages = {
   notForProduction: tr('not for production'),
   differs: tr('Differs in'),
   nodes: tr('{count} {name}'),
-  nodesOf: tr('{count} {name} with {size}'),
+  nodesOf: tr('{count} {name} ({size})'),
   disk: tr('{size} disks'),
   nodesOn: tr('{count} {name} on {machine}'),
   cores: tr('{cores} cores'),
@@ -114,7 +114,7 @@ export function comparisonSection(result: DesignResult, language: Language): Sec
   };
 }
 
-/** Lists the roles in which a design differs from `base`, such as `9 TiKV with 3 TB disks and 5 PD`. */
+/** Lists the roles in which a design differs from `base`, such as `9 TiKV (3 TB disks) and 5 PD`. */
 export function differencesOf(design: Design, base: Design, language: Language): string {
   const [format, { nodes }] = [formatIn(language), design];
   const listed = (some: readonly DesignNodes[]) => some.flatMap((group) => differenceOf(group, base, format));
@@ -200,7 +200,7 @@ export function waitFigures({ waits, distantSites }: Design, format: Format): Su
   ];
 }
 
-/** Describes how a component differs from `otherDesign`, such as `9 TiKV with 3 TB disks`. Empty if it is the same. */
+/** Describes how a component differs from `otherDesign`, such as `9 TiKV (3 TB disks)`. Empty if it is the same. */
 function differenceOf(
   { component, count, machine, each: nodeSize }: DesignNodes,
   otherDesign: Design,

@@ -21,9 +21,7 @@ const messages = {
     'To keep the design “{name}” in {folder}, put your own addresses and names into it, and check it:',
   ),
   change: tr('Give the new nodes in “{folder}” their real addresses, and plan the steps:'),
-  recommended: tr(
-    'Write the recommended design instead. Add `--choose recommended`, and name another folder.',
-  ),
+  recommended: tr('Write the recommended design instead.'),
   notRecommended: tr('To write the recommended design instead, add `--choose recommended`.'),
   has: tr('It has {nodes}.'),
   hasAndMore: tr('It has {nodes}, and costs {amount} more.'),
@@ -98,11 +96,12 @@ export function designSteps(
   const steps = remarks.filter(({ part, rank }) => part === 'todo' && rank !== 'detail');
   const measurable = result.guesses.filter(({ commands }) => commands && output === undefined);
   return [
+    ...steps.filter(({ id }) => id === 'check-speed'),
     ...(output === undefined
       ? writingSteps(result, design, steps, options)
       : writtenSteps(result, design, output, options)),
     ...(design.pools ? stepStatements('pools', [poolStep(design.pools, language)]) : []),
-    ...steps.filter(({ id }) => id !== 'instead' && id !== 'shared-layout'),
+    ...steps.filter(({ id }) => !['check-speed', 'instead', 'shared-layout'].includes(id)),
     ...stepStatements('sample', sampleSteps(measurable, language), 'detail'),
   ];
 }
@@ -142,7 +141,7 @@ function writtenSteps(
   result: DesignResult,
   design: Design,
   folder: string,
-  { from, language }: DesignSummaryOptions,
+  { input, from, language }: DesignSummaryOptions,
 ): Statement[] {
   const format = formatIn(language);
   const [plain, command] =
@@ -166,7 +165,13 @@ function writtenSteps(
     ];
   const keep = message(messages.keep, { folder, name: designTitle(design, result, format) });
   return [
-    action('recommended', paragraph([message(messages.recommended), difference])),
+    action(
+      'recommended',
+      paragraph([message(messages.recommended), difference]),
+      'design',
+      ...input,
+      ...['--choose', 'recommended', '--output', 'recommended'],
+    ),
     asAlternative(from === undefined ? { ...next, text: keep } : next),
   ];
 }

@@ -1,0 +1,45 @@
+import { strict as assert } from 'node:assert';
+import { formatIn } from '#core/base/messages/message';
+import { designTitle } from '#core/present/summaries/design/comparison';
+import { catalogue, designed, screenOf } from './wishes';
+
+const nineStores = 'workload: { data: 8 TB, qps: 40k }\nobjectives: { survive: zone }\n';
+const brief = { onlyCheapest: false, isBrief: true };
+
+describe('the first screen of design', () => {
+  const rows = [
+    [
+      'a design with two alternatives',
+      nineStores,
+      undefined,
+      'load | tikv-count tidb-count | write cheaper safer |  | costly-guess costly-guess',
+    ],
+    [
+      'a written design that may be too small',
+      nineStores,
+      'cheapest',
+      'shortage load | tikv-count tidb-count | recommended check |  | ',
+    ],
+    [
+      'a budget that allows no design',
+      `workload: { data: 1 TB, qps: 1k }\nobjectives: { budget: 100 USD/month }\n${catalogue}`,
+      undefined,
+      'ruled-out |  | relax instead |  | ',
+    ],
+  ] as const;
+  for (const [name, plan, written, ids] of rows)
+    it(`has the statements for ${name}`, () => {
+      const { result } = designed(plan, { ...brief, written });
+      const { reason, why, todo, also, assumed } = screenOf(result, 'first', written && 'out');
+      const parts = [reason, why, todo, also, assumed].map((lines) => lines.map(({ id }) => id).join(' '));
+      assert.equal(parts.join(' | '), ids);
+    });
+
+  it('calls no design the cheapest if one with fewer stores costs less', () => {
+    const { result } = designed(nineStores, brief);
+    assert.deepEqual(
+      result.designs.map((design) => designTitle(design, result, formatIn('en'))),
+      ['No margin', 'Recommended', '5 replicas', 'Fewer TiKV'],
+    );
+  });
+});
