@@ -26,7 +26,10 @@ const runClasses = ['information', 'failed dashed'];
 /** Returns a table with the figures of all runs, and their curves on a shared time axis. */
 export function comparisonSection(runs: readonly SimulateResult[], view: View): Markup {
   const { language } = view;
-  const summaries = runs.map((run) => composeScreen(simulateSummary(run, { language }), language, 'page'));
+  // A figure that one run shows only in its fold still belongs beside the other run's.
+  const summaries = runs.map((run) =>
+    composeScreen({ ...simulateSummary(run, { language }), sections: () => [] }, language, 'all'),
+  );
   const figureLabels = new Set(summaries.flatMap(({ figures }) => figures.map(({ label }) => label)));
   const table = {
     columns: [translate(messages.figure, language), ...runs.map(nameOf)].map(leftColumn),

@@ -10,7 +10,15 @@ import { timeline } from './course/timeline';
 import { mistakeButton } from './findings';
 import { editorRequestButton, type View } from './links';
 import { html, type Markup, prose } from './markup';
-import { collapsedSections, mergedSections, nestedList, valueMarkup, verdictHeading } from './summary';
+import {
+  collapsedSections,
+  foldedRest,
+  mergedSections,
+  partBlock,
+  reasonBlock,
+  valueMarkup,
+  verdictHeading,
+} from './summary';
 
 const messages = {
   failure: tr('Failure of {failure}'),
@@ -41,38 +49,24 @@ export function simulationSection(result: SimulateResult, cluster: ClusterReport
     (['another', 'compare', 'clear'] as const).map((request) => editorRequestButton(request, view)),
   ];
   const summary = simulateSummary(result, { language, input: cluster.input });
-  const screen = composeScreen(summary, language, 'all');
-  const { outcome, figures, sections } = screen;
-  const explanation = screen.reason.map(({ text }) => text).join(' ');
-  const notes = [...screen.also, ...screen.assumed];
-  const next = screen.todo.map(({ text, step }) => ({ commands: [], ...step, title: text }));
-  // The drawing shows what each site lacks, so the sentences on that follow it.
-  const isAboutSite = (text: string) => cut?.sites.some(({ cause }) => text.includes(cause));
-  const troubles = notes.filter(
-    ({ status, text }) => (status === 'failed' || status === 'warning') && !isAboutSite(text),
-  );
-  const mistakeNote = notes.find(({ source }) => source && source.path === result.mistake?.path);
-  const otherNotes = notes.filter((note) => !troubles.includes(note) && note !== mistakeNote);
+  const whole = composeScreen(summary, language, 'page');
+  // The mistake has a line of its own, with the button of its fix.
+  const screen = { ...whole, why: whole.why.filter(({ id }) => id !== 'mistake') };
   const advice = {
-    notes: nestedList(otherNotes, view, 'notes'),
-    next: html`${simulationSteps(next, result, view)}${chipRows(view).shown}`,
+    notes: screen.why.length > 0 ? partBlock(screen, 'why', view) : undefined,
+    next: html`${simulationSteps(screen, result, view)}${partBlock(screen, 'also', view)}${partBlock(screen, 'assumed', view)}${chipRows(view).shown}`,
   };
-  const items = figures.map(({ label, ...value }) => ({
-    ...value,
-    text: label + punctuation(language).colon + value.text,
-  }));
-  const assumptions = sections.filter(({ id }) => id === 'assumptions');
-  const details = sections
-    .filter((section) => !assumptions.includes(section))
-    .map((section) => (section.id === 'details' ? { ...section, items } : section));
+  const rest = composeScreen(summary, language, 'rest');
+  const assumptions = rest.sections.filter(({ id }) => id === 'assumptions');
+  const details = rest.sections.filter((section) => !assumptions.includes(section));
   const heading =
     view.down === undefined
       ? html`<h3>${format(messages.simulated, { what: title ?? '' })}</h3>`
       : html`<h3 class="unseen">${title}</h3>`;
   return html`<div class="simulation" data-failure="${failure}" data-cluster="${cluster.id}">
 <div class="toolbar">${heading}${buttons}</div>${view.down && simulatedLine(view.down, result, cluster, language)}
-${verdictHeading(outcome)}${figureLine(figures, result, language)}${nestedList([...(explanation ? [explanation] : []), ...troubles], view, 'notes')}${mistakeLine(result, cluster, view)}
-${timeline(result, cluster, advice, view)}${mergedSections(details, view)}${collapsedSections(assumptions, view)}</div>`;
+${verdictHeading(screen.outcome)}${reasonBlock(screen, view)}${figureLine(screen.figures, language)}${mistakeLine(result, cluster, view)}
+${timeline(result, cluster, advice, view)}${foldedRest({ ...summary, sections: () => [] }, view)}${mergedSections(details, view)}${collapsedSections(assumptions, view)}</div>`;
 }
 
 /** Returns the mistake that causes the outage, with a link to its line and the button of its fix. */
@@ -81,22 +75,12 @@ function mistakeLine({ mistake }: SimulateResult, cluster: ClusterReport, view: 
   return html`<p class="mistake">${valueMarkup({ text: mistake.message, source: mistake }, view)} ${mistakeButton(mistake, cluster, view)}</p>`;
 }
 
-/**
- * Returns the figures in one line. The fourth is shown only with a mark. Only the first two keep their notes, but a time
- * always says what it assumes.
- */
-function figureLine(
-  figures: readonly SummaryFigure[],
-  { timeAssumes }: SimulateResult,
-  language: Language,
-): Markup {
+/** Returns the figures in one line, which leaves the height of the page to the picture. */
+function figureLine(figures: readonly SummaryFigure[], language: Language): Markup {
   const { colon, remark } = punctuation(language);
-  const parts = figures
-    .filter(({ status }, index) => index < 3 || status)
-    .map(({ label, text, status, note }, index) => {
-      const shownNote =
-        index < 2 ? note : timeAssumes && note?.includes(timeAssumes) ? timeAssumes : undefined;
-      return html`${index > 0 ? ' · ' : ''}<span class="unit">${label}${colon}</span><span class="value ${status}">${prose(text)}</span>${shownNote && prose(remark(shownNote))}`;
-    });
+  const parts = figures.map(
+    ({ label, text, status, note }, index) =>
+      html`${index > 0 ? ' · ' : ''}<span class="unit">${label}${colon}</span><span class="value ${status}">${prose(text)}</span>${note && prose(remark(note))}`,
+  );
   return html`<p class="figures">${parts}</p>`;
 }

@@ -28,8 +28,6 @@ const messages = {
   next: tr('To do'),
   rest: tr('More about this answer'),
   later: tr('Further steps'),
-  commands: tr('Commands'),
-  commandsAndLater: tr('Commands and further steps'),
   line: tr('line {line}'),
 };
 
@@ -217,12 +215,8 @@ export function nestedList(items: readonly ListItem[], view: View, cssClass = 'i
   return items.length === 0 ? undefined : html`<ul class="${cssClass}">${items.map(itemMarkup)}</ul>`;
 }
 
-/** Returns the first step in a box, and the further steps in a collapsed section. `foldsCommands` moves its commands there too. */
-export function nextSteps(
-  [first, ...laterSteps]: readonly NextStep[],
-  view: View,
-  { foldsCommands = false } = {},
-): Markup | undefined {
+/** Returns the first step in a box, and the further steps in a collapsed section. */
+export function nextSteps([first, ...laterSteps]: readonly NextStep[], view: View): Markup | undefined {
   if (first === undefined) return undefined;
   const { id, language } = view;
   const { text, shell } = stepMarkup(first, view);
@@ -232,10 +226,6 @@ export function nextSteps(
     .map((one) => stepMarkup(one, view))
     .map((one) => html`<li>${one.text}${one.shell}</li>`);
   const list = items.length === 0 ? undefined : html`<ol class="steps" start="2">${items}</ol>`;
-  if (foldsCommands && shell.length > 0) {
-    const title = translate(list ? messages.commandsAndLater : messages.commands, language);
-    return box(html`${text}${collapsedSection(`${id}-steps`, title, undefined, html`${shell}${list}`)}`);
-  }
   return html`${box(html`${text}${shell}`)}${list && collapsedSection(`${id}-steps`, translate(messages.later, language), items.length, list)}`;
 }
 

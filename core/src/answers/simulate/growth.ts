@@ -25,8 +25,12 @@ import { componentNames } from '../../model/sizing/components';
 import type { Ending } from './ending';
 
 const headlines = {
-  enough: tr('Disks go from {from} to {to}'),
-  due: { ...tr('Disks go from {from} to {to}; add {name} {due}'), short: tr('Add {name} {due}') },
+  enough: { ...tr('The fullest disk goes from {from} to {to}'), short: tr('Disks go from {from} to {to}') },
+  stays: tr('The fullest disk stays at {to}'),
+  due: {
+    ...tr('The fullest disk goes from {from} to {to}. Add {name} {due}'),
+    short: tr('Add {name} {due}'),
+  },
 };
 
 /**
@@ -70,7 +74,8 @@ export function growthHeadline(
 ): WritesHeadline {
   const { component, month, daysLeft } = limit;
   const fillText = (index: number) => printShare(series.at(index)?.fullest ?? 0);
-  const template = month === null ? headlines.enough : headlines.due;
+  const isSteady = fillText(0).text === fillText(-1).text;
+  const template = month !== null ? headlines.due : isSteady ? headlines.stays : headlines.enough;
   const due = dueText(daysLeft ?? 0, ending.script.start.demand.forecast.today);
   const args = { from: fillText(0), to: fillText(-1), name: componentNames[component], due };
   return { status: isLimitReached(limit, ending) ? 'warning' : 'ok', headlines: [message(template, args)] };

@@ -13,20 +13,22 @@ import { withAnswers } from '../actions/questions';
 import type { Ending } from './ending';
 
 const messages = {
-  autoRandom: tr('Change the key of {table} to AUTO_RANDOM.'),
+  autoRandom: tr('Change the key of table {table} to AUTO_RANDOM.'),
   autoRandomUnless: tr(
-    'The key must be one column of this type that TiDB fills in. Otherwise set the table’s keyType in the plan file. Pause the inserts until the command ends: before AUTO_RANDOM_BASE is set, new ids can repeat old ones. The ids no longer rise, and this cannot be undone.',
+    'This needs a key of one column that TiDB fills in. For any other key, set the table’s keyType in the plan file. Pause the inserts until the command has set AUTO_RANDOM_BASE, or new ids can repeat old ones. The ids no longer rise, and this cannot be undone.',
   ),
-  shard: tr('Shard the row IDs of {table}.'),
+  shard: tr('Shard the row IDs of table {table}.'),
   shardUnless: tr('An index on a rising column stays hot.'),
-  partition: tr('Partition {table} by the hash of its key.'),
+  partition: tr('Partition table {table} by the hash of its key.'),
   partitionUnless: tr(
     'This copies the table. Every unique key must include the column, and range scans then read all partitions.',
   ),
-  split: tr('Split {table} before the writes begin.'),
-  splitUnless: tr('Do it at most an hour before: PD merges Regions that stay empty.'),
-  spreads: tr('{step} Simulated, the busiest store then leads {after} of the writes instead of {before}.'),
-  takesMore: tr('{step} Simulated, the cluster then accepts {after} instead of {before}.'),
+  split: tr('Split table {table} before the writes begin.'),
+  splitUnless: tr('Do it at most an hour before, because PD merges Regions that stay empty.'),
+  spreads: tr(
+    '{step} In a simulation, the busiest store then leads {after} of the writes instead of {before}.',
+  ),
+  takesMore: tr('{step} In a simulation, the cluster then accepts {after} instead of {before}.'),
 };
 
 /**

@@ -1,16 +1,19 @@
 /** Reports the Raft log that stores have kept for absent stores during simulated writes. */
 
 import { fewest } from '../../base/collections/fewest';
-import { type Message, message, tr } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import { printBytes, printDuration } from '../../base/units/print';
 import { longestOutageMinutes } from '../../model/disks/kept-log';
 import type { WritesResult } from '../../model/results/simulation/writes-result';
+import type { RemarkRow } from '../../model/results/statements/remark';
 import type { Ending } from './ending';
 
 const messages = {
-  size: tr('The Raft log that is kept for absent stores takes up to {bytes} on {address}.'),
+  size: tr(
+    'The running stores keep the Raft log for those that are down. It takes up to {bytes} on store {address}.',
+  ),
   cure: tr(
-    'It is freed once they have caught up, or PD has replaced their replicas. For a longer outage, lower raftstore.raft-log-gc-size-limit. A store then needs snapshots to catch up.',
+    'The Raft log is freed once the stores have caught up or are replaced. To keep less of it, lower raftstore.raft-log-gc-size-limit. A store then needs snapshots to catch up.',
   ),
   later: tr('If the outage goes on, the Raft log fills a disk after about {time}.'),
 };
@@ -27,17 +30,38 @@ export function keptLogOf({ stage, cluster }: Ending, fillsDisk: boolean): Write
   return { store: cluster.stores[disk.storeIndex]?.node.id ?? '', bytes, fillsDisk };
 }
 
-/** Returns notes on the size of the log, on what to do if it has filled a disk, and on when it will fill one. */
-export function keptLogNotes(ending: Ending, keptLog: WritesResult['keptLog']): Message[] {
+/** Returns the remarks on the size of the log, on what to do if it has filled a disk, and on when it will fill one. */
+export function keptLogRemarks(ending: Ending, keptLog: WritesResult['keptLog']): RemarkRow<'notes'>[] {
   if (keptLog === undefined) return [];
   const { store, bytes, fillsDisk } = keptLog;
   const storeIndex = ending.cluster.stores.findIndex(({ node }) => node.id === store);
   const isNotable = fillsDisk || bytes >= notableShare * ending.stage.world.capacityOf(storeIndex);
   const fullMs = laterFullMs(ending);
+  const listed = { keys: ['notes'], rank: 'main' } as const;
   return [
-    ...(isNotable ? [message(messages.size, { address: store, bytes: printBytes(bytes) })] : []),
-    ...(fillsDisk ? [message(messages.cure)] : []),
-    ...(fullMs === undefined ? [] : [message(messages.later, { time: printDuration(fullMs) })]),
+    {
+      ...listed,
+      id: fillsDisk ? 'log-fills' : 'kept-log',
+      topic: 'disks:log',
+      part: 'why',
+      texts: [isNotable && message(messages.size, { address: store, bytes: printBytes(bytes) })],
+    },
+    {
+      ...listed,
+      id: 'log-cure',
+      topic: 'disks:log-limit',
+      part: 'also',
+      texts: [fillsDisk && message(messages.cure)],
+    },
+    {
+      ...listed,
+      id: 'log-later',
+      topic: 'disks:later',
+      part: 'also',
+      rank: 'vital',
+      status: 'warning',
+      texts: [fullMs !== undefined && message(messages.later, { time: printDuration(fullMs) })],
+    },
   ];
 }
 

@@ -5,7 +5,7 @@
 
 import { message, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
-import type { Unrendered } from '../../base/messages/rendered';
+import { type Unrendered, unpublished } from '../../base/messages/rendered';
 import { asLikely } from '../../model/description/failures/failed-domain';
 import { resolveFailure } from '../../model/description/failures/failure-domain';
 import { type AnswerOutcome, headlineOf } from '../../model/results/outcome';
@@ -17,6 +17,15 @@ import { isOneLoss } from './after-simulation';
 import { withoutTicks } from './network/cut';
 
 const guessNotice = tr('This simulation infers the zones from the subnets.');
+
+const guessRemark = {
+  id: 'guessed-zones',
+  topic: 'zones',
+  part: 'assumed',
+  text: message(
+    tr('The files do not give the zone of every machine, so the zones are guessed from the subnets.'),
+  ),
+} as const;
 
 type Simulation = Unrendered<SimulateResult>;
 
@@ -53,6 +62,7 @@ export function withKnownMarks(likely: Simulation, known: Simulation, script: Sc
     (likely.outage !== undefined || !goalsMet(likely).includes(false));
   return {
     ...likely,
+    [unpublished]: [guessRemark, ...(likely[unpublished] ?? [])],
     ...(likely.cut && { cut: { ...likely.cut, sites: withoutTicks(likely.cut.sites) } }),
     expect,
     outcome: mergedOutcome(likely.outcome, known.outcome, knownHasLikelyHeadline),

@@ -11,7 +11,6 @@ import { paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printDuration, printShare } from '../../base/units/print';
 import { isLearner, type Region } from '../../engines/placement/model/region';
-import { absentNodes } from '../../model/description/absent-nodes';
 import type { Node } from '../../model/description/nodes';
 import { partName } from '../../model/results/names';
 import type { ClientResult, SimulateResult } from '../../model/results/results';
@@ -35,47 +34,50 @@ const headlines = {
   },
   pd: {
     lasting: {
-      ...tr('All data is offline: PD has no majority'),
+      ...tr('All data is offline, because PD has no majority'),
       short: tr('All data is offline: no PD majority'),
     },
     ending: {
-      ...tr('All data is offline for {time}: PD has no majority'),
+      ...tr('All data is offline for {time}, because PD has no majority'),
       short: tr('Offline for {time}: no PD majority'),
     },
   },
   tidb: {
-    lasting: tr('All queries fail: no TiDB is left'),
+    lasting: {
+      ...tr('All queries fail, because no TiDB is left'),
+      short: tr('All queries fail: no TiDB is left'),
+    },
     ending: {
-      ...tr('All queries fail for {time}: no TiDB is left'),
+      ...tr('All queries fail for {time}, because no TiDB is left'),
       short: tr('Queries fail for {time}: no TiDB'),
     },
   },
   tiproxy: {
-    lasting: tr('All queries fail: no TiProxy is left'),
+    lasting: {
+      ...tr('All queries fail, because no TiProxy is left'),
+      short: tr('All queries fail: no TiProxy is left'),
+    },
     ending: {
-      ...tr('All queries fail for {time}: no TiProxy is left'),
+      ...tr('All queries fail for {time}, because no TiProxy is left'),
       short: tr('Queries fail for {time}: no TiProxy'),
     },
   },
 } satisfies Record<OutageResult['what'], Record<string, Template>>;
 
 const messages = {
-  holds: tr('{parts} holds {down} of its {voters} replicas.'),
-  hold: tr('{parts} hold {down} of its {voters} replicas.'),
-  holdsMany: tr('Without {parts}, the Regions of that data have no quorum.'),
-  noQuorum: tr('Its Regions have no quorum.'),
-  pd: tr('Without {parts}, PD has {left} of its {count} members and gives out no timestamps.'),
+  holds: tr('Without {parts}, the offline Regions lack {down} of their {voters} replicas.'),
+  holdsMany: tr('Without {parts}, the offline Regions have no quorum.'),
+  noQuorum: tr('The offline Regions have no quorum.'),
+  pd: tr('Without {parts}, PD has {left} of its {count} members, and gives out no timestamps.'),
   pdCut: tr('No PD member reaches a majority of the {count} members, so PD gives out no timestamps.'),
   tidb: tr('Without {parts}, no TiDB server takes connections.'),
   tiproxy: tr('Without {parts}, no TiProxy takes connections.'),
   alsoQuorums: tr('{share} of the Regions have no quorum either.'),
-  itStarts: tr('Nothing is lost as long as it can start again.'),
+  allStart: tr('Nothing is lost as long as the failed stores can start again.'),
   oneStarts: tr('Nothing is lost as long as one of them can start again.'),
-  allStart: tr('Nothing is lost as long as they can start again.'),
   namedStart: tr('Nothing is lost as long as {parts} can start again.'),
   stillRun: tr('Nothing is lost, because the stores keep their data.'),
-  disksLost: tr('The disks are lost in this crash, so this data needs an unsafe recovery or a backup.'),
-  onlyBackup: tr('{share} of the data has no other replica, so only a backup restores it.'),
+  disksLost: tr('If the disks are lost too, only an unsafe recovery or a backup brings that data back.'),
   noCopy: tr('{share} of the data has no other replica. If the disks are gone, only a backup restores it.'),
 };
 
@@ -185,7 +187,10 @@ interface DownPart {
 function partsDown({ script }: Ending, { domains, members, serving }: Period): DownPart[] {
   const downNodes = members.filter((node) => !serving.includes(node));
   const parts = [
-    ...domains.map(({ path, nodes }) => ({ name: partName(path, { among: script.cluster.nodes }), nodes })),
+    ...domains.map(({ path, nodes }) => ({
+      name: partName(path, { withLevel: true, among: script.cluster.nodes }),
+      nodes,
+    })),
     ...downNodes.map((node) => ({ name: node.name, nodes: [node] })),
   ];
   const covers = (outer: DownPart, inner: DownPart) =>
@@ -199,11 +204,9 @@ function causeSentences(ending: Ending, { what, period }: Stretch): Message[] {
   const { members, serving, noQuorum, lost } = period;
   const down = partsDown(ending, period);
   const hasLostDisks = needsRecovery(ending, period);
-  // A store that was down before may still have a replica.
-  const isCertain = hasLostDisks && absentNodes(ending.script.start).silent.size === 0;
   const lossSentences =
     lost > 0
-      ? [message(isCertain ? messages.onlyBackup : messages.noCopy, { share: printShare(lost) })]
+      ? [message(messages.noCopy, { share: printShare(lost) })]
       : hasLostDisks
         ? [message(messages.disksLost)]
         : [];
@@ -255,15 +258,11 @@ function quorumCause(
   const [first = { all: 0, down: 0 }] = counts;
   const areCountsUniform =
     first.all > 1 && counts.every(({ all, down }) => all === first.all && down === first.down);
-  const isSinglePart = parts.length === 1;
-  const cause = message(
-    !areCountsUniform ? messages.holdsMany : isSinglePart ? messages.holds : messages.hold,
-    {
-      parts: namesIn(parts),
-      down: numberName(first.down),
-      voters: numberName(first.all),
-    },
-  );
+  const cause = message(!areCountsUniform ? messages.holdsMany : messages.holds, {
+    parts: namesIn(parts),
+    down: numberName(first.down),
+    voters: numberName(first.all),
+  });
   if (lossSentences.length > 0) return [cause, ...lossSentences];
   const intact = parts.filter(({ nodes }) => !nodes.every((node) => destroyed.includes(node)));
   if (intact.length < parts.length) return [cause, message(messages.namedStart, { parts: namesIn(intact) })];
@@ -279,9 +278,7 @@ function quorumCause(
   );
   return [
     cause,
-    message(
-      isSinglePart ? messages.itStarts : canEachPartRestoreQuorums ? messages.oneStarts : messages.allStart,
-    ),
+    message(parts.length > 1 && canEachPartRestoreQuorums ? messages.oneStarts : messages.allStart),
   ];
 }
 

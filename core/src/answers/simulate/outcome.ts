@@ -31,6 +31,7 @@ import type { Ending } from './ending';
 import { missedHeadline } from './expectations';
 import type { WritesHeadline } from './growth';
 import { cutTrouble, failsOnlyByGuess, siteAssumptions } from './network/cut';
+import { operationName } from './operations';
 import { outageHeadline } from './outage';
 import { recoveryHeadline } from './recovery';
 import { writesHeadline } from './writes';
@@ -44,26 +45,31 @@ const messages = {
   unwritable: tr('Writes fail, because a remaining store’s disk is full'),
   overloadedAllUp: tr('The nodes cannot carry the load'),
   unfinished: tr('An operation does not end'),
-  late: { ...tr('Recovery takes up to {got} (goal {wanted})'), short: tr('Recovery takes up to {got}') },
-  never: tr('Does not recover by itself'),
+  refused: tr('{name} is refused'),
+  endless: tr('{name} does not end'),
+  late: {
+    ...tr('Recovery takes up to {got}, which misses your goal of {wanted}'),
+    short: tr('Recovery takes up to {got}'),
+  },
+  never: tr('The cluster does not recover by itself'),
   lostWrites: tr('Confirmed writes may be lost'),
   unknownLocations: {
-    ...tr('Cannot tell: the location of {roles} is unknown'),
+    ...tr('The effect is unknown, because the location of {roles} is unknown'),
     short: tr('Cannot tell: locations are unknown'),
   },
   ifElsewhere: tr('{headline}, if enough {roles} are elsewhere'),
   onlyIf: { ...tr('{headline}, if {condition}'), short: tr('Cannot tell: labels are unknown') },
   quorums: tr('Regions keep a quorum'),
   unknownQuorums: {
-    ...tr('Cannot tell whether all Regions keep a quorum'),
+    ...tr('It is unknown whether all Regions keep a quorum'),
     short: tr('Quorums are uncertain'),
   },
   cores: {
-    ...tr('Cannot tell whether the rest carries the load: the cores are unknown'),
+    ...tr('The nodes that are left may be overloaded, but their cores are unknown'),
     short: tr('Cannot tell: the cores are unknown'),
   },
   room: {
-    ...tr('Cannot tell whether the data fits: its size or the disks are unknown'),
+    ...tr('The data may not fit, because its size or the disks are unknown'),
     short: tr('Cannot tell whether the data fits'),
   },
   unnoticed: tr('Service is not interrupted'),
@@ -71,11 +77,11 @@ const messages = {
     ...tr('Service returns when the failure is over'),
     short: tr('Service returns after the failure'),
   },
-  survives: tr('Survives the loss of {failure}'),
-  survivesThis: tr('Survives this loss'),
+  survives: tr('The cluster survives the loss of {failure}'),
+  survivesThis: tr('The cluster survives this loss'),
   recovers: { ...tr('Service returns by itself within {time}'), short: tr('Service returns within {time}') },
   usually: {
-    ...tr('Service returns by itself after {usual}, at most {time}'),
+    ...tr('Service returns by itself after about {usual}, and at most {time}'),
     short: tr('Downtime {usual}, at most {time}'),
   },
 };
@@ -83,11 +89,11 @@ const messages = {
 /** These replace the messages on downtime if writes only wait for a slow disk. */
 const slowDiskMessages = {
   failing: {
-    ...tr('Writes stay slow until you act: {share} of the requests wait'),
+    ...tr('Writes stay slow until you act, and {share} of the requests wait'),
     short: tr('Writes stay slow until you act'),
   },
   late: {
-    ...tr('Writes are slow for up to {got} (goal {wanted})'),
+    ...tr('Writes are slow for up to {got}, which misses your goal of {wanted}'),
     short: tr('Writes are slow for up to {got}'),
   },
   never: tr('Writes stay slow until you act'),
@@ -95,7 +101,7 @@ const slowDiskMessages = {
   returns: tr('Writes are slow until the disks recover'),
   recovers: tr('Writes are slow for up to {time}'),
   usually: {
-    ...tr('Writes are slow for {usual}, at most {time}'),
+    ...tr('Writes are slow for about {usual}, and at most {time}'),
     short: tr('Slow writes for {usual}, at most {time}'),
   },
 };
@@ -234,8 +240,13 @@ function writeCheck(
 function operationCheck(ending: Ending, { operations }: SimulationFigures): Check {
   const movesData = operations.some(({ what, bytes }) => what === 'scaleIn' && bytes > 0);
   const check: Check = { what: 'operations', rests: movesData ? roomAssumptions(ending.script.start) : [] };
-  if (operations.some(({ endsMs }) => endsMs === null))
-    return { ...check, trouble: trouble('failed', message(messages.unfinished)) };
+  const open = ending.operations.find(({ endsMs }) => endsMs === undefined);
+  if (open !== undefined) {
+    const named = message(open.startsMs === undefined ? messages.refused : messages.endless, {
+      name: operationName(open),
+    });
+    return { ...check, trouble: trouble('failed', named, message(messages.unfinished)) };
+  }
   return movesData && !knowsFill(ending)
     ? { ...check, trouble: trouble('unknown', message(messages.room)) }
     : check;
@@ -340,7 +351,7 @@ function requestCheck(ending: Ending, result: SimulationFigures, lossConditions:
 function survivalHeadlines({ script, failures: [failure, secondFailure] }: Ending): Message[] {
   const isLoss = failure?.how.kind === 'crash' || failure?.how.kind === 'power';
   return isLoss && script.file === undefined && secondFailure === undefined
-    ? [survivesLoss(script.cluster, failure.domains)]
+    ? [survivesLoss(script.cluster, failure.domains), message(messages.survivesThis)]
     : [];
 }
 

@@ -50,15 +50,15 @@ const messages = {
     'No Region needed the recovery, and PD never accepts these stores again. A scale-in removes stores without the risk of lost writes.',
   ),
   emptiedHeadline: {
-    ...tr('After the recovery, {share} of the Regions are empty: restore a backup'),
+    ...tr('After the recovery, {share} of the Regions are empty and need a backup'),
     short: tr('{share} of the Regions come back empty'),
   },
   forcedHeadline: {
-    ...tr('After the recovery, confirmed writes may be lost: check the tables'),
+    ...tr('After the recovery, confirmed writes may be lost'),
     short: tr('Confirmed writes may be lost'),
   },
   inSyncHeadline: {
-    ...tr('The DR site takes over; writes may be lost unless DR_STATE says sync'),
+    ...tr('The DR site takes over, but writes may be lost unless DR_STATE says sync'),
     short: tr('The DR site takes over: check DR_STATE'),
   },
   needlessHeadline: tr('No Region needed the unsafe recovery'),

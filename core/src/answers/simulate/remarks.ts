@@ -1,17 +1,23 @@
-/** Builds the remarks on a failure that its figures do not show. */
+/** Lists the remarks of `simulate`: the statements that need the run itself, and not only its result. */
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { type Message, message, tr } from '../../base/messages/message';
-import { listOf } from '../../base/messages/punctuation';
+import { listOf, paragraph } from '../../base/messages/punctuation';
 import { printShare } from '../../base/units/print';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { fullPathsOf } from '../../model/description/failures/failure-domain';
 import { domainOf } from '../../model/description/nodes';
 import type { SimulatedStore } from '../../model/results/simulation/store-result';
+import { type RemarkRow, remarksFrom, type Topic } from '../../model/results/statements/remark';
 import { repairWords } from '../diagnosis/messages/repair';
+import { tiflashDuring } from './after-simulation';
+import { downtimeMessage, survivalMessage } from './causes';
 import type { Ending } from './ending';
 import { limitMessage } from './operations';
+import type { SimulationFigures } from './outcome';
+import { partialFailureMessages } from './partial-failures';
+import { recoveryMessages } from './recovery';
 
 const messages = {
   namesakes: tr(
@@ -20,35 +26,88 @@ const messages = {
   outOfSpace: tr(
     'TiKV keeps no reserve here, so a full disk takes it down. It needs free space to start again.',
   ),
-  link: tr('The copying is limited by {limit}.'),
+  tiflash: tr(
+    'Some data of TiFlash is out of reach. TiKV does not depend on TiFlash, so transactions go on.',
+  ),
+  link: tr('The speed at which replicas move is limited by {limit}.'),
   leaders: tr('The leaders end up in {places}.'),
   place: tr('{name} ({share})'),
 };
 
-/** `stores` are the stores of the result, with their leaders before and after. */
-export function failureRemarks(
+/** A remark that says how the figures come about. */
+function whyRow(id: string, topic: Topic, ...texts: RemarkRow<string>['texts']): RemarkRow<string> {
+  return { id, topic, part: 'why', rank: 'main', keys: [], texts };
+}
+
+/** Returns all remarks, in the order of a screen. `ofWrites` and `ofTiflash` are those that their results list. */
+export function simulationRemarks(
   ending: Ending,
-  stores: readonly Pick<SimulatedStore, 'address' | 'after'>[],
-): Message[] {
+  figures: SimulationFigures,
+  maxSafeFill: number | undefined,
+  { ofWrites, ofTiflash }: Readonly<Record<'ofWrites' | 'ofTiflash', readonly RemarkRow<string>[]>>,
+) {
+  const listed = { keys: ['remarks'] } as const;
+  const blockedBy = figures.operations.find((one) => one.blockedBy !== null)?.blockedBy ?? undefined;
+  const [fault] = partialFailureMessages(ending);
+  const isOutOfSpace = ending.failures.some((one) => one.isOutOfSpace);
+  const recovery = recoveryMessages(ending);
+  const failsTiflash = ending.stage.periods.some(
+    (one) => tiflashDuring(ending.script.start, one) === 'fails',
+  );
+  return remarksFrom<string>([
+    { ...whyRow('survival', 'quorums', survivalMessage(ending)), rank: 'detail' },
+    { ...whyRow('recovery', 'lost-data', recovery.length > 0 && paragraph(recovery)), rank: 'vital' },
+    {
+      ...whyRow('blocked-operation', 'operations', blockedBy),
+      rank: 'vital',
+    },
+    whyRow('fault', 'cause:fault', fault),
+    whyRow('downtime', 'downtime', downtimeMessage(ending, figures)),
+    ...ofWrites,
+    ...ofTiflash,
+    { ...whyRow('tiflash', 'tiflash:cause', failsTiflash && message(messages.tiflash)), rank: 'detail' },
+    {
+      ...whyRow('lowered-fill', 'data:fill', ...loweredFillRemarks(ending, maxSafeFill)),
+      ...listed,
+      part: 'assumed',
+    },
+    { ...whyRow('link', 'links:speed', ...linkRemarks(ending)), ...listed },
+    { ...whyRow('no-reserve', 'disks:reserve', isOutOfSpace && message(messages.outOfSpace)), ...listed },
+    {
+      ...whyRow('namesakes', 'zones:names', ...namesakeRemarks(ending)),
+      ...listed,
+      part: 'also',
+      rank: 'vital',
+    },
+    { ...whyRow('leaders', 'leaders', ...leaderRemarks(ending, figures.stores)), ...listed },
+  ]);
+}
+
+function namesakeRemarks(ending: Ending): Message[] {
   const { cluster } = ending.script;
   const domains = [
     ...new Map(ending.failures.flatMap((one) => one.domains).map((domain) => [domain.path, domain])).values(),
   ];
-  const namesakes = domains.flatMap((domain) => {
+  return domains.flatMap((domain) => {
     const paths = fullPathsOf(cluster, domain);
     return paths.length > 1
       ? message(messages.namesakes, { path: domain.path, count: paths.length, example: paths[0] ?? '' })
       : [];
   });
-  const remarks = ending.failures.some(({ isOutOfSpace }) => isOutOfSpace)
-    ? [message(messages.outOfSpace), ...namesakes]
-    : namesakes;
+}
+
+/** `stores` are the stores of the result, with their leaders at the end. */
+function leaderRemarks(
+  { script: { cluster }, failures }: Ending,
+  stores: readonly Pick<SimulatedStore, 'address' | 'after'>[],
+): Message[] {
+  const hasFailure = failures.some(({ domains }) => domains.length > 0);
   // The place of the leaders matters to someone who has chosen it by a rule or a policy.
   const choosesLeaders = cluster.classes.some(({ rules }) =>
     rules.some(({ role }) => role === 'leader' || role === 'follower'),
   );
   const [level] = cluster.levels;
-  if (!choosesLeaders || domains.length === 0 || level === undefined || isMachineLevel(level)) return remarks;
+  if (!choosesLeaders || !hasFailure || level === undefined || isMachineLevel(level)) return [];
   const placeById = new Map(cluster.nodes.map((node) => [node.id, domainOf(node, level)]));
   const leadersOn = (some: typeof stores) => sum(some.map(({ after }) => after.leaders));
   const places = [...groupBy(stores, ({ address }) => placeById.get(address))].flatMap(([name, there]) =>
@@ -56,19 +115,16 @@ export function failureRemarks(
       ? message(messages.place, { name, share: printShare(leadersOn(there) / leadersOn(stores), 'rough') })
       : [],
   );
-  return places.length === 0 ? remarks : [...remarks, message(messages.leaders, { places: listOf(places) })];
+  return places.length === 0 ? [] : [message(messages.leaders, { places: listOf(places) })];
 }
 
 /** Says how full the disks may be, if the simulation found room only with less data than is otherwise assumed. */
-export function loweredFillRemarks(
-  { cluster: { data } }: Ending,
-  maxSafeFill = data.assumedFill ?? 0,
-): Message[] {
+function loweredFillRemarks({ cluster: { data } }: Ending, maxSafeFill = data.assumedFill ?? 0): Message[] {
   return data.isLowered ? [message(repairWords.room, { fill: printShare(maxSafeFill) })] : [];
 }
 
 /** Names the link that limits a repair or an operation. No setting of the cluster lifts that limit. */
-export function linkRemarks({ stage, operations }: Ending): Message[] {
+function linkRemarks({ stage, operations }: Ending): Message[] {
   const limits = [stage.pd.pace.limitOf(stage.ledger.repairs), ...operations.map(({ limit }) => limit)];
   const limit = limits.find((one) => one?.link !== undefined);
   return limit === undefined ? [] : [message(messages.link, { limit: limitMessage(limit) })];

@@ -45,13 +45,13 @@ import { offlineByStore, outageOf, proxyGapOf } from './outage';
 import { longestDowntimeMs, type Objectives, type SimulationFigures, simulateOutcome } from './outcome';
 import { partialFailureMessages } from './partial-failures';
 import { mayHaveLostWrites, recoveredOf, recoveryMessages } from './recovery';
-import { failureRemarks, linkRemarks, loweredFillRemarks } from './remarks';
+import { simulationRemarks } from './remarks';
 import { repairOf } from './repair-result';
 import { drAutoSyncOf, replicationMessages } from './replication';
 import { tiflashOnS3Result } from './s3/tiflash-result';
 import { failureMessage, lossMessages } from './sentence';
 import { stepsOf } from './steps';
-import { losesWrites, storeWrites, writeMessages, writesResultOf } from './writes';
+import { losesWrites, storeWrites, writeMessages, writeRemarks, writesResultOf } from './writes';
 
 /**
  * Returns the result of a simulation. `triedSteps` are extra next steps to advise, each tested in another simulation.
@@ -127,11 +127,6 @@ export function simulationResultOf(
   const recovery = recoveredOf(ending);
   const silentDomains = failures.filter(silences).flatMap(({ domains }) => domains);
   const failure = failureExpression(failures);
-  const remarks = [
-    ...loweredFillRemarks(ending, maxSafeFill),
-    ...linkRemarks(ending),
-    ...failureRemarks(ending, stores),
-  ];
   const repair = repairOf(ending, maxSafeFill);
   const repairPrice = lastingRepairPrice(ending);
   const timeAssumes = [repair, ...operations].some((one) => one?.bytes) && assumedData(ending.cluster);
@@ -144,7 +139,6 @@ export function simulationResultOf(
     ...(script.file === undefined ? {} : { scenario: script.file.path }),
     seed: script.seed,
     failure,
-    ...(remarks.length > 0 && { remarks }),
     failedNames: [...new Set(failures.flatMap((one) => failureNames(one, script.cluster.nodes)))],
     ...(healsMs === undefined ? {} : { healsMs }),
     horizonMs: ending.horizonMs,
@@ -198,7 +192,15 @@ export function simulationResultOf(
     objectives,
     next: withoutRepeatedSetup([...nextStepsOf(ending), ...triedSteps]),
   };
-  return withOutageFirst({ ...result, verdict, outcome }, script.start);
+  const { field, textsOf } = simulationRemarks(ending, result, maxSafeFill, {
+    ofWrites: writesResult ? writeRemarks(ending, writesResult.writes) : [],
+    ofTiflash: s3?.remarks ?? [],
+  });
+  const remarks = textsOf('remarks');
+  return withOutageFirst(
+    { ...result, ...(remarks.length > 0 && { remarks }), ...field, verdict, outcome },
+    script.start,
+  );
 }
 
 function idsOf(nodes: readonly Node[]): string[] {

@@ -40,10 +40,10 @@ const messages = {
   tiflashStays: tr('{share} of the Regions stay one TiFlash replica short. {why}'),
   back: tr('The stores are back after {time}. PD has not marked them Down, so it moves no data.'),
   backLater: tr('The stores are back after {time}, with the replicas that PD has not rebuilt by then.'),
-  rebuilt: tr('The repair starts after {start}, copies {bytes} and is done after {end}.'),
-  rebuiltInPart: tr('The repair starts after {start}, copies {bytes} and stops after {end}.'),
+  rebuilt: tr('The repair starts after {start}, moves {bytes} and is done after {end}.'),
+  rebuiltInPart: tr('The repair starts after {start}, moves {bytes} and stops after {end}.'),
   rebuilding: tr(
-    'The repair starts after {start} and copies {bytes}. It is not done within the simulated time.',
+    'The repair starts after {start} and moves {bytes}. It is not done within the simulated time.',
   ),
 };
 

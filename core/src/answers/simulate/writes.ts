@@ -9,10 +9,11 @@ import { goesDownWhenFull } from '../../model/disks/account/limits';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import type { SimulatedStore } from '../../model/results/simulation/store-result';
 import type { WritesResult, WrittenResult } from '../../model/results/simulation/writes-result';
+import { type RemarkRow, remarksFrom } from '../../model/results/statements/remark';
 import type { Cause } from '../../simulator/writes/flows';
 import type { Ending } from './ending';
 import { growthHeadline, growthLimit, type WritesHeadline } from './growth';
-import { keptLogNotes, keptLogOf } from './kept-log';
+import { keptLogOf, keptLogRemarks } from './kept-log';
 
 const limitNames: Readonly<Record<Cause, Template>> = {
   'hot-region': tr('one hot Region'),
@@ -29,9 +30,9 @@ const messages = {
   all: tr('All {offered} of writes are accepted.'),
   some: tr('{accepted} of {offered} of writes are accepted, limited by {limit}.'),
   rising: tr(
-    'The keys of {table} rise, so its last Region takes their inserts. PD can move that Region, but more stores do not share it.',
+    'The keys of table {table} rise, so all inserts go to its last Region. More stores do not help, because only one can lead that Region.',
   ),
-  few: tr('{table} has too few Regions to spread its writes over the stores.'),
+  few: tr('Table {table} has too few Regions to spread its writes over the stores.'),
   full: tr('{address} reaches storage.reserve-space after {time}, and refuses writes.'),
   down: tr('{address} has a full disk after {time}, and goes down.'),
   noReserve: tr(
@@ -40,8 +41,14 @@ const messages = {
   catchUp: tr('{address} has caught up after {time}: {byLog} Regions by log, and {bySnapshot} by snapshot.'),
   freed: tr('The space of {table} is free after {time}.'),
   held: tr('{bytes} of deleted or dropped data are still on the disks at the end.'),
+  untilCompacted: tr(
+    'Deleted rows keep their space until garbage collection has passed and TiKV compacts them.',
+  ),
+  untilCollected: tr(
+    'TiKV frees the space only after garbage collection, which waits for tidb_gc_life_time.',
+  ),
   compact: tr(
-    'Deleted rows keep their space until TiKV compacts them. Once garbage collection has passed, `tikv-ctl --pd ADDRESS compact-cluster -c write,default --bottommost force` frees it. Run it off-peak, because it loads the disks.',
+    'To free the space sooner, run `tikv-ctl --pd ADDRESS compact-cluster -c write,default --bottommost force` once garbage collection has passed. Run it off-peak, because it loads the disks.',
   ),
   oldVersions: tr(
     'Old versions of overwritten rows take up to {bytes} of the disks, because tidb_gc_life_time keeps them for {time}.',
@@ -70,7 +77,7 @@ const headlines = {
     short: tr('Only {share} of the writes are accepted'),
   },
   room: {
-    ...tr('Cannot tell whether the writes fit: the data or the disks are unknown'),
+    ...tr('It is unknown whether the writes fit on the disks'),
     short: tr('Cannot tell whether the writes fit'),
   },
   low: { ...tr('A disk is low on space after {time}'), short: tr('Low on space after {time}') },
@@ -80,18 +87,27 @@ const headlines = {
   },
   lowNow: tr('A disk is low on space from the start'),
   backlog: {
-    ...tr('The writes outrun the disks: compaction falls behind'),
+    ...tr('Compaction falls behind, because the writes outrun the disks'),
     short: tr('Compaction falls behind'),
   },
-  hot: { ...tr('All writes are accepted, but one Region of {table} is hot'), short: tr('One Region is hot') },
+  hot: {
+    ...tr('All writes are accepted, but one Region of table {table} is hot'),
+    short: tr('One Region is hot'),
+  },
   hotShort: tr('All writes are accepted, but one Region is hot'),
   speed: {
-    ...tr('Cannot tell whether the stores keep up with the writes'),
+    ...tr('It is unknown whether the stores keep up with the writes'),
     short: tr('Cannot tell whether the stores keep up'),
   },
   all: tr('All writes are accepted'),
-  freed: tr('The space is free after {time}'),
-  held: tr('The space is not free yet after {time}'),
+  freed: {
+    ...tr('The space of the deleted data is free after {time}'),
+    short: tr('The space is free after {time}'),
+  },
+  held: {
+    ...tr('The space of the deleted data is not free yet after {time}'),
+    short: tr('The space is not free yet after {time}'),
+  },
 };
 
 /** Returns the result of the writes, or undefined if the script has no writes. */
@@ -122,8 +138,7 @@ export function writesResultOf(ending: Ending): Unrendered<WrittenResult> | unde
       : blamesLog.full && earliest([refusesAtMs]) === fullMs,
   );
   const keptLog = keptLogOf(ending, fillsDisk);
-  const notes = [...keptLogNotes(ending, keptLog), ...writeNotes(ending)];
-  if (fullMs !== null && goesDownWhenFull(cluster)) notes.unshift(message(messages.noReserve));
+  const notes = remarksFrom(listedRemarks(ending, { keptLog, fullMs })).textsOf('notes');
   return {
     series: stage.writing.series(),
     writes: {
@@ -196,10 +211,7 @@ export function writeMessages(
             ? message(messages.all, bytes)
             : message(messages.some, { ...bytes, limit: message(limitNames[record.limit ?? limit]) }),
         ]),
-    // `tails` counts the ascending key sequences in the range. With only one, all inserts go to one Region.
-    ...(hot === null
-      ? []
-      : [message(record.hot?.range.part.tails === 1 ? messages.rising : messages.few, hot)]),
+    ...(hot === null ? [] : [hotTableMessage(ending, hot)]),
     ...(fullStore === undefined
       ? []
       : [
@@ -278,14 +290,56 @@ export function writesHeadline(
 /** Old versions of rows are named as a cause of low space only if they take this fraction of all disk space. */
 const notableShare = 0.1;
 
-/** Returns the notes that the summary must show beside the figures of the writes. */
-function writeNotes(ending: Ending): Message[] {
+/** Returns the remarks that `writes.notes` lists. */
+function listedRemarks(
+  ending: Ending,
+  { keptLog, fullMs }: { readonly keptLog?: WritesResult['keptLog']; readonly fullMs: number | null },
+): RemarkRow<'notes'>[] {
   const isTextbook = ending.script.start.demand.subject.plan?.profile?.value === 'textbook';
+  const goesDown = fullMs !== null && goesDownWhenFull(ending.cluster);
+  const listed = { keys: ['notes'], rank: 'main' } as const;
   return [
-    ...oldVersionNotes(ending),
-    ...compactionNotes(ending),
-    ...(isTextbook ? [message(messages.profile)] : []),
+    {
+      ...listed,
+      id: 'goes-down',
+      topic: 'disks:down',
+      part: 'also',
+      rank: 'vital',
+      texts: [goesDown && message(messages.noReserve)],
+    },
+    ...keptLogRemarks(ending, keptLog),
+    { ...listed, id: 'old-versions', topic: 'disks:versions', part: 'why', texts: oldVersionNotes(ending) },
+    { ...listed, id: 'compact', topic: 'disks:compact', part: 'todo', texts: compactionNotes(ending) },
+    {
+      ...listed,
+      id: 'profile',
+      topic: 'data:profile',
+      part: 'assumed',
+      texts: [isTextbook && message(messages.profile)],
+    },
   ];
+}
+
+/** Returns all remarks on the writes: why a table is hot, when deleted data frees its space, and the notes. */
+export function writeRemarks(ending: Ending, writes: Unrendered<WritesResult>): RemarkRow<'notes'>[] {
+  const { hot } = writes;
+  const why = { keys: [], part: 'why', rank: 'main' } as const;
+  const isDeleted =
+    unreclaimedBytes(ending) > 0 || Boolean(ending.stage.writing?.writes.garbage.freed.length);
+  const space = compactionNotes(ending).length > 0 ? messages.untilCompacted : messages.untilCollected;
+  return [
+    { ...why, id: 'hot-table', topic: 'hot-region', texts: [hot !== null && hotTableMessage(ending, hot)] },
+    { ...why, id: 'space', topic: 'disks:deleted', texts: [isDeleted && message(space)] },
+    ...listedRemarks(ending, writes),
+  ];
+}
+
+/** `tails` counts the ascending key sequences in the hot range. With only one, all inserts go to one Region. */
+function hotTableMessage({ stage }: Ending, hot: NonNullable<WritesResult['hot']>): Message {
+  return message(
+    stage.writing?.writes.record.hot?.range.part.tails === 1 ? messages.rising : messages.few,
+    hot,
+  );
 }
 
 /** Returns a note if deleted rows still take space. A dropped table needs no compaction, because its files are removed. */

@@ -23,6 +23,7 @@ import type { SimulatedStore } from './simulation/store-result';
 import type { TiflashResult } from './simulation/tiflash-result';
 import type { WrittenResult } from './simulation/writes-result';
 import type { FigureDays } from './size/figure-days';
+import type { Remarked } from './statements/remark';
 
 export interface ShareRange {
   readonly low: number;
@@ -220,7 +221,7 @@ export interface DataClassResult {
   readonly assumptions: readonly Words[];
 }
 
-export interface SimulateResult extends LastingOutages, Warned, WithCut, Partial<WrittenResult> {
+export interface SimulateResult extends LastingOutages, Remarked, Warned, WithCut, Partial<WrittenResult> {
   readonly schema: 'regionwise/simulate/1';
   readonly cluster: string;
   readonly path: string;

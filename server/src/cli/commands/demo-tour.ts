@@ -6,17 +6,18 @@
 import { formatIn, message, type Template, tr } from '#core/base';
 import { analyse, fixAll } from '#core/check';
 import { check, simulate, size, survive } from '#core/index';
-import type { SimulateResult } from '#core/model';
-import { hasRegionTable, simulateSummary, sizeSummary } from '#core/present';
+import type { AnswerOutcome, SimulateResult } from '#core/model';
+import { asSentence, hasRegionTable, simulateSummary, sizeSummary } from '#core/present';
 import type { InputFile } from '#core/workspace';
 import { type Call, type Refusal, refuse } from '../command';
 import { commandLine } from '../command-line';
 import { findingLines } from '../output/check-text';
 import { changedLines } from '../output/diff';
 import { regionTableLines } from '../output/regions-text';
-import { summaryHead } from '../output/summary-text';
+import { summaryHead, summaryText } from '../output/summary-text';
 import { sourceLines } from '../text/excerpt';
 import { outcomeLine } from '../text/outcome';
+import { wrapParagraph } from '../text/screen';
 
 const messages = {
   mistake: tr('A mistake'),
@@ -78,44 +79,40 @@ export function runTour(originalFiles: readonly InputFile[], call: Call): Tour |
   const diffLines = fixedFiles
     .flatMap(({ path, text }) => changedLines(path, originalTextOf(path), text))
     .map((line) => `  ${style.status(line.startsWith('+') ? 'ok' : 'failed')(line)}`);
-  const verdictBefore = outcomeLine(survivalBeforeFix.result.outcome, style);
-  const verdictAfter = outcomeLine(survivalAfterFix.result.outcome, style);
+  const verdictBefore = verdictLines(survivalBeforeFix.result.outcome, call);
+  const verdictAfter = verdictLines(survivalAfterFix.result.outcome, call);
   const printOptions = { ...call, all: false };
+  const summaryOptions = { language, input: call.paths };
 
-  const failureStep = (
-    title: Template,
-    run: ReturnType<typeof simulateOn>,
-    headOf: (result: SimulateResult) => string,
-  ): Step[] => {
+  const failureStep = (title: Template, run: ReturnType<typeof simulateOn>): Step[] => {
     if (domainToFail === undefined || !run?.ok) return [];
-    const lines = [headOf(run.result), ...tableAfterElections(run.result, call)];
+    const summary = simulateSummary(run.result, summaryOptions);
+    const head = summaryHead(summary, printOptions);
+    const rest = summaryText(summary, printOptions).slice(head.length).trimEnd();
+    const lines = [head.trimEnd(), ...tableAfterElections(run.result, call), rest];
     return [{ title, command: ['simulate', '--fail', domainToFail, '--regions'], lines }];
   };
-  const headline = ({ outcome }: SimulateResult) => outcomeLine(outcome, style);
-  const withFigures = (result: SimulateResult) =>
-    summaryHead(simulateSummary(result, { language }), printOptions).trimEnd();
   // The domain may not exist before the fix.
-  const failureBefore = mistakeLines
-    ? failureStep(messages.failure, simulateOn(originalFiles), headline)
-    : [];
+  const failureBefore = mistakeLines ? failureStep(messages.failure, simulateOn(originalFiles)) : [];
   const steps: Step[] =
     mistakeLines === undefined
-      ? [{ title: messages.nothingToFix, command: ['check'], lines: [verdictAfter] }]
+      ? [{ title: messages.nothingToFix, command: ['check'], lines: verdictAfter }]
       : [
-          { title: messages.mistake, command: ['check'], lines: [...mistakeLines, verdictBefore] },
+          { title: messages.mistake, command: ['check'], lines: [...mistakeLines, ...verdictBefore] },
           ...failureBefore,
-          { title: messages.fix, command: ['check', '--fix'], lines: [...diffLines, verdictAfter] },
+          { title: messages.fix, command: ['check', '--fix'], lines: [...diffLines, ...verdictAfter] },
         ];
-  steps.push(
-    ...failureStep(
-      failureBefore.length > 0 ? messages.sameFailure : messages.failure,
-      simulated,
-      withFigures,
-    ),
-  );
-  const summaryStart = summaryHead(sizeSummary(sized.result, { language }), printOptions);
-  steps.push({ title: messages.size, command: ['size'], lines: [summaryStart.trimEnd()] });
+  steps.push(...failureStep(failureBefore.length > 0 ? messages.sameFailure : messages.failure, simulated));
+  const sizeScreen = summaryText(sizeSummary(sized.result, summaryOptions), printOptions);
+  steps.push({ title: messages.size, command: ['size'], lines: [sizeScreen.trimEnd()] });
   return { text: tourText(steps, call), files: fixedFiles, simulations: simulated ? [simulated.result] : [] };
+}
+
+/** Returns a headline with its reason. */
+function verdictLines(outcome: AnswerOutcome, { language, style }: Call): string[] {
+  const reason = outcome.reason === undefined ? [] : wrapParagraph(outcome.reason, { indent: 2 });
+  const headline = asSentence(outcome.headline, language);
+  return [outcomeLine({ ...outcome, headline }, style), ...reason.map((line) => `  ${line}`)];
 }
 
 /** Returns the example Regions once all that have a majority have a leader again. */

@@ -1,5 +1,5 @@
 import { pathToFileURL } from 'node:url';
-import { message, render, type Template, tr, translate } from '#core/base';
+import { message, render, type Template, tr, translate, withFields } from '#core/base';
 import { analyse, scenarioIn } from '#core/check';
 import { report, withPasted, withSetKeys } from '#core/commands';
 import { type Outcome, simulate as simulateFiles } from '#core/index';
@@ -28,6 +28,7 @@ import {
 import { cliMessages } from '../messages';
 import { reportTitle, reportWrittenMessage } from '../output/messages';
 import { AnswerPrinter, inputFlagsOf } from '../output/print-answer';
+import { regionSections } from '../output/region-sections';
 import { regionsText } from '../output/regions-text';
 import { Progress } from '../progress';
 import { readDurationFlag, readTodayFlag, todayFlag } from '../time-flag';
@@ -149,9 +150,12 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   if (isRefusal(times)) return times;
   const input = await readForAnswer({ ...call, paths });
   if (isRefusal(input)) return input;
-  const printer = new AnswerPrinter<SimulateResult>(call, (result, options) =>
-    simulateSummary(result, { ...options, failure: inputFlagsOf(flags, ['how', 'for']) }),
-  );
+  const addsRegions = flags.has('regions') && flags.text('format') === 'markdown';
+  const printer = new AnswerPrinter<SimulateResult>(call, (result, options) => {
+    const summary = simulateSummary(result, { ...options, failure: inputFlagsOf(flags, ['how', 'for']) });
+    const sections = () => [...regionSections(result, options.language), ...summary.sections()];
+    return addsRegions ? { ...summary, sections } : summary;
+  });
   const answer = runSimulation(call, input, times, printer);
   if (isRefusal(answer)) return answer;
   if (!answer.ok) return refuse(answer.problem);
@@ -160,8 +164,8 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     printer.preview(result);
     call.terminal.out(regionsText(result, call, flags.has('all')));
   }
-  const { examples: _, ...withoutExamples } = result;
-  printer.finish(flags.has('regions') ? result : withoutExamples);
+  // `withFields` keeps the remarks, which a copy would lose.
+  printer.finish(flags.has('regions') ? result : withFields(result, { examples: undefined }));
   const htmlPath = flags.text('html');
   const refusal =
     htmlPath === undefined ? undefined : await writeSimulationReport(call, input.files, result, htmlPath);

@@ -9,7 +9,7 @@ import { type Analysis, runnableScenario } from '#core/check';
 import { simulatingOn } from '#core/commands';
 import { bulkLoad, bulkLoadLines, growthLines, missingKeyForWrites } from '#core/generate';
 import { type Cluster, clusterId, type Plan } from '#core/input';
-import { type Description, describeCluster, type SimulateResult, toJson } from '#core/model';
+import { type Description, describeCluster, type SimulateResult, toRemarkedJson } from '#core/model';
 import { failureScript, failureWords, operationScript, type Script, scenarioScript } from '#core/simulator';
 import { analyseFile, unanswerable, withStatedFigures } from '#core/workspace';
 import type { Run } from '../../protocol/requests';
@@ -127,7 +127,7 @@ export function scriptOf(description: Description, plan: Plan | undefined, run: 
 
 function toAnswer(simulated: Result<SimulateResult>, language: Language): FailureAnswer {
   return simulated.ok
-    ? { played: toJson(simulated.result) }
+    ? { played: toRemarkedJson(simulated.result) }
     : { problem: render(simulated.problem, language) };
 }
 

@@ -6,6 +6,7 @@ import { pendingProposal, reporting, report as wholeReport } from '#core/command
 import { outcomeLines } from '#core/editor';
 import { type Cluster, clusterId, filesOf } from '#core/input';
 import type { ClusterReport, ReportData, SimulateResult } from '#core/model';
+import { fromRemarkedJson } from '#core/model';
 import { filesAbout, planPath, proposalOf, withScenarioInstances } from '#core/workspace';
 import type { BrokenFile } from '../../protocol/report-page';
 import type { OutcomeLine, ReportTab, Shown } from '../../protocol/requests';
@@ -120,13 +121,13 @@ export function* report(
   ];
   const pageInfo = { title, paths, broken: brokenFile(analysis, [path, ...paths], language) };
   if (resultJson === undefined) return { ...pageInfo, html: reportPage(data, options) };
-  const result: SimulateResult = JSON.parse(resultJson);
+  const result = fromRemarkedJson<SimulateResult>(resultJson);
   const cluster = simulated.clusters.find(
     (one) => clusterId(one) === simulatedClusterId && one.path === result.path,
   );
   if (cluster === undefined) return { ...pageInfo, html: reportPage(data, options) };
-  const comparedResult: SimulateResult | undefined =
-    comparedJson === undefined ? undefined : JSON.parse(comparedJson);
+  const comparedResult =
+    comparedJson === undefined ? undefined : fromRemarkedJson<SimulateResult>(comparedJson);
   const withRuns = (one: ClusterReport) =>
     one.id === simulatedClusterId && filesOf(cluster).includes(one.path)
       ? { ...one, simulations: [result], ...(comparedResult && { compared: comparedResult }) }

@@ -18,7 +18,7 @@ import type { Ending } from '../ending';
 import { cutTitle } from './title';
 
 const messages = {
-  noFailover: tr('Every node is up, and every Region keeps a majority. So nothing fails over.'),
+  noFailover: tr('Nothing fails over, because every node is up and every Region keeps a majority.'),
   forwarded: tr('TiDB forwards its requests through followers, because enable-forwarding is on.'),
   unaffected: tr('The application’s TiDB still reaches every leader.'),
   applicationCutOff: tr(
@@ -35,7 +35,7 @@ const messages = {
   probablyReturns: tr('Service probably returns by itself'),
   unnamed: tr('Some queries fail until you act'),
   unlocated: {
-    ...tr('Cannot tell: the location of {roles} is unknown'),
+    ...tr('The effect is unknown, because the location of {roles} is unknown'),
     short: tr('Cannot tell: locations are unknown'),
   },
   probablyFail: {

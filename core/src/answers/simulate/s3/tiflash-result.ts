@@ -7,6 +7,7 @@ import type { Interval } from '../../../base/units/quantity';
 import { hasBucket, isBucket } from '../../../model/results/bucket';
 import type { ClientResult } from '../../../model/results/results';
 import type { TiflashResult } from '../../../model/results/simulation/tiflash-result';
+import { type RemarkRow, remarksFrom } from '../../../model/results/statements/remark';
 import { roundedAtEachEnd } from '../../../model/sizing/intervals';
 import { restartTime } from '../../../simulator/simulation/client';
 import { assumedCores, backlogOf, printTimes, s3OutageMessages } from '../../judge/without-bucket';
@@ -20,13 +21,13 @@ const messages = {
   back: tr('TiFlash queries succeed again after {time}.'),
   backlog: tr('A Write Node gathers {bytes} before S3 returns.'),
   overflows: tr('A Write Node’s disk is full before S3 returns.'),
-  behind: tr('The Write Nodes may never catch up: the workload’s writes take all their cores.'),
+  behind: tr('The Write Nodes may never catch up, because the workload’s writes take all their cores.'),
   warm: tr(
     'Compute Nodes fetch {bytes} from S3 into cold caches. Queries are slower until that is done, after {time}.',
   ),
   cold: tr('Compute Nodes must fetch {bytes} into cold caches once S3 returns.'),
   noHotData: tr(
-    'Queries are slower until cold caches have filled from S3. To see how long, add `workload.hotData` and the tables with TiFlash replicas to the plan file.',
+    'TiFlash queries are slower until cold caches have filled from S3. To see how long, add `workload.hotData` and the tables with TiFlash replicas to the plan file.',
   ),
 };
 
@@ -46,6 +47,7 @@ const assumptionTemplates = {
 
 export interface TiflashOnS3 {
   readonly tiflash: Unrendered<TiflashResult>;
+  readonly remarks: readonly RemarkRow<'notes'>[];
   readonly assumptions: readonly Message[];
 }
 
@@ -65,15 +67,54 @@ export function tiflashOnS3Result(ending: Ending, client: ClientResult): Tiflash
   const handovers = handoversOf(ending);
   const { coldBytes, warmMs } = coldCaches(ending, handovers);
   const doesS3Return = outages.length > 0 && outages.every(({ toMs }) => toMs !== undefined);
-  const notes = backlog ? s3OutageMessages(backlog) : [];
-  if (doesS3Return && fullMs !== null) notes.push(message(messages.overflows));
-  else if (doesS3Return && backlogBytes !== null)
-    notes.push(message(messages.backlog, bytesArgument(backlogBytes)));
+  const [stops, fills] = backlog ? s3OutageMessages(backlog) : [];
+  const overflows = doesS3Return && fullMs !== null;
   // A null `catchUp` means that the Write Nodes have no cores to spare for the backlog.
-  if (doesS3Return && backlog?.catchUp === null && !backlog.areCoresAssumed)
-    notes.push(message(messages.behind));
-  if (queriesBackMs !== null) notes.push(message(messages.back, { time: printTimes(queriesBackMs) }));
-  if (handovers.length > 0) notes.push(cacheMessage(coldBytes, warmMs));
+  const staysBehind = doesS3Return && backlog?.catchUp === null && !backlog.areCoresAssumed;
+  const why = { keys: ['notes'], part: 'why', rank: 'main' } as const;
+  const problem = { ...why, part: 'also', rank: 'vital', status: 'warning' } as const;
+  const remarks: RemarkRow<'notes'>[] = [
+    { ...why, id: 'tiflash', topic: 'tiflash:cause', texts: [stops] },
+    { ...why, id: 's3-fills', topic: 'tiflash:disk', part: 'also', texts: [fills] },
+    {
+      ...problem,
+      id: 's3-overflows',
+      topic: 'tiflash:full',
+      texts: [overflows && message(messages.overflows)],
+    },
+    {
+      ...why,
+      id: 's3-backlog',
+      topic: 'tiflash:backlog',
+      texts: [
+        doesS3Return &&
+          !overflows &&
+          backlogBytes !== null &&
+          message(messages.backlog, bytesArgument(backlogBytes)),
+      ],
+    },
+    {
+      ...problem,
+      id: 's3-behind',
+      topic: 'tiflash:behind',
+      texts: [staysBehind && message(messages.behind)],
+    },
+    {
+      ...why,
+      id: 'tiflash-back',
+      topic: 'tiflash:back',
+      rank: 'vital',
+      texts: [queriesBackMs !== null && message(messages.back, { time: printTimes(queriesBackMs) })],
+    },
+    {
+      ...why,
+      id: 'cold-caches',
+      topic: 'tiflash:caches',
+      part: 'also',
+      texts: [handovers.length > 0 && cacheMessage(coldBytes, warmMs)],
+    },
+  ];
+  const notes = remarksFrom(remarks).textsOf('notes');
   const movesCopies =
     stage.ledger.repairs.length > 0 || ending.operations.some(({ moves }) => moves.length > 0);
   const assumptions = [
@@ -84,6 +125,7 @@ export function tiflashOnS3Result(ending: Ending, client: ClientResult): Tiflash
     [coldBytes !== null, assumptionTemplates.hot],
   ] as const;
   return {
+    remarks,
     tiflash: { backMs: queriesBackMs, backlogBytes, fullMs, coldBytes, warmMs, notes },
     assumptions: assumptions.flatMap(([applies, template]) =>
       applies ? message(template, { ...assumedCores }) : [],

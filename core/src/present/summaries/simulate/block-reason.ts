@@ -10,21 +10,41 @@ interface Reason {
   readonly why: Template;
 }
 
-const noMatch: Reason = { block: 'waits', why: tr('no other store matches the placement rules') };
-const noPd: Reason = { block: 'impossible', why: tr('PD has no majority') };
-const noQuorum: Reason = { block: 'impossible', why: tr('PD cannot repair a Region without a quorum') };
-const unknownReason: Reason = { block: 'waits', why: tr('PD finds no store for the replicas') };
+const noMatch: Reason = {
+  block: 'waits',
+  why: tr('PD cannot rebuild the missing replicas, because no other store matches the placement rules.'),
+};
+const noPd: Reason = { block: 'impossible', why: tr('PD can repair nothing until it has a majority again.') };
+const noQuorum: Reason = { block: 'impossible', why: tr('PD cannot repair a Region without a quorum.') };
+const unknownReason: Reason = { block: 'waits', why: tr('PD finds no store for the missing replicas.') };
 
 /** The reasons, by the code with which the simulation reports them. */
 const reasonsByCode: Readonly<Record<string, Reason>> = {
-  'isolation-level': { block: 'waits', why: tr('isolation-level allows no other location for the replicas') },
-  'too-few-stores': { block: 'waits', why: tr('no store is left for the missing replicas') },
-  'low-space': { block: 'no-room', why: tr('the disks that are left are too full') },
+  'isolation-level': {
+    block: 'waits',
+    why: tr(
+      'PD cannot rebuild the missing replicas, because isolation-level allows no other location for them.',
+    ),
+  },
+  'too-few-stores': {
+    block: 'waits',
+    why: tr('PD cannot rebuild the missing replicas, because each store that is left has one already.'),
+  },
+  'low-space': {
+    block: 'no-room',
+    why: tr('PD cannot rebuild all missing replicas, because it puts none on a disk that is too full.'),
+  },
   'label-constraint': noMatch,
   'rule-fit': noMatch,
-  halted: { block: 'repair-off', why: tr('scheduling is halted') },
-  'replica-limit-zero': { block: 'repair-off', why: tr('replica-schedule-limit is 0') },
-  'add-limit': { block: 'repair-off', why: tr('the store limit allows no new peer') },
+  halted: { block: 'repair-off', why: tr('PD rebuilds no replica while scheduling is halted.') },
+  'replica-limit-zero': {
+    block: 'repair-off',
+    why: tr('PD rebuilds no replica while replica-schedule-limit is 0.'),
+  },
+  'add-limit': {
+    block: 'repair-off',
+    why: tr('PD rebuilds no replica while the store limit allows no new peer.'),
+  },
   'no-pd': noPd,
 };
 

@@ -1,20 +1,30 @@
 /** Describes the peak load and the fullest disk of a simulation. */
 
-import { formatIn, type Language, render, tr } from '../../../base/messages/message';
+import { message, tr } from '../../../base/messages/message';
 import { printShare } from '../../../base/units/print';
 import { markOf } from '../../../model/results/outcome';
 import { busyShare } from '../../../model/results/overload';
 import { resourceNames } from '../../../model/results/resource';
 import type { LoadResult, SimulateResult } from '../../../model/results/results';
 import { scopeName } from '../../../model/sizing/components';
-import type { Value } from '../../summary';
+import type { Statement } from '../../summary';
+import { statementsOf } from '../parts';
 
 const messages = {
-  fullest: tr('The fullest disk is that of {address}, at {share}.'),
-  unknown: tr('unknown'),
-  noLoad: tr('the QPS or the cores are not given'),
-  used: tr('{resource} {share}'),
-  loadOf: tr('{scope}, was {share}'),
+  resource: tr('{scope}’s {resource}'),
+  disks: tr('{scope}’s disks'),
+  fullestDisk: tr('Fullest disk'),
+  rises: tr('{share}, up from {before}'),
+  stays: tr('{share}, as before'),
+  fills: tr('{share} full, up from {before}'),
+  staysFull: tr('{share} full, as before'),
+  store: tr('store {address}'),
+  fullest: tr('The disk of store {address} is the fullest, and gets {share} full.'),
+  takesOver: tr('The {scope} nodes that are left take over the work of the failed ones.'),
+  lacks: tr('The load needs more {resource} than the running {scope} nodes have.'),
+  tooFull: tr(
+    'A store refuses writes when its disk is full, and too few other replicas are left to take them.',
+  ),
 };
 
 /** The smallest growth of a disk's fill, as a fraction, that is reported. */
@@ -34,38 +44,62 @@ function peakLoad({ load }: SimulateResult): LoadResult | undefined {
   );
 }
 
-/**
- * Returns a note on the fullest disk, if that disk is nearly full or an operation moved data. Returns no note if a
- * figure already shows the disk.
- */
-export function fullestDiskNote(result: SimulateResult, language: Language): Value[] {
-  const { load, stores, operations, writes } = result;
-  const addresses = new Set(stores.map(({ address }) => address));
-  const disk = busiestOf(
-    load.filter(({ scope, resource }) => resource === 'disk-space' && addresses.has(scope)),
-  );
-  if (disk === undefined || disk === peakLoad(result) || writes !== undefined) return [];
-  const text = formatIn(language)(messages.fullest, { address: disk.scope, share: printShare(disk.peak) });
-  if (disk.peak > busyShare) return [{ text, status: markOf(result, 'repair') }];
-  return operations.some(({ bytes }) => bytes > 0) ? [{ text }] : [];
+function isStoreDisk({ stores }: SimulateResult, { scope, resource }: LoadResult): boolean {
+  return resource === 'disk-space' && stores.some(({ address }) => address === scope);
 }
 
-/** Returns the figure *Peak load*: the busiest resource, with its use before the failure. */
-export function loadValue(result: SimulateResult, language: Language): Value {
-  const format = formatIn(language);
-  const share = (value: number) => render(printShare(value), language);
+/** Says why the nodes are overloaded, and names the fullest disk if the figure does not. */
+export function loadStatements(result: SimulateResult): Statement[] {
+  const { load, operations, writes, outcome, failure } = result;
   const busiest = peakLoad(result);
-  // A verdict that depends on an unknown load names it as an assumption, so the figure would only repeat that.
-  if (busiest === undefined)
-    return { text: format(messages.unknown), note: format(messages.noLoad), isDetail: true };
+  const disk = busiestOf(load.filter((one) => isStoreDisk(result, one)));
+  const isNearlyFull = (disk?.peak ?? 0) > busyShare;
+  const namesDisk =
+    disk !== busiest && !writes && (isNearlyFull || operations.some(({ bytes }) => bytes > 0));
+  const overload = ({ scope, resource, before, peak }: LoadResult) => {
+    const args = { scope: scopeName(scope), resource: message(resourceNames[resource]) };
+    if (resource === 'disk-space') return outcome.status === 'failed' && message(messages.tooFull);
+    if (failure !== '' && peak > before) return message(messages.takesOver, args);
+    return peak > 1 && message(messages.lacks, args);
+  };
+  return [
+    ...statementsOf(
+      { id: 'overload', topic: 'load:cause', part: 'why' },
+      outcome.decidedBy === 'load' && busiest && overload(busiest),
+    ),
+    ...statementsOf(
+      {
+        id: 'fullest-disk',
+        topic: 'disks:fullest',
+        part: isNearlyFull ? 'also' : 'why',
+        rank: 'main',
+        status: isNearlyFull ? markOf(result, 'repair') : undefined,
+      },
+      disk &&
+        namesDisk &&
+        message(messages.fullest, { address: disk.scope, share: printShare(disk.peak, 'rough') }),
+    ),
+  ];
+}
+
+/** Returns the figure of the busiest resource. There is none if the load is unknown, which an assumption then says. */
+export function loadFigure(result: SimulateResult): Statement | undefined {
+  const busiest = peakLoad(result);
+  if (busiest === undefined) return undefined;
   const { scope, resource, before, peak } = busiest;
-  const name = format(resourceNames[resource]).trim();
+  const [isDisk, isOneStore] = [resource === 'disk-space', isStoreDisk(result, busiest)];
+  const [share, earlier] = [printShare(peak, 'rough'), printShare(before, 'rough')];
+  const [changed, same] = isDisk ? [messages.fills, messages.staysFull] : [messages.rises, messages.stays];
   return {
-    text: format(messages.used, { resource: name, share: share(peak) }),
+    id: 'figure-load',
+    topic: 'load',
+    part: 'figures',
+    label: message(isOneStore ? messages.fullestDisk : isDisk ? messages.disks : messages.resource, {
+      scope: scopeName(scope),
+      resource: message(resourceNames[resource]),
+    }),
+    text: message(share.text === earlier.text ? same : changed, { share, before: earlier }),
+    note: isOneStore ? message(messages.store, { address: scope }) : undefined,
     status: peak > busyShare ? (markOf(result, 'load') ?? markOf(result, 'repair')) : undefined,
-    note:
-      share(before) === share(peak)
-        ? scopeName(scope)
-        : format(messages.loadOf, { scope: scopeName(scope), share: share(before) }),
   };
 }

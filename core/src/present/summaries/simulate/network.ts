@@ -1,12 +1,13 @@
 /** Builds the lines of `simulate` on the network: what is cut, what each site cannot reach, and longer waits. */
 
 import { groupBy } from '../../../base/collections/maps';
-import { formatIn, type Language, tr } from '../../../base/messages/message';
-import { joinList } from '../../../base/messages/punctuation';
+import { formatIn, type Language, type Message, message, tr } from '../../../base/messages/message';
+import { listOf } from '../../../base/messages/punctuation';
 import { printDuration, printShare } from '../../../base/units/print';
 import type { CutResult } from '../../../model/results/network/cut-result';
 import type { SimulateResult } from '../../../model/results/results';
-import type { Value } from '../../summary';
+import type { Statement } from '../../summary';
+import { statementsOf } from '../parts';
 
 const messages = {
   lasting: tr('{failure} for {time}'),
@@ -14,12 +15,14 @@ const messages = {
   failingRange: tr('{low} to {high} of the requests fail'),
   site: tr('TiDB in {sites} {cause}'),
   servers: tr('TiDB {sites} {cause}'),
-  withError: tr('{what}: error {error}.'),
+  withError: tr('{what}, and returns error {error}.'),
   plain: tr('{what}.'),
-  worst: tr('PD’s leader is unknown, so this is the worst case: {site}. Choose with --pd-leader.'),
+  worst: tr(
+    'PD’s leader is assumed to be in {site}, which is the worst case. To choose another site, add --pd-leader.',
+  ),
   known: tr('This holds while PD’s leader is in {site}.'),
-  schema: tr('A TiDB that cannot reach the schema’s Region refuses all writes: error 8027.'),
-  noRoute: tr('Assumes that the network finds no other route.'),
+  schema: tr('A TiDB that cannot reach the schema’s Region refuses all writes with error 8027.'),
+  noRoute: tr('The network is assumed to find no other route.'),
 };
 
 /** Returns what is cut, and for how long. */
@@ -30,8 +33,7 @@ export function cutTitle({ title }: CutResult, healsMs: number | undefined, lang
 }
 
 /** Returns the share of the requests that fail at the end. Behind a cut, it depends on where the leaders are. */
-export function failingNote({ cut, client, healsMs }: SimulateResult, language: Language): string {
-  const format = formatIn(language);
+export function failingNote({ cut, client, healsMs }: SimulateResult): Message {
   const share = client.errors.at(-1)?.share ?? 1;
   const range =
     cut && healsMs === undefined && cut.failing.high > 0 && cut.failing.high >= share
@@ -39,57 +41,67 @@ export function failingNote({ cut, client, healsMs }: SimulateResult, language: 
       : undefined;
   const [low, high] = [printShare(range?.low ?? share), printShare(range?.high ?? share)];
   return low.text === high.text
-    ? format(messages.failing, { share: low })
-    : format(messages.failingRange, { low, high });
+    ? message(messages.failing, { share: low })
+    : message(messages.failingRange, { low, high });
 }
 
-/** Returns a line for each group of sites that lose the same, the worst first, and one on longer waits. */
-export function networkNotes({ cut, client, outage }: SimulateResult, language: Language): Value[] {
-  const format = formatIn(language);
-  const slowdown: Value[] = client.slowdown ? [{ text: client.slowdown.sentence, isEssential: true }] : [];
-  // If data is offline, the outage explains more than the sites would.
-  if (cut === undefined || outage !== undefined) return slowdown;
-  const isPartial = cut.sites.some(({ lacks }) => lacks !== 'nothing' && lacks !== 'everything');
-  const shown = isPartial ? cut.sites : cut.sites.filter(({ lacks }) => lacks === 'everything');
-  const groups = [
-    ...groupBy(
-      shown.toSorted((a, b) => b.failing.mid - a.failing.mid),
-      ({ cause }) => cause,
-    ).values(),
-  ];
-  const lines = groups.map((alike): Value => {
-    const [
-      {
-        site,
-        cause,
-        status,
-        errors: [error],
-      },
-    ] = alike;
-    const sites = joinList(
-      site === '' ? alike.flatMap(({ servers }) => servers) : alike.map((one) => one.site),
-      language,
-    );
-    const what = format(site === '' ? messages.servers : messages.site, { sites, cause });
-    const text =
-      error === undefined ? format(messages.plain, { what }) : format(messages.withError, { what, error });
-    // A site that the application does not use gets no mark, because the verdict does not count it.
-    return { text, isEssential: isPartial, ...(alike.some(({ isUsed }) => isUsed) && { status }) };
-  });
-  const { pdLeader } = cut;
-  const hasLinkCut = isPartial || cut.cutOff.length === 0;
+/** Says why the cluster does or does not fail over, what each site cannot reach, and how much longer requests wait. */
+export function networkStatements({ cut, client, outage, outcome }: SimulateResult): Statement[] {
+  // A worse trouble makes it irrelevant who is still served.
+  const isAboutCut = outcome.status !== 'failed' || outcome.decidedBy === 'requests';
   return [
-    ...lines,
-    ...slowdown,
-    ...(pdLeader?.site ? [{ text: format(messages[pdLeader.standing], { site: pdLeader.site }) }] : []),
-    ...(cut.sites.some(({ errors }) => errors.length > 1) ? [{ text: format(messages.schema) }] : []),
-    ...(hasLinkCut || cut.links.length > 0 ? [{ text: format(messages.noRoute), isCaveat: true }] : []),
+    ...statementsOf({ id: 'cut', topic: 'links', part: 'why', rank: 'vital' }, isAboutCut && cut?.sentence),
+    // If data is offline, the outage explains more than the sites would.
+    ...(cut && outage === undefined ? siteStatements(cut) : []),
+    ...statementsOf(
+      { id: 'slowdown', topic: 'latency', part: 'also', rank: 'vital' },
+      client.slowdown?.sentence,
+    ),
   ];
 }
 
-/** Returns why the cluster does or does not fail over, unless the headline is about a worse trouble. */
-export function cutExplanation({ cut, outcome }: SimulateResult): string | undefined {
-  return (outcome.status !== 'failed' || outcome.decidedBy === 'requests' ? cut?.sentence : '') || undefined;
+/** Returns a statement for each group of sites that lose the same, the worst first, and what they rest on. */
+function siteStatements({ sites, pdLeader, cutOff, links }: CutResult): Statement[] {
+  const isPartial = sites.some(({ lacks }) => lacks !== 'nothing' && lacks !== 'everything');
+  const shown = isPartial ? sites : sites.filter(({ lacks }) => lacks === 'everything');
+  const groups = groupBy(
+    shown.toSorted((a, b) => b.failing.mid - a.failing.mid),
+    ({ cause }) => cause,
+  );
+  const bySite = [...groups.values()].map((alike, index): Statement => {
+    const [{ site, cause, status, errors }] = alike;
+    const [error] = errors;
+    const names = site === '' ? alike.flatMap(({ servers }) => servers) : alike.map((one) => one.site);
+    const what = message(site === '' ? messages.servers : messages.site, { sites: listOf(names), cause });
+    return {
+      id: 'site',
+      topic: `requests:${index}`,
+      part: 'why',
+      rank: isPartial ? 'vital' : 'main',
+      text:
+        error === undefined
+          ? message(messages.plain, { what })
+          : message(messages.withError, { what, error }),
+      // A site that the application does not use gets no mark, because the verdict does not count it.
+      status: alike.some(({ isUsed }) => isUsed) ? status : undefined,
+    };
+  });
+  const assumed = { part: 'assumed', rank: 'main' } as const;
+  return [
+    ...bySite,
+    ...statementsOf(
+      { id: 'schema', topic: 'requests:schema', part: 'also', rank: 'main' },
+      sites.some(({ errors }) => errors.length > 1) && message(messages.schema),
+    ),
+    ...statementsOf(
+      { id: 'pd-leader', topic: 'pd:leader', ...assumed },
+      pdLeader?.site && message(messages[pdLeader.standing], { site: pdLeader.site }),
+    ),
+    ...statementsOf(
+      { id: 'no-route', topic: 'links:route', ...assumed },
+      (isPartial || cutOff.length === 0 || links.length > 0) && message(messages.noRoute),
+    ),
+  ];
 }
 
 /** Returns the failure domains that do not respond. A single partition may hit the other side than the one that is named. */

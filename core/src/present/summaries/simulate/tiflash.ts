@@ -1,21 +1,23 @@
 /** Builds the figure for the effect of a simulated failure on TiFlash. */
 
 import { groupBy } from '../../../base/collections/maps';
-import { formatIn, type Language, type Template, tr } from '../../../base/messages/message';
-import { punctuation } from '../../../base/messages/punctuation';
+import { message, type Template, tr } from '../../../base/messages/message';
+import { listOf } from '../../../base/messages/punctuation';
 import { idsIn } from '../../../model/results/absences';
 import { bucketPath } from '../../../model/results/bucket';
 import { markOf } from '../../../model/results/outcome';
 import type { SimulateResult } from '../../../model/results/results';
 import type { SimulatedStore } from '../../../model/results/simulation/store-result';
-import type { Value } from '../../summary';
+import type { Statement } from '../../summary';
+import { figureOf, type Reading } from './figure';
 
 const messages = {
+  label: tr('TiFlash'),
   fails: tr('queries fail'),
   noBucket: tr('no node reaches S3'),
   unknown: tr('unknown'),
   unplaced: tr('the location of its nodes is unknown'),
-  some: tr('{left} of {count} left'),
+  some: tr('{left} of {count} nodes left'),
   ofKind: tr('{left} of {count} {nodes} left'),
 };
 
@@ -27,8 +29,11 @@ export const tiflashNodeNames: Readonly<Record<Exclude<SimulatedStore['role'], '
 };
 
 /** Returns TiFlash's state at the moment with the fewest running nodes. Returns undefined if no TiFlash is affected. */
-export function tiflashValue(result: SimulateResult, language: Language): Value | undefined {
-  const format = formatIn(language);
+export function tiflashFigure(result: SimulateResult): Statement | undefined {
+  return figureOf('tiflash', messages.label, tiflashState(result));
+}
+
+function tiflashState(result: SimulateResult): Reading | undefined {
   const { stores, absences } = result;
   const nodes = stores.flatMap(({ role, address, before }) =>
     role === 'tikv' ? [] : { role, address, before },
@@ -45,22 +50,20 @@ export function tiflashValue(result: SimulateResult, language: Language): Value 
     .map(({ fromMs }) => runningAt(fromMs))
     .reduce((fewest, running) => (running.length < fewest.length ? running : fewest), runningAt(0));
   const countsByKind = [...groupBy(nodes, ({ role }) => role)].map(([role, nodesOfRole]) => ({
-    nodes: format(tiflashNodeNames[role]),
+    nodes: message(tiflashNodeNames[role]),
     left: nodesOfRole.filter((node) => fewestRunning.includes(node)).length,
     count: nodesOfRole.length,
   }));
-  const note = countsByKind
-    .map((kind) => format(messages.ofKind, kind))
-    .join(punctuation(language).semicolon);
+  const note = listOf(countsByKind.map((kind) => message(messages.ofKind, kind)));
   const status = markOf(result, 'tiflash');
   if (absences.some(({ id }) => id === bucketPath))
-    return { text: format(messages.fails), status, note: format(messages.noBucket) };
-  if (status === 'warning') return { text: format(messages.fails), status, note };
+    return { text: message(messages.fails), status, note: message(messages.noBucket) };
+  if (status === 'warning') return { text: message(messages.fails), status, note };
   // `perhapsFailed` lists the nodes whose location is unknown, so that they may be in the failed domain.
   if (nodes.some(({ address }) => result.perhapsFailed.includes(address)))
-    return { text: format(messages.unknown), status, note: format(messages.unplaced) };
+    return { text: message(messages.unknown), status, note: message(messages.unplaced) };
   if (fewestRunning.length === nodes.length) return undefined;
-  const text = format(messages.some, { left: fewestRunning.length, count: nodes.length });
+  const text = message(messages.some, { left: fewestRunning.length, count: nodes.length });
   return { text, note: countsByKind.length > 1 ? note : undefined };
 }
 

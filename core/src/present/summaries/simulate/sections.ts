@@ -3,19 +3,19 @@
  * high estimates of the repair.
  */
 
-import { formatIn, type Language, render, tr, translate } from '../../base/messages/message';
-import { punctuation } from '../../base/messages/punctuation';
-import { printBytes, printDuration, printShare } from '../../base/units/print';
-import { markOf } from '../../model/results/outcome';
-import { resourceNames } from '../../model/results/resource';
-import type { SimulateResult } from '../../model/results/results';
-import { diskFill, isInS3 } from '../../model/results/simulation/disk-fill';
-import { hasOnlySlowDisks } from '../../model/results/simulation/downtime';
-import { eventSentence } from '../../model/results/simulation/event';
-import type { SimulatedStore } from '../../model/results/simulation/store-result';
-import { scopeName } from '../../model/sizing/components';
-import type { Cell, Section, Value } from '../summary';
-import { detailSection, leftColumn, markedValue, rightColumn } from './parts';
+import { formatIn, type Language, render, tr, translate } from '../../../base/messages/message';
+import { punctuation } from '../../../base/messages/punctuation';
+import { printBytes, printDuration, printShare } from '../../../base/units/print';
+import { markOf } from '../../../model/results/outcome';
+import { resourceNames } from '../../../model/results/resource';
+import type { SimulateResult } from '../../../model/results/results';
+import { diskFill, isInS3 } from '../../../model/results/simulation/disk-fill';
+import { hasOnlySlowDisks } from '../../../model/results/simulation/downtime';
+import { eventSentence } from '../../../model/results/simulation/event';
+import type { SimulatedStore } from '../../../model/results/simulation/store-result';
+import { scopeName } from '../../../model/sizing/components';
+import type { Cell, Section, Value } from '../../summary';
+import { detailSection, leftColumn, markedValue, rightColumn } from '../parts';
 
 const messages = {
   expectations: tr('Expectations and objectives'),
@@ -24,8 +24,6 @@ const messages = {
   objective: tr('downtime <= {wanted} (objectives.{name}): got {got}'),
   slowWrites: tr('slow writes <= {wanted} (objectives.{name}): got {got}'),
   events: tr('Events'),
-  oneEvent: tr('1 event'),
-  someEvents: tr('{count} events'),
   time: tr('Time'),
   event: tr('What happens'),
   operations: tr('Operations'),
@@ -37,8 +35,6 @@ const messages = {
   neverEnds: tr('does not end'),
   someLeaders: tr('{count} leaders'),
   stores: tr('Stores'),
-  oneStore: tr('1 store'),
-  someStores: tr('{count} stores'),
   store: tr('Store'),
   state: tr('State'),
   leaders: tr('Leaders'),
@@ -51,8 +47,8 @@ const messages = {
   before: tr('Before'),
   peak: tr('Peak'),
   range: tr('The repair with less and with more data'),
-  rebuilt: tr('PD copies {bytes} and is done after {time}.'),
-  rebuilding: tr('PD copies {bytes} and is not done within the simulated time.'),
+  rebuilt: tr('PD moves {bytes} and is done after {time}.'),
+  rebuilding: tr('PD moves {bytes} and is not done within the simulated time.'),
   seed: tr('Times count from the first event. The seed is {seed}, and the same seed gives the same result.'),
 };
 
@@ -60,7 +56,7 @@ const messages = {
 const maxClockMs = 72 * 3_600_000;
 
 /** Returns a value such as `✓ downtime < 1 min: got 39 s` for each expectation, in the order of the scenario. */
-export function expectationValues({ expect, scenario }: SimulateResult, language: Language): Value[] {
+function expectationValues({ expect, scenario }: SimulateResult, language: Language): Value[] {
   const format = formatIn(language);
   return expect.map(({ title, got, ok, line }) => ({
     ...markedValue(ok ? 'ok' : 'failed', format(messages.got, { text: title, got })),
@@ -97,9 +93,6 @@ export function simulateSections(result: SimulateResult, language: Language): Se
     {
       id: 'events',
       title: format(messages.events),
-      contents: format(events.length === 1 ? messages.oneEvent : messages.someEvents, {
-        count: events.length,
-      }),
       table: {
         columns: [rightColumn(format(messages.time)), leftColumn(format(messages.event))],
         rows: events.map(({ tMs, name, what, line }) => [
@@ -112,9 +105,6 @@ export function simulateSections(result: SimulateResult, language: Language): Se
     {
       id: 'stores',
       title: format(messages.stores),
-      contents: format(stores.length === 1 ? messages.oneStore : messages.someStores, {
-        count: stores.length,
-      }),
       table: {
         columns: [
           leftColumn(format(messages.store)),

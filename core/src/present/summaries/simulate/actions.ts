@@ -1,0 +1,50 @@
+/** Lists the actions of `simulate`. */
+
+import { message, tr } from '../../../base/messages/message';
+import type { NextStep } from '../../../model/results/next-step';
+import { markOf } from '../../../model/results/outcome';
+import type { SimulateResult } from '../../../model/results/results';
+import type { Statement } from '../../summary';
+import { commandForSameCluster, type SummaryOptions, statementsOf, stepStatements } from '../parts';
+
+const addNodes = tr('To prevent the overload, add nodes beforehand. See how many the load needs:');
+
+/** The folder for the edited files. */
+const folder = 'proposal';
+
+/** Returns true if the actions are those for a failure that lasts, and that has not happened. */
+export function isHypothetical({ now, failure, healsMs, verdict }: SimulateResult): boolean {
+  return now === undefined && failure !== '' && healsMs === undefined && verdict.next.length > 0;
+}
+
+export function actionStatements(result: SimulateResult, options: SummaryOptions): Statement[] {
+  const isOverloaded =
+    markOf(result, 'load') === 'failed' &&
+    result.load.some(({ resource, peak }) => resource !== 'disk-space' && peak > 1);
+  const step = { commands: [commandForSameCluster(result, options, 'size')] };
+  return [
+    ...stepStatements('next', stepsWithCommands(result, options)),
+    ...statementsOf(
+      { id: 'add-nodes', topic: 'load', part: 'todo', rank: 'vital', step },
+      isOverloaded && message(addNodes),
+    ),
+  ];
+}
+
+/** Gives the steps that propose an edit the commands that apply and try it. */
+function stepsWithCommands(result: SimulateResult, options: SummaryOptions): NextStep[] {
+  const { verdict, scenario, failure } = result;
+  const onCopy = { ...options, input: [folder] };
+  const run = scenario === undefined ? ['--fail', failure] : ['--scenario', scenario];
+  return verdict.next.map((step) =>
+    step.edit === undefined
+      ? step
+      : {
+          ...step,
+          commands: [
+            commandForSameCluster(result, options, 'compare', '--edit', step.edit, '--output', folder),
+            commandForSameCluster(result, onCopy, 'simulate', ...run, ...(options.failure ?? [])),
+          ],
+        },
+  );
+}

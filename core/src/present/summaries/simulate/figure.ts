@@ -1,0 +1,12 @@
+/** Defines a figure of `simulate` before it is known whether the first screen has room for it. */
+
+import { message, type Template } from '../../../base/messages/message';
+import type { Topic } from '../../../model/results/statements/remark';
+import type { Statement } from '../../summary';
+
+export type Reading = Pick<Statement, 'text' | 'note' | 'status'>;
+
+/** Returns the figure of a topic, or undefined if there is nothing to report. */
+export function figureOf(topic: Topic, label: Template, reading: Reading | undefined): Statement | undefined {
+  return reading && { id: `figure-${topic}`, topic, part: 'figures', label: message(label), ...reading };
+}

@@ -1,0 +1,160 @@
+/** Lists the figures of a simulation, the most important first. */
+
+import { message, type Template, tr } from '../../../base/messages/message';
+import { listOf } from '../../../base/messages/punctuation';
+import { printDuration, printShare } from '../../../base/units/print';
+import type { SimulateResult } from '../../../model/results/results';
+import { hasOnlySlowDisks, usualDowntimeMs } from '../../../model/results/simulation/downtime';
+import type { WritesResult } from '../../../model/results/simulation/writes-result';
+import type { Statement } from '../../summary';
+import { shareWithoutQuorumAtEnd } from './block-reason';
+import { figureOf, type Reading } from './figure';
+import { loadFigure } from './load';
+import { failingNote } from './network';
+import { operationsFigure, repairFigure, unneededRepairFigure } from './repair';
+import { tiflashFigure } from './tiflash';
+import { writeFigures } from './writes';
+
+const messages = {
+  downtime: tr('Downtime'),
+  slowWrites: tr('Slow writes'),
+  none: tr('none'),
+  unknown: tr('unknown'),
+  endless: tr('until you act'),
+  waiting: tr('{share} of the requests wait'),
+  usual: tr('about {usual}, and at most {time}'),
+  upTo: tr('up to {time}'),
+  goal: tr('your goal is {time}'),
+  ifUp: tr('{time} if the failure spares {roles}'),
+  throughProxy: tr('through TiProxy, but {time} for direct connections to TiDB'),
+  dataLost: tr('Data lost'),
+  regions: tr('{share} of the Regions'),
+  ifBack: tr('none, if the stores come back'),
+  lastWrites: tr('possibly the last writes'),
+  forced: tr('possibly the last writes in {share} of the Regions'),
+  inSync: tr('none, if DR_STATE confirms that the sites were in sync'),
+};
+
+const maxFigures = 4;
+
+/** The figures about writes report these operations. */
+const dataOperations: readonly string[] = ['write', 'delete', 'drop', 'split'];
+
+/** Returns all figures. Four of them earn a place on the first screen, and those with a mark come first. */
+export function figureStatements(result: SimulateResult): Statement[] {
+  const { writes } = result;
+  const figures = (writes ? figuresWithWrites(result, writes) : plainFigures(result)).flatMap(
+    (one) => one ?? [],
+  );
+  const shown = [...figures.filter(({ status }) => status), ...figures.filter(({ status }) => !status)].slice(
+    0,
+    maxFigures,
+  );
+  return figures.map((one) => ({
+    ...one,
+    rank: one.status ? 'vital' : shown.includes(one) ? 'main' : 'detail',
+  }));
+}
+
+function plainFigures(result: SimulateResult): (Statement | undefined)[] {
+  const { failure, operations } = result;
+  const repair = repairFigure(result);
+  const showsOperations = operations.length > 0 && (repair === undefined || failure === '');
+  const tiflash = failure === '' ? undefined : tiflashFigure(result);
+  return [
+    downtimeFigure(result),
+    figureOf('lost-data', messages.dataLost, lossOf(result)),
+    showsOperations ? operationsFigure(result) : (repair ?? unneededRepairFigure(result)),
+    tiflash,
+    loadFigure(result),
+  ];
+}
+
+function figuresWithWrites(result: SimulateResult, writes: WritesResult): (Statement | undefined)[] {
+  const { accepted, hottest, disk, regions, catchUp } = writeFigures(result, writes);
+  const operations = result.operations.filter(({ what }) => !dataOperations.includes(what));
+  const hasFailure = result.failure !== '';
+  const loss = lossOf(result);
+  // TiKV's disk space has a figure of its own, so it is left out of the load.
+  const tikvScopes = new Set([
+    'tikv',
+    ...result.stores.flatMap(({ role, address }) => (role === 'tikv' ? address : [])),
+  ]);
+  const load = loadFigure({
+    ...result,
+    load: result.load.filter(({ scope, resource }) => resource !== 'disk-space' || !tikvScopes.has(scope)),
+  });
+  const isDisturbed = hasFailure || operations.length > 0;
+  // A full disk refuses only writes, perhaps intermittently. That shows in the accepted writes, and is no downtime.
+  const hasDowntime = hasFailure || (isDisturbed && writes.fullMs === null);
+  return [
+    hasDowntime ? downtimeFigure(result) : undefined,
+    figureOf('lost-data', messages.dataLost, loss.status || result.recovery ? loss : undefined),
+    // The disk comes early if the run is about growth, and otherwise near the end.
+    writes.growth && disk,
+    accepted,
+    hasFailure ? repairFigure(result) : undefined,
+    operations.length > 0 ? operationsFigure({ ...result, operations }) : undefined,
+    catchUp,
+    isDisturbed || load?.status ? load : undefined,
+    hottest,
+    writes.growth ? undefined : disk,
+    regions,
+  ];
+}
+
+function downtimeFigure(result: SimulateResult): Statement | undefined {
+  const label = hasOnlySlowDisks(result) ? messages.slowWrites : messages.downtime;
+  return figureOf('downtime', label, downtimeOf(result));
+}
+
+/** Returns the downtime as the application sees it, which is what `objectives.rto` limits. */
+function downtimeOf(result: SimulateResult): Reading {
+  const { client, verdict, unplaced, outage, outcome, cut, withoutProxyMs = 0 } = result;
+  const { recoveredMs, longestMs, errors } = client;
+  // The clients count as recovered while a tiny share of the requests fails, but that data stays offline.
+  if (recoveredMs === null || longestMs === null || shareWithoutQuorumAtEnd(result) > 0)
+    return {
+      text: message(messages.endless),
+      status: cut?.status === 'unknown' && outcome.status !== 'failed' ? 'unknown' : 'failed',
+      note: hasOnlySlowDisks(result)
+        ? message(messages.waiting, { share: printShare(errors.at(-1)?.share ?? 0) })
+        : failingNote(result),
+    };
+  const goal = verdict.objectives.find(({ name }) => name === 'rto');
+  const status = goal?.ok === false || outage ? 'failed' : undefined;
+  const [time, usual] = [printDuration(longestMs), printDuration(usualDowntimeMs(result) ?? longestMs)];
+  const text = message(
+    longestMs === 0 ? messages.none : usual.text === time.text ? messages.upTo : messages.usual,
+    { usual, time },
+  );
+  if (withoutProxyMs === null || withoutProxyMs > longestMs)
+    return {
+      text: withoutProxyMs === null ? message(messages.endless) : printDuration(withoutProxyMs),
+      status: status ?? 'warning',
+      note: message(messages.throughProxy, { time: unplaced.length > 0 ? message(messages.unknown) : text }),
+    };
+  if (unplaced.length > 0)
+    return {
+      text: message(messages.unknown),
+      status: 'unknown',
+      note: message(messages.ifUp, { time: text, roles: listOf(unplaced) }),
+    };
+  const namesGoal = goal && outcome.decidedBy !== 'objectives.rto';
+  return { text, status, note: namesGoal ? message(messages.goal, { time: goal.wanted }) : undefined };
+}
+
+function lossOf(result: SimulateResult): Reading {
+  const { lost, recovery, drAutoSync, outage } = result;
+  const warning = (template: Template, share = 0): Reading => ({
+    text: message(template, { share: printShare(share) }),
+    status: 'warning',
+  });
+  if (lost > 0) return { ...warning(messages.regions, lost), status: 'failed' };
+  const [offline, forced] = [shareWithoutQuorumAtEnd(result), recovery?.forced ?? 0];
+  if (offline + forced > 0 && drAutoSync?.primaryLost?.mayLoseWrites === false)
+    return warning(messages.inSync);
+  if (forced > 0) return warning(messages.forced, forced);
+  if (outage?.needsRecovery) return warning(messages.lastWrites);
+  return { text: message(offline > 0 ? messages.ifBack : messages.none) };
+}
