@@ -140,7 +140,9 @@ function withFilesCondition(
     : [messages.one, messages.several];
   const filesTrouble = trouble(
     isRefused ? 'failed' : 'warning',
-    message(errors.length === 1 ? singular : plural, args),
+    ...[outcome.headline, outcome.short ?? outcome.headline].map((headline) =>
+      message(errors.length === 1 ? singular : plural, { ...args, headline }),
+    ),
   );
   const winsHeadlineOnTie = isRefused && !isOffline;
   return rendered(withCheck(outcome, { what: 'files', trouble: filesTrouble }, winsHeadlineOnTie), language);
