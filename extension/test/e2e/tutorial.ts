@@ -69,7 +69,7 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
   await tally.step('the cluster survives z2, but not h7 as well', async () => {
     await workbench.runCommand('Regionwise: Simulate Failure…');
     await workbench.pick('Zone z2');
-    await verdict(quoted('Survives the loss of zone z2')).waitFor();
+    await verdict(quoted('The cluster survives the loss of zone z2')).waitFor();
     await waitForLineMark(workbench, '10.1.2.1', /✕ down/);
     await lens('Clear').waitFor();
     await workbench.screenshot('tutorial-failure');

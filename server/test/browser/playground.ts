@@ -160,7 +160,7 @@ export async function clicks(page: Page, tally: Tally): Promise<void> {
   const downLines = page.locator('.editor:visible .cm-line[data-state=failed]');
   await tally.step('a click in the drawing adds to what is down, and the lines follow', async () => {
     await part('Fail zone z3').click();
-    await answered(/Simulated: zone z3.*Survives the loss of zone z3/s);
+    await answered(/Simulated: zone z3.*The cluster survives the loss of zone z3/s);
     await page.locator('#failures option:checked', { hasText: 'Zone z3' }).waitFor({ state: 'attached' });
     await downLines.filter({ hasText: '10.1.3.1' }).first().waitFor();
     await part('Fail host h1').click();

@@ -95,7 +95,7 @@ describe('the report page', () => {
     [
       'failures',
       [
-        '✓ Survives the loss of zone z3',
+        '✓ The cluster survives the loss of zone z3',
         'Data lost: none',
         'lose their leader 2 of 3, online',
         'Regions missing a replica 100 %',

@@ -20,10 +20,12 @@ const guessNotice = tr('This simulation infers the zones from the subnets.');
 
 const guessRemark = {
   id: 'guessed-zones',
-  topic: 'zones',
+  topic: 'zones:subnets',
   part: 'assumed',
   text: message(
-    tr('The files do not give the zone of every machine, so the zones are guessed from the subnets.'),
+    tr(
+      'The files do not give the zone of every machine, so the zones are guessed from the subnets. To confirm them, set `hosts` in the plan file.',
+    ),
   ),
 } as const;
 

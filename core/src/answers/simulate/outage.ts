@@ -257,7 +257,7 @@ function quorumCause(
   }));
   const [first = { all: 0, down: 0 }] = counts;
   const areCountsUniform =
-    first.all > 1 && counts.every(({ all, down }) => all === first.all && down === first.down);
+    first.down < first.all && counts.every(({ all, down }) => all === first.all && down === first.down);
   const cause = message(!areCountsUniform ? messages.holdsMany : messages.holds, {
     parts: namesIn(parts),
     down: numberName(first.down),

@@ -3,17 +3,18 @@
  */
 
 import { type Message, message, tr } from '../../base/messages/message';
+import { listOf } from '../../base/messages/punctuation';
 import { printDuration, printShare } from '../../base/units/print';
 import { mayDiskBeFull } from '../../simulator/simulation/client';
 import type { Failure } from '../../simulator/simulation/script/script';
 import { type Ending, selectorNames } from './ending';
 
 const messages = {
-  evicted: tr('{subject} has a slow disk. PD evicts its leaders after {time}.'),
+  evicted: tr('PD evicts the leaders from the slow disk of {subject} after {time}.'),
   slow: tr(
-    '{subject} has a slow disk and keeps its leaders, so their writes are slow. PD acts only if evict-slow-store runs and exactly one store reaches the slow score 100.',
+    'The leaders stay on the slow disk of {subject}, so their writes are slow. PD evicts them only if evict-slow-store runs and exactly one store reaches the slow score 100.',
   ),
-  full: tr('{subject} has a full disk. It refuses writes and hands its leaders over where it can.'),
+  full: tr('TiKV refuses writes on the full disk of {subject}, and hands its leaders over where it can.'),
   refused: tr('Writes fail until the disks work again. They are {share} of all requests.'),
   refusedFirst: tr('Writes fail for a while. They are {share} of all requests.'),
   waiting: tr('Writes wait until the disks recover. They are {share} of all requests.'),
@@ -37,15 +38,20 @@ export function partialFailureMessages(ending: Ending): Message[] {
     ? [messages.refused, messages.refusedFirst]
     : [messages.waiting, messages.waitingFirst];
   return [
-    ...ending.failures.flatMap((failure) => messagesOf(ending, failure)),
+    ...faultMessages(ending),
     ...(share === 0 ? [] : [message(refused > 0 ? lasting : passing, { share: printShare(share) })]),
   ];
+}
+
+/** Returns what each slow disk, full disk and wrong clock does. */
+export function faultMessages(ending: Ending): Message[] {
+  return ending.failures.flatMap((failure) => messagesOf(ending, failure));
 }
 
 function messagesOf(ending: Ending, failure: Failure): Message[] {
   const { stage } = ending;
   const { how, named: failedNodes } = failure;
-  const subject = selectorNames(ending, failure.subject).join(' + ');
+  const subject = listOf(selectorNames(ending, failure.subject));
   if (how.kind === 'fullDisk') return [message(messages.full, { subject })];
   if (how.kind === 'slowDisk') {
     const eviction = stage.events.find(({ what, step }) => what === 'slow' && step === failure);

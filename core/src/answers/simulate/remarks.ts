@@ -16,7 +16,7 @@ import { downtimeMessage, survivalMessage } from './causes';
 import type { Ending } from './ending';
 import { limitMessage } from './operations';
 import type { SimulationFigures } from './outcome';
-import { partialFailureMessages } from './partial-failures';
+import { faultMessages } from './partial-failures';
 import { recoveryMessages } from './recovery';
 
 const messages = {
@@ -48,7 +48,7 @@ export function simulationRemarks(
 ) {
   const listed = { keys: ['remarks'] } as const;
   const blockedBy = figures.operations.find((one) => one.blockedBy !== null)?.blockedBy ?? undefined;
-  const [fault] = partialFailureMessages(ending);
+  const faults = faultMessages(ending);
   const isOutOfSpace = ending.failures.some((one) => one.isOutOfSpace);
   const recovery = recoveryMessages(ending);
   const failsTiflash = ending.stage.periods.some(
@@ -61,8 +61,12 @@ export function simulationRemarks(
       ...whyRow('blocked-operation', 'operations', blockedBy),
       rank: 'vital',
     },
-    whyRow('fault', 'cause:fault', fault),
-    whyRow('downtime', 'downtime', downtimeMessage(ending, figures)),
+    whyRow('fault', 'cause:fault', faults[0]),
+    // An outage explains the downtime better.
+    {
+      ...whyRow('downtime', 'downtime', downtimeMessage(ending, figures)),
+      rank: figures.outage?.share === 1 ? 'detail' : 'main',
+    },
     ...ofWrites,
     ...ofTiflash,
     { ...whyRow('tiflash', 'tiflash:cause', failsTiflash && message(messages.tiflash)), rank: 'detail' },

@@ -77,7 +77,7 @@ export async function whatFails(workbench: Workbench, editor: Editor, tally: Tal
     'after the fix, the same failure is survived, and the marks follow its steps',
     async () => {
       await choose('Rename', page.locator('.view-line', { hasText: 'location-labels' }));
-      await headline('Survives the loss of zone z1').waitFor();
+      await headline('The cluster survives the loss of zone z1').waitFor();
       await drawnHint(workbench, 'survives');
       await workbench.lenses(/✓\sSimulated/);
       await showStep('z1 fails', /^✕ down$/, /^$/, 2500);

@@ -33,10 +33,10 @@ describe('the tour of `npm start`', () => {
     );
     assert.match(
       out,
-      /4\. The same failure.*✓ Survives the loss of zone z1.*2 of 3, online.*5\. The size\n/s,
+      /4\. The same failure.*✓ The cluster survives the loss of zone z1.*2 of 3, online.*5\. The size\n/s,
     );
     assert.ok(out.split('\n').length <= 70, out);
-    assert.match(read('out/report.html'), /Survives the loss of zone z1/);
+    assert.match(read('out/report.html'), /The cluster survives the loss of zone z1/);
     assert.equal(read(topology), readFileSync(topology, 'utf8'));
   });
 

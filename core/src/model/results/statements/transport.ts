@@ -11,7 +11,7 @@ export function toRemarkedJson(result: Answer): string {
 }
 
 export function fromRemarkedJson<Result extends Answer>(json: string): Result {
-  const { carried: [ofResult, ofOutcome] = [], ...rest }: Carried & Answer = JSON.parse(json);
+  const { carried: [ofResult, ofOutcome] = [[], []], ...rest }: Carried & Answer = JSON.parse(json);
   return {
     ...rest,
     [unpublished]: ofResult,

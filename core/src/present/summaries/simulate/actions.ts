@@ -7,18 +7,23 @@ import type { SimulateResult } from '../../../model/results/results';
 import type { Statement } from '../../summary';
 import { commandForSameCluster, type SummaryOptions, statementsOf, stepStatements } from '../parts';
 
-const addNodes = tr('To prevent the overload, add nodes beforehand. See how many the load needs:');
+const messages = {
+  add: tr('Add nodes. See how many the load needs:'),
+  addBefore: tr('To prevent the overload, add nodes beforehand. See how many the load needs:'),
+};
 
 /** The folder for the edited files. */
 const folder = 'proposal';
 
 /** Returns true if the actions are those for a failure that lasts, and that has not happened. */
-export function isHypothetical({ now, failure, healsMs, verdict }: SimulateResult): boolean {
-  return now === undefined && failure !== '' && healsMs === undefined && verdict.next.length > 0;
+export function isHypothetical({ now, failure, healsMs, recovery, verdict }: SimulateResult): boolean {
+  return !now && !recovery && failure !== '' && healsMs === undefined && verdict.next.length > 0;
 }
 
 export function actionStatements(result: SimulateResult, options: SummaryOptions): Statement[] {
+  // `size` knows nothing of a scenario's own writes.
   const isOverloaded =
+    !(result.scenario && result.writes) &&
     markOf(result, 'load') === 'failed' &&
     result.load.some(({ resource, peak }) => resource !== 'disk-space' && peak > 1);
   const step = { commands: [commandForSameCluster(result, options, 'size')] };
@@ -26,7 +31,7 @@ export function actionStatements(result: SimulateResult, options: SummaryOptions
     ...stepStatements('next', stepsWithCommands(result, options)),
     ...statementsOf(
       { id: 'add-nodes', topic: 'load', part: 'todo', rank: 'vital', step },
-      isOverloaded && message(addNodes),
+      isOverloaded && message(result.failure === '' ? messages.add : messages.addBefore),
     ),
   ];
 }

@@ -4,7 +4,8 @@ import { message, type Template } from '../../../base/messages/message';
 import type { Topic } from '../../../model/results/statements/remark';
 import type { Statement } from '../../summary';
 
-export type Reading = Pick<Statement, 'text' | 'note' | 'status'>;
+/** The rank is set only for a figure that never earns a place. */
+export type Reading = Pick<Statement, 'text' | 'note' | 'status' | 'rank'>;
 
 /** Returns the figure of a topic, or undefined if there is nothing to report. */
 export function figureOf(topic: Topic, label: Template, reading: Reading | undefined): Statement | undefined {

@@ -46,10 +46,10 @@ export function figureStatements(result: SimulateResult): Statement[] {
   const figures = (writes ? figuresWithWrites(result, writes) : plainFigures(result)).flatMap(
     (one) => one ?? [],
   );
-  const shown = [...figures.filter(({ status }) => status), ...figures.filter(({ status }) => !status)].slice(
-    0,
-    maxFigures,
-  );
+  const shown = [
+    ...figures.filter(({ status }) => status),
+    ...figures.filter(({ status, rank }) => !status && rank !== 'detail'),
+  ].slice(0, maxFigures);
   return figures.map((one) => ({
     ...one,
     rank: one.status ? 'vital' : shown.includes(one) ? 'main' : 'detail',

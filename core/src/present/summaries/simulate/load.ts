@@ -15,12 +15,13 @@ const messages = {
   disks: tr('{scope}’s disks'),
   fullestDisk: tr('Fullest disk'),
   rises: tr('{share}, up from {before}'),
-  stays: tr('{share}, as before'),
   fills: tr('{share} full, up from {before}'),
-  staysFull: tr('{share} full, as before'),
+  staysFull: tr('{share} full'),
   store: tr('store {address}'),
   fullest: tr('The disk of store {address} is the fullest, and gets {share} full.'),
-  takesOver: tr('The {scope} nodes that are left take over the work of the failed ones.'),
+  takesOver: tr(
+    '{scope} uses {before} of its {resource} even with all nodes up, and fewer nodes must now do the same work.',
+  ),
   lacks: tr('The load needs more {resource} than the running {scope} nodes have.'),
   tooFull: tr(
     'A store refuses writes when its disk is full, and too few other replicas are left to take them.',
@@ -57,7 +58,11 @@ export function loadStatements(result: SimulateResult): Statement[] {
   const namesDisk =
     disk !== busiest && !writes && (isNearlyFull || operations.some(({ bytes }) => bytes > 0));
   const overload = ({ scope, resource, before, peak }: LoadResult) => {
-    const args = { scope: scopeName(scope), resource: message(resourceNames[resource]) };
+    const args = {
+      scope: scopeName(scope),
+      resource: message(resourceNames[resource]),
+      before: printShare(before),
+    };
     if (resource === 'disk-space') return outcome.status === 'failed' && message(messages.tooFull);
     if (failure !== '' && peak > before) return message(messages.takesOver, args);
     return peak > 1 && message(messages.lacks, args);
@@ -88,8 +93,12 @@ export function loadFigure(result: SimulateResult): Statement | undefined {
   if (busiest === undefined) return undefined;
   const { scope, resource, before, peak } = busiest;
   const [isDisk, isOneStore] = [resource === 'disk-space', isStoreDisk(result, busiest)];
-  const [share, earlier] = [printShare(peak, 'rough'), printShare(before, 'rough')];
-  const [changed, same] = isDisk ? [messages.fills, messages.staysFull] : [messages.rises, messages.stays];
+  const status = peak > busyShare ? (markOf(result, 'load') ?? markOf(result, 'repair')) : undefined;
+  // A headline may have the share of a busy resource, with its decimal.
+  const print = (value: number) => printShare(value, status ? 'usual' : 'rough');
+  const args = { share: print(peak), before: print(before) };
+  const rises = args.share.text !== args.before.text;
+  const steady = isDisk ? message(messages.staysFull, args) : args.share;
   return {
     id: 'figure-load',
     topic: 'load',
@@ -98,8 +107,9 @@ export function loadFigure(result: SimulateResult): Statement | undefined {
       scope: scopeName(scope),
       resource: message(resourceNames[resource]),
     }),
-    text: message(share.text === earlier.text ? same : changed, { share, before: earlier }),
+    text: rises ? message(isDisk ? messages.fills : messages.rises, args) : steady,
     note: isOneStore ? message(messages.store, { address: scope }) : undefined,
-    status: peak > busyShare ? (markOf(result, 'load') ?? markOf(result, 'repair')) : undefined,
+    status,
+    rank: rises ? undefined : 'detail',
   };
 }

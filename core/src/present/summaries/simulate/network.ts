@@ -20,7 +20,7 @@ const messages = {
   worst: tr(
     'PD’s leader is assumed to be in {site}, which is the worst case. To choose another site, add --pd-leader.',
   ),
-  known: tr('This holds while PD’s leader is in {site}.'),
+  known: tr('The answer holds while PD’s leader is in {site}.'),
   schema: tr('A TiDB that cannot reach the schema’s Region refuses all writes with error 8027.'),
   noRoute: tr('The network is assumed to find no other route.'),
 };

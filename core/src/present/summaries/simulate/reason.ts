@@ -7,22 +7,34 @@ import type { Statement } from '../../summary';
 /** Each entry lists ids of statements, and the first that exists becomes one part of the reason. */
 type Choices = readonly (readonly string[])[];
 
-const interruption = ['restart', 'outage', 'cut', 'recovery', 'fault', 'downtime'];
+const interruption = ['recovery', 'restart', 'outage', 'cut', 'fault', 'downtime'];
 const survival = ['cut', 'fault', 'survival'];
-const ofWrites = ['log-fills', 'hot-table', 'write-limit', 'old-versions', 'growth', 'space', 'writes'];
-const unknownPlaces = ['guessed-zones', 'unplaced'];
+const ofWrites = [
+  'log-fills',
+  'hot-table',
+  'write-limit',
+  'old-versions',
+  'growth-limit',
+  'space',
+  'writes',
+  'growth',
+];
+const ofUnknownPlaces: Choices = [
+  ['guessed-zones', 'unplaced'],
+  ['outage', 'cut'],
+];
 
 const choicesByCondition: Readonly<Partial<Record<ConditionName, Choices>>> = {
-  quorums: [unknownPlaces, interruption],
-  pd: [unknownPlaces, interruption],
-  tidb: [unknownPlaces, interruption],
-  tiproxy: [unknownPlaces, interruption],
-  zones: [unknownPlaces, interruption],
-  requests: [unknownPlaces, interruption],
+  quorums: [interruption],
+  pd: [interruption],
+  tidb: [interruption],
+  tiproxy: [interruption],
+  zones: [interruption],
+  requests: [interruption],
   'objectives.rto': [interruption],
   'objectives.rpo': [['recovery', 'outage']],
-  expect: [['expectations'], ['restart', 'outage']],
-  load: [unknownPlaces, ['overload']],
+  expect: [['restart', 'outage'], ['expectations']],
+  load: [['overload']],
   repair: [survival, ['repair']],
   tiflash: [['tiflash']],
   writes: [ofWrites],
@@ -30,8 +42,9 @@ const choicesByCondition: Readonly<Partial<Record<ConditionName, Choices>>> = {
   now: [],
 };
 
-function choicesFor({ outcome: { decidedBy }, failure, writes }: SimulateResult): Choices {
+function choicesFor({ outcome: { decidedBy, status }, failure, writes }: SimulateResult): Choices {
   const own = decidedBy && choicesByCondition[decidedBy];
+  if (own?.[0] === interruption && status === 'unknown') return ofUnknownPlaces;
   return own ?? [writes && failure === '' ? [...ofWrites, ...survival] : survival, ['expectations']];
 }
 

@@ -2,7 +2,7 @@
 
 import { type Message, message, type Template, tr } from '../../../base/messages/message';
 import { printBytes, printDuration, printShare } from '../../../base/units/print';
-import { partName } from '../../../model/results/names';
+import { partLevel, partName } from '../../../model/results/names';
 import { markOf } from '../../../model/results/outcome';
 import type { SimulateResult } from '../../../model/results/results';
 import type { Statement } from '../../summary';
@@ -83,7 +83,7 @@ function repairOf(result: SimulateResult): Reading | undefined {
 }
 
 function waitingText([domain, ...others]: readonly string[]): Message {
-  return domain && others.length === 0
+  return domain && others.length === 0 && partLevel(domain) !== 'tiflash'
     ? message(messages.waitsFor, { part: partName(domain, { withLevel: true }) })
     : message(blockedTexts.waits);
 }

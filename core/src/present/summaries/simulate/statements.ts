@@ -20,7 +20,7 @@ const messages = {
   guessedZones: tr('The figures rest on guessed zones, and may be far off.'),
   unplaced: tr('The location of {roles} is unknown. If the failure hits them too, the service may stop.'),
   oneMet: tr('The scenario’s expectation is met.'),
-  allMet: tr('All {count} expectations of the scenario are met.'),
+  allMet: tr('Every expectation of the scenario is met.'),
   oneMissed: tr('The scenario’s only expectation is missed.'),
   missed: tr('The simulation misses {missed} of the scenario’s {count} expectations.'),
   unmet: tr('The scenario expects `{text}`, but the simulation gives {got}.'),
@@ -40,7 +40,12 @@ export function simulateStatements(result: SimulateResult, options: SummaryOptio
     ...networkStatements(result),
     ...remarksOf(result).filter(({ topic }) => topic !== 'leaders'),
     ...writeCauses(result),
-    ...statementsOf({ id: 'growth', topic: 'growth', part: 'why', rank: 'main' }, writes?.growth?.sentence),
+    ...statementsOf(
+      writes?.growth?.month === null
+        ? { id: 'growth', topic: 'growth', part: 'why' }
+        : { id: 'growth-limit', topic: 'growth', part: 'why', rank: 'main' },
+      writes?.growth?.sentence,
+    ),
     ...repairCauses(result),
     ...loadStatements(result),
     ...remarksOf(result).filter(({ topic }) => topic === 'leaders'),

@@ -75,12 +75,13 @@ export function writeFigures(result: SimulateResult, writes: WritesResult) {
 export function writeCauses(result: SimulateResult): Statement[] {
   const { writes, series = [], outcome } = result;
   if (writes === undefined) return [];
-  const { limit, component, offeredBytes, acceptedBytes, lowSpaceMs, keptLog, hot, growth } = writes;
+  const { limit, component, offeredBytes, acceptedBytes, lowSpaceMs, keptLog, hot } = writes;
   const why = { part: 'why', rank: 'main' } as const;
   const isKnown = hasKnownDisks(result);
   const isLimited = limit !== null && acceptedBytes < 0.99 * offeredBytes;
   // A hot table and a kept log have remarks of their own.
   const isExplained = limit === 'hot-region' ? hot !== null : limit === 'disk-space' && keptLog?.fillsDisk;
+  const isAboutSpace = result.failure === '' && hot === null && (!isLimited || limit === 'disk-space');
   const [from, to] = [series[0], series.at(-1)].map((point) => printBytes(point?.usedBytes ?? 0));
   const catchUp = catchUpOf(result);
   return [
@@ -102,7 +103,7 @@ export function writeCauses(result: SimulateResult): Statement[] {
         id: 'data-on-disk',
         topic: 'data:written',
         part: 'why',
-        rank: result.failure === '' ? 'main' : 'detail',
+        rank: isAboutSpace ? 'main' : 'detail',
       },
       isKnown && from !== to && message(messages.used, { from: from ?? '', to: to ?? '' }),
     ),
@@ -162,7 +163,10 @@ function hottestOf({ series = [], stores }: SimulateResult, { hot }: WritesResul
 }
 
 /** Returns when the fullest disk is full or low on space, or else how its fill changes. */
-function diskOf(result: SimulateResult, { lowSpaceMs, fullMs, growth, keptLog }: WritesResult): Reading {
+function diskOf(
+  result: SimulateResult,
+  { lowSpaceMs, fullMs, growth, keptLog, limit }: WritesResult,
+): Reading {
   if (!hasKnownDisks(result)) return { text: message(messages.unknown) };
   const low =
     lowSpaceMs === null
@@ -171,7 +175,10 @@ function diskOf(result: SimulateResult, { lowSpaceMs, fullMs, growth, keptLog }:
   if (fullMs !== null)
     return { text: message(messages.full, { time: printDuration(fullMs) }), status: 'failed', note: low };
   const text = fillChange(result, keptLog !== undefined);
-  return low ? { text, status: 'warning', note: low } : { text };
+  if (low) return { text, status: 'warning', note: low };
+  // The headline of a run about growth has this figure already.
+  const isHeadline = growth && limit === null && result.outcome.decidedBy === undefined;
+  return { text, rank: isHeadline ? 'detail' : undefined };
 }
 
 /** A kept Raft log is freed again, so the first and the last fill would hide it. `namesPeak` adds the highest. */
@@ -191,6 +198,7 @@ function regionsOf({ splits = 0, merges = 0, series = [] }: SimulateResult): Rea
       from: count(series[0]?.regions),
       to: count(series.at(-1)?.regions),
     }),
+    rank: 'detail',
     note: message(messages.changes, { splits: count(splits), merges: count(merges) }),
   };
 }

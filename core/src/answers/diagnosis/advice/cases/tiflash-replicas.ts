@@ -4,7 +4,8 @@ import { message, tr } from '../../../../base/messages/message';
 import { addNodes } from '../../../actions/dead-nodes';
 import { mysqlCommand } from '../../../actions/mysql';
 import { setTiflashReplicas } from '../../../actions/sql';
-import type { Adviser } from '../advice';
+import { type Adviser, asProcedure } from '../advice';
+import { restartableStores } from '../trouble';
 
 const messages = {
   fewer: tr('Reduce the TiFlash replicas of tables to {nodes}, the number of TiFlash nodes that remain.'),
@@ -25,7 +26,7 @@ export const adviseOnTiflashReplicas: Adviser = ({ trouble }) => {
   // The number of TiFlash nodes that are up and not leaving.
   const nodeCount = shortage?.tiflash?.nodes;
   if (nodeCount === undefined || trouble.pd === 'lost') return [];
-  return [
+  const steps = [
     {
       title: message(nodeCount === 0 ? messages.none : messages.fewer, { nodes: nodeCount }),
       commands: [
@@ -41,4 +42,6 @@ export const adviseOnTiflashReplicas: Adviser = ({ trouble }) => {
       ? [{ title: message(messages.add), commands: [addNodes('tiflash')] }]
       : []),
   ];
+  // Neither step is needed if the failed nodes return.
+  return restartableStores(trouble).length > 0 ? asProcedure('replacement', steps) : steps;
 };
