@@ -78,7 +78,7 @@ export {
   isHeadlineAboutNodeCount,
   sizeSummary,
 } from './summaries/size';
-export { doubtsOf } from './summaries/size/actions';
+export { doubtsOf } from './summaries/size/assumed';
 export { printNodeHardware } from './summaries/size/sections';
 export { shortageSections } from './summaries/size-basis';
 export {

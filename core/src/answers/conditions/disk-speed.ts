@@ -13,7 +13,7 @@ const messages = {
     ...tr('Each TiKV disk needs {speed}, more than an ordinary SSD'),
     short: tr('Each TiKV disk needs {speed}'),
   },
-  note: tr('Each TiKV disk needs {speed}. To check that, give the disks’ `{keys}` in the plan file.'),
+  note: tr('Each TiKV disk needs {speed}. To check that, set their {keys} in the plan file.'),
 };
 
 /**
@@ -40,7 +40,7 @@ export function speedNotes(cluster: Description, months: number): Message[] {
   const needs = speedNeedsOf(cluster, months);
   if (needs.every(({ key, needed }) => needed <= slowestSsd[key])) return [];
   return [
-    message(messages.note, { speed: speedText(needs), keys: needs.map(({ key }) => key).join('`, `') }),
+    message(messages.note, { speed: speedText(needs), keys: listOf(needs.map(({ key }) => `\`${key}\``)) }),
   ];
 }
 

@@ -1,7 +1,7 @@
 /** Turns a shortage that rests on a guess into its mark, its words and the advice to measure. Every answer uses them. */
 
 import { type GuessedLoad, measuredKeys } from '../../base/facts/guessed-loads';
-import { localized, type Message, message, render, tr } from '../../base/messages/message';
+import { localized, type Message, message, render, tr, type Wording } from '../../base/messages/message';
 import { asClause, paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printBytes, printShare } from '../../base/units/print';
@@ -34,25 +34,25 @@ const advice = {
 };
 
 const messages = {
-  cpu: tr('{name}’s CPU is a guess.'),
-  cpuRange: tr('{name}’s CPU is a guess: it may need {low} to {high}.'),
-  files: tr('Logs, metrics and temporary files on TiKV’s disks are a guess: up to {bytes} on one disk.'),
+  cpu: tr('{name}’s CPU use is a guess, because it was not measured.'),
+  cpuRange: tr('{name}’s CPU use is a guess, and may be anywhere from {low} to {high}.'),
+  files: tr('Logs, metrics and temporary files may take up to {bytes} of a TiKV disk, but that is a guess.'),
   stated: tr(
-    'TiKV fills {fill} of a disk. Logs, metrics and temporary files beside it are a guess: up to {bytes}.',
+    'TiKV fills {fill} of a disk. Logs, metrics and temporary files may add up to {bytes}, but that is a guess.',
   ),
   overloaded: tr('{name} may be overloaded'),
   busy: tr('{name} may have little CPU left'),
   full: tr('other files may fill the disks'),
   probable: { ...tr('{name} is probably overloaded'), short: tr('{name} probably overloaded') },
-  probableAnd: tr('{name} is probably overloaded. If the guess holds, {claim}'),
-  cpuFirst: tr('Measure {name}’s CPU first. If the guess holds, {claim}'),
-  filesFirst: tr('Measure the other files first. If the guess holds, {claim}'),
+  probableAnd: tr('{name} is probably overloaded. If so, {claim}'),
+  cpuFirst: tr('Measure {name}’s CPU first. If it is as estimated, {claim}'),
+  filesFirst: tr('Measure the other files first. If they are as estimated, {claim}'),
   onlyCpu: {
-    ...tr('Measure {name}’s CPU first: by a guess, it runs short'),
+    ...tr('Measure {name}’s CPU first, because it may run short'),
     short: tr('Measure {name}’s CPU'),
   },
   onlyFiles: {
-    ...tr('Measure the other files first: by a guess, the disks run short'),
+    ...tr('Measure the other files first, because the disks may run short'),
     short: tr('Measure the other files'),
   },
 };
@@ -117,6 +117,11 @@ export function guessedHarm({ load, isProbable }: Guess, use: number): Message {
   return message(template, argumentsOf(load));
 }
 
+/** Returns a headline with a small first letter, to follow a condition. */
+export function clauseOf(headline: Wording): Message {
+  return localized((language) => asClause(render(headline, language)));
+}
+
 /** Returns the trouble of a shortage that vanishes at the low end. Its headlines name the guess before their own claim. */
 export function guessedTrouble(cluster: Description, guess: Guess, unproved: Trouble): Trouble {
   const args = argumentsOf(guess.load);
@@ -130,9 +135,7 @@ export function guessedTrouble(cluster: Description, guess: Guess, unproved: Tro
     ...unproved,
     status: guessMark(guess),
     headlines: [
-      ...unproved.headlines.map((claim) =>
-        message(withClaim, { ...args, claim: localized((language) => asClause(render(claim, language))) }),
-      ),
+      ...unproved.headlines.map((claim) => message(withClaim, { ...args, claim: clauseOf(claim) })),
       message(alone, args),
     ],
     guess: guessNoteOf(cluster, guess),

@@ -7,9 +7,10 @@ import { type Description, describeCluster } from '../../model/description/descr
 import type { LoadResult } from '../../model/results/results';
 import { type Check, trouble } from '../../model/results/verdict';
 import { higherQpsOf } from '../../model/sizing/measured/higher-qps';
+import { clauseOf } from './guesses';
 
 const messages = {
-  at: tr('At the measured {qps} QPS: {harm}'),
+  at: tr('At the measured {qps} QPS, {harm}'),
   short: { ...tr('The nodes are too few for the measured {qps} QPS'), short: tr('Too few for {qps} QPS') },
 };
 
@@ -28,7 +29,7 @@ export function measuredLoadCheck(
 ): Check {
   const qps = higherQpsOf(plan)?.qps ?? '';
   const headlines = [
-    ...harms.map((harm) => message(messages.at, { qps, harm })),
+    ...harms.map((harm) => message(messages.at, { qps, harm: clauseOf(harm) })),
     message(messages.short, { qps }),
   ];
   return { what: 'query-load', trouble: { ...trouble('warning', ...headlines), weight } };

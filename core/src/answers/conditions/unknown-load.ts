@@ -14,7 +14,7 @@ import { knowsLoad } from '../../model/sizing/demand';
 
 const messages = {
   tiflash: {
-    ...tr('Cannot tell whether TiFlash is enough: its load is unknown'),
+    ...tr('TiFlash was not sized, because its load is unknown'),
     short: tr('The load of TiFlash is unknown'),
   },
   queries: {

@@ -12,7 +12,7 @@ import { roleOf, scopeName } from '../../model/sizing/components';
 import { firstReasonOf, type Order, orderReasons } from './order';
 
 const messages = {
-  never: tr('Nearest to its limit: {resource} of {scope}, with {use} used.'),
+  never: tr('The {resource} of {scope} is nearest to its limit, with {use} used.'),
   later: tr('{scope} is limited by {resource} from {when}. It uses {use} now.'),
   now: tr('{scope} is already over its limit for {resource}, with {use} used.'),
   regions: tr(

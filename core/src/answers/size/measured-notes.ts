@@ -29,7 +29,9 @@ const messages = {
   compression: tr(
     'The data of {store} compresses worse, so its disk reaches the limit first. PD then puts further replicas on the other stores.',
   ),
-  unstated: tr('The measurements are assumed to come from {nodes}. If not, set observed.nodes.'),
+  unstated: tr(
+    'The measurements are assumed to come from {nodes}. If you measured with more or fewer, set observed.nodes.',
+  ),
   shared: tr('The measurements were made on {nodes}. If you measure again, correct observed.nodes.'),
   firstNodes: tr(
     'The nodes differ in cores, and the first {nodes} in the files count as the measured ones. Otherwise give observed.cores.',

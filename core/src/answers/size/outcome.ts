@@ -46,24 +46,24 @@ import { wholeSteps } from './verdict/order-headline';
 import { guessesOf, orderTrouble } from './verdict/order-trouble';
 import { stateChecks } from './verdict/out-of-service';
 import { ownDisksQuestion } from './verdict/own-disks';
-import { holdsHeadlines, needsHeadlines } from './verdict/partial-headlines';
+import { holdsTrouble, needsHeadlines } from './verdict/partial-headlines';
 
 const messages = {
   but: tr('{headline}, but {why}'),
   databaseFits: tr('The database probably has enough nodes'),
-  larger: tr('PD needs larger machines, with {cores} cores'),
+  larger: tr('PD needs larger machines, with at least {cores} cores'),
   limited: {
-    ...tr('More nodes do not help: {scope} is limited by {resource}'),
+    ...tr('More nodes do not help, because {scope} is limited by {resource}'),
     short: tr('{scope} is limited by {resource}'),
   },
   missed: {
     ...tr('The cluster misses {goal}, whatever its capacity'),
     short: tr('Misses {goal}'),
   },
-  noServers: tr('Cannot tell whether it is enough: the files list no TiDB'),
+  noServers: tr('Cannot tell whether the nodes are enough, because the files list no TiDB'),
   empty: tr('It is assumed that the database starts empty. If it has data, set `workload.data`.'),
   hardware: {
-    ...tr('Cannot tell whether it is enough: disks or cores are unknown'),
+    ...tr('Cannot tell whether the nodes are enough, because disks or cores are unknown'),
     short: tr('Disks or cores are unknown'),
   },
   places: {
@@ -83,7 +83,7 @@ const messages = {
     ...tr('The nodes are enough only if the estimate of {name}’s {resource} holds'),
     short: tr('Enough only if the estimate holds'),
   },
-  onlyStores: tr('{verdict}; the file lists only stores'),
+  onlyStores: tr('{verdict}, but the file lists only stores'),
   unlisted: { ...tr('{verdict}'), short: tr('Lists only stores') },
   probablyToday: tr('The nodes are probably enough for today’s workload'),
 };
@@ -233,7 +233,7 @@ export function sizeChecks(
       what: 'nodes',
       trouble:
         nodesTrouble(cluster, needs, horizon, { steps: wholeSteps(needs), today }) ??
-        (isEnough(needs) === undefined ? trouble('unknown', ...holdsHeadlines(cluster)) : undefined) ??
+        (isEnough(needs) === undefined ? holdsTrouble(cluster) : undefined) ??
         (cluster.standings.servers === 'unknown'
           ? trouble('unknown', message(messages.noServers))
           : undefined),

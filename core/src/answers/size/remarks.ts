@@ -4,7 +4,14 @@ import type { Wording } from '../../base/messages/message';
 import { manyRegionsOf } from '../../model/capacity/many-regions';
 import type { Description } from '../../model/description/describe';
 import type { SizeResult } from '../../model/results/size-result';
-import { type Rank, type RemarkRow, remarksFrom, type Topic } from '../../model/results/statements/remark';
+import {
+  type Rank,
+  type Remarked,
+  type RemarkRow,
+  remarksFrom,
+  remarksOf,
+  type Topic,
+} from '../../model/results/statements/remark';
 import { scaledSizeNotes } from '../../model/sizing/data-unit';
 import { speedNotes } from '../conditions/disk-speed';
 import { capacityNotes } from './disk-contents/capacity-setting';
@@ -21,10 +28,20 @@ import type { Order } from './order';
 import { diskSpeedMonths } from './outcome';
 import { smallFirstDiskNotes, unknownDiskNotes } from './verdict/disks';
 import { ownDisksQuestion } from './verdict/own-disks';
+import type { QueryDoubt } from './verdict/query-cost';
 import { throttleNotes } from './verdict/throttle-notes';
 
 type Key = 'notes' | 'premises' | 'measuredNotes' | 'manyRegions';
 type Row = RemarkRow<Key>;
+
+const queryGuessId = 'query-guess';
+
+/** Returns true if `queryCost.doubt` gives the same advice to measure as the guess of the verdict. */
+export function isGuessDoubted(result: Pick<SizeResult, 'outcome'> & Remarked): boolean {
+  return remarksOf(result).some(
+    ({ id, topic }) => id === queryGuessId && topic === `cpu:${result.outcome.guess?.load}`,
+  );
+}
 
 /** Returns the list of remarks, and the keys of the JSON that it fills. `problem` says why no count is enough. */
 export function sizeRemarks(
@@ -33,6 +50,7 @@ export function sizeRemarks(
   horizon: number,
   found: Pick<SizeResult, 'remedies' | 'recommended'>,
   problem: Wording | undefined,
+  queryDoubt: QueryDoubt | undefined,
 ) {
   const { cluster } = described.demand.subject;
   const many = manyRegionsOf(cluster, () => described);
@@ -56,7 +74,7 @@ export function sizeRemarks(
   const { field, textsOf } = remarksFrom<Key>([
     warning('own-disks', 'disks:shared', 'vital', [ownDisksQuestion(described, orders, horizon)?.note]),
     warning('small-first-disk', 'disks:tiflash', 'main', smallFirstDiskNotes(cluster)),
-    warning('little-memory', 'memory:little', 'main', littleMemoryNotes(cluster)),
+    warning('little-memory', 'least-machines', 'main', littleMemoryNotes(cluster)),
     { ...warning('unknown-disks', 'disks', 'main', unknownDiskNotes(described, horizon)), status: 'unknown' },
     {
       ...warning('disk-speed', 'disk-speed', 'main', speedNotes(described, diskSpeedMonths(orders, horizon))),
@@ -70,17 +88,30 @@ export function sizeRemarks(
       'manyRegions',
     ),
     note('premise', 'assumed', measuredPremises(described, orders), 'premises'),
-    { ...note('capacity', 'also', capacityNotes(cluster, orders, found), 'premises'), rank: 'vital' },
+    {
+      ...note('capacity', 'also', capacityNotes(cluster, orders, found), 'premises'),
+      rank: 'vital',
+      status: 'warning',
+    },
     note(
       'throttle',
-      'also',
+      'why',
       throttleNotes(described).filter((one) => one !== problem),
     ),
     note('stated-fill', 'why', statedFillNotes(described)),
     note('scaled-size', 'assumed', scaledSizeNotes(described.demand)),
     note('placeholder', 'why', placeholderNotes(described)),
-    note('compression', 'also', compressionNotes(described)),
+    { ...note('compression', 'also', compressionNotes(described)), status: 'warning' },
     note('measured-nodes', 'assumed', measuredNodesNotes(described, orders)),
+    // The key `queryCost.doubt` has this text, followed by the advice.
+    {
+      id: queryGuessId,
+      topic: `cpu:${queryDoubt?.role}`,
+      part: 'assumed',
+      rank: 'main',
+      keys: [],
+      texts: [queryDoubt?.guess],
+    },
   ]);
   const [notes, premises, measuredNotes] = (['notes', 'premises', 'measuredNotes'] as const).map(textsOf);
   const [manyRegions] = textsOf('manyRegions');

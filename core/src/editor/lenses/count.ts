@@ -26,8 +26,9 @@ import { markedIfGuessed } from '../../answers/size/verdict/guessed-orders';
 import { optionTitles } from '../../answers/size/verdict/option-headline';
 import { orderText } from '../../answers/size/verdict/order-headline';
 import { dueReplacement, serviceStatus } from '../../answers/size/verdict/out-of-service';
-import { doubtedQueryCostOf } from '../../answers/size/verdict/query-cost';
+import { queryDoubtOf } from '../../answers/size/verdict/query-cost';
 import { message, render, tr, verbatim } from '../../base/messages/message';
+import { paragraph } from '../../base/messages/punctuation';
 import { rendered } from '../../base/messages/rendered';
 import { printShare } from '../../base/units/print';
 import { hasGrowth } from '../../model/capacity/limit/deciding';
@@ -182,7 +183,8 @@ function orderFigure(context: LensContext, order: Order): LensFigure | undefined
       titles: order.costsQuorum ? [format(titles.rulesFirst)] : shortageTitles(context, order),
       note,
       explain: () => {
-        const doubt = doubtedQueryCostOf(described, [order], plannedMonths(described))?.doubt;
+        const found = queryDoubtOf(described, [order], plannedMonths(described));
+        const doubt = found && paragraph([found.guess, found.advice]);
         const sentences = doubt
           ? [needSentence(order, today), doubt]
           : [withGuessNamed(described, short.guess, needSentence(order, today))];

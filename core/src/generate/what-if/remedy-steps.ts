@@ -59,7 +59,7 @@ const titles = {
 
 const drawbacks = {
   stores: tr('PD moves about {share} of the data.'),
-  storesAt: tr('Add {places}. PD moves about {share} of the data.'),
+  storesAt: tr('Put {places}. PD moves about {share} of the data.'),
   disk: tr('A larger store takes longer to repair.'),
   restart: tr('Each {name} must restart.'),
   isolation: tr('A lost {level} is not rebuilt, so the data lacks a replica until it is back.'),

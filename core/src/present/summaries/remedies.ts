@@ -13,7 +13,7 @@ const messages = {
   monthly: tr('{cost} {currency} a month'),
   once: tr('{cost} {currency} once'),
   temporary: tr('{cost} {currency} once for temporary nodes'),
-  remains: tr('This remains: {reason}.'),
+  remains: tr('A problem remains. {reason}.'),
   free: tr('no cost'),
   unpriced: tr('price unknown'),
 };
@@ -47,9 +47,9 @@ export function arePriced(remedies: readonly Remedy[]): boolean {
 
 /** Returns what a remedy's title leaves out: the values of its settings, the shortages that remain, and its drawback. */
 export function remedyNote({ settings, remains, drawback }: Remedy, language: Language): string {
-  const { semicolon, sentence } = punctuation(language);
+  const { stop, sentence } = punctuation(language);
   const remaining =
-    remains.length > 0 && formatIn(language)(messages.remains, { reason: remains.join(semicolon) });
+    remains.length > 0 && formatIn(language)(messages.remains, { reason: remains.join(stop + sentence) });
   return [settings, remaining, drawback].filter(Boolean).join(sentence);
 }
 

@@ -3,6 +3,7 @@
  * compares the first two with the usual rules of thumb, which the `textbook` profile computes.
  */
 
+import { isGuessDoubted } from '../../answers/size/remarks';
 import { sum } from '../../base/collections/sum';
 import {
   formatIn,
@@ -61,9 +62,15 @@ const messages = {
 };
 
 const sentences = {
-  stored: tr('The {replicas} replicas of the data take {stored} on disk.'),
-  expected: tr('The {replicas} replicas of the data take about {stored} on disk.'),
-  converted: tr('The data has {data}. Its {replicas} replicas take about {stored} on disk.'),
+  stored: tr('With {replicas}, the data takes {stored} on disk.'),
+  expected: tr('With {replicas}, the data takes about {stored} on disk.'),
+  converted: tr('The data is {data}. With {replicas}, it takes about {stored} on disk.'),
+  replicas: tr('{replicas} replicas'),
+  oneReplica: tr('1 replica'),
+  figure: tr('{stored} on disk with {replicas}'),
+  estimatedFigure: tr('about {stored} on disk with {replicas}'),
+  ofData: tr('{data}, or {figure}'),
+  datedFigure: tr('{figure}, and {stored} by {when}'),
   dated: tr('By {when}, that grows to {stored}.'),
   later: tr('In {months} months, that grows to {stored}.'),
 };
@@ -97,12 +104,9 @@ export function isQueryCostDecisive({ needs, holdings }: SizeResult): boolean {
 }
 
 /** Returns the sentences on the guesses that an order or the mark rests on, and on how to measure them. */
-export function guessSentences(
-  { outcome: { guess }, queryCost }: Pick<SizeResult, 'outcome' | 'queryCost'>,
-  language: Language,
-): string | undefined {
-  const doubt = queryCost?.doubt;
-  const own = guess && !doubt?.includes(guess.advice) ? [guessText(guess, language)] : [];
+export function guessSentences(result: SizeResult, language: Language): string | undefined {
+  const [{ guess }, doubt] = [result.outcome, result.queryCost?.doubt];
+  const own = guess && !isGuessDoubted(result) ? [guessText(guess, language)] : [];
   return [...own, ...(doubt ? [doubt] : [])].join(punctuation(language).sentence) || undefined;
 }
 
@@ -152,18 +156,30 @@ function storageLine(result: QuickSizeResult, language: Language): SummaryFigure
   };
 }
 
-/** Says how much space the data takes, today and at the horizon. It is undefined if the amount of data is unknown. */
-export function storageSentence(result: QuickSizeResult): Message | undefined {
+/**
+ * Says how much space the data takes, today and at the horizon: in sentences, and as a figure. It is undefined if the
+ * amount of data is unknown.
+ */
+export function storageTexts(result: QuickSizeResult): Record<'sentence' | 'figure', Message> | undefined {
   const storage = storageOf(result);
   if (storage === undefined) return undefined;
-  const { isOnDisk, isExpected, args, later } = storage;
-  const today = isOnDisk ? (isExpected ? sentences.expected : sentences.stored) : sentences.converted;
+  const { isOnDisk, isExpected, later } = storage;
+  const replicas = message(
+    storage.args.replicas === '1' ? sentences.oneReplica : sentences.replicas,
+    storage.args,
+  );
+  const args = { ...storage.args, replicas };
   const month = horizonMonthsOf(result);
-  const when = result.today && monthName({ month, date: dateAfter(result.today, month) });
-  return paragraph([
-    message(today, args),
-    later ? message(when ? sentences.dated : sentences.later, { when: when ?? '', ...later }) : '',
-  ]);
+  const when = monthName({ month, date: dateAfter(result.today, month) });
+  const stored = message(isOnDisk && !isExpected ? sentences.figure : sentences.estimatedFigure, args);
+  const figure = isOnDisk ? stored : message(sentences.ofData, { ...args, figure: stored });
+  return {
+    sentence: paragraph([
+      message(isOnDisk ? (isExpected ? sentences.expected : sentences.stored) : sentences.converted, args),
+      later ? message(result.today ? sentences.dated : sentences.later, { when, ...later }) : '',
+    ]),
+    figure: later ? message(sentences.datedFigure, { figure, when, ...later }) : figure,
+  };
 }
 
 /** Returns the line on TiKV's memory. If other processes share the machine, the line is about the machine. */

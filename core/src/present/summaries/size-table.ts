@@ -20,7 +20,14 @@ import { type Cell, type Table, toValue } from '../summary';
 import { serviceCosts } from './design/bill';
 import { leftColumn, rightColumn, withoutEmptyColumns } from './parts';
 import { nearShare } from './size/limits';
-import { budgetUseCell, componentName, fullestBudget, isMainPartKnown, usedBytesOf } from './size-budgets';
+import {
+  budgetUseCell,
+  componentName,
+  fullestBudget,
+  isMainPartKnown,
+  tidbMemoryText,
+  usedBytesOf,
+} from './size-budgets';
 import { horizonMonthsOf } from './size-lines';
 
 const messages = {
@@ -33,7 +40,8 @@ const messages = {
   diskToday: tr('Disk today'),
   assumed: tr('Each node (assumed)'),
   takes: trAs('of nodes', 'Capacity'),
-  notSized: tr('not sized'),
+  notSized: trAs('needed count', 'unknown'),
+  useUnknown: tr('{total}, use unknown'),
   memory: tr('Memory'),
   disk: tr('Disk'),
   cost: tr('{currency} a month'),
@@ -88,11 +96,22 @@ export function roleTable(
     if (first !== undefined && first !== component)
       return format(messages.shared, { name: componentName(first, language) });
     // The load decides what PD and TiFlash use, so their share without one would say nothing.
-    const isIdle = holdings !== undefined && (component === 'pd' || roleOf(component) === 'tiflash');
-    const isUseUnknown = (isIdle || !isMainPartKnown(budget)) && !isShortage(budget.status);
-    return isUseUnknown && budget.totalBytes
-      ? printHardwareBytes(budget.totalBytes)
-      : budgetUseCell(result, budget, language);
+    const isTiflash = roleOf(component) === 'tiflash';
+    const isIdle = holdings
+      ? component === 'pd' || isTiflash
+      : isTiflash &&
+        resource === 'memory' &&
+        needs.some((one) => one.component === component && one.because === null);
+    // TiDB's limit is no use. Its estimate leaves out large queries, so only a measurement gives a share.
+    const hasOnlyLimit =
+      extent === 'first' &&
+      !result.memoryUse.some(({ role }) => role === 'tidb') &&
+      tidbMemoryText(budget, [], language) !== undefined;
+    const isUseUnknown = (isIdle || hasOnlyLimit || !isMainPartKnown(budget)) && !isShortage(budget.status);
+    if (!isUseUnknown || !budget.totalBytes) return budgetUseCell(result, budget, language);
+    const total = printHardwareBytes(budget.totalBytes);
+    // Without a workload, the columns have only sizes.
+    return holdings ? total : format(messages.useUnknown, { total });
   };
   const row = (component: Component): Cell[] => {
     const need = needs.find((one) => one.component === component);

@@ -8,7 +8,7 @@ import type { Summary } from '../summary';
 import { diskContentsTable } from './disk-contents/account';
 import { type SummaryOptions, summaryOf } from './parts';
 import { sizeSections } from './size/sections';
-import { sizeStatements } from './size/statements';
+import { settledTopics, sizeStatements } from './size/statements';
 import { horizonMonthsOf } from './size-lines';
 import { needsTable } from './size-table';
 
@@ -41,6 +41,10 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
     table: parts || needsTable(result, language, 'first'),
     wholeTable: () => needsTable(result, language, 'all'),
     statements: sizeStatements(result, options),
+    // A cure that was tried on these files, or the memory that they lack, comes before their errors.
+    isUrgent:
+      result.cure !== undefined || result.remedies.length > 0 || result.outcome.decidedBy === 'memory',
+    settled: settledTopics(result),
     more: [message(messages.everyFigure)],
     sections: () => sizeSections(result, language),
   });

@@ -95,6 +95,12 @@ const drawnStatements = [
   'no-remedy',
   'saving',
   'option',
+  'order-dates',
+  'fast-growth',
+  'storage',
+  's3',
+  'hot-data',
+  'memory-limits',
   'memory-rows',
   'memory-advice',
   'memory-sizes',
@@ -114,6 +120,8 @@ const foldedStatements = [
   'unasked-repair',
   'outage-room',
   'waits',
+  'cost',
+  'limit',
 ];
 
 /** Returns a statement as the tab shows it, or nothing. A link to this tab would lead nowhere, so its command goes. */

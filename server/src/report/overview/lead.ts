@@ -5,8 +5,8 @@
 
 import { orderReasons } from '#core/answers';
 import { render, tr, translate } from '#core/base';
-import { type ClusterReport, type Headline, hasSameCause, verdictSentence } from '#core/model';
-import { composeScreen, guessText, surviveSummary } from '#core/present';
+import { type ClusterReport, type Headline, hasSameCause } from '#core/model';
+import { composeScreen, guessText, reasonOf, type Summary, sizeSummary, surviveSummary } from '#core/present';
 import type { ReportTab } from '../../protocol/requests';
 import { askStepButton } from '../acts/chips';
 import { capacityView, failuresView } from '../acts/views';
@@ -36,10 +36,13 @@ export function leadOf(cluster: ClusterReport, outcomes: TabHeadlines, view: Vie
   const { language } = view;
   const { overall, survive, size, input, mistake } = cluster;
   const outcome = overall ?? outcomes.failures;
+  const options = { language, input };
+  const reasonFrom = (summary: Summary) => reasonOf(summary, language) || undefined;
   if (survive?.now !== undefined)
     return {
       outcome,
-      reason: outcome.headline.startsWith(survive.now.sentence) ? undefined : survive.now.sentence,
+      reason:
+        outcome.decidedBy === 'now' ? reasonFrom(surviveSummary(survive, options)) : survive.now.sentence,
       button: tabLink('failures', translate(messages.recover, language), view),
     };
   if (mistake !== undefined)
@@ -65,7 +68,7 @@ export function leadOf(cluster: ClusterReport, outcomes: TabHeadlines, view: Vie
   // If survival is unknown, the first suggested step says which facts are missing.
   if (outcome.status === 'unknown' && overall?.topic === 'failures' && survive !== undefined) {
     const [{ text: title = '', step: { keys = [] } = {} } = {}] = composeScreen(
-      surviveSummary(survive, { language, input }),
+      surviveSummary(survive, options),
       language,
       'page',
     ).todo;
@@ -85,16 +88,22 @@ export function leadOf(cluster: ClusterReport, outcomes: TabHeadlines, view: Vie
     };
   // The step below the headline names the nodes that are down.
   if (cluster.restart !== undefined) return { outcome };
-  // For any other verdict, the reason is the first sentence of its explanation that does not repeat the headline.
+  // For any other verdict, the reason is that of the answer which gave it.
+  if (overall?.topic === 'capacity' && size && hasSameCause(size.outcome, overall))
+    return { outcome, reason: reasonFrom(sizeSummary(size, options)) };
   const objective = cluster.objectives?.find((candidate) => hasSameCause(candidate, overall));
-  const fullExplanation =
-    objective?.sentence ??
-    (overall?.topic === 'failures' && survive
-      ? render(verdictSentence(survive.outcome), language)
-      : undefined);
-  const isInHeadline = (sentence: string) =>
-    sentencesOf(outcome.headline).some((part) => sentence.startsWith(part.trim()));
-  return { outcome, reason: sentencesOf(fullExplanation ?? '').find((sentence) => !isInHeadline(sentence)) };
+  if (objective) return { outcome, reason: sentenceAfter(objective.sentence, outcome.headline) };
+  return {
+    outcome,
+    reason:
+      overall?.topic === 'failures' && survive ? reasonFrom(surviveSummary(survive, options)) : undefined,
+  };
+}
+
+/** Returns the first sentence of an objective's text that its headline lacks. That text has no parts of its own. */
+function sentenceAfter(text: string, headline: string): string | undefined {
+  const said = sentencesOf(headline).map((part) => part.trim());
+  return sentencesOf(text).find((sentence) => !said.some((part) => sentence.startsWith(part)));
 }
 
 /** Returns true if the overall verdict is the recommendation of the `size` command to add nodes. */
@@ -102,6 +111,6 @@ export function isVerdictToAddNodes({ overall, size }: ClusterReport): boolean {
   return (
     size !== undefined &&
     size.additions.length > 0 &&
-    (overall?.decidedBy === 'nodes' || overall?.headline === size.outcome.headline)
+    (overall?.decidedBy === 'nodes' || (overall?.topic === 'capacity' && hasSameCause(size.outcome, overall)))
   );
 }

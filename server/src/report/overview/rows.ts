@@ -123,8 +123,12 @@ export function answerRows(cluster: ClusterReport, outcomes: TabHeadlines, view:
   const questionRow = (label: Template, text: Template, button: Template, keys?: readonly string[]) =>
     html`<div class="answer-row">${cells(translate(label, language), text, language)}${actionButton({ kind: 'ask', ...(keys && { keys }) }, translate(button, language), view)}</div>`;
   const survival = worstOf(outcomes.failures, survivalObjectives);
+  const { overall } = cluster;
   const isSurvivalSaid =
-    repeatsOutage(survival) || (cluster.overall ?? outcomes.failures).headline.includes(survival.headline);
+    repeatsOutage(survival) ||
+    (overall
+      ? overall.topic === 'failures' && hasSameCause(survival, overall)
+      : survival === outcomes.failures);
   const rows = [
     isSurvivalSaid ? undefined : row(messages.survival, 'failures', survival, messages.simulate),
     row(messages.recovery, recoveryObjective?.key === 'restore' ? 'capacity' : 'failures', recovery),

@@ -1,7 +1,7 @@
 /** Words what the table of a count and the table of a remedy have in common. */
 
 import { localized, type Message, message, render, tr, type Wording } from '../../../base/messages/message';
-import { asClause, listOf, paragraph } from '../../../base/messages/punctuation';
+import { asClause, paragraph } from '../../../base/messages/punctuation';
 import { addDays } from '../../../base/units/day';
 import { printMostBytes, printShare } from '../../../base/units/print';
 import { printMonth } from '../../../base/units/print-day';
@@ -90,8 +90,12 @@ const comparisons = {
   inMonth: tr('In {when}, {clause}'),
   disks: tr('The data would fill the disks to {uses}.'),
   repaired: tr('Repairing a lost {lost} would fill the other disks to {uses}.'),
-  load: tr('The busiest {name} would use {uses} of its {resource}.'),
-  afterLoss: tr('After the loss of one {lost}, the busiest {name} would use {uses} of its {resource}.'),
+  repairedMean: tr('Repairing a lost {lost} would fill the other disks to an average of {uses}.'),
+  load: tr('The busiest {name} would use {uses}.'),
+  afterLoss: tr('After the loss of one {lost}, the busiest {name} would use {uses}.'),
+  ofResource: tr('{use} of its {resource}'),
+  ofRegions: tr('{use} of the capacity that a store has for Regions'),
+  both: tr('{first}, and {second}'),
   before: tr('{use} with {nodes}'),
   limit: tr('The limit is {limit}.'),
 };
@@ -111,17 +115,27 @@ export function comparingSentence(
     const lost = rows[0]?.lost;
     const [allUp, afterLoss] =
       resource === 'disk-space'
-        ? [comparisons.disks, comparisons.repaired]
+        ? [
+            comparisons.disks,
+            rows.some(({ isMean }) => isMean) ? comparisons.repairedMean : comparisons.repaired,
+          ]
         : [comparisons.load, comparisons.afterLoss];
+    const [first = '', second] = rows.map((row, index) => {
+      const share = printShare(row.use, 'rough');
+      // The first share says what it measures.
+      const use =
+        index > 0 || resource === 'disk-space'
+          ? share
+          : message(resource === 'regions' ? comparisons.ofRegions : comparisons.ofResource, {
+              use: share,
+              resource: message(resourceNames[resource]),
+            });
+      return message(comparisons.before, { use, nodes: nameOf(row) });
+    });
     return message(lost ? afterLoss : allUp, {
       lost: lost ?? '',
       name: countedName(component, 1),
-      resource: message(resourceNames[resource]),
-      uses: listOf(
-        rows.map((row) =>
-          message(comparisons.before, { use: printShare(row.use, 'rough'), nodes: nameOf(row) }),
-        ),
-      ),
+      uses: second ? message(comparisons.both, { first, second }) : first,
     });
   };
   const [first = '', ...others] = (before.lost === after.lost ? [[before, after]] : [[before], [after]]).map(

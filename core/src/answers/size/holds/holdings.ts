@@ -10,6 +10,7 @@ import {
   printBytesRange,
   printMostBytes,
   printMostShare,
+  printNumber,
   printThousands,
 } from '../../../base/units/print';
 import type { Description } from '../../../model/description/describe';
@@ -113,6 +114,9 @@ export function printMiddleQps({ most }: HeadroomLimit): Message {
   return message(sharedWords.about, { value: `${printQps(most.mid)} QPS` });
 }
 
+/** Prints an estimated QPS for a sentence, such as `18,000`. */
+export const printWholeQps = (qps: number) => printNumber(Number(qps.toPrecision(2)));
+
 const printQps = (qps: number) => printThousands(Number(qps.toPrecision(2)));
 
 function assumedOf(cluster: Description, resource: 'cpu' | 'disk', role: string): AssumedValue[] {
@@ -194,7 +198,11 @@ function qpsWords(cluster: Description, server: 'tikv' | 'tidb'): HoldingWords |
   const arithmetic = qpsArithmetic(equipped, limit);
   const [low, high] = [printQps(limit.most.low), printQps(limit.most.high)];
   const why = [
-    message(low === high ? messages.setsExactQps : messages.setsQps, { low, high, ...namesOf(limit) }),
+    message(low === high ? messages.setsExactQps : messages.setsQps, {
+      low: printWholeQps(limit.most.low),
+      high: printWholeQps(limit.most.high),
+      ...namesOf(limit),
+    }),
   ];
   const [cores, otherCores] = new Set(node && assumedOf(cluster, 'cpu', node.role).map(({ value }) => value));
   if (node === undefined || cores === undefined) return { amount, titles: [figure], why, arithmetic };

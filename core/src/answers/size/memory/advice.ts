@@ -18,7 +18,7 @@ const messages = {
   settings: tr('Set {assignments}.'),
   assignment: tr('{name}’s `{key}` to {value}'),
   bySql: tr('TiDB {version} cannot see `memory_limit`, so also run `{sql}`.'),
-  needs: tr('No settings make this fit: it needs at least {bytes} of memory.'),
+  needs: tr('No settings make this fit, so provide at least {bytes} of memory.'),
 };
 
 /** Returns the smallest size of each setting, the stores first. */

@@ -55,7 +55,7 @@ const cells = {
   limit: tr('limit of {bytes}'),
   setting: tr('`{key}` of {bytes}'),
   shareOfCap: tr('{share} of `memory_limit`'),
-  default: tr('default: {share}'),
+  default: tr('the default of {share}'),
 };
 
 /** Returns the machines and Pods of known size that are shared or short of memory, once for equal ones, the worst first. */

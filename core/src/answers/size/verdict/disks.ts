@@ -31,7 +31,7 @@ const messages = {
     ...tr('Cannot tell how full the disks are: the other files need their size'),
     short: tr('Storage: how large is the disk?'),
   },
-  ask: tr('The size of some disks is unknown. Give it in the plan file as {keys}.'),
+  ask: tr('The size of some disks is unknown. To check them, set {keys} in the plan file.'),
   smallFirst: tr(
     'TiFlash {id} can use only {usable} of its {all}: its first disk, {path}, has {size}. Put a disk with 10 % of the total first before you add nodes.',
   ),

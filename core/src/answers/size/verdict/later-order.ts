@@ -14,7 +14,7 @@ import { orderText } from './order-headline';
 
 const messages = {
   nodes: tr('{more} {name}'),
-  both: tr('{order}: the present nodes last until {when}'),
+  both: tr('{order}. The present nodes last until {when}'),
   sentence: tr('{order}.'),
 };
 

@@ -24,7 +24,7 @@ export function measuredShortageOf(
       daysLeftIn([order]) < daysLeftIn(planned.filter(({ component }) => component === order.component)),
   );
   if (sooner.length === 0) return undefined;
-  const headlines = orderHeadlines(sooner, firstStepsOf(measured, sooner, horizon), today);
+  const headlines = orderHeadlines(sooner, firstStepsOf(measured, sooner, horizon), today, false);
   // The earlier shortage gives the headline.
   return measuredLoadCheck(
     described.source.plan,

@@ -16,11 +16,13 @@ import { ordersOf } from './accepted-orders';
 
 const messages = {
   nodes: tr('{more} {name}'),
-  due: tr('On order, with placeholder addresses: {nodes}. The running nodes need them {due}.'),
+  due: tr('The files have {nodes} on order, with placeholder addresses. The running nodes need them {due}.'),
   undated: tr(
-    'On order, with placeholder addresses: {nodes}. This answer counts them, but they do not run yet.',
+    'The files have {nodes} on order, with placeholder addresses. This answer counts them, but they do not run yet.',
   ),
-  spare: tr('On order, with placeholder addresses: {nodes}. The running nodes are enough for now.'),
+  spare: tr(
+    'The files have {nodes} on order, with placeholder addresses. The running nodes are enough for now.',
+  ),
 };
 
 /** The deadline may lie beyond the horizon, so the search looks at least this many months ahead. */

@@ -19,6 +19,8 @@ const words = {
 };
 
 const messages = {
+  youNeed: { ...tr('You need {what}'), short: tr('Needs {what}') },
+  youNeedMore: { ...tr('You need {what} and more nodes'), short: tr('Needs {what} and nodes') },
   needs: tr('Needs {what}'),
   needsMore: { ...tr('Needs {what} and more nodes'), short: tr('Needs {what} and nodes') },
   due: { ...tr('{order} {due}'), short: tr('{order} {due}') },
@@ -62,20 +64,24 @@ export function shortageHeadlines(
   return [
     ...(namesCause ? withReason([whole], orders) : []),
     whole,
-    ...optionTitles(option, orders, today).slice(0, 1),
+    ...optionTitles(option, orders, today, !namesCause).slice(0, 1),
   ];
 }
 
-/** Returns an option in a few words, with its date and without it. */
+/** Returns an option in a few words, with its date and without it. A headline `hasSubject`, and a lens has none. */
 export function optionTitles(
   option: Remedy,
   orders: readonly Shortage[],
   today: string | undefined,
+  hasSubject = false,
 ): Message[] {
   const addsNodes =
     option.kind !== 'nodes' &&
     option.changes.some(({ key }) => orders.some(({ component }) => component === key));
-  const summary = message(addsNodes ? messages.needsMore : messages.needs, {
+  const [needs, needsMore] = hasSubject
+    ? [messages.youNeed, messages.youNeedMore]
+    : [messages.needs, messages.needsMore];
+  const summary = message(addsNodes ? needsMore : needs, {
     what: message(wordsFor(option)),
   });
   const [first] = option.kind === 'machines' && !addsNodes ? option.purchases : [];

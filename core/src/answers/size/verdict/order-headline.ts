@@ -24,12 +24,18 @@ const messages = {
   repair: tr('no disk space to repair a lost {lost}'),
   inTotal: { ...tr('{order}, +{total} in total'), short: tr('{order}') },
   counts: tr('{order}. You have {present} and need {count}'),
-  moreLater: tr('{order}, and {more} more later'),
-  othersLater: tr('{order}, and more nodes later'),
+  moreLater: tr('{order}. You need {more} more later'),
+  othersLater: tr('{order}. You need more nodes later'),
   named: tr('{more} {name}'),
   total: tr('{more} {name} ({total} in all)'),
   redundancy: tr('redundancy'),
   formula: tr('the plan file’s formula'),
+};
+
+const purposes = {
+  resource: tr('{order}, for more {resource}'),
+  failures: tr('{order}, for redundancy'),
+  regions: tr('{order}, to hold the Regions'),
 };
 
 /** Converts each order into one step that adds all its nodes when the present ones end. The earliest step comes first. */
@@ -67,7 +73,7 @@ function dueSteps(steps: readonly Step[]): Step[] {
 
 /**
  * Returns alternative headlines for the first of the `steps`, longest first. If more nodes follow, they also give the total.
- * Without `namesCause`, they leave the cause to the reason below them.
+ * Without `namesCause`, they name at most the resource, and leave the rest to the reason below them.
  */
 export function orderHeadlines(
   allOrders: readonly Order[],
@@ -110,10 +116,11 @@ export function orderHeadlines(
   const [only, other] = all;
   const laterCount = sum(all.map(({ more }) => more)) - sum(due.map(({ more }) => more));
   if (!namesCause && only !== undefined) {
-    const args = { order, more: laterCount, present: only.count - only.more, count: only.count };
+    const args = { more: laterCount, present: only.count - only.more, count: only.count };
     const [ofOne, ofSeveral] =
       laterCount > 0 ? [messages.moreLater, messages.othersLater] : [messages.counts, messages.bare];
-    return [message(other ? ofSeveral : ofOne, args), order];
+    const starts = [...withPurpose(order, orders), order];
+    return [...starts.map((one) => message(other ? ofSeveral : ofOne, { ...args, order: one })), order];
   }
   if (laterCount <= 0)
     return [...withReason([...(other ? [] : [firstOrder(messages.total)]), order], orders), order];
@@ -122,6 +129,17 @@ export function orderHeadlines(
     total: other ? nodesText(messages.named, all) : (only?.more ?? 0),
   });
   return [...withReason([whole], orders), whole, order];
+}
+
+/** Returns the order with what it is for. Empty if the orders have different reasons. */
+function withPurpose(order: Message, orders: readonly Order[]): Message[] {
+  const [because, other] = new Set(orders.map(firstReasonOf));
+  if (!because || other !== undefined) return [];
+  return [
+    because === 'failures' || because === 'regions'
+      ? message(purposes[because], { order })
+      : message(purposes.resource, { order, resource: message(resourceNames[because]) }),
+  ];
 }
 
 /** Returns each of the texts with the reason of the orders, longest first. Empty if the orders have different reasons. */

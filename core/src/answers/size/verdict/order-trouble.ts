@@ -8,7 +8,7 @@ import type { Description } from '../../../model/description/describe';
 import { shortageMark } from '../../../model/results/outcome';
 import { type Trouble, trouble } from '../../../model/results/verdict';
 import { statedFillOf } from '../../../model/sizing/measured/stated-fill';
-import { guessedTrouble } from '../../conditions/guesses';
+import { clauseOf, guessedTrouble } from '../../conditions/guesses';
 import { unknownIfGuessed } from '../../objectives/capacity';
 import type { Judgement } from '../../objectives/judgement';
 import type { Order } from '../order';
@@ -16,6 +16,7 @@ import { type OrderWording, shortageHeadlines } from './option-headline';
 import { wholeSteps } from './order-headline';
 
 const assumed = { ...tr('{headline} (assumed)'), short: tr('{headline} (assumed)') };
+const onAssumedHardware = tr('On the assumed hardware, {claim}');
 
 /** Returns the trouble for nodes that are missing now or within the horizon, or undefined if none are. */
 export function orderTrouble(
@@ -32,7 +33,15 @@ export function orderTrouble(
   const isGuessed = shortNeeds.every(({ component, because }) =>
     guesses.some((guess) => guess.component === component && guess.resource === because),
   );
-  if (isGuessed) return trouble('unknown', ...headlines.map((headline) => message(assumed, { headline })));
+  if (isGuessed) {
+    const isOfHardware =
+      wording.namesCause === false && guesses.every(({ missing }) => missing === 'hardware');
+    return trouble(
+      'unknown',
+      ...(isOfHardware ? headlines : []).map((one) => message(onAssumedHardware, { claim: clauseOf(one) })),
+      ...headlines.map((headline) => message(assumed, { headline })),
+    );
+  }
   const order = trouble(isDue ? 'failed' : 'warning', ...headlines);
   // The headline is about the first order, so a guess leads it only if no proved order is due as early.
   // TiDB wins a tie, because its guess is the wider one.

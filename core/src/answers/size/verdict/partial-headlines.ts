@@ -12,11 +12,12 @@ import {
 import { budgetsOf } from '../../../model/budgets/budgets';
 import type { Usage } from '../../../model/capacity/usage';
 import type { Description } from '../../../model/description/describe';
+import { type Trouble, trouble } from '../../../model/results/verdict';
 import { componentNames } from '../../../model/sizing/components';
 import type { SingleBudget } from '../../../model/sizing/own-budget';
 import { reserveShortageOf } from '../../conditions/reserve-shortage';
 import { hasHugeStore } from '../holds/arithmetic';
-import { printMiddleQps, printMostData, printMostQps } from '../holds/holdings';
+import { printMiddleQps, printMostData, printMostQps, printWholeQps } from '../holds/holdings';
 import { assumedHeadroomOf } from '../holds/holds';
 import { exhaustedText } from '../holds/wording';
 import type { Order } from '../order';
@@ -32,6 +33,13 @@ const holds = {
   unknown: tr('Cannot tell what it holds: its hardware and its workload are unknown'),
 };
 
+/** For a screen, whose reason names the assumed hardware. */
+const room = {
+  data: tr('The cluster has room for {bytes} on disk'),
+  qps: tr('The cluster can serve about {qps} QPS'),
+  both: tr('The cluster has room for {bytes} on disk, and can serve about {qps} QPS'),
+};
+
 const diskShort = tr('Needs disks of {disk}');
 const needs = {
   both: { ...tr('Each TiKV needs {disk} of disk and {memory} of memory'), short: diskShort },
@@ -39,7 +47,7 @@ const needs = {
   disk: { ...tr('Each TiKV needs {disk} of disk'), short: diskShort },
   huge: { ...tr('Each TiKV needs {disk} of disk, above the advised 4 TB'), short: diskShort },
   memory: { ...tr('Each machine of TiKV needs {memory} of memory'), short: tr('Memory ≥ {memory}') },
-  besideHeld: tr('{held}; TiKV needs {memory} of memory'),
+  besideHeld: tr('{held}. TiKV needs {memory} of memory'),
   hugeBoth: {
     ...tr('TiKV needs {memory} of memory and disks of {disk}, above the advised 4 TB'),
     short: diskShort,
@@ -52,26 +60,41 @@ const fitsShort = tr('The data fits the disks');
 const fits = {
   each: { ...tr('Each TiKV needs {disk}, which fits its disk'), short: fitsShort },
   unequal: { ...fitsShort, short: fitsShort },
-  shared: tr('{held}; a machine needs {memory} of memory'),
+  shared: tr('{held}. A machine needs {memory} of memory'),
 };
 
 /** The same for a size of memory that is quoted from TiDB's documentation. */
 const recommends = {
-  both: { ...tr('Each TiKV needs {disk} of disk; {memory} of memory is recommended'), short: diskShort },
+  both: { ...tr('Each TiKV needs {disk} of disk, and {memory} of memory is recommended'), short: diskShort },
   // The sum of what is recommended for machines of their own is the same for any workload, so it is left out.
   shared: needs.disk,
   memory: {
     ...tr('{memory} of memory is recommended for each machine of TiKV'),
     short: tr('Memory: {memory} recommended'),
   },
-  besideHeld: tr('{held}; {memory} of memory recommended'),
+  besideHeld: tr('{held}. {memory} of memory is recommended'),
   hugeBoth: needs.huge,
 };
 
 const tikvCountOn = ({ instances }: SingleBudget) => instances.filter(({ role }) => role === 'tikv').length;
 
+/** Returns the trouble of a cluster without a workload. Its headline says what the nodes hold and serve. */
+export function holdsTrouble(cluster: Description): Trouble {
+  const { data, qps } = assumedHeadroomOf(cluster);
+  const headlines = holdsHeadlines(cluster);
+  const limits = [data ?? [], qps ?? []].flat();
+  const hasRoom = limits.length > 0 && limits.every(({ most }) => most.mid > 0);
+  if (!hasRoom || (data && (hasHugeStore(cluster) || reserveShortageOf(cluster))))
+    return trouble('unknown', ...headlines);
+  const sentence = message(data ? (qps ? room.both : room.data) : room.qps, {
+    bytes: data ? printMostData(cluster) : '',
+    qps: printWholeQps(qps?.most.mid ?? 0),
+  });
+  return { ...trouble('unknown', sentence, ...headlines), reason: headlines[0] };
+}
+
 /** Says what the nodes hold and serve, and on which assumption. */
-export function holdsHeadlines(cluster: Description): Message[] {
+function holdsHeadlines(cluster: Description): Message[] {
   const { data, qps, assumed } = assumedHeadroomOf(cluster);
   const exhausted = [data, qps].find((limit) => limit?.most.mid === 0);
   const reserve = (data ?? exhausted) && reserveShortageOf(cluster);

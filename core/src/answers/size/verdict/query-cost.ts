@@ -40,8 +40,8 @@ const messages = {
   brief: tr('a query takes about {time}'),
   count: tr('{count} {name}'),
   ifCached: tr('{time} with cached prepared statements'),
-  order: tr('This rests on a guess: a query takes {times}.'),
-  fewer: tr('With cached prepared statements, {nodes} would do.'),
+  order: tr('The count rests on the guess that a query takes {times}.'),
+  fewer: tr('With cached prepared statements, {nodes} of today’s size would do.'),
   same: tr('Cached prepared statements would not lower the count.'),
 };
 
@@ -92,14 +92,31 @@ export function queryTimeOn(demand: Demand, role: QueryRole): Message {
   return message(messages.time, { ms: printQueryMs(demand, role), name: componentNames[role] });
 }
 
-/** Returns the assumed cost of a query, with a doubt if one of the `orders` depends on it in `month`. */
-export function doubtedQueryCostOf(
+/** Says that an order depends on the guessed cost of a query. */
+export interface QueryDoubt {
+  /** Names the guess, and what cheaper queries would change. */
+  readonly guess: Message;
+  /** The role whose CPU `advice` says to measure. */
+  readonly role: QueryRole;
+  readonly advice: Message;
+}
+
+/** Returns the assumed cost of a query, with its doubt if it has one. */
+export function withQueryDoubt(
+  cost: Unrendered<QueryCost>,
+  doubt: QueryDoubt | undefined,
+): Unrendered<QueryCost> {
+  return doubt ? { ...cost, doubt: paragraph([doubt.guess, doubt.advice]) } : cost;
+}
+
+/** Returns a doubt if one of the `orders` depends on the assumed `cost` of a query in `month`. */
+export function queryDoubtOf(
   described: Description,
   orders: readonly Order[],
   month: number,
-): Unrendered<QueryCost> | undefined {
-  const cost = queryCostOf(described);
-  if (cost === undefined || cost.class === 'simple' || cost.class === 'counted') return cost;
+  cost = queryCostOf(described),
+): QueryDoubt | undefined {
+  if (cost === undefined || cost.class === 'simple' || cost.class === 'counted') return undefined;
   const { demand } = described;
   const counters = new Map<CostPerQuery, readonly Counter[]>();
   const countersWith = (costPerQuery: CostPerQuery) =>
@@ -122,7 +139,7 @@ export function doubtedQueryCostOf(
     return isForCpu && countWith('simple', role) < order.count.mid ? { role, ordered: order.count.mid } : [];
   });
   const [first] = guessed;
-  if (first === undefined) return cost;
+  if (first === undefined) return undefined;
   const times = listOf(guessed.map(({ role }) => queryTimeOn(demand, role)));
   const sentences = [message(messages.order, { times })];
   if (cost.class !== 'typical') {
@@ -133,6 +150,5 @@ export function doubtedQueryCostOf(
     const isFewer = counts.some(({ count, ordered }) => count < ordered);
     sentences.push(isFewer ? message(messages.fewer, { nodes }) : message(messages.same));
   }
-  sentences.push(adviceToMeasure(described, first.role));
-  return { ...cost, doubt: paragraph(sentences) };
+  return { guess: paragraph(sentences), role: first.role, advice: adviceToMeasure(described, first.role) };
 }

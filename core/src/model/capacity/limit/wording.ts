@@ -1,6 +1,7 @@
 /** Builds the title and the sentence for the deciding limit, which is the limit that the present nodes reach first. */
 
-import { message, tr } from '../../../base/messages/message';
+import { localized, message, render, tr } from '../../../base/messages/message';
+import { asClause } from '../../../base/messages/punctuation';
 import type { Unrendered } from '../../../base/messages/rendered';
 import { printShare } from '../../../base/units/print';
 import { diskLimitsOf } from '../../disks/account/limits';
@@ -21,13 +22,23 @@ const titles = {
   afterFailure: tr('{title} after a failure'),
 };
 
+const subjects = {
+  disk: tr('The fullest {name} disk'),
+  other: tr('The {resource} use of the busiest {name}'),
+  regions: tr('The use of a {name} store’s capacity for Regions'),
+  afterLoss: tr('If one {level} is lost today, {subject}'),
+  afterMachine: tr('If one machine is lost today, {subject}'),
+  afterFailure: tr('After a failure today, {subject}'),
+  allUp: tr('Today, {subject}'),
+};
+
 const sentences = {
-  now: tr('{title}: {use} today, over the limit of {limit}.'),
-  stopped: tr('{title}: the repair needs {use} today, but PD stops filling a disk at {full}.'),
-  later: tr('{title}: {use} today, over {limit} from {month}.'),
-  filled: tr('{title}: at its limit of {limit}. Other disks take the rest.'),
-  filledUntil: tr('{title}: at its limit of {limit}. Other disks take the rest until {month}.'),
-  never: tr('{title}: {use} today, with a limit of {limit}.'),
+  now: tr('{subject} is at {use}, which is over the limit of {limit}.'),
+  stopped: tr('{subject} needs {use} for the repair, but PD stops filling a disk at {full}.'),
+  later: tr('{subject} is at {use}. It will be over the limit of {limit} from {month}.'),
+  filled: tr('{subject} reaches its limit of {limit}, and other disks take the rest.'),
+  filledUntil: tr('{subject} reaches its limit of {limit}. Other disks can take the rest until {month}.'),
+  never: tr('{subject} is at {use}. The limit is {limit}.'),
 };
 
 /**
@@ -40,20 +51,17 @@ export function toDecidingLimit(
   { subject }: Demand,
   today?: string,
 ): Unrendered<DecidingLimit> {
-  const resourceTitle = message(
-    titles[resource === 'disk-space' ? 'disk' : resource === 'regions' ? 'regions' : 'other'],
-    {
-      name: componentNames[component],
-      resource: message(resourceNames[resource]),
-    },
-  );
+  const kind = resource === 'disk-space' ? 'disk' : resource === 'regions' ? 'regions' : 'other';
+  const names = { name: componentNames[component], resource: message(resourceNames[resource]) };
+  const [plainTitle, plainSubject] = [message(titles[kind], names), message(subjects[kind], names)];
   const level = levelOfFailure(failure);
-  const afterFailureTemplate =
-    level === undefined ? titles.afterFailure : level === 'machine' ? titles.afterMachine : titles.afterLoss;
-  const title =
-    failure === undefined
-      ? resourceTitle
-      : message(afterFailureTemplate, { title: resourceTitle, level: scopeName(levelName(level ?? '')) });
+  const after = level === undefined ? 'afterFailure' : level === 'machine' ? 'afterMachine' : 'afterLoss';
+  const loss = {
+    title: plainTitle,
+    subject: localized((language) => asClause(render(plainSubject, language))),
+    level: scopeName(levelName(level ?? '')),
+  };
+  const title = failure === undefined ? plainTitle : message(titles[after], loss);
   // PD stops a repair when a disk reaches `low-space-ratio`, so the disk never gets fuller than that. The sentence
   // therefore says that the repair "needs" the higher figure.
   const lowSpaceRatio = diskLimitsOf(subject).lowSpace;
@@ -68,7 +76,7 @@ export function toDecidingLimit(
     ? [sentences.filled, sentences.filledUntil]
     : [sentences.never, sentences.later];
   const sentence = message(month === null ? never : month === 0 ? todayTemplate : later, {
-    title,
+    subject: message(subjects[failure === undefined ? 'allUp' : after], loss),
     use: printShare(use),
     limit: printShare(limit),
     full: printShare(lowSpaceRatio),

@@ -2,44 +2,31 @@
 
 import { newLocationsText } from '../../../answers/size/order';
 import { dueReplacement } from '../../../answers/size/verdict/out-of-service';
-import {
-  type Language,
-  type Message,
-  message,
-  render,
-  tr,
-  type Wording,
-} from '../../../base/messages/message';
-import { asClause, paragraph } from '../../../base/messages/punctuation';
-import { chosenRemedy, type Remedy, shownRemedies } from '../../../model/results/remedy';
-import type { Measurement, SizeResult } from '../../../model/results/size-result';
+import { message, render, tr } from '../../../base/messages/message';
+import { listOf } from '../../../base/messages/punctuation';
+import type { SizeResult } from '../../../model/results/size-result';
 import { countedName } from '../../../model/sizing/components';
 import type { Statement } from '../../summary';
-import {
-  commandForSameCluster,
-  type SummaryOptions,
-  sampleSteps,
-  statementsOf,
-  stepStatements,
-} from '../parts';
-import { remedyNote, remedyPrice, savingSteps } from '../remedies';
-import { hasSchedule, ordersTable } from '../size-orders';
+import { commandForSameCluster, type SummaryOptions, sampleSteps, stepStatements } from '../parts';
+import { savingSteps } from '../remedies';
+import { doubtsOf } from './assumed';
+import { action, sentenceOf } from './heads';
+import { optionStatements } from './options';
+import { isFailureHeadline } from './reason';
 
 const messages = {
-  sentence: tr('{due}.'),
-  placed: tr('{title}: {places}.'),
-  instead: tr('Instead, you could {action}.'),
-  orElse: tr('Or {action}.'),
-  lasts: tr('That is enough {until}.'),
-  costs: tr('That costs {price}.'),
-  costsAndLasts: tr('That costs {price}, and is enough {until}.'),
   memoryFirst: tr('Add memory, lower the caches, or move a process.'),
   stateDisks: tr('To check the disks, set {keys} in the plan file.'),
+  stateHardware: tr('To check the nodes, set {keys} in the plan file.'),
+  stateAnalytics: tr(
+    'To size TiFlash, describe its queries in workload.analytics, or set observed.tiflashCpu to its measured CPU.',
+  ),
+  seeFailures: tr('See which failures do that, and what prevents it:'),
   stateWorkload: tr('Give your workload, to see how many nodes it needs:'),
   stateQps: tr('To check the CPU, give the peak QPS with --qps, or set workload.qps in the plan file.'),
   orMore: tr('Add {count} {name}, or {all} if those out of service do not return.'),
   add: tr('Add {count} {name}.'),
-  addAt: tr('Add {count} {name}: {places}.'),
+  addAt: tr('Add {count} {name}, with {places}.'),
   inAll: tr('{name} in all'),
 };
 
@@ -54,63 +41,18 @@ export function actionStatements(result: SizeResult, options: SummaryOptions): S
     ...stepStatements('find-files', findFiles ? [findFiles] : []),
     // If removing the other files is enough, nothing else has to be looked for.
     ...action('check-disks', 'disks', !diskContents?.withoutOtherFiles?.isEnough && diskContents?.unseen),
+    ...(diskContents?.settings ?? []).flatMap(({ sentence }, at) =>
+      action('disk-setting', `settings:${at}`, sentence),
+    ),
     ...optionStatements(result, language),
     ...(saving ? stepStatements('saving', savingSteps(saving, result, options)) : untriedActions(result)),
-    ...(doubtsOf(result).length > 0
+    ...failureSteps(result, options),
+    // A sample settles the compression, which only a size from another database needs.
+    ...(['innodbSize', 'exportSize'].includes(result.dataUnit.kind) && doubtsOf(result).length > 0
       ? stepStatements('sample-rows', sampleSteps(result.measureNext, language))
       : []),
     ...missingFacts(result, options),
   ];
-}
-
-function action(
-  id: string,
-  topic: Statement['topic'],
-  text: Wording | false | undefined,
-  keys?: readonly string[],
-) {
-  return statementsOf({ id, topic, part: 'todo', rank: 'main', step: keys && { commands: [], keys } }, text);
-}
-
-/** Returns the measurements of the components that may need more nodes than they have or are ordered, the best first. */
-export function doubtsOf({ needs, measureNext }: Pick<SizeResult, 'needs' | 'measureNext'>): Measurement[] {
-  return measureNext.filter(({ component, before }) =>
-    needs.some((need) => need.component === component && before.high > Math.max(need.present, before.mid)),
-  );
-}
-
-/** Returns the recommended option as an action, and the others as its alternatives. */
-function optionStatements(result: SizeResult, language: Language): Statement[] {
-  const { purchases = [] } = result.additions.length > 0 ? (chosenRemedy(result) ?? {}) : {};
-  const table = purchases.length > 1 && hasSchedule(purchases) && ordersTable(purchases, result, language);
-  return shownRemedies(result).map((remedy, index) => ({
-    id: 'option',
-    topic: `option:${remedy.kind}`,
-    part: 'todo',
-    // Giving up safety is no advice, so it is offered only if nothing else is.
-    rank: index > 0 && remedy.givesUpSafety ? 'detail' : 'main',
-    isAlternative: index > 0,
-    text: optionText(remedy, index, result, language),
-    table: index === 0 && table ? () => table : undefined,
-  }));
-}
-
-function optionText(remedy: Remedy, index: number, result: SizeResult, language: Language): Message {
-  const { kind, title, purchases, until, untilMonth, remains } = remedy;
-  const [{ places = undefined } = {}, laterPurchase] = purchases;
-  const isPlainOrder = kind === 'nodes' && remedy.changes.length === 1 && remains.length === 0;
-  const price = remedyPrice(remedy, result.currency ?? 'USD', language);
-  // Without growth or within eight years, there is no date to name.
-  const hasDate = untilMonth !== null;
-  const terms = price ? (hasDate ? messages.costsAndLasts : messages.costs) : hasDate && messages.lasts;
-  const ownAction =
-    index > 0 && message(index === 1 ? messages.instead : messages.orElse, { action: asClause(title) });
-  const placed = isPlainOrder && places && !laterPurchase && message(messages.placed, { title, places });
-  return paragraph([
-    ownAction || placed || message(messages.sentence, { due: title }),
-    terms ? message(terms, { price: price ?? '', until }) : '',
-    isPlainOrder ? '' : remedyNote(remedy, language),
-  ]);
 }
 
 /** Returns the actions for a shortage that has no option, and for nodes that are out of service. */
@@ -152,11 +94,27 @@ function untriedActions({
   return [
     ...action('memory', 'memory', lacksMemory && remedies.length === 0 && message(messages.memoryFirst)),
     ...orders,
-    ...action('replace', 'states', due && message(messages.sentence, { due })),
+    ...action('replace', 'states', sentenceOf(due)),
   ];
 }
 
-/** Asks for the workload or for the size of the disks, if the answer lacks them. */
+/** Points to `survive` if a failure gives the headline, and neither a fix nor an option is known to help. */
+function failureSteps(result: SizeResult, options: SummaryOptions): Statement[] {
+  if (!isFailureHeadline(result) || result.cure || result.remedies.length > 0) return [];
+  const title = render(message(messages.seeFailures), options.language);
+  return stepStatements('see-failures', [
+    { title, commands: [commandForSameCluster(result, options, 'survive')] },
+  ]);
+}
+
+/** Returns the condition of the disks if it lacks their size. */
+export function unknownDisksOf({ outcome }: SizeResult) {
+  return outcome.conditions.find(
+    ({ what, status, rests }) => what === 'disks' && status === 'unknown' && rests.length > 0,
+  );
+}
+
+/** Asks for the workload or for the hardware, if the answer lacks them. */
 function missingFacts(result: SizeResult, options: SummaryOptions): Statement[] {
   const { needs, outcome } = result;
   // Monitoring needs its disk with or without a workload.
@@ -164,7 +122,12 @@ function missingFacts(result: SizeResult, options: SummaryOptions): Statement[] 
     ({ component, because }) => component !== 'monitoring' && because !== null && because !== 'failures',
   );
   const missingKeys = outcome.conditions.find(({ what }) => what === 'nodes')?.rests ?? [];
-  const disks = outcome.conditions.find(({ what, status }) => what === 'disks' && status === 'unknown');
+  const disks = unknownDisksOf(result);
+  const speed = outcome.conditions.find(({ what }) => what === 'disk-speed' && what === outcome.decidedBy);
+  const hardwareKeys = (speed?.rests ?? missingKeys).filter(
+    (key) => key.startsWith('hardware.') && !disks?.rests.includes(key),
+  );
+  const lacksHardware = !result.holdings && outcome.status === 'unknown' && hardwareKeys.length > 0;
   const lacksWorkload = !hasLoad && workloadKeys.every((key) => missingKeys.includes(key));
   const example = '--data 2TB --qps 20k --growth 30%'.split(' ');
   const step = {
@@ -176,8 +139,20 @@ function missingFacts(result: SizeResult, options: SummaryOptions): Statement[] 
     ...action(
       'state-disks',
       'hardware',
-      disks && message(messages.stateDisks, { keys: disks.rests.join(', ') }),
+      disks && message(messages.stateDisks, { keys: listOf(disks.rests) }),
       disks?.rests,
+    ),
+    ...action(
+      'state-hardware',
+      'hardware:cpu',
+      lacksHardware && message(messages.stateHardware, { keys: listOf(hardwareKeys) }),
+      hardwareKeys,
+    ),
+    ...action(
+      'state-analytics',
+      'tiflash-load',
+      outcome.decidedBy === 'tiflash-load' && message(messages.stateAnalytics),
+      ['workload.analytics'],
     ),
     // The way to state a workload is shown even if other actions are more urgent.
     ...stepStatements('state-workload', lacksWorkload ? [step] : [], 'vital'),

@@ -1,21 +1,34 @@
 /** Lists the statements of `size` on the limits that the nodes reach first. */
 
+import type { ConditionName } from '../../../model/results/outcome';
 import type { Bottleneck, SizeResult } from '../../../model/results/size-result';
 import type { Statement } from '../../summary';
+import { horizonMonthsOf } from '../size-lines';
 
 /** A use above this fraction of its limit is news, even if it does not grow. */
 export const nearShare = 0.8;
 
-/** Returns a statement for each limit. It is a detail if the limit is far away, or if an order already shows it. */
+const loadConditions: readonly ConditionName[] = ['machines', 'pd-load', 'tidb-cpu', 'network', 'disk-speed'];
+
+/**
+ * Returns a statement for each limit. The nearest one explains a tick, and a limit that is passed explains a mark that
+ * more nodes do not change. A limit that an order already shows is a detail.
+ */
 export function limitStatements(result: SizeResult): Statement[] {
-  return limitsOf(result).map(({ component, resource, month, sentence, share }) => {
-    const isOrdered = result.needs.some((need) => need.component === component && need.short);
-    const isNear = month !== null || (share >= nearShare && Boolean(result.saving));
+  const { needs, saving, outcome } = result;
+  const { status, decidedBy } = outcome;
+  const isOfLoad = decidedBy !== undefined && loadConditions.includes(decidedBy) && status !== 'unknown';
+  return limitsOf(result).map(({ component, resource, month, sentence, share }, index) => {
+    const isOrdered = needs.some((need) => need.component === component && need.short);
+    // Under another mark, a limit beyond the horizon explains nothing.
+    const isDue = month !== null && (status === 'ok' || month <= horizonMonthsOf(result));
+    const isNews = isDue || (saving ? share >= nearShare : status === 'ok' && index === 0);
     return {
       id: 'limit',
       topic: `limits:${component}-${resource}`,
-      part: 'why',
-      rank: isNear && !isOrdered ? 'main' : 'detail',
+      part: isOfLoad && month !== null && index === 0 && !isOrdered ? 'reason' : 'why',
+      // A limit of another year explains no shortage of today.
+      rank: isNews && !isOrdered && (status !== 'failed' || month === 0) ? 'main' : 'detail',
       text: sentence,
     };
   });

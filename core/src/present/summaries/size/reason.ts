@@ -1,18 +1,29 @@
 /** Lists the statements of `size` that give the reason for its mark. */
 
 import { namesOf } from '../../../answers/size/holds/arithmetic';
+import { printWholeQps } from '../../../answers/size/holds/holdings';
 import { decidingLossOf, firstReasonOf, lacksRepairRoom } from '../../../answers/size/order';
-import { type Message, message, type Template, tr } from '../../../base/messages/message';
-import { listOf, paragraph } from '../../../base/messages/punctuation';
+import { lacksCapacity } from '../../../answers/size/outcome';
+import {
+  localized,
+  type Message,
+  message,
+  render,
+  type Template,
+  tr,
+  type Wording,
+} from '../../../base/messages/message';
+import { listOf } from '../../../base/messages/punctuation';
 import { printDuration, printNumber } from '../../../base/units/print';
-import type { ConditionName } from '../../../model/results/outcome';
+import { type ConditionName, markOf } from '../../../model/results/outcome';
 import { resourceNames } from '../../../model/results/resource';
 import { deadlineName } from '../../../model/results/size/dates';
 import type { Need, SizeResult } from '../../../model/results/size-result';
 import { componentNames } from '../../../model/sizing/components';
-import { dataRange } from '../../../model/sizing/data-unit';
+import { dataAmount, dataRange, isRough } from '../../../model/sizing/data-unit';
 import type { Statement } from '../../summary';
 import { statementsOf } from '../parts';
+import { reason, sentenceOf, why } from './heads';
 
 const causes = {
   refusing: tr('TiKV’s disks are so full that it refuses writes.'),
@@ -24,23 +35,57 @@ const causes = {
   failedLater: tr('From {when}, a failure would leave {name} with too little {resource}.'),
   redundancy: tr('{name} has too little redundancy to survive a failure.'),
   formula: tr('The count of {name} comes from a formula in the plan file.'),
+  regions: tr('{name} has more Regions than its stores can manage.'),
+  regionsLater: tr('From {when}, {name} has more Regions than its stores can manage.'),
+  delivery: tr('Delivery takes {time}.'),
   late: tr('Delivery takes {time}, so the order is already late.'),
 };
 
-const messages = {
-  room: tr('There is room for {most}.'),
-  dataLimit: tr('{name}’s {resource} allows {most}.'),
-  qpsLimit: tr('{name}’s {resource} allows about {most} QPS.'),
-  noWorkload: tr('The files give no workload, so this is the most that the nodes can take.'),
-  assumedHardware: tr('Where they give no hardware, the machines that TiDB recommends are assumed.'),
+const several = {
+  now: tr('{names} have too little {resource}, even with all nodes up.'),
+  later: tr('From {when}, {names} have too little {resource}.'),
+  redundancy: tr('{names} have too little redundancy to survive a failure.'),
 };
+
+const messages = {
+  room: tr('There is room for {most} in all'),
+  dataLimit: tr('{name}’s {resource} allows {most} in all'),
+  qpsLimit: tr('{name}’s {resource} allows about {most} QPS'),
+  about: tr('about {value}'),
+  both: tr('{first}, and {second}'),
+  range: tr('Depending on compression and other estimates, the nodes can hold {most}.'),
+  noPlaces: tr(
+    'The files do not say where every node is, so it is unknown which failures the cluster survives.',
+  ),
+  cost: tr('The cluster costs {cost} {currency} a month.'),
+  noWorkload: tr('The files give no workload, so it is unknown whether that is enough.'),
+  enoughNodes: tr('That is not for lack of capacity, because the nodes are enough for the workload.'),
+};
+
+const assumedHardware = {
+  cpu: tr('Where the files give no cores, those that TiDB recommends are assumed.'),
+  disk: tr('Where the files give no disk size, the one that TiDB recommends is assumed.'),
+  both: tr('Where the files give no hardware, the machines that TiDB recommends are assumed.'),
+};
+
+/** The conditions that say whether a loss destroys data or stops the cluster, the gravest first. */
+export const outageConditions: readonly ConditionName[] = [
+  'quorums',
+  'pd',
+  'tidb',
+  'tiproxy',
+  'objectives.survive',
+];
 
 /** The reasons for a mark of `?` that a missing fact causes. */
 const unknowns: Partial<Record<ConditionName, Template>> = {
+  'disk-speed': tr('The files do not give the speed of the disks, so it is unknown whether they keep up.'),
   disks: tr('The files do not give the size of all disks, so it is unknown whether the data fits.'),
   machines: tr('The files do not give all the hardware, so it is unknown whether the nodes are enough.'),
   'query-load': tr('The files give neither the QPS nor the measured CPU, so the CPU was not checked.'),
-  'tiflash-load': tr('The files do not describe the analytic queries, so TiFlash’s CPU was not checked.'),
+  'tiflash-load': tr(
+    'The files do not describe the analytic queries. No other role was found to need more nodes.',
+  ),
 };
 
 /** Returns the needs of the first order, if the headline is about an order. */
@@ -51,41 +96,78 @@ export function firstShortages({ needs, outcome }: SizeResult): Need[] {
   return isHeadline ? short.filter((need) => dayOf(need) === Math.min(...short.map(dayOf))) : [];
 }
 
+/** Returns true if the headline says what a cluster without a workload holds and serves. */
+export function isHoldingHeadline(result: SizeResult): boolean {
+  return (
+    result.holdings !== undefined &&
+    result.outcome.decidedBy === 'nodes' &&
+    firstShortages(result).length === 0
+  );
+}
+
+/** Returns true if the headline says what a failure does, and not what the cluster needs. */
+export function isFailureHeadline(result: SizeResult): boolean {
+  const { decidedBy, status } = result.outcome;
+  const isOfLoss = decidedBy === 'tiflash' || outageConditions.some((what) => what === decidedBy);
+  return isOfLoss && status !== 'unknown';
+}
+
 export function reasonStatements(result: SizeResult): Statement[] {
-  const { outcome, holdings, saving, noRemedy, today } = result;
-  const reason = (
-    id: string,
-    topic: Statement['topic'],
-    ...texts: (Message | string | false | undefined)[]
-  ) => statementsOf({ id, topic, part: 'reason', rank: 'main' }, ...texts);
+  const { outcome, saving, noRemedy, today, costPerMonth, currency = 'USD' } = result;
+  const { status, decidedBy } = outcome;
   const shortages = firstShortages(result);
-  const { daysLeft = 0, daysToOrder = 0 } = shortages[0]?.short ?? {};
-  const isHolding = holdings !== undefined && shortages.length === 0 && outcome.decidedBy === 'nodes';
-  const unknown = outcome.status === 'unknown' && outcome.decidedBy && unknowns[outcome.decidedBy];
+  const isHolding = isHoldingHeadline(result);
+  const lacksPlaces = outcome.conditions.some(
+    ({ what, rests }) =>
+      what === decidedBy &&
+      outageConditions.includes(what) &&
+      rests.some((key) => /^(hosts|sites)/.test(key)),
+  );
+  const unknown =
+    status === 'unknown' &&
+    shortages.length === 0 &&
+    decidedBy &&
+    (lacksPlaces ? messages.noPlaces : unknowns[decidedBy]);
+  const hasEnoughNodes = isFailureHeadline(result) && !lacksCapacity(outcome) && !markOf(result, 'nodes');
   return [
-    ...reason('shortage', 'cause', shortages.length > 0 && causeOf(shortages, today)),
+    ...reason('shortage', 'cause', true, causeOf(shortages, today)),
     ...statementsOf({ id: 'no-remedy', topic: 'option', part: 'reason', rank: 'vital' }, noRemedy),
-    ...reason(
-      'late',
-      'date:order',
-      daysToOrder < 0 &&
-        daysToOrder < daysLeft &&
-        message(causes.late, { time: printDuration((daysLeft - daysToOrder) * 86_400_000) }),
-    ),
-    ...reason('saving', 'cost', noRemedy === undefined && saving?.sentence),
-    ...reason('no-workload', 'workload', isHolding && message(messages.noWorkload)),
-    ...reason(
-      'assumed-hardware',
-      'hardware',
-      isHolding && holdings.some(({ assumed }) => assumed.length > 0) && message(messages.assumedHardware),
-    ),
-    ...reason('unknown', outcome.decidedBy ?? 'cause', shortages.length === 0 && unknown && message(unknown)),
+    ...reason('late', 'date:order', true, deliveryText(shortages[0])),
+    ...reason('saving', 'cost', true, noRemedy === undefined && saving?.sentence),
+    ...reason('no-workload', 'workload', true, isHolding && message(messages.noWorkload)),
+    ...reason('assumed-hardware', 'hardware', true, isHolding && assumedHardwareText(result)),
+    ...reason('unknown', decidedBy ?? 'cause', true, unknown && message(unknown)),
+    ...reason('enough-nodes', 'nodes', true, hasEnoughNodes && message(messages.enoughNodes)),
     ...headroomStatements(result),
+    ...reason(
+      'cost',
+      'cost',
+      true,
+      status === 'ok' &&
+        !saving &&
+        costPerMonth !== null &&
+        message(messages.cost, { cost: printNumber(costPerMonth), currency }),
+    ),
   ];
 }
 
+function deliveryText(need: Need | undefined): Message | undefined {
+  const { daysLeft = 0, daysToOrder = 0 } = need?.short ?? {};
+  const time = printDuration((daysLeft - daysToOrder) * 86_400_000);
+  return daysToOrder < daysLeft
+    ? message(daysToOrder < 0 ? causes.late : causes.delivery, { time })
+    : undefined;
+}
+
+function assumedHardwareText({ holdings = [] }: SizeResult): Message | undefined {
+  const assuming = holdings.filter(({ assumed }) => assumed.length > 0);
+  if (assuming.length === 0) return undefined;
+  const [only, other] = new Set(assuming.flatMap(({ unknown }) => unknown?.resource ?? []));
+  return message(assumedHardware[only && !other ? only : 'both']);
+}
+
 /** Returns one sentence for the components that are short for the same cause as the first. */
-function causeOf([first, ...others]: readonly Need[], today: string | undefined): Message | undefined {
+export function causeOf([first, ...others]: readonly Need[], today: string | undefined): Message | undefined {
   if (!first?.short) return undefined;
   const { month, allUp, daysLeft, refusesWrites } = first.short;
   const because = firstReasonOf(first);
@@ -104,6 +186,8 @@ function causeOf([first, ...others]: readonly Need[], today: string | undefined)
       when,
       lost: decidingLossOf(first),
     });
+  if (because === 'regions')
+    return message(month === 0 ? causes.regions : causes.regionsLater, { name, when });
   const resource = message(resourceNames[because]);
   if (!allUp)
     return message(month === 0 ? causes.failedNow : causes.failedLater, {
@@ -115,43 +199,39 @@ function causeOf([first, ...others]: readonly Need[], today: string | undefined)
   return message(month === 0 ? words.now : words.later, { name, names: listOf(names), resource, when });
 }
 
-const several = {
-  now: tr('{names} have too little {resource}, even with all nodes up.'),
-  later: tr('From {when}, {names} have too little {resource}.'),
-  redundancy: tr('{names} have too little redundancy to survive a failure.'),
-};
-
-/** The headroom is the reason for a tick. A user who has a shortage to end, or nodes to give back, does not act on it. */
+/** The headroom is the reason for a tick, and for "the data fits". Nobody who has a problem to end acts on it. */
 function headroomStatements(result: SizeResult): Statement[] {
-  const { outcome, holdings, additions, remedies, saving } = result;
+  const { outcome, holdings, saving, dataUnit } = result;
   // Without a workload, the headline has these limits.
   if (holdings !== undefined) return [];
-  const isActedOn = additions.length === 0 && remedies.length === 0 && !saving;
+  const isTick = outcome.status === 'ok' && !saving;
+  const doesFit = outcome.status === 'unknown' && outcome.decidedBy === 'query-load';
+  // The limits are searched for only if they are shown.
+  const range = localized((language) => {
+    const { most } = result.headroom.data ?? {};
+    return most?.mid && isRough(most)
+      ? render(message(messages.range, { most: dataRange(most, dataUnit) }), language)
+      : '';
+  });
+  const text = localized((language) => render(headroomText(result, isTick), language));
   return [
-    {
-      id: 'headroom',
-      topic: 'headroom',
-      part: outcome.status === 'ok' ? 'reason' : 'why',
-      rank: isActedOn ? 'main' : 'detail',
-      // The limits are searched for only if they are shown.
-      get text() {
-        return headroomText(result);
-      },
-    },
+    ...(isTick ? reason : why)('headroom', 'headroom', isTick || doesFit, text),
+    ...why('headroom-range', 'headroom:range', false, range),
   ];
 }
 
-/** Says how much data and how many QPS the nodes can take. It is empty if neither is known. */
-export function headroomText({ headroom: { data, qps }, dataUnit }: SizeResult): Message {
-  const sentences: Message[] = [];
+/** Says how much data and how many QPS the nodes can take by the middle estimates. It is empty if neither is known. */
+function headroomText({ headroom: { data, qps }, dataUnit }: SizeResult, knowsLoad: boolean): Wording {
+  const clauses: Message[] = [];
   if (data !== null && data.most.mid > 0) {
     const isOfDisks = data.component === 'tikv' && data.resource === 'disk-space';
-    const args = { most: dataRange(data.most, dataUnit), ...namesOf(data) };
-    sentences.push(message(isOfDisks ? messages.room : messages.dataLimit, args));
+    const most = isRough(data.most)
+      ? message(messages.about, { value: dataAmount(data.most.mid, dataUnit, 2) })
+      : dataRange(data.most, dataUnit);
+    clauses.push(message(isOfDisks ? messages.room : messages.dataLimit, { most, ...namesOf(data) }));
   }
-  if (qps !== null && qps.most.mid > 0)
-    sentences.push(
-      message(messages.qpsLimit, { most: printNumber(Number(qps.most.mid.toPrecision(2))), ...namesOf(qps) }),
-    );
-  return paragraph(sentences);
+  if (knowsLoad && qps !== null && qps.most.mid > 0)
+    clauses.push(message(messages.qpsLimit, { most: printWholeQps(qps.most.mid), ...namesOf(qps) }));
+  const [first, second] = clauses;
+  return sentenceOf(first && second ? message(messages.both, { first, second }) : first) ?? '';
 }

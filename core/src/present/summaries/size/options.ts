@@ -1,0 +1,91 @@
+/** Lists the options of `size`: the recommended one as an action, and the others as its alternatives. */
+
+import { priceAfterOrder } from '../../../answers/size/prices/bill';
+import { type Language, type Message, message, tr } from '../../../base/messages/message';
+import { asClause, paragraph } from '../../../base/messages/punctuation';
+import { printHardwareBytes, printNumber } from '../../../base/units/print';
+import { chosenRemedy, type Remedy, shownRemedies } from '../../../model/results/remedy';
+import type { SizeResult } from '../../../model/results/size-result';
+import type { Statement } from '../../summary';
+import { statementsOf } from '../parts';
+import { remedyNote, remedyPrice } from '../remedies';
+import { hasSchedule, ordersTable } from '../size-orders';
+import { sentenceOf } from './heads';
+
+const messages = {
+  placed: tr('{title}, with {places}'),
+  inSteps: tr('{title} in all, in the steps below'),
+  equipped: tr('{title}, each with {cores} cores and {memory} of memory'),
+  oneEquipped: tr('{title}, with {cores} cores and {memory} of memory'),
+  ifConfirmed: tr('If the measurement confirms the guess, {action}.'),
+  instead: tr('You could instead {action}.'),
+  orElse: tr('Or {action}.'),
+  lasts: tr('That is enough {until}.'),
+  costs: tr('That costs {price}.'),
+  costsAndLasts: tr('That costs {price}, and is enough {until}.'),
+  bill: tr('The whole bill is then {cost} {currency} a month.'),
+  dates: tr('The order has these dates:'),
+};
+
+export function optionStatements(result: SizeResult, language: Language): Statement[] {
+  const { purchases = [] } = result.additions.length > 0 ? (chosenRemedy(result) ?? {}) : {};
+  const table = hasSchedule(purchases)
+    ? () => ordersTable(purchases, result, language) ?? { columns: [], rows: [] }
+    : undefined;
+  // The headline and the reason have the dates of a single order, unless it is for an event.
+  const isTableNews = purchases.length > 1 || purchases.some(({ event, until }) => event ?? until);
+  return [
+    ...shownRemedies(result).map(
+      (remedy, index): Statement => ({
+        id: 'option',
+        topic: `option:${remedy.kind}`,
+        part: 'todo',
+        // Giving up safety is no advice, so it is offered only if nothing else is.
+        rank: index > 0 && remedy.givesUpSafety ? 'detail' : 'main',
+        isAlternative: index > 0,
+        text: optionText(remedy, index, result, language),
+        table: index === 0 && isTableNews ? table : undefined,
+      }),
+    ),
+    ...statementsOf(
+      { id: 'order-dates', topic: 'date:orders', part: 'why', table },
+      table && !isTableNews && message(messages.dates),
+    ),
+  ];
+}
+
+function optionText(remedy: Remedy, index: number, result: SizeResult, language: Language): Message {
+  const { title, until, untilMonth } = remedy;
+  const { currency = 'USD', outcome } = result;
+  const price = remedyPrice(remedy, currency, language);
+  // Without growth or within eight years, there is no date to name.
+  const hasDate = Boolean(untilMonth) && until !== '';
+  const terms = price ? (hasDate ? messages.costsAndLasts : messages.costs) : hasDate && messages.lasts;
+  const frame =
+    [outcome.guess && messages.ifConfirmed, messages.instead][index] ?? (index > 0 && messages.orElse);
+  const bill = index === 0 && price && remedy === chosenRemedy(result) ? priceAfterOrder(result) : undefined;
+  const wordsFor = (start: string) => (index === 0 && withHow(start, remedy, result)) || start;
+  return paragraph([
+    (frame ? message(frame, { action: wordsFor(asClause(title)) }) : sentenceOf(wordsFor(title))) ?? '',
+    terms ? message(terms, { price: price ?? '', until }) : '',
+    bill === undefined ? '' : message(messages.bill, { cost: printNumber(bill), currency }),
+    remedyNote(remedy, language),
+  ]);
+}
+
+/** Adds the places or the hardware to an order for one role, which would otherwise only repeat the headline. */
+function withHow(title: string, { kind, changes, purchases }: Remedy, { needs }: SizeResult) {
+  const [first, later] = purchases;
+  const each = needs.find(({ component }) => component === first?.component)?.each;
+  if (kind !== 'nodes' || changes.length > 1 || !first || !each) return undefined;
+  if (later && hasSchedule(purchases)) return message(messages.inSteps, { title });
+  // The note of an order for TiKV has its places.
+  if (first.places && first.component === 'tikv') return undefined;
+  return first.places && !later
+    ? message(messages.placed, { title, places: first.places })
+    : message(first.count === 1 && !later ? messages.oneEquipped : messages.equipped, {
+        title,
+        cores: printNumber(each.cores),
+        memory: printHardwareBytes(each.memoryBytes),
+      });
+}
