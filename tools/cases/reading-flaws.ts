@@ -64,6 +64,8 @@ function unwrapped(lines: readonly string[]): string[] {
   for (const line of lines) {
     const text = line.replace(/^ *(?:\d+ {2})?(?:[✓▲✕?] )?/, '');
     const isProse = /^[\p{Lu}\p{Lo}\d]/u.test(text) && !/ {2}| · |^\w+=|^EOF$/.test(text);
+    // The rest of a table's cell stands further in than any statement.
+    if (/^ {12}/.test(line)) continue;
     if (isOpen && text !== '' && !/ {2}/.test(text)) texts.push(`${texts.pop()} ${text}`);
     else if (isProse) texts.push(text);
     else continue;
