@@ -56,7 +56,7 @@ export function simulationRemarks(
   );
   return remarksFrom<string>([
     { ...whyRow('survival', 'quorums', survivalMessage(ending)), rank: 'detail' },
-    { ...whyRow('recovery', 'lost-data', recovery.length > 0 && paragraph(recovery)), rank: 'vital' },
+    { ...whyRow('recovered', 'lost-data', recovery.length > 0 && paragraph(recovery)), rank: 'vital' },
     {
       ...whyRow('blocked-operation', 'operations', blockedBy),
       rank: 'vital',

@@ -7,7 +7,7 @@ import type { Statement } from '../../summary';
 /** Each entry lists ids of statements, and the first that exists becomes one part of the reason. */
 type Choices = readonly (readonly string[])[];
 
-const interruption = ['recovery', 'restart', 'outage', 'cut', 'fault', 'downtime'];
+const interruption = ['recovered', 'restart', 'outage', 'cut', 'fault', 'downtime'];
 const survival = ['cut', 'fault', 'survival'];
 const ofWrites = [
   'log-fills',
@@ -32,7 +32,7 @@ const choicesByCondition: Readonly<Partial<Record<ConditionName, Choices>>> = {
   zones: [interruption],
   requests: [interruption],
   'objectives.rto': [interruption],
-  'objectives.rpo': [['recovery', 'outage']],
+  'objectives.rpo': [['recovered', 'outage']],
   expect: [['restart', 'outage'], ['expectations']],
   load: [['overload']],
   repair: [survival, ['repair']],
