@@ -14,7 +14,7 @@ import type { NextStep } from '../../model/results/next-step';
 import { type Headline, headlineOf, nowCondition } from '../../model/results/outcome';
 import type { Warned } from '../../model/results/results';
 import type { Remark } from '../../model/results/statements/remark';
-import { outageId, trouble, withCheck, withRemarks } from '../../model/results/verdict';
+import { outageId, trouble, withCheck, withoutReason, withRemarks } from '../../model/results/verdict';
 import { pdCommand } from '../actions/pd-ctl';
 import { withShortfall } from '../conditions/missing-replicas';
 import { locationStep } from '../diagnosis/advice/collect';
@@ -188,7 +188,7 @@ export function withOutageFirst<Result extends Unrendered<Warned>>(
       outage.lacksZones && !isCertain && outcome.status === 'failed'
         ? outcome
         : withRemarks(
-            { ...outcome, ...headlineOf(outcome.status, headline), decidedBy: nowCondition },
+            { ...withoutReason(outcome), ...headlineOf(outcome.status, headline), decidedBy: nowCondition },
             remarks,
           ),
     now: {

@@ -13,6 +13,7 @@ import { type Network, withNodesDown } from '../../model/network/network';
 import { isServing, meanWaitsOf } from '../../model/network/waits';
 import { partName } from '../../model/results/names';
 import type { NetworkResult } from '../../model/results/network/network-result';
+import { remarksFrom } from '../../model/results/statements/remark';
 import { verdictOf } from '../../model/results/verdict';
 import { linkTrafficOf } from '../../model/sizing/link-traffic';
 import { withOutageFirst } from '../judge/outage-first';
@@ -24,6 +25,16 @@ const messages = {
   waits: tr('A read waits {read} on the network, and a write {write}'),
   from: tr('From {site}, a read waits {read} on the network, and a write {write}'),
   without: tr('Without {failure}, a read waits {read} on the network, and a write {write}'),
+  leaders: tr(
+    'A request goes to its Region’s leader in {sites}, and a write also waits for a majority of the replicas.',
+  ),
+  leadersAnywhere: tr(
+    'The Regions’ leaders are in {count} sites, so most requests cross a link. A write also waits for a majority of the replicas.',
+  ),
+  mean: tr(
+    'The application is assumed to use the TiDB of {count} sites, so its waits are the mean of their rows. To name its site, set `workload.zone`.',
+  ),
+  notServing: tr('No waits are shown, because requests are not served in this state.'),
   oneSite: tr(
     'All nodes count as one site, so there are no links. Labels such as `zone` and `region` make sites.',
   ),
@@ -52,6 +63,7 @@ export function networkAnswer(cluster: Description, down: readonly FailedDomain[
   const headlines = serves ? waitHeadlines(network, down) : [];
   const [sentence] = headlines;
   const siteCount = network.sites.all.length;
+  const remarks = networkRemarks(cluster, network, serves);
   const answer: NetworkAnswer = {
     schema: 'regionwise/network/1',
     outcome: verdictOf([...ofService, ...linkChecks(cluster, network, serves)], headlines),
@@ -78,17 +90,33 @@ export function networkAnswer(cluster: Description, down: readonly FailedDomain[
         bandwidth: link.bandwidth ?? null,
         use: serves ? (use ?? null) : null,
       })),
-    notes: [
-      ...network.links.unused.map((unused) => unusedEntryMessage(network, unused)),
-      ...(siteCount === 1 ? [message(messages.oneSite)] : []),
-      ...(siteCount > maxListedSites
-        ? [message(messages.tooMany, { count: siteCount, most: maxListedSites })]
-        : []),
-      ...(cluster.nodes.some(({ role }) => role === 'tidb') ? [] : [message(messages.noTidb)]),
-    ],
+    notes: remarks.textsOf('notes'),
+    ...remarks.field,
     assumptions: [...networkAssumptionsOf(serves ? network : cluster.network), ...cluster.commonAssumptions],
   };
   return withOutageFirst(answer, cluster);
+}
+
+/** Returns what the answer says besides its figures. */
+function networkRemarks({ nodes }: Description, network: Network, serves: boolean) {
+  const { sites, links, leaders, application } = network;
+  const siteCount = sites.all.length;
+  const leading = leaders.filter(({ share }) => share > 0).map(({ site }) => site.name);
+  const ofLeaders = message(leading.length > 2 ? messages.leadersAnywhere : messages.leaders, {
+    count: leading.length,
+    sites: listOf(leading, 'or'),
+  });
+  const { length: count } = application.places;
+  // biome-ignore format: a table
+  return remarksFrom<'notes'>([
+    { id: 'not-serving', topic: 'waits', part: 'reason', rank: 'main', keys: [], texts: [!serves && message(messages.notServing)] },
+    { id: 'leaders', topic: 'leaders', part: 'reason', rank: 'main', keys: [], texts: [serves && siteCount > 1 && ofLeaders] },
+    { id: 'unused-link', topic: 'links:unused', part: 'todo', rank: 'vital', keys: ['notes'], texts: links.unused.map((unused) => unusedEntryMessage(network, unused)) },
+    { id: 'one-site', topic: 'zones', part: 'reason', rank: 'main', keys: ['notes'], texts: [siteCount === 1 && message(messages.oneSite)] },
+    { id: 'many-sites', topic: 'count:sites', part: 'also', rank: 'main', keys: ['notes'], texts: [siteCount > maxListedSites && message(messages.tooMany, { count: siteCount, most: maxListedSites })] },
+    { id: 'no-tidb', topic: 'tidb:unlisted', part: 'assumed', rank: 'main', keys: ['notes'], texts: [nodes.every(({ role }) => role !== 'tidb') && message(messages.noTidb)] },
+    { id: 'mean', topic: 'waits:mean', part: 'assumed', rank: 'main', keys: [], texts: [serves && count > 1 && application.standing !== 'stated' && message(messages.mean, { count })] },
+  ]);
 }
 
 /** Returns the wordings of the application's waits, longest first. */
@@ -97,9 +125,11 @@ function waitHeadlines(network: Network, down: readonly FailedDomain[]): Message
   const args = { read: printWait(readMs), write: printWait(writeMs) };
   const [only, second] = network.application.places;
   const isOneOfSeveral = only !== undefined && second === undefined && network.sites.all.length > 1;
-  const failure = listOf(down.map(({ path }) => partName(path)));
+  const failure = (withLevel: boolean) => listOf(down.map(({ path }) => partName(path, { withLevel })));
   return [
-    ...(down.length > 0 ? [message(messages.without, { failure, ...args })] : []),
+    ...(down.length > 0
+      ? [true, false].map((withLevel) => message(messages.without, { failure: failure(withLevel), ...args }))
+      : []),
     ...(isOneOfSeveral ? [message(messages.from, { site: only.site.name, ...args })] : []),
     message(messages.waits, args),
   ];

@@ -55,7 +55,7 @@ const messages = {
   manyPd: tr('no {level} has more than {most} of the PD'),
   fewPd: tr('PD is in none of the stores’ {level}s'),
   noPd: {
-    ...tr('The stores survive the loss of a {level}; the files list no PD'),
+    ...tr('The stores survive the loss of a {level}, but the files list no PD'),
     short: tr('{level} loss: stores survive'),
   },
   spread: tr('{role} is in 2 {level}s'),
@@ -77,7 +77,7 @@ export function* surviveOutcome(
 ): Generator<void, Unrendered<AnswerOutcome>> {
   if (models === undefined) return unknownOutcome();
   const [{ cluster, levels: allLevels }] = models;
-  const wanted = asked !== undefined ? surviveLevel(asked) : cluster.demand.subject.plan?.objectives.survive;
+  const wanted = wantedLevelOf(cluster, asked);
   const levels = yield* judgingLevels(models, levelsFrom(allLevels, wanted));
   yield* judgingRepairs(levels);
   const [coarsest] = levels;
@@ -116,6 +116,11 @@ export function* surviveOutcome(
   const largest = isTick ? yield* findingLargestLevel(models, levels, 'nothing') : undefined;
   const level = safety ? levelWord(safety.level) : lossName(cluster, largest ?? coarsest.level);
   return verdictOf(allChecks, [message(messages.survives, { level })]);
+}
+
+/** Returns the level that is `asked` about, or else that of the plan's objective. */
+export function wantedLevelOf({ demand }: Description, asked: string | undefined): SurviveLevel | undefined {
+  return asked === undefined ? demand.subject.plan?.objectives.survive : surviveLevel(asked);
 }
 
 /** Returns the headlines for the worst repair, if the cluster survives a larger loss than the one that it cannot repair. */

@@ -123,6 +123,11 @@ export function withAssumption(outcome: Unrendered<AnswerOutcome>, first: Shown)
   return { ...outcome, ...assumedFields([first, ...assumptionsOf(outcome)]) };
 }
 
+/** Returns the verdict without the remarks that explain its headline, for a caller that replaces the headline. */
+export function withoutReason(outcome: Unrendered<AnswerOutcome>): Unrendered<AnswerOutcome> {
+  return unpublished in outcome ? { ...outcome, [unpublished]: assumptionsOf(outcome) } : outcome;
+}
+
 /** Returns the verdict with further remarks, which every command's summary lists. */
 export function withRemarks(
   outcome: Unrendered<AnswerOutcome>,

@@ -18,7 +18,6 @@ import { leftColumn, rightColumn } from './parts';
 const messages = {
   meanFill: tr('the {role} disks are {share} full on average'),
   level: tr('Failures by {level} ({count})'),
-  failures: tr('every failure'),
   fails: tr('Fails'),
   count: tr('Cases'),
   service: tr('Service'),
@@ -32,7 +31,6 @@ const messages = {
   unknown: tr('unknown'),
   cuts: tr('The smallest failures that stop the service'),
   data: tr('Data under {names}: {count} voters'),
-  policies: tr('the data under each policy or rule'),
   terms: tr('Terms'),
   meanings: tr(
     'Unavailable Regions have no quorum. Lost Regions have no replica left, and count as unavailable too. Degraded Regions have a quorum, but are missing replicas.',
@@ -60,12 +58,10 @@ export function surviveSections(result: SurviveResult, language: Language): Sect
       (assumption) => !result.assumptions.includes(assumption),
     );
     const title = format(messages.data, { names, count: dataClass.replicas });
-    const contents = format(messages.policies);
     return [
       {
         id: 'data',
         title,
-        contents,
         text: dataClass.verdict,
         items: [...dataClass.rules, ...extraAssumptions],
       },
@@ -85,7 +81,6 @@ function levelSection(
   return {
     id: 'failures',
     title: format(messages.level, { level: levelWord(level), count }),
-    contents: format(messages.failures),
     table: {
       columns: [
         leftColumn(format(messages.fails)),

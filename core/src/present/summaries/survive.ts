@@ -7,30 +7,27 @@
  */
 
 import { groupBy } from '../../base/collections/maps';
-import { formatIn, type Language, type Template, tr } from '../../base/messages/message';
-import { abbreviatedList } from '../../base/messages/name-lists';
+import { formatIn, type Language, message, type Template, tr } from '../../base/messages/message';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { levelSummary, type WorstFailure } from '../../model/results/level-summary';
 import { levelName, partName } from '../../model/results/names';
-import type { NextStep } from '../../model/results/next-step';
 import type { ComparedOption } from '../../model/results/proposal/compare-result';
 import type { FailureEffect, FailureResult, FailureTable, SurviveResult } from '../../model/results/results';
 import { stopsService } from '../../model/results/service';
 import { isWorse } from '../../model/results/verdict';
-import { legacySummaryOf } from '../legacy';
-import type { Cell, Summary, Value } from '../summary';
+import type { Cell, Summary } from '../summary';
 import { repairCell, serviceCell, withFileDoubt } from './failure-cells';
-import { commandForSameCluster, leftColumn, repairPriceNotes, type SummaryOptions } from './parts';
-import { linkNotes, linkRows, linkSections, linkSteps } from './survive/links';
+import { leftColumn, type SummaryOptions, summaryOf } from './parts';
+import { linkRows, linkSections } from './survive/links';
+import { surviveStatements } from './survive/statements';
 import { surviveSections } from './survive-sections';
-import { yearlyNotes, yearlySections } from './yearly';
+import { yearlySections } from './yearly';
 
 const messages = {
   oneStore: tr('1 store'),
   stores: tr('{count} stores'),
   oneReplica: tr('1 replica'),
   replicas: tr('{count} replicas'),
-  down: tr('Already down: {names}. Each failure above comes on top of that.'),
   fails: tr('If this fails'),
   failsToo: tr('If this fails too'),
   service: tr('Service'),
@@ -39,36 +36,31 @@ const messages = {
   one: tr('one {level}'),
   two: tr('two {level}s'),
   twoTikv: tr('two TiKV {level}s'),
-  simulate: tr('See what happens when {domain} fails.'),
-  size: tr('Find out how many nodes the load needs.'),
-  why: tr('Find out why PD cannot repair the loss of {domain}.'),
+  everyFailure: tr('every failure'),
+  everyLink: tr('every link'),
+  causes: tr('causes of outage'),
+  policies: tr('the data under each policy or rule'),
+  more: tr('To learn more'),
 };
 
 /**
  * The failures of one level across all data classes. `one` is the worst loss of a single domain, and `two` is the worst
  * loss of two domains.
  */
-interface Level<Failure = FailureResult> {
+export interface Level<Failure = FailureResult> {
   readonly name: string;
   readonly failures: readonly Failure[];
   readonly one: WorstFailure<Failure> | undefined;
   readonly two: WorstFailure<Failure> | undefined;
 }
 
-/** The marks for the question of `--down` and `--require`: is it safe to take nodes down? */
-const safetyStatus = { safe: 'ok', unsafe: 'failed', unknown: 'unknown' } as const;
-
-/** The maximum number of rows in the table. If there are more levels, those just below the coarsest are left out. */
-const maxTableRows = 8;
-
 /** Returns the effect of the worst failure of each level, from the finest level to the coarsest. */
 export function surviveSummary(result: SurviveResult, options: SummaryOptions): Summary {
   const { language } = options;
   const format = formatIn(language);
-  const { cluster, stores, replicas, safety, down } = result;
+  const { cluster, stores, replicas, safety, yearly, worstLink, classes } = result;
   const levels = levelsOf(result);
-  const ofLinks = linkRows(result, language);
-  const rows = [...rowsOf(levels, result, language, maxTableRows - ofLinks.length), ...ofLinks];
+  const rows = [...rowsOf(levels, result, language), ...linkRows(result, language)];
   // The fourth column, the example, is left out if it is empty.
   const hasExamples = rows.some((row) => row[3] !== '');
   // `result.now` is set if some data is offline already.
@@ -79,34 +71,28 @@ export function surviveSummary(result: SurviveResult, options: SummaryOptions): 
     messages.example,
   ];
   const columns = headings.slice(0, hasExamples ? 4 : 3).map((heading) => leftColumn(format(heading)));
-  // The headline and its assumptions then say as much as the sentence on safety.
-  const isPlainlySafe =
-    result.outcome.status === 'ok' && safety?.answer === 'safe' && safety.down.length === 0 && !down;
-  const notes: Value[] = [
-    ...(safety === undefined
-      ? []
-      : [{ text: safety.sentence, status: safetyStatus[safety.answer], isDetail: isPlainlySafe }]),
-    ...(down === undefined || safety !== undefined || result.now !== undefined
-      ? []
-      : [{ text: format(messages.down, { names: abbreviatedList(down) }), status: 'warning' as const }]),
-    ...linkNotes(result, language),
-    ...repairPriceNotes(result),
-    ...(rows.length === 0 ? [{ text: result.verdict }] : []),
-    ...(result.classes ?? [])
-      .filter((dataClass) => dataClass.levels.length === 0)
-      .map(({ verdict }) => ({ text: verdict })),
-    ...yearlyNotes(result.yearly, format),
+  const statements = surviveStatements(result, levels, options);
+  const more = [
+    yearly?.outageMs && messages.causes,
+    worstLink && messages.everyLink,
+    rows.length > 0 && messages.everyFailure,
+    classes && messages.policies,
   ];
-  return legacySummaryOf(result, options, {
+  // After a tick, the only step just shows more, and is no task.
+  const needsNothing =
+    result.outcome.status === 'ok' &&
+    statements.every(({ part, id }) => part !== 'todo' || id === 'simulate');
+  return summaryOf(result, options, {
     subject: [
       cluster,
       format(stores === 1 ? messages.oneStore : messages.stores, { count: stores }),
       format(replicas === 1 ? messages.oneReplica : messages.replicas, { count: replicas }),
     ],
     ...(rows.length > 0 && { table: { columns, rows: rows.map((row) => row.slice(0, columns.length)) } }),
-    notes,
-    next: linkSteps(result, options) ?? nextSteps(result, levels, options),
-    sections: [
+    statements,
+    todoTitle: needsNothing ? messages.more : undefined,
+    more: more.flatMap((template) => (template ? message(template) : [])),
+    sections: () => [
       ...yearlySections(result.yearly, format),
       ...linkSections(result, language),
       ...surviveSections(result, language),
@@ -233,12 +219,7 @@ function classOf(failure: FailureEffect, { classes = [] }: FailureTable) {
   return classes.find(({ levels }) => levels.some(({ failures }) => failures.includes(failure)));
 }
 
-function rowsOf(
-  levels: readonly Level[],
-  result: SurviveResult,
-  language: Language,
-  maxRows: number,
-): Cell[][] {
+function rowsOf(levels: readonly Level[], result: SurviveResult, language: Language): Cell[][] {
   const format = formatIn(language);
   const row = (template: Template, { name, failures }: Level, worst: WorstFailure | undefined): Cell[][] => {
     if (worst === undefined) return [];
@@ -274,11 +255,7 @@ function rowsOf(
       ...row(messages.two, level, level.two),
       ...row(messages.twoTikv, level, worstDataOnlyPair(level)),
     ]);
-  const keptSingleRows =
-    singleFailureRows.length > maxRows
-      ? [...singleFailureRows.slice(0, maxRows - 1), ...singleFailureRows.slice(-1)]
-      : singleFailureRows;
-  return [...keptSingleRows, ...pairRows].slice(0, maxRows);
+  return [...singleFailureRows, ...pairRows];
 }
 
 /**
@@ -306,42 +283,4 @@ function worstRepair(failures: readonly FailureResult[]): FailureResult | undefi
     (worst, failure) => (worst && rank(worst) >= rank(failure) ? worst : failure),
     failures[0],
   );
-}
-
-/**
- * Returns the next steps to suggest. The commands built here only read, so their effect on the cluster needs no check.
- */
-function nextSteps(
-  result: SurviveResult,
-  levels: readonly Level[],
-  options: SummaryOptions,
-): readonly NextStep[] {
-  const format = formatIn(options.language);
-  const { outcome, safety, next } = result;
-  const step = (template: Template, command: string, domain?: string): NextStep[] => {
-    const failFlag = domain === undefined ? [] : ['--fail', [...(safety?.down ?? []), domain].join(',')];
-    return [
-      {
-        title: format(template, { domain: partName(domain ?? '') }),
-        commands: [commandForSameCluster(result, options, command, ...failFlag)],
-      },
-    ];
-  };
-  if (outcome.status === 'unknown' && next.length > 0) return next;
-  const harmful = levels.find(({ one }) => one?.bad)?.one;
-  if (harmful !== undefined && outcome.status === 'failed') {
-    const domain = safety?.unsafe[0] ?? harmful.example.domains[0];
-    return harmful.state === 'overload'
-      ? step(messages.size, 'size')
-      : step(messages.simulate, 'simulate', domain);
-  }
-  const unrepairable = levels[0]?.failures.find(
-    ({ domains, healing, breaches }) =>
-      domains.length === 1 && healing.outcome === 'blocked' && breaches.some(({ what }) => what === 'repair'),
-  );
-  if (unrepairable !== undefined) return step(messages.why, 'why', unrepairable.domains[0]);
-  const coarsestDomain = levels.at(-1)?.one?.example.domains[0];
-  return next.length > 0 || coarsestDomain === undefined
-    ? next
-    : step(messages.simulate, 'simulate', coarsestDomain);
 }

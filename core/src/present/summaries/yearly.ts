@@ -1,42 +1,63 @@
 /** Puts a year of failures into words, for `survive` and `design`. */
 
-import { type Format, tr } from '../../base/messages/message';
+import { type Format, message, tr } from '../../base/messages/message';
+import { paragraph } from '../../base/messages/punctuation';
 import { printDuration, printShare } from '../../base/units/print';
 import type { Yearly } from '../../model/results/results';
-import type { Section, SummaryFigure, Value } from '../summary';
-import { leftColumn, rightColumn } from './parts';
+import type { Section, Statement, SummaryFigure } from '../summary';
+import { leftColumn, rightColumn, statementsOf } from './parts';
 
 const messages = {
-  year: tr(
-    'An average year has {outage} of outage and {failover} of failovers, from independent hardware failures alone.',
-  ),
-  mainCause: tr('{year} Main cause: {what} ({share}).'),
+  outage: tr('Outage in an average year'),
+  failover: tr('Failovers in an average year'),
+  only: tr('The yearly figures count only independent hardware failures.'),
+  mainCause: tr('The main cause of outage is {what}, with {share} of the time.'),
   label: tr('Outage a year'),
   causes: tr('Causes of outage'),
-  contents: tr('causes of outage'),
   scope: tr(
     'Bugs, mistakes, overload and failures with a common cause come on top. Most years have less outage than the mean, and a few have much more.',
   ),
   cause: tr('Cause'),
 };
 
-/** Returns the line on the year, if its outage is known, and its caveats. */
-export function yearlyNotes(yearly: Yearly | undefined, format: Format): Value[] {
+/** Returns the figures of the year, if its outage is known, and their caveats. */
+export function yearlyStatements(yearly: Yearly | undefined): Statement[] {
   if (yearly === undefined) return [];
   const {
     outageMs,
     failoverMs,
     causes: [main],
   } = yearly;
-  const caveats = yearly.caveats.map((text) => ({ text }));
+  const caveats = yearly.caveats.flatMap((text, index) =>
+    statementsOf(
+      { id: 'year-caveat', topic: `downtime:caveat-${index}`, part: 'assumed', rank: 'main' },
+      text,
+    ),
+  );
   if (outageMs === null || failoverMs === null) return caveats;
-  const year = format(messages.year, {
-    outage: printDuration(outageMs),
-    failover: printDuration(failoverMs),
-  });
-  const withCause =
-    main && format(messages.mainCause, { year, what: main.what, share: printShare(main.share, 'rough') });
-  return [{ text: withCause ?? year }, ...caveats];
+  const figure = (id: 'outage' | 'failover', ms: number) =>
+    statementsOf(
+      {
+        id: `year-${id}`,
+        topic: `downtime:${id}`,
+        part: 'figures',
+        rank: 'main',
+        label: message(messages[id]),
+      },
+      printDuration(ms),
+    );
+  const cause = main
+    ? [message(messages.mainCause, { what: main.what, share: printShare(main.share, 'rough') })]
+    : [];
+  return [
+    ...figure('outage', outageMs),
+    ...figure('failover', failoverMs),
+    ...statementsOf(
+      { id: 'year', topic: 'downtime', part: 'why', rank: 'main' },
+      paragraph([message(messages.only), ...cause]),
+    ),
+    ...caveats,
+  ];
 }
 
 /** Returns the table of the causes, if there are any. */
@@ -49,7 +70,6 @@ export function yearlySections(yearly: Yearly | undefined, format: Format): Sect
     {
       id: 'yearly',
       title: format(messages.causes),
-      contents: format(messages.contents),
       text: format(messages.scope),
       table: { columns, rows },
     },

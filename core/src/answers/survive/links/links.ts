@@ -1,6 +1,6 @@
 /** Judges the cut of every link for `survive`, and answers `--require link`. */
 
-import { message, tr } from '../../../base/messages/message';
+import { type Message, message, tr } from '../../../base/messages/message';
 import { paragraph } from '../../../base/messages/punctuation';
 import type { Unrendered } from '../../../base/messages/rendered';
 import type { Description } from '../../../model/description/describe';
@@ -11,7 +11,7 @@ import { linkTitle } from '../../../model/results/names';
 import type { WorstLink } from '../../../model/results/network/link-survival';
 import type { AnswerOutcome } from '../../../model/results/outcome';
 import type { Safety } from '../../../model/results/safety';
-import { isWorse, trouble, verdictOf } from '../../../model/results/verdict';
+import { isWorse, type Trouble, trouble, verdictOf, withRemarks } from '../../../model/results/verdict';
 import { isCuredByForwarding } from '../../cuts/forwarding';
 import type { Models } from '../../judge/after-loss';
 import type { SafetyQuestion } from '../question';
@@ -34,6 +34,9 @@ const messages = {
   },
   safe: tr('Safe: service returns by itself if any one link is cut.'),
   unsafe: tr('Not safe: while the link {link} is cut, {why}.'),
+  cut: tr('While that link is cut, {why}.'),
+  because: tr('The reason is that {why}.'),
+  returns: tr('The application still reaches PD’s leader and the leader of every Region.'),
   noRoute: tr('This assumes that the network finds no other route.'),
 };
 
@@ -88,21 +91,27 @@ export function linkRequirement(
   const worst = worstOf(links);
   const notes = downMessage(main, question);
   const safety = safetyOf({ ...uncut, unsafe, unknown }, question);
-  const answer = (fields: Partial<Unrendered<Safety>>, found?: ReturnType<typeof trouble>) => ({
+  const answer = (fields: Partial<Unrendered<Safety>>, reason: Message | undefined, found?: Trouble) => ({
     safety: { ...safety, ...fields },
-    outcome: verdictOf([{ what: 'require', trouble: found }], [message(messages.survives)]),
+    outcome: withRemarks(
+      verdictOf([{ what: 'require', trouble: found }], [message(messages.survives)]),
+      reason ? [{ id: 'link', topic: 'links', part: 'reason', rank: 'main', text: reason }] : [],
+    ),
   });
-  if (uncut.answer === 'unsafe') return answer({}, trouble('failed', message(messages.already)));
+  if (uncut.answer === 'unsafe') return answer({}, undefined, trouble('failed', message(messages.already)));
   if (worst?.result.status === 'failed') {
     const args = { link: linkTitle(worst.link.between), why: worst.why ?? '' };
     const sentence = paragraph([message(messages.unsafe, args), message(messages.noRoute), ...notes]);
-    return answer({ answer: 'unsafe', sentence }, trouble('failed', message(messages.fails, args)));
+    const reason = paragraph([message(messages.cut, args), message(messages.noRoute)]);
+    return answer({ answer: 'unsafe', sentence }, reason, trouble('failed', message(messages.fails, args)));
   }
   const why =
     worst?.why ?? uncut.why ?? (main.cluster.hasUnnamedZones ? message(zonesAreAssumed) : undefined);
-  if (why === undefined) return answer({ sentence: paragraph([message(messages.safe), ...notes]) });
+  if (why === undefined)
+    return answer({ sentence: paragraph([message(messages.safe), ...notes]) }, message(messages.returns));
   return answer(
     safetyOf({ ...uncut, answer: 'unknown', why, unproved: undefined, notes, unsafe, unknown }, question),
+    message(messages.because, { why }),
     trouble('unknown', message(messages.cannotTell)),
   );
 }

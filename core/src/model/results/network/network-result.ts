@@ -5,8 +5,9 @@ import type { Interval } from '../../../base/units/quantity';
 import type { Hop, RequestKind } from '../../network/hops';
 import type { NextStep } from '../next-step';
 import type { Warned } from '../results';
+import type { Remarked } from '../statements/remark';
 
-export interface NetworkResult extends Warned {
+export interface NetworkResult extends Warned, Remarked {
   readonly schema: 'regionwise/network/1';
   readonly cluster: string;
   readonly path: string;

@@ -1,20 +1,32 @@
 /** Builds the summary of the `network` command. */
 
 import { hopTitle, kindTitle } from '../../../answers/network/names';
-import { type Format, formatIn, render, tr, trAs } from '../../../base/messages/message';
+import { type Format, formatIn, message, render, tr, trAs } from '../../../base/messages/message';
 import { joinList, punctuation } from '../../../base/messages/punctuation';
 import { printBandwidth, printShare, printWait } from '../../../base/units/print';
 import { type RequestKind, requestKinds } from '../../../model/network/hops';
 import { linkTitle, partName } from '../../../model/results/names';
 import type { LinkResult, NetworkResult, SiteWaits } from '../../../model/results/network/network-result';
 import type { NextStep } from '../../../model/results/next-step';
+import { remarksOf } from '../../../model/results/statements/remark';
 import { isBusyLink } from '../../../model/sizing/link-traffic';
-import { legacySummaryOf } from '../../legacy';
+import { asSentence } from '../../screen';
 import type { Cell, Section, Summary, Table } from '../../summary';
-import { commandForSameCluster, leftColumn, rightColumn, type SummaryOptions } from '../parts';
+import {
+  commandForSameCluster,
+  leftColumn,
+  rightColumn,
+  type SummaryOptions,
+  statementsOf,
+  stepStatements,
+  summaryOf,
+} from '../parts';
 
 const messages = {
   without: tr('without {failed}'),
+  links: tr('A step between two sites takes the round trip of their link:'),
+  move: tr('To shorten the waits, move the leaders.'),
+  tryFirst: tr('This command shows the whole effect before you change anything:'),
   from: trAs('a site', 'From'),
   anyTidb: tr('any TiDB'),
   link: trAs('between sites', 'Link'),
@@ -53,38 +65,54 @@ const maxTableRows = 10;
 export function networkSummary(result: NetworkResult, options: SummaryOptions): Summary {
   const { language } = options;
   const format = formatIn(language);
-  const { outcome, application, sites, links, down } = result;
+  const { outcome, application, sites, links, leaders, down } = result;
+  const { status, decidedBy } = outcome;
   const failed = joinList(
-    down.map((path) => partName(path)),
+    down.map((path) => partName(path, { withLevel: true })),
     language,
   );
   const showsLinks = links.length > 0 && sites.length + links.length <= maxTableRows;
-  const stop = punctuation(language).stop;
-  const showsWaits =
-    application === null || outcome.status === 'ok' || outcome.headline.includes(application.sentence);
-  const busyLink = outcome.conditions.flatMap(({ what, status, reason }) =>
-    what === 'links' && status === 'warning' && reason !== undefined && reason !== outcome.headline
-      ? { text: reason + stop, status }
-      : [],
-  );
-  return legacySummaryOf(result, options, {
-    explanation: showsWaits ? undefined : application.sentence + stop,
+  // Errors in the files only add to the headline.
+  const headlineHasWaits = status === 'ok' || (decidedBy === 'files' && status === 'warning');
+  const busyLink = outcome.conditions.find(({ what, status }) => what === 'links' && status === 'warning');
+  const more = [
+    !showsLinks && links.length > 0 && message(messages.linksContents, { count: links.length }),
+    sites.length > 0 && message(messages.hopsContents),
+    application !== null && leaders.length > 0 && message(messages.leadersContents),
+  ];
+  return summaryOf(result, options, {
     subject: [result.cluster, ...(down.length > 0 ? [format(messages.without, { failed })] : [])],
     ...(sites.length > 0 && { table: waitTable(sites, options) }),
-    ...(showsLinks && { comparison: linkTable(links, format) }),
-    notes: [...busyLink, ...result.notes.map((text) => ({ text }))],
-    next: adviceSteps(result, options),
-    sections: [
+    statements: [
+      ...statementsOf(
+        { id: 'waits', topic: 'waits', part: 'reason', rank: 'main' },
+        application && !headlineHasWaits && asSentence(application.sentence, language),
+      ),
+      // Below another headline, the place of the leaders explains only the waits.
+      ...remarksOf(result).map((one) =>
+        one.id === 'leaders' && !headlineHasWaits ? { ...one, part: 'why' as const } : one,
+      ),
+      ...statementsOf(
+        {
+          id: 'links',
+          topic: 'links:list',
+          part: 'why',
+          rank: 'main',
+          table: () => linkTable(links, format),
+        },
+        showsLinks && message(messages.links),
+      ),
+      ...statementsOf(
+        { id: 'busy-link', topic: 'links', part: 'also', rank: 'main', status: 'warning' },
+        decidedBy !== 'links' && busyLink?.reason && asSentence(busyLink.reason, language),
+      ),
+      ...stepStatements('move-leaders', adviceSteps(result, options)),
+    ],
+    more: more.flatMap((text) => text || []),
+    sections: () => [
       ...(showsLinks
         ? []
-        : [
-            {
-              id: 'links',
-              title: format(messages.linksTitle),
-              contents: format(messages.linksContents, { count: links.length }),
-              table: linkTable(links, format),
-            },
-          ]),
+        : [{ id: 'links', title: format(messages.linksTitle), table: linkTable(links, format) }]),
       hopSection(sites, options),
       leaderSection(result, options),
     ],
@@ -136,10 +164,15 @@ function trafficCell({ bytesPerSecond, bandwidth, use }: LinkResult, format: For
 
 function adviceSteps(result: NetworkResult, options: SummaryOptions): NextStep[] {
   if (result.advice === undefined) return [];
+  const format = formatIn(options.language);
   const { sentence, price, byHand, edit, setup = [], commands = [] } = result.advice;
-  const title = [sentence, ...price, ...(byHand ? [byHand] : [])].join(
-    punctuation(options.language).sentence,
-  );
+  const title = [
+    format(messages.move),
+    sentence,
+    ...price,
+    ...(byHand ? [byHand] : []),
+    ...(edit === null ? [] : [format(messages.tryFirst)]),
+  ].join(punctuation(options.language).sentence);
   const compare = edit === null ? [] : [commandForSameCluster(result, options, 'compare', '--edit', edit)];
   return [{ title, setup, commands: [...compare, ...commands] }];
 }
@@ -172,7 +205,6 @@ function hopSection(sites: readonly SiteWaits[], { language }: SummaryOptions): 
   return {
     id: 'hops',
     title: format(messages.hopsTitle),
-    contents: format(messages.hopsContents),
     ...(rows.length > 0 && { text: format(messages.hopsText), table: { columns, rows } }),
   };
 }
@@ -192,7 +224,6 @@ function leaderSection({ leaders, application }: NetworkResult, { language }: Su
   const head = {
     id: 'leaders',
     title: format(messages.leadersTitle),
-    contents: format(messages.leadersContents),
   };
   if (application === null || leaders.length === 0) return head;
   const all = [{ site: format(messages.asNow), ...application }, ...leaders];

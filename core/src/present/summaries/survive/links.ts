@@ -1,16 +1,23 @@
 /** Builds the parts of the summary of `survive` that are about cut links. */
 
-import { formatIn, type Language, tr } from '../../../base/messages/message';
-import type { NextStep } from '../../../model/results/next-step';
+import { formatIn, type Language, message, tr } from '../../../base/messages/message';
 import type { SurviveResult } from '../../../model/results/results';
-import type { Cell, Section, Value } from '../../summary';
-import { commandForSameCluster, leftColumn, markedValue, type SummaryOptions } from '../parts';
+import type { Cell, Section, Statement } from '../../summary';
+import {
+  commandForSameCluster,
+  leftColumn,
+  markedValue,
+  type SummaryOptions,
+  statementsOf,
+  stepStatements,
+} from '../parts';
 
 const messages = {
   one: tr('one link'),
-  forwarding: tr('With enable-forwarding, service would return by itself while the link {link} is cut.'),
+  forwarding: tr(
+    'If the link {link} is cut, queries keep failing. To make service return by itself, turn on enable-forwarding.',
+  ),
   title: tr('If a link is cut'),
-  contents: tr('every link'),
   link: tr('Link'),
   service: tr('Service'),
   simulate: tr('See who is still served when the link {link} is cut.'),
@@ -29,11 +36,14 @@ export function linkRows(result: SurviveResult, language: Language): Cell[][] {
 }
 
 /** Names the cure of the worst link, unless the next step does. */
-export function linkNotes(result: SurviveResult, language: Language): Value[] {
+export function linkStatements(result: SurviveResult): Statement[] {
   const { worstLink } = result;
-  return worstLink?.isCuredByForwarding && !requiresLinks(result)
-    ? [{ text: formatIn(language)(messages.forwarding, { link: worstLink.title }) }]
-    : [];
+  return statementsOf(
+    { id: 'forwarding', topic: 'links:forwarding', part: 'also', rank: 'main' },
+    worstLink?.isCuredByForwarding &&
+      !requiresLinks(result) &&
+      message(messages.forwarding, { link: worstLink.title }),
+  );
 }
 
 /** Returns true for the answer to `--require link`, unless the cluster has a label of that name. */
@@ -50,23 +60,22 @@ export function linkSections(result: SurviveResult, language: Language): Section
     {
       id: 'links',
       title: format(messages.title),
-      contents: format(messages.contents),
       table: { columns, rows },
     },
   ];
 }
 
 /** Returns the next steps for `--require link`, or undefined if the question is about something else. */
-export function linkSteps(result: SurviveResult, options: SummaryOptions): readonly NextStep[] | undefined {
+export function linkSteps(result: SurviveResult, options: SummaryOptions): Statement[] | undefined {
   const { safety, worstLink, next } = result;
   if (safety === undefined || worstLink === undefined || !requiresLinks(result)) return undefined;
-  if (safety.answer === 'unknown' && next.length > 0) return next;
+  if (safety.answer === 'unknown' && next.length > 0) return stepStatements('add-facts', next);
   const failure = [...safety.down, `link=${worstLink.between}`].join(',');
   const template = worstLink.isCuredByForwarding ? messages.forward : messages.simulate;
-  return [
+  return stepStatements('cut-link', [
     {
       title: formatIn(options.language)(template, { link: worstLink.title }),
       commands: [commandForSameCluster(result, options, 'simulate', '--fail', failure)],
     },
-  ];
+  ]);
 }
