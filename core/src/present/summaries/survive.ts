@@ -81,7 +81,7 @@ export function surviveSummary(result: SurviveResult, options: SummaryOptions): 
   // After a tick, the only step just shows more, and is no task.
   const needsNothing =
     result.outcome.status === 'ok' &&
-    statements.every(({ part, id }) => part !== 'todo' || id === 'simulate');
+    statements.every(({ part, id }) => part !== 'todo' || ['simulate', 'cut-link'].includes(id));
   return summaryOf(result, options, {
     subject: [
       cluster,
@@ -90,6 +90,7 @@ export function surviveSummary(result: SurviveResult, options: SummaryOptions): 
     ],
     ...(rows.length > 0 && { table: { columns, rows: rows.map((row) => row.slice(0, columns.length)) } }),
     statements,
+    isUrgent: statements.some(({ id }) => id === 'bring-back'),
     todoTitle: needsNothing ? messages.more : undefined,
     more: more.flatMap((template) => (template ? message(template) : [])),
     sections: () => [

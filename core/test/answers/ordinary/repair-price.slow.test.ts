@@ -23,7 +23,7 @@ describe('the price of a repair', () => {
     [{ stores: '2+2+1', fill: 0.3 }, lone('zone', 'z3'), 1],
     [{ stores: '2+2+1', fill: 0.3, level: 'rack' }, lone('rack', 'r3'), 1],
     [{ stores: '2+1+1+1+1', fill: 0.3, replicas: 5 }, /two replicas in one zone\. Put the replacement/, 1],
-    [{ stores: '3+3+1', fill: 0.2, replicas: 5 }, /3 replicas in one zone\. The loss/, 1],
+    [{ stores: '3+3+1', fill: 0.2, replicas: 5 }, /3 replicas in one zone\. Losing/, 1],
     [{ stores: '2+2+2', fill: 0.55 }, /fills the other disks .* two replicas in one zone/, (1.1 - 0.8) / 1.1],
     [{ stores: '2+2+2', fill: 0.3 }, none, 0],
     [{ stores: '2+1+1+1', fill: 0.3 }, none, 0],

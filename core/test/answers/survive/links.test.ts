@@ -4,7 +4,7 @@ import type { Result } from '#core/base/result';
 import { simulate } from '#core/commands/simulate';
 import { survive } from '#core/commands/survive';
 import { why } from '#core/commands/why';
-import { surviveSummary } from '#core/present/summaries/survive';
+import { composeScreen, surviveSummary } from '#core/present/summaries/survive';
 import { kubernetesFiles } from '../agreement/layouts';
 import { type Linked, linkedFilesOf, threeSites } from '../agreement/links/linked';
 
@@ -65,12 +65,16 @@ describe('survive on cut links', () => {
   ];
   for (const [name, changes, more, isShown] of screens)
     it(`${isShown ? 'names' : 'does not name'} the worst link and its cure for ${name}`, () => {
-      const { table, notes, next } = surviveSummary(answer(changes, more), options);
+      const { table, also, todo } = composeScreen(
+        surviveSummary(answer(changes, more), options),
+        'en',
+        'first',
+      );
       assert.equal(
         table?.rows.some(([first]) => first === 'one link'),
         isShown,
       );
-      assert.equal(JSON.stringify([notes, next]).includes('enable-forwarding'), isShown);
+      assert.equal(JSON.stringify([also, todo]).includes('enable-forwarding'), isShown);
     });
 
   const steps = [
@@ -80,7 +84,8 @@ describe('survive on cut links', () => {
   for (const [zones, step] of steps)
     it(`leads from --require link to ${step} if the zones are ${zones}`, () => {
       const forwards = zones === 'guessed';
-      const { next } = surviveSummary(answer({ zones, forwards }, { require: 'link' }), options);
+      const summary = surviveSummary(answer({ zones, forwards }, { require: 'link' }), options);
+      const next = composeScreen(summary, 'en', 'first').todo;
       assert.match(JSON.stringify(next), step);
       assert.equal(JSON.stringify(next).includes('--fail link='), !forwards);
     });

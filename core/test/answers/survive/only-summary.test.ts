@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { surviveFor } from '#core/commands';
-import { surviveSummary } from '#core/present';
+import { composeScreen, surviveSummary } from '#core/present';
 import { filesOf } from '../../model/capacity/clusters';
 
 describe('an answer of survive that is only for the summary', () => {
@@ -20,7 +20,7 @@ describe('an answer of survive that is only for the summary', () => {
         (shown) => {
           const answer = surviveFor(shown, files, {});
           assert.ok(answer.ok);
-          const summary = { ...surviveSummary(answer.result, { language: 'en' }), sections: [] };
+          const summary = composeScreen(surviveSummary(answer.result, { language: 'en' }), 'en', 'first');
           return { summary, verdict: answer.result.verdict };
         },
       );

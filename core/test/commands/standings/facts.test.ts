@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { type InputFile, simulate, survive, why } from '#core/index';
 import type { Standings } from '#core/model/description/facts';
+import { composeScreen } from '#core/present/screen';
 import { surviveSummary } from '#core/present/summaries/survive';
 import {
   codesIn,
@@ -301,7 +302,7 @@ describe('the first screen of survive', () => {
   it('names the nodes that are down already', () => {
     const answer = survive([display({ tikv: 'Down', tidb: 'Down' })]);
     assert.ok(answer.ok);
-    const { notes } = surviveSummary(answer.result, { language: 'en' });
-    assert.match(notes[0]?.text ?? '', /^Already down: 10\.1\.0\.3:4000.*10\.1\.0\.3:20160/);
+    const { why } = composeScreen(surviveSummary(answer.result, { language: 'en' }), 'en', 'first');
+    assert.match(why[0]?.text ?? '', /^With 10\.1\.0\.3:4000.*10\.1\.0\.3:20160/);
   });
 });

@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { type InputFile, type Outcome, simulate, size, survive } from '#core/index';
+import { composeScreen } from '#core/present/screen';
 import { simulateSummary } from '#core/present/summaries/simulate';
 import { sizeSummary } from '#core/present/summaries/size';
 import { surviveSummary } from '#core/present/summaries/survive';
@@ -74,8 +75,8 @@ describe('the summary of survive', () => {
   for (const [name, setup, rows, next] of cases) {
     it(name, () => {
       const summary = surviveSummary(resultOf(survive(filesOf(setup))), { language });
-      const [step] = summary.next;
-      assert.deepEqual([rowsOf(summary), step?.commands[0] ?? step?.title], [rows, next]);
+      const step = composeScreen(summary, language, 'first').todo.at(-1);
+      assert.deepEqual([rowsOf(summary), step?.step?.commands[0] ?? step?.text], [rows, next]);
     });
   }
 
@@ -83,7 +84,8 @@ describe('the summary of survive', () => {
     const result = resultOf(survive(filesOf({})));
     const input = ['my files', '--cluster', 'shop'];
     const command = (more: object) =>
-      surviveSummary({ ...result, ...more }, { language, input }).next[0]?.commands;
+      composeScreen(surviveSummary({ ...result, ...more }, { language, input }), language, 'first').todo[0]
+        ?.step?.commands;
     assert.deepEqual(command({}), ["regionwise simulate 'my files' --cluster shop --fail zone=z1"]);
     assert.deepEqual(command({ errors: 2 }), ["regionwise check 'my files'"]);
   });

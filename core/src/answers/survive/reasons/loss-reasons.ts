@@ -37,6 +37,8 @@ const effects = {
 };
 
 const causes = {
+  together: tr('Some Regions have most or all of their replicas in {domain}.'),
+  tooMany: tr('Some Regions have too many replicas in {domain} to keep a majority without it.'),
   fewReplicas: tr('Each Region has only {replicas} replicas, so it cannot spare one.'),
   ownRules: tr(
     'The worst hit is the data under the placement rules of {names}, which put too many of its replicas in {domain}.',
@@ -130,7 +132,8 @@ export function lossReason(model: SurvivalModel, broken: BrokenBy): LossReason |
   const effect = worded(names.length > 0 ? effects.any : template, { share: printShare(amount) });
   if (!isWhole('tikv')) return { text: effect };
   if (names.length > 0) return { text: worded(causes.ownRules, { names: listOf(names) }) };
-  const [fault, cure] = placementFault(model, broken) ?? [];
+  const unexplained = amount >= 1 ? undefined : cause === 'data-lost' ? causes.together : causes.tooMany;
+  const [fault = unexplained, cure] = placementFault(model, broken) ?? [];
   const { replicas } = model;
   const args = { replicas, most: Math.ceil(replicas / 2) };
   return { text: fault ? worded(fault, args) : effect, ...(cure && { cure: worded(cure) }) };

@@ -24,7 +24,7 @@ import {
 
 const messages = {
   without: tr('without {failed}'),
-  links: tr('A step between two sites takes the round trip of their link:'),
+  links: tr('Each hop between two sites takes the round trip of their link:'),
   move: tr('To shorten the waits, move the leaders.'),
   tryFirst: tr('This command shows the whole effect before you change anything:'),
   from: trAs('a site', 'From'),

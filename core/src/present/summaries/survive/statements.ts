@@ -1,7 +1,8 @@
 /** Lists everything that `survive` says in words. The verdict brings its own reason and cures as remarks. */
 
-import { formatIn, message, tr } from '../../../base/messages/message';
+import { formatIn, message, type Template, tr } from '../../../base/messages/message';
 import { abbreviatedList } from '../../../base/messages/name-lists';
+import { listOf } from '../../../base/messages/punctuation';
 import { partName } from '../../../model/results/names';
 import type { SurviveResult } from '../../../model/results/results';
 import { recoveryOf } from '../../../model/results/state';
@@ -20,7 +21,6 @@ import { linkStatements, linkSteps } from './links';
 
 const messages = {
   down: tr('With {names} already down, the table shows what one more failure would do.'),
-  serves: tr('Service goes on as long as nothing else fails.'),
   waits: tr(
     'PD cannot rebuild the replicas of a lost {level}, because no other store is allowed to take them. They stay missing until you restart or replace it.',
   ),
@@ -37,7 +37,9 @@ const messages = {
 const ofState = {
   unread: tr('The table rests only on what could be read, so any of its rows may be wrong.'),
   saveAgain: tr('Correct the files or save them again, and then repeat this command.'),
-  undeployable: tr('The table shows what the cluster would survive if it could be deployed.'),
+  undeployable: tr(
+    'The table shows what the cluster with its {stores} stores would survive if it could be deployed.',
+  ),
   patches: tr('The patches could change any row of the table.'),
   kustomize: tr('Run Regionwise on the output of `kubectl kustomize`.'),
   pods: tr(
@@ -56,7 +58,7 @@ export function surviveStatements(
   options: SummaryOptions,
 ): Statement[] {
   const { outcome, safety, now, verdict, classes = [] } = result;
-  const { status, decidedBy } = outcome;
+  const { status } = outcome;
   const remarks = remarksOf(outcome);
   const reasons = remarks.filter(({ part }) => part === 'reason');
   const ofPresent = stateStatements(result, options);
@@ -66,7 +68,7 @@ export function surviveStatements(
     safety?.answer !== 'safe' && !(isExplained && (status === 'failed' || status === 'unknown'));
   const down = downNames(result);
   const reason = { part: 'reason', rank: 'main' } as const;
-  const waiting = levels.find(({ failures }) =>
+  const waiting = levels.filter(({ failures }) =>
     failures.some(
       (one) =>
         one.domains.length === 1 &&
@@ -81,11 +83,7 @@ export function surviveStatements(
   );
   return [
     ...reasons,
-    ...statementsOf({ id: 'unread', topic: 'files:table', ...reason }, isUnread && message(messages.unread)),
-    ...statementsOf(
-      { id: 'patches', topic: 'patches', ...reason },
-      decidedBy === 'patches' && message(messages.patches),
-    ),
+    ...ofPresent,
     ...statementsOf(
       { id: 'verdict', topic: 'quorums:all', ...reason },
       levels.length === 0 && !now && verdict,
@@ -114,9 +112,15 @@ export function surviveStatements(
         id: 'repair-waits',
         topic: 'repair:waits',
         part: 'why',
-        rank: status === 'failed' ? 'detail' : 'main',
+        rank: status === 'ok' || status === 'warning' ? 'main' : 'detail',
       },
-      waiting && message(messages.waits, { level: waiting.name }),
+      waiting.length > 0 &&
+        message(messages.waits, {
+          level: listOf(
+            waiting.map(({ name }) => name),
+            'or',
+          ),
+        }),
     ),
     ...yearlyStatements(result.yearly),
     ...classes.flatMap(({ levels: judged, verdict: text }, index) =>
@@ -138,13 +142,34 @@ export function surviveStatements(
       down && status === 'failed' && message(messages.bringBack, { names: down }),
     ),
     ...remarks.filter(({ part }) => part === 'todo'),
-    ...(isUnread
-      ? statementsOf(
-          { id: 'save-again', topic: 'files', part: 'todo', rank: 'main' },
-          message(messages.saveAgain),
-        )
-      : (linkSteps(result, options) ?? nextSteps(result, levels, options))),
+    ...(ofPresent.length > 0 ? [] : (linkSteps(result, options) ?? nextSteps(result, levels, options))),
   ];
+}
+
+function stateStatements(result: SurviveResult, options: SummaryOptions): Statement[] {
+  const { status, decidedBy } = result.outcome;
+  const said = (id: string, why: Template, todo?: Template, commands: string[] = []): Statement[] => [
+    { id, topic: 'cause', part: 'reason', rank: 'main', text: message(why, { stores: result.stores }) },
+    ...statementsOf(
+      { id: `mend-${id}`, topic: 'cause', part: 'todo', rank: 'vital', step: { commands } },
+      todo && message(todo),
+    ),
+  ];
+  switch (decidedBy) {
+    case 'files':
+      if (status === 'unknown') return said('unread', ofState.unread, ofState.saveAgain);
+      return status === 'failed' ? said('undeployable', ofState.undeployable) : [];
+    case 'patches':
+      return said('patches', ofState.patches, ofState.kustomize);
+    case 'pods':
+      return said('pending', ofState.pods, ofState.findPods, [
+        commandForSameCluster(result, options, 'check'),
+      ]);
+    case 'replicas':
+      return said('short', ofState.replicas, ofState.stopNothing);
+    default:
+      return [];
+  }
 }
 
 /** Names what `--down` names, and the nodes that a file shows as down. */
