@@ -126,13 +126,13 @@ describe('“Can I take this down now?”', () => {
 
 describe('a failure', () => {
   for (const [fail, companions, next] of [
-    ['host=c2', [], 'Bring back c2:20160. Otherwise the rebuilt replicas take up space on the other stores.'],
+    ['host=c2', [], 'Bring back c2:20160. Otherwise the other stores must make room for the rebuilt replicas.'],
     ['host=a1,host=c1', [], 'Bring back PD on a1:2379 and c1:2379. Nothing else works without its majority.'],
     ['zone=a', ['The changefeeds move to b2.'], 'Bring back zone a.'],
     [
       'zone=b,host=c2',
       ['You lose your metrics and alerts, because no Prometheus is left.'],
-      'If the disks are really lost, go on to the recovery. If they are intact, bring back c2:20160 to restore the quorum.',
+      'If the disks are intact, bring back c2:20160 to restore the quorum.',
     ],
     [
       'host=a2,host=b2',
@@ -140,7 +140,7 @@ describe('a failure', () => {
         'The changefeeds stop, because no TiCDC is left.',
         'You lose your metrics and alerts, because no Prometheus is left.',
       ],
-      'If the disks are really lost, go on to the recovery. If they are intact, bring back a2:20160 and b2:20160 to restore the quorum.',
+      'If the disks are intact, bring back a2:20160 and b2:20160 to restore the quorum.',
     ],
   ] as const)
     it(`of ${fail} has the judge’s headline, its companions, and only what is needed first`, () => {
