@@ -4,7 +4,7 @@ import type { Result } from '#core/base/result';
 import { simulate } from '#core/commands/simulate';
 import { survive } from '#core/commands/survive';
 import { why } from '#core/commands/why';
-import { composeScreen, surviveSummary } from '#core/present/summaries/survive';
+import { composeScreen, surviveSummary } from '#core/present';
 import { kubernetesFiles } from '../agreement/layouts';
 import { type Linked, linkedFilesOf, threeSites } from '../agreement/links/linked';
 

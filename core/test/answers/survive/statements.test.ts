@@ -61,7 +61,7 @@ describe('the statements of survive', () => {
     assert.ok(answer.ok);
     assert.match(
       summaryMarkdown(surviveSummary(answer.result, options), 'en', 'all'),
-      /^\*\*✕ Losing [^]*only 2 zones[^]*\| one zone \| ✕[^]*\*\*To do\*\*[^]*<summary>Failures by zone/,
+      /^\*\*✕ Losing .*only 2 zones.*\| one zone \| ✕.*\*\*To do\*\*.*<summary>Failures by zone/s,
     );
   });
 });
@@ -76,6 +76,6 @@ describe('the statements of network', () => {
       assert.ok(answer.ok);
       const summary = networkSummary(answer.result, options);
       assert.equal(shown(summary), ids);
-      assert.match(summaryMarkdown(summary, 'en', 'all'), /^\*\*[✓✕] [^]*\| z1–z2 \|/);
+      assert.match(summaryMarkdown(summary, 'en', 'all'), /^\*\*[✓✕] .*\| z1–z2 \|/s);
     });
 });
