@@ -27,12 +27,12 @@ export {
   type TitledPart,
 } from './screen';
 export { changeSummary } from './summaries/change';
-export { compareNotes, compareSummary, compareTroubles } from './summaries/compare/summary';
+export { compareCost, compareReason } from './summaries/compare/lead';
+export { compareTroubles } from './summaries/compare/statements';
+export { compareSummary } from './summaries/compare/summary';
 export {
-  compareCost,
   compareTable,
   equalRowsText,
-  isEqualRow,
   pendingFigure,
 } from './summaries/compare/table';
 export { compareWaits } from './summaries/compare/waits';

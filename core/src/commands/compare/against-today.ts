@@ -1,14 +1,16 @@
 /** Puts an option beside today's cluster: the machines that come and go, what it gains, and what cannot be compared. */
 
-import { formatIn, type Language, tr } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import { abbreviatedList } from '../../base/messages/name-lists';
-import { listOf, punctuation } from '../../base/messages/punctuation';
+import { asClause, listOf, paragraph } from '../../base/messages/punctuation';
 import { printBytes, printMostBytes, printWait } from '../../base/units/print';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { unmodelledSettings } from '../../model/difference/unmodelled';
+import { addedCost } from '../../model/results/proposal/added-cost';
 import type { ComparedOption } from '../../model/results/proposal/compare-result';
 import { settingsRatio, unsizedRatio } from '../../model/results/proposal/space-ratio';
 import { leastSpaceFactor, printFactor, settingNames } from '../../model/results/size/space-settings';
+import { editNote, type Note } from '../../workspace/proposal/note';
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
 import { differencesOf } from './differences';
 import { comparableWaits, revealedWaits } from './latency';
@@ -18,21 +20,23 @@ import type { Weighed } from './weighed';
 
 const messages = {
   workload: tr(
-    '{name} has a different workload from today ({keys}), so its figures are for a different load.',
+    'The figures with {name} are for a different workload than today’s. The two differ in {keys}.',
   ),
   distances: tr(
-    'Today’s files do not say how far apart the machines are. Today’s latency rests on assumed distances, so the difference does not count for or against an option.',
+    'Today’s files do not say how far apart the machines are, so today’s latency rests on assumed distances. It does not count for or against the change.',
   ),
-  moreSpace: tr('In {name}, the same data takes {factor} times the disk space, because of {settings}.'),
+  moreSpace: tr('With {name}, the same data takes {factor} times the disk space, because of {settings}.'),
   lessSpace: tr(
-    'Today, the same data takes {factor} times the disk space that it takes in {name}, because of {settings}.',
+    'Today, the same data takes {factor} times the disk space that it takes with {name}, because of {settings}.',
   ),
   growing: tr('That factor reaches {factor} as the data grows.'),
   measured: tr(
-    'The {used} on disk would become about {scaled}, and the disks have room for {room}. Of the figures for {name}, only the room for data includes that.',
+    'The {used} on disk would become about {scaled}, and the disks have room for {room}. Of the figures with {name}, only the room for data includes that.',
   ),
   unmodelled: tr('The effect of {keys} is not modelled.'),
-  price: tr('{name}: {headline}'),
+  price: tr('With {name}, {sentence}'),
+  closeReads: tr('Reads stay in their own zone, so less traffic crosses between zones.'),
+  setReads: tr("Run this in TiDB: SET GLOBAL tidb_replica_read = '{mode}';"),
   restated: tr(
     'Today’s files do not state these round trips. With them, a write waits {time} today, and gains and drawbacks count from there.',
   ),
@@ -43,18 +47,23 @@ interface Side {
   readonly figures: OptionFigures;
 }
 
+/** `name` can follow "with". `isEdited` is true if the user's edits have made the option. */
+type Named = Side & { readonly name: Message; readonly isEdited: boolean };
+
+export interface Findings {
+  readonly found: readonly Weighed[];
+  readonly notes: readonly Note[];
+  /** A sentence that says how the difference comes about, if the numbers of nodes do not. */
+  readonly explanation?: Message;
+}
+
 export type AgainstToday = Pick<ComparedOption, 'added' | 'removed' | 'revealsDistances' | 'unmodelled'>;
 
 /** The fields of today itself, and of an option that cannot be read. */
 export const likeToday: AgainstToday = { added: 0, removed: 0 };
 
 /** Returns the fields that depend on both clusters, with the notes that a reader of the table needs. */
-export function againstToday(
-  today: Side,
-  option: Side & { readonly name: string },
-  language: Language,
-): AgainstToday & { readonly found: readonly Weighed[]; readonly notes: readonly string[] } {
-  const format = formatIn(language);
+export function againstToday(today: Side, option: Named): AgainstToday & Findings {
   const before = describeCluster(today.opened.cluster, today.opened.plan);
   const after = describeCluster(option.opened.cluster, option.opened.plan);
   const revealed = revealedWaits(before, after);
@@ -64,11 +73,16 @@ export function againstToday(
     revealed !== undefined &&
     (today.figures.writeMs !== null || [today, option].some(({ figures }) => figures.distantSites));
   const distanceNote = revealed?.waits
-    ? format(messages.restated, { time: printWait(revealed.waits.writeMs) })
-    : format(messages.distances);
+    ? editNote('assumption', messages.restated, { time: printWait(revealed.waits.writeMs) })
+    : editNote('assumption', messages.distances);
   const keys = differingKeys(today.opened.plan?.workload, option.opened.plan?.workload).filter(
     (key) => key !== 'dataFrom',
   );
+  const mode = keys.includes('replicaRead') ? option.opened.plan?.workload.replicaRead?.value : undefined;
+  const isOnlyMode = mode !== undefined && keys.length === 1;
+  const saves = (addedCost(today.figures, option.figures, 'whole') ?? 0) < 0;
+  // Whoever has typed the edit of the workload knows of it.
+  const workloadKind = option.isEdited || isOnlyMode ? 'record' : 'assumption';
   const { repairPrice } = option.figures;
   const unmodelled = unmodelledSettings(today.opened.cluster, option.opened.cluster);
   return {
@@ -80,47 +94,51 @@ export function againstToday(
       { ...today.figures, ...(comparable && { ...comparable, writeMs: null, readMs: null }) },
       option.figures,
     ),
+    ...(isOnlyMode && mode === 'closest-replicas' && saves && { explanation: message(messages.closeReads) }),
     notes: [
-      ...(unmodelled.length > 0 ? [format(messages.unmodelled, { keys: abbreviatedList(unmodelled) })] : []),
-      ...spaceNotes(today, option, language),
-      ...(repairPrice && !today.figures.repairPrice
-        ? [format(messages.price, { name: option.name, headline: repairPrice })]
+      ...(mode && /^[a-z-]+$/.test(mode) ? [editNote('step', messages.setReads, { mode })] : []),
+      ...(unmodelled.length > 0
+        ? [editNote('assumption', messages.unmodelled, { keys: abbreviatedList(unmodelled) })]
         : []),
-      ...(keys.length > 0 ? [format(messages.workload, { name: option.name, keys: listOf(keys) })] : []),
+      ...spaceNotes(today, option),
+      ...(repairPrice && !today.figures.repairPrice
+        ? [editNote('danger', messages.price, { name: option.name, sentence: asClause(repairPrice) })]
+        : []),
+      ...(keys.length > 0
+        ? [editNote(workloadKind, messages.workload, { name: option.name, keys: listOf(keys) })]
+        : []),
       ...(hidesDistances ? [distanceNote] : []),
     ],
   };
 }
 
 /** Names the settings with which the same data takes other space, and says if the figures leave that out. */
-function spaceNotes(
-  today: Side,
-  { name, figures }: Side & { readonly name: string },
-  language: Language,
-): string[] {
+function spaceNotes(today: Side, { name, figures }: Named): Note[] {
   const ratio = settingsRatio(today.figures, figures);
   const peak = settingsRatio(today.figures, figures, 'peakFactor');
   if (ratio === 1 && peak === 1) return [];
   const isLarger = ratio * peak > 1;
   const [now, most] = isLarger ? [ratio, peak] : [1 / ratio, 1 / peak];
-  const format = formatIn(language);
   const [larger, smaller] = isLarger ? [figures, today.figures] : [today.figures, figures];
   const keys = larger.spaceSettings?.keys ?? [];
   const ownKeys = keys.filter((key) => !smaller.spaceSettings?.keys.includes(key));
-  const atPresent = format(isLarger ? messages.moreSpace : messages.lessSpace, {
+  const atPresent = message(isLarger ? messages.moreSpace : messages.lessSpace, {
     name,
     factor: printFactor(now),
     settings: settingNames(ownKeys.length > 0 ? ownKeys : keys),
   });
   const growing =
-    most > leastSpaceFactor * now ? [format(messages.growing, { factor: printFactor(most) })] : [];
-  const cause = [atPresent, ...growing].join(punctuation(language).sentence);
+    most > leastSpaceFactor * now ? [message(messages.growing, { factor: printFactor(most) })] : [];
+  const cause: Note = { ...paragraph([atPresent, ...growing]), kind: isLarger ? 'problem' : 'assumption' };
   const { sheet } = describeCluster(today.opened.cluster, today.opened.plan).demand;
   const [usedBytes, roomBytes] = [sheet.value('storage_provisioned')?.mid, figures.holds?.usedBytes];
   if (unsizedRatio(today.figures, figures) === 1 || !usedBytes || !roomBytes) return [cause];
   const family = figures.byteFamily ?? 'decimal';
   const [used, scaled] = [printBytes(usedBytes, family), printBytes(ratio * usedBytes, family, 'rough')];
-  return [cause, format(messages.measured, { name, used, scaled, room: printMostBytes(roomBytes, family) })];
+  return [
+    cause,
+    editNote('problem', messages.measured, { name, used, scaled, room: printMostBytes(roomBytes, family) }),
+  ];
 }
 
 /** A machine is known by its address, because labels may change. A Pod counts as a machine. */

@@ -5,34 +5,37 @@
 
 import { expectedOf } from '../../answers/size/schedule/expected';
 import { ordersOf } from '../../answers/size/verdict/accepted-orders';
-import { detailsAmong, formatIn, type Language, render, tr } from '../../base/messages/message';
-import { rendered } from '../../base/messages/rendered';
+import { type Language, type Message, render, tr } from '../../base/messages/message';
+import { rendered, unpublished } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import { Preview, type Steps } from '../../base/steps';
 import type { PlanFlags } from '../../generate/plan/flags';
 import { withFlags } from '../../generate/what-if/flags';
 import { describeCluster } from '../../model/description/describe';
-import type { Headline } from '../../model/results/outcome';
 import { timeAssumedBy } from '../../model/results/proposal/change-result';
 import type { ComparedOption, CompareResult } from '../../model/results/proposal/compare-result';
+import { changeName } from '../../model/results/proposal/option-trouble';
 import type { Expected } from '../../model/results/size/deadline';
+import type { Remark } from '../../model/results/statements/remark';
 import { statedAmount } from '../../model/sizing/data-unit';
 import type { InputFile } from '../../workspace/files';
+import { editNote } from '../../workspace/proposal/note';
 import type { OpenedCluster, Proposal } from '../../workspace/proposal/proposal';
 import { proposalOf } from '../../workspace/proposal/proposal';
 import type { AnswerOptions } from '../answer';
 import { changingTo } from '../change';
 import { isDump, openProposal, openToday } from '../open-proposal';
 import type { ProspectOptions } from '../what-if/prospects';
-import { againstToday, likeToday } from './against-today';
+import { type AgainstToday, againstToday, type Findings, likeToday } from './against-today';
 import { gainsAndDrawbacks } from './differences';
-import { compareHeadline } from './headline';
+import { compareVerdict } from './headline';
 import { hasOtherGoal, onlyDemandsOf, underBothGoals, withGoalOf } from './one-goal';
 import { type Depth, figuresOf, type OptionFigures, unreadFigures } from './option';
-import { editedVersion, notesOf, otherVersion, type Version, withEdits } from './versions';
+import { optionRemarks } from './remarks';
+import { editedVersion, otherVersion, type Version, withEdits } from './versions';
 
 const oneGoal = tr(
-  '{name} has different objectives from today. All versions of the cluster are checked against those.',
+  'The objectives are different with {name}. Every column is checked against the new objectives.',
 );
 
 export interface CompareCommandOptions extends AnswerOptions<CompareResult>, ProspectOptions {
@@ -89,8 +92,11 @@ export function* comparing(
   }
   const name = names[0] ?? (today.ok ? today.result.cluster.path : (todaysFiles[0]?.path ?? ''));
   // The figures are cached, so the second pass adds only the change plans.
-  if (versions.some(({ proposal }) => proposal.ok))
-    yield new Preview((yield* comparingVersions(name, today, versions, options, 'figures')).result);
+  if (versions.some(({ proposal }) => proposal.ok)) {
+    const { result } = yield* comparingVersions(name, today, versions, options, 'figures');
+    const { [unpublished]: _, ...preview } = result;
+    yield new Preview(preview);
+  }
   return { ok: true, result: yield* comparingVersions(name, today, versions, options, 'change') };
 }
 
@@ -168,38 +174,47 @@ export function* comparingVersions(
     change: null,
   };
   const compared = [first];
+  const remarks: Remark[] = [];
+  let lastExplanation: Message | undefined;
   for (const version of versions) {
     const { proposal, edits } = version;
     const differsOnlyIn = demandsOf(version);
     const opened = differsOnlyIn || !proposal.ok ? version.opened : judged(version.opened);
     const own = yield* figures(opened);
+    const named = changeName(version);
     const {
       notes: limits,
       found,
+      explanation,
       ...besideToday
-    } = today.ok && opened.ok && differsOnlyIn !== 'objectives'
+    }: AgainstToday & Findings = today.ok && opened.ok && differsOnlyIn !== 'objectives'
       ? againstToday(
           { opened: today.result, figures: yield* figures(judged(today, opened)) },
-          { name: version.name, opened: opened.result, figures: own },
-          language,
+          { name: named, isEdited: edits !== undefined, opened: opened.result, figures: own },
         )
       : { ...likeToday, found: [], notes: [] };
     const notes =
-      version === goalSetter ? [formatIn(language)(oneGoal, { name: version.name }), ...limits] : limits;
+      version === goalSetter ? [editNote('assumption', oneGoal, { name: named }), ...limits] : limits;
     const { caveats: ofGoal, differences } =
       today.ok && opened.ok
         ? yield* underBothGoals(found, [today.result, opened.result], (result) =>
             figures({ ok: true, result }),
           )
         : { caveats: [], differences: [] };
-    const caveats = [...ofGoal, ...(version.caveats ?? [])].map((one) => render(one, language));
-    const details = detailsAmong(version.notes ?? [], language);
+    const { lists, remarks: ownRemarks } = optionRemarks(
+      compared.length,
+      [...(version.notes ?? []), ...notes],
+      [...ofGoal, ...(version.caveats ?? [])],
+      language,
+    );
+    // Several edits, or several options, may leave the same note.
+    for (const remark of ownRemarks)
+      if (remarks.every(({ text }) => text !== remark.text)) remarks.push(remark);
+    lastExplanation = explanation;
     const option = {
       name: version.name,
-      ...(edits && { edits }),
-      ...((edits || notes.length > 0) && { notes: [...notesOf(version, language), ...notes] }),
-      ...(details.length > 0 && { details }),
-      ...(caveats.length > 0 && { caveats }),
+      ...(edits && { edits, notes: [] }),
+      ...lists,
       ...shown(own),
       ...besideToday,
       ...gainsAndDrawbacks(differences, language),
@@ -215,7 +230,7 @@ export function* comparingVersions(
           : option,
       );
   }
-  const outcome = rendered<Headline>(compareHeadline(first, compared.at(-1) ?? first), language);
+  const verdict = compareVerdict(first, compared.at(-1) ?? first, language, lastExplanation);
   const demand = today.ok ? describeCluster(today.result.cluster, today.result.plan).demand : undefined;
   const data = demand?.subject.workload.knowsData ? { data: render(statedAmount(demand), language) } : {};
   const orders =
@@ -225,7 +240,13 @@ export function* comparingVersions(
   const expected = demand && expectedOf(demand, orders);
   const amounts = { ...data, ...(expected && { expected: rendered<Expected>(expected, language) }) };
   return {
-    result: { schema: 'regionwise/compare/1', outcome, ...amounts, options: compared },
+    result: {
+      schema: 'regionwise/compare/1',
+      outcome: verdict.outcome,
+      ...amounts,
+      options: compared,
+      [unpublished]: [...verdict.remarks, ...remarks],
+    },
     today,
     versions,
   };

@@ -18,7 +18,7 @@ import type { Weighed } from './weighed';
 
 /** Each text continues a sentence that begins with the option's name. */
 const messages = {
-  gainsComponent: tr('also has {component}'),
+  gainsComponent: tr('adds {component}'),
   losesComponent: tr('has no {component} left'),
   endsShortage: tr('ends the shortage of capacity'),
   isShort: tr('has too little capacity today'),

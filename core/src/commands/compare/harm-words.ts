@@ -18,14 +18,14 @@ const dataHint: Template = {
 type Texts = readonly [Template, Template];
 
 const gains = {
-  level: [tr('also survives any one {level}'), levelHint],
+  level: [tr('survives the loss of any one {level}'), levelHint],
   data: [tr('keeps its data if one {level} is lost'), dataHint],
   quorums: [tr('keeps its data online if one {level} is lost'), dataHint],
   role: [tr('keeps {role} available if one {level} is lost'), tr('{role} now survives a lost {level}')],
-  pair: [tr('also survives any two {level}s'), tr('now survives two lost {level}s')],
+  pair: [tr('survives the loss of any two {level}s'), tr('now survives two lost {level}s')],
   pairData: [tr('keeps its data if two {level}s are lost'), tr('data now survives two lost {level}s')],
-  stores: [tr('also survives any two stores'), tr('now survives two lost stores')],
-  repair: [tr('also repairs a lost {level}'), tr('now repairs a lost {level}')],
+  stores: [tr('survives the loss of any two stores'), tr('now survives two lost stores')],
+  repair: [tr('repairs a lost {level} by itself'), tr('now repairs a lost {level}')],
   apart: [
     tr('keeps one replica in each {level} during a repair'),
     tr('repairs keep one replica per {level}'),

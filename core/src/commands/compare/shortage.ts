@@ -13,8 +13,7 @@ const messages = {
   now: tr('has too few {name}'),
   later: tr('needs more {name} {due}'),
   probably: trAs('difference', 'probably {difference}'),
-  because: tr('{order}: {reason}'),
-  limited: tr('limited by {reasons}'),
+  because: tr('{order}, because of {resource}'),
 };
 
 /** Returns the first shortage of `size`, or undefined if something else decides the option's `verdict`. */
@@ -34,12 +33,10 @@ export function shortageOf(
   const difference = message(month === 0 ? messages.now : messages.later, args);
   const isProved = verdict.status !== 'unknown' && !guess && !(isExpected && month === 0);
   const order = isProved ? difference : message(messages.probably, { difference });
-  const reason =
-    because !== null &&
-    because !== 'failures' &&
-    message(messages.limited, { reasons: message(resourceNames[because]) });
+  const resource = because !== null && because !== 'failures' && message(resourceNames[because]);
   return {
-    text: render(reason ? message(messages.because, { order, reason }) : order, language),
+    component,
+    text: render(resource ? message(messages.because, { order, resource }) : order, language),
     short: render(order, language),
   };
 }

@@ -1,13 +1,14 @@
 /** Opens the versions of a cluster that `compare` puts beside today's: other files, or today's files after some edits. */
 
 import { remembered } from '../../base/collections/remembered';
-import { type Language, type Message, render, tr, translate } from '../../base/messages/message';
+import { type Language, render, tr, translate } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import { caveatsOf } from '../../generate/reshape/caveats';
 import { parseEdit } from '../../generate/reshape/cluster-edit';
 import { refusedEdit } from '../../generate/reshape/refused-edit';
 import { editableProposal, withEdit } from '../../generate/reshape/reshape';
 import type { InputFile } from '../../workspace/files';
+import type { Note } from '../../workspace/proposal/note';
 import { type OpenedCluster, type Proposal, proposalOf } from '../../workspace/proposal/proposal';
 import type { AnswerOptions } from '../answer';
 import { openAlone, openProposal, versionOf } from '../open-proposal';
@@ -27,8 +28,8 @@ export interface Version {
   readonly proposal: Result<Proposal>;
   /** The edits that were made, and the notes on them. */
   readonly edits?: readonly string[];
-  readonly notes?: readonly Message[];
-  readonly caveats?: readonly Message[];
+  readonly notes?: readonly Note[];
+  readonly caveats?: readonly Note[];
 }
 
 /** Opens other files. A different cluster stands on its own. */

@@ -7,10 +7,11 @@ import { placedNotes } from '../../generate/reshape/place';
 import { standInsOf } from '../../input/cluster/stand-ins';
 import { guessedOnlyToday } from '../../input/cluster/subnets';
 import { componentNames, componentOf } from '../../model/sizing/components';
+import { editNote } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
 
 const messages = {
-  standIns: tr('Replace the placeholder addresses: {addresses}.'),
+  standIns: tr('Replace the placeholder addresses ({addresses}) with those of your new machines.'),
   guessed: tr(
     'The locations of {addresses} are guessed from the subnets of stores that leave, so the new files will not show them. State them with the edit `place`.',
   ),
@@ -26,7 +27,9 @@ export function addressNotes(proposal: Proposal): Message[] {
     [messages.guessed, guessedOnlyToday(cluster), 5],
   ] as const;
   const open = lists.flatMap(([template, addresses, maxNames]) =>
-    addresses.length === 0 ? [] : message(template, { addresses: abbreviatedList(addresses, maxNames) }),
+    addresses.length === 0
+      ? []
+      : editNote('file-step', template, { addresses: abbreviatedList(addresses, maxNames) }),
   );
   return [...open, ...placedNotes(proposal)];
 }

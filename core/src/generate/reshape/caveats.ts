@@ -7,6 +7,7 @@ import { strayMachines } from '../../input/cluster/subnets';
 import { describeCluster } from '../../model/description/describe';
 import { domainOf, type Node } from '../../model/description/nodes';
 import { componentNames } from '../../model/sizing/components';
+import { editNote, type Note } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { writtenAt } from '../plan/field';
 import { leaderPlacesOf } from './leader-rules';
@@ -49,7 +50,7 @@ export function withCaveat(proposal: Proposal, caveat: Message): Proposal {
 }
 
 /** Returns the caveats that hold after all edits of a proposal. */
-export function caveatsOf(proposal: Proposal): Message[] {
+export function caveatsOf(proposal: Proposal): Note[] {
   return [
     ...addressesOfOtherSites(proposal),
     ...(proposal.caveats ?? []),
@@ -78,7 +79,12 @@ function addressesOfOtherSites(proposal: Proposal): Message[] {
   const [first, ...others] = addressDoubts(proposal);
   if (first === undefined) return [];
   const addresses = abbreviatedList(others.map(([address]) => address));
-  return [message(others.length === 0 ? messages.oneStray : messages.strays, { doubt: first[1], addresses })];
+  return [
+    editNote('step', others.length === 0 ? messages.oneStray : messages.strays, {
+      doubt: first[1],
+      addresses,
+    }),
+  ];
 }
 
 function valuesOn(nodes: readonly Node[], level: string): string[] {
@@ -133,7 +139,7 @@ function leftInOneZone(proposal: Proposal): Message[] {
     // A single TiCDC is no failure domain, so its machine is named.
     const domain = role === 'ticdc' ? `machine=${nodes.at(-1)?.machineName}` : `${role}=${nodes.at(-1)?.id}`;
     const edit = `move ${domain} ${level}=${target}`;
-    return [message(messages.oneZone, { name: componentNames[role], zone, edit })];
+    return [editNote('problem', messages.oneZone, { name: componentNames[role], zone, edit })];
   });
 }
 
@@ -150,7 +156,7 @@ function zoneWithoutPd(proposal: Proposal): Message[] {
   if (zones.length < 3 || zone === undefined || crowded === undefined) return [];
   const isOneMove = byZone.size > 1 && members.length % 2 === 1 && 2 * (inside.length - 1) < members.length;
   const edit = isOneMove ? `move pd=${inside.at(-1)?.id} ${level}=${zone}` : 'layout three-zones';
-  return [message(messages.pdMajority, { zone, crowded, edit })];
+  return [editNote('step', messages.pdMajority, { zone, crowded, edit })];
 }
 
 /** Returns the edit that asks two cities to survive only a zone, unless the plan has an objective already. */
@@ -162,5 +168,5 @@ export function zoneObjectiveEdits({ plan }: Proposal, level: string): string[] 
 function judgedByCity(proposal: Proposal): Message[] {
   const level = proposal.siteLevel;
   if (level === undefined || leaderPlacesOf(proposal).far === undefined) return [];
-  return zoneObjectiveEdits(proposal, level).map((edit) => message(messages.mainCity, { edit }));
+  return zoneObjectiveEdits(proposal, level).map((edit) => editNote('step', messages.mainCity, { edit }));
 }

@@ -1,7 +1,7 @@
 /** Reads and rewrites `leaders.json`, the placement rules that the edits and `design` write beside a topology. */
 
 import { atLeast } from '../../base/facts/versions';
-import { asDetail, type Language, message, tr } from '../../base/messages/message';
+import { type Language, message, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import { changeBetween } from '../../base/text/edit/checked-edits';
 import { fittingIsolation } from '../../edits/lower-isolation';
@@ -13,6 +13,7 @@ import { describeCluster } from '../../model/description/describe';
 import { domainOf } from '../../model/description/nodes';
 import { pdHas } from '../../model/facts/pd-versions';
 import { resolvePath } from '../../workspace/paths';
+import { editNote } from '../../workspace/proposal/note';
 import { type OpenedCluster, type Proposal, textIn, withChanges } from '../../workspace/proposal/proposal';
 import { leaderFileNames, leaderRuleIds, leaderRulesText, leaderScriptText } from '../new/leader-files';
 import type { LeaderPlaces, RuledCluster } from '../new/leader-placement';
@@ -27,11 +28,9 @@ const messages = {
     '{file} would not be read, because its folder has several clusters or placement rules are off.',
   ),
   tooOld: tr('PD {version} has no placement rules. Upgrade the cluster first.'),
-  enabled: asDetail(tr('enable-placement-rules is switched on, because it is off by default in {version}.')),
-  run: asDetail(
-    tr(
-      'The change plan gives PD the rules in {file}, and the priorities of its members. {script} does that for a new cluster.',
-    ),
+  enabled: tr('enable-placement-rules is switched on, because it is off by default in {version}.'),
+  run: tr(
+    'The change plan gives PD the rules in {file}, and the priorities of its members. {script} does that for a new cluster.',
   ),
   dropped: tr(
     '{file} no longer keeps the leaders in {place}, because that location now has no TiKV or all of them.',
@@ -100,7 +99,10 @@ export const withRenewedRules: Step = (proposal) => {
   const places = leaderPlacesOf(proposal);
   const after = withRulesText(proposal, places);
   if (!after.ok || places.leader === undefined || leaderPlacesOf(after.result).leader) return after;
-  const note = message(messages.dropped, { file: leaderFileNames.rules, place: places.leader.value });
+  const note = editNote('problem', messages.dropped, {
+    file: leaderFileNames.rules,
+    place: places.leader.value,
+  });
   return changed(after.result, { notes: [note] });
 };
 

@@ -1,8 +1,9 @@
 /** The edit `leaders zone=Z`: placement rules keep TiKV's leaders in Z, and PD's priorities follow them. */
 
-import { type Message, message, tr } from '../../base/messages/message';
+import { type Message, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import type { Rule } from '../../engines/placement/model/rule';
+import { editNote } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { directiveEdit } from '../copy/directives';
 import { leaderRulesOf } from '../new/leader-files';
@@ -67,8 +68,10 @@ function readLeaderPlaces(
   if (exact.length === 0) return refused(messages.sameName, args);
   const leader = finestLabelOf(Object.fromEntries(exact), cluster.levels);
   const notes = [
-    ...(residents.some(({ role }) => role === 'pd') ? [] : [message(messages.noPd, args)]),
-    ...(proposal.plan?.workload.zone === undefined ? [message(messages.application, args)] : []),
+    ...(residents.some(({ role }) => role === 'pd') ? [] : [editNote('problem', messages.noPd, args)]),
+    ...(proposal.plan?.workload.zone === undefined
+      ? [editNote('assumption', messages.application, args)]
+      : []),
   ];
   return { ok: true, result: { places: { leader, far }, notes } };
 }

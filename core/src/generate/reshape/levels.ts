@@ -1,7 +1,7 @@
 /** Adds a level to PD's location labels, and gives each machine its value. */
 
 import { groupBy } from '../../base/collections/maps';
-import { message, tr } from '../../base/messages/message';
+import { tr } from '../../base/messages/message';
 import { insertItem, lineBreakOf, replaceScalar, setPath } from '../../base/text/edit/edit';
 import { stringText } from '../../base/text/edit/render';
 import type { Edit } from '../../base/text/tree/node';
@@ -17,6 +17,7 @@ import { findAll } from '../../input/formats/keys';
 import type { PlanEntry } from '../../input/formats/plan/entries';
 import type { Node } from '../../model/description/nodes';
 import { machineOf } from '../../model/sizing/components';
+import { editNote } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { machinesOf, placeLevelsOf } from './locations';
 import { changed, described, inTurn, type Step, unusualStyle, withNotes } from './steps';
@@ -117,7 +118,7 @@ export function endingImitation(step: Step): Step {
     return inTurn(
       ...split.map((level) => labelling(level, (one) => (one === address ? valuesOf(level)[0] : undefined))),
       step,
-    )(withNotes(proposal, message(relabelled, { address, levels: split.join(', ') })));
+    )(withNotes(proposal, editNote('assumption', relabelled, { address, levels: split.join(', ') })));
   };
 }
 

@@ -3,7 +3,7 @@
 import { followsHardware } from '../../answers/size/prices/bill';
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
-import { message, tr } from '../../base/messages/message';
+import { tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import { parseQuantity } from '../../base/units/parse-quantity';
 import { mountOf } from '../../input/cluster/apply-plan';
@@ -15,6 +15,7 @@ import { defaultCacheShare } from '../../model/sizing/memory/cache-bytes';
 import { cacheKey, type NewSize } from '../../model/sizing/memory/size-keys';
 import { writeSizes } from '../../rules/resources/memory/write-sizes';
 import { scalarSetting } from '../../rules/settings';
+import { editNote } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { readThreadsKey, readThreadsOf } from '../new/tiup-file';
 import {
@@ -113,8 +114,8 @@ export function equipping(isNew: (instance: Instance) => boolean, hardware: NewH
         machinesIn(start).some(([{ role }]) => !followsHardware(start.plan, role));
       const notes = [
         ...scaledNotes(sizes),
-        ...(isGuessed ? [message(messages.unknown, { resource })] : []),
-        ...(hasOldPrice ? [message(messages.price)] : []),
+        ...(isGuessed ? [editNote('file-step', messages.unknown, { resource })] : []),
+        ...(hasOldPrice ? [editNote('assumption', messages.price)] : []),
       ];
       return inTurn(
         (one) => changed(one, { edits: writeSizes(one.cluster, sizes), notes }),

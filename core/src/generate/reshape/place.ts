@@ -1,7 +1,7 @@
 /** The edit `place MACHINES zone=Z[,Z…]`: it states where existing machines are, and adds or removes none. */
 
 import { groupBy } from '../../base/collections/maps';
-import { asDetail, type Message, message, tr } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import { abbreviatedList } from '../../base/messages/name-lists';
 import { type Result, refused } from '../../base/result';
 import { isMachineLevel, isWithinZone, levelNamed, rankOf } from '../../input/cluster/level-names';
@@ -10,6 +10,7 @@ import { splitPath } from '../../model/description/failures/failure-domain';
 import { domainOf, type Node } from '../../model/description/nodes';
 import { plannedKeysOf } from '../../model/description/planned-places';
 import { componentOf } from '../../model/sizing/components';
+import { editNote } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { isValidLabelValue, refuseName } from '../plan/zones';
 import { addingLevel, labelling, withHostLevel } from './levels';
@@ -30,7 +31,7 @@ const messages = {
     '“{key}” is not a location label of this cluster. Use one of: {levels}. For other labels, such as tiers of disks, compare a second topology.',
   ),
   twice: tr('The edit names {level} twice. Write its values with commas, as in `{level}=a,b`.'),
-  placed: asDetail(tr('These machines are in {place}: {addresses}.')),
+  placed: tr('These machines are in {place}: {addresses}.'),
   waiting: tr(
     'Only the plan file has {level} so far. The stores and PD get it once you also `place` {addresses}.',
   ),
@@ -72,7 +73,7 @@ export function place(proposal: Proposal, edit: PlaceEdit): Result<Proposal> {
   const added = unknown.filter((level) => !waiting.includes(level));
   const waitingNotes = waiting.map((level) => {
     const addresses = machinesOf(lacking(level)).map(([{ machineName }]) => machineName);
-    return message(messages.waiting, { level, addresses: abbreviatedList(addresses) });
+    return editNote('step', messages.waiting, { level, addresses: abbreviatedList(addresses) });
   });
   const placedLevels = new Map(proposal.placedLevels);
   for (const address of locations.keys())
@@ -173,7 +174,9 @@ function notesOn({ today }: Proposal, locations: ReadonlyMap<string, Location>) 
       labelsOf(node.machineName).some(([level, value]) => (domainOf(node, level) ?? value) !== value),
     ),
   ).map(([{ machineName }]) => machineName);
-  return corrected.length > 0 ? [message(messages.corrected, { addresses: abbreviatedList(corrected) })] : [];
+  return corrected.length > 0
+    ? [editNote('assumption', messages.corrected, { addresses: abbreviatedList(corrected) })]
+    : [];
 }
 
 /** Says where the placed machines are after all edits, which may have corrected or renamed their places. */

@@ -1,6 +1,6 @@
 /** The edit `layout three-zones`, for Kubernetes: the Pods are spread over three zones, and PD learns of them. */
 
-import { message, tr } from '../../base/messages/message';
+import { tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import { refused } from '../../base/result';
 import { insertItem, setPath } from '../../base/text/edit/edit';
@@ -15,6 +15,7 @@ import { namedZonesOf } from '../../input/formats/operator/domains';
 import { unnamedZones, zoneKey } from '../../input/formats/operator/pod-outcomes';
 import { isZoneKey, isZoneSpread } from '../../input/formats/operator/scheduling';
 import { instancesOf } from '../../model/sizing/components';
+import { editNote } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { defaultCopies } from '../new/wishes';
 import { withOrderedNodes } from './layout';
@@ -77,9 +78,9 @@ export function podZones(proposal: Proposal): Result<Proposal> {
       entries: needsSites ? [{ path: ['sites'], yaml: flowText(sites) }] : [],
       notes: [
         ...(known.length < sites.length
-          ? [message(lacksOnlyNames ? messages.unnamed : messages.examples)]
+          ? [editNote('file-step', lacksOnlyNames ? messages.unnamed : messages.examples)]
           : []),
-        ...(unspread.length > 0 && !plan?.isUndeployed ? [message(messages.stay)] : []),
+        ...(unspread.length > 0 && !plan?.isUndeployed ? [editNote('assumption', messages.stay)] : []),
       ],
     });
   const copies = Math.max(defaultCopies, cluster.replication.maxReplicas.value);

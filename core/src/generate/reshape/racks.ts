@@ -1,10 +1,11 @@
 /** The edit `racks N`: the level `rack` is added, and the machines of each zone are dealt out to N racks. */
 
 import { groupBy } from '../../base/collections/maps';
-import { message, tr } from '../../base/messages/message';
+import { tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import { levelNamed } from '../../input/cluster/level-names';
 import type { Node } from '../../model/description/nodes';
+import { editNote } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { addingLevel, withHostLevel } from './levels';
 import { locationOf, machinesOf, placeLevelsOf } from './locations';
@@ -44,5 +45,5 @@ export function racks(proposal: Proposal, count: number): Result<Proposal> {
   return inTurn(
     withHostLevel,
     addingLevel('rack', ([{ machine }]) => rackByMachine.get(machine)),
-  )(withNotes(proposal, message(messages.dealt)));
+  )(withNotes(proposal, editNote('assumption', messages.dealt)));
 }

@@ -1,13 +1,14 @@
 /** The edit `replace MACHINES [count=N] [cpu=] [memory=] [disk=]`: new machines take the places and roles of old ones. */
 
 import { groupBy } from '../../base/collections/maps';
-import { message, tr } from '../../base/messages/message';
+import { tr } from '../../base/messages/message';
 import { abbreviatedList } from '../../base/messages/name-lists';
 import { type Result, refused } from '../../base/result';
 import { isMachineLevel, isWithinZone, rankOf } from '../../input/cluster/level-names';
 import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
 import { componentOf } from '../../model/sizing/components';
+import { editNote } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { type Location, locationOf, machinesOf, placeLevelsOf, storesOf } from './locations';
 import { adding, removing, type WantedMachine } from './machines';
@@ -108,7 +109,7 @@ export function replace(proposal: Proposal, edit: ReplaceEdit): Result<Proposal>
   );
   const notes =
     staying.length > 0
-      ? [message(messages.stay, { nodes: abbreviatedList(staying.map(({ id }) => id)) })]
+      ? [editNote('problem', messages.stay, { nodes: abbreviatedList(staying.map(({ id }) => id)) })]
       : [];
   return inTurn(
     adding(wanted),

@@ -3,6 +3,7 @@
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import { setReplication } from '../../edits/set-replication';
+import { editNote } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { hasOwnRules } from './leader-rules';
 import { locationOf, machinesOf, storesOf, zoneLevelOf } from './locations';
@@ -40,7 +41,7 @@ export function settingReplicas(count: number): Step {
       return changed(proposal, {});
     const after = changed(proposal, {
       edits: setReplication(cluster, 'max-replicas', count),
-      notes: cluster.placement?.attachments.length ? [message(messages.ownRulesUnaffected)] : [],
+      notes: cluster.placement?.attachments.length ? [editNote('problem', messages.ownRulesUnaffected)] : [],
     });
     return !after.ok || after.result.cluster.replication.maxReplicas.value === count ? after : unusualStyle;
   };

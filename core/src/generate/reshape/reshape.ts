@@ -4,6 +4,7 @@ import { type Language, type Message, message, tr } from '../../base/messages/me
 import { type Result, refused } from '../../base/result';
 import { quickErrorsOf } from '../../check/analyse';
 import { loweredIsolation } from '../../edits/lower-isolation';
+import { editNote } from '../../workspace/proposal/note';
 import { type Proposal, reopened } from '../../workspace/proposal/proposal';
 import { withFormerNode } from '../../workspace/proposal/same-cluster';
 import { unanswerable } from '../../workspace/unanswerable';
@@ -171,6 +172,6 @@ const withFittingIsolation: Step = (proposal) => {
   if (proposal.cluster.replication.isolationLevel.value === '' || ownedByTiUP(proposal.cluster))
     return changed(proposal, {});
   const { level, edits } = loweredIsolation(described(proposal));
-  const note = message(level === '' ? messages.cleared : messages.lowered, { value: level });
+  const note = editNote('problem', level === '' ? messages.cleared : messages.lowered, { value: level });
   return changed(proposal, edits.length === 0 ? {} : { edits, notes: [note] });
 };

@@ -1,12 +1,12 @@
 /** Removes the comment on a setting of PD if it speaks of the value that an edit has replaced. */
 
-import { asDetail, message, tr } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import type { Edit, Place } from '../../base/text/tree/node';
 import { lineStart } from '../../base/text/yaml/lexical';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { changed, type Step } from './steps';
 
-const removed = asDetail(tr('The comment on {key} is removed, because it describes the old value.'));
+const removed = tr('The comment on {key} is removed, because it describes the old value.');
 
 const keys = { maxReplicas: 'max-replicas', isolationLevel: 'isolation-level' } as const;
 

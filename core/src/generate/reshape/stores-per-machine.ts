@@ -6,7 +6,7 @@
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { advisedShapes } from '../../base/facts/hardware';
-import { message, tr } from '../../base/messages/message';
+import { tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import { copyInFlow, copyLines, type Replace } from '../../base/text/edit/copy-yaml';
 import { appendYaml } from '../../base/text/edit/edit';
@@ -26,6 +26,7 @@ import { idleNeeds } from '../../model/sizing/memory/process-needs';
 import { cacheKey, type NewSize, processLimitKey, usageLimitKey } from '../../model/sizing/memory/size-keys';
 import { writeSizes } from '../../rules/resources/memory/write-sizes';
 import { scalarSetting } from '../../rules/settings';
+import { editNote } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { readThreadsKey, readThreadsOf } from '../new/tiup-file';
 import { readPoolKeys } from '../what-if/limits';
@@ -76,7 +77,7 @@ function addingStores(count: number): Step {
     return changed(proposal, {
       edits,
       entries: diskEntries(proposal, machines),
-      notes: [message(messages.disks, { mounts })],
+      notes: [editNote('step', messages.disks, { mounts })],
     });
   };
 }
@@ -257,8 +258,11 @@ function dividingMachines(before: Proposal): Step {
       ]);
     });
     const hardware = { cores: advised.cpuCores, memory: printHardwareBytes(advised.memoryBytes) };
-    return changed(isAssumed ? withNotes(proposal, message(messages.assumed, hardware)) : proposal, {
-      edits: writeSizes(proposal.cluster, sizes),
-    });
+    return changed(
+      isAssumed ? withNotes(proposal, editNote('assumption', messages.assumed, hardware)) : proposal,
+      {
+        edits: writeSizes(proposal.cluster, sizes),
+      },
+    );
   };
 }

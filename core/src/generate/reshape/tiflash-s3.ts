@@ -15,6 +15,7 @@ import { dataDirOf } from '../../input/cluster/data-dir';
 import { instancesOf } from '../../model/sizing/components';
 import { scalarSetting } from '../../rules/settings';
 import { switchKey } from '../../rules/tiflash/tidb-switch';
+import { editNote } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { cacheCapacity, s3Settings } from '../new/tiflash-s3';
 import { leaderPlacesOf } from './leader-rules';
@@ -109,8 +110,8 @@ export function tiflashS3(proposal: Proposal, edit: TiflashS3Edit): Result<Propo
       return inTurn(adding(times(edit[mode], `tiflash-${mode}`, place)), configuring)(before);
     };
   const notes = [
-    ...(old.length > 0 ? [message(messages.rebuilt)] : []),
-    message(messages.keys, { root: s3Settings.root }),
+    ...(old.length > 0 ? [editNote('danger', messages.rebuilt)] : []),
+    editNote('danger', messages.keys, { root: s3Settings.root }),
   ];
   return inTurn(
     addingNodes('write'),

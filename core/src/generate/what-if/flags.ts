@@ -1,7 +1,7 @@
 /** Writes the workload flags of `size` into a proposal, which is a changed copy of a cluster's files. */
 
 import { unreadHeadlines } from '../../answers/conditions/unread';
-import { message, tr } from '../../base/messages/message';
+import { tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import { printShare } from '../../base/units/print';
 import { scaleAmounts } from '../../edits/observed';
@@ -10,6 +10,7 @@ import { intendedLevel, unknownRebuiltLevel } from '../../input/formats/schema/i
 import { describeCluster } from '../../model/description/describe';
 import { dataChangeOf } from '../../model/sizing/measured/data-change';
 import type { PlannedCluster } from '../../workspace/plans';
+import { editNote } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { removals } from '../plan/field';
 import { flagEntries, givesAmount, type PlanFlags, planOfEntries } from '../plan/flags';
@@ -80,7 +81,7 @@ export function withFlags(
     if (refusal !== undefined && !keepsDumps) return { ok: false, problem: refusal };
     if (refusal !== undefined && replacesDump) continue;
     const written = refusal
-      ? acceptedEdits({ notes: [message(messages.counted)] })
+      ? acceptedEdits({ notes: [editNote('problem', messages.counted)] })
       : (write?.(figure.value.mid) ?? acceptedEdits({}));
     if (!written.ok) return written;
     sideEffects.push(written.result);
@@ -135,6 +136,6 @@ function withNewTables(before: Proposal, after: Proposal): Result<Proposal> {
   if (change === undefined) return { ok: true, result: after };
   return withControlEdits(after, {
     edits: scaleAmounts(describeCluster(after.cluster, after.plan), change),
-    notes: [message(messages.tables, { share: printShare(change.stored) })],
+    notes: [editNote('assumption', messages.tables, { share: printShare(change.stored) })],
   });
 }

@@ -1,10 +1,11 @@
 /** Converts a flag that gives the growth in rows, by the size of a row in the plan's tables. */
 
-import { type Message, message, tr } from '../../base/messages/message';
+import { type Message, tr } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
 import { rowRateInBytes } from '../../base/units/row-rate';
 import type { Plan } from '../../input/formats/plan/plan';
 import { indexedRowBytes, meanOverRows, withRowsOfSize } from '../../model/sizing/tables/bytes';
+import { editNote } from '../../workspace/proposal/note';
 import type { PlanFlags } from '../plan/flags';
 
 const converted = tr(
@@ -23,7 +24,7 @@ export function withGrowthInBytes(
   return bytes
     ? {
         flags: { ...flags, growth: bytes },
-        notes: [message(converted, { rows, bytes, row: printBytes(rowBytes) })],
+        notes: [editNote('assumption', converted, { rows, bytes, row: printBytes(rowBytes) })],
       }
     : { flags, notes: [] };
 }

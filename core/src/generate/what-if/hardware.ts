@@ -9,6 +9,7 @@ import { type Message, message, type Template, tr, verbatim } from '../../base/m
 import { printBytes } from '../../base/units/print';
 import { type Instance, isTiKV } from '../../input/cluster/cluster';
 import { describeCluster } from '../../model/description/describe';
+import { editNote } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { acceptedEdits, type ControlDefinition } from './control-definition';
 import { limitOf, scaleLimits } from './limits';
@@ -104,10 +105,10 @@ function sizeControl(
       const hasOldPrice =
         distinctSizes.length > 0 && (plan?.prices.nodes.size ?? 0) > 0 && !followsHardware(plan, 'tikv');
       const notes: (Message | false)[] = [
-        range !== undefined && message(messages[resource]),
+        range !== undefined && editNote('assumption', messages[resource]),
         ...limitChanges.notes,
-        shrinks && message(messages.shrinks),
-        hasOldPrice && message(messages.priceUnchanged),
+        shrinks && editNote('problem', messages.shrinks),
+        hasOldPrice && editNote('assumption', messages.priceUnchanged),
       ];
       return acceptedEdits({
         edits: [...limitChanges.edits, ...planChanges.edits],

@@ -1,7 +1,7 @@
 /** Reads and scales the limits and the settings that depend on a machine's hardware, in a topology or a manifest. */
 
 import type { Role } from '../../base/facts/roles';
-import { asDetail, type Message, message, tr } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import { replaceScalar, setPath } from '../../base/text/edit/edit';
 import type { Edit, ScalarNode } from '../../base/text/tree/node';
 import { asMap, asScalar, asSequence, find } from '../../base/text/tree/walk';
@@ -19,7 +19,7 @@ import { readThreadsKey } from '../new/tiup-file';
 import type { SizedResource } from './planned-sizes';
 import { kubernetesSize } from './sizes';
 
-const scaledNote = asDetail(tr('The new hardware also changes {keys}.'));
+const scaledNote = tr('The new hardware also changes {keys}.');
 
 export type HardwareResource = SizedResource | 'cpu';
 

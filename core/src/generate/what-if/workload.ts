@@ -16,6 +16,7 @@ import { sources } from '../../model/sizing/assumptions';
 import { dataUnitOf, printInDataUnit } from '../../model/sizing/data-unit';
 import { partlyScaled } from '../../model/sizing/forecast/growing';
 import { hasTiFlashTables } from '../../model/sizing/subject';
+import { editNote } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { removals } from '../plan/field';
 import { acceptedEdits, type ControlDefinition, type ControlEdits } from './control-definition';
@@ -102,7 +103,7 @@ export function dataControl(proposal: Proposal, { movesDay = true } = {}): Contr
         notes: [
           ...rangeNote('data', statedRange),
           ...scaledMeasurements.notes,
-          ...(hasTiFlashTables(plan) ? [message(messages.tables)] : []),
+          ...(hasTiFlashTables(plan) ? [editNote('assumption', messages.tables)] : []),
         ],
       });
     },
@@ -136,7 +137,7 @@ export function qpsControl(proposal: Proposal): ControlDefinition {
       const scaledMeasurements = scaleMeasurements(proposal, ['ingest'], present ? qps / present : 1);
       const cpuNote = present
         ? message(messages.measuredAt, { qps: printNumber(present) })
-        : message(messages.unmeasured);
+        : editNote('assumption', messages.unmeasured);
       return acceptedEdits({
         entries: [
           { path: ['workload', 'qps'], yaml: String(qps) },
@@ -193,7 +194,7 @@ export function growthControl({ cluster, plan }: Proposal): ControlDefinition {
         ],
         notes: [
           ...rangeNote('growth', growth?.value),
-          ...(data === undefined ? [message(messages.growthNeedsData)] : []),
+          ...(data === undefined ? [editNote('problem', messages.growthNeedsData)] : []),
         ],
       }),
   };
@@ -217,7 +218,7 @@ function scaleMeasurements(
         : partlyScaled(described.demand.sheet, key === 'regions' ? key : 'stored', factor);
   return {
     edits: statedKeys.flatMap((key) => scaleObserved(described, key, factorOf(key))),
-    notes: statedKeys.length === 0 ? [] : [message(messages.scaled, { keys: names })],
+    notes: statedKeys.length === 0 ? [] : [editNote('assumption', messages.scaled, { keys: names })],
   };
 }
 

@@ -203,6 +203,10 @@ const maxHeadlineLength = 80;
  */
 const maxHeadlineColumns = 98;
 
+export function fitsHeadline(text: string): boolean {
+  return text.length <= maxHeadlineLength && width(text) <= maxHeadlineColumns;
+}
+
 /**
  * Builds a headline from the first of `choices` that is short enough. If none is, the last choice is truncated. If the
  * template of the last choice has a short variant, that variant becomes the short form.
@@ -210,10 +214,7 @@ const maxHeadlineColumns = 98;
 export function headlineOf(status: OutcomeStatus, ...choices: readonly Message[]): Unrendered<Headline> {
   const headline = localized((language) => {
     const texts = choices.map((choice) => render(choice, language));
-    return (
-      texts.find((text) => text.length <= maxHeadlineLength && width(text) <= maxHeadlineColumns) ??
-      shortened(texts.at(-1) ?? '', maxHeadlineLength)
-    );
+    return texts.find(fitsHeadline) ?? shortened(texts.at(-1) ?? '', maxHeadlineLength);
   });
   const last = choices.at(-1);
   if (last?.template.short === undefined) return { status, headline };

@@ -4,7 +4,7 @@
  */
 
 import { remembered } from '../../base/collections/remembered';
-import { type Message, message, tr } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import { checkEdits, type FileChange } from '../../base/text/edit/checked-edits';
 import type { Edit } from '../../base/text/tree/node';
@@ -19,6 +19,7 @@ import { outgrowsNodes } from '../kubectl/grown-pools';
 import { type PlannedCluster, planPath, withFullLevel } from '../plans';
 import { type AnalysedFile, openWorkspace, type Workspace, type WorkspaceOptions } from '../workspace';
 import { asProposed, todayUnder, withBorrowedPlan } from './inherit';
+import type { Note } from './note';
 import { withoutNewPodsMissing } from './pod-locations';
 import { proposedPlan, withChangedData } from './proposed-plan';
 
@@ -51,9 +52,9 @@ export interface Proposal extends OpenedCluster, Addressing {
   /** The edits of the files so far, in the order in which they were made. */
   readonly changes: readonly FileChange[];
   /** Notes for the user on the side effects of those edits. */
-  readonly notes: readonly Message[];
+  readonly notes: readonly Note[];
   /** What the edits had to assume. Another reading would give another cluster. */
-  readonly caveats?: readonly Message[];
+  readonly caveats?: readonly Note[];
   /** Set after a layout: the location label of its zones, on which each machine needs a place. */
   readonly siteLevel?: string;
   /** The machines whose places an edit has stated, by address, each with the levels of that edit. */

@@ -135,7 +135,6 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const summary = compareSummary(result, language, {
     flags: inputFlagsOf(flags),
     written: written.operand,
-    folds: format !== 'markdown' && !flags.has('all'),
   });
   if (format === 'json') terminal.out(toJson(published(result, summary, language)));
   else if (format === 'markdown') terminal.out(`${summaryMarkdown(summary, language, 'all')}\n`);
@@ -156,7 +155,8 @@ function progressOf(call: Call): OnStep<CompareResult> {
   let showsTable = false;
   return (_, preview) => {
     if (preview !== undefined && show !== undefined) {
-      const { table } = compareSummary(preview, language, { folds: !flags.has('all') });
+      const summary = compareSummary(preview, language);
+      const table = (flags.has('all') && summary.wholeTable?.()) || summary.table;
       const lines = table ? fittedTable(table, call, Math.min(terminal.columns, screen.columns)) : [];
       show(
         outcomeLine(preview.outcome, style),

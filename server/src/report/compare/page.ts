@@ -5,8 +5,8 @@
 
 import { formatIn, type Language, punctuation, tr, trAs } from '#core/base';
 import { briefOf, type Comparison, optionVerdict, sheetOf } from '#core/commands';
-import { formatOutcome, type OptionSheet } from '#core/model';
-import { compareCost, compareTable, compareTroubles, compareWaits } from '#core/present';
+import type { OptionSheet } from '#core/model';
+import { compareCost, compareReason, compareTable, compareWaits } from '#core/present';
 import { version } from '../../version';
 import { html, prose } from '../markup';
 import { wholePage } from '../page';
@@ -15,7 +15,7 @@ import { pageStyle } from '../style';
 import { statusSign, verdictHeading } from '../summary';
 import { balanceStyle, balanceTable } from './balance';
 import { titleOfEdit } from './edit-words';
-import { changeSentences } from './remarks';
+import { changeSentences, troubleLines } from './remarks';
 import { clusterSvg } from './svg';
 import { optionsTable, withColouredMarks } from './table';
 
@@ -34,6 +34,7 @@ const style = `${pageStyle}${balanceStyle}
 .subject { margin: 20px 0 14px; padding-bottom: 10px; border-bottom: 1px solid var(--line); font-size: 13px; }
 .subject :is(b, h1) { display: block; margin: 0; font-size: 15px; font-weight: 700; }
 .verdicts li { display: flex; gap: 10px; align-items: baseline; margin-top: 6px; font-size: 16px; font-weight: 600; }
+.verdicts small { display: block; font-size: 0.85em; font-weight: 400; }
 h2 { font-size: 13px; margin: 20px 0 8px; }
 .drawings { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(500px, 100%), 1fr)); gap: 4px 24px; }
 .drawings svg { display: block; max-width: 100%; height: auto; margin-bottom: 6px; }
@@ -78,9 +79,7 @@ export function comparePage(comparison: Comparison, options: ComparePageOptions)
     ),
   } = options;
   const format = formatIn(language);
-  const titles = compareTable(result, language)
-    .columns.slice(1)
-    .map(({ title }) => title);
+  const { titles } = compareTable(result, language);
   const columns = [{ opened: today }, ...versions].flatMap((one, index) => {
     const brief = briefOf(comparison, index, options);
     if (!one.opened.ok || brief === undefined) return [];
@@ -129,18 +128,20 @@ export function comparePage(comparison: Comparison, options: ComparePageOptions)
       ? others.map((option, index) => optionVerdict(first, option, titles[index + 1] ?? '', language))
       : [];
   const notes = [
-    ...compareTroubles(result, language)
-      .map(({ text }) => text)
-      .filter((text) => verdicts.every((verdict) => formatOutcome(verdict) !== text)),
+    ...troubleLines(result, language, verdicts.length > 0 ? others : undefined),
     ...merged(({ caveats }) => caveats.map(withoutAdvice)),
   ].map((text) => html`<li>${withColouredMarks(text)}</li>`);
   const title = format(messages.title, {
     cluster: today.ok ? today.result.cluster.name : (result.options[0]?.name ?? ''),
   });
-  const about = [...compareWaits(result, language), compareCost(result, language) ?? []].flat().join(' ');
+  const about = [
+    ...compareReason(result),
+    ...compareWaits(result, language),
+    ...compareCost(result, language),
+  ].join(' ');
   const lead =
     verdicts.length > 0
-      ? html`<div class="subject"><h1>${title}</h1>${workloads}</div><ul class="verdicts">${verdicts.map(({ status, headline }) => html`<li>${statusSign(status)}<span>${prose(headline)}</span></li>`)}</ul>`
+      ? html`<div class="subject"><h1>${title}</h1>${workloads}</div><ul class="verdicts">${verdicts.map(({ status, headline, reason }) => html`<li>${statusSign(status)}<span>${prose(headline)}<small>${prose(reason)}</small></span></li>`)}</ul>`
       : html`<div class="subject"><b>${title}</b>${workloads}</div>${verdictHeading(result.outcome, 1)}${about && html`<p class="about">${prose(about)}</p>`}`;
   const body = html`<main>${lead}
 <div class="drawings">${drawings}</div>${optionsTable(result, language, { subtitles })}<ul class="notes">${notes}</ul>${orders}

@@ -1,7 +1,8 @@
-/** Words what both drawings of an option say besides its nodes: what is new or removed. */
+/** Words what the tab and the saved page say around an option's drawing and table. */
 
-import { formatIn, type Language, punctuation, tr } from '#core/base';
-import type { OptionSheet } from '#core/model';
+import { formatIn, type Language, punctuation, render, tr } from '#core/base';
+import { type ComparedOption, type CompareResult, type OptionSheet, statusMarks } from '#core/model';
+import { compareTroubles } from '#core/present';
 
 const messages = {
   added: tr('A dashed green frame is new.'),
@@ -16,4 +17,15 @@ export function changeSentences({ addedIds, removed }: OptionSheet, language: La
     ...(addedIds.size > 0 ? [format(messages.added)] : []),
     ...(parts ? [format(messages.removed, { parts })] : []),
   ];
+}
+
+/** Returns the problems of the options, each with its mark. Those of `told` stand elsewhere. */
+export function troubleLines(
+  result: CompareResult,
+  language: Language,
+  told?: readonly ComparedOption[],
+): string[] {
+  return compareTroubles(result, told).map(({ text, status }) =>
+    [...(status ? [statusMarks[status]] : []), render(text, language)].join(' '),
+  );
 }

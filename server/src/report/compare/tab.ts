@@ -7,7 +7,7 @@ import { formatIn, type Language, render, tr } from '#core/base';
 import type { NetworkSheet, ProposalPart } from '#core/commands';
 import type { EditChoice, ReshapeChoices } from '#core/generate';
 import type { CompareResult, OptionSheet } from '#core/model';
-import { compareCost, compareNotes, compareWaits, type FollowedRequest } from '#core/present';
+import { compareCost, compareReason, compareWaits, type FollowedRequest } from '#core/present';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
 import { collapsedSection, verdictHeading } from '../summary';
@@ -17,6 +17,7 @@ import { withEditsInWords } from './edit-words';
 import { editablePicture } from './editable-picture';
 import { toolbar } from './menus';
 import { followedHops, leaderPlaces, linkTraffic } from './network';
+import { troubleLines } from './remarks';
 import { optionsTable, withColouredMarks } from './table';
 
 const messages = {
@@ -111,9 +112,10 @@ export function designParts(
   const caveats = result.options.at(-1)?.caveats ?? [];
   const about = hasProposal
     ? [
+        ...compareReason(result),
         ...compareWaits(result, language),
         ...caveats.map((text) => withEditsInWords(text, language)),
-        compareCost(result, language),
+        ...compareCost(result, language),
         format(messages.unchanged),
       ]
     : [format(messages.start)];
@@ -123,7 +125,6 @@ export function designParts(
     : verdictHeading(result.outcome);
   const stepsButton = (text: Markup) =>
     html`<button type="button" class="link" data-apply="steps" data-cluster="${view.cluster}">${text} ›</button>`;
-  const notes = result.options.length === 1 ? [] : compareNotes(result, language);
   const nextButtons = next.map(
     ({ edit, title }) =>
       html` <button type="button" class="again" data-edit="${edit}">${render(title, language)}</button>`,
@@ -138,7 +139,7 @@ export function designParts(
     traffic: network && linkTraffic(network, view),
     alternatives: alternativeRows(alternatives.rows, alternatives.problem, view),
     table: optionsTable(result, language, { subtitles, stepsButton }),
-    notes: noteLists(notes, view),
+    notes: result.options.length === 1 ? undefined : noteLists(result, view),
   };
   return html`${partNames.map((name) => part(name, contents[name], view))}`;
 }
@@ -149,12 +150,16 @@ export function hopsPart(followed: FollowedRequest | undefined, view: View): Mar
 }
 
 /** Returns the notes below the table. The verdicts of the options stay in view, and the rest is folded. */
-function noteLists(notes: ReturnType<typeof compareNotes>, { id, language }: View): Markup {
-  const listOf = (some: typeof notes) =>
-    html`<ul class="notes">${some.map(({ text }) => html`<li>${withColouredMarks(withEditsInWords(text, language))}</li>`)}</ul>`;
-  const folded = notes.filter(({ status }) => status === undefined);
+function noteLists(result: CompareResult, { id, language }: View): Markup {
+  const listOf = (texts: readonly string[]) =>
+    html`<ul class="notes">${texts.map((text) => html`<li>${withColouredMarks(withEditsInWords(text, language))}</li>`)}</ul>`;
+  const { expected, options } = result;
+  const folded = [
+    ...[expected?.sentence ?? [], expected?.advice ?? []].flat(),
+    ...new Set(options.flatMap(({ notes = [] }) => notes)),
+  ];
   const title = formatIn(language)(messages.notes);
-  return html`${listOf(notes.filter(({ status }) => status))}${folded.length > 0 ? collapsedSection(`${id}-folded-notes`, title, folded.length, listOf(folded)) : undefined}`;
+  return html`${listOf(troubleLines(result, language))}${folded.length > 0 ? collapsedSection(`${id}-folded-notes`, title, folded.length, listOf(folded)) : undefined}`;
 }
 
 /** Returns a chip for each part of the proposal, which takes it back. An edit that does not fit says why. */

@@ -2,7 +2,7 @@
 
 import type { Language } from '#core/base';
 import { type CompareResult, statusMarks } from '#core/model';
-import { compareTable, equalRowsText, isEqualRow, pendingFigure, toValue } from '#core/present';
+import { compareTable, equalRowsText, pendingFigure, toValue } from '#core/present';
 import { html, type Markup, prose } from '../markup';
 
 export const tableStyle = `
@@ -30,9 +30,10 @@ export function optionsTable(
   language: Language,
   { subtitles, stepsButton }: TableExtras = {},
 ): Markup {
-  const { columns, rows } = compareTable(result, language);
+  const table = compareTable(result, language);
+  const { titles, rows } = table;
   const last = result.options.at(-1);
-  const body = rows.map(([title = '', ...cells], rowIndex) => {
+  const body = rows.map(({ title, cells, isEqual }, rowIndex) => {
     const texts = cells.map((cell) => toValue(cell).text);
     const isChangeRow = rowIndex === rows.length - 1 && result.options.some(({ change }) => change);
     const drawn = texts.map((text, index) => {
@@ -42,13 +43,13 @@ export function optionsTable(
       const content = withColouredMarks(text);
       return html`<td${differs ? html` class="differs"` : undefined}>${(isButton && stepsButton?.(content)) || content}</td>`;
     });
-    return html`<tr${isEqualRow([title, ...cells]) ? html` class="equal"` : undefined}><th scope="row">${toValue(title).text}</th>${drawn}</tr>`;
+    return html`<tr${isEqual ? html` class="equal"` : undefined}><th scope="row">${title}</th>${drawn}</tr>`;
   });
-  const heads = columns.slice(1).map(({ title }, index) => {
+  const heads = titles.map((title, index) => {
     const subtitle = subtitles?.[index];
     return html`<th scope="col">${title}${subtitle && html`<small>${subtitle}</small>`}</th>`;
   });
-  const folded = equalRowsText({ columns, rows }, language);
+  const folded = equalRowsText(table, language);
   return html`<div class="scrolls"><table class="options"><thead><tr><td></td>${heads}</tr></thead><tbody>${body}</tbody></table></div>${folded && html`<details class="equal-rows"><summary>${folded}</summary></details>`}`;
 }
 

@@ -1,6 +1,6 @@
 /** Writes the settings of TiKV that go with a layout. */
 
-import { asDetail, message, tr } from '../../../base/messages/message';
+import { message, tr } from '../../../base/messages/message';
 import { removePair, setPath } from '../../../base/text/edit/edit';
 import { asMap, asScalar } from '../../../base/text/tree/walk';
 import { setAllShared } from '../../../edits/set-shared';
@@ -16,8 +16,8 @@ import { locationOf, nodesIn, storesOf, zoneLevelOf } from '../locations';
 import { changed, described, inTurn, type Step } from '../steps';
 
 const messages = {
-  shared: asDetail(tr('TiKV gets {key}: {value}, as TiDB’s documentation advises for this layout.')),
-  far: asDetail(tr('The far stores get longer election timeouts, so that near stores win elections.')),
+  shared: tr('TiKV gets {key}: {value}, as TiDB’s documentation advises for this layout.'),
+  far: tr('The far stores get longer election timeouts, so that near stores win elections.'),
 };
 
 /** Returns the step that gives all stores the layout's settings. A value that the user has stated stays. */

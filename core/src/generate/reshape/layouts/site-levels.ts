@@ -1,6 +1,6 @@
 /** Finds the location labels that a layout uses as regions and as zones, and adds those that are missing. */
 
-import { asDetail, message, tr } from '../../../base/messages/message';
+import { message, tr } from '../../../base/messages/message';
 import { type SiteLevels, siteLevelsAmong } from '../../../input/cluster/distance-labels';
 import { levelNamed } from '../../../input/cluster/level-names';
 import type { Description } from '../../../model/description/describe';
@@ -13,17 +13,15 @@ import { changed, described, inTurn, type Step, withNotes } from '../steps';
 
 const messages = {
   oneZone: tr(
-    'No file gives zones, so today’s machines are taken to be in one, named {name}. If they are in three already, put the edit `{edit}` first.',
+    'No file gives zones, so today’s machines are taken to be in one zone, named {name}. If they are in three zones already, put the edit `{edit}` first.',
   ),
-  zoneByRegion: asDetail(tr('No file gives zones, so each region is taken to have one.')),
-  oneRegion: asDetail(
-    tr('No file gives regions, so today’s zones are taken to be in one, which is named {name}.'),
-  ),
+  zoneByRegion: tr('No file gives zones, so each region is taken to have one.'),
+  oneRegion: tr('No file gives regions, so today’s zones are taken to be in one, which is named {name}.'),
   ownRegion: tr(
     'The labels put all zones into one region. {zone} is far, so its region is now named {name}.',
   ),
-  twoRegions: asDetail(
-    tr('No file gives regions, so the near city is named {near}, and the city of {zone} is named {far}.'),
+  twoRegions: tr(
+    'No file gives regions, so the near city is named {near}, and the city of {zone} is named {far}.',
   ),
 };
 

@@ -6,7 +6,7 @@ import {
   forwardingSince,
   hasForwarding,
 } from '../../../base/facts/forwarding';
-import { message, tr } from '../../../base/messages/message';
+import { tr } from '../../../base/messages/message';
 import { type Result, refused } from '../../../base/result';
 import type { Edit } from '../../../base/text/tree/node';
 import { asMap } from '../../../base/text/tree/walk';
@@ -16,6 +16,7 @@ import type { Cluster } from '../../../input/cluster/cluster';
 import { componentMaps, sharedConfig } from '../../../input/config/component-maps';
 import { whyNoPlaceForForwarding } from '../../../input/config/forwarding-place';
 import { findAll, findPath } from '../../../input/formats/keys';
+import { editNote } from '../../../workspace/proposal/note';
 import type { Proposal } from '../../../workspace/proposal/proposal';
 import { withCaveat } from '../caveats';
 import { changed, described, unusualStyle } from '../steps';
@@ -40,7 +41,7 @@ export function forwarding(proposal: Proposal): Result<Proposal> {
   if (problem !== undefined) return { ok: false, problem };
   const after = changed(
     proposal,
-    isOn(proposal) ? {} : { edits: editsOf(cluster), notes: [message(messages.risk)] },
+    isOn(proposal) ? {} : { edits: editsOf(cluster), notes: [editNote('danger', messages.risk)] },
   );
   if (!after.ok) return after;
   if (!isOn(after.result)) return unusualStyle;

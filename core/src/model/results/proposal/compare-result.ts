@@ -7,14 +7,15 @@ import type { Component } from '../resource';
 import type { Expected } from '../size/deadline';
 import type { SpaceSettings } from '../size/space-settings';
 import type { DataUnit, Holds } from '../size-result';
+import type { Remarked } from '../statements/remark';
 
-export interface CompareResult {
+export interface CompareResult extends Remarked {
   readonly schema: 'regionwise/compare/1';
   /**
-   * The mark of the last option, with its main gain, and the cause of the mark or else its largest drawback. A tick
+   * The mark of the last option, with its main difference. The reason has what the headline leaves out. A tick
    * becomes a warning if the option has no safe way, survives or repairs less than today, or enlarges a measured size.
    */
-  readonly outcome: Headline;
+  readonly outcome: Headline & { readonly reason?: string };
   /** Today's amount of data with its measure, such as `6 TB in MySQL`. Absent if it is unknown. */
   readonly data?: string;
   /** The stated and the expected amounts of today's cluster. Absent if they are equal. */
@@ -57,7 +58,9 @@ export interface ComparedOption extends ApplicationWaits {
   /** The overall verdict, which the first lens of the cluster's file shows too. */
   readonly outcome: Headline;
   /** Set if a lack of nodes gives that verdict. The words can follow the option's name, such as `has too few TiKV`. */
-  readonly shortage?: { readonly text: string; readonly short: string };
+  readonly shortage?: { readonly text: string; readonly short: string; readonly component?: Component };
+  /** The verdict with its cause, if capacity gives it and its headline lacks that cause. */
+  readonly cause?: string;
   /** Why the files cannot be used, with the line. The option then has no figures. */
   readonly problem?: string;
   /** What the figures leave out, because a part of the files cannot be read. */

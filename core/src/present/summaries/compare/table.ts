@@ -3,12 +3,11 @@
 import { stepCount } from '../../../answers/change/step-count';
 import { sum } from '../../../base/collections/sum';
 import { formatIn, type Language, render, type Template, tr, trAs } from '../../../base/messages/message';
-import { punctuation } from '../../../base/messages/punctuation';
 import { printDuration, printNumber, printWait } from '../../../base/units/print';
 import type { Waits } from '../../../model/network/waits';
 import { levelWord } from '../../../model/results/names';
-import { addedCost } from '../../../model/results/proposal/added-cost';
 import type { ComparedOption, CompareResult } from '../../../model/results/proposal/compare-result';
+import type { TroubleKind } from '../../../model/results/proposal/option-trouble';
 import {
   assumesDisks,
   bothRooms,
@@ -19,7 +18,6 @@ import {
 import { differsInSpace, unsizedRatio } from '../../../model/results/proposal/space-ratio';
 import type { Component } from '../../../model/results/resource';
 import { componentNames } from '../../../model/sizing/components';
-import { detailCell } from '../../legacy';
 import { type Cell, type Table, toValue, type Value } from '../../summary';
 import { leftColumn, markedValue } from '../parts';
 import { differsInWaits } from './waits';
@@ -58,13 +56,30 @@ const messages = {
   cost: tr('Cost a month'),
   costs: tr('{today} {currency} now, {cost} in {months} months'),
   errors: tr('Errors in the files'),
-  change: tr('Getting there'),
-  machines: tr('It has {count} machines instead of {before}.'),
-  dearer: tr('It costs {cost} {currency} more a month.'),
-  cheaper: tr('It costs {cost} {currency} less a month.'),
+  change: tr('Change plan'),
+  noWay: tr('No safe way'),
+  nothing: tr('Nothing to do'),
 };
 
 type Loss = ComparedOption['losses'][number];
+
+export interface ComparedRow {
+  readonly title: string;
+  readonly cells: readonly Cell[];
+  /** True if all options have the same cell, apart from noise. */
+  readonly isAlike: boolean;
+  /** True if that cell also shows no failure or doubt that matters. Every screen folds such a row away. */
+  readonly isEqual: boolean;
+  /** True if the row adds little to the others, so that a first screen leaves it out. */
+  readonly isImplied?: boolean;
+  readonly about?: TroubleKind;
+}
+
+export interface ComparedTable {
+  /** The title of each option. */
+  readonly titles: readonly string[];
+  readonly rows: readonly ComparedRow[];
+}
 
 /** The components that share the first row. Each other one has a row of its own. */
 const mainComponents: readonly Component[] = ['tikv', 'tidb', 'pd'];
@@ -82,20 +97,21 @@ const pauseNoiseMs = 2000;
 const maxTitleLength = 28;
 
 /** Returns the table, with a column for each option. A row that no option fills is left out. */
-export function compareTable({ options }: CompareResult, language: Language): Table {
+export function compareTable({ options }: CompareResult, language: Language): ComparedTable {
   const format = formatIn(language);
   const time = (ms: number) => render(printDuration(ms), language);
-  const row = (label: string | Template, cellOf: (option: ComparedOption) => Cell | undefined): Cell[][] => {
-    const cells = options.map((option) => (option.problem === undefined ? cellOf(option) : undefined));
-    const title = typeof label === 'string' ? label : format(label);
-    return cells.every((cell) => cell === undefined)
-      ? []
-      : [
-          [
-            title,
-            ...cells.map((cell, index) => cell ?? (options[index]?.isPending ? pendingFigure : noFigure)),
-          ],
-        ];
+  const row = (
+    label: string | Template,
+    cellOf: (option: ComparedOption) => Cell | undefined,
+  ): ComparedRow[] => {
+    const own = options.map((option) => (option.problem === undefined ? cellOf(option) : undefined));
+    if (own.every((cell) => cell === undefined)) return [];
+    const cells = own.map((cell, index) => cell ?? (options[index]?.isPending ? pendingFigure : noFigure));
+    const values = cells.map(toValue);
+    const isAlike =
+      values.length > 1 && values.every(({ text, isNoise }) => isNoise || text === values[0]?.text);
+    const isEqual = isAlike && values.every(({ status = 'ok' }) => status === 'ok');
+    return [{ title: typeof label === 'string' ? label : format(label), cells, isAlike, isEqual }];
   };
   const components = [...new Set(options.flatMap(({ nodes }) => nodes.map(({ component }) => component)))];
   const componentRows = [
@@ -137,15 +153,18 @@ export function compareTable({ options }: CompareResult, language: Language): Ta
   const inMysql =
     new Set(options.flatMap(({ replicas }) => replicas ?? [])).size > 1 ||
     options.some((option) => today && differsInSpace(today, option));
-  const lossRows = ({ level, count }: Pick<Loss, 'level' | 'count'>): Cell[][] => {
+  const lossRows = ({ level, count }: Pick<Loss, 'level' | 'count'>): ComparedRow[] => {
     const lossOf = ({ losses: own }: ComparedOption) =>
       own.find((one) => rowLevel(one.level) === level && one.count === count);
     const rowOf = (title: Template, cellOf: (loss: Loss) => Value | undefined) =>
       row(format(title, { level: levelWord(level) }), (option) => {
         const loss = lossOf(option);
-        const cell = loss && cellOf(loss);
-        // Few clusters survive two failures, so that is no news if all options fare alike.
-        return cell && count === 2 ? { ...cell, isEssential: false } : cell;
+        return loss && cellOf(loss);
+      }).map((one): ComparedRow => {
+        if (count === 1) return { ...one, about: 'survival' };
+        // Few clusters survive two failures, so that is news only if an option does.
+        const isImplied = options.length > 1 && !options.some(differsInPairs) && one.cells.every(isFailed);
+        return { ...one, isEqual: one.isAlike, isImplied };
       });
     const failed = (text: string | undefined): Value | undefined =>
       text ? { text, status: 'failed' } : undefined;
@@ -177,7 +196,7 @@ export function compareTable({ options }: CompareResult, language: Language): Ta
   const arePausesAlike = Math.max(...pauses) - Math.min(...pauses) <= pauseNoiseMs;
   const rows = [
     ...(isDistant ? waitRows : []),
-    ...detailsIf(
+    ...impliedIf(
       options.every(({ added, removed }) => added === 0 || removed === 0) && machinesFollowNodes(options),
       row(messages.machineCount, ({ machines, added, removed }) =>
         added > 0 && removed > 0
@@ -214,7 +233,7 @@ export function compareTable({ options }: CompareResult, language: Language): Ta
     ...row(messages.outage, ({ yearlyOutageMs: ms }) => (ms === undefined ? undefined : time(ms))),
     // The time of a query includes its wait.
     ...(!isDistant && options.some(differsInWaits)
-      ? detailsIf(
+      ? impliedIf(
           options.every(({ writeMs }) => writeMs),
           waitRows,
         )
@@ -242,7 +261,7 @@ export function compareTable({ options }: CompareResult, language: Language): Ta
     ...row(messages.until, ({ untilMonth, until, isShortByEstimate }) => {
       if (isShortByEstimate) return { text: format(messages.shortByEstimate), status: 'warning' };
       return untilMonth === 0 ? { text: format(messages.shortNow), status: 'failed' } : until || undefined;
-    }),
+    }).map((one): ComparedRow => ({ ...one, about: 'capacity' })),
     ...row(messages.cost, ({ costPerMonth, bill, currency }) => {
       if (costPerMonth === null) return undefined;
       const cost = printNumber(Math.round(costPerMonth));
@@ -254,12 +273,12 @@ export function compareTable({ options }: CompareResult, language: Language): Ta
     ...(options.some(({ errors }) => errors)
       ? row(messages.errors, ({ errors }) =>
           errors ? { text: String(errors), status: 'failed' } : errors?.toString(),
-        )
+        ).map((one): ComparedRow => ({ ...one, about: 'files' }))
       : []),
     // No change leads to today’s cluster, so that cell is empty and not unknown.
     ...row(messages.change, ({ change }) =>
       change ? markedValue(change.outcome.status, changeText(change, language)) : undefined,
-    ).map((cells) => cells.with(1, '')),
+    ).map((one) => ({ ...one, cells: one.cells.with(0, '') })),
   ];
   const titles = options.map(({ name }, index) =>
     index === 0
@@ -268,12 +287,26 @@ export function compareTable({ options }: CompareResult, language: Language): Ta
         ? `…${name.slice(1 - maxTitleLength).replace(/^[^/]*\//, '/')}`
         : name,
   );
-  return { columns: ['', ...titles].map(leftColumn), rows };
+  return { titles, rows };
 }
 
-/** Marks rows as details, which a first screen leaves out because other rows imply them. */
-function detailsIf(isDetail: boolean, rows: readonly Cell[][]): Cell[][] {
-  return rows.map(([title = '', ...cells]) => [isDetail ? detailCell(title) : title, ...cells]);
+export function tableOf({ titles, rows }: ComparedTable): Table {
+  return {
+    columns: ['', ...titles].map(leftColumn),
+    rows: rows.map(({ title, cells }) => [title, ...cells]),
+  };
+}
+
+function impliedIf(isImplied: boolean, rows: readonly ComparedRow[]): ComparedRow[] {
+  return rows.map((row) => ({ ...row, isImplied }));
+}
+
+function isFailed(cell: Cell): boolean {
+  return toValue(cell).status === 'failed';
+}
+
+function differsInPairs({ gains, drawbacks }: ComparedOption): boolean {
+  return [...gains, ...drawbacks].some(({ loss }) => loss?.count === 2);
 }
 
 /** Returns true if the options differ by one machine for each node, so that the counts of nodes tell the machines. */
@@ -284,48 +317,19 @@ function machinesFollowNodes(options: readonly ComparedOption[]): boolean {
   return new Set(surpluses).size === 1;
 }
 
-/** Returns true if a screen folds a row away: all options have the same cell, apart from noise, and it shows no essential failure or doubt. */
-export function isEqualRow([, ...cells]: readonly Cell[]): boolean {
-  const values = cells.map(toValue);
-  return (
-    values.length > 1 &&
-    values.every(
-      ({ text, status = 'ok', isEssential = status !== 'ok', isNoise }) =>
-        (isNoise || text === values[0]?.text) && !isEssential,
-    )
-  );
-}
-
 /** Returns words such as `5 more rows are equal`, or undefined if no row is. */
-export function equalRowsText({ rows }: Table, language: Language): string | undefined {
-  const count = rows.filter(isEqualRow).length;
+export function equalRowsText({ rows }: ComparedTable, language: Language): string | undefined {
+  const count = rows.filter(({ isEqual }) => isEqual).length;
   return count === 0
     ? undefined
     : formatIn(language)(count === 1 ? messages.equalRow : messages.equalRows, { count });
-}
-
-/** Returns a sentence such as `9 more machines, for 5,310 USD more a month.`, or undefined if neither differs. */
-export function compareCost({ options }: CompareResult, language: Language): string | undefined {
-  const [today, last] = [options[0], options.at(-1)];
-  if (!today || !last || today.machines === null || last.machines === null) return undefined;
-  const format = formatIn(language);
-  const machines = last.machines - today.machines;
-  const cost = addedCost(today, last, 'whole') ?? 0;
-  const parts = [
-    machines !== 0 && format(messages.machines, { count: last.machines, before: today.machines }),
-    cost !== 0 &&
-      format(cost > 0 ? messages.dearer : messages.cheaper, {
-        cost: printNumber(Math.abs(cost)),
-        currency: last.currency,
-      }),
-  ];
-  return parts.filter(Boolean).join(punctuation(language).sentence) || undefined;
 }
 
 function changeText(
   { ok, steps, minutes, timeAssumes, outcome }: NonNullable<ComparedOption['change']>,
   language: Language,
 ): string {
-  if (!ok || steps === 0 || minutes === null) return outcome.headline;
+  if (!ok || minutes === null) return formatIn(language)(messages.noWay);
+  if (steps === 0) return outcome.status === 'ok' ? formatIn(language)(messages.nothing) : outcome.headline;
   return render(stepCount(steps, minutes.mid, timeAssumes), language);
 }

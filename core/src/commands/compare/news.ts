@@ -1,0 +1,189 @@
+/** Chooses the differences that the verdict on an option names, and gives the option its mark. */
+
+import { type Message, message, tr, type Wording } from '../../base/messages/message';
+import { listOf } from '../../base/messages/punctuation';
+import { printNumber, printWait } from '../../base/units/print';
+import type { OutcomeStatus } from '../../model/results/outcome';
+import { addedCost } from '../../model/results/proposal/added-cost';
+import type { ComparedOption, OptionDifference } from '../../model/results/proposal/compare-result';
+import { hasLikeTrouble, troubleKindOf } from '../../model/results/proposal/option-trouble';
+import { unsizedRatio } from '../../model/results/proposal/space-ratio';
+import { printFactor } from '../../model/results/size/space-settings';
+import { componentNames } from '../../model/sizing/components';
+import { isFatalAlone } from './harm';
+import { drawbacksToName, revealedWait } from './latency';
+
+/** Each text continues a sentence that begins with the option's name. */
+const messages = {
+  noWay: tr('has no safe change plan'),
+  enlarges: tr('needs {factor} times the disk space for its data'),
+  saves: tr('saves {cost} {currency} a month'),
+  costs: tr('costs {cost} {currency} more a month'),
+  later: tr('{difference} by month {month}'),
+  has: tr('has {nodes}'),
+  counted: tr('{count} {component} instead of {before}'),
+  replicas: tr('{count} replicas instead of {before}'),
+  exchanges: tr('adds {added} and gives up {removed}'),
+  machine: tr('1 machine'),
+  machines: tr('{count} machines'),
+  objectives: tr('differs from today only in its objectives'),
+  workload: tr('differs from today only in its workload'),
+  unmodelled: tr('differs in settings whose effect is not modelled'),
+  revealed: tr('shows that a write waits {time} on the network'),
+  shown: tr('shows that {wait}'),
+  mended: tr('solves a problem of today’s cluster'),
+  same: tr('has as many nodes as today, and survives the same failures'),
+  alike: tr('has as many nodes as today'),
+  alone: tr('cannot be compared with today’s cluster'),
+};
+
+/** Words that follow the name of an option. */
+export interface Phrase {
+  readonly text: Wording;
+  /** Replaces `text` after a gain. */
+  readonly clause?: Wording | undefined;
+  /** True for a gain whose words do not say that today's cluster lacks it. */
+  readonly isNovel?: boolean;
+  readonly isDrawback?: boolean;
+}
+
+/** The same phrase may stand in several fields. */
+export interface News {
+  readonly status: OutcomeStatus;
+  /** The main difference. */
+  readonly lead: Phrase;
+  /** The gain for which the change is probably made, and the drawback that weighs most against it. */
+  readonly gain?: Phrase | undefined;
+  readonly price?: Phrase | undefined;
+  /** The first of the option's drawbacks. */
+  readonly drawback?: Phrase | undefined;
+  /** What turns a tick into a warning. The option's own verdict does not check it. */
+  readonly risk?: Phrase | undefined;
+  /** How the option gets to its main difference, such as `has 9 TiKV instead of 6`. */
+  readonly means?: Message | undefined;
+  /** True if `lead` says what the option's own verdict does. */
+  readonly isVerdictTold?: boolean;
+}
+
+export function newsOf(today: ComparedOption, last: ComparedOption): News {
+  const { status, decidedBy } = last.outcome;
+  const cost = costPhrase(today, last);
+  const phrases = new Map(
+    [...last.gains, ...last.drawbacks].map((one) => [one, phraseOf(one, last, cost)] as const),
+  );
+  const phrase = (one: OptionDifference | undefined) => one && phrases.get(one);
+  const lost = last.drawbacks.find(
+    ({ what, loss }) => what === 'survival' && loss?.harm !== 'repairs-itself',
+  );
+  const risk = riskOf(today, last, phrase(lost));
+  const purpose = purposeOf(last);
+  // A saving is news however small it is. With today's nodes, it is what another way of reading is tried for.
+  const saving = cost?.isDrawback ? undefined : cost;
+  const isMinor = purpose === undefined || (purpose.what === 'latency' && last.differsOnlyIn !== undefined);
+  const gain = (isMinor && saving) || phrase(purpose);
+  const wait = gain && revealedWait(today, last);
+  const price: Phrase | undefined =
+    phrase(drawbacksToName(last)[0]) ?? (wait && { text: message(messages.shown, { wait }), clause: wait });
+  const fatal = last.drawbacks.find(({ loss }) => isFatalAlone(loss));
+  // An option that cannot carry its load fails on every level. The load is then the news, and not the widest level.
+  const isOverloaded = decidedBy === 'load' && last.survives.every((one) => one.status === 'failed');
+  const isNewShortage = status === 'failed' && last.shortage && !hasLikeTrouble(today, last);
+  const shortage =
+    isNewShortage && !today.problem ? { text: last.shortage.text, isDrawback: true } : undefined;
+  const means = meansOf(today, last);
+  const difference =
+    (isOverloaded ? undefined : phrase(fatal ?? lost)) ?? shortage ?? gain ?? price ?? risk ?? cost;
+  const lead = difference ?? { text: means ?? neutralWords(today, last) };
+  // The shortage says more than "too little capacity" does.
+  const [first] = last.drawbacks;
+  const isImplied = (one: Phrase | undefined) =>
+    lead === shortage && first?.what === 'capacity' && last.untilMonth === 0 && one === phrase(first);
+  return {
+    status: status === 'ok' && risk ? 'warning' : status,
+    lead,
+    gain,
+    price: isImplied(price) ? undefined : price,
+    drawback: isImplied(phrase(first)) ? undefined : phrase(first),
+    risk,
+    means: difference && means,
+    isVerdictTold:
+      lead === shortage ||
+      (lead === phrase(fatal) && troubleKindOf(last) === 'survival' && !hasLikeTrouble(today, last)),
+  };
+}
+
+function phraseOf(
+  difference: OptionDifference,
+  { drawbacks }: ComparedOption,
+  cost: Phrase | undefined,
+): Phrase {
+  const { what, text, short } = difference;
+  if (what === 'cost' && cost) return cost;
+  const isDrawback = drawbacks.includes(difference);
+  const isNovel = !isDrawback && what === 'survival';
+  return { text, isDrawback, isNovel, clause: what === 'latency' ? short : undefined };
+}
+
+function riskOf(today: ComparedOption, option: ComparedOption, lost: Phrase | undefined): Phrase | undefined {
+  if (option.change?.ok === false) return { text: message(messages.noWay), isDrawback: true };
+  const factor = unsizedRatio(today, option);
+  const text = message(messages.enlarges, { factor: printFactor(factor) });
+  return lost ?? (factor > 1 ? { text, isDrawback: true } : undefined);
+}
+
+/** Returns the gain for which the change is probably made. Replicas that stay apart during a repair are a side effect. */
+function purposeOf({ gains }: ComparedOption): OptionDifference | undefined {
+  const isSideEffect = gains[0]?.loss?.harm === 'repairs-itself';
+  return (isSideEffect && gains.find(({ what }) => what === 'capacity' || what === 'component')) || gains[0];
+}
+
+/** Words the difference of the bills. If it changes with the load, it is that of the last planned month. */
+function costPhrase(today: ComparedOption, last: ComparedOption): Phrase | undefined {
+  const cost = addedCost(today, last, 'whole');
+  if (!cost) return undefined;
+  const atPresent = (option: ComparedOption) => ({
+    ...option,
+    costPerMonth: option.bill?.today ?? option.costPerMonth,
+  });
+  const moves = Math.abs((addedCost(atPresent(today), atPresent(last), 'whole') ?? cost) - cost) > 1;
+  const month = moves && (last.bill ?? today.bill)?.months;
+  const difference = message(cost > 0 ? messages.costs : messages.saves, {
+    cost: printNumber(Math.abs(cost)),
+    currency: last.currency,
+  });
+  return { text: month ? message(messages.later, { difference, month }) : difference, isDrawback: cost > 0 };
+}
+
+function meansOf(today: ComparedOption, last: ComparedOption): Message | undefined {
+  if (today.problem !== undefined) return undefined;
+  const components = new Set([...last.nodes, ...today.nodes].map(({ component }) => component));
+  const counts = [...components].flatMap((component) => {
+    const [before = 0, count = 0] = [today, last].map(
+      ({ nodes }) => nodes.find((one) => one.component === component)?.count,
+    );
+    return count === before
+      ? []
+      : message(messages.counted, { count, before, component: componentNames[component] });
+  });
+  const replicas =
+    last.replicas && today.replicas && last.replicas !== today.replicas
+      ? [message(messages.replicas, { count: last.replicas, before: today.replicas })]
+      : [];
+  // The table has every count, and a sentence with more than two is hard to read.
+  const named = [...replicas, ...counts].slice(0, 2);
+  if (named.length > 0) return message(messages.has, { nodes: listOf(named) });
+  const machines = (count: number) => message(count === 1 ? messages.machine : messages.machines, { count });
+  if (last.added > 0 && last.removed > 0)
+    return message(messages.exchanges, { added: machines(last.added), removed: machines(last.removed) });
+  return last.differsOnlyIn && message(messages[last.differsOnlyIn]);
+}
+
+/** Says how an option differs if it has today's nodes, and neither a gain nor a drawback. */
+function neutralWords(today: ComparedOption, last: ComparedOption): Message {
+  if (today.problem !== undefined) return message(messages.alone);
+  if (today.outcome.status !== 'ok' && last.outcome.status === 'ok') return message(messages.mended);
+  if (last.revealsDistances && last.distantSites && last.waits)
+    return message(messages.revealed, { time: printWait(last.waits.writeMs) });
+  if (last.unmodelled) return message(messages.unmodelled);
+  return message(today.outcome.status === last.outcome.status ? messages.same : messages.alike);
+}

@@ -1,0 +1,70 @@
+/** Words what is wrong with an option of `compare`, and tells whether two options have the same problem. */
+
+import { type Message, message, tr, trAs, type Wording } from '../../../base/messages/message';
+import { asClause } from '../../../base/messages/punctuation';
+import { type ConditionName, hasSameCause } from '../outcome';
+import type { ComparedOption } from './compare-result';
+
+const messages = {
+  cluster: trAs('clause', 'the cluster {difference}'),
+  change: tr('this change'),
+  option: tr('option {name}'),
+  with: tr('With {option}, {verdict}.'),
+};
+
+export type TroubleKind = 'survival' | 'capacity' | 'files';
+
+const kinds: Partial<Record<ConditionName, TroubleKind>> = {
+  quorums: 'survival',
+  pd: 'survival',
+  tidb: 'survival',
+  tiproxy: 'survival',
+  zones: 'survival',
+  nodes: 'capacity',
+  disks: 'capacity',
+  memory: 'capacity',
+  files: 'files',
+};
+
+/** Returns what the problem that gives an option its mark is about, if another command has more on it. */
+export function troubleKindOf({ outcome: { decidedBy } }: ComparedOption): TroubleKind | undefined {
+  return decidedBy && kinds[decidedBy];
+}
+
+/** Returns the verdict of an option with its cause, to stand inside a sentence. */
+export function verdictClause({ shortage, cause, outcome }: ComparedOption): Wording {
+  return shortage
+    ? message(messages.cluster, { difference: shortage.text })
+    : asClause(cause ?? outcome.headline);
+}
+
+/** Returns the name of an option as it follows "with". */
+export function changeName({ edits, name }: Pick<ComparedOption, 'edits' | 'name'>): Message {
+  return message(edits ? messages.change : messages.option, { name });
+}
+
+/** Returns a sentence such as `With this change, the cluster has too few TiKV.` */
+export function verdictWith(option: ComparedOption, name: Wording = changeName(option)): Message {
+  return message(messages.with, { option: name, verdict: verdictClause(option) });
+}
+
+/** Returns true if both options have the same problem, with the same figures and dates. */
+export function hasEqualTrouble(one: ComparedOption, other: ComparedOption): boolean {
+  const keyOf = ({ shortage, cause, outcome }: ComparedOption) => shortage?.text ?? cause ?? outcome.headline;
+  return hasLikeTrouble(one, other) && keyOf(one) === keyOf(other);
+}
+
+/** Returns true if both options have the same problem, perhaps to another degree. */
+export function hasLikeTrouble(one: ComparedOption, other: ComparedOption): boolean {
+  const survivesAlike = one.survives.every(({ level, status }) =>
+    other.survives.every((same) => same.level !== level || same.status === status),
+  );
+  return (
+    one.outcome.status !== 'ok' &&
+    one.problem === undefined &&
+    other.problem === undefined &&
+    hasSameCause(one.outcome, other.outcome) &&
+    one.shortage?.component === other.shortage?.component &&
+    (troubleKindOf(one) !== 'survival' || survivesAlike)
+  );
+}

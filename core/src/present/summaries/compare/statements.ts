@@ -1,0 +1,157 @@
+/** Lists everything that `compare` says in words. The reason and the notes on the edits are remarks of its result. */
+
+import { shellWord } from '../../../answers/actions/shell';
+import { formatIn, type Language, message, type Template, tr } from '../../../base/messages/message';
+import { listOf, paragraph } from '../../../base/messages/punctuation';
+import type { ComparedOption, CompareResult } from '../../../model/results/proposal/compare-result';
+import {
+  changeName,
+  hasEqualTrouble,
+  hasLikeTrouble,
+  troubleKindOf,
+  verdictClause,
+  verdictWith,
+} from '../../../model/results/proposal/option-trouble';
+import { type Rank, remarksOf } from '../../../model/results/statements/remark';
+import type { Statement } from '../../summary';
+import { commandForSameCluster, guessText, statementsOf, stepStatements } from '../parts';
+import { compareWaits } from './waits';
+
+const messages = {
+  writeFiles: tr('To get the proposal’s files, run this command again with --output DIR.'),
+  seeSteps: tr('See the steps of the change:'),
+  seeRisks: tr('See the steps of the change, and what to watch out for:'),
+  seeRefusal: tr('See why the change is not safe, and what to do instead:'),
+  today: tr('Today, {verdict}.'),
+  todaysCluster: tr('today’s cluster'),
+  unread: tr('Option {name} cannot be read. {problem}'),
+  data: tr('Today’s cluster is taken to hold {data}.'),
+};
+
+/** The command that has more on each kind of problem. */
+const followUps = {
+  capacity: ['size', tr('See what the cluster needs, and when:')],
+  survival: ['survive', tr('See which failures the cluster does not survive, and what helps:')],
+  files: ['check', tr('See the errors in the files:')],
+} as const;
+
+export interface CompareSummaryOptions {
+  /** The flags that the suggested commands repeat. */
+  readonly flags?: readonly string[];
+  /** The path to which the topology of the last option was written. */
+  readonly written?: string | undefined;
+}
+
+export function compareStatements(
+  result: CompareResult,
+  language: Language,
+  summaryOptions: CompareSummaryOptions,
+): Statement[] {
+  const { options, expected, data } = result;
+  const remarks = remarksOf(result);
+  const guess = options.findLast(({ outcome }) => outcome.guess)?.outcome.guess;
+  const waits = compareWaits(result, language);
+  const hasDates = new Set(options.map(({ untilMonth }) => untilMonth)).size > 1;
+  const isWritten = summaryOptions.written !== undefined;
+  const isFileStep = ({ id }: Statement) => id === 'note-file-step';
+  const { settle, write, plan } = stepsOf(result, language, summaryOptions);
+  const assumed = (id: string, rank: Rank, text: Statement['text'] | false | undefined) =>
+    statementsOf({ id, topic: `measurements:${id}`, part: 'assumed', rank }, text);
+  return [
+    ...compareTroubles(result),
+    ...assumed('guess', 'vital', guess && guessText(guess, language)),
+    ...remarks.filter((one) => !isFileStep(one)),
+    ...settle,
+    ...write,
+    ...remarks.filter(isFileStep).map((one): Statement => (isWritten ? one : { ...one, rank: 'detail' })),
+    ...plan,
+    ...assumed(
+      'waits',
+      options.at(-1)?.distantSites?.assumes ? 'vital' : 'detail',
+      waits.length > 0 && paragraph(waits),
+    ),
+    ...assumed(
+      'expected',
+      'vital',
+      expected && paragraph([expected.sentence ?? [], expected.advice ?? []].flat()),
+    ),
+    ...assumed('data', hasDates && !expected ? 'main' : 'detail', data && message(messages.data, { data })),
+  ];
+}
+
+/**
+ * Returns the problems of the options, each once, and why an option has no change plan. `told` are the options whose
+ * verdicts stand elsewhere with their reasons.
+ */
+export function compareTroubles(
+  { options, outcome }: CompareResult,
+  told: readonly ComparedOption[] = options.slice(-1),
+): Statement[] {
+  const [today] = options;
+  const isTold = (option: ComparedOption) =>
+    told.some((one) => one === option || (option === today ? hasLikeTrouble : hasEqualTrouble)(option, one));
+  const troubles = options.flatMap((option, index) => {
+    const { problem, name, isPending } = option;
+    const { status } = option.outcome;
+    const alike = options.filter((other) => other === option || hasEqualTrouble(option, other));
+    if (isPending || status === 'ok' || isTold(option) || alike[0] !== option) return [];
+    const head = { id: 'trouble', topic: `option:${index}`, part: 'also', status } as const;
+    if (problem !== undefined)
+      return statementsOf({ ...head, rank: 'vital' }, message(messages.unread, { name, problem }));
+    const isOnlyToday = option === today && alike.length === 1;
+    const names = alike.map((one) => (one === today ? message(messages.todaysCluster) : changeName(one)));
+    // Beside a gain, the table shows what is wrong today, and the headline says that the option ends it.
+    const isEnded = isOnlyToday && outcome.status === 'ok' && options.at(-1)?.gains.length !== 0;
+    return statementsOf(
+      { ...head, rank: isEnded ? 'detail' : 'vital' },
+      isOnlyToday
+        ? message(messages.today, { verdict: verdictClause(option) })
+        : verdictWith(option, listOf(names)),
+    );
+  });
+  return [
+    ...troubles,
+    ...options.flatMap(({ noChange }, index) =>
+      statementsOf({ id: 'no-change', topic: `order:${index}`, part: 'also', rank: 'vital' }, noChange),
+    ),
+  ];
+}
+
+/** Returns the steps that look into the problem behind the mark, write the files, and plan the change. */
+function stepsOf(
+  { options }: CompareResult,
+  language: Language,
+  { flags = [], written }: CompareSummaryOptions,
+) {
+  const [today, last] = [options[0], options.at(-1)];
+  const step = (id: string, title: Template, command?: string, rank?: Rank) =>
+    stepStatements(id, [{ title: formatIn(language)(title), commands: command ? [command] : [] }], rank);
+  if (!today || !last) return { settle: [], write: [], plan: [] };
+  const pathOf = (option: ComparedOption | undefined) => (option?.edits ? written : option?.name);
+  const kind = troubleKindOf(last);
+  // The flags describe today's cluster, and a problem that it has too can be looked into without the option's files.
+  const isShared = kind && hasLikeTrouble(today, last) && !/^-$|:/.test(today.name);
+  const planned = options.findLast(({ change }) => change !== null && (change.steps > 0 || !change.ok));
+  const wanted = pathOf(planned);
+  const isUnwritten = last.edits !== undefined && written === undefined;
+  const { ok, outcome } = planned?.change ?? {};
+  const input = { language, input: [today.name, ...flags] };
+  return {
+    settle: isShared
+      ? step(
+          'settle',
+          followUps[kind][1],
+          commandForSameCluster({ path: today.name }, input, followUps[kind][0]),
+        )
+      : [],
+    write: isUnwritten ? step('write', messages.writeFiles, undefined, last.differsOnlyIn && 'detail') : [],
+    plan:
+      wanted && !isUnwritten
+        ? step(
+            'plan',
+            !ok ? messages.seeRefusal : outcome?.status === 'ok' ? messages.seeSteps : messages.seeRisks,
+            ['regionwise', 'change', today.name, wanted, ...flags].map(shellWord).join(' '),
+          )
+        : [],
+  };
+}
