@@ -17,7 +17,7 @@ export const changeHeadings = {
   run: tr('Run'),
   waitFor: tr('Done when'),
   time: trAs('duration', 'Time'),
-  limit: tr(', limited by '),
+  limit: tr('What takes the time'),
   meanwhile: tr('Meanwhile'),
   ifSkipped: tr('If skipped'),
   setup: tr('Run this first, in the same shell'),
@@ -39,10 +39,9 @@ export function stepFacts(step: ChangeStep, language: Language): (readonly [stri
   return [
     [
       translate(time, language),
-      render(timeAssuming(printMinutesRange(step.minutes, language), step.timeAssumes), language) +
-        translate(limit, language) +
-        step.bottleneck,
+      render(timeAssuming(printMinutesRange(step.minutes, language), step.timeAssumes), language),
     ],
+    [translate(limit, language), step.bottleneck],
     [translate(meanwhile, language), step.effect.sentence],
     [translate(ifSkipped, language), step.ifSkipped],
     [translate(undo, language), step.undo],

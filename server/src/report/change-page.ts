@@ -5,13 +5,13 @@
 
 import { type Language, punctuation, type Template, tr, translate } from '#core/base';
 import type { ChangedLine, ChangeResult, ChangeStep } from '#core/model';
-import { changeHeadings, changeSummary, maxLinksPerStep, stepFacts } from '#core/present';
+import { changeHeadings, changeSummary, composeScreen, maxLinksPerStep, stepFacts } from '#core/present';
 import { commandBlocks, setupBlock } from './command';
 import { placeLink } from './links';
 import { html, type Markup, prose } from './markup';
 import { wholePage } from './page';
 import { pageStyle } from './style';
-import { tableBlock, verdictHeading } from './summary';
+import { partBlock, reasonBlock, tableBlock, verdictHeading } from './summary';
 
 const messages = {
   ...changeHeadings,
@@ -45,7 +45,8 @@ section details { margin: 8px 0 0 28px; border: 0; }
  */
 export function changePage(result: ChangeResult, language: Language, offersUndo = false): string {
   const { setup, rollback, refused, steps, assumptions } = result;
-  const { outcome, diff = [], table } = changeSummary(result, language);
+  const screen = composeScreen(changeSummary(result, language), language, 'page');
+  const { outcome, diff, table } = screen;
   const view = { id: 'change', language };
   const title = `${translate(messages.title, language)} · ${result.from} → ${result.to}`;
   const risks = [...(result.warnings ?? []), ...result.risks];
@@ -55,9 +56,9 @@ export function changePage(result: ChangeResult, language: Language, offersUndo 
   );
   const body = html`<main>
 <header><h1>${title}</h1>${offersUndo ? html`<button type="button" class="again" data-ask="undo" hidden>${translate(messages.undo, language)}</button>` : undefined}<button type="button" class="again" data-ask="markdown" hidden>${translate(messages.markdown, language)}</button></header>
-${verdictHeading(outcome, 2)}
+${verdictHeading(outcome, 2)}${reasonBlock(screen, view)}
 ${diff.length === 0 ? undefined : html`<ul class="diff">${diff.map(({ text, status }) => html`<li class="value ${status}">${text}</li>`)}</ul>`}
-${table && tableBlock(table, view)}
+${table && tableBlock(table, view)}${partBlock(screen, 'also', view)}
 <p class="note">${translate(messages.snapshotNote, language)}</p>
 ${refusals}
 ${risks.length === 0 ? undefined : html`<section><h2>${translate(messages.risks, language)}</h2>${bulletList(risks)}</section>`}

@@ -1,13 +1,14 @@
-/** Builds the conditions and the headline of the verdict of `change`. */
+/** Builds the conditions, the headline and the reason of the verdict of `change`. */
 
-import { type Message, message, tr } from '../../base/messages/message';
+import { localized, type Message, message, render, tr, withoutRepeats } from '../../base/messages/message';
 import { abbreviatedList } from '../../base/messages/name-lists';
-import type { Unrendered } from '../../base/messages/rendered';
+import { asClause } from '../../base/messages/punctuation';
+import { type Unrendered, unpublished } from '../../base/messages/rendered';
 import { isTiKV } from '../../input/cluster/cluster';
 import { knowsFill } from '../../model/disks/account/known-fill';
-import type { AnswerOutcome } from '../../model/results/outcome';
-import { type ChangeStep, interrupts } from '../../model/results/proposal/change-result';
-import { type Check, trouble, verdictOf } from '../../model/results/verdict';
+import { type ChangeResult, type ChangeStep, interrupts } from '../../model/results/proposal/change-result';
+import type { Topic } from '../../model/results/statements/remark';
+import { type Check, type Trouble, trouble, verdictOf } from '../../model/results/verdict';
 import { assumedFacts, roomAssumptions, scaleInAssumptions } from '../conditions/assumptions';
 import { writeRefusalOf } from '../conditions/full-disks';
 import { unclassifiedKeys } from './classes/refusals';
@@ -16,50 +17,55 @@ import { unknownVolumes } from './moving-pods/risks';
 import { apiAssumptions } from './procedures/api-version';
 import { getsSmallerDisks } from './replacement/room';
 import type { Runbook, WrittenStep } from './runbook';
-import { untimedStepCount } from './step-count';
 
 const messages = {
-  nothing: tr('Nothing to do'),
-  online: tr('{verdict}, no downtime'),
-  downtime: tr('{verdict}, with downtime in step {n}'),
-  deletes: tr('{verdict}; step {n} deletes data of {owners}'),
-  severalDelete: tr('{verdict}; steps {n} delete data of {owners}'),
-  final: tr('{verdict}; step {n} has no rollback'),
-  noted: tr('{verdict}; note the old values before step {n}'),
-  risks: tr('{verdict}; read the risks first'),
-  unclassified: tr('{verdict}, if {keys} can change like this: that is unknown'),
-  unclassifiedShort: tr('It is unknown how {keys} can change'),
-  room: tr('{verdict}, if the data fits: the disk usage is unknown'),
-  refusing: tr('{verdict}, but {refusal}'),
-  lessRoom: tr('{verdict}, if the data fits in {room} (was {before})'),
+  nothing: tr('There is nothing to do'),
+  same: tr('The running cluster needs no change to match the new files'),
+  refused: tr('There is no safe way to make this change'),
+  takes: tr('The change takes {verdict}'),
+  online: tr('The change takes {verdict}, with no downtime'),
+  downtime: tr('The change takes {verdict}, with downtime in step {n}'),
+  serves: tr('All Regions keep serving in every step'),
+  interrupts: tr('Requests fail during step {n}, so plan a maintenance window'),
+  deletes: tr('Step {n} deletes data of {owners}'),
+  severalDelete: tr('Steps {n} delete data of {owners}'),
+  final: tr('Step {n} has no rollback'),
+  noted: tr('Note the old values before step {n}, because its rollback needs them'),
+  risk: tr('It has a risk, which you should read before you start'),
+  risks: tr('It has {count} risks, which you should read before you start'),
+  unclassified: tr('It is unknown whether {keys} can change like this'),
+  room: tr('It works only if the data fits, and the disk usage is unknown'),
+  refusing: tr('Before and after the change, {refusal}'),
+  lessRoom: tr('It works only if the data fits in {room}. The room was {before}'),
+  sentence: tr('{due}.'),
 };
 
-/**
- * Returns the verdict of a change. `summary` is the start of the headline: the number of steps and their duration, or a
- * refusal. This function appends the downtime, the limits of the rollback and the risks.
- */
-export function changeOutcome(
+type Verdict = Unrendered<Pick<ChangeResult, 'outcome' | typeof unpublished>>;
+
+/** Returns the verdict of a change, with a remark for each condition that does not hold. `length` is its steps and their time. */
+export function changeVerdict(
   { refusals, risks, steps: drafts, difference, sides, cluster }: Runbook,
   steps: readonly Unrendered<ChangeStep>[],
-  summary: Message,
-): Unrendered<AnswerOutcome> {
+  length: Message,
+): Verdict {
   const today = sides.today.description;
   // The condition `order` means that there is a safe order of steps.
-  if (refusals.length > 0) return verdictOf([{ what: 'order', trouble: trouble('failed', summary) }], []);
+  const [refused] = refusals;
+  if (refused)
+    return {
+      outcome: verdictOf([{ what: 'order', trouble: trouble('failed', message(messages.refused)) }], []),
+      [unpublished]: [{ id: 'refused', topic: 'order', part: 'reason', rank: 'vital', text: refused.reason }],
+    };
   const removesTikv =
     difference.removed.filter(isTiKV).length > difference.added.filter(isTiKV).length ||
     getsSmallerDisks({ difference, cluster });
   const outageStep = steps.find(interrupts);
   // A risk, or a step with an `effect` that users notice, may be an outage that the simulation misses. So the headline
   // promises "no downtime" only if there is neither.
-  const serviceHeadline =
-    steps.length === 0
-      ? message(messages.nothing)
-      : outageStep !== undefined
-        ? message(messages.downtime, { verdict: summary, n: outageStep.n })
-        : risks.length > 0 || drafts.some(({ kind }) => kind.effect)
-          ? summary
-          : message(messages.online, { verdict: summary });
+  const plain = steps.length === 0 ? message(messages.nothing) : message(messages.takes, { verdict: length });
+  const isQuiet = steps.length > 0 && risks.length === 0 && !drafts.some(({ kind }) => kind.effect);
+  const withDowntime = outageStep && message(messages.downtime, { verdict: length, n: outageStep.n });
+  const headline = withDowntime ?? (isQuiet ? message(messages.online, { verdict: length }) : plain);
   // The first step that deletes data, or else the first that cannot be undone (`isFinal`). Clean-up steps do not count,
   // because they only delete the leftovers of nodes.
   const irreversibleStep =
@@ -67,86 +73,108 @@ export function changeOutcome(
     steps.find(({ isFinal }, index) => isFinal && !drafts[index]?.kind.isCleanUp);
   // The first step whose rollback needs old values that the user must write down beforehand.
   const notedStepIndex = drafts.findIndex((draft) => draft.noted.length > 0);
-  // If the owners of the deleted data do not fit into the headline, the duration gives way.
-  const count = untimedStepCount(steps.length);
-  const shortVerdict =
-    outageStep === undefined ? count : message(messages.downtime, { verdict: count, n: outageStep.n });
-  const fullHeadlines = irreversibleStep?.deletesData
-    ? deletionHeadlines(drafts, [serviceHeadline, shortVerdict])
-    : irreversibleStep !== undefined
-      ? [message(messages.final, { verdict: serviceHeadline, n: irreversibleStep.n })]
-      : notedStepIndex >= 0
-        ? [message(messages.noted, { verdict: serviceHeadline, n: notedStepIndex + 1 })]
-        : [serviceHeadline];
-  // The headlines are alternatives, longest first.
-  const headlines =
-    risks.length === 0
-      ? fullHeadlines
-      : [...fullHeadlines, serviceHeadline].map((headline) => message(messages.risks, { verdict: headline }));
-  const warningIf = (isTrue: boolean) =>
-    isTrue ? trouble('warning', ...headlines, serviceHeadline) : undefined;
+  const rollbackLimit = irreversibleStep?.deletesData
+    ? deletionOf(drafts)
+    : irreversibleStep
+      ? message(messages.final, { n: irreversibleStep.n })
+      : notedStepIndex >= 0 && message(messages.noted, { n: notedStepIndex + 1 });
+  // A doubt about the change is a doubt about "no downtime" too.
+  const troubleOf = (
+    status: Trouble['status'],
+    reason: Message | false | undefined,
+    isDoubt = status === 'unknown',
+  ) => (reason ? { status, reason, headlines: [isDoubt ? (withDowntime ?? plain) : headline] } : undefined);
   const isRoomUnknown = removesTikv && !knowsFill({ cluster: today });
   const lost = steps.length > 0 ? lostRoom(sides) : undefined;
-  const roomHeadlines = lost
-    ? [summary, count].map((verdict) => message(messages.lessRoom, { verdict, ...lost }))
-    : [message(messages.room, { verdict: summary })];
   // The changed keys for which the catalogue of settings does not say whether the change is safe.
   const unclassified = unclassifiedKeys(difference);
-  const unclassifiedHeadlines = [messages.unclassified, messages.unclassifiedShort].map((template) =>
-    message(template, { verdict: summary, keys: abbreviatedList(unclassified) }),
-  );
   // A change that makes nothing worse still cannot promise service on disks that take no writes before or after it.
   const refusal =
     steps.length > 0 &&
     !difference.added.some(isTiKV) &&
     writeRefusalOf(today) &&
     writeRefusalOf(sides.end());
+  const riskCount = withoutRepeats(risks).length;
   // In each condition, `trouble` says why the condition does not hold, and `rests` lists its assumptions.
   const conditions: Check[] = [
     {
       what: 'order',
-      trouble: unknownVolumes(difference, summary),
+      trouble: troubleOf('unknown', unknownVolumes(difference)),
       rests: [...scaleInAssumptions(today, difference.removed), ...apiAssumptions(difference)],
     },
     ...(unclassified.length === 0
       ? []
-      : [{ what: 'settings' as const, trouble: trouble('unknown', ...unclassifiedHeadlines) }]),
+      : [
+          {
+            what: 'settings' as const,
+            trouble: troubleOf(
+              'unknown',
+              message(messages.unclassified, { keys: abbreviatedList(unclassified) }),
+            ),
+          },
+        ]),
     ...(refusal
       ? [
           {
             what: 'disks' as const,
-            trouble: trouble('warning', message(messages.refusing, { verdict: count, refusal })),
+            trouble: troubleOf(
+              'warning',
+              message(messages.refusing, {
+                refusal: localized((language) => asClause(render(refusal, language))),
+              }),
+              true,
+            ),
           },
         ]
       : []),
     {
       what: 'service',
-      trouble: warningIf(outageStep !== undefined),
+      trouble: troubleOf('warning', outageStep && message(messages.interrupts, { n: outageStep.n })),
       rests: steps.length === 0 ? [] : assumedFacts(today, 'replicas', 'storeStates', 'memberStates'),
     },
     {
       what: 'room',
-      trouble: lost || isRoomUnknown ? trouble('unknown', ...roomHeadlines) : undefined,
+      trouble: troubleOf(
+        'unknown',
+        lost ? message(messages.lessRoom, { ...lost }) : isRoomUnknown && message(messages.room),
+      ),
       rests: removesTikv ? roomAssumptions(today) : [],
     },
-    { what: 'rollback', trouble: warningIf(irreversibleStep !== undefined || notedStepIndex >= 0) },
-    { what: 'risks', trouble: warningIf(risks.length > 0) },
+    { what: 'rollback', trouble: troubleOf('warning', rollbackLimit) },
+    {
+      what: 'risks',
+      trouble: troubleOf(
+        'warning',
+        riskCount > 0 && message(riskCount === 1 ? messages.risk : messages.risks, { count: riskCount }),
+      ),
+    },
   ];
-  return verdictOf(conditions, [serviceHeadline]);
+  const remarkOf = (topic: Topic, due: Message, status?: Trouble['status']) =>
+    ({
+      id: topic,
+      topic,
+      part: 'reason',
+      rank: 'vital',
+      status,
+      text: message(messages.sentence, { due }),
+    }) as const;
+  const remarks = conditions
+    .flatMap(({ what, trouble: one }) => (one?.reason ? remarkOf(what, one.reason, one.status) : []))
+    .sort((a, b) => Number(b.status === 'unknown') - Number(a.status === 'unknown'));
+  const allWell = remarkOf('service', message(steps.length === 0 ? messages.same : messages.serves));
+  return {
+    outcome: verdictOf(conditions, [headline]),
+    [unpublished]: remarks.length > 0 ? remarks : [allWell],
+  };
 }
 
-/** Returns the headlines that say whose data is deleted: in all steps that delete some, or else in the first of them. */
-function deletionHeadlines(steps: readonly WrittenStep[], verdicts: readonly Message[]): Message[] {
+/** Says which steps delete data, and whose. */
+function deletionOf(steps: readonly WrittenStep[]): Message {
   const deleting = steps.flatMap(({ deletesDataOf: owners }, index) =>
     owners.length === 0 ? [] : { n: `${index + 1}`, owners },
   );
-  return [deleting, deleting.slice(0, 1)].flatMap((named) =>
-    verdicts.map((verdict) =>
-      message(named.length === 1 ? messages.deletes : messages.severalDelete, {
-        verdict,
-        n: abbreviatedList(named.map(({ n }) => n)),
-        owners: abbreviatedList([...new Set(named.flatMap(({ owners }) => owners))]),
-      }),
-    ),
-  );
+  return message(deleting.length === 1 ? messages.deletes : messages.severalDelete, {
+    n: abbreviatedList(deleting.map(({ n }) => n)),
+    owners: abbreviatedList([...new Set(deleting.flatMap(({ owners }) => owners))]),
+  });
 }

@@ -24,7 +24,7 @@ import type { Checker } from './judge/files';
 import { noSafeOrder, temporaryFlawRisk } from './judge/passing';
 import { stateJudge } from './judge/state';
 import { judgeSimulation } from './judge-simulation';
-import { changeOutcome } from './outcome';
+import { changeVerdict } from './outcome';
 import { refuseLeftovers } from './proof';
 import { checkSharedMachines } from './replacement/same-machine';
 import { rollbackResult, withRollback } from './rollback/result';
@@ -147,7 +147,7 @@ function resultOf(
         : message(messages.summary, { verdict: shortSummary, phrases: joined(phrases, 'clause') });
   return {
     schema: 'regionwise/change/1',
-    outcome: changeOutcome(runbook, steps, shortSummary),
+    ...changeVerdict(runbook, steps, shortSummary),
     cluster: after.name,
     from: before.path,
     to: after.path,

@@ -13,6 +13,6 @@ export function stepCount(count: number, minutes: number, timeAssumes: Wording |
 }
 
 /** Returns words such as `3 steps`. */
-export function untimedStepCount(count: number): Message {
+function untimedStepCount(count: number): Message {
   return message(count === 1 ? untimed.one : untimed.several, { count });
 }

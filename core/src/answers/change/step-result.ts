@@ -20,7 +20,7 @@ import { bottleneckOf, trimmedLimit } from '../simulate/operations';
 import type { Draft, WrittenStep } from './runbook';
 
 const templates = {
-  commands: tr('the commands themselves'),
+  commands: tr('running the commands'),
   serves: tr('All Regions keep serving.'),
   unavailable: tr('Up to {share} of the Regions are unavailable.'),
   stops: tr('The cluster stops while PD, TiDB or TiProxy restarts: there are too few to spare one.'),

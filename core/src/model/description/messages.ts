@@ -48,7 +48,7 @@ export const messages = {
     'These stores are assumed to be leaving, because TiUP has marked them `offline: true`: {names}. The mark also stays after a cancelled scale-in. The output of `pd-ctl store` shows their state.',
   ),
   rulesDefault: tr(
-    'No pd-ctl output of the placement rules was given, so the rule pd/default is taken from the replication settings.',
+    'PD is assumed to have only its default placement rule (pd/default), which follows the replication settings. No pd-ctl output of the rules was given.',
   ),
   rulesRefused: tr('PD refuses the rules of {path} ({reason}): they are left out.'),
   rulesFile: tr('The rules of {path} are assumed to be loaded into PD.'),

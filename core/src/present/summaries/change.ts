@@ -14,9 +14,16 @@ import {
   interrupts,
   timeAssumedBy,
 } from '../../model/results/proposal/change-result';
-import { legacyStatements } from '../legacy';
-import type { Summary, Value } from '../summary';
-import { leftColumn, markedValue, rightColumn, withFigureDays } from './parts';
+import { remarksOf } from '../../model/results/statements/remark';
+import type { Statement, Summary, Value } from '../summary';
+import {
+  figureDayStatements,
+  leftColumn,
+  markedValue,
+  rightColumn,
+  statementsOf,
+  stepStatements,
+} from './parts';
 
 const messages = {
   step: tr('Step'),
@@ -37,7 +44,7 @@ const colourBySign = { '+': 'ok', '-': 'failed', '~': 'warning' } as const;
 
 export function changeSummary(result: ChangeResult, language: Language): Summary {
   const format = formatIn(language);
-  const { outcome, from, to, diff, steps, now: currentOutage } = result;
+  const { outcome, from, to, diff, steps } = result;
   const lines = (['+', '-', '~'] as const).flatMap((sign) => {
     const linesOfSign = diff.filter((line) => line.sign === sign).map((line) => lineText(line, language));
     // If there are too many lines, the last one that fits is replaced by a count of the omitted lines.
@@ -61,26 +68,44 @@ export function changeSummary(result: ChangeResult, language: Language): Summary
   ];
   // The third column, the impact, is left out if no step has one.
   const columnCount = rows.some((row) => row[2] !== '') ? 3 : 2;
-  const timeAssumes = timeAssumedBy(steps);
   return {
     outcome,
-    subject: withFigureDays([`${from} → ${to}`], result, language),
+    subject: [`${from} → ${to}`],
     diff: lines,
     ...(rows.length > 0 && {
       table: { columns: columns.slice(0, columnCount), rows: rows.map((row) => row.slice(0, columnCount)) },
     }),
-    // Add a note on the current outage only if the change is accepted. The verdict of a refused change already mentions
-    // the outage.
-    statements: legacyStatements({
-      notes: [
-        ...(currentOutage === undefined || !result.ok ? [] : [{ text: currentOutage.sentence }]),
-        ...(timeAssumes === undefined ? [] : [{ text: render(assumedDataNote(timeAssumes), language) }]),
-        ...(outcome.assumes === undefined ? [] : [{ text: outcome.assumes }]),
-      ],
-      next: currentOutage?.next.slice(0, 1) ?? [],
-    }),
+    statements: changeStatements(result),
     sections: () => [],
   };
+}
+
+/** The command has no `--all`, so every statement is vital. The risks and the refusals have lists of their own. */
+function changeStatements(result: ChangeResult): Statement[] {
+  const { outcome, ok, now, steps } = result;
+  const timeAssumes = timeAssumedBy(steps);
+  const remarks = remarksOf(result);
+  // Errors in the files or an unread value take over the headline, and the remarks do not explain that.
+  const isOwn =
+    outcome.status === 'ok' ||
+    !ok ||
+    remarks.some(({ topic, status }) => status && topic === outcome.decidedBy);
+  const reasons = isOwn ? remarks.slice(0, 2) : [];
+  const others = remarks.slice(reasons.length).filter(({ status, topic }) => status && topic !== 'risks');
+  const statements: Statement[] = [
+    ...reasons,
+    // The verdict of a refused change already mentions an outage.
+    ...statementsOf({ id: 'outage-now', topic: 'now', part: 'also', status: 'failed' }, ok && now?.sentence),
+    ...others.map((one) => ({ ...one, part: 'also' as const })),
+    ...stepStatements('end-outage', now?.next.slice(0, 1) ?? []),
+    ...statementsOf(
+      { id: 'assumed-data', topic: 'data', part: 'assumed' },
+      timeAssumes && assumedDataNote(timeAssumes),
+    ),
+    ...statementsOf({ id: 'assumes', topic: 'cause:assumed', part: 'assumed' }, outcome.assumes),
+    ...figureDayStatements(result),
+  ];
+  return statements.map((one) => ({ ...one, rank: 'vital' }));
 }
 
 function lineText({ sign, subject, from, to }: DiffLine, language: Language): string {

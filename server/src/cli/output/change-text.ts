@@ -2,10 +2,10 @@ import { punctuation, sanitizeLine, translate } from '#core/base';
 import type { ChangeResult, ChangeStep } from '#core/model';
 import { changeHeadings, changeSummary, nextBlock, pasteBlocks, stepFacts } from '#core/present';
 import type { PrintOptions } from './check-text';
-import { summaryText } from './summary-text';
+import { summaryHead, summaryText } from './summary-text';
 
 /**
- * Formats the result of the `change` command: the summary, the refused changes and the risks, then the steps and how
+ * Formats the result of the `change` command: the verdict, the risks and the refused changes, then the steps and how
  * to undo them. Commands are not indented, for easy pasting.
  */
 export function changeText(result: ChangeResult, { style, language }: PrintOptions): string {
@@ -33,15 +33,20 @@ export function changeText(result: ChangeResult, { style, language }: PrintOptio
       ? []
       : ['', style.strong(`${labelOf('undo')}${colon}${stepNumber}. ${title}`), ...parts.flat()];
   };
+  const summary = changeSummary(result, language);
+  const print = { style, language, all: true };
+  const head = summaryHead(summary, print);
   const lines = [
-    summaryText(changeSummary(result, language), { style, language, all: true }).trimEnd(),
-    ...result.refused.flatMap(({ subject, reason, instead }) => [
+    head.trimEnd(),
+    ...result.refused.flatMap(({ subject, reason, instead }, index) => [
       '',
       style.bad(labelOf('refused') + colon + sanitizeLine(subject)),
-      `   ${reason}`,
+      // The first reason stands below the headline.
+      ...(index === 0 ? [] : [`   ${reason}`]),
       labelledLine(labelOf('instead'), instead),
     ]),
     ...titledList(labelOf('risks'), result.risks),
+    ...summaryText(summary, print).slice(head.length).split('\n').slice(0, -1),
     ...(result.setup.length === 0 ? [] : ['', style.strong(labelOf('setup')), '', ...result.setup]),
     ...result.steps.flatMap((step) => [
       '',

@@ -5,7 +5,6 @@ import { roleName } from '../../../base/facts/roles';
 import { type Message, message, type Template, tr } from '../../../base/messages/message';
 import type { Difference } from '../../../model/difference/difference';
 import { type PodMove, podMovesOf } from '../../../model/difference/pod-moves';
-import { type Check, trouble } from '../../../model/results/verdict';
 import type { Phase } from '../runbook';
 
 const risks = {
@@ -35,10 +34,7 @@ const risks = {
   ),
 };
 
-const headlines = [
-  tr('{verdict}; the kind of volume is unknown'),
-  tr('The steps depend on the kind of volume, which is unknown'),
-];
+const unknownKind = tr('The right steps depend on the kind of the volumes, which is unknown');
 
 function dependsOnUnknownKind({ volumes, leaves, isByPolicy }: PodMove): boolean {
   return volumes === 'unknown' && leaves !== undefined && !isByPolicy;
@@ -76,8 +72,6 @@ export const checkPodScheduling: Phase = (runbook) => {
 };
 
 /** Returns why the order of the steps is in doubt, if it depends on a kind of volume that no file tells. */
-export function unknownVolumes(difference: Difference, verdict: Message): Check['trouble'] {
-  return podMovesOf(difference).some(dependsOnUnknownKind)
-    ? trouble('unknown', ...headlines.map((headline) => message(headline, { verdict })))
-    : undefined;
+export function unknownVolumes(difference: Difference): Message | undefined {
+  return podMovesOf(difference).some(dependsOnUnknownKind) ? message(unknownKind) : undefined;
 }

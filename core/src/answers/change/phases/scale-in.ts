@@ -72,7 +72,7 @@ const removeGroupStoresStep: StepKind = {
 };
 
 const cleanUpStep: StepKind = {
-  title: tr('Clean up after {nodes}'),
+  title: tr('Prune the removed nodes ({nodes})'),
   before: [tr('All of them are Tombstone or gone.')],
   waitFor: tr('They are no longer listed. Machines that run nothing else may be switched off.'),
   ifSkipped: tr('Their data stays on the disks, and their addresses cannot be used again.'),

@@ -18,7 +18,7 @@ export const addServersStep: StepKind = {
   title: tr('Add {nodes}'),
   before: [],
   waitFor: tr('The state of {names} is Up.'),
-  ifSkipped: tr('The cluster lacks these nodes, and nothing takes over from those that leave.'),
+  ifSkipped: tr('The cluster lacks these nodes.'),
   undo: tr('Scale them in again.'),
   minutes: 5,
 };
@@ -54,6 +54,8 @@ const sessionCertificateStep: StepKind = {
   ifSkipped: tr('TiDB lacks the certificate that signs sessions, so TiProxy cannot move them.'),
   undo: tr('None is needed.'),
 };
+
+const noSuccessors = tr('The nodes that leave in a later step have no replacement.');
 
 const messages = {
   sharedSettings: tr(
@@ -93,8 +95,11 @@ export function addScaleOutSteps(runbook: Runbook, wanted: readonly Instance[], 
     .map(({ key }) => key);
   if (keysReachingOldNodes.length > 0 && isRoleDeployed)
     runbook.risks.push(message(messages.sharedSettings, { keys: keysReachingOldNodes.join(', ') }));
+  const kind = isStore(first) && waitsForData ? addStoresStep : serverStepFor(runbook, first);
+  const replaces = difference.removed.some(({ role }) => role === first.role);
   runbook.add({
-    kind: isStore(first) && waitsForData ? addStoresStep : serverStepFor(runbook, first),
+    kind:
+      replaces && kind.ifSkipped === addServersStep.ifSkipped ? { ...kind, ifSkipped: noSuccessors } : kind,
     args: { nodes: countedNodes(difference, instances), names: runbook.names(instances) },
     commands: [
       ...deployer.scaleOut(instances, steps.length + 1, wavesOf(runbook, instances)),

@@ -3,11 +3,13 @@
  * version, keys may be added but never renamed. `Words` is text in the user's language, and `Warned` has the fields
  * that all answers share.
  */
+
 import type { Unrendered, Words } from '../../../base/messages/rendered';
 import type { Interval } from '../../../base/units/quantity';
 import type { Warned } from '../results';
+import type { Remarked } from '../statements/remark';
 
-export interface ChangeResult extends Warned {
+export interface ChangeResult extends Warned, Remarked {
   readonly schema: 'regionwise/change/1';
   readonly cluster: string;
   /** The paths of today's topology and of the wanted one. */
