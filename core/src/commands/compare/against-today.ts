@@ -1,6 +1,6 @@
 /** Puts an option beside today's cluster: the machines that come and go, what it gains, and what cannot be compared. */
 
-import { type Message, message, tr } from '../../base/messages/message';
+import { type Message, message, tr, type Wording } from '../../base/messages/message';
 import { abbreviatedList } from '../../base/messages/name-lists';
 import { asClause, listOf, paragraph } from '../../base/messages/punctuation';
 import { printBytes, printMostBytes, printWait } from '../../base/units/print';
@@ -48,7 +48,7 @@ interface Side {
 }
 
 /** `name` can follow "with". `isEdited` is true if the user's edits have made the option. */
-type Named = Side & { readonly name: Message; readonly isEdited: boolean };
+type Named = Side & { readonly name: Wording; readonly isEdited: boolean };
 
 export interface Findings {
   readonly found: readonly Weighed[];
@@ -98,7 +98,11 @@ export function againstToday(today: Side, option: Named): AgainstToday & Finding
     notes: [
       ...(mode && /^[a-z-]+$/.test(mode) ? [editNote('step', messages.setReads, { mode })] : []),
       ...(unmodelled.length > 0
-        ? [editNote('assumption', messages.unmodelled, { keys: abbreviatedList(unmodelled) })]
+        ? [
+            editNote(option.isEdited ? 'record' : 'assumption', messages.unmodelled, {
+              keys: abbreviatedList(unmodelled),
+            }),
+          ]
         : []),
       ...spaceNotes(today, option),
       ...(repairPrice && !today.figures.repairPrice

@@ -22,9 +22,9 @@ const gains = {
   data: [tr('keeps its data if one {level} is lost'), dataHint],
   quorums: [tr('keeps its data online if one {level} is lost'), dataHint],
   role: [tr('keeps {role} available if one {level} is lost'), tr('{role} now survives a lost {level}')],
-  pair: [tr('survives the loss of any two {level}s'), tr('now survives two lost {level}s')],
+  pair: [tr('survives any two {level}s'), tr('now survives two lost {level}s')],
   pairData: [tr('keeps its data if two {level}s are lost'), tr('data now survives two lost {level}s')],
-  stores: [tr('survives the loss of any two stores'), tr('now survives two lost stores')],
+  stores: [tr('survives any two stores'), tr('now survives two lost stores')],
   repair: [tr('repairs a lost {level} by itself'), tr('now repairs a lost {level}')],
   apart: [
     tr('keeps one replica in each {level} during a repair'),

@@ -7,6 +7,7 @@ import {
   render,
   tr,
   trAs,
+  verbatim,
   type Wording,
 } from '../../base/messages/message';
 import { listOf, paragraph } from '../../base/messages/punctuation';
@@ -16,7 +17,9 @@ import type { ComparedOption } from '../../model/results/proposal/compare-result
 import {
   changeName,
   hasEqualTrouble,
+  hasKind,
   hasLikeTrouble,
+  todaysVerdict,
   verdictClause,
   verdictWith,
 } from '../../model/results/proposal/option-trouble';
@@ -34,13 +37,14 @@ const messages = {
   also: tr('It also {difference}.'),
   inReturn: tr('In return, it {difference}.'),
   shared: tr('With or without {option}, {verdict}.'),
-  like: tr('Today’s cluster has this problem too, and with {option}, {verdict}.'),
+  like: tr('With {option}, {verdict}, which is a problem today too.'),
 };
 
 /** Each name of an option as it begins a sentence, and as it stands inside one. */
 const names = {
   proposal: [tr('The proposal'), tr('the proposal')],
   named: [tr('Option {name}'), tr('option {name}')],
+  bare: [verbatim('{name}'), verbatim('{name}')],
   last: [tr('The last option'), tr('the last option')],
   it: [trAs('option', 'It'), trAs('option', 'it')],
 } as const;
@@ -67,7 +71,7 @@ export function compareVerdict(
   if (last === today) return { outcome: last.outcome, remarks: [] };
   const news = newsIn(today, last);
   // A long path gives way to a few words.
-  const own: Name[] = last.edits ? [names.proposal] : [names.named, names.last];
+  const own: Name[] = [nameOf(last), ...(last.edits ? [] : [names.last])];
   const worded = (name: Name, ...named: Phrase[]) => headlineWith(name, last.name, named);
   const plain = { ...news.lead, isNovel: false };
   const [first = names.it] = own;
@@ -76,7 +80,8 @@ export function compareVerdict(
     news.status,
     ...pairs,
     ...own.flatMap((name) => [worded(name, news.lead), worded(name, plain)]),
-    worded(names.it, plain),
+    ...own.map((name) => worded(name, { text: plain.short ?? plain.text })),
+    worded(names.it, { text: plain.short ?? plain.text }),
   );
   const hasPair = pairs.some((pair) => fitsHeadline(render(pair, language)));
   return { outcome, remarks: reasonsOf(today, last, news, hasPair, language, cause) };
@@ -91,13 +96,17 @@ export function optionVerdict(
 ): Headline & { readonly reason: string } {
   const news = newsIn(today, option);
   const [pair] = pairIn(news);
-  const headline = headlineWith(option.edits ? names.proposal : names.named, name, pair ?? [news.lead]);
+  const headline = headlineWith(nameOf(option), name, pair ?? [news.lead]);
   const reasons = reasonsOf(today, { ...option, name }, news, pair !== undefined, language);
   return {
     status: news.status,
     headline: render(headline, language),
     reason: render(paragraph(reasons.map(({ text }) => text)), language),
   };
+}
+
+function nameOf({ edits, name }: ComparedOption): Name {
+  return edits ? names.proposal : hasKind(name) ? names.bare : names.named;
 }
 
 function newsIn(today: ComparedOption, option: ComparedOption): News {
@@ -133,7 +142,7 @@ function reasonsOf(
   language: Language,
   cause?: Wording,
 ): Remark[] {
-  const { lead, gain, price, drawback, risk, means, isVerdictTold } = news;
+  const { lead, gain, bonus, price, drawback, risk, means, isVerdictTold } = news;
   const remark = (id: string, text: Wording | false | undefined) =>
     text ? [{ id, topic: `cause:${id}`, text: render(text, language) } as const] : [];
   if (last.problem !== undefined)
@@ -149,26 +158,26 @@ function reasonsOf(
         difference: listOf(untold.map(({ text }) => text)),
       }),
   );
-  const due = [...drawbacks, ...remark('mark', !isOk && !isVerdictTold && markSentence(today, last))];
+  const mark = remark('mark', !isOk && !isVerdictTold && markSentence(today, last));
   const gains = remark(
     'gain',
-    gain && gain !== lead && message(messages.inReturn, { difference: gain.text }),
+    gain && gain !== lead
+      ? message(messages.inReturn, { difference: gain.text })
+      : bonus && message(messages.also, { difference: bonus.text }),
   );
   const how = remark('means', cause ?? (means && message(messages.it, { difference: means })));
-  const room = 2 - due.length;
-  const reasons = [
-    ...(room > gains.length ? how : []),
-    ...drawbacks,
-    ...(room > 0 ? gains : []),
-    ...due.slice(drawbacks.length),
-  ];
+  const isEnded = isOk && today.outcome.status !== 'ok' && today.problem === undefined;
+  const ended = remark('today', isEnded && todaysVerdict(today));
   // The option's own verdict explains its mark if nothing else does.
-  const isBare = reasons.length === 0 && (!isOk || !(lead.isNovel || lead.isDrawback));
-  return (isBare ? remark('mark', verdictWith(last)) : reasons).map((one) => ({
-    ...one,
-    part: 'reason',
-    rank: 'vital',
-  }));
+  const isPlain = !isOk || !(lead.isNovel || lead.isDrawback);
+  const isBare = isPlain && [drawbacks, mark, gains, how].flat().length === 0;
+  const own = remark('mark', isBare && verdictWith(last));
+  const chosen = [drawbacks, mark, gains, ended, how, own].flat().slice(0, 2);
+  return [how, drawbacks, gains, ended, mark, own]
+    .flat()
+    .flatMap((one) =>
+      chosen.includes(one) ? { ...one, part: 'reason' as const, rank: 'vital' as const } : [],
+    );
 }
 
 function markSentence(today: ComparedOption, last: ComparedOption): Message {

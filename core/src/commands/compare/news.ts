@@ -1,7 +1,6 @@
 /** Chooses the differences that the verdict on an option names, and gives the option its mark. */
 
 import { type Message, message, tr, type Wording } from '../../base/messages/message';
-import { listOf } from '../../base/messages/punctuation';
 import { printNumber, printWait } from '../../base/units/print';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import { addedCost } from '../../model/results/proposal/added-cost';
@@ -23,6 +22,8 @@ const messages = {
   has: tr('has {nodes}'),
   counted: tr('{count} {component} instead of {before}'),
   replicas: tr('{count} replicas instead of {before}'),
+  hasBoth: tr('has {first}, and {second}'),
+  replaces: tr('replaces {machines}'),
   exchanges: tr('adds {added} and gives up {removed}'),
   machine: tr('1 machine'),
   machines: tr('{count} machines'),
@@ -42,6 +43,8 @@ export interface Phrase {
   readonly text: Wording;
   /** Replaces `text` after a gain. */
   readonly clause?: Wording | undefined;
+  /** Replaces `text` in a headline that it does not fit. */
+  readonly short?: Wording | undefined;
   /** True for a gain whose words do not say that today's cluster lacks it. */
   readonly isNovel?: boolean;
   readonly isDrawback?: boolean;
@@ -55,6 +58,8 @@ export interface News {
   /** The gain for which the change is probably made, and the drawback that weighs most against it. */
   readonly gain?: Phrase | undefined;
   readonly price?: Phrase | undefined;
+  /** An automatic repair that comes with the gain. */
+  readonly bonus?: Phrase | undefined;
   /** The first of the option's drawbacks. */
   readonly drawback?: Phrase | undefined;
   /** What turns a tick into a warning. The option's own verdict does not check it. */
@@ -76,7 +81,7 @@ export function newsOf(today: ComparedOption, last: ComparedOption): News {
     ({ what, loss }) => what === 'survival' && loss?.harm !== 'repairs-itself',
   );
   const risk = riskOf(today, last, phrase(lost));
-  const purpose = purposeOf(last);
+  const purpose = purposeOf(today, last);
   // A saving is news however small it is. With today's nodes, it is what another way of reading is tried for.
   const saving = cost?.isDrawback ? undefined : cost;
   const isMinor = purpose === undefined || (purpose.what === 'latency' && last.differsOnlyIn !== undefined);
@@ -102,6 +107,10 @@ export function newsOf(today: ComparedOption, last: ComparedOption): News {
     status: status === 'ok' && risk ? 'warning' : status,
     lead,
     gain,
+    bonus:
+      last.gains[0] !== purpose && last.gains[0]?.loss?.harm === 'no-repair'
+        ? phrase(last.gains[0])
+        : undefined,
     price: isImplied(price) ? undefined : price,
     drawback: isImplied(phrase(first)) ? undefined : phrase(first),
     risk,
@@ -121,7 +130,7 @@ function phraseOf(
   if (what === 'cost' && cost) return cost;
   const isDrawback = drawbacks.includes(difference);
   const isNovel = !isDrawback && what === 'survival';
-  return { text, isDrawback, isNovel, clause: what === 'latency' ? short : undefined };
+  return { text, isDrawback, isNovel, ...(what === 'latency' ? { clause: short } : { short }) };
 }
 
 function riskOf(today: ComparedOption, option: ComparedOption, lost: Phrase | undefined): Phrase | undefined {
@@ -131,9 +140,13 @@ function riskOf(today: ComparedOption, option: ComparedOption, lost: Phrase | un
   return lost ?? (factor > 1 ? { text, isDrawback: true } : undefined);
 }
 
-/** Returns the gain for which the change is probably made. Replicas that stay apart during a repair are a side effect. */
-function purposeOf({ gains }: ComparedOption): OptionDifference | undefined {
-  const isSideEffect = gains[0]?.loss?.harm === 'repairs-itself';
+/**
+ * Returns the gain for which the change is probably made. Replicas that stay apart during a repair are a side effect, and
+ * so is the room for a repair if today's cluster is short.
+ */
+function purposeOf(today: ComparedOption, { gains }: ComparedOption): OptionDifference | undefined {
+  const harm = gains[0]?.loss?.harm;
+  const isSideEffect = harm === 'repairs-itself' || (harm === 'no-repair' && today.untilMonth === 0);
   return (isSideEffect && gains.find(({ what }) => what === 'capacity' || what === 'component')) || gains[0];
 }
 
@@ -161,7 +174,8 @@ function meansOf(today: ComparedOption, last: ComparedOption): Message | undefin
     const [before = 0, count = 0] = [today, last].map(
       ({ nodes }) => nodes.find((one) => one.component === component)?.count,
     );
-    return count === before
+    // A component that comes or goes as a whole is a difference of its own.
+    return count === before || count * before === 0
       ? []
       : message(messages.counted, { count, before, component: componentNames[component] });
   });
@@ -170,11 +184,18 @@ function meansOf(today: ComparedOption, last: ComparedOption): Message | undefin
       ? [message(messages.replicas, { count: last.replicas, before: today.replicas })]
       : [];
   // The table has every count, and a sentence with more than two is hard to read.
-  const named = [...replicas, ...counts].slice(0, 2);
-  if (named.length > 0) return message(messages.has, { nodes: listOf(named) });
+  const [first, second] = [...replicas, ...counts];
   const machines = (count: number) => message(count === 1 ? messages.machine : messages.machines, { count });
-  if (last.added > 0 && last.removed > 0)
-    return message(messages.exchanges, { added: machines(last.added), removed: machines(last.removed) });
+  const { added, removed } = last;
+  // If most machines are exchanged, one more node explains nothing.
+  const isRebuilt =
+    replicas.length === 0 && 2 * removed > (today.machines ?? 0) && last.gains[0]?.loss?.count === 1;
+  if (first && !(isRebuilt && added > 0))
+    return second ? message(messages.hasBoth, { first, second }) : message(messages.has, { nodes: first });
+  if (added > 0 && removed > 0)
+    return added === removed
+      ? message(messages.replaces, { machines: machines(added) })
+      : message(messages.exchanges, { added: machines(added), removed: machines(removed) });
   return last.differsOnlyIn && message(messages[last.differsOnlyIn]);
 }
 

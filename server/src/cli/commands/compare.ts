@@ -134,6 +134,10 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const format = flags.text('format');
   const summary = compareSummary(result, language, {
     flags: inputFlagsOf(flags),
+    workload: inputFlagsOf(
+      flags,
+      workloadFlags.map(({ name }) => name),
+    ),
     written: written.operand,
   });
   if (format === 'json') terminal.out(toJson(published(result, summary, language)));

@@ -9,6 +9,7 @@ const messages = {
   cluster: trAs('clause', 'the cluster {difference}'),
   change: tr('this change'),
   option: tr('option {name}'),
+  today: tr('Today, {verdict}.'),
   with: tr('With {option}, {verdict}.'),
 };
 
@@ -20,6 +21,7 @@ const kinds: Partial<Record<ConditionName, TroubleKind>> = {
   tidb: 'survival',
   tiproxy: 'survival',
   zones: 'survival',
+  load: 'capacity',
   nodes: 'capacity',
   disks: 'capacity',
   memory: 'capacity',
@@ -39,8 +41,17 @@ export function verdictClause({ shortage, cause, outcome }: ComparedOption): Wor
 }
 
 /** Returns the name of an option as it follows "with". */
-export function changeName({ edits, name }: Pick<ComparedOption, 'edits' | 'name'>): Message {
-  return message(edits ? messages.change : messages.option, { name });
+export function changeName({ edits, name }: Pick<ComparedOption, 'edits' | 'name'>): Wording {
+  return !edits && hasKind(name) ? name : message(edits ? messages.change : messages.option, { name });
+}
+
+/** Returns true if a name such as `option-b` says by itself what it is. */
+export function hasKind(name: string): boolean {
+  return /^option/i.test(name);
+}
+
+export function todaysVerdict(today: ComparedOption): Message {
+  return message(messages.today, { verdict: verdictClause(today) });
 }
 
 /** Returns a sentence such as `With this change, the cluster has too few TiKV.` */
@@ -65,6 +76,6 @@ export function hasLikeTrouble(one: ComparedOption, other: ComparedOption): bool
     other.problem === undefined &&
     hasSameCause(one.outcome, other.outcome) &&
     one.shortage?.component === other.shortage?.component &&
-    (troubleKindOf(one) !== 'survival' || survivesAlike)
+    (survivesAlike || (troubleKindOf(one) !== 'survival' && one.outcome.decidedBy !== 'load'))
   );
 }

@@ -8,11 +8,12 @@ import {
   changeName,
   hasEqualTrouble,
   hasLikeTrouble,
+  todaysVerdict,
   troubleKindOf,
-  verdictClause,
   verdictWith,
 } from '../../../model/results/proposal/option-trouble';
 import { type Rank, remarksOf } from '../../../model/results/statements/remark';
+import { isWorse } from '../../../model/results/verdict';
 import type { Statement } from '../../summary';
 import { commandForSameCluster, guessText, statementsOf, stepStatements } from '../parts';
 import { compareWaits } from './waits';
@@ -22,22 +23,23 @@ const messages = {
   seeSteps: tr('See the steps of the change:'),
   seeRisks: tr('See the steps of the change, and what to watch out for:'),
   seeRefusal: tr('See why the change is not safe, and what to do instead:'),
-  today: tr('Today, {verdict}.'),
   todaysCluster: tr('today’s cluster'),
   unread: tr('Option {name} cannot be read. {problem}'),
-  data: tr('Today’s cluster is taken to hold {data}.'),
+  data: tr('Today’s data is taken to be {data}.'),
 };
 
 /** The command that has more on each kind of problem. */
 const followUps = {
   capacity: ['size', tr('See what the cluster needs, and when:')],
-  survival: ['survive', tr('See which failures the cluster does not survive, and what helps:')],
+  survival: ['survive', tr('See what each failure does, and what helps:')],
   files: ['check', tr('See the errors in the files:')],
 } as const;
 
 export interface CompareSummaryOptions {
   /** The flags that the suggested commands repeat. */
   readonly flags?: readonly string[];
+  /** The flags that gave the workload, such as `--data 2TB`. */
+  readonly workload?: readonly string[];
   /** The path to which the topology of the last option was written. */
   readonly written?: string | undefined;
 }
@@ -52,7 +54,6 @@ export function compareStatements(
   const guess = options.findLast(({ outcome }) => outcome.guess)?.outcome.guess;
   const waits = compareWaits(result, language);
   const hasDates = new Set(options.map(({ untilMonth }) => untilMonth)).size > 1;
-  const isWritten = summaryOptions.written !== undefined;
   const isFileStep = ({ id }: Statement) => id === 'note-file-step';
   const { settle, write, plan } = stepsOf(result, language, summaryOptions);
   const assumed = (id: string, rank: Rank, text: Statement['text'] | false | undefined) =>
@@ -63,7 +64,7 @@ export function compareStatements(
     ...remarks.filter((one) => !isFileStep(one)),
     ...settle,
     ...write,
-    ...remarks.filter(isFileStep).map((one): Statement => (isWritten ? one : { ...one, rank: 'detail' })),
+    ...remarks.filter(isFileStep),
     ...plan,
     ...assumed(
       'waits',
@@ -84,29 +85,31 @@ export function compareStatements(
  * verdicts stand elsewhere with their reasons.
  */
 export function compareTroubles(
-  { options, outcome }: CompareResult,
-  told: readonly ComparedOption[] = options.slice(-1),
+  result: CompareResult,
+  told: readonly ComparedOption[] = result.options.slice(-1),
 ): Statement[] {
-  const [today] = options;
+  const { options } = result;
+  const [today, last] = [options[0], options.at(-1)];
+  const isTodayTold = remarksOf(result).some(({ id }) => id === 'today');
   const isTold = (option: ComparedOption) =>
+    (option === today && isTodayTold) ||
     told.some((one) => one === option || (option === today ? hasLikeTrouble : hasEqualTrouble)(option, one));
   const troubles = options.flatMap((option, index) => {
     const { problem, name, isPending } = option;
     const { status } = option.outcome;
     const alike = options.filter((other) => other === option || hasEqualTrouble(option, other));
-    if (isPending || status === 'ok' || isTold(option) || alike[0] !== option) return [];
+    if (isPending || status === 'ok' || isTold(option) || alike.find((one) => !isTold(one)) !== option)
+      return [];
     const head = { id: 'trouble', topic: `option:${index}`, part: 'also', status } as const;
     if (problem !== undefined)
       return statementsOf({ ...head, rank: 'vital' }, message(messages.unread, { name, problem }));
     const isOnlyToday = option === today && alike.length === 1;
     const names = alike.map((one) => (one === today ? message(messages.todaysCluster) : changeName(one)));
     // Beside a gain, the table shows what is wrong today, and the headline says that the option ends it.
-    const isEnded = isOnlyToday && outcome.status === 'ok' && options.at(-1)?.gains.length !== 0;
+    const isEnded = isOnlyToday && last?.gains[0] && isWorse(status, last.outcome.status);
     return statementsOf(
       { ...head, rank: isEnded ? 'detail' : 'vital' },
-      isOnlyToday
-        ? message(messages.today, { verdict: verdictClause(option) })
-        : verdictWith(option, listOf(names)),
+      isOnlyToday ? todaysVerdict(option) : verdictWith(option, listOf(names)),
     );
   });
   return [
@@ -121,7 +124,7 @@ export function compareTroubles(
 function stepsOf(
   { options }: CompareResult,
   language: Language,
-  { flags = [], written }: CompareSummaryOptions,
+  { flags = [], workload = [], written }: CompareSummaryOptions,
 ) {
   const [today, last] = [options[0], options.at(-1)];
   const step = (id: string, title: Template, command?: string, rank?: Rank) =>
@@ -135,7 +138,7 @@ function stepsOf(
   const wanted = pathOf(planned);
   const isUnwritten = last.edits !== undefined && written === undefined;
   const { ok, outcome } = planned?.change ?? {};
-  const input = { language, input: [today.name, ...flags] };
+  const input = { language, input: [today.name, ...flags, ...(kind === 'capacity' ? workload : [])] };
   return {
     settle: isShared
       ? step(
