@@ -109,7 +109,7 @@ describe('every command', () => {
     },
     async compare() {
       desk.write({ 'more.yaml': 'tidb_servers: [{ host: 10.1.9.1 }]\n' });
-      assert.match(await output('compare shop more.yaml'), /TiKV, TiDB, PD 6, 2, 3 6, 3, 3 .* Getting there/);
+      assert.match(await output('compare shop more.yaml'), /TiKV, TiDB, PD 6, 2, 3 6, 3, 3 .* Change plan/);
     },
     async alerts() {
       assert.match(await output('alerts shop'), /groups: .*alert: RegionwiseDiskLimit /);

@@ -57,8 +57,8 @@ describe('what runs the command in pipelines', () => {
 
   const changes = [
     ['more stores', 'HEAD', topologyText(3, 4), 0, /- \[ \].*tiup cluster scale-out/s],
-    ['the same file', 'HEAD', topologyText(3, 3), 0, /Nothing to do/],
-    ['two stores for three replicas', 'HEAD', topologyText(2, 1), 1, /No safe way/],
+    ['the same file', 'HEAD', topologyText(3, 3), 0, /nothing to do/],
+    ['two stores for three replicas', 'HEAD', topologyText(2, 1), 1, /no safe way/],
     ['a revision that git lacks', 'absent', topologyText(3, 4), 2, /^$/],
   ] as const;
   for (const [name, revision, wanted, code, summary] of changes) {

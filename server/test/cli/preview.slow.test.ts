@@ -48,7 +48,7 @@ describe('the answer comes before its extras', () => {
       const { out } = await runInProcess({ ...call, showMeanwhile: (...lines) => early.push(...lines) });
       if (format !== 'text') return assert.deepEqual([early, out === ''], [[], false]);
       assert.match(early.join('\n'), /TiKV, TiDB, PD.*One machine fails.*Planning the change…$/s);
-      assert.doesNotMatch(early.join('\n'), /Getting there/);
+      assert.doesNotMatch(early.join('\n'), /Change plan/);
       assert.equal(early[0], out.split('\n')[0]);
       assert.equal(out, (await runInProcess(call)).out);
     });

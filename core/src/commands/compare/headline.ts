@@ -115,9 +115,9 @@ function newsIn(today: ComparedOption, option: ComparedOption): News {
     : { status: option.outcome.status, lead: { text: message(messages.unread) } };
 }
 
-/** Returns the gain with its price, if the headline should name both. */
-function pairIn({ lead, gain, price }: News): (readonly Phrase[])[] {
-  return lead === gain && price ? [[lead, price]] : [];
+/** Returns the gain with its price, if the headline should name both. A cost beside a bad mark would be read as its cause. */
+function pairIn({ status, lead, gain, price }: News): (readonly Phrase[])[] {
+  return lead === gain && price && (status === 'ok' || !price.isCost) ? [[lead, price]] : [];
 }
 
 function headlineWith([start, inside]: Name, name: string, [lead, price]: readonly Phrase[]): Message {

@@ -48,6 +48,7 @@ export interface Phrase {
   /** True for a gain whose words do not say that today's cluster lacks it. */
   readonly isNovel?: boolean;
   readonly isDrawback?: boolean;
+  readonly isCost?: boolean;
 }
 
 /** The same phrase may stand in several fields. */
@@ -164,7 +165,11 @@ function costPhrase(today: ComparedOption, last: ComparedOption): Phrase | undef
     cost: printNumber(Math.abs(cost)),
     currency: last.currency,
   });
-  return { text: month ? message(messages.later, { difference, month }) : difference, isDrawback: cost > 0 };
+  return {
+    text: month ? message(messages.later, { difference, month }) : difference,
+    isDrawback: cost > 0,
+    isCost: true,
+  };
 }
 
 function meansOf(today: ComparedOption, last: ComparedOption): Message | undefined {

@@ -30,7 +30,7 @@ function assertSameAnswers(drawn: Bare, kinds: Parameters<typeof filledIn>[1]): 
   const [short, long] = [bareFilesOf(drawn), bareFilesOf(drawn, filledIn(drawn, kinds))];
   assert.deepEqual(answersOf(drawn, long), answersOf(drawn, short));
   for (const { outcome, steps } of [change(short, long), change(long, short)].map(resultOf)) {
-    assert.match(outcome.headline, /^Nothing to do/);
+    assert.match(outcome.headline, /^There is nothing to do/);
     assert.deepEqual(steps, []);
   }
 }

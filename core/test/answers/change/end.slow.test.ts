@@ -89,7 +89,7 @@ const nine = (fill: number): State => ({ zones: [3, 3, 3], fill });
 const six: State = { zones: [2, 2, 2] };
 const lonely: State = { objective: undefined, tiproxy: [0] };
 
-/** The wanted state has all of today's that it does not name. `says` is looked for in the headline, refusals, risks and steps. */
+/** The wanted state has all of today's that it does not name. `says` is looked for in the verdict, refusals, risks and steps. */
 type Row = readonly [name: string, today: State, changed: State, status: OutcomeStatus, says: RegExp];
 
 const onBoth: readonly Row[] = [
@@ -232,6 +232,7 @@ for (const [platform, rows] of [
         const { outcome, refused, risks, steps } = planOf({ ...today, platform }, changed);
         const text = [
           outcome.headline,
+          ...outcome.conditions.flatMap(({ reason }) => reason ?? []),
           ...refused.flatMap(({ reason, instead }) => [reason, instead]),
           ...risks,
           ...steps.flatMap(({ title, effect }) => [title, effect.sentence]),

@@ -1,8 +1,9 @@
 import { strict as assert } from 'node:assert';
 import { staysSynchronous } from '#core/commands/compare/store-loss';
 import { compare } from '#core/index';
+import { composeScreen } from '#core/present/screen';
 import { compareSummary } from '#core/present/summaries/compare/summary';
-import { toValue } from '#core/present/summary';
+import { type Table, toValue } from '#core/present/summary';
 import { noCompression, staticLevels, type Tuning, tunedCluster } from '../tuned-cluster';
 import { describedIn } from '../what-if/tried';
 
@@ -12,12 +13,18 @@ function screenOf(today: Tuning, wanted: Tuning) {
     names: ['today', 'wanted'],
   });
   assert.ok(answer.ok);
-  const { table, notes } = compareSummary(answer.result, 'en', { folds: true });
-  const rows = table?.rows.map((row) => row.map((cell) => toValue(cell).text)) ?? [];
+  const summary = compareSummary(answer.result, 'en');
+  const { table, also, assumed } = composeScreen(summary, 'en', 'first');
+  const cellsIn = (from: Table | undefined) => (title: string) =>
+    from?.rows
+      .map((row) => row.map((cell) => toValue(cell).text))
+      .find(([first]) => first === title)
+      ?.slice(1);
   return {
     ...answer.result.outcome,
-    cells: (title: string) => rows.find(([first]) => first === title)?.slice(1),
-    notes: notes.map(({ text }) => text).join('\n'),
+    cells: cellsIn(table),
+    allCells: cellsIn(summary.wholeTable?.()),
+    notes: [...also, ...assumed].map(({ text }) => text).join('\n'),
   };
 }
 
@@ -50,20 +57,20 @@ describe('compare, if the number of stores changes', () => {
 
   it('names the price of the repair that a fourth store brings', () => {
     const { headline, cells } = screenOf(three, four);
-    assert.match(headline, /also repairs a lost store \(▲ replicas may share a zone\)/);
+    assert.match(headline, /repairs a lost store by itself \(▲ replicas may share a zone\)/);
     assert.deepEqual(cells('Repair of a lost store'), ['– not repaired', '✓ automatic, across zones']);
     // The only stores of z2 and z3 still hold a majority of every Region.
     assert.equal(cells('Two machines fail'), undefined);
   });
 
   it('gives no tick to the loss of a repair, and does not blame the stores for PD', () => {
-    const { status, headline, cells } = screenOf(six, three);
+    const { status, headline, cells, allCells } = screenOf(six, three);
     assert.equal(status, 'warning');
     assert.match(headline, /no longer repairs a lost store/);
     assert.deepEqual(cells('Repair of a lost store'), ['✓ automatic', '– not repaired']);
     // Both have three PD. Two of six stores in different zones share ½ × ½ of the Regions.
     assert.equal(cells('Two machines fail'), undefined);
-    assert.deepEqual(cells('Two TiKV machines fail'), ['✕ 25 % of data down', '✕ 100 % of data down']);
+    assert.deepEqual(allCells('Two TiKV machines fail'), ['✕ 25 % of data down', '✕ 100 % of data down']);
   });
 });
 

@@ -1,13 +1,13 @@
 import { strict as assert } from 'node:assert';
 import { message, verbatim } from '#core/base/messages/message';
-import { rendered } from '#core/base/messages/rendered';
 import { exactly } from '#core/base/units/quantity';
 import { differencesOf, gainsAndDrawbacks } from '#core/commands/compare/differences';
 import type { LossHarm } from '#core/commands/compare/harm';
-import { compareHeadline, optionVerdict } from '#core/commands/compare/headline';
+import { compareVerdict, optionVerdict } from '#core/commands/compare/headline';
 import { type OptionFigures, unreadFigures } from '#core/commands/compare/option';
 import { formatOutcome, type Headline } from '#core/model/results/outcome';
 import type { ComparedOption } from '#core/model/results/proposal/compare-result';
+import { composeScreen } from '#core/present/screen';
 import { compareSummary } from '#core/present/summaries/compare/summary';
 import { toValue } from '#core/present/summary';
 
@@ -48,12 +48,17 @@ function survivalOf(text: string): Pick<OptionFigures, 'losses' | 'harms'> {
 const listsOf = (before: OptionFigures, after: OptionFigures) =>
   gainsAndDrawbacks(differencesOf(before, after), 'en');
 
+function toldOf(before: ComparedOption, after: ComparedOption): string {
+  const { outcome, remarks } = compareVerdict(before, after, 'en');
+  return [`${formatOutcome(outcome)}.`, ...remarks.map(({ text }) => text)].join(' ');
+}
+
 const waiting = (writeMs: number, readMs = 1) => ({ readMs, writeMs });
 
 const { problem: _, ...empty } = unreadFigures(message(verbatim('')), 'en');
 const today: OptionFigures = {
   ...empty,
-  outcome: { status: 'ok', headline: '' },
+  outcome: { status: 'ok', headline: 'All is well' },
   nodes: [{ component: 'tiflash', count: 2, byZone: {} }],
   ...survivalOf('machine ✓, zone ✓, 2 machine ✓'),
   ...{ writeMs: exactly(10), waits: waiting(10), costPerMonth: 1000, untilMonth: 20, until: 'in 20 months' },
@@ -70,16 +75,16 @@ describe('the gains and drawbacks of an option', () => {
     ['zone ✕', 'zone ✕?'],
     ['zone ✓?', 'zone ✓'],
     ['zone ✕?', 'zone ✓'],
-    ['zone ✕', 'zone ✓?', 'probably also survives any one zone'],
+    ['zone ✕', 'zone ✓?', 'probably survives the loss of any one zone'],
     ['zone ✓?', 'zone ✕', 'no longer survives the loss of one zone'],
     ['zone ✓?', 'zone ✕?', 'probably no longer survives the loss of one zone'],
-    ['zone ✕', 'zone ▲', 'also survives any one zone (▲ TiFlash stops)'],
-    ['machine ✓, zone ✕', 'machine ✓, rack ✓, zone ✕', 'also survives any one rack'],
+    ['zone ✕', 'zone ▲', 'survives the loss of any one zone (▲ TiFlash stops)'],
+    ['machine ✓, zone ✕', 'machine ✓, rack ✓, zone ✕', 'survives the loss of any one rack'],
     [
       'machine ✓, 2 machine ✕',
       'machine ✓, zone ✓, 2 machine ✓',
-      'also survives any one zone',
-      'also survives any two machines',
+      'survives the loss of any one zone',
+      'survives any two machines',
     ],
     ['machine ✓, zone ✓', 'machine ✓', 'no longer survives the loss of one zone'],
     ['machine ✓', 'machine ✓, zone ✕✕'],
@@ -87,12 +92,12 @@ describe('the gains and drawbacks of an option', () => {
     ['zone ✕✕', 'zone ?/✓', 'keeps its data if one zone is lost'],
     ['machine ✕/✓', 'machine ✕✕', 'loses data for good if one machine is lost'],
     ['machine ✕/✓', 'machine ✕', 'has data offline if one machine is lost'],
-    ['2 machine ✕', '2 machine ✕/✓', 'also survives any two stores'],
+    ['2 machine ✕', '2 machine ✕/✓', 'survives any two stores'],
     [
       'machine ✓',
       'machine ✓, zone ✓, region ✓',
-      'also survives any one region',
-      'also survives any one zone',
+      'survives the loss of any one region',
+      'survives the loss of any one zone',
     ],
     [
       'machine ✓, rack ✓, zone ✓, 2 machine ✕',
@@ -114,40 +119,24 @@ describe('the gains and drawbacks of an option', () => {
       );
     });
 
+  // biome-ignore format: One row a line is easier to check.
   const rows: readonly (readonly [Partial<OptionFigures>, string, hasWay?: false])[] = [
-    [
-      { costPerMonth: 1099, waits: waiting(8.1), writeMs: exactly(9.1), untilMonth: 22 },
-      '✓ B has as many nodes as today, and survives the same failures',
-    ],
-    [{ costPerMonth: 1100, untilMonth: 23 }, '✓ B lasts 3 months longer, but costs 10 % more'],
-    [{ costPerMonth: 2000, waits: waiting(30) }, '✓ B makes a write wait 30 ms instead of 10 ms'],
-    [{ waits: waiting(9), writeMs: exactly(5) }, '✓ B writes in 5 ms instead of 10 ms'],
-    [{ waits: waiting(4, 9) }, '✓ B cuts a write’s wait from 10 ms to 4 ms, but a read waits 9 ms'],
-    [
-      { waits: waiting(13), ...survivalOf('machine ✓, zone ✓, region ✓') },
-      '✓ B also survives any one region',
-    ],
-    [{ costPerMonth: 500, nodes: [], untilMonth: 2 }, '✓ B costs 50 % less, but has no TiFlash left'],
-    [{ ...survivalOf('machine ✓, zone ✓, 2 machine ✕') }, '▲ B no longer survives the loss of two machines'],
-    [{ costPerMonth: 500 }, '▲ B costs 50 % less, but has no safe change plan', false],
-    [{ costPerMonth: 2000 }, '▲ B has no safe change plan', false],
-    [{ nodes: [] }, '▲ B has no TiFlash left, and has no safe change plan', false],
-    [
-      { costPerMonth: 2000, untilMonth: 30, outcome: { status: 'unknown', headline: 'Zones are unknown' } },
-      '? B lasts 10 months longer. Zones are unknown',
-    ],
-    [
-      { costPerMonth: 2000, outcome: { status: 'warning', headline: 'PD lacks memory' } },
-      '▲ B: PD lacks memory',
-    ],
-    [
-      { costPerMonth: 500, ...survivalOf('machine ✓, zone ✕✕') },
-      '▲ B loses data for good if one zone is lost',
-    ],
-    [
-      { waits: waiting(30), distantSites: {}, ...survivalOf('machine ✓, zone ✓, region ▲') },
-      '✓ B also survives any one region (▲ TiFlash stops), but a write waits 30 ms',
-    ],
+    [{ waits: waiting(8.1), writeMs: exactly(9.1), untilMonth: 22 }, '✓ Option B has as many nodes as today, and survives the same failures. With option B, all is well.'],
+    [{ costPerMonth: 990 }, '✓ Option B saves 10 USD a month. With option B, all is well.'],
+    [{ costPerMonth: 1100, untilMonth: 23 }, '✓ Option B lasts 3 months longer, but costs 100 USD more a month. With option B, all is well.'],
+    [{ costPerMonth: 2000, waits: waiting(30) }, '✓ Option B makes a write wait 30 ms instead of 10 ms. With option B, all is well.'],
+    [{ waits: waiting(9), writeMs: exactly(5) }, '✓ Option B writes in 5 ms instead of 10 ms. With option B, all is well.'],
+    [{ waits: waiting(4, 9) }, '✓ Option B cuts a write’s wait from 10 ms to 4 ms, but a read waits 9 ms. With option B, all is well.'],
+    [{ waits: waiting(13), ...survivalOf('machine ✓, zone ✓, region ✓') }, '✓ Unlike today’s cluster, option B survives the loss of any one region. But it makes a write wait 13 ms instead of 10 ms.'],
+    [{ costPerMonth: 500, nodes: [], untilMonth: 2 }, '✓ Option B saves 500 USD a month, but has no TiFlash left. With option B, all is well.'],
+    [{ ...survivalOf('machine ✓, zone ✓, 2 machine ✕') }, '▲ Option B no longer survives the loss of two machines. With option B, all is well.'],
+    [{ costPerMonth: 500 }, '▲ Option B saves 500 USD a month. But it has no safe change plan.', false],
+    [{ costPerMonth: 2000 }, '▲ Option B costs 1,000 USD more a month. It also has no safe change plan.', false],
+    [{ nodes: [] }, '▲ Option B has no TiFlash left. It also has no safe change plan.', false],
+    [{ costPerMonth: 2000, untilMonth: 30, outcome: { status: 'unknown', headline: 'Zones are unknown' } }, '? Option B lasts 10 months longer. But it costs 1,000 USD more a month. With option B, zones are unknown.'],
+    [{ costPerMonth: 2000, outcome: { status: 'warning', headline: 'PD lacks memory' } }, '▲ Option B costs 1,000 USD more a month. With option B, PD lacks memory.'],
+    [{ costPerMonth: 500, ...survivalOf('machine ✓, zone ✕✕') }, '▲ Option B loses data for good if one zone is lost. In return, it saves 500 USD a month.'],
+    [{ waits: waiting(30), distantSites: {}, ...survivalOf('machine ✓, zone ✓, region ▲') }, '✓ Option B survives the loss of any one region (▲ TiFlash stops). But it makes a write wait 30 ms instead of 10 ms.'],
   ];
   for (const [changed, headline, ok = true] of rows)
     it(`make the headline ${headline}`, () => {
@@ -156,8 +145,7 @@ describe('the gains and drawbacks of an option', () => {
         ...listsOf(today, figures),
         change: { ok, steps: 0, minutes: null, outcome: today.outcome },
       });
-      const outcome = compareHeadline(optionOf(today), optionOf({ ...today, ...changed }));
-      assert.equal(formatOutcome(rendered<Headline>(outcome, 'en')), headline);
+      assert.equal(toldOf(optionOf(today), optionOf({ ...today, ...changed })), headline);
     });
 });
 
@@ -171,17 +159,17 @@ describe('an option that shows how far apart today’s machines are', () => {
     const safer = optionOf({ ...today, ...survivalOf('machine ✓, zone ✓, region ✓') });
     const shown = { ...safer, revealsDistances: true, distantSites: {}, waits: waiting(70) } as const;
     assert.equal(
-      formatOutcome(rendered<Headline>(compareHeadline(optionOf(today), shown), 'en')),
-      '✓ B also survives any one region, but a write waits 70 ms',
+      formatOutcome(compareVerdict(optionOf(today), shown, 'en').outcome),
+      '✓ Option B survives the loss of any one region, but a write waits 70 ms',
     );
   });
 });
 
 describe('an option that no longer survives a zone', () => {
   for (const [machine, decidedBy, expected] of [
-    ['✕', 'load', '✕ B: The reason'],
-    ['✓', 'load', '✕ B no longer survives the loss of one zone'],
-    ['✕', 'quorums', '✕ B no longer survives the loss of one machine'],
+    ['✕', 'load', '✕ Option B has as many nodes as today. With option B, the reason.'],
+    ['✓', 'load', '✕ Option B no longer survives the loss of one zone. With option B, the reason.'],
+    ['✕', 'quorums', '✕ Option B no longer survives the loss of one machine. With option B, the reason.'],
   ] as const)
     it(`has the headline ${expected} with machine ${machine}, decided by ${decidedBy}`, () => {
       const optionOf = (text: string, outcome: Headline): ComparedOption => {
@@ -201,8 +189,9 @@ describe('an option that no longer survives a zone', () => {
         headline: 'The reason',
         decidedBy,
       });
-      assert.equal(formatOutcome(rendered<Headline>(compareHeadline(before, after), 'en')), expected);
-      assert.equal(formatOutcome(optionVerdict(before, after, 'B', 'en')), expected);
+      assert.equal(toldOf(before, after), expected);
+      const listed = optionVerdict(before, after, 'B', 'en');
+      assert.equal(`${formatOutcome(listed)}. ${listed.reason}`, expected);
     });
 });
 
@@ -254,14 +243,12 @@ describe('a comparison on a screen', () => {
         ...both,
       };
       const options = [first, { ...first, ...last }] as const;
-      const outcome = rendered<Headline>(compareHeadline(...options), 'en');
-      const { table, notes } = compareSummary({ schema: 'regionwise/compare/1', outcome, options }, 'en', {
-        folds: true,
-      });
-      const others = notes.map((note) => toValue(note).text);
-      const folded = others.pop() ?? '';
+      const { outcome } = compareVerdict(...options, 'en');
+      const summary = compareSummary({ schema: 'regionwise/compare/1', outcome, options }, 'en');
+      const { table, also, footer = '' } = composeScreen(summary, 'en', 'first');
+      const others = also.map(({ text }) => text);
       const shown = table?.rows.map((row) => row.map((cell) => toValue(cell).text).join('|')) ?? [];
-      assert.match(folded, /^--all shows the rest/);
+      assert.match(footer, /^--all has the whole table/);
       assert.deepEqual([...shown, ...others], expected);
     });
 });

@@ -34,18 +34,18 @@ prices: { node: 100 USD/month }
 `,
   });
 
-describe('the headline of compare', () => {
+describe('the verdict of compare', () => {
   // A repair needs the disks below 79 % with one store of six lost, so below 66 % with all up. Disks at 60 % get there
   // within a year. Three stores are twice as full as six: 84 % instead of 42 %, and 120 % instead of 60 %.
   const rows: readonly (readonly [used: number, edit: string, expected: RegExp])[] = [
-    [20, 'add 3 tikv', /^✓ The proposal lasts \d+ months longer, but costs \d+ % more$/],
-    [60, 'add 3 tikv', /^✓ The proposal lasts \d+ months longer, but costs \d+ % more$/],
+    [20, 'add 3 tikv', /^✓ The proposal lasts \d+ months longer, but costs 300 USD more a month\. /],
+    [60, 'add 3 tikv', /^✓ The proposal lasts \d+ months longer, but costs 300 USD more a month\. /],
     [60, 'add 1 tikv', /^▲ .*needs more TiKV (by|before) /],
-    [60, 'add 3 tidb', /^▲ .*, but needs more TiKV (by|before) /],
-    [20, 'remove 3 tikv', /^▲ The proposal costs \d+ % less, but no longer repairs a lost store$/],
-    [42, 'remove 3 tikv', /^✕ .*has too few TiKV: limited by disk space$/],
-    [60, 'remove 3 tikv', /^✕ The proposal: The data does not fit on the disks$/],
-    [20, 'replicas 1', /^✕ The proposal loses data for good if one machine is lost$/],
+    [60, 'add 3 tidb', /^▲ .*With or without this change, the cluster needs more TiKV (by|before) /],
+    [20, 'remove 3 tikv', /^▲ The proposal no longer repairs a lost store\. .*saves 300 USD a month\.$/],
+    [42, 'remove 3 tikv', /^✕ .*has too few TiKV, because of disk space\./],
+    [60, 'remove 3 tikv', /^✕ .*With this change, the data does not fit on the disks/],
+    [20, 'replicas 1', /^✕ The proposal loses data for good if one machine is lost\./],
   ];
   for (const [used, edit, expected] of rows)
     for (const language of ['en', 'zh-cn'] as const)
@@ -53,25 +53,23 @@ describe('the headline of compare', () => {
         const answer = compare(filesOf(used), [], { edits: [edit], today: '2027-01-04', language });
         assert.ok(answer.ok);
         const { outcome, options } = answer.result;
-        const { headline, status } = outcome;
-        if (language === 'en') assert.match(formatOutcome(outcome), expected);
+        const { headline, status, reason } = outcome;
+        const told = `${formatOutcome(outcome)}. ${reason}`;
+        if (language === 'en') assert.match(told, expected);
         assert.ok(headline.length <= 80 && width(headline) <= 98 && !headline.endsWith('…'), headline);
         const last = options.at(-1);
         if (status === 'ok' || !last) return;
         const causes = [
           last.shortage?.short,
           ...(last.outcome.status === status && !last.shortage
-            ? [last.outcome.headline, last.outcome.short]
+            ? [last.cause, last.outcome.headline, last.outcome.short]
             : []),
           ...last.drawbacks.flatMap(({ what, text }) => (what === 'survival' ? text : [])),
         ];
         assert.ok(
-          causes.some((cause) => cause && headline.includes(cause)),
-          headline,
+          causes.some((cause) => cause && told.toLowerCase().includes(cause.toLowerCase())),
+          told,
         );
-        assert.ok(
-          !last.drawbacks.some(({ what, text }) => what === 'cost' && headline.includes(text)),
-          headline,
-        );
+        assert.doesNotMatch(headline, /but costs|但每月多花/);
       });
 });

@@ -23,7 +23,7 @@ describe('the overview of a change', () => {
       'a machine is replaced',
       zoned(3, 2),
       zoned(3, 2).replace('10.0.1.2', '10.0.1.9'),
-      /^4 steps, about \d+ min, no downtime$/,
+      /^The change takes 4 steps, about \d+ min, with no downtime\. All Regions keep serving/,
       ['+ tikv 10.0.1.9:20160', '- tikv 10.0.1.2:20160'],
     ],
     [
@@ -40,14 +40,8 @@ describe('the overview of a change', () => {
       /./,
       ['~ tikv security.encryption.master-key.key-id'],
     ],
-    [
-      'an upgrade',
-      at('v7.5.0'),
-      at('v8.5.0'),
-      /step 1 has no rollback|risks/,
-      ['~ version  v7.5.0 → v8.5.0'],
-    ],
-    ['nothing changes', zoned(3, 2), zoned(3, 2), /^Nothing to do$/, []],
+    ['an upgrade', at('v7.5.0'), at('v8.5.0'), /Step 1 has no rollback|risk/, ['~ version  v7.5.0 → v8.5.0']],
+    ['nothing changes', zoned(3, 2), zoned(3, 2), /^There is nothing to do\./, []],
   ];
   for (const [name, today, wanted, headline, lines] of rows) {
     it(name, () => {
@@ -56,8 +50,9 @@ describe('the overview of a change', () => {
         [{ path: 'topology.yaml', text: wanted }, plan],
       );
       assert.ok(answer.ok, answer.ok ? '' : answer.problem);
-      const { outcome, diff = [] } = changeSummary(answer.result, 'en');
-      assert.match(outcome.headline, headline);
+      const { outcome } = answer.result;
+      const { diff = [] } = changeSummary(answer.result, 'en');
+      assert.match(`${outcome.headline}. ${outcome.reason}`, headline);
       assert.deepEqual(
         diff.map(({ text }) => text),
         lines,

@@ -25,7 +25,11 @@ describe('a time that depends on the amount of data', () => {
   // Four disks of 1.5 TB are assumed to be 56.3 % full: 95 % of the 79 % × 3/4 that the repair of one allows.
   for (const [line, assumed, stated] of [
     ['compare a b', /1 step\n/, /1 step, about/],
-    ['change a b', /^. 1 step, no downtime.*Time: [^\n]*assuming 3.4 TB on disk/s, /^. 1 step, about/],
+    [
+      'change a b',
+      /^. The change takes 1 step, with no downtime.*Time: [^\n]*assuming 3.4 TB on disk/s,
+      /^. The change takes 1 step, about/,
+    ],
     ['simulate a --fail machine=10.0.3.1', /done after .*assuming 3.4 TB on disk/, /done after/],
     ['survive a', /An average year.*assuming 3.4 TB on disk/s, /An average year/],
   ] as const)

@@ -127,7 +127,7 @@ describe('the files of a cluster', () => {
   it('include the subfolders in a revision', async () => {
     const { desk, run } = folderWith({ ...withTiup, 'db/policies.sql': policy.replace('mars', 'z1') });
     desk.git('init').git('add', '.').git('commit', '-m', 'Add');
-    assert.match((await run('change HEAD:main.yaml main.yaml')).out, /Nothing to do/);
+    assert.match((await run('change HEAD:main.yaml main.yaml')).out, /nothing to do/);
   });
 
   it('are found in a large repository with few reads', async () => {

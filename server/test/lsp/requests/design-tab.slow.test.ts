@@ -35,7 +35,7 @@ describe('language server: the tab Design and Refactor', () => {
 
   it('fills more rows with each stage, and plans the change last', async () => {
     const uri = open();
-    const rows = ['Replicas 3 3', 'One zone fails', 'Capacity lasts until', 'Getting there'];
+    const rows = ['Replicas 3 3', 'One zone fails', 'Capacity lasts until', 'Change plan'];
     for (const [index, stage] of designStages.entries()) {
       const text = await shown(uri, ['add 3 tikv'], stage);
       assert.match(text, /TiKV, TiDB, PD 6, 3, 3 9, 3, 3/);

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { changeOutcome } from '#core/answers/change/outcome';
+import { changeVerdict } from '#core/answers/change/outcome';
 import { message, render } from '#core/base/messages/message';
 import { type Manifests, objectsOf, v1, v2, yamlOf } from '../manifest-pairs';
 import { adding, base, cluster, configured, table } from '../table';
@@ -159,7 +159,7 @@ describe('the verdict of a change of settings', () => {
   ] as const;
   for (const [today, wanted, key] of rows)
     it(key === undefined ? 'has no doubt about a known key' : `is unknown for ${key}`, () => {
-      const { status, conditions } = changeOutcome(runbookOf(today, wanted), [], message({ en: '' }));
+      const { status, conditions } = changeVerdict(runbookOf(today, wanted), [], message({ en: '' })).outcome;
       const doubt = conditions.find(({ what }) => what === 'settings');
       assert.equal(status, key === undefined ? 'ok' : 'unknown');
       assert.equal(doubt?.reason && render(doubt.reason, 'en').includes(key ?? ''), key && true);
