@@ -15,10 +15,10 @@ import { rendered } from '../../base/messages/rendered';
 import { fitsHeadline, type Headline, headlineOf } from '../../model/results/outcome';
 import type { ComparedOption } from '../../model/results/proposal/compare-result';
 import {
-  changeName,
   hasEqualTrouble,
   hasKind,
   hasLikeTrouble,
+  thisChange,
   todaysVerdict,
   verdictClause,
   verdictWith,
@@ -97,7 +97,7 @@ export function optionVerdict(
   const news = newsIn(today, option);
   const [pair] = pairIn(news);
   const headline = headlineWith(nameOf(option), name, pair ?? [news.lead]);
-  const reasons = reasonsOf(today, { ...option, name }, news, pair !== undefined, language);
+  const reasons = reasonsOf(today, option, news, pair !== undefined, language);
   return {
     status: news.status,
     headline: render(headline, language),
@@ -169,7 +169,7 @@ function reasonsOf(
   const isEnded = isOk && today.outcome.status !== 'ok' && today.problem === undefined;
   const ended = remark('today', isEnded && todaysVerdict(today));
   // The option's own verdict explains its mark if nothing else does.
-  const isPlain = !isOk || !(lead.isNovel || lead.isDrawback);
+  const isPlain = !isOk || (news.status === 'ok' && !lead.isNovel);
   const isBare = isPlain && [drawbacks, mark, gains, how].flat().length === 0;
   const own = remark('mark', isBare && verdictWith(last));
   const chosen = [drawbacks, mark, gains, ended, how, own].flat().slice(0, 2);
@@ -183,7 +183,7 @@ function reasonsOf(
 function markSentence(today: ComparedOption, last: ComparedOption): Message {
   if (!hasLikeTrouble(today, last)) return verdictWith(last);
   return message(hasEqualTrouble(today, last) ? messages.shared : messages.like, {
-    option: changeName(last),
+    option: thisChange,
     verdict: verdictClause(last),
   });
 }

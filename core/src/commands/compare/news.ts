@@ -193,8 +193,7 @@ function meansOf(today: ComparedOption, last: ComparedOption): Message | undefin
   const machines = (count: number) => message(count === 1 ? messages.machine : messages.machines, { count });
   const { added, removed } = last;
   // If most machines are exchanged, one more node explains nothing.
-  const isRebuilt =
-    replicas.length === 0 && 2 * removed > (today.machines ?? 0) && last.gains[0]?.loss?.count === 1;
+  const isRebuilt = replicas.length === 0 && 2 * removed > (today.machines ?? 0);
   if (first && !(isRebuilt && added > 0))
     return second ? message(messages.hasBoth, { first, second }) : message(messages.has, { nodes: first });
   if (added > 0 && removed > 0)

@@ -40,7 +40,7 @@ export type NewHardware = Readonly<Partial<Record<HardwareResource, number>>>;
 const messages = {
   figure: tr('“{text}” is not a valid hardware size. Write one value, as in `{example}`.'),
   unknown: tr(
-    'The plan file has no {resource} for the old machines. Check that the settings of the new ones fit.',
+    'Check that the settings fit the new machines, because the plan file does not give the {resource} of the old ones.',
   ),
   price: tr(
     'The price of a machine in the plan file stays the same. Change it under `prices` to see what the new hardware costs.',

@@ -121,20 +121,20 @@ describe('the gains and drawbacks of an option', () => {
 
   // biome-ignore format: One row a line is easier to check.
   const rows: readonly (readonly [Partial<OptionFigures>, string, hasWay?: false])[] = [
-    [{ waits: waiting(8.1), writeMs: exactly(9.1), untilMonth: 22 }, '✓ Option B has as many nodes as today, and survives the same failures. With option B, all is well.'],
-    [{ costPerMonth: 990 }, '✓ Option B saves 10 USD a month. With option B, all is well.'],
-    [{ costPerMonth: 1100, untilMonth: 23 }, '✓ Option B lasts 3 months longer, but costs 100 USD more a month. With option B, all is well.'],
-    [{ costPerMonth: 2000, waits: waiting(30) }, '✓ Option B makes a write wait 30 ms instead of 10 ms. With option B, all is well.'],
-    [{ waits: waiting(9), writeMs: exactly(5) }, '✓ Option B writes in 5 ms instead of 10 ms. With option B, all is well.'],
-    [{ waits: waiting(4, 9) }, '✓ Option B cuts a write’s wait from 10 ms to 4 ms, but a read waits 9 ms. With option B, all is well.'],
+    [{ waits: waiting(8.1), writeMs: exactly(9.1), untilMonth: 22 }, '✓ Option B has as many nodes as today, and survives the same failures. With this change, all is well.'],
+    [{ costPerMonth: 990 }, '✓ Option B saves 10 USD a month. With this change, all is well.'],
+    [{ costPerMonth: 1100, untilMonth: 23 }, '✓ Option B lasts 3 months longer, but costs 100 USD more a month. With this change, all is well.'],
+    [{ costPerMonth: 2000, waits: waiting(30) }, '✓ Option B makes a write wait 30 ms instead of 10 ms. With this change, all is well.'],
+    [{ waits: waiting(9), writeMs: exactly(5) }, '✓ Option B writes in 5 ms instead of 10 ms. With this change, all is well.'],
+    [{ waits: waiting(4, 9) }, '✓ Option B cuts a write’s wait from 10 ms to 4 ms, but a read waits 9 ms. With this change, all is well.'],
     [{ waits: waiting(13), ...survivalOf('machine ✓, zone ✓, region ✓') }, '✓ Unlike today’s cluster, option B survives the loss of any one region. But it makes a write wait 13 ms instead of 10 ms.'],
-    [{ costPerMonth: 500, nodes: [], untilMonth: 2 }, '✓ Option B saves 500 USD a month, but has no TiFlash left. With option B, all is well.'],
-    [{ ...survivalOf('machine ✓, zone ✓, 2 machine ✕') }, '▲ Option B no longer survives the loss of two machines. With option B, all is well.'],
+    [{ costPerMonth: 500, nodes: [], untilMonth: 2 }, '✓ Option B saves 500 USD a month, but has no TiFlash left. With this change, all is well.'],
+    [{ ...survivalOf('machine ✓, zone ✓, 2 machine ✕') }, '▲ Option B no longer survives the loss of two machines.'],
     [{ costPerMonth: 500 }, '▲ Option B saves 500 USD a month. But it has no safe change plan.', false],
     [{ costPerMonth: 2000 }, '▲ Option B costs 1,000 USD more a month. It also has no safe change plan.', false],
     [{ nodes: [] }, '▲ Option B has no TiFlash left. It also has no safe change plan.', false],
-    [{ costPerMonth: 2000, untilMonth: 30, outcome: { status: 'unknown', headline: 'Zones are unknown' } }, '? Option B lasts 10 months longer. But it costs 1,000 USD more a month. With option B, zones are unknown.'],
-    [{ costPerMonth: 2000, outcome: { status: 'warning', headline: 'PD lacks memory' } }, '▲ Option B costs 1,000 USD more a month. With option B, PD lacks memory.'],
+    [{ costPerMonth: 2000, untilMonth: 30, outcome: { status: 'unknown', headline: 'Zones are unknown' } }, '? Option B lasts 10 months longer. But it costs 1,000 USD more a month. With this change, zones are unknown.'],
+    [{ costPerMonth: 2000, outcome: { status: 'warning', headline: 'PD lacks memory' } }, '▲ Option B costs 1,000 USD more a month. With this change, PD lacks memory.'],
     [{ costPerMonth: 500, ...survivalOf('machine ✓, zone ✕✕') }, '▲ Option B loses data for good if one zone is lost. In return, it saves 500 USD a month.'],
     [{ waits: waiting(30), distantSites: {}, ...survivalOf('machine ✓, zone ✓, region ▲') }, '✓ Option B survives the loss of any one region (▲ TiFlash stops). But it makes a write wait 30 ms instead of 10 ms.'],
   ];
@@ -167,9 +167,9 @@ describe('an option that shows how far apart today’s machines are', () => {
 
 describe('an option that no longer survives a zone', () => {
   for (const [machine, decidedBy, expected] of [
-    ['✕', 'load', '✕ Option B has as many nodes as today. With option B, the reason.'],
-    ['✓', 'load', '✕ Option B no longer survives the loss of one zone. With option B, the reason.'],
-    ['✕', 'quorums', '✕ Option B no longer survives the loss of one machine. With option B, the reason.'],
+    ['✕', 'load', '✕ Option B has as many nodes as today. With this change, the reason.'],
+    ['✓', 'load', '✕ Option B no longer survives the loss of one zone. With this change, the reason.'],
+    ['✕', 'quorums', '✕ Option B no longer survives the loss of one machine. With this change, the reason.'],
   ] as const)
     it(`has the headline ${expected} with machine ${machine}, decided by ${decidedBy}`, () => {
       const optionOf = (text: string, outcome: Headline): ComparedOption => {

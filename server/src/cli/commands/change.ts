@@ -1,4 +1,4 @@
-import { message, tr } from '#core/base';
+import { message, tr, withFields } from '#core/base';
 import { published } from '#core/commands';
 import { change as planChange } from '#core/index';
 import { toJson } from '#core/model';
@@ -83,7 +83,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     ...versionOption,
   });
   if (!answer.ok) return refuse(answer.problem);
-  const result = { ...answer.result, from, to };
+  const result = withFields(answer.result, { from, to });
   terminal.onResult?.(result);
   printWarnings(result, call);
   const linkTo = (path: string) =>

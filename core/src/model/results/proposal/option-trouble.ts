@@ -1,12 +1,16 @@
 /** Words what is wrong with an option of `compare`, and tells whether two options have the same problem. */
 
-import { type Message, message, tr, trAs, type Wording } from '../../../base/messages/message';
+import { type Message, message, type Template, tr, trAs, type Wording } from '../../../base/messages/message';
 import { asClause } from '../../../base/messages/punctuation';
+import { levelWord } from '../names';
 import { type ConditionName, hasSameCause } from '../outcome';
 import type { ComparedOption } from './compare-result';
 
 const messages = {
   cluster: trAs('clause', 'the cluster {difference}'),
+  survives: tr('the cluster survives the loss of any one {level}'),
+  open: tr('the files leave open whether the cluster survives the loss of one {level}'),
+  noRoom: tr('the disks have no room to repair a lost {level}'),
   change: tr('this change'),
   option: tr('option {name}'),
   today: tr('Today, {verdict}.'),
@@ -34,11 +38,26 @@ export function troubleKindOf({ outcome: { decidedBy } }: ComparedOption): Troub
 }
 
 /** Returns the verdict of an option with its cause, to stand inside a sentence. */
-export function verdictClause({ shortage, cause, outcome }: ComparedOption): Wording {
-  return shortage
-    ? message(messages.cluster, { difference: shortage.text })
-    : asClause(cause ?? outcome.headline);
+export function verdictClause(option: ComparedOption): Wording {
+  const { shortage, cause, outcome } = option;
+  if (shortage) return message(messages.cluster, { difference: shortage.text });
+  return survivalClause(option) ?? asClause(cause ?? outcome.headline);
 }
+
+/** The headlines on survival are made for a lens, and most have no subject. */
+export function survivalClause(option: ComparedOption): Message | undefined {
+  const { outcome, survives, repairs } = option;
+  const clause = (template: Template, about: { readonly level: string } | undefined) =>
+    about && message(template, { level: levelWord(about.level) });
+  const widest = survives.findLast(({ status }) => status === outcome.status);
+  if (outcome.status === 'ok') return clause(messages.survives, widest);
+  if (outcome.status === 'unknown' && troubleKindOf(option) === 'survival')
+    return clause(messages.open, widest);
+  const full = repairs?.find(({ status }) => status === 'warning');
+  return outcome.decidedBy === 'repair' ? clause(messages.noRoom, full) : undefined;
+}
+
+export const thisChange = message(messages.change);
 
 /** Returns the name of an option as it follows "with". */
 export function changeName({ edits, name }: Pick<ComparedOption, 'edits' | 'name'>): Wording {
@@ -55,7 +74,7 @@ export function todaysVerdict(today: ComparedOption): Message {
 }
 
 /** Returns a sentence such as `With this change, the cluster has too few TiKV.` */
-export function verdictWith(option: ComparedOption, name: Wording = changeName(option)): Message {
+export function verdictWith(option: ComparedOption, name: Wording = thisChange): Message {
   return message(messages.with, { option: name, verdict: verdictClause(option) });
 }
 

@@ -8,12 +8,14 @@ import {
   changeName,
   hasEqualTrouble,
   hasLikeTrouble,
+  survivalClause,
   todaysVerdict,
   troubleKindOf,
   verdictWith,
 } from '../../../model/results/proposal/option-trouble';
 import { type Rank, remarksOf } from '../../../model/results/statements/remark';
 import { isWorse } from '../../../model/results/verdict';
+import { asSentence } from '../../screen';
 import type { Statement } from '../../summary';
 import { commandForSameCluster, guessText, statementsOf, stepStatements } from '../parts';
 import { compareWaits } from './waits';
@@ -50,6 +52,7 @@ export function compareStatements(
   summaryOptions: CompareSummaryOptions,
 ): Statement[] {
   const { options, expected, data } = result;
+  const last = options.at(-1);
   const remarks = remarksOf(result);
   const guess = options.findLast(({ outcome }) => outcome.guess)?.outcome.guess;
   const waits = compareWaits(result, language);
@@ -59,6 +62,14 @@ export function compareStatements(
   const assumed = (id: string, rank: Rank, text: Statement['text'] | false | undefined) =>
     statementsOf({ id, topic: `measurements:${id}`, part: 'assumed', rank }, text);
   return [
+    ...statementsOf(
+      { id: 'verdict', topic: 'option:verdict', part: 'why' },
+      // The reason words a doubt on survival in general, and the option's own verdict has its condition.
+      last &&
+        last.outcome.status !== 'ok' &&
+        survivalClause(last) &&
+        asSentence(last.outcome.headline, language),
+    ),
     ...compareTroubles(result),
     ...assumed('guess', 'vital', guess && guessText(guess, language)),
     ...remarks.filter((one) => !isFileStep(one)),
@@ -68,7 +79,7 @@ export function compareStatements(
     ...plan,
     ...assumed(
       'waits',
-      options.at(-1)?.distantSites?.assumes ? 'vital' : 'detail',
+      last?.distantSites?.assumes ? 'vital' : 'detail',
       waits.length > 0 && paragraph(waits),
     ),
     ...assumed(
