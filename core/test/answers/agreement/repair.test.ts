@@ -3,9 +3,9 @@ import { check } from '#core/check/check';
 import { simulate, survive } from '#core/index';
 import { statusMarks } from '#core/model/results/outcome';
 import { repairCell } from '#core/present/summaries/failure-cells';
-import { simulateSummary } from '#core/present/summaries/simulate';
 import { byZone, exampleTopology, grid, twoPerMachine, withLabels } from '../../examples/topology';
 import { size } from '../../lazy-size/library';
+import { screenOf } from '../simulate/screen';
 
 const language = 'en';
 const apart = { pd: ['10.0.9.1', '10.0.9.2', '10.0.9.3'], tidb: ['10.0.8.1', '10.0.8.2'] };
@@ -19,18 +19,19 @@ function filesOf(topology: string, plan: string) {
 
 type Files = ReturnType<typeof filesOf>;
 
-/** The repair in the table of `survive`, and in the summary of `simulate` without its time. */
+/** The repair in the table of `survive`, and in the summary of `simulate` in the words of a cell. */
 function repairsOf(files: Files, fail: string): string[] {
   const [survived, simulated] = [survive(files, { all: true }), simulate(files, { fail })];
   assert.ok(survived.ok && simulated.ok);
   const entry = survived.result.levels
     .flatMap(({ failures }) => failures)
     .find(({ domains }) => domains.join() === fail);
-  const tile = simulateSummary(simulated.result, { language }).figures?.find(
-    ({ label }) => label === 'Repair',
-  );
+  const tile = screenOf(simulated.result).figures.find(({ label }) => label === 'Repair');
   assert.ok(entry && tile);
-  const text = tile.text.replace(/done after.*/, 'automatic');
+  const text = tile.text
+    .replace(/done after.*/, 'automatic')
+    .replace(/until (\w+) .* is back or replaced/, 'for the $1')
+    .replace('stuck, because the disks have ', '');
   const mark = tile.status ? statusMarks[tile.status] : text === 'automatic' ? '✓' : '–';
   return [repairCell(entry, language).text, `${mark} ${text}`];
 }

@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert';
 import { simulate, survive } from '#core/index';
 import { repairCell } from '#core/present/summaries/failure-cells';
-import { simulateSummary } from '#core/present/summaries/simulate';
 import { byZone, exampleTopology, grid, serverAt } from '../../examples/topology';
+import { screenOf } from '../simulate/screen';
 
 const language = 'en';
 
@@ -32,13 +32,13 @@ function repairsOf(files: ReturnType<typeof filesOf>, fail: string) {
     .flatMap(({ failures }) => failures)
     .find(({ domains }) => domains.join() === fail);
   assert.ok(entry);
-  const { figures = [] } = simulateSummary(simulated.result, { language });
+  const { figures } = screenOf(simulated.result);
   const simulatedText = figures.find(({ label }) => label === 'Repair')?.text ?? '';
   return { texts: [repairCell(entry, language).text, simulatedText] as const, heals: entry.heals };
 }
 
 describe('survive and simulate on the repair of TiFlash replicas', () => {
-  const blocked = /TiFlash waits for the (?:zone|machine)/;
+  const blocked = /TiFlash waits (?:for the|until) (?:zone|machine)/;
   const rows = [
     ['the only node', [1], 1, '2 TB', 'zone=z1', blocked, blocked],
     ['a zone without TiFlash', [1], 1, '2 TB', 'zone=z2', /automatic/, /done after/],

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { simulateScenario } from '#core/commands/simulate';
-import { simulateSummary } from '#core/present/summaries/simulate';
 import { exampleTopology, upTo } from '../../examples/topology';
+import { screenOf } from './screen';
 
 const topology = exampleTopology({
   pd: upTo(3).map((n) => `10.0.1.${n}`),
@@ -148,15 +148,15 @@ describe('a store that answers nothing', () => {
 describe('what the first screen says of the requests', () => {
   const two = `fail: "${store},store=10.0.3.2:20160"`;
   const rows: readonly (readonly [readonly string[], RegExp])[] = [
-    [[`0 s, fail: "${store}"`], /requests wait[;"]/],
-    [[`0 s, fail: "${pd(1)}"`], /all requests wait if PD’s leader is hit/],
+    [[`0 s, fail: "${store}"`], /requests wait while/],
+    [[`0 s, fail: "${pd(1)}"`], /Requests wait while.* all requests if PD’s leader is among/],
     [['0 s, fail: "tidb=10.0.2.1:4000"'], /50 % of the requests wait or fail/],
     [[`0 s, ${two}`, `5 min, heal: "${store}"`], /requests wait or fail/],
     [[`0 s, ${two}`], /100 % of the requests fail/],
   ];
   for (const [events, words] of rows) {
     it(`${events.join('; ')}: ${words.source}`, () => {
-      assert.match(JSON.stringify(simulateSummary(simulated(events), { language: 'en' }).figures), words);
+      assert.match(JSON.stringify({ ...screenOf(simulated(events), 'all'), sections: [] }), words);
     });
   }
 });

@@ -24,7 +24,8 @@ describe('the next steps for a cut link', () => {
   const cut = 'link=z1:z2';
   const repair = 'Repair the link z1–z2.';
   const useZ3 = `Send the application to the TiDB in z3. ${repair}`;
-  const forward = 'With TiDB’s enable-forwarding, queries return after 10 s, at most 30 s.';
+  const forward =
+    'To prevent this outage, turn on TiDB’s enable-forwarding beforehand. Queries then return after about 10 s, and at most 30 s.';
   const leadersInZ1: Partial<Sited> = {
     plan: 'workload: { zone: z2 }',
     rules: [

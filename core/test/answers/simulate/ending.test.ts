@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { simulateScenario } from '#core/commands/simulate';
-import { simulateSummary } from '#core/present/summaries/simulate';
 import { exampleTopology, upTo } from '../../examples/topology';
+import { screenOf } from './screen';
 
 const topology = exampleTopology({
   pd: upTo(3).map((n) => `10.0.1.${n}`),
@@ -25,8 +25,8 @@ function simulated(events: readonly string[], plan = '', observed = '') {
   ];
   const answer = simulateScenario(files, { scenario: 's.yaml', language: 'en' });
   assert.ok(answer.ok);
-  const { figures, notes } = simulateSummary(answer.result, { language: 'en' });
-  return { ...answer.result, screen: JSON.stringify([figures, notes]) };
+  const { figures, why } = screenOf(answer.result);
+  return { ...answer.result, screen: JSON.stringify([figures, why]) };
 }
 
 describe('the fullest disk of a simulation', () => {
@@ -42,11 +42,14 @@ describe('the fullest disk of a simulation', () => {
     assert.deepEqual([all?.scope, one?.scope, one?.before], ['tikv', '10.0.3.4:20160', 0]);
     assert.ok(Math.abs((all?.peak ?? 0) - 0.2) < 0.01);
     assert.ok(Math.abs((one?.peak ?? 0) - (joined?.after.usedBytes ?? 0) / 200e9) < 0.02);
-    assert.match(result.screen, /Peak load.*disk space \d+ %.*10\.0\.3\.4:20160, was 0/);
+    assert.match(result.screen, /Fullest disk.*\d+ % full, up from 0 %.*10\.0\.3\.4:20160/);
   });
 
   it('gets a note if another resource is busier', () => {
-    assert.match(simulated(scaleOut, small, ', tikvCpu: 90 %').screen, /fullest disk is that of 10\.0\.3\.4/);
+    assert.match(
+      simulated(scaleOut, small, ', tikvCpu: 90 %').screen,
+      /store 10\.0\.3\.4:20160 is the fullest/,
+    );
   });
 
   it('gets no entry if all disks are equally full', () => {
@@ -59,13 +62,13 @@ describe('the fullest disk of a simulation', () => {
 
 describe('a simulation gives the state at its end', () => {
   const [twoPd, bothTidb] = ['"machine=10.0.1.1,machine=10.0.1.2"', '"machine=10.0.2.1,machine=10.0.2.2"'];
-  const lost = /offline: PD has no majority|fail: no TiDB is left/;
+  const lost = /offline, because PD has no majority|fail, because no TiDB is left/;
   const rows = [
     ['PD stays lost', twoPd, undefined, lost],
-    ['both members return', twoPd, twoPd, /offline for .*: PD has no majority/],
-    ['one member returns', twoPd, 'pd=10.0.1.1:2379', /offline for .*: PD has no majority/],
+    ['both members return', twoPd, twoPd, /offline for .*, because PD has no majority/],
+    ['one member returns', twoPd, 'pd=10.0.1.1:2379', /offline for .*, because PD has no majority/],
     ['TiDB stays lost', bothTidb, undefined, lost],
-    ['one TiDB returns', bothTidb, 'machine=10.0.2.1', /fail for .*: no TiDB is left/],
+    ['one TiDB returns', bothTidb, 'machine=10.0.2.1', /fail for .*, because no TiDB is left/],
   ] as const;
   for (const [name, fail, heal, expected] of rows)
     it(name, () => {

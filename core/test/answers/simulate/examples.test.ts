@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { type SimulateOptions, simulate } from '#core/index';
-import { hasRegionTable, regionTable, simulateSummary } from '#core/present';
+import { hasRegionTable, regionTable } from '#core/present';
 import { zoned } from '../../cluster-of';
 import { assertLaws, shareOf } from '../agreement/examples';
 
@@ -150,7 +150,7 @@ describe('the shares of the fates', () => {
       assert.deepEqual(counts, [1, two, none]);
       const { rows, groups } = regionTable(result, 0, 'en');
       assert.equal(rows[0]?.up.text, words);
-      assert.equal(simulateSummary(result, { language: 'en' }).figures[0]?.text, 'until you act');
+      assert.equal(screenOf(result).figures[0]?.text, 'until you act');
       assert.ok(groups.flatMap(({ stores }) => stores).length <= 12);
     });
 });

@@ -5,7 +5,7 @@ import { simulate, simulateScenario } from '#core/commands/simulate';
 import { outcomesOf } from '#core/editor/outcomes/outcomes';
 import { formatOutcome } from '#core/model/results/outcome';
 import { lastingErrors } from '#core/model/results/simulation/lasting';
-import { simulateSummary } from '#core/present/summaries/simulate';
+import { screenOf } from './screen';
 
 const zones = [1, 2, 3];
 const list = (entry: (zone: number) => string) => zones.map(entry).join('');
@@ -28,7 +28,8 @@ function simulated(events: string, expect = '', language: Language = 'en', text 
   ];
   const answer = simulateScenario(files, { scenario: 's.yaml', language });
   assert.ok(answer.ok);
-  return { result: answer.result, ...simulateSummary(answer.result, { language }) };
+  const screen = screenOf(answer.result, 'first', language);
+  return { result: answer.result, explanation: screen.reason[0]?.text, ...screen };
 }
 
 const fail = (parts: string, at = '0 s', how = 'crash') => `{ at: ${at}, fail: "${parts}", how: ${how} }`;
@@ -38,48 +39,49 @@ describe('the answer to a failure describes its worst lasting state', () => {
     [
       fail('zone=z2,zone=z3/host=twin', '0 s', 'power'),
       '✕ Half of the data is offline',
-      'z2 and twin (z3) hold two of its three replicas. Nothing is lost as long as one of them can start again.',
+      'Without zone z2 and host twin (z3), the offline Regions lack two of their three replicas. Nothing is lost as long as one of them can start again.',
     ],
     [
       `${fail('zone=z3')}, ${fail('store=a1:20160', '2 min')}, { at: 22 min, heal: zone=z3 }`,
       '✕ Half of the data is offline for 21 min',
-      'z3 and a1:20160 hold two of its three replicas. Nothing is lost as long as z3 can start again.',
+      'Without zone z3 and store a1:20160, the offline Regions lack two of their three replicas. Nothing is lost as long as zone z3 can start again.',
     ],
     [
       fail('store=a1:20160,store=a2:20160,store=b2:20160', '0 s', 'power'),
       '✕ Half of the data is offline',
-      'a1:20160, a2:20160 and b2:20160 hold two of its three replicas. Nothing is lost as long as they can start again.',
+      'Without store a1:20160, store a2:20160 and store b2:20160, the offline Regions lack two of their three replicas. Nothing is lost as long as the failed stores can start again.',
     ],
     [
       fail('pd=pd1,pd=pd2'),
-      '✕ All data is offline: PD has no majority',
-      'Without pd1 and pd2, PD has one of its three members and gives out no timestamps.',
+      '✕ All data is offline, because PD has no majority',
+      'Without pd1 and pd2, PD has one of its three members, and gives out no timestamps.',
     ],
     [
       fail('tidb=b1:4000,tidb=b2:4000'),
-      '✕ All queries fail: no TiDB is left',
+      '✕ All queries fail, because no TiDB is left',
       'Without b1:4000 and b2:4000, no TiDB server takes connections.',
     ],
   ];
   for (const [events, ...wanted] of rows)
     it(wanted.join(' '), () => {
-      const { result, outcome, explanation, figures } = simulated(events);
+      const { result, outcome, explanation, figures, why } = simulated(events);
       assert.deepEqual([formatOutcome(outcome), explanation], wanted);
       const share = result.outage?.share ?? 0;
       assert.ok(Math.abs((lastingErrors(result.client.errors)?.share ?? 0) - share) < 0.001);
-      assert.ok(figures[0]?.note?.startsWith(`${Math.round(share * 100)} % of the requests`));
+      const requests = figures[0]?.note ?? why.find(({ id }) => id === 'downtime')?.text;
+      assert.ok(requests?.startsWith(`${Math.round(share * 100)} % of the requests`));
     });
 
   for (const [how, sentence, loss, step] of [
-    ['crash', /needs an unsafe recovery or a backup/, 'possible', /^If the disks are really lost/],
-    ['power', /one of them can start again/, 'none', /^Bring back/],
-    ['partition', /the stores keep their data/, 'none', /^Restore the network/],
+    ['crash', /only an unsafe recovery or a backup/, 'possibly the last writes', /^If the disks are intact/],
+    ['power', /one of them can start again/, 'none, if the stores come back', /^Bring back/],
+    ['partition', /the stores keep their data/, 'none, if the stores come back', /^Restore the network/],
   ] as const)
     it(`follows the kind of failure: ${how}`, () => {
-      const { explanation, figures, next } = simulated(fail('store=b2:20160,store=b3:20160', '0 s', how));
+      const { explanation, figures, todo } = simulated(fail('store=b2:20160,store=b3:20160', '0 s', how));
       assert.match(explanation ?? '', sentence);
       assert.equal(figures[1]?.text, loss);
-      assert.match(next[0]?.title ?? '', step);
+      assert.match(todo[0]?.text ?? '', step);
     });
 
   for (const [proxies, later, downtime, status] of [
@@ -151,7 +153,7 @@ describe('the answer to a failure describes its worst lasting state', () => {
     });
 
   it('hides the selector in the text, and keeps it in the JSON', () => {
-    const { result, next: _, ...summary } = simulated(fail('zone=z3/host=h3'), '', 'zh-cn');
+    const { result, todo: _, ...summary } = simulated(fail('zone=z3/host=h3'), '', 'zh-cn');
     assert.doesNotMatch(JSON.stringify(summary), /(zone|host)=/);
     assert.deepEqual([result.events[0]?.subject, result.events[0]?.name], ['zone=z3/host=h3', 'h3']);
   });
@@ -159,13 +161,16 @@ describe('the answer to a failure describes its worst lasting state', () => {
   it('has a figure for TiFlash if the cluster has TiFlash', () => {
     const text = `${topology}tiflash_servers: [{ host: f1 }, { host: f2 }]\n`;
     const figure = (parts: string) => simulated(fail(parts), '', 'en', text).figures[3]?.text;
-    assert.deepEqual(['machine=f1', 'machine=f1,machine=f2'].map(figure), ['1 of 2 left', 'queries fail']);
+    assert.deepEqual(['machine=f1', 'machine=f1,machine=f2'].map(figure), [
+      '1 of 2 nodes left',
+      'queries fail',
+    ]);
   });
 });
 
 describe('the copies of a store that was down before', () => {
   const rows = [
-    [3, 'waits for the machine'],
+    [3, 'waits until'],
     [4, 'not started'],
   ] as const;
   for (const [count, repair] of rows)
@@ -190,8 +195,11 @@ describe('the copies of a store that was down before', () => {
         seed: 1,
       });
       assert.ok(answer.ok);
-      const [downtime, , figure] = simulateSummary(answer.result, { language: 'en' }).figures;
-      assert.equal(figure?.text, repair);
-      assert.match(downtime?.note ?? '', /^50 % of the requests/, 'its leaders have moved already');
+      const {
+        figures: [, , figure],
+        why: [downtime],
+      } = screenOf(answer.result);
+      assert.ok(figure?.text.startsWith(repair), figure?.text);
+      assert.match(downtime?.text ?? '', /^50 % of the requests/, 'its leaders have moved already');
     });
 });

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { simulateScenario } from '#core/commands/simulate';
 import { formatOutcome } from '#core/model/results/outcome';
-import { simulateSummary } from '#core/present/summaries/simulate';
+import { screenOf } from './screen';
 
 const servers = '[{ host: a1 }, { host: a2 }, { host: a3 }]';
 const topology = `# regionwise: version=v8.5.0\npd_servers: ${servers}\ntidb_servers: ${servers}\ntikv_servers: ${servers}\n`;
@@ -17,7 +17,7 @@ function simulated(events: readonly string[], expect = '', goal = '') {
     { scenario: 's.yaml', language: 'en' },
   );
   assert.ok(answer.ok);
-  return { result: answer.result, summary: simulateSummary(answer.result, { language: 'en' }) };
+  return { result: answer.result, summary: screenOf(answer.result) };
 }
 
 const slow = (host: string, factor = 1000) =>
@@ -27,10 +27,10 @@ const two = [slow('a1'), slow('a2')];
 
 describe('a slow disk is not called downtime', () => {
   const rows: readonly (readonly [what: string, run: Parameters<typeof simulated>, headline: RegExp])[] = [
-    ['PD evicts the leaders', [[slow('a1')]], /^✓ Writes are slow for \d+ s, at most /],
+    ['PD evicts the leaders', [[slow('a1')]], /^✓ Writes are slow for about \d+ s, and at most /],
     ['a write takes 3 × 5 ms', [[slow('a1', 3)]], /^✓ No write waits over a second$/],
     // With two of three voters slow, every write waits. A fifth of the requests are writes by default.
-    ['two disks stay slow', [two], /^✕ Writes stay slow until you act: 20 % of the requests wait$/],
+    ['two disks stay slow', [two], /^✕ Writes stay slow until you act, and 20 % of the requests wait$/],
     ['two disks recover', [[...two, heal('a1'), heal('a2')]], /^▲ Writes are slow until the disks recover$/],
     [
       'an expectation is missed',
@@ -40,7 +40,7 @@ describe('a slow disk is not called downtime', () => {
     [
       'the goal is missed',
       [[slow('a1')], '', 'objectives: { rto: 1 s }\n'],
-      /^✕ Writes are slow for up to .* \(goal 1 s\)$/,
+      /^✕ Writes are slow for up to .*, which misses your goal of 1 s$/,
     ],
   ];
   for (const [what, run, headline] of rows)
@@ -48,7 +48,15 @@ describe('a slow disk is not called downtime', () => {
       const { result, summary } = simulated(...run);
       assert.match(formatOutcome(result.outcome), headline);
       assert.equal(summary.figures[0]?.label, 'Slow writes');
-      const texts = JSON.stringify([summary.figures, result.steps, result.verdict.sentence]);
+      const texts = JSON.stringify([
+        [...summary.figures, ...summary.reason, ...summary.why].map(({ label, text, note }) => [
+          label,
+          text,
+          note,
+        ]),
+        result.steps,
+        result.verdict.sentence,
+      ]);
       assert.doesNotMatch(texts, /downtime|service (returns|is)|(requests|writes|or) fail/i);
     });
 

@@ -2,14 +2,14 @@ import { strict as assert } from 'node:assert';
 import { writeEffectOn } from '#core/editor/outcomes/write-marks';
 import type { SimulateResult } from '#core/model/results/results';
 import type { SimulatedStore } from '#core/model/results/simulation/store-result';
-import { simulateSummary } from '#core/present/summaries/simulate';
+import { screenOf } from '../../answers/simulate/screen';
 import { dayMs, failedResult, hourMs, writtenResult } from './written';
 
 const anHour = [{}, { tMs: hourMs }];
 const hot = { table: 'orders', store: 'a:20160' };
 
 function figuresOf(result: SimulateResult): string[] {
-  const { figures } = simulateSummary(result, { language: 'en' });
+  const { figures } = screenOf(result, 'all');
   return figures.map(({ label, text, note, status }) =>
     [label, text, note, status].filter(Boolean).join(' | '),
   );
@@ -18,53 +18,57 @@ function figuresOf(result: SimulateResult): string[] {
 describe('the summary of a simulation with writes', () => {
   it('omits the downtime, the repair and the Regions if they do not apply', () => {
     assert.deepEqual(figuresOf(writtenResult(anHour)), [
-      'Writes accepted | 100 % | 36 GB, at up to 10 MB/s',
-      'Hottest store | 25 % of the writes | an even share is 25 %',
-      'Fullest disk | 10 % | 400 GB on all TiKV',
+      'Writes accepted | all 36 GB, at up to 10 MB/s',
+      'Busiest store | takes 25 % of the writes',
+      'Fullest disk | stays 10 % full',
     ]);
   });
 
   const cases: [result: () => SimulateResult, figure: string][] = [
     [
       () => writtenResult(anHour, { acceptedBytes: 9e9, limit: 'hot-region' }),
-      'Writes accepted | 25 % | 9 GB of 36 GB; limited by a hot Region | warning',
+      'Writes accepted | 25 % | 9 GB of 36 GB | warning',
     ],
     [
       () => writtenResult([{ hottest: 1 }, { tMs: hourMs / 3 }, { tMs: hourMs }], { hot }),
-      'Hottest store | 50 % of the writes | table orders, last on a:20160 | warning',
+      'Busiest store | takes 50 % of the writes | an even share would be 25 % | warning',
     ],
     [
       () => writtenResult(anHour, { lowSpaceMs: 41 * dayMs, fullMs: 146 * dayMs }),
-      'Fullest disk | full in 4.8 months | low on space in 41 days | failed',
+      'Fullest disk | full after 4.8 months | low on space after 41 days | failed',
     ],
     [
       () => writtenResult([{ fullest: 0.85 }, { tMs: hourMs, fullest: 0.9 }], { lowSpaceMs: 0 }),
-      'Fullest disk | low on space from the start | 85 % → 90 % | warning',
+      'Fullest disk | goes from 85 % to 90 % full | low on space from the start | warning',
     ],
     [
       () => ({ ...writtenResult([{}, { tMs: hourMs, regions: 1200 }]), splits: 230, merges: 30 }),
-      'Regions | 1,000 → 1,200 | splits: 230, merges: 30',
+      'Regions | 1,000 at the start, and 1,200 at the end | 230 splits and 30 merges',
     ],
   ];
   for (const [result, figure] of cases)
     it(figure, () => assert.ok(figuresOf(result()).includes(figure), figuresOf(result()).join('\n')));
 
-  it('keeps a full disk among the four figures of a failure, and has the others as notes', () => {
+  it('names what limits the writes', () => {
+    const { reason } = screenOf(writtenResult(anHour, { acceptedBytes: 9e9, limit: 'hot-region' }));
+    assert.match(reason[0]?.text ?? '', /hot Region/);
+  });
+
+  it('keeps a full disk among the four figures of a failure, and leaves the others to --all', () => {
     const catchUp = { byLog: 90, bySnapshot: 10, endsMs: hourMs };
     const stores = failedResult().stores.map((store, at) => (at === 3 ? { ...store, catchUp } : store));
     const { series = [], writes } = writtenResult(anHour, { lowSpaceMs: 0, fullMs: hourMs });
     assert.ok(writes !== undefined);
-    const { figures, notes } = simulateSummary(
-      { ...failedResult(), stores, series, writes },
-      { language: 'en' },
-    );
+    const result = { ...failedResult(), stores, series, writes };
+    const { figures, why } = screenOf(result);
     assert.deepEqual(
       figures.map(({ label }) => label),
       ['Downtime', 'Writes accepted', 'Repair', 'Fullest disk'],
     );
-    assert.deepEqual(
-      notes.find(({ text }) => text.startsWith('Catch-up')),
-      { text: 'Catch-up: done after 1 h', note: 'Regions by Raft log: 90, by snapshot: 10' },
+    assert.ok(figuresOf(result).includes('Catch-up | done after 1 h'));
+    assert.match(
+      why.find(({ id }) => id === 'catch-up')?.text ?? '',
+      /^90 Regions .* Raft log, and 10 need a snapshot/,
     );
   });
 });

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { render } from '#core/base/messages/message';
 import { simulateScenario } from '#core/commands/simulate';
 import type { SimulateResult } from '#core/model/results/results';
-import { simulateSummary } from '#core/present/summaries/simulate';
+import { screenOf } from '../../answers/simulate/screen';
 import { zoned } from '../../cluster-of';
 
 type Texts = Readonly<Record<string, string>>;
@@ -39,7 +39,7 @@ function play(texts: Texts, ...events: readonly string[]): SimulateResult {
 }
 
 function dataLost(result: SimulateResult): string | undefined {
-  return simulateSummary(result, { language: 'en' }).figures.find(({ label }) => label === 'Data lost')?.text;
+  return screenOf(result).figures.find(({ label }) => label === 'Data lost')?.text;
 }
 
 const two = 'host=z1h2,host=z2h2';
@@ -223,7 +223,10 @@ describe('DR auto-sync', () => {
         [primaryLost?.state, primaryLost?.unsyncedSinceMs, primaryLost?.mayLoseWrites],
         [state, since && since * 1000, since !== null],
       );
-      assert.equal(dataLost(result), since === null ? 'none expected' : 'possible');
+      assert.match(
+        dataLost(result) ?? '',
+        since === null ? /^none, if DR_STATE/ : /^possibly the last writes/,
+      );
       assert.equal(result.outcome.status, 'warning');
       assert.equal(result.unavailable.at(-1)?.share, 0);
       assert.match(JSON.stringify(result.verdict.next), /rule-bundle/);

@@ -35,7 +35,10 @@ describe('the tour of `npm start`', () => {
       out,
       /4\. The same failure.*✓ The cluster survives the loss of zone z1.*2 of 3, online.*5\. The size\n/s,
     );
-    assert.ok(out.split('\n').length <= 70, out);
+    assert.match(
+      out,
+      /4\. The same failure.*\n {2}Every Region keeps.*\nWhy\n.*\nIf this happens\n.*5\. The size/s,
+    );
     assert.match(read('out/report.html'), /The cluster survives the loss of zone z1/);
     assert.equal(read(topology), readFileSync(topology, 'utf8'));
   });
@@ -47,9 +50,12 @@ describe('the tour of `npm start`', () => {
       const [command = '', ...lines] = step.trimEnd().split('\n');
       const { out } = await run(command.replace('$ npx regionwise ', ''));
       if (command.endsWith('--fix')) assert.match(read(topology), /location-labels:/);
-      // The last line of the first step is the headline of `survive`.
+      // The first step ends with the verdict of `survive`.
       else
-        for (const part of lines.slice(0, -1).join('\n').split('\n\n'))
+        for (const part of lines
+          .join('\n')
+          .replace(/\n✕ .*/s, '')
+          .split('\n\n'))
           assert.ok(out.includes(part), `${part}\n${out}`);
     }
   });

@@ -26,3 +26,27 @@ describe('simulate --regions in a terminal', () => {
       assert.ok(lines.every((line) => width(line) <= 100));
     });
 });
+
+describe('simulate --format markdown', () => {
+  const pageOf = async (line: string) => {
+    const args = `simulate ${line} --format markdown`.split(' ');
+    return (await runInProcess({ args, cwd: process.cwd(), env: {} })).out;
+  };
+
+  it('has the reason, every step of a recovery, and with --regions the examples', async () => {
+    const out = await pageOf('samples/one-letter --fail zone=z1 --until 1min --regions');
+    assert.match(
+      out,
+      /^\*\*✕ .* offline\.\*\*\n\nWithout zone z1, .*\n- Downtime: .*\*\*If this happens\*\*/s,
+    );
+    assert.match(out, /```sh\n[^`]*remove-failed-stores.*ADMIN CHECK TABLE/s);
+    assert.match(out, /<summary>Example Regions.*\| [^|]*lose the majority \|/s);
+    assert.doesNotMatch(out, /--all|│/);
+  });
+
+  it('has the expectations of a scenario, and no examples unless asked', async () => {
+    const out = await pageOf('samples/scenarios/zone-outage.scenario.yaml');
+    assert.match(out, /Every expectation of the scenario is met.*- ✓ repair\.bytes = 0/s);
+    assert.doesNotMatch(out, /Example Regions/);
+  });
+});

@@ -35,7 +35,7 @@ const messages = {
 
 const blockedTexts = {
   impossible: tr('impossible'),
-  'no-room': tr('stuck for lack of disk space'),
+  'no-room': tr('stuck, because the disks have no room'),
   'repair-off': tr('turned off'),
   waits: tr('waits until the nodes are back or replaced'),
 };
