@@ -132,7 +132,7 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
     const machine = { name: /^Fail 10\.2\.0\.1$/ };
     await workbench.clickUntil(
       workbench.webview().getByRole('button', { ...machine, pressed: false }),
-      workbench.webview().locator('.simulation .figures', { hasText: '20 %' }),
+      workbench.webview().locator('.simulation', { hasText: '20 % of the requests' }),
     );
     await workbench.screenshot('side-by-side');
     await workbench.clickUntil(

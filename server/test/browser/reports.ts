@@ -98,7 +98,6 @@ export async function reports(browser: Browser, tally: Tally): Promise<void> {
   await tally.step(
     'a field fills the name of the cluster into all commands, which a button then copies',
     async () => {
-      await page.locator('.panel.open .next summary').first().click();
       const field = page.getByRole('textbox', { name: 'Cluster name' }).first();
       const commands = async () => (await page.locator('.command code').allTextContents()).join('\n');
       const unfilled = await commands();

@@ -67,7 +67,6 @@ export async function swaps(page: Page, tally: Tally): Promise<void> {
         report.locator('.panel.open [data-variable]'),
         report.locator('.panel.open details'),
       ];
-      await report.locator('.panel.open .next summary').click();
       await name.first().fill('orders');
       await fold.last().locator('summary').click();
       await append('x: "');

@@ -18,7 +18,7 @@ describe('the answer comes before its extras', () => {
   for (const [line, first, rest] of [
     ['design --data 500GB --qps 5k', /^✓ .*Total/s, /Enough without growth/],
     ['design --data 500GB --qps 5k --all', /^✓ .*Total/s, /Rejected/],
-    [`simulate ${scenario}`, /Hottest store/, /AUTO_RANDOM/],
+    [`simulate ${scenario}`, /Busiest store/, /AUTO_RANDOM/],
   ] as const) {
     it(`in two parts, with no line twice: ${line}`, async () => {
       const [head = '', tail = '', ...more] = await writesOf(line);

@@ -108,7 +108,7 @@ describe('the curve of the limit that decides', () => {
     );
     assert.match(
       outcome.headline,
-      new RegExp(`^Disks go from .+ % to .+ %; add TiKV by day ${additions[0]?.daysLeft}$`),
+      new RegExp(`^The fullest disk goes from .+ % to .+ %\\. Add TiKV by day ${additions[0]?.daysLeft}$`),
     );
     assert.equal(outcome.status, 'warning');
     assert.match(verdict.next.at(-1)?.commands[0] ?? '', /^regionwise size/);

@@ -38,7 +38,11 @@ describe('network', () => {
       ['zone=mainz'],
       '✓ Without mainz, a read waits <0.1 ms on the network, and a write 42 ms',
     ],
-    [{ sites, plan: inBonn }, ['zone=mainz', 'zone=oslo'], '✕ All data is offline: PD has no majority'],
+    [
+      { sites, plan: inBonn },
+      ['zone=mainz', 'zone=oslo'],
+      '✕ All data is offline, because PD has no majority',
+    ],
     // 2.5 and 4.5 trips of 0.2 ms.
     [{ sites: ['bonn'] }, [], '✓ A read waits 0.5 ms on the network, and a write 0.9 ms'],
     [

@@ -1,10 +1,10 @@
 import { strict as assert } from 'node:assert';
 import { type InputFile, type Outcome, simulate, size, survive } from '#core/index';
 import { composeScreen } from '#core/present/screen';
-import { simulateSummary } from '#core/present/summaries/simulate';
 import { sizeSummary } from '#core/present/summaries/size';
 import { surviveSummary } from '#core/present/summaries/survive';
 import { type Summary, toValue } from '#core/present/summary';
+import { screenOf } from '../../answers/simulate/screen';
 import { exampleTopology, twoPerMachine, withLabels } from '../../examples/topology';
 
 const language = 'en';
@@ -107,10 +107,22 @@ describe('the headline of survive', () => {
 
 describe('the summary of simulate', () => {
   const cases: readonly (readonly [Setup, fail: string, downtime: RegExp, lost: string, repair: RegExp])[] = [
-    [{}, 'host=h11', /^\d+ s$/, 'none', /^done after/],
-    [{ isolation: 'zone' }, 'zone=z3', /^\d+ s$/, 'none', /^waits for the zone$/],
-    [{ isApart: true }, 'zone=z3', /^\d+ s$/, 'none', /^done after/],
-    [{}, 'host=h11,host=h21', /^until you act$/, 'possible', /^impossible for the offline data$/],
+    [{}, 'host=h11', /^about \d+ s, and at most \d+ s$/, 'none', /^done after/],
+    [
+      { isolation: 'zone' },
+      'zone=z3',
+      /^about \d+ s, and at most \d+ s$/,
+      'none',
+      /^waits until zone z3 is back/,
+    ],
+    [{ isApart: true }, 'zone=z3', /^about \d+ s, and at most \d+ s$/, 'none', /^done after/],
+    [
+      {},
+      'host=h11,host=h21',
+      /^until you act$/,
+      'possibly the last writes',
+      /^impossible for the offline data$/,
+    ],
     [
       { stores: 1, isApart: true },
       'host=h10,host=h20,host=h30',
@@ -122,10 +134,10 @@ describe('the summary of simulate', () => {
   for (const [setup, fail, downtime, lost, repair] of cases) {
     it(`${fail} of ${JSON.stringify(setup)}`, () => {
       const files = filesOf({ ...setup, plan: 'workload: { data: 10 GB }' });
-      const { figures } = simulateSummary(resultOf(simulate(files, { fail })), { language });
+      const { figures } = screenOf(resultOf(simulate(files, { fail })), 'all');
       assert.deepEqual(
-        figures.map(({ label }) => label),
-        ['Downtime', 'Data lost', 'Repair', 'Peak load'],
+        figures.map(({ topic }) => topic),
+        ['downtime', 'lost-data', 'repair', 'load'],
       );
       assert.match(figures[0]?.text ?? '', downtime);
       assert.equal(figures[1]?.text, lost);
@@ -137,10 +149,9 @@ describe('the summary of simulate', () => {
 describe('a missed goal for the recovery', () => {
   it('has the same time in the headline and in the figure', () => {
     const files = filesOf({ plan: 'workload: { data: 10 GB }\nobjectives: { rto: 5 s }' });
-    const { outcome, figures } = simulateSummary(resultOf(simulate(files, { fail: 'zone=z3' })), {
-      language,
-    });
-    assert.equal(outcome.headline, `Recovery takes ${figures[0]?.text} (goal 5 s)`);
+    const { outcome, figures } = screenOf(resultOf(simulate(files, { fail: 'zone=z3' })));
+    const longest = figures[0]?.text.replace(/.* at most /, '');
+    assert.equal(outcome.headline, `Recovery takes up to ${longest}, which misses your goal of 5 s`);
   });
 });
 

@@ -154,7 +154,7 @@ describe('language server: its commands', () => {
     assert.deepEqual(progress, ['Simulating the failure of z3', 'end']);
     assert.match(
       told.join(),
-      /^\? Probably survives the loss of zone z3 · Downtime: \d+ s.* · Data lost: none/,
+      /^\? Probably survives the loss of zone z3 · Downtime: about \d+ s.* · Data lost: none/,
     );
     assert.equal(asked.length, 2);
     await run('simulateFailure', uri, 'zone=z1');

@@ -27,12 +27,20 @@ const messages = {
   goal: tr('your goal is {time}'),
   ifUp: tr('{time} if the failure spares {roles}'),
   throughProxy: tr('through TiProxy, but {time} for direct connections to TiDB'),
+  load: tr('Peak load'),
   dataLost: tr('Data lost'),
   regions: tr('{share} of the Regions'),
   ifBack: tr('none, if the stores come back'),
   lastWrites: tr('possibly the last writes'),
   forced: tr('possibly the last writes in {share} of the Regions'),
   inSync: tr('none, if DR_STATE confirms that the sites were in sync'),
+};
+
+/** A verdict that depends on an unknown load names that as an assumption, so this figure waits for `--all`. */
+const unknownLoad: Reading = {
+  text: message(messages.unknown),
+  note: message(tr('the QPS or the cores are not given')),
+  rank: 'detail',
 };
 
 const maxFigures = 4;
@@ -66,7 +74,7 @@ function plainFigures(result: SimulateResult): (Statement | undefined)[] {
     figureOf('lost-data', messages.dataLost, lossOf(result)),
     showsOperations ? operationsFigure(result) : (repair ?? unneededRepairFigure(result)),
     tiflash,
-    loadFigure(result),
+    loadFigure(result) ?? figureOf('load', messages.load, unknownLoad),
   ];
 }
 

@@ -87,7 +87,7 @@ export function loadStatements(result: SimulateResult): Statement[] {
   ];
 }
 
-/** Returns the figure of the busiest resource. There is none if the load is unknown, which an assumption then says. */
+/** Returns the figure of the busiest resource. There is none if the load is unknown. */
 export function loadFigure(result: SimulateResult): Statement | undefined {
   const busiest = peakLoad(result);
   if (busiest === undefined) return undefined;

@@ -35,6 +35,7 @@ const messages = {
   bySnapshot: tr(
     'The Raft log no longer has the missed writes, so {bySnapshot} Regions catch up by snapshot.',
   ),
+  hotLeader: tr('At the end, the leader of the hot Region of table {table} is on store {store}.'),
   used: tr('The data on all TiKV goes from {from} to {to}.'),
   noDisks: tr(
     'The files give no amount of data or no disks. Set workload.data and the disks in the plan file.',
@@ -85,6 +86,10 @@ export function writeCauses(result: SimulateResult): Statement[] {
   const [from, to] = [series[0], series.at(-1)].map((point) => printBytes(point?.usedBytes ?? 0));
   const catchUp = catchUpOf(result);
   return [
+    ...statementsOf(
+      { id: 'hot-leader', topic: 'hot-region:leader', part: 'why' },
+      hot && message(messages.hotLeader, hot),
+    ),
     ...statementsOf(
       { id: 'write-limit', topic: 'writes:limit', ...why },
       isLimited && !isExplained && message(component ? messages.tidbCpu : limitTexts[limit]),
