@@ -125,8 +125,13 @@ describe('the purchase request', () => {
   it('names the price that the files have after the order, and the later orders in a table', () => {
     const plan = planOf('data: 9.5 TB, qps: 5k, growth: 50 %/year', prices);
     const before = sized(plan);
-    assert.match(before.outcome.headline, /^Add 3 TiKV now, \+9 in total/);
-    assert.equal(sizeSummary(before, { language: 'en' }).orders?.rows.length, 3);
+    assert.match(before.outcome.headline, /^Add 3 TiKV now, for more disk space\. You need 6 more later/);
+    assert.equal(
+      sizeSummary(before, { language: 'en' })
+        .statements.find(({ id }) => id === 'option')
+        ?.table?.().rows.length,
+      3,
+    );
     const analysis = analyse(filesOf(plan), { language: 'en' });
     const [cluster] = analysis.clusters;
     const changes = (cluster && orderFix(cluster, analysis)?.changes) ?? [];

@@ -31,7 +31,7 @@ describe('the arithmetic of a count', () => {
         [9, 30, 45],
       ],
     );
-    const text = summaryMarkdown(sizeSummary(result, { language: 'en' }), { language: 'en' });
+    const text = summaryMarkdown(sizeSummary(result, { language: 'en' }), 'en', 'all');
     assert.match(text, /Why 9 TiKV: disk space.*3 TiKV keep no room for a repair/s);
   });
 

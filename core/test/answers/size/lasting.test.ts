@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert';
 import { lacksCapacity } from '#core/answers/size/outcome';
 import { sizeSummary } from '#core/present/summaries/size';
 import { size } from '../../lazy-size/command';
+import { sizeScreen } from '../../present/summaries/size-screen';
 
 function sized(tikv: number, tidb: number, plan: string) {
   const hosts = (count: number, net: number) =>
@@ -75,9 +76,9 @@ describe('the bill of size', () => {
       ],
     );
     assert.equal(result.costPerMonth, 9600);
-    const { notes, table } = sizeSummary(result, { language: 'en' });
+    const { why, table } = sizeScreen(result);
     assert.equal(table?.rows.at(-1)?.at(-1), '9,600');
-    assert.doesNotMatch(notes.map(({ text }) => text).join(), /USD/);
+    assert.doesNotMatch(why.map(({ text }) => text).join(), /USD/);
   });
 
   it('is empty if a machine has no price', () => {

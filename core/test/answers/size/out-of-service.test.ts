@@ -5,6 +5,7 @@ import { sizeSummary } from '#core/present/summaries/size';
 import { openWorkspace } from '#core/workspace/workspace';
 import { byZone, exampleTopology, grid } from '../../examples/topology';
 import { size } from '../../lazy-size/command';
+import { sizeScreen } from '../../present/summaries/size-screen';
 
 /** Four stores of 1 TB in each of three zones. One copy takes half of the data's size. */
 function sized(states: Readonly<Record<string, string>>, workload: string) {
@@ -81,11 +82,11 @@ describe('size with nodes that are out of service', () => {
     assert.ok(answer.ok);
     assert.doesNotMatch(JSON.stringify(answer.result.outcome), /too few/);
     const titles = sizeSummary(answer.result, { language: 'en' }).table?.columns.map(({ title }) => title);
-    assert.deepEqual(titles?.slice(0, 3), ['Role', 'Has', 'Memory']);
+    assert.deepEqual(titles?.slice(0, 3), ['Role', 'Have', 'Memory']);
   });
 
   it('names the store that is down in the next step, beside the order', () => {
-    const [next] = sizeSummary(sized(store, 'data: 6 TB').result, { language: 'en' }).next;
-    assert.match(next?.title ?? '', /^Add 3 TiKV, or 4 if those out of service do not return\.$/);
+    const next = sizeScreen(sized(store, 'data: 6 TB').result).todo.find(({ id }) => id === 'order');
+    assert.match(next?.text ?? '', /^Add 3 TiKV, or 4 if those out of service do not return\.$/);
   });
 });

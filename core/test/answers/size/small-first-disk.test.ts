@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
-import { sizeSummary } from '#core/present/summaries/size';
 import { exampleTopology, serverAt } from '../../examples/topology';
 import { size } from '../../lazy-size/library';
+import { sizeScreen, textOf } from '../../present/summaries/size-screen';
 
 describe('size with a small first disk of TiFlash', () => {
   const text = exampleTopology({ tiflash: [serverAt('10.0.7.1', 'data_dir: /fast/a,/big/a')] });
@@ -19,7 +19,7 @@ describe('size with a small first disk of TiFlash', () => {
         { path: 'a.plan.yaml', text: plan },
       ]);
       assert.ok(answer.ok);
-      const notes = JSON.stringify(sizeSummary(answer.result, { language: 'en' }).notes);
+      const notes = textOf(sizeScreen(answer.result));
       assert.equal(/only 1 TB of its 4 TB: its first disk, \/fast, has 100 GB/.test(notes), isNamed);
     });
 });

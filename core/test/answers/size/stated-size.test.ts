@@ -2,9 +2,9 @@ import { strict as assert } from 'node:assert';
 import { WhatIf } from '#core/commands/what-if/what-if';
 import { answerForm } from '#core/generate/plan/form';
 import type { SizeOptions } from '#core/index';
-import { sizeSummary } from '#core/present/summaries/size';
 import { openWorkspace } from '#core/workspace/workspace';
 import { size } from '../../lazy-size/library';
+import { linesOf, sizeScreen } from '../../present/summaries/size-screen';
 import { threeZones } from '../../three-zones';
 
 const language = 'en';
@@ -38,9 +38,10 @@ describe('answers use the kind of size and the unit of the plan', () => {
   ] as const;
   for (const [plan, today, words, step, written] of rows)
     it(plan, () => {
-      const { figures } = sizeSummary(sized(plan), { language });
-      assert.ok(figures[0]?.text.startsWith(today), figures[0]?.text);
-      assert.ok(figures.some(({ label, text }) => label === 'Can take' && text.includes(words)));
+      const lines = linesOf(sizeScreen(sized(plan), 'all'));
+      const textWith = (wanted: string) => lines.find(({ id }) => id === wanted)?.text ?? '';
+      assert.ok(textWith('storage').includes(today), textWith('storage'));
+      assert.ok(textWith('headroom').includes(words));
       const { whatIf } = opened(plan);
       const [slider] = whatIf.controls();
       assert.equal(slider?.presentText, today);
@@ -114,7 +115,7 @@ describe('the size that counts', () => {
   });
 
   it('is asked for with a command line if nothing gives it', () =>
-    assert.deepEqual(sizeSummary(sized(''), { language }).next.at(-1)?.commands, [
+    assert.deepEqual(sizeScreen(sized('')).todo.at(-1)?.step?.commands, [
       'regionwise size topology.yaml --data 2TB --qps 20k --growth 30%',
     ]));
 });

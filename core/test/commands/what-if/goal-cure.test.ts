@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert';
 import { size } from '#core/commands/size';
-import { sizeSummary } from '#core/present/summaries/size';
 import { inputFiles } from '../../answers/change/written';
 import { zoned } from '../../cluster-of';
+import { sizeScreen } from '../../present/summaries/size-screen';
 
 const policy = (name: string, options = '') =>
   `CREATE PLACEMENT POLICY ${name} FOLLOWERS=2 ${options}; CREATE TABLE t_${name} (id int) PLACEMENT POLICY=${name};\n`;
@@ -27,6 +27,7 @@ describe('the cure of a missed goal in size', () => {
       const { cure } = answer.result;
       if (expected === undefined) return assert.equal(cure, undefined);
       assert.match(cure?.title ?? '', expected);
-      assert.deepEqual(sizeSummary(answer.result, { language: 'en' }).next[0], cure);
+      const [first] = sizeScreen(answer.result).todo;
+      assert.deepEqual([first?.text, first?.step?.commands], [cure?.title, cure?.commands]);
     });
 });

@@ -1,4 +1,5 @@
 /** The law of advice: with the order or any remedy in the files, `size` finds no shortage, at the promised price. */
+
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import type { Order } from '#core/answers/size/order';
@@ -14,13 +15,13 @@ import { orderEdits } from '#core/generate/what-if/nodes';
 import { withControlEdits } from '#core/generate/what-if/rewrite';
 import { describeCluster } from '#core/model/description/describe';
 import { isWorse } from '#core/model/results/verdict';
-import { sizeSummary } from '#core/present/summaries/size';
 import type { InputFile } from '#core/workspace/files';
 import { proposalOf } from '#core/workspace/proposal/proposal';
 import { runs } from '../../../../tools/mocha/runs';
 import { filesOf, realistic, usual } from '../../answers/agreement/realistic';
 import { size } from '../../lazy-size/command';
 import { filesOf as filesOfShape } from '../../model/capacity/clusters';
+import { sizeScreen } from '../../present/summaries/size-screen';
 
 const language = 'en';
 const prices = fc.constantFrom('prices: { node: 1000 USD/month }', 'prices: { list: aws }');
@@ -153,8 +154,9 @@ function assertAdviceWorks(files: readonly InputFile[]): void {
     const advice = answer.result.noRemedy ?? '';
     assert.match(advice, /^Change the placement rules first|^Add SURVIVAL_PREFERENCES/);
     assert.doesNotMatch(answer.result.outcome.headline, /^Add/);
-    for (const { title } of sizeSummary(answer.result, { language }).next)
-      assert.match(title, /^Fix the \d+ errors?/);
+    // No action adds nodes before the rules are changed.
+    for (const { text } of sizeScreen(answer.result).todo.filter(({ isAlternative }) => !isAlternative))
+      assert.doesNotMatch(text, /^Add \d/);
     if (advice.startsWith('Add')) assert.ok(remedies.some(({ remedy }) => remedy.kind === 'setting'));
     else {
       const mended = files.map(

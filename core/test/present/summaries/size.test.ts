@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert';
-import { withoutDetails } from '#core/present/first-screen';
-import { sizeSummary } from '#core/present/summaries/size';
+import type { Extent } from '#core/present/screen';
 import { toValue } from '#core/present/summary';
 import { size } from '../../lazy-size/command';
+import { linesOf, sizeScreen, textOf } from './size-screen';
 
 const topology = `pd_servers: [{ host: p }, { host: q }, { host: r }]
 tidb_servers: [{ host: d }, { host: e }]
@@ -15,20 +15,22 @@ const onS3 = `tiflash_servers:
   - { host: x, config: { flash.disaggregated_mode: tiflash_compute, storage.s3.bucket: columns } }
 `;
 
-function summaryOf(plan: string, more = '', nodes = topology) {
+function summaryOf(plan: string, more = '', nodes = topology, extent: Extent = 'page') {
   const files = [
     { path: 'shop.yaml', text: nodes + more },
     { path: 'shop.plan.yaml', text: `${plan}\n` },
   ];
   const answer = size(files, { language: 'en' });
   assert.ok(answer.ok);
-  return sizeSummary(answer.result, { language: 'en' });
+  return sizeScreen(answer.result, extent);
 }
+
+const wholeOf = (plan: string, more = '', nodes = topology) => summaryOf(plan, more, nodes, 'all');
 
 describe('the first screen of size', () => {
   for (const [what, plan, more, cells] of [
     ['all is known', `workload: { data: 2 TB }\n${hardware}`, '', /^5\d % of 64 GiB, 3\d % of 2 TB$/],
-    ['the data is unknown', `workload: { qps: 1000 }\n${hardware}`, '', /of 64 GiB, 2 TB$/],
+    ['the data is unknown', `workload: { qps: 1000 }\n${hardware}`, '', /of 64 GiB, 2 TB, use unknown$/],
     ['the hardware is unknown', 'workload: { data: 2 TB }', '', /^64 GB recommended, needs ≥ 1\.\d+ TB$/],
     [
       'both are too small',
@@ -45,22 +47,35 @@ describe('the first screen of size', () => {
 
   // Four disks of 2 TB may hold 3 × 2 TB × 79 % = 4.7 TB. Two TiDB of 16 cores serve about 9,000 QPS after a loss.
   // biome-ignore format: a table
-  for (const [workload, text, isShown] of [
-    ['sizeOnDisk: 1 TB', /^Fullest TiKV disk/, false],
-    ['sizeOnDisk: 4.4 TB', /^Fullest TiKV disk/, false],
-    ['sizeOnDisk: 4.4 TB', /^Can take/, true],
-    ['sizeOnDisk: 1 TB, growth: 50 %', /^Fullest TiKV disk/, true],
-    ['sizeOnDisk: 1 TB', /^Can take/, true],
-    ['sizeOnDisk: 5.5 TB', /^Can take/, false],
-    ['sizeOnDisk: 1 TB, qps: 500', /^Query CPU/, false],
-    ['sizeOnDisk: 1 TB, qps: 8k', /^Query CPU/, true],
-    ['sizeOnDisk: 5.5 TB, qps: 8k', /^Query CPU/, false],
+  for (const [workload, id, isShown] of [
+    ['sizeOnDisk: 1 TB', 'limit', false],
+    ['sizeOnDisk: 1 TB, qps: 500', 'limit', true],
+    ['sizeOnDisk: 4.4 TB', 'headroom', true],
+    ['sizeOnDisk: 1 TB, qps: 500, growth: 50 %', 'limit', true],
+    ['sizeOnDisk: 1 TB', 'headroom', true],
+    ['sizeOnDisk: 5.5 TB', 'headroom', false],
+    ['sizeOnDisk: 1 TB, qps: 500', 'query-cost', false],
+    ['sizeOnDisk: 1 TB, qps: 8k', 'estimate', true],
+    ['sizeOnDisk: 5.5 TB, qps: 8k', 'query-cost', false],
   ] as const)
-    it(`${isShown ? 'has' : 'leaves to --all'} ${text} for ${workload}`, () => {
-      const whole = summaryOf(`workload: { ${workload} }\n${hardware}`);
-      const has = ({ figures, notes }: typeof whole) =>
-        figures.some(({ label }) => text.test(label)) || notes.some((note) => text.test(note.text));
-      assert.deepEqual([has(whole), has(withoutDetails(whole))], [true, isShown]);
+    it(`${isShown ? 'has' : 'leaves to --all'} the statement ${id} for ${workload}`, () => {
+      const plan = `workload: { ${workload} }\n${hardware}`;
+      const has = [wholeOf(plan), summaryOf(plan)].map((screen) => linesOf(screen).some((line) => line.id === id));
+      assert.deepEqual(has, [true, isShown]);
+    });
+
+  // biome-ignore format: a table
+  for (const [what, plan, more, ids] of [
+    ['a tick', `workload: { sizeOnDisk: 1 TB, qps: 500 }\n${hardware}`, '', 'headroom | limit | '],
+    ['full disks', `workload: { sizeOnDisk: 5.5 TB, qps: 500 }\n${hardware}`, '', 'shortage | storage arithmetic | check-disks option option'],
+    ['a guessed CPU', `workload: { sizeOnDisk: 1 TB, qps: 12k }\n${hardware}`, '', 'guess shortage | arithmetic | measure-guess option option'],
+    ['a large cache', `workload: { sizeOnDisk: 1 TB, qps: 500 }\n${hardware}`, cache, 'memory-full | memory-need | option'],
+    ['unknown disks', 'workload: { sizeOnDisk: 2 TB }', '', 'unknown | storage | state-disks'],
+    ['no workload', '', '', 'no-workload assumed-hardware | holding holding holding | state-workload'],
+  ] as const)
+    it(`has its reason, its Why and its actions for ${what}`, () => {
+      const { reason, why, todo } = summaryOf(plan, more);
+      assert.equal([reason, why, todo].map((lines) => lines.map(({ id }) => id).join(' ')).join(' | '), ids);
     });
 
   const monitoring = 'monitoring_servers: [{ host: m }]\n';
@@ -72,21 +87,22 @@ describe('the first screen of size', () => {
     ['a total adds up the costs', `${hardware}\nprices: { list: aws }`, 'TiKV TiDB PD Monitoring Total', 'TiKV'],
   ] as const)
     it(`has the rows ${roles} and the disks of ${disks} if ${what}`, () => {
-      const whole = summaryOf(`workload: { data: 1 TB, qps: 500 }\n${plan}`, monitoring);
+      const loaded = `workload: { data: 1 TB, qps: 500 }\n${plan}`;
+      const [first, whole] = [summaryOf(loaded, monitoring), wholeOf(loaded, monitoring)];
       const namesIn = ({ table }: typeof whole, index: number) =>
         table?.rows.flatMap((row) => (toValue(row[index] ?? '').text ? toValue(row[0] ?? '').text : [])).join(' ');
-      assert.deepEqual([0, 5].map((index) => namesIn(withoutDetails(whole), index)), [roles, disks]);
+      assert.deepEqual([0, 5].map((index) => namesIn(first, index)), [roles, disks]);
       assert.equal(namesIn(whole, 5), 'TiKV TiDB PD Monitoring');
     });
 
   for (const more of ['', monitoring])
     it(`asks a bare file for its workload, ${more ? 'with' : 'without'} monitoring`, () =>
-      assert.deepEqual(summaryOf('', more).next.at(-1)?.keys, ['workload.data', 'workload.qps']));
+      assert.deepEqual(summaryOf('', more).todo.at(-1)?.step?.keys, ['workload.data', 'workload.qps']));
 
-  it('names an unknown disk in one note, and asks for it as the next step', () => {
-    const { notes, next } = withoutDetails(summaryOf('workload: { sizeOnDisk: 2 TB }'));
-    assert.equal(notes.filter(({ text }) => text.includes('hardware.tikv.disk')).length, 1);
-    assert.deepEqual(next[0]?.keys, ['hardware.tikv.disk']);
+  it('asks for an unknown disk once, as an action', () => {
+    const screen = summaryOf('workload: { sizeOnDisk: 2 TB }');
+    assert.equal(linesOf(screen).filter(({ text }) => text.includes('hardware.tikv.disk')).length, 1);
+    assert.deepEqual(screen.todo[0]?.step?.keys, ['hardware.tikv.disk']);
   });
 
   it('keeps a near limit in view if a saving takes the place of the headroom', () => {
@@ -95,17 +111,19 @@ describe('the first screen of size', () => {
       [...'eghijkl'].map((host) => `{ host: ${host} }`).join(),
     );
     const plan = `workload: { sizeOnDisk: 4.4 TB, qps: 500 }\n${hardware}`;
-    const { explanation = '', figures, notes } = withoutDetails(summaryOf(plan, '', manyTidb));
-    assert.match(explanation, /of 8 TiDB would be enough/);
-    assert.ok(figures.every(({ label }) => label !== 'Can take'));
-    assert.ok(notes.some(({ text }) => text.startsWith('Fullest TiKV disk')));
+    const { reason, why } = summaryOf(plan, '', manyTidb);
+    assert.match(reason[0]?.text ?? '', /of 8 TiDB would be enough/);
+    assert.deepEqual(
+      [...reason, ...why].map(({ id }) => id),
+      ['saving', 'spare', 'limit'],
+    );
   });
 
   it('asks for the size of the disks before any measurement', () => {
     const growth = 'growthOnDisk: { low: 5 GB/day, mid: 8 GB/day, high: 40 GB/day }';
-    const { next } = summaryOf(`workload: { sizeOnDisk: 4.4 TB, ${growth} }`);
+    const { todo } = summaryOf(`workload: { sizeOnDisk: 4.4 TB, ${growth} }`);
     assert.deepEqual(
-      next?.map(({ keys }) => keys),
+      todo.map(({ step }) => step?.keys),
       [['hardware.tikv.disk']],
     );
   });
@@ -140,19 +158,22 @@ describe('the first screen of size', () => {
     [
       'workload: { sizeOnDisk: 2 TiB, growth: 50 %/year }\n',
       topology,
-      /Storage 2 TiB on disk in 3 replicas today, 3 TiB in a year/,
+      /Storage 2 TiB on disk with 3 replicas, and 3 TiB by month 12/,
     ],
-    ['workload: { innodbSize: 1 TB }\n', topology, /Storage 1 TB in MySQL take [\d.]+ .B in 3 replicas$/m],
+    [
+      'workload: { innodbSize: 1 TB }\n',
+      topology,
+      /Storage 1 TB in MySQL, or about [\d.]+ .B on disk with 3 replicas$/m,
+    ],
     [
       'observed: { storeUsed: 500 GB }\n',
       `${topology}server_configs: { pd: { replication.max-replicas: 5 } }\n`,
-      /Storage 2 TB on disk in 4 replicas today/,
+      /Storage 2 TB on disk with 4 replicas/,
     ],
     [load, topology, /TiKV memory [\d.]+ GiB: block cache 28\.8, the rest [\d.]+$/m],
   ] as const)
     it(`has the line ${line}`, () => {
-      const { figures } = summaryOf(plan + hardware, '', nodes);
-      assert.match(figures.map(({ label, text }) => `${label} ${text}`).join('\n'), line);
+      assert.match(textOf(wholeOf(plan + hardware, '', nodes)), line);
     });
 
   for (const replicas of [3, 5, 7])
@@ -174,11 +195,7 @@ describe('the first screen of size', () => {
     ['tidb: { memory: 8 GiB }', '', /^TiDB has less than the 8 cores and 16 GB/],
     ['pd: { cpu: 2 }', '', /^PD has less than the 4 cores and 8 GB/],
     ['pd: { cpu: 4, memory: 8 GiB }', '', /^The nodes are (?:probably )?enough/],
-    [
-      'tiflash: { cpu: 32 }',
-      'tiflash_servers: [{ host: w }, { host: x }]\n',
-      /^Cannot tell whether TiFlash is enough/,
-    ],
+    ['tiflash: { cpu: 32 }', 'tiflash_servers: [{ host: w }, { host: x }]\n', /^TiFlash was not sized/],
   ] as const)
     it(`answers ${headline} for ${machine}`, () =>
       assert.match(
@@ -187,29 +204,28 @@ describe('the first screen of size', () => {
       ));
 
   // By default, TiKV may take 75 % of 64 GiB and TiDB 80 %.
-  it('warns of the memory of shared machines directly below a headline that lacks the workload', () => {
-    const { outcome, explanation = '', reasons = [] } = summaryOf(hardware, '', shared);
+  it('warns of the memory of shared machines below a headline that lacks the workload', () => {
+    const { outcome, also, why } = summaryOf(hardware, '', shared);
     assert.equal(outcome.status, 'unknown');
-    assert.match(explanation, /^▲ The processes may take 10\d GiB of memory, but each machine has 64 GiB/);
-    assert.ok(reasons.every(({ title }) => !title.includes('GiB')));
+    assert.equal(also[0]?.status, 'warning');
+    assert.match(also[0].text, /^The processes may take 10\d GiB of memory, but each machine has 64 GiB/);
+    assert.ok(why.every(({ text }) => !text.includes('may take')));
   });
 
-  it('names the block cache, and not PD, if it fills a shared machine', () => {
-    const { notes } = summaryOf(load + hardware, cache, shared);
-    assert.match(notes.map(({ text }) => text).join(), /block cache, 60 GiB of 64 GiB/);
-  });
+  it('names the block cache, and not PD, if it fills a shared machine', () =>
+    assert.match(textOf(summaryOf(load + hardware, cache, shared)), /are block cache \(60 GiB\)/));
 
   it('has lines for S3 and hot data if the cluster has them', () => {
     const plan = `workload: { hotData: 10 %, tables: [{ name: t, rows: 1000000000, row: 1 kB, tiflash: 1 }] }\n${hardware}`;
-    const labels = summaryOf(plan, onS3).figures.map(({ label }) => label);
-    assert.deepEqual(labels, ['Storage', 'TiKV memory', 'S3', 'Hot data']);
+    const labels = wholeOf(plan, onS3).figures.map(({ label }) => label);
+    assert.deepEqual(labels, ['Storage', 'S3', 'Hot data', 'TiKV memory']);
   });
 
   it('gives one limit one date, although all stores together would last longer', () => {
-    const { notes, sections } = summaryOf(`workload: { data: 2 TB, growth: 100 %/year }\n${hardware}`);
-    const [order = ''] = sections.find(({ id }) => id === 'additions')?.items ?? [];
-    const months = (text: string) => text.match(/month \d+/g);
-    assert.ok(months(toValue(order).text));
-    assert.deepEqual(months(notes.map(({ text }) => text).join()), months(toValue(order).text));
+    const { outcome, reason, why } = wholeOf(`workload: { data: 2 TB, growth: 100 %/year }\n${hardware}`);
+    const texts = [outcome.headline, reason[0]?.text, why.find(({ id }) => id === 'limit')?.text];
+    const months = texts.map((text) => text?.match(/month \d+/)?.[0]);
+    assert.ok(months[0]);
+    assert.equal(new Set(months).size, 1);
   });
 });

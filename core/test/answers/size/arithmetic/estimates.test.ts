@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert';
 import { check } from '#core/index';
-import { sizeSummary } from '#core/present/summaries/size';
 import { size } from '../../../lazy-size/library';
 import { filesOf } from '../../../model/capacity/clusters';
+import { sizeScreen } from '../../../present/summaries/size-screen';
 
 const filesWith = (plan: string) => filesOf({ tikv: [1, 1, 1], isIsolated: true }, plan);
 
@@ -42,6 +42,7 @@ describe('what size says beside its verdict', () => {
       assert.equal(warning !== undefined, regions > 50_000);
       assert.equal(result.manyRegions, warning?.message);
       assert.equal(warning?.related[0]?.message, warning && 'The planned data.');
-      if (warning) assert.equal(sizeSummary(result, { language: 'en' }).notes[0]?.text, warning.message);
+      if (warning)
+        assert.equal(sizeScreen(result).also.find(({ id }) => id === 'many-regions')?.text, warning.message);
     });
 });

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { alerts, type InputFile } from '#core/index';
-import { sizeSummary } from '#core/present/summaries/size';
 import { size } from '../../../lazy-size/library';
+import { sizeScreen } from '../../../present/summaries/size-screen';
 import { threeZones } from '../../../three-zones';
 
 const disks = 'hardware: { tikv: { disk: 1 TB } }';
@@ -45,8 +45,7 @@ describe('the share of a disk that the file system may keep', () => {
       const files = [...threeZones(plan, 1), ...saved];
       const [sized, watched] = [size(files), alerts(files)];
       assert.ok(sized.ok && watched.ok);
-      const { notes } = sizeSummary(sized.result, { language: 'en', input: [] });
-      const shown = notes.flatMap(({ text, isEssential }) => (isEssential ? text : []));
+      const shown = sizeScreen(sized.result).assumed.map(({ text }) => text);
       assert.deepEqual([shown, sized.result.assumptions, watched.result.assumptions].map(namesShare), [
         place === 'first screen',
         place !== 'nowhere',

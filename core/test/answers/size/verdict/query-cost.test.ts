@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { queryFactors } from '#core/base/facts/query-costs';
 import { size } from '#core/commands/size';
-import { sizeSummary } from '#core/present/summaries/size';
+import { linesOf, sizeScreen } from '../../../present/summaries/size-screen';
 
 const servers = (role: string, subnet: number, count: number) =>
   `${role}_servers: [${Array.from({ length: count }, (_, at) => `{ host: 10.0.${subnet}.${at + 1} }`).join(', ')}]\n`;
@@ -59,9 +59,14 @@ describe('the CPU time of a query', () => {
       'a running cluster',
       busy,
       '',
-      /takes [\d.]+ ms on TiDB\. With cached .* 2 TiDB would do\. .*Measure TiDB’s peak CPU/,
+      /takes [\d.]+ ms on TiDB\. With cached .* 2 TiDB of today’s size would do\. .*Measure TiDB’s peak CPU/,
     ],
-    ['a new cluster', busy, '# regionwise: deployed=no', /2 TiDB would do\. .* trial with real traffic/],
+    [
+      'a new cluster',
+      busy,
+      '# regionwise: deployed=no',
+      /2 TiDB of today’s size would do\. .* trial with real traffic/,
+    ],
     [
       'prepared statements',
       'data: 100 GB, qps: 24000, costPerQuery: typical',
@@ -75,17 +80,18 @@ describe('the CPU time of a query', () => {
     it(`is ${wanted ? '' : 'not '}doubted before an order for ${what}`, () => {
       const result = sized(workload, more);
       assert.ok(result.additions.length > 0);
-      const { explanation = '' } = sizeSummary(result, { language: 'en' });
+      const { assumed, todo } = sizeScreen(result);
+      const explanation = [...assumed, ...todo].map(({ text }) => text).join(' ');
       if (wanted) assert.match(explanation, wanted);
       else assert.doesNotMatch(explanation, /guess/);
     });
 
-  it('is on the first screen, with what prepared statements would change if the count may rise', () => {
-    const lineOf = (workload: string) =>
-      sizeSummary(sized(workload), { language: 'en' }).figures.find(({ label }) => label === 'Query CPU');
-    assert.match(lineOf(light)?.text ?? '', /^assumed [\d.]+ ms on TiDB and [\d.]+ ms on TiKV/);
-    assert.equal(lineOf(light)?.note, undefined);
-    assert.match(lineOf('data: 100 GB, qps: 8000')?.note ?? '', /ms on TiDB with cached prepared statements/);
+  it('is named, with what prepared statements would change', () => {
+    const lines = linesOf(sizeScreen(sized('data: 100 GB, qps: 8000'), 'all'));
+    assert.match(
+      lines.find(({ id }) => id === 'query-cost')?.text ?? '',
+      /assumed to be [\d.]+ ms on TiDB and [\d.]+ ms on TiKV\..*ms on TiDB with cached prepared statements/,
+    );
   });
 
   it('adds to the latency', () => {
