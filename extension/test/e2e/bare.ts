@@ -51,7 +51,7 @@ export async function bare(workbench: Workbench, editor: Editor, tally: Tally): 
     await tab.click();
     await workbench
       .webview()
-      .locator('.capacity [data-part=status]', { hasText: /Holds\s9.1\sTB\son\sdisk/ })
+      .locator('.capacity [data-part=status]', { hasText: /room\sfor\s9.1\sTB\son\sdisk/ })
       .waitFor();
     await workbench.screenshot('bare-capacity');
   });

@@ -70,7 +70,7 @@ const sentences = {
   figure: tr('{stored} on disk with {replicas}'),
   estimatedFigure: tr('about {stored} on disk with {replicas}'),
   ofData: tr('{data}, or {figure}'),
-  datedFigure: tr('{figure}, and {stored} by {when}'),
+  datedFigure: tr('{figure} ({stored} by {when})'),
   dated: tr('By {when}, that grows to {stored}.'),
   later: tr('In {months} months, that grows to {stored}.'),
 };

@@ -158,7 +158,7 @@ describe('the first screen of size', () => {
     [
       'workload: { sizeOnDisk: 2 TiB, growth: 50 %/year }\n',
       topology,
-      /Storage 2 TiB on disk with 3 replicas, and 3 TiB by month 12/,
+      /Storage 2 TiB on disk with 3 replicas \(3 TiB by month 12\)/,
     ],
     [
       'workload: { innodbSize: 1 TB }\n',

@@ -115,11 +115,11 @@ const foldedStatements = [
   'query-cost',
   'headroom',
   'no-workload',
-  'assumed-hardware',
   'repair-price',
   'unasked-repair',
   'outage-room',
   'waits',
+  'durations',
   'cost',
   'limit',
 ];

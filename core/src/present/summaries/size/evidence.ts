@@ -16,6 +16,7 @@ import { sentenceOf, why } from './heads';
 import { isHoldingHeadline } from './reason';
 
 const labels = {
+  durations: tr('Durations'),
   storage: tr('Storage'),
   waits: tr('Network'),
   hot: tr('Hot data'),
@@ -112,7 +113,9 @@ function figureStatements(result: SizeResult, language: Language): Statement[] {
     ...figure('hot-data', message(labels.hot), lacksReads, line('hot')),
     ...figure('memory-parts', message(labels.memory), false, line('memory')),
     ...figure('waits', message(labels.waits), true, waits?.sentence),
-    ...why('durations', 'objectives.restore', asksForBackups, ...durationRemark(result.durations, language)),
+    ...durationRemark(result.durations, language).flatMap((text) =>
+      figure('durations', message(labels.durations), asksForBackups, text),
+    ),
     ...why(
       'billed-month',
       'cost:month',
