@@ -15,6 +15,7 @@ import { drawbacksToName, revealedWait } from './latency';
 /** Each text continues a sentence that begins with the option's name. */
 const messages = {
   noWay: tr('has no safe change plan'),
+  overloaded: tr('cannot carry its load'),
   enlarges: tr('needs {factor} times the disk space for its data'),
   saves: tr('saves {cost} {currency} a month'),
   costs: tr('costs {cost} {currency} more a month'),
@@ -93,12 +94,15 @@ export function newsOf(today: ComparedOption, last: ComparedOption): News {
   const fatal = last.drawbacks.find(({ loss }) => isFatalAlone(loss));
   // An option that cannot carry its load fails on every level. The load is then the news, and not the widest level.
   const isOverloaded = decidedBy === 'load' && last.survives.every((one) => one.status === 'failed');
+  const overload = hasLikeTrouble(today, last)
+    ? undefined
+    : { text: message(messages.overloaded), isDrawback: true };
   const isNewShortage = status === 'failed' && last.shortage && !hasLikeTrouble(today, last);
   const shortage =
     isNewShortage && !today.problem ? { text: last.shortage.text, isDrawback: true } : undefined;
   const means = meansOf(today, last);
   const difference =
-    (isOverloaded ? undefined : phrase(fatal ?? lost)) ?? shortage ?? gain ?? price ?? risk ?? cost;
+    (isOverloaded ? overload : phrase(fatal ?? lost)) ?? shortage ?? gain ?? price ?? risk ?? cost;
   const lead = difference ?? { text: means ?? neutralWords(today, last) };
   // The shortage says more than "too little capacity" does.
   const [first] = last.drawbacks;

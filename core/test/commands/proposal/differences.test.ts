@@ -167,7 +167,11 @@ describe('an option that shows how far apart today’s machines are', () => {
 
 describe('an option that no longer survives a zone', () => {
   for (const [machine, decidedBy, expected] of [
-    ['✕', 'load', '✕ Option B has as many nodes as today. With this change, the reason.'],
+    [
+      '✕',
+      'load',
+      '✕ Option B cannot carry its load. It also no longer survives the loss of one machine. With this change, the reason.',
+    ],
     ['✓', 'load', '✕ Option B no longer survives the loss of one zone. With this change, the reason.'],
     ['✕', 'quorums', '✕ Option B no longer survives the loss of one machine. With this change, the reason.'],
   ] as const)

@@ -30,7 +30,7 @@ describe('the overview of a change', () => {
       'a setting changes',
       setting('storage.block-cache.capacity: 30GB'),
       setting('storage.block-cache.capacity: 24GB'),
-      /^\d steps?, about \d+ min/,
+      /^The change takes \d steps?, about \d+ min/,
       ['~ tikv storage.block-cache.capacity  30GB → 24GB'],
     ],
     [

@@ -203,10 +203,8 @@ describe('compare --output', () => {
   /** Returns the last column of a table. Measurements are written with few digits, so its numbers are rounded. */
   const lastColumn = ({ out, err }: { out: string; err: string }) => {
     const rounded = (_: string, value: unknown) => (typeof value === 'number' ? value.toPrecision(2) : value);
-    const { name, edits, notes, warnings, change, added, removed, gains, drawbacks, ...figures } = JSON.parse(
-      out || assert.fail(err),
-      rounded,
-    ).options.at(-1);
+    const { name, edits, notes, details, warnings, change, added, removed, gains, drawbacks, ...figures } =
+      JSON.parse(out || assert.fail(err), rounded).options.at(-1);
     return figures;
   };
 

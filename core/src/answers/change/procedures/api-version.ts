@@ -13,12 +13,12 @@ import type { Assumption } from '../../../model/results/verdict';
 
 const messages = {
   precondition: tr(
-    'It is assumed that TiKV holds only TiDB’s data.: no client of RawKV or TxnKV has written to it. A store that finds another key does not start.',
+    'TiKV holds only TiDB’s data: no client of RawKV or TxnKV has written to it. A store that finds another key does not start.',
   ),
   undo: tr(
     'Do the same with the old values, but only while TiKV holds only TiDB’s data. After another client’s first write there is no rollback.',
   ),
-  assumed: tr('TiKV holds only TiDB’s data'),
+  assumed: tr('It is assumed that TiKV holds only TiDB’s data.'),
 };
 
 /**
