@@ -75,13 +75,13 @@ describe('catalogue: aws', () => {
     const { notes } = whole('data: 50 GB, qps: 500', 'host');
     assert.match(
       notes.join('\n'),
-      /also share 3 machines .* `regionwise new --machines 3`.*\nFor tests, `--environment test`/,
+      /share 3 machines .* `regionwise new --machines 3`.*\nFor tests, `--environment test`/,
     );
   });
 
   it('keeps the price in the headline of a large design', () => {
     const { outcome } = designed('workload: { data: 60 TB, qps: 400k }\ncatalogue: aws\n').result;
-    assert.match(outcome.headline, /^\d\d TiKV, .* USD a month$/);
+    assert.match(outcome.headline, /^Use \d\d TiKV, .* USD a month$/);
   });
 
   for (const [keys, sources, traffic] of [

@@ -1,7 +1,7 @@
 /** Lists the actions of `design`: write one design, with a cheaper and a safer one as alternatives, and deploy it. */
 
 import { shellWord } from '../../../answers/actions/shell';
-import { formatIn, message, tr, type Wording } from '../../../base/messages/message';
+import { formatIn, message, type Template, tr, type Wording } from '../../../base/messages/message';
 import { paragraph } from '../../../base/messages/punctuation';
 import { printMostShare } from '../../../base/units/print';
 import { costDifference, type Design, type DesignResult } from '../../../model/results/design-result';
@@ -17,6 +17,7 @@ const messages = {
   write: tr('Write this design into the folder “cluster”:'),
   accept: tr('If you accept the risk, write this design into the folder “cluster”:'),
   check: tr('Put your own addresses and names into the files in “{folder}”, and check them:'),
+  checkNamed: tr('Put your own addresses and names into the design “{name}” in {folder}, and check it:'),
   keep: tr(
     'To keep the design “{name}” in {folder}, put your own addresses and names into it, and check it:',
   ),
@@ -143,13 +144,17 @@ function writtenSteps(
   folder: string,
   { input, from, language }: DesignSummaryOptions,
 ): Statement[] {
-  const format = formatIn(language);
-  const [plain, command] =
-    from === undefined ? [messages.check, ['check', folder]] : [messages.change, ['change', from, folder]];
-  const next = action('check', message(plain, { folder }), ...command);
+  const args = { folder, name: designTitle(design, result, formatIn(language)) };
+  const next = (forNewCluster: Template) =>
+    from === undefined
+      ? action('check', message(forNewCluster, args), 'check', folder)
+      : action('check', message(messages.change, args), 'change', from, folder);
   const recommended = result.designs.find(({ name }) => name === result.recommended);
   if (recommended === undefined || recommended === design)
-    return [next, ...result.instead.slice(0, 1).map((text) => asAlternative(action('instead', text)))];
+    return [
+      next(messages.check),
+      ...result.instead.slice(0, 1).map((text) => asAlternative(action('instead', text))),
+    ];
   const extra = recommended.costPerMonth - design.costPerMonth;
   const difference = message(
     extra === 0 ? messages.has : extra > 0 ? messages.hasAndMore : messages.hasAndLess,
@@ -160,19 +165,21 @@ function writtenSteps(
   );
   if (design.name !== 'cheapest' || design.risks.length === 0)
     return [
-      next,
+      next(messages.checkNamed),
       asAlternative(action('recommended', paragraph([message(messages.notRecommended), difference]))),
     ];
-  const keep = message(messages.keep, { folder, name: designTitle(design, result, format) });
   return [
     action(
       'recommended',
       paragraph([message(messages.recommended), difference]),
       'design',
       ...input,
-      ...['--choose', 'recommended', '--output', 'recommended'],
+      '--choose',
+      'recommended',
+      '--output',
+      'recommended',
     ),
-    asAlternative(from === undefined ? { ...next, text: keep } : next),
+    asAlternative(next(messages.keep)),
   ];
 }
 
