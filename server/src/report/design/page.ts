@@ -157,9 +157,11 @@ function designsBlock(designed: Designed, options: Options, isLive: boolean): Ma
   const designs = shownDesigns(result);
   const [firstDesign] = designs;
   const { wholeTable, table: _, ...whole } = designSummary(result, { ...options, input: input ?? [] });
-  // The cards replace the alternatives and the table of all designs. In an editor, their buttons replace the commands.
+  // The cards replace the alternatives and the table of all designs. In an editor, their buttons replace the commands,
+  // and a switch replaces the note on relative costs.
+  const replaced = ['cheaper', 'safer', ...(isLive ? ['relative-costs'] : [])];
   const isShown = ({ id, step }: Statement) =>
-    id !== 'cheaper' && id !== 'safer' && (input !== undefined || !step?.commands.length);
+    !replaced.includes(id) && (input !== undefined || !step?.commands.length);
   const summary = {
     ...whole,
     statements: whole.statements.filter(isShown),

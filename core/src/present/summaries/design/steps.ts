@@ -96,11 +96,16 @@ export function designSteps(
   if (!design.nodes.some(({ added }) => added > 0)) return [];
   const steps = remarks.filter(({ part, rank }) => part === 'todo' && rank !== 'detail');
   const measurable = result.guesses.filter(({ commands }) => commands && output === undefined);
-  return [
-    ...steps.filter(({ id }) => id === 'check-speed'),
-    ...(output === undefined
+  const kind = (wanted: string) => steps.filter(({ id }) => id === wanted);
+  const own =
+    output === undefined
       ? writingSteps(result, design, steps, options)
-      : writtenSteps(result, design, output, options)),
+      : writtenSteps(result, design, output, options);
+  const unoffered = own.some(({ id }) => id === 'shared-layout') ? [] : kind('shared-layout');
+  return [
+    ...kind('check-speed'),
+    ...own,
+    ...unoffered.map((one) => asAlternative({ ...one, rank: 'detail' })),
     ...(design.pools ? stepStatements('pools', [poolStep(design.pools, language)]) : []),
     ...steps.filter(({ id }) => !['check-speed', 'instead', 'shared-layout'].includes(id)),
     ...stepStatements('sample', sampleSteps(measurable, language), 'detail'),
@@ -126,13 +131,12 @@ function writingSteps(
   const [fewer, cheapest, safer] = ['fewer-stores', 'cheapest', 'safer'].map((wanted) =>
     designs.find((one) => one.name === wanted && one !== design),
   );
-  // The design with fewer stores still carries the load, and so do shared machines. The cheapest one may not.
-  const cheaper = fewer
-    ? fewerStoresText(fewer, design)
-    : (shared?.text ?? (cheapest && cheapestText(cheapest, design, options)));
+  // Shared machines and the design with fewer stores still carry the load. The cheapest one may not.
+  const text = fewer ? fewerStoresText(fewer, design) : cheapest && cheapestText(cheapest, design, options);
+  const cheaper = shared ?? (text && action('cheaper', text));
   return [
     action('write', message(messages.write), ...command),
-    ...(cheaper ? [asAlternative(action('cheaper', cheaper))] : []),
+    ...(cheaper ? [asAlternative(cheaper)] : []),
     ...(safer ? [asAlternative(action('safer', saferText(safer, design)))] : []),
   ];
 }
