@@ -7,7 +7,6 @@
 
 export { answerPlan } from './design/answer-fields';
 export { costMessage } from './design/attempt';
-export { relativeCostsNote } from './design/catalogue';
 export { startFromDesign } from './design/counted-start';
 export { costingObjectives, type Designed, designing } from './design/design';
 export { askWorkload } from './design/wizard';
