@@ -25,8 +25,8 @@ function simulated(events: readonly string[], plan = '', observed = '') {
   ];
   const answer = simulateScenario(files, { scenario: 's.yaml', language: 'en' });
   assert.ok(answer.ok);
-  const { figures, why } = screenOf(answer.result);
-  return { ...answer.result, screen: JSON.stringify([figures, why]) };
+  const { figures, why, todo } = screenOf(answer.result);
+  return { ...answer.result, screen: JSON.stringify([figures, why, todo]) };
 }
 
 describe('the fullest disk of a simulation', () => {

@@ -3,6 +3,7 @@ import { type SimulateOptions, simulate } from '#core/index';
 import { hasRegionTable, regionTable } from '#core/present';
 import { zoned } from '../../cluster-of';
 import { assertLaws, shareOf } from '../agreement/examples';
+import { screenOf } from './screen';
 
 function run(text: string, options: SimulateOptions | readonly string[]) {
   const topology = { path: 'topology.yaml', text };

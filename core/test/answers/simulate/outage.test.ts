@@ -59,7 +59,7 @@ describe('the answer to a failure describes its worst lasting state', () => {
     [
       fail('tidb=b1:4000,tidb=b2:4000'),
       '✕ All queries fail, because no TiDB is left',
-      'Without b1:4000 and b2:4000, no TiDB server takes connections.',
+      'Without tidb b1:4000 and tidb b2:4000, no TiDB server takes connections.',
     ],
   ];
   for (const [events, ...wanted] of rows)
