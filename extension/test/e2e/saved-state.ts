@@ -35,7 +35,7 @@ export async function oddStore(workbench: Workbench, editor: Editor, tally: Tall
 
   for (const [name, file, says] of [
     ['a filtered list', 'filtered-stores-1/down.txt', 'The other stores are not listed'],
-    ['an SQL table', 'sql-used-size-1/query.txt', 'Possible cause'],
+    ['an SQL table', 'sql-used-size-1/query.txt', 'does not show the cause'],
   ] as const)
     await tally.step(`${name} gets an answer that names what it cannot show`, async () => {
       await workbench.closeAll();

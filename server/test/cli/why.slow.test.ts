@@ -60,9 +60,12 @@ describe('why on the command line', () => {
   it('says what blocks Regions, with the figures of the filter', () => {
     const { code, out, err } = why('--all');
     assert.deepEqual([code, err], [1, '']);
-    assert.match(out, /^▲ 10\.0\.1\.3:20160 is down, and still has 300 Regions\n/);
+    assert.match(out, /^▲ Store 10\.0\.1\.3:20160 is down, and still has 300 Regions\.\n/);
     assert.match(out, /\n {2}Stuck +1\n/);
-    assert.match(out, /10\.0\.1\.4:20160: low space \(85 % of 107 GB used, 16\.1 GB free\)/);
+    assert.match(
+      out,
+      /10\.0\.1\.4:20160, because\s+it has low space, with 85 % of 107 GB used and 16\.1 GB free/,
+    );
     assert.match(out, /balance-region: /);
     assert.match(out, /Assumptions\n {2}- PD’s state comes from the saved pd-ctl output \(store, region\)/);
   });
@@ -80,23 +83,45 @@ describe('why on the command line', () => {
 
   it('puts the scores of a store beside the others', () => {
     const { out } = why('--store', '10.0.1.4:20160', '--all');
-    assert.match(out, /Takes peers {4}✕ no \(low space/);
+    assert.match(out, /Takes peers {4}✕ no \(it has low space/);
     assert.match(out, /→ 10\.0\.1\.4:20160 .* 85 % {2}low-space\n/);
   });
 
-  it('ends with the next steps, their commands below', () => {
+  it('lists the next steps, their commands below', () => {
     const { out } = why();
     assert.match(
       out,
-      /\n\nNext: Bring back 10\.0\.1\.3:20160\. Do not .*\n {2}export CLUSTER=.*\n {2}tiup cluster start \S+ -N 10\.0\.1\.3:20160\n/,
+      /\n\nTo do\n {2}1 {2}Bring back 10\.0\.1\.3:20160\. Do not .*\n {5}export CLUSTER=.*\n {5}tiup cluster start \S+ -N 10\.0\.1\.3:20160\n/,
     );
-    assert.match(out, /\nThen: Free or enlarge the disk of 10\.0\.1\.4:20160/);
-    assert.match(desk.run(['why', 'other/three.yaml']).out, /Next: Save the pd-ctl output/);
+    assert.match(out, /\n {2}2 {2}Free or enlarge the disk of 10\.0\.1\.4:20160/);
+    assert.match(desk.run(['why', 'other/three.yaml']).out, /To do\n {2}Save the pd-ctl output/);
+  });
+
+  it('markdown: is a whole page for an incident, with the cause first and every command', () => {
+    const { code, out } = why('--format', 'markdown');
+    assert.equal(code, 1);
+    assert.match(out, /^\*\*▲ Store 10\.0\.1\.3:20160 is down.*\*\*\n\nPD finds no store .* low space/);
+    assert.match(
+      out,
+      /\| 10\.0\.1\.3:20160 \|.*\*\*Why\*\*.*are stuck.*ruled out.*\*\*To do\*\*\n\n1\. Bring back/s,
+    );
+    assert.match(out, /```sh\nexport CLUSTER=.*\ntiup cluster start .*\n```/);
+    assert.match(out, /tiup cluster prune.*<details><summary>Assumptions/s);
+    assert.doesNotMatch(out, /--all has/);
+  });
+
+  it('says that the output of pd-ctl hot is not used', () => {
+    desk.write({ 'hot.json': '{"as_peer": {}, "as_leader": {}}' });
+    for (const paths of [['hot.json'], ['topology.yaml', 'hot.json']]) {
+      const { out, err } = desk.run(['why', ...paths]);
+      assert.match(err, /`pd-ctl hot`, which is not used/);
+      assert.doesNotMatch(out + err, /cannot be read|Save it again/);
+    }
   });
 
   it('answers in Chinese', () => {
     const { out } = why('--lang', 'zh-cn', '--region', '10', '--all');
-    assert.match(out, /PD 不会为 Region 10 生成 operator。pd\/default 的副本无处放置。/);
+    assert.match(out, /PD 找不到可放置规则 pd\/default 副本的 store。.*PD 不会为 Region 10 生成 operator。/s);
     assert.match(out, /前提假设/);
   });
 

@@ -105,21 +105,21 @@ describe('an update with a history', () => {
       7010,
       20,
       5200,
-      'warning Add 3 TiKV by 14 April 2027: the data grew faster than expected',
+      'warning Add 3 TiKV by 14 April 2027, and 3 more later | The data grew faster than expected',
     ],
     [
       `sizeOnDisk: 5 TB\n${measuredRate(20)}`,
       5200,
       2,
       7000,
-      'ok The planned order can wait: the data grew less than expected',
+      'ok The planned order can wait | The data grew less than expected',
     ],
     [
       'sizeOnDisk: 5 TB\ngrowthOnDisk: 1 GB/day',
       7010,
       20,
       5100,
-      'warning Add 3 TiKV by 14 April 2027: the plan file expects too little data',
+      'warning Add 3 TiKV by 14 April 2027, and 3 more later | The plan file expects too little data',
     ],
   ] as const)
     it(`says “${verdict}”`, () => {
@@ -127,8 +127,9 @@ describe('an update with a history', () => {
         { 'prod.yaml': topology, 'prod.plan.yaml': dated(lines) + disks },
         csv(gb, rate),
       );
+      const said = [outcome.headline, ...(outcome.reason?.split('.', 1) ?? [])].join(' | ');
       assert.deepEqual(
-        [`${outcome.status} ${outcome.headline}`, history?.expected?.bytes.mid],
+        [`${outcome.status} ${said}`, history?.expected?.bytes.mid],
         [verdict, expectedGb * 1e9],
       );
     });

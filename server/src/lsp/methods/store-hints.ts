@@ -47,6 +47,6 @@ export async function storeHintsOf(
 }
 
 function withoutSubject(label: string, subject: string): string {
-  const [mark, rest] = label.split(subject);
+  const [mark, rest] = label.replace(`Store ${subject}`, subject).split(subject);
   return rest === undefined ? label : mark + rest.replace(/^[:： ]+/, '');
 }

@@ -46,11 +46,11 @@ describe('import FILE --update', () => {
     );
     // The guide shows this screen.
     const guide = readFileSync('docs/guide/quarterly-review.md', 'utf8');
-    const lines = add('excel.csv').out.split('\n').slice(0, 9);
-    assert.match(lines[0] ?? '', /Order larger disks by .* faster than expected/);
+    const lines = add('excel.csv').out.split('\n').slice(0, 13);
+    assert.match(lines.join(' '), /^▲ Grow the 6 TiKV disks .*order by .* faster than expected/);
     assert.deepEqual(
       lines.filter((line) => !guide.includes(line)),
-      ['  own/shop.plan.yaml'],
+      [],
     );
     const before = texts();
     assert.equal(before[0], sample('topology.yaml'));

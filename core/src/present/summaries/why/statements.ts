@@ -48,8 +48,9 @@ export function whyStatements(result: WhyResult, options: SummaryOptions): State
   const isEmpty = lead === 'scheduling' && store?.share?.isEmpty;
   const verdict = verdictStatements(result, lead);
   const reasons = verdict.flatMap(({ part, topic }) => (part === 'reason' ? topic : []));
+  const odd = now ? [] : symptomStatements(symptoms, lead === 'symptom', reasons);
   return [
-    ...(now ? [] : symptomStatements(symptoms, lead === 'symptom', reasons)),
+    ...odd.filter(({ rank }) => rank !== undefined),
     ...statementsOf(
       { id: 'share-cause', topic: 'cause:share', part: isEmpty ? 'reason' : 'why', rank: 'main' },
       shareCause,
@@ -57,6 +58,8 @@ export function whyStatements(result: WhyResult, options: SummaryOptions): State
     ...stateStatements(result, lead),
     ...verdict,
     ...diskStatements(result),
+    // The causes that were not found come after the evidence.
+    ...odd.filter(({ rank }) => rank === undefined),
     ...(overall && hasCounts ? regionFigures(overall.regions, language) : []),
     ...(store ? storeFigures(store, isDiskNews, language) : []),
     ...actionStatements(result, options),
