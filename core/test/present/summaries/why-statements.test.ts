@@ -7,7 +7,7 @@ const store = (id: number, state = 'Up', status: object = {}) => ({
   store: { id, address: `10.0.${id}.1:20160`, state_name: state },
   status: {
     ...{ capacity: '1TiB', available: '900GiB', used_size: '100GiB' },
-    ...{ region_count: 900, region_size: 200_000, leader_count: 300, ...status },
+    ...{ region_count: 900, region_size: 200_000, leader_count: 300, leader_weight: 1, ...status },
   },
 });
 
