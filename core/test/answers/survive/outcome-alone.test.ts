@@ -27,7 +27,9 @@ describe('the outcome alone, without the table of failures', () => {
         toEnd(survivalOutcome(describeCluster(one, plans.get(one)), 'en')),
       );
       assert.equal(outcome?.conditions.find(({ what }) => what === 'repair')?.status, status);
-      assert.deepEqual(outcome, resultOf(survive(files, { language: 'en' })).outcome);
+      // Only the whole answer has the remarks that give the reason.
+      const whole = resultOf(survive(files, { language: 'en' })).outcome;
+      assert.deepEqual(Object.entries(outcome).sort(), Object.entries(whole).sort());
     });
   }
 });

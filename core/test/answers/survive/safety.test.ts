@@ -16,7 +16,13 @@ describe('survive: is it safe now?', () => {
   ])[] = [
     [busy, [], 'ZONE', 'Safe: the cluster survives the loss of any one zone.', 0],
     ['', [], 'machine', 'Safe: the cluster survives the loss of any one machine. Overload is not checked', 0],
-    ['', [], 'zone', 'It is not known whether the cluster survives the loss of one zone: the zone of', 0],
+    [
+      '',
+      [],
+      'zone',
+      'It is not known whether the cluster survives the loss of one zone, because the zone of',
+      0,
+    ],
     [
       '',
       ['store=10.0.1.3:20160'],

@@ -37,10 +37,10 @@ function shown(summary: Summary): string {
 describe('the statements of survive', () => {
   // biome-ignore format: a table
   for (const [name, layout, asked, ids, reason] of [
-    ['a sound cluster', {}, {}, 'reason survives, todo simulate, also repair-price', /at least 2 of its 3 replicas/],
+    ['a sound cluster', {}, {}, 'reason survives, todo simulate', /at least 2 of its 3 replicas/],
     ['TiKV in two zones', { tikv: '1122' }, {}, 'reason harm, todo cure, todo simulate', /only 2 zones, so one zone holds 2 of/],
     ['two PD in one zone', { pd: '112' }, {}, 'reason harm, todo fix-errors', /Without zone z1, PD has only 1 of its 3/],
-    ['a zone that is down', {}, { down: ['zone=z1'], require: 'zone' }, 'reason harm, reason serves, why already-down, todo bring-back, todo simulate, also further-harm', /Service goes on/],
+    ['a zone that is down', {}, { down: ['zone=z1'], require: 'zone' }, 'reason harm, reason serves, why already-down, todo bring-back, todo simulate', /Service goes on/],
   ] as const)
     it(`explain ${name}`, () => {
       const answer = survive(filesOf(layout), asked);
@@ -50,7 +50,13 @@ describe('the statements of survive', () => {
     });
 
   it('name an unread file below the headline of a failure', () => {
-    const answer = survive([...filesOf({ tikv: '1122' }), { path: 'state/store.json', text: '' }]);
+    const answer = survive([
+      ...filesOf({ tikv: '1122' }),
+      {
+        path: 'placement.sql',
+        text: 'CREATE PLACEMENT POLICY p FOLLOWERS=;\nALTER RANGE global PLACEMENT POLICY p;',
+      },
+    ]);
     assert.ok(answer.ok);
     assert.equal(answer.result.outcome.status, 'failed');
     assert.match(shown(surviveSummary(answer.result, options)), /also unread-file/);

@@ -36,7 +36,7 @@ describe('network', () => {
     [
       { sites, plan: inBonn, rules },
       ['zone=mainz'],
-      '✓ Without mainz, a read waits <0.1 ms on the network, and a write 42 ms',
+      '✓ Without zone mainz, a read waits <0.1 ms on the network, and a write 42 ms',
     ],
     [
       { sites, plan: inBonn },

@@ -31,7 +31,7 @@ describe('a time that depends on the amount of data', () => {
       /^. The change takes 1 step, about/,
     ],
     ['simulate a --fail machine=10.0.3.1', /done after .*assuming 3.4 TB on disk/, /done after/],
-    ['survive a', /An average year.*assuming 3.4 TB on disk/s, /An average year/],
+    ['survive a', /Outage in an average year.*assuming 3.4 TB on disk/s, /Outage in an average year/],
   ] as const)
     it(`is left out or names the assumed amount in “${line}”`, () => {
       desk.write({ 'a/topology.plan.yaml': failures });

@@ -159,7 +159,13 @@ describe('a tree of files', () => {
       0,
       /helm template/,
     ],
-    ['prefers the rendered file', { 'a.yaml': healthy, 'a.yaml.tpl': healthy }, 'survive .', 0, /6 stores/],
+    [
+      'prefers the rendered file',
+      { 'a.yaml': healthy, 'a.yaml.tpl': healthy },
+      'survive . --all',
+      0,
+      /6 stores/,
+    ],
     [
       'accepts a large ConfigMap',
       { 'a.yaml': `${manifest}---\n${dashboards}` },
@@ -167,8 +173,8 @@ describe('a tree of files', () => {
       0,
       /^(?!.*too-large)/s,
     ],
-    ['adds up the scale-out files', zones, 'survive .', 0, /9 stores/],
-    ['takes the chosen scale-out file', zones, 'survive . --cluster z2.yaml', 0, /7 stores/],
+    ['adds up the scale-out files', zones, 'survive . --all', 0, /9 stores/],
+    ['takes the chosen scale-out file', zones, 'survive . --cluster z2.yaml --all', 0, /7 stores/],
     ['keeps alternatives apart', { ...zones, 'z2.yaml': store(1) }, 'survive .', 2, /several clusters/],
   ];
   for (const [what, files, line, expectedCode, output] of rows) {
@@ -182,7 +188,7 @@ describe('a tree of files', () => {
   it('keeps all scale-out files in a written folder', async () => {
     const run = written({ 'topology.yaml': healthy, ...inFolder('next/', zones) });
     await run('compare', 'topology.yaml', 'next', '--output', 'wanted');
-    assert.match((await run('survive', 'wanted')).out, /9 stores/);
+    assert.match((await run('survive', 'wanted', '--all')).out, /9 stores/);
   });
 
   it('has one plan file in the editor on a disk that ignores case', async () => {
