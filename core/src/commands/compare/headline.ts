@@ -96,7 +96,7 @@ export function optionVerdict(
 ): Headline & { readonly reason: string } {
   const news = newsIn(today, option);
   const [pair] = pairIn(news);
-  const headline = headlineWith(nameOf(option), name, pair ?? [news.lead]);
+  const headline = headlineWith(names.bare, name, pair ?? [news.lead]);
   const reasons = reasonsOf(today, option, news, pair !== undefined, language);
   return {
     status: news.status,

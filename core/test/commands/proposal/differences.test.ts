@@ -195,7 +195,7 @@ describe('an option that no longer survives a zone', () => {
       });
       assert.equal(toldOf(before, after), expected);
       const listed = optionVerdict(before, after, 'B', 'en');
-      assert.equal(`${formatOutcome(listed)}. ${listed.reason}`, expected);
+      assert.equal(`${formatOutcome(listed)}. ${listed.reason}`, expected.replace('Option B', 'B'));
     });
 });
 

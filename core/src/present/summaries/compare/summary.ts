@@ -3,6 +3,7 @@
 import { type Language, message, tr } from '../../../base/messages/message';
 import type { CompareResult } from '../../../model/results/proposal/compare-result';
 import { hasEqualTrouble, troubleKindOf } from '../../../model/results/proposal/option-trouble';
+import { remarksOf } from '../../../model/results/statements/remark';
 import type { Summary } from '../../summary';
 import { type CompareSummaryOptions, compareStatements } from './statements';
 import { compareTable, tableOf } from './table';
@@ -17,8 +18,9 @@ export function compareSummary(
   const { outcome, options, data } = result;
   const [today, last] = [options[0], options.at(-1)];
   const table = compareTable(result, language);
-  // A problem that both sides have stands in the reason, so its rows would repeat it.
-  const told = today && last && today !== last && hasEqualTrouble(today, last) && troubleKindOf(last);
+  // A problem that both sides have stands in the reason, so its rows would repeat it. A preview has no reason yet.
+  const hasReason = remarksOf(result).some(({ id }) => id === 'mark');
+  const told = hasReason && today && last && hasEqualTrouble(today, last) && troubleKindOf(last);
   const rows = table.rows.filter(
     ({ isEqual, isAlike, isImplied, about }) => !isEqual && !isImplied && !(isAlike && about === told),
   );
