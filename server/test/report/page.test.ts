@@ -103,7 +103,7 @@ describe('the report page', () => {
       ],
     ],
     ['findings', ['Instances (15)']],
-    ['capacity', ['Role Has Needs', 'Memory of', 'Used space on all TiKV disks']],
+    ['capacity', ['Role Have Need', 'Memory of', 'Used space on all TiKV disks']],
   ] as const) {
     it(`has the answer in the tab ${tab}`, () => {
       for (const text of texts) assert.ok(tabOf(page, tab).includes(text), `${text}\n${tabOf(page, tab)}`);

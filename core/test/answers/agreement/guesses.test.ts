@@ -96,7 +96,7 @@ ${rest}`,
       const [finding, other] = resultOf(check(files, { language }))
         .files.flatMap(({ findings }) => findings)
         .filter(({ code }) => code.startsWith('plan/'));
-      assert.match(finding?.message ?? '', /^TiDB’s CPU is a guess\. Measure .*observed\.tidbCpu/);
+      assert.match(finding?.message ?? '', /^TiDB’s CPU use is a guess, .*\. Measure .*observed\.tidbCpu/);
       assert.equal(other, undefined);
       assert.equal(resultOf(size(files, { language })).outcome.status, 'warning');
     });
@@ -108,7 +108,7 @@ ${rest}`,
     const upgraded = today.map((file) => ({ ...file, text: file.text.replace('v8.5.2', 'v8.5.3') }));
     const { ok, risks } = resultOf(change(today, upgraded, { language }));
     assert.ok(ok);
-    assert.match(risks.join(), /TiDB may be overloaded\. TiDB’s CPU is a guess.* observed\.tidbCpu/);
+    assert.match(risks.join(), /TiDB may be overloaded\. TiDB’s CPU use is a guess.* observed\.tidbCpu/);
   });
 
   it('does not excuse a proposal that removes nodes', () => {

@@ -45,9 +45,9 @@ describe('the curve of the limit that decides', () => {
   });
 
   for (const [data, sentence] of [
-    ['1.3 TB', /: 7\d(\.\d)?\s%\stoday, with a limit/],
-    ['1.6 TB', /: the repair needs 8\d(\.\d)?\s%\stoday, but PD stops filling a disk at 80\s%/],
-    ['2 TB', /: the repair needs 1\d\d\s%\stoday, but PD stops filling a disk at 80\s%/],
+    ['1.3 TB', /today, .* is at 7\d(\.\d)?\s%\. The limit is/],
+    ['1.6 TB', / needs 8\d(\.\d)?\s%\sfor the repair, but PD stops filling a disk at 80\s%/],
+    ['2 TB', / needs 1\d\d\s%\sfor the repair, but PD stops filling a disk at 80\s%/],
   ] as const)
     it(`${data}: claims no fill that PD would not reach`, () => {
       assert.match(sized(`data: ${data}`).curve?.sentence ?? '', sentence);

@@ -37,17 +37,17 @@ describe('the headline of size on disks', () => {
     ],
     ['data: 2 TB', disks('1 TB'), 'unknown: The data fits, but the load of TiDB and TiKV is unknown'],
     ['data: 2 TB, growth: 0, qps: 0', disks('1 TB'), 'ok: The nodes are enough for 12 months'],
-    ['data: 3 TB', disks('1 TB'), 'failed: Add 3 TiKV (12 in all) now: no disk space to repair a lost store'],
-    ['data: 5 TB', disks('1 TB'), 'failed: Add 6 TiKV (15 in all) now: limited by disk space'],
+    ['data: 3 TB', disks('1 TB'), 'failed: Add 3 TiKV now, for more disk space. You have 9 and need 12'],
+    ['data: 5 TB', disks('1 TB'), 'failed: Add 6 TiKV now, for more disk space. You have 9 and need 15'],
     [
       'data: 2 TB, growth: 50 %/year',
       disks('1 TB'),
-      'warning: Add 3 TiKV before September 2030: no disk space to repair a lost store',
+      'warning: Add 3 TiKV before September 2030, for more disk space. You have 9 and need 12',
     ],
     [
       'data: 3 TB, growth: 50 %/year',
       disks('1 TB'),
-      'failed: Add 3 TiKV now, +6 in total: no disk space to repair a lost store',
+      'failed: Add 3 TiKV now, for more disk space. You need 3 more later',
     ],
     [
       'data: 2 TB',
@@ -102,7 +102,8 @@ describe('the headline of size on disks', () => {
     it(`names a lost ${lost} where that decides`, () => {
       const more = `${disks('1 TB')}\nobjectives: { rebuild: ${survive} }`;
       const { outcome, answer } = sized(`data: ${data}`, more, exampleTopology(parts));
-      assert.match(outcome.headline, new RegExp(`no disk space to repair a lost ${lost}$`));
+      const cause = outcome.conditions.find(({ what }) => what === 'nodes')?.reason ?? '';
+      assert.match(cause, new RegExp(`no disk space to repair a lost ${lost}$`));
       assert.match(answer, new RegExp(`If a ${lost} fails, the other disks have no room`));
     });
 

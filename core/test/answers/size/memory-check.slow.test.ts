@@ -37,7 +37,7 @@ describe('memory in the verdict of size', () => {
     ['', '50GB', 'warning', /^TiKV may take 89 GiB/],
     ['', '60GB', 'failed', /^k1 needs 7\d.* GiB of memory and has 64 GiB: block caches take 60 GiB$/],
     // One server could not carry them after the other has failed. A setting comes before a purchase.
-    ['connections: 100000', '28GB', 'failed', /^Shrink the connection pools .* now: limited by memory$/],
+    ['connections: 100000', '28GB', 'failed', /^Shrink the connection pools .* now$/],
     [
       'connections: 50000, qpsGrowth: 100 %/year',
       '28GB',
@@ -56,7 +56,9 @@ describe('memory in the verdict of size', () => {
   it('outranks an order for redundancy only if a process would be killed today', () => {
     const headline = (cache: string) => sized('', cache, '16 GiB', '{ host: d1 }').outcome.headline;
     assert.match(headline('60GB'), /^k1 needs/);
-    assert.match(headline('50GB'), /add 1 TiDB now: limited by redundancy$/);
+    const { outcome } = sized('', '50GB', '16 GiB', '{ host: d1 }');
+    assert.match(outcome.headline, /add 1 TiDB now$/);
+    assert.match(outcome.conditions.find(({ what }) => what === 'nodes')?.reason ?? '', /redundancy$/);
   });
 
   it('warns of a machine that becomes too small later', () => {

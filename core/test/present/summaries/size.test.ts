@@ -41,7 +41,7 @@ describe('the first screen of size', () => {
   ] as const) {
     it(`has TiKV's memory and disk where ${what}`, () => {
       const row = summaryOf(plan, more).table?.rows[0]?.map((cell) => toValue(cell).text);
-      assert.match(row?.slice(4).join(', ') ?? '', cells);
+      assert.match(row?.slice(-2).join(', ') ?? '', cells);
     });
   }
 
@@ -184,7 +184,7 @@ describe('the first screen of size', () => {
             `profile: textbook\nworkload: { data: 500 GB }\n${observed}${hardware}`,
             `server_configs: { pd: { replication.max-replicas: ${replicas} } }\n`,
           ),
-          5,
+          4,
         );
       assert.match(disksWith(''), /\d % of 2 TB/);
       assert.equal(disksWith('observed: { storeUsed: 300 GB }\n'), disksWith(''));
@@ -218,7 +218,7 @@ describe('the first screen of size', () => {
   it('has lines for S3 and hot data if the cluster has them', () => {
     const plan = `workload: { hotData: 10 %, tables: [{ name: t, rows: 1000000000, row: 1 kB, tiflash: 1 }] }\n${hardware}`;
     const labels = wholeOf(plan, onS3).figures.map(({ label }) => label);
-    assert.deepEqual(labels, ['Storage', 'S3', 'Hot data', 'TiKV memory']);
+    assert.deepEqual(labels, ['Storage', 'S3', 'Hot data', 'TiKV memory', 'Durations']);
   });
 
   it('gives one limit one date, although all stores together would last longer', () => {

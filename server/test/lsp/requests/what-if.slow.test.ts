@@ -42,7 +42,7 @@ describe('language server: What if', () => {
     // The disks are 55 % full, and pass the 65 % that a repair allows within the year.
     [
       {},
-      /^▲ Lower the caches .* add 3 TiKV (?:by \d+|before) \w+ \d{4}.*Data before compression 2 TB.*TiKV − 6 \+.*Role Has Needs/,
+      /^▲ Lower the caches .* add 3 TiKV (?:by \d+|before) \w+ \d{4}.*Data before compression 2 TB.*TiKV − 6 \+.*Role Have Need/,
     ],
     [
       { tikv: 9 },

@@ -54,7 +54,7 @@ describe('size of a bare cluster', () => {
 
   // 2 TB take 1.14 TB on each of three stores, and 1.5 TiB is the next size.
   for (const [volume, count, headline] of [
-    ['100Gi', 3, 'Grow the 3 TiKV disks to 1.5 TiB now: limited by disk space'],
+    ['100Gi', 3, 'Grow the 3 TiKV disks to 1.5 TiB now'],
     ['1Gi', 3, 'Grow the 3 TiKV disks to 1.5 TiB now'],
     ['1Gi', 1, 'Grow the disk of TiKV to 1.5 TiB and add 2 TiKV, 1 TiDB and 2 PD now'],
   ] as const)

@@ -94,17 +94,27 @@ describe('what the nodes hold', () => {
 describe('the headline of size', () => {
   const load = (data: string, qps = 5000, rest = '') => `workload: { data: ${data}, qps: ${qps}${rest} }\n`;
   for (const [text, plan, status, headline] of [
-    [plain, '', 'unknown', /^Holds 3.5 TB on disk and serves .* QPS on the recommended machines$/],
-    [plain, hardware('3 TB'), 'unknown', /^Holds 7.1 TB on disk and serves about \S+ QPS \(\S+ to \S+\)$/],
+    [plain, '', 'unknown', /^The cluster has room for 3.5 TB on disk, and can serve .* QPS$/],
+    [
+      plain,
+      hardware('3 TB'),
+      'unknown',
+      /^The cluster has room for 7.1 TB on disk, and can serve about \S+ QPS$/,
+    ],
     [plain, hardware('8 TB'), 'unknown', /^Holds 18.9 TB on disk.*above the advised 4 TB$/],
     [plain, hardware('1 GB'), 'unknown', /lower storage.reserve-space$/],
-    [plain, load('2 TB'), 'unknown', /^Each TiKV needs 1.1\d TB of disk; 64 GB of memory is recommended$/],
+    [
+      plain,
+      load('2 TB'),
+      'unknown',
+      /^Each TiKV needs 1.1\d TB of disk, and 64 GB of memory is recommended$/,
+    ],
     [shared, load('2 TB'), 'unknown', /^Each TiKV needs 1.1\d TB of disk$/],
     [
       plain,
       `${load('2 TB')}hardware: { tikv: { disk: 3 TiB } }`,
       'unknown',
-      /^Each TiKV needs 1.1\d TB, which fits its disk; 64 GB/,
+      /^Each TiKV needs 1.1\d TB, which fits its disk\. 64 GB/,
     ],
     [
       shared,
@@ -117,7 +127,7 @@ describe('the headline of size', () => {
       plain,
       'workload: { qps: 5000 }',
       'unknown',
-      /^Holds 3.5 TB on disk with the recommended disks; 64 GB of memory recommended$/,
+      /^Holds 3.5 TB on disk with the recommended disks\. 64 GB of memory is recommended$/,
     ],
     [
       plain,
@@ -135,7 +145,7 @@ describe('the headline of size', () => {
       'ok',
       /enough only if .* TiDB’s CPU/,
     ],
-    [stores, load('1 TB') + hardware('2 TB'), 'unknown', /enough .*; the file lists only stores$/],
+    [stores, load('1 TB') + hardware('2 TB'), 'unknown', /enough .*, but the file lists only stores$/],
     [stores, load('3 TB', 5000, ', growth: 50 %/year') + hardware('2 TB'), 'warning', /^Add \d TiKV/],
   ] as const)
     it(`is ${status} and matches ${headline}`, () => {

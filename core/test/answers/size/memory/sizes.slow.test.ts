@@ -112,7 +112,7 @@ describe('the remedy for slow disks', () => {
 
 describe('a size from the documentation', () => {
   const rows: readonly (readonly [cache: string, headline: RegExp])[] = [
-    ['', /; 64 GB of memory is recommended$/],
+    ['', /, and 64 GB of memory is recommended$/],
     // A cache of 100 GiB does not fit into the recommended machine, so the next power of two is calculated.
     ['100GiB', /needs .* and 128 GiB of memory$/],
   ];

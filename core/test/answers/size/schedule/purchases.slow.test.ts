@@ -139,8 +139,8 @@ describe('the dated purchases', () => {
   });
 
   for (const [leadTime, status, text] of [
-    ['10 weeks', 'ok', 'Order 3 TiKV by 26 January 2027: the present nodes last until April 2027.'],
-    ['20 weeks', 'warning', 'Order 3 TiKV now: the present nodes last until April 2027.'],
+    ['10 weeks', 'ok', 'Order 3 TiKV by 26 January 2027. The present nodes last until April 2027.'],
+    ['20 weeks', 'warning', 'Order 3 TiKV now. The present nodes last until April 2027.'],
     ['1 week', 'ok', undefined],
   ] as const)
     it(`name a deadline beyond the horizon if a lead time of ${leadTime} reaches into it`, () => {

@@ -7,8 +7,8 @@ const topology = { path: 'a.yaml', text: readFileSync('samples/quarterly/topolog
 // After the loss of one store, these six may have up to 7.9 TB, and about 66 % CPU.
 describe('the reason of the first order', () => {
   for (const [workload, cpu, last, headline] of [
-    ['sizeOnDisk: 7 TB, growthOnDisk: 30 GB/day', 85, 'disk-space', /now, \+9 in total: limited by CPU/],
-    ['sizeOnDisk: 8.2 TB, qpsGrowth: 400 %/year', 30, 'cpu', /now, \+9 in total: no disk space to repair/],
+    ['sizeOnDisk: 7 TB, growthOnDisk: 30 GB/day', 85, 'disk-space', /now, for more CPU\. You need 6 more/],
+    ['sizeOnDisk: 8.2 TB, qpsGrowth: 400 %/year', 30, 'cpu', /now, for more disk space\. You need 6 more/],
   ] as const)
     it(`is not ${last}, which only decides the last count`, () => {
       const text = `workload: { qps: 1000, ${workload} }\nobserved: { tikvCpu: ${cpu} % }\nhardware: { tikv: { cpu: 16, disk: 2 TB } }`;
