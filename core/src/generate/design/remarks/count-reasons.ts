@@ -35,6 +35,7 @@ const messages = {
   afterLossLater: tr(
     'In {horizon} months, the {name} that are left after the loss of a {level:term} use {share} of their {resource}.',
   ),
+  restore: tr('The cluster needs many TiKV to restore a backup within `objectives.restore`.'),
   fewestTidb: tr('One TiDB would carry the load, and the second takes over if it fails.'),
   fewestTikv: tr('{replicas} replicas need at least {count} TiKV.'),
   theirDisks: tr('Their disks start about {share} full.'),
@@ -96,6 +97,7 @@ export function countReasons({ options: { horizon } }: Wish, found: FoundDesign)
       .filter(({ component, resource, use }) => component === wanted && resource !== 'memory' && use > 0)
       .sort((a, b) => b.use / b.limit - a.use / a.limit)[0];
   const useText = ({ component, resource, use, failure }: Shortfall) => {
+    if (resource === 'restore') return message(messages.restore);
     const [now, later] =
       failure === undefined || level === 'none'
         ? [messages.use, messages.useLater]
