@@ -60,12 +60,8 @@ export interface Value {
   readonly bar?: number;
   /** True for the cells of the row that counts. They are printed in bold. */
   readonly isStrong?: boolean;
-  readonly isEssential?: boolean; // LEGACY
-  readonly yieldsToTable?: boolean; // LEGACY
-  readonly isDetail?: boolean; // LEGACY
   /** True for a cell that differs from the others in its row only by chance. */
   readonly isNoise?: boolean;
-  readonly isCaveat?: boolean; // LEGACY
   /** The file and the line, starting at 0, that the report links the text to. */
   readonly source?: { readonly path: string; readonly line: number } | undefined;
 }
@@ -92,7 +88,6 @@ export interface Section {
   readonly title: string;
   /** The title under which a terminal groups this section with its neighbours, such as `Disks`. */
   readonly group?: string;
-  readonly contents?: string | undefined; // LEGACY
   readonly text?: string;
   readonly items?: readonly ListItem[];
   readonly table?: Table | undefined;

@@ -21,8 +21,6 @@ export interface Template {
   readonly compose?: (language: Language) => string;
   /** A shorter version of the text, for a headline that is also shown in a lens. It may omit holes. */
   readonly short?: Template;
-  /** True for a note that a first screen leaves out. `asDetail` sets it. */
-  readonly isDetail?: true;
 }
 
 /**
@@ -53,16 +51,6 @@ export function tr(en: string, parts?: Parts): Template {
 /** Works like `tr`, for an English text with several translations. `context` says what the text means here. */
 export function trAs(context: string, en: string, parts?: Parts): Template {
   return parts === undefined ? { en, context } : withParts({ en, context }, parts);
-}
-
-/** Marks a note that changes neither the headline nor what the user does next, so that only `--all` shows it. */
-export function asDetail(template: Template): Template {
-  return { ...template, isDetail: true };
-}
-
-/** Returns the notes that `asDetail` has marked, in words and each once. */
-export function detailsAmong(notes: readonly Message[], language: Language): string[] {
-  return [...new Set(notes.flatMap((note) => (note.template.isDetail ? render(note, language) : [])))];
 }
 
 /** Returns a template with some of its holes filled. The others stay for the arguments of a message. */

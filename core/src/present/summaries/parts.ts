@@ -7,7 +7,6 @@ import {
   formatIn,
   type Language,
   message,
-  render,
   type Template,
   tr,
   type Wording,
@@ -18,8 +17,7 @@ import type { NextStep, Procedure } from '../../model/results/next-step';
 import type { GuessNote } from '../../model/results/outcome';
 import { type OutcomeStatus, statusMarks } from '../../model/results/outcome';
 import type { Warned } from '../../model/results/results';
-import type { Expected } from '../../model/results/size/deadline';
-import { type FigureDays, figureDaysText } from '../../model/results/size/figure-days';
+import type { FigureDays } from '../../model/results/size/figure-days';
 import { type Rank, remarksOf } from '../../model/results/statements/remark';
 import { outageId } from '../../model/results/verdict';
 import type { Column, Section, Statement, Summary, Table, Value } from '../summary';
@@ -99,18 +97,6 @@ export function rightColumn(title: string): Column {
 /** Returns the folded section that holds the result's full explanation. */
 export function detailSection(text: string, format: Format): Section {
   return { id: 'details', title: format(messages.details), text };
-}
-
-/** Returns the parts of a subject line with the day of the figures. That comes early, because a long line is cut. */
-export function withFigureDays(subject: readonly string[], days: FigureDays, language: Language): string[] {
-  return subject.toSpliced(1, 0, ...figureDaysText(days).map((text) => render(text, language)));
-}
-
-/** Returns the note with the stated and the expected amounts, if they differ. */
-export function expectedNotes({ expected }: { readonly expected?: Expected }): Value[] {
-  return [expected?.sentence, expected?.advice].flatMap((text) =>
-    text ? { text, isEssential: true, yieldsToTable: true } : [],
-  );
 }
 
 /** What the result of every command has. `errors` counts the errors in the files, and `now` describes a current outage. */
@@ -270,16 +256,6 @@ export function repairStatements(
     ...statementsOf({ id: 'repair-price', topic: 'repair:other-zones', part: 'also', rank }, repairPrice),
     ...statementsOf({ id: 'unasked-repair', topic: 'repair:room', part: 'also', rank }, unaskedRepair),
   ];
-}
-
-/** LEGACY Returns the note on the price of a repair across zones, if the answer has one. */
-export function repairPriceNotes(result: {
-  readonly repairPrice?: string;
-  readonly unaskedRepair?: string;
-}): Value[] {
-  return [result.repairPrice, result.unaskedRepair].flatMap((text) =>
-    text ? { text, isEssential: true, yieldsToTable: true } : [],
-  );
 }
 
 /** Returns the two sentences that name a guess and say how to measure it. */

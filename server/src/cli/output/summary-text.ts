@@ -97,7 +97,7 @@ function partLines(screen: Screen, part: TitledPart, print: PrintOptions): strin
   return lines.flatMap((line, index) => {
     const prefix = padEnd(`  ${numbers[index] ?? ''}`, indent);
     // Without numbers, only the hanging indent shows where the next statement begins.
-    const text = indented(markedText(line, part), prefix, part === 'todo' ? 0 : 2);
+    const text = indented(markedText(line, part), prefix, numbers[index] ? 0 : 2);
     return [...text.map(print.style.status(line.status)), ...belowText(line, indent, print)];
   });
 }
