@@ -15,7 +15,7 @@ import { call } from './commands/library/call';
 import { linkFiles } from './commands/library/link-files';
 import { withOneEntryPerSource } from './commands/library/origins';
 import { withPasted, withPastedSteps } from './commands/library/pasted';
-import { publishedAnswer } from './commands/library/published';
+import { publishedAnswer, withPublishedPreviews } from './commands/library/published';
 import { inOwnFiles } from './commands/library/set-findings';
 import { withSetKeys } from './commands/library/set-keys';
 import { plainSize, sizeLazily } from './commands/library/size';
@@ -107,17 +107,23 @@ export function simulate(files: readonly InputFile[], options: SimulateOptions):
   const found =
     options?.scenario === undefined
       ? call('failure', [files], options, (validOptions) =>
-          withPastedSteps(files, validOptions, (preparedFiles, onStep) =>
-            withSetKeys(preparedFiles, validOptions, (edited) =>
-              simulateFailure(edited, { seed: 1, how: 'crash', fail: '', ...validOptions, onStep }),
-            ),
+          withPastedSteps(
+            files,
+            withPublishedPreviews(validOptions, simulateSummary),
+            (preparedFiles, onStep) =>
+              withSetKeys(preparedFiles, validOptions, (edited) =>
+                simulateFailure(edited, { seed: 1, how: 'crash', fail: '', ...validOptions, onStep }),
+              ),
           ),
         )
       : call('scenario', [files], options, (validOptions) =>
-          withPastedSteps(files, validOptions, (preparedFiles, onStep) =>
-            withSetKeys(preparedFiles, validOptions, (edited) =>
-              simulateScenario(edited, { ...validOptions, onStep }),
-            ),
+          withPastedSteps(
+            files,
+            withPublishedPreviews(validOptions, simulateSummary),
+            (preparedFiles, onStep) =>
+              withSetKeys(preparedFiles, validOptions, (edited) =>
+                simulateScenario(edited, { ...validOptions, onStep }),
+              ),
           ),
         );
   return publishedAnswer(found, options, simulateSummary);

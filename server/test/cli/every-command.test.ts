@@ -90,7 +90,7 @@ describe('every command', () => {
     async simulate() {
       assert.match(
         await output('simulate shop --fail host=h1 --html report.html'),
-        /^✓ The cluster survives the loss of host h1 .* Data lost none/,
+        /^✓ The cluster survives the loss of host h1\. .* Data lost none/,
       );
       assert.match(read('report.html'), /Failure of h1/);
     },

@@ -38,3 +38,20 @@ export function publishedAnswer<Result extends Answered>(
   const language = options?.language ?? 'en';
   return { ok: true, result: published(answer.result, summarize(answer.result, { language }), language) };
 }
+
+/** Returns the options with an `onStep` whose previews are published as the answer will be. */
+export function withPublishedPreviews<
+  Result extends Answered,
+  Options extends CommonOptions & { readonly onStep?: (share?: number, preview?: Result) => void },
+>(
+  options: Options,
+  summarize: (result: Result, options: { readonly language: Language }) => Summary,
+): Options {
+  const { onStep, language = 'en' } = options;
+  if (onStep === undefined) return options;
+  const publish = (preview: Result) => published(preview, summarize(preview, { language }), language);
+  return {
+    ...options,
+    onStep: (share?: number, preview?: Result) => onStep(share, preview && publish(preview)),
+  };
+}
