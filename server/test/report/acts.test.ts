@@ -26,7 +26,7 @@ describe('the chips and the buttons of a report', () => {
     const textWith = (plan: string) => textOf(reportPage(reportData(topologyText(3, 1), { plan })));
     assert.match(textWith(plan), /Estimate the outage of a year…/);
     const known = textWith('failures: { host: 0.5/year, repair: 24 h }\n');
-    assert.match(known, /An average year has/);
+    assert.match(known, /Outage in an average year/);
     assert.doesNotMatch(known, /Estimate the outage/);
   });
 
