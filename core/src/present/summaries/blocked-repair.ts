@@ -1,4 +1,4 @@
-/** Provides the phrases with which the `survive` and `simulate` commands say that PD does not rebuild missing copies. */
+/** Provides the phrases with which a cell of `survive` says that PD does not rebuild missing replicas. */
 
 import { formatIn, type Language, tr } from '../../base/messages/message';
 import { isMachineLevel } from '../../input/cluster/level-names';
