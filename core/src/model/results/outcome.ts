@@ -8,10 +8,11 @@ import { localized, type Message, render } from '../../base/messages/message';
 import type { Unrendered, Words } from '../../base/messages/rendered';
 import { withAcronym } from './names';
 import type { NextStep } from './next-step';
+import type { ConditionName, ObjectiveName, OutcomeStatus } from './statements/conditions';
 import type { Remarked } from './statements/remark';
 import { shortened, width } from './width';
 
-export type OutcomeStatus = 'ok' | 'warning' | 'failed' | 'unknown';
+export type { ConditionName, ObjectiveName, OutcomeStatus };
 
 export const statusMarks: Readonly<Record<OutcomeStatus, string>> = {
   ok: '✓',
@@ -35,66 +36,6 @@ export interface Headline {
   /** Set if the mark rests on a guess. */
   readonly guess?: GuessNote;
 }
-
-export type ObjectiveName = 'survive' | 'headroom' | 'rpo' | 'rto' | 'p99' | 'restore';
-
-/** The ids of all conditions. */
-export type ConditionName =
-  // A loss can break these.
-  | 'quorums'
-  | 'pd'
-  | 'tidb'
-  | 'tiproxy'
-  | 'tiflash'
-  | 'load'
-  | 'repair'
-  // These are about the files and the present state.
-  | 'files'
-  | 'patches'
-  | 'pods'
-  | 'now'
-  | 'states'
-  | 'replicas'
-  | 'zones'
-  // These are about what the user demands.
-  | 'level'
-  | 'require'
-  | 'expect'
-  | `objectives.${ObjectiveName}`
-  // These are about capacity.
-  | 'nodes'
-  | 'lasts'
-  | 'memory'
-  | 'disks'
-  | 'disk-speed'
-  | 'machines'
-  | 'least-machines'
-  | 'hot-region'
-  | 'tidb-cpu'
-  | 'network'
-  | 'links'
-  | 'pd-load'
-  | 'query-load'
-  | 'tiflash-load'
-  // These belong to single commands.
-  | 'requests'
-  | 'writes'
-  | 'operations'
-  | 'design'
-  | 'production'
-  | 'pd-regions'
-  | 'workload'
-  | 'order'
-  | 'rollback'
-  | 'settings'
-  | 'service'
-  | 'room'
-  | 'risks'
-  | 'scheduling'
-  | 'symptoms'
-  | 'limits'
-  | 'sources'
-  | 'waits';
 
 /** One thing that must hold for a tick. */
 export interface Condition {

@@ -5,7 +5,7 @@
 
 import type { Wording } from '../../../base/messages/message';
 import { unpublished, type Words } from '../../../base/messages/rendered';
-import type { ConditionName, OutcomeStatus } from '../outcome';
+import type { ConditionName, OutcomeStatus } from './conditions';
 
 /**
  * The parts of an answer below its headline, in their order.
