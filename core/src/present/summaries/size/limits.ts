@@ -39,20 +39,20 @@ export function limitStatements(result: SizeResult): Statement[] {
  * `curve` is the limit that decides when nodes must be added. If both are about one resource, only the earlier is
  * kept.
  */
-function limitsOf({
-  curve: decidingLimit,
-  bottleneck,
-  headroom,
-}: SizeResult): Pick<Bottleneck, 'component' | 'resource' | 'month' | 'sentence' | 'share'>[] {
+function limitsOf(
+  result: SizeResult,
+): Pick<Bottleneck, 'component' | 'resource' | 'month' | 'sentence' | 'share'>[] {
+  const { curve: decidingLimit, bottleneck } = result;
   const curve = decidingLimit && {
     ...decidingLimit,
     share: (decidingLimit.points.at(-1)?.use.mid ?? 0) / decidingLimit.limit,
   };
-  // A disk that holds nothing has no limit worth a figure.
+  // A disk that holds nothing has no limit worth a figure. The search for the headroom is slow, so it comes last.
   if (
     curve?.resource === 'disk-space' &&
-    headroom.data?.resource === 'disk-space' &&
-    headroom.data.most.mid === 0
+    curve.month === 0 &&
+    result.headroom.data?.resource === 'disk-space' &&
+    result.headroom.data.most.mid === 0
   )
     return [];
   // The headline and the table already show a machine whose memory is short today.
