@@ -49,7 +49,7 @@ export function survivalClause(option: ComparedOption): Message | undefined {
   const { outcome, survives, repairs } = option;
   const clause = (template: Template, about: { readonly level: string } | undefined) =>
     about && message(template, { level: levelWord(about.level) });
-  const widest = survives.findLast(({ status }) => status === outcome.status);
+  const widest = survives.find(({ status }) => status === outcome.status);
   if (outcome.status === 'ok') return clause(messages.survives, widest);
   if (outcome.status === 'unknown' && troubleKindOf(option) === 'survival')
     return clause(messages.open, widest);
