@@ -90,7 +90,7 @@ function repeatsIn(statements: readonly string[]): Flaw[] {
     text.split(/(?<=\.) (?=[A-Z\d])/).map((sentence) => ({
       sentence,
       statement,
-      words: sentence.toLowerCase().match(/[\p{L}\d]+(?:[.:,-][\p{L}\d]+)*/gu) ?? [],
+      words: [...(sentence.toLowerCase().match(/[\p{L}\d]+(?:[.:,-][\p{L}\d]+)*/gu) ?? [])],
     })),
   );
   return sentences.flatMap(({ sentence, statement, words }, index) =>

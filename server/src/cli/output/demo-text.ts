@@ -17,9 +17,6 @@ const messages = {
   size: tr('what to buy'),
 };
 
-/** The number of clusters that fit on one screen with the title, the commands and the path of the report. */
-const maxClusters = 17;
-
 /** Formats the demo: one line per cluster, and up to four commands to try next. */
 export function demoText({ clusters }: ReportData, print: PrintOptions): string {
   const { style, language } = print;
@@ -44,7 +41,7 @@ export function demoText({ clusters }: ReportData, print: PrintOptions): string 
     const line = sanitizeLine(`npx ${commandForSameCluster(cluster, print, command, ...flags)}`);
     return `  ${line}  ${style.faint(`# ${format(messages[command])}`)}`;
   });
-  const table = fittedTable({ columns, rows: clusters.map(rowOf) }, print, maxClusters);
+  const table = fittedTable({ columns, rows: clusters.map(rowOf) }, print);
   return `${[style.strong(format(messages.title)), '', ...table, '', style.strong(format(messages.next)), ...commands].join('\n')}\n`;
 }
 
