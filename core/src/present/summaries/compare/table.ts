@@ -58,6 +58,7 @@ const messages = {
   errors: tr('Errors in the files'),
   change: tr('Change plan'),
   noWay: tr('No safe way'),
+  onlyRisks: tr('No steps, but a risk'),
   nothing: tr('Nothing to do'),
 };
 
@@ -330,6 +331,8 @@ function changeText(
   language: Language,
 ): string {
   if (!ok || minutes === null) return formatIn(language)(messages.noWay);
-  if (steps === 0) return outcome.status === 'ok' ? formatIn(language)(messages.nothing) : outcome.headline;
+  if (steps === 0 && outcome.status === 'ok') return formatIn(language)(messages.nothing);
+  if (steps === 0)
+    return outcome.status === 'warning' ? formatIn(language)(messages.onlyRisks) : outcome.headline;
   return render(stepCount(steps, minutes.mid, timeAssumes), language);
 }
