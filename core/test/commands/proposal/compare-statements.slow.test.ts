@@ -11,7 +11,7 @@ describe('the statements on the first screen of compare', () => {
   const rows = [
     ['add 3 tikv', ['reason means', 'todo write', 'todo note-file-step'], []],
     ['forwarding', ['also note-danger'], []],
-    ['set workload.replicaRead=closest-replicas', ['todo note-step'], ['todo write', 'assumed note-record']],
+    ['set workload.replicaRead=closest-replicas', ['todo note-step'], ['assumed note-record']],
   ] as const;
   for (const [edit, present, absent] of rows)
     it(edit, () => {

@@ -145,7 +145,10 @@ function stepsOf(
   const kind = troubleKindOf(last);
   // The flags describe today's cluster, and a problem that it has too can be looked into without the option's files.
   const isShared = kind && hasLikeTrouble(today, last) && !/^-$|:/.test(today.name);
-  const planned = options.findLast(({ change }) => change !== null && (change.steps > 0 || !change.ok));
+  const planned = options.findLast(
+    ({ change }) =>
+      change !== null && (change.steps > 0 || !change.ok || change.outcome.status === 'warning'),
+  );
   const wanted = pathOf(planned);
   const isUnwritten = last.edits !== undefined && written === undefined;
   const { ok, outcome } = planned?.change ?? {};
@@ -158,7 +161,14 @@ function stepsOf(
           commandForSameCluster({ path: today.name }, input, followUps[kind][0]),
         )
       : [],
-    write: isUnwritten ? step('write', messages.writeFiles, undefined, last.differsOnlyIn && 'detail') : [],
+    write: isUnwritten
+      ? step(
+          'write',
+          messages.writeFiles,
+          undefined,
+          last.differsOnlyIn && planned !== last ? 'detail' : 'main',
+        )
+      : [],
     plan:
       wanted && !isUnwritten
         ? step(
