@@ -1,12 +1,12 @@
 /** Composes a screen from a summary. The terminal, Markdown, hovers and the report only draw what it returns. */
 
-import { standaloneCommands, withOwnSetup } from '../answers/actions/standalone';
 import { type Language, message, render, type Template, tr, type Wording } from '../base/messages/message';
 import { listOf, punctuation } from '../base/messages/punctuation';
 import type { NextStep } from '../model/results/next-step';
 import { type Headline, statusMarks } from '../model/results/outcome';
 import type { Part } from '../model/results/statements/remark';
 import { type Choice, chooseStatements } from './first-screen';
+import { standaloneCommands, withOwnSetup } from './standalone-commands';
 import type { Section, Statement, Summary, Table, Value } from './summary';
 
 const titles = { why: tr('Why'), todo: tr('To do'), also: tr('Also'), assumed: tr('Assumed') };

@@ -49,7 +49,7 @@ describe('advice that the other answers agree with', () => {
 
   // TiKV keeps its reserve of 5 GiB free only from v5.2 on. Before that, PD's limit of 80 % counts.
   for (const [version, finding, headline] of [
-    ['v4.0.8', /goes down when its disk is full/, /Holds 4\.\d+ GiB/],
+    ['v4.0.8', /goes down when its disk is full/, /room for 4\.\d+ GiB/],
     ['v5.2.0', /refuses to write from the start/, /reserve/],
   ] as const)
     it(`says the same of a volume of 1951Mi in check and size, for ${version}`, () => {

@@ -111,7 +111,7 @@ describe('the memory of shared machines', () => {
 
   it('says how much is needed if all roles share 4 GiB, and offers no fix', () => {
     const [finding, ...others] = findingsOf(filesOf({ memoryGiB: 4 }));
-    assert.match(finding?.message ?? '', /needs at least [56](\.5)? GiB/);
+    assert.match(finding?.message ?? '', /provide at least [56](\.5)? GiB/);
     assert.deepEqual([finding?.fixes, others], [[], []]);
   });
 

@@ -58,7 +58,7 @@ describe('every command', () => {
       desk.write({ 'info.tsv': `TYPE\tINSTANCE\tVERSION\n${rows.join('')}` });
       assert.match(
         await output('import info.tsv -o prod'),
-        /^✓ Imported 3 TiKV, 3 TiDB and 3 PD .* regionwise survive prod\/topology\.yaml/,
+        /^✓ Imported 3 TiKV, 3 TiDB and 3 PD\. .* regionwise survive prod\/topology\.yaml/,
       );
       assert.match(read('prod/topology.plan.yaml'), /^version: v8\.5\.0 # From info\.tsv/m);
       await output('import info.tsv -o prod', 2);
@@ -81,7 +81,7 @@ describe('every command', () => {
       assert.equal(read('typo.yaml'), misspelt.replace('prot', 'port'));
     },
     async size() {
-      assert.match(await output('size shop'), /^✓ The nodes are enough for today’s workload .* TiKV 6 6 /);
+      assert.match(await output('size shop'), /^✓ The nodes are enough for today’s workload\. .* TiKV 6 6 /);
     },
     async survive() {
       desk.write({ 'six.yaml': readFileSync('samples/six-stores/topology.yaml') });

@@ -101,7 +101,8 @@ describe('disks that are nearly full', () => {
         today.map(({ path, text }) => ({ path, text: text.replace('v8.5.1', 'v8.5.2') })),
       );
       assert.ok(answer.ok);
-      assert.equal(/refuses writes/.test(answer.result.outcome.headline), isRefusing);
+      const { headline, reason } = answer.result.outcome;
+      assert.equal(/refuses writes/.test(`${headline} ${reason}`), isRefusing, `${headline} ${reason}`);
     });
 
   it('are described by the sum of their parts', () => {

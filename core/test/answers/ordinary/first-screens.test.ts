@@ -18,8 +18,8 @@ function sized(objectives: string, plan: string) {
 describe('the first screens of an ordinary cluster', () => {
   // Four disks take the data of six. A lost store alone would fill its neighbour to the limit.
   for (const [used, after] of [
-    [42, /after one zone is lost: 6[23](\.\d)? % today/],
-    [45, /after one zone is lost: 67(\.\d)? % today/],
+    [42, /one zone is lost today, .* 6[23](\.\d)? %/],
+    [45, /one zone is lost today, .* 67(\.\d)? %/],
   ] as const)
     it(`give the fill after the loss that they name, from ${used} %`, () => {
       const { curve } = sized('survive: zone, rebuild: zone', `observed: { storeUsed: ${used} % }\n`);
@@ -53,7 +53,7 @@ describe('the first screens of an ordinary cluster', () => {
       { path: 'topology.yaml', text: `pd_servers: [{ host: 10.0.1.1 }]\ntikv_servers: [${stores}]\n` },
     ]);
     assert.ok(answer.ok);
-    assert.match(answer.result.holds?.fills?.note ?? '', /^118 GiB on disk/);
+    assert.match(answer.result.holds?.fills?.note ?? '', / 118 GiB on disk/);
   });
 
   for (const [low, text] of [

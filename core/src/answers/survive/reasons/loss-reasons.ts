@@ -30,7 +30,7 @@ const effects = {
     'The replicas of a lost {level} stay missing, which makes the next failure more dangerous.',
   ),
   'unknown-room': tr('Disks of a usual size would be too small to rebuild the replicas of {domain}.'),
-  unlocated: tr('No file says in which {level} the {roles} nodes are.'),
+  unlocated: tr('It is unknown in which {level} the {roles} nodes are.'),
   noPd: tr('The cluster also needs a majority of PD, and that could not be checked.'),
   unnamedZones: tr('No file names the zones of the Kubernetes Nodes.'),
   unproved: tr('The files do not show whether that is so.'),

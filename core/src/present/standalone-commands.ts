@@ -3,8 +3,8 @@
  * function only once, in the `setup` of the first step that needs it, but a screen may leave that step out.
  */
 
-import type { NextStep } from '../../model/results/next-step';
-import { callsFunction, variablesIn } from './setup';
+import { callsFunction, variablesIn } from '../answers/actions/setup';
+import type { NextStep } from '../model/results/next-step';
 
 type Script = Pick<NextStep, 'commands' | 'setup'>;
 
