@@ -6,17 +6,17 @@ import { Desk } from './command';
 /** The first word of each step. */
 const rows = [
   ['add-stores', 'Add Add'],
-  ['remove-stores', 'Remove Remove Remove Clean'],
-  ['replace-machine', 'Add Move Remove Clean'],
-  ['move-zone', 'Add Move Remove Clean'],
+  ['remove-stores', 'Remove Remove Remove Prune'],
+  ['replace-machine', 'Add Move Remove Prune'],
+  ['move-zone', 'Add Move Remove Prune'],
   ['add-racks', 'Change Set Set Write'],
   ['five-replicas', 'Set Write'],
-  ['new-disk', 'Remove Clean Add'],
+  ['new-disk', 'Remove Prune Add'],
   ['move-pd', 'Add Remove'],
   ['settings', 'Change Change Set Write'],
   ['upgrade', 'Upgrade'],
-  ['tiflash-to-s3', 'Lower Remove Clean Add Give Change'],
-  ['remove-tiflash', 'Lower Remove Clean'],
+  ['tiflash-to-s3', 'Lower Remove Prune Add Give Change'],
+  ['remove-tiflash', 'Lower Remove Prune'],
   ['leaders-in-z1', 'Change'],
   ['two-zones', ''],
 ] as const;

@@ -10,7 +10,7 @@ import { printShare } from '../../base/units/print';
 import { levelWord, partName } from '../../model/results/names';
 import { type Overload, overloadMessage } from '../../model/results/overload';
 import type { CutResult, FailureResult, LevelResult, SurviveResult } from '../../model/results/results';
-import { recoveryOf } from '../../model/results/state';
+import { recoveryOf, serviceBreach } from '../../model/results/state';
 import type { Cell, Section } from '../summary';
 import { repairCell, repairNote, serviceCell, withFileDoubt } from './failure-cells';
 import { leftColumn, rightColumn } from './parts';
@@ -97,10 +97,13 @@ function levelSection(
 }
 
 /** The disk space of a whole component is the mean of its remaining disks. */
+function isMeanFill({ scope, resource, at }: Overload): boolean {
+  return resource === 'disk-space' && at <= 1 && (scope === 'tikv' || scope === 'tiflash');
+}
+
 function loadMessage(overload: Overload): Message {
-  const { scope, resource, at } = overload;
-  return resource === 'disk-space' && at <= 1 && (scope === 'tikv' || scope === 'tiflash')
-    ? message(messages.meanFill, { role: roleName(scope), share: printShare(at) })
+  return isMeanFill(overload)
+    ? message(messages.meanFill, { role: roleName(overload.scope), share: printShare(overload.at) })
     : overloadMessage(overload);
 }
 
@@ -109,9 +112,12 @@ function failureRow(failure: FailureResult, result: SurviveResult, language: Lan
   const share = printShare(unavailable);
   const bounds = shareRange(unavailableRange.low, unavailableRange.high);
   const service = withFileDoubt(serviceCell(failure, language), result, language);
+  // The cell of a busy service names the busiest resource already, unless the note gives it as a mean.
+  const isBusy = serviceBreach(failure)?.cause === 'busy';
+  const busiest = isBusy && overloaded.find(({ guess }) => guess === undefined);
   const overloadTexts = overloaded
-    .map((overload) => render(loadMessage(overload), language))
-    .filter((text) => !service.text.endsWith(text));
+    .filter((overload) => overload !== busiest || isMeanFill(overload))
+    .map((overload) => render(loadMessage(overload), language));
   // Hide the overloads if the service fails for another reason. The cell of a failed service has a `note` only if an
   // overload is the cause.
   const showsLoad = overloadTexts.length > 0 && (service.status !== 'failed' || service.note !== undefined);

@@ -148,7 +148,7 @@ describe('a replacement', () => {
       'takes free ports for a new data_dir',
       {},
       { fields },
-      /^Add Move Remove Clean .*port: 20161, status_port: 20181.*no file gives the memory/,
+      /^Add Move Remove Prune .*port: 20161, status_port: 20181.*no file gives the memory/,
     ],
     [
       'keeps written folders apart',
@@ -185,7 +185,7 @@ describe('a replacement', () => {
       'goes one by one if only that fits',
       { memory, stores: 4, zones: '' },
       { memory, stores: 4, zones: '', fields },
-      /^Remove Clean Add .*twice.* has 64 GiB/,
+      /^Remove Prune Add .*twice.* has 64 GiB/,
     ],
     [
       'is refused if two stores share a folder',
