@@ -24,7 +24,7 @@ const messages = {
   now: tr('{name} needs {use} of its {resource}'),
   later: tr('{name} is limited by {resource} from {when}'),
   small: {
-    ...tr('{name} has less than the {cores} cores and {memory} recommended even for tests'),
+    ...tr('{name} is too small. Even for tests, {cores} cores and {memory} are recommended'),
     short: tr('The machines of {name} are too small'),
   },
 };

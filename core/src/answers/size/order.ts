@@ -245,7 +245,7 @@ export function machineText(
 const maxLocations = 5;
 
 /**
- * Returns the locations of the new nodes, such as `1 in z1 and 2 in z2`. Empty if labels are missing or there are too
+ * Returns the locations of the new nodes, such as `1 in zone z1 and 2 in zone z2`. Empty if labels are missing or there are too
  * many locations.
  */
 export function newLocationsText({ add }: Order): Wording {
@@ -259,7 +259,7 @@ export function newLocationsText({ add }: Order): Wording {
   if (byLabels.has('') || byLabels.size === 0 || byLabels.size > maxLocations) return '';
   const locations = [...byLabels].map(([labels, newNodes]) =>
     message(messages.countInLocation, {
-      labels: partName(labels),
+      labels: partName(labels, { withLevel: true }),
       count: sum(newNodes.map(({ count }) => count)),
     }),
   );

@@ -60,6 +60,7 @@ const titles = {
 const drawbacks = {
   stores: tr('PD moves about {share} of the data.'),
   storesAt: tr('Put {places}. PD moves about {share} of the data.'),
+  storesLabelled: tr('Give the new TiKV the label {label}. PD moves about {share} of the data.'),
   disk: tr('A larger store takes longer to repair.'),
   restart: tr('Each {name} must restart.'),
   isolation: tr('A lost {level} is not rebuilt, so the data lacks a replica until it is back.'),
@@ -77,12 +78,19 @@ export function orderStep(proposal: Proposal, orders: readonly Order[]): RemedyS
   );
   const tikv = orders.find(({ component }) => component === 'tikv');
   const places = tikv ? newLocationsText(tikv) : '';
+  // A label such as `disk=ssd` names no place to put a node in.
+  const [label, otherLabel] = new Set(
+    tikv?.add.flatMap(({ labels }) => Object.entries(labels).map((entry) => entry.join('='))),
+  );
+  const isOnlyLabel = label !== undefined && otherLabel === undefined && !label.includes('zone=');
+  const placed = isOnlyLabel ? drawbacks.storesLabelled : drawbacks.storesAt;
   return (
     edits && {
       title: message(titles.add, { nodes: listOf(nodes) }),
       drawback:
         tikv &&
-        message(places === '' ? drawbacks.stores : drawbacks.storesAt, {
+        message(places === '' ? drawbacks.stores : placed, {
+          label: label ?? '',
           places,
           share: printShare(1 - tikv.present / tikv.count.mid, 'rough'),
         }),

@@ -34,9 +34,9 @@ export function padStart(text: string, columns: number): string {
 }
 
 // A word is either one Chinese character with the punctuation after it, or a run of other characters. It includes leading
-// spaces, and a figure includes its unit or its role, as in `3 PD`.
+// spaces, and a figure includes its unit or its role, as in `3 PD`. A short command in backticks is one word.
 const wordPattern =
-  / *(?:[\u3041-\u9fff][，。；：、）”！？]*| [\u3041-\u9fff]|(?:\d (?=%|(?:[kKMGTP]?i?B|ms|s|min|h|Ti[A-Z]\w+|PD)\b)|[^ \u3041-\u9fff])+)/gu;
+  / *(?:[\u3041-\u9fff][，。；：、）”！？]*| [\u3041-\u9fff]|(?:`[a-z][^`]{0,39}`|\d (?=%|(?:[kKMGTP]?i?B|ms|s|min|h|Ti[A-Z]\w+|PD)\b)|[^ \u3041-\u9fff])+)/gu;
 
 /** Wraps a text into lines of at most `columns` columns, breaking at spaces and between Chinese characters. */
 export function wrapped(text: string, columns: number): string[] {

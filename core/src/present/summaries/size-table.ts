@@ -50,6 +50,9 @@ const messages = {
   ofCores: tr('{share} of {cores} cores'),
   about: tr('about {share}'),
   full: tr('{share} full'),
+  needed: tr('{use} needed'),
+  sizeUnknown: tr('unknown, {advice}'),
+  forData: tr('{count} for the data'),
   shared: tr('shared with {name}'),
 };
 
@@ -108,7 +111,22 @@ export function roleTable(
       !result.memoryUse.some(({ role }) => role === 'tidb') &&
       tidbMemoryText(budget, [], language) !== undefined;
     const isUseUnknown = (isIdle || hasOnlyLimit || !isMainPartKnown(budget)) && !isShortage(budget.status);
-    if (!isUseUnknown || !budget.totalBytes) return budgetUseCell(result, budget, language);
+    if (!isUseUnknown || !budget.totalBytes) {
+      const cell = budgetUseCell(result, budget, language);
+      if (holdings || extent === 'all') return cell;
+      // Under the heading "today", a demand above the size and a size to buy must not read as a use.
+      if (budget.totalBytes && usedBytesOf(budget) > budget.totalBytes)
+        return { ...toValue(cell), text: format(messages.needed, { use: toValue(cell).text }) };
+      const isAdvice =
+        resource === 'memory' &&
+        budget.totalBytes === null &&
+        budget.requestedBytes === undefined &&
+        budget.advisedBytes !== undefined &&
+        tidbMemoryText(budget, result.memoryUse, language) === undefined;
+      return isAdvice && !isMarked(cell)
+        ? format(messages.sizeUnknown, { advice: toValue(cell).text })
+        : cell;
+    }
     const total = printHardwareBytes(budget.totalBytes);
     // Without a workload, the columns have only sizes.
     return holdings ? total : format(messages.useUnknown, { total });
@@ -122,10 +140,18 @@ export function roleTable(
     const isNearlyFull = budget?.totalBytes && usedBytesOf(budget) >= nearShare * budget.totalBytes;
     // The disk of a role that holds no table data is news only if it has a mark or is nearly full.
     const isNews = storeComponents.includes(component) || isMarked(disk) || isNearlyFull;
+    const [has = '', needed = ''] = need ? countCells(need, neededCount(result, need), language) : [];
+    const cpu = cpuCell(result, component, language);
+    // Without a load, TiKV's count says nothing about its CPU.
+    const isForData =
+      extent === 'first' && component === 'tikv' && result.outcome.decidedBy === 'query-load' && cpu === '';
     return [
       componentName(component, language),
-      ...(need === undefined ? ['', ''] : countCells(need, neededCount(result, need), language)),
-      cpuCell(result, component, language),
+      has,
+      isForData && need?.because && !need.short
+        ? format(messages.forData, { count: toValue(needed).text })
+        : needed,
+      cpu,
       budgetCell('memory', component),
       isNews || extent === 'all' ? disk : '',
     ];
@@ -133,14 +159,18 @@ export function roleTable(
   const month = horizonMonthsOf(result);
   const grows = needs.some(({ short }) => short) && result.dataGrowth > 1;
   const when = grows && monthName({ month, date: dateAfter(result.today, month) });
+  // A disk of unknown size shows the size to buy, which is no figure of today.
+  const hasDiskToBuy =
+    extent === 'first' &&
+    budgetOf('disk', 'tikv')?.totalBytes === null &&
+    !statedFillCell(result, 'tikv', language);
   const columns = [
     leftColumn(format(messages.role)),
     rightColumn(format(messages.has)),
     leftColumn(when ? format(messages.needsBy, { when }) : format(messages.needs)),
     rightColumn(holdings ? 'CPU' : format(messages.cpuToday)),
-    ...(holdings ? [messages.memory, messages.disk] : [messages.memoryToday, messages.diskToday]).map(
-      (heading) => leftColumn(format(heading)),
-    ),
+    leftColumn(format(holdings ? messages.memory : messages.memoryToday)),
+    leftColumn(format(holdings || hasDiskToBuy ? messages.disk : messages.diskToday)),
   ];
   if (holdings === undefined) return { columns, rows: components.map(row), components };
   const { comma } = punctuation(language);
@@ -220,11 +250,10 @@ function cpuCell({ uses, needs, outcome }: QuickSizeResult, component: Component
   const isAssumed = outcome.conditions.some(({ rests }) =>
     rests.includes(`hardware.${roleOf(component)}.cpu`),
   );
+  const rough = cpu.isEstimated && cpu.use >= 0.01 ? message(messages.about, { share }) : share;
+  const use = isAssumed && cores ? message(messages.ofCores, { share, cores: printNumber(cores) }) : rough;
   return {
-    text:
-      isAssumed && cores
-        ? formatIn(language)(messages.ofCores, { share, cores: printNumber(cores) })
-        : render(cpu.isEstimated && cpu.use >= 0.01 ? message(messages.about, { share }) : share, language),
+    text: render(cpu.use > 1 ? message(messages.needed, { use }) : use, language),
     status: cpu.month === 0 ? shortageMark({ month: 0, ...(guess && { guess }) }) : undefined,
   };
 }

@@ -8,7 +8,7 @@ import type { Summary } from '../summary';
 import { diskContentsTable } from './disk-contents/account';
 import { type SummaryOptions, summaryOf } from './parts';
 import { sizeSections } from './size/sections';
-import { settledTopics, sizeStatements } from './size/statements';
+import { settledTopics, sizeStatements, unreadStatements } from './size/statements';
 import { horizonMonthsOf } from './size-lines';
 import { needsTable } from './size-table';
 
@@ -26,7 +26,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
   if (result.unread !== undefined)
     return summaryOf(withFields(result, { assumptions: [] }), options, {
       subject: [cluster],
-      statements: [],
+      statements: unreadStatements(result.unread),
     });
   const months = horizonMonthsOf(result);
   const grows = result.forecast.length > 0 || result.additions.some(({ month }) => month > 0);

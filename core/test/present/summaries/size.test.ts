@@ -31,12 +31,17 @@ describe('the first screen of size', () => {
   for (const [what, plan, more, cells] of [
     ['all is known', `workload: { data: 2 TB }\n${hardware}`, '', /^5\d % of 64 GiB, 3\d % of 2 TB$/],
     ['the data is unknown', `workload: { qps: 1000 }\n${hardware}`, '', /of 64 GiB, 2 TB, use unknown$/],
-    ['the hardware is unknown', 'workload: { data: 2 TB }', '', /^64 GB recommended, needs ≥ 1\.\d+ TB$/],
+    [
+      'the hardware is unknown',
+      'workload: { data: 2 TB }',
+      '',
+      /^unknown, 64 GB recommended, needs ≥ 1\.\d+ TB$/,
+    ],
     [
       'both are too small',
       `workload: { data: 5 TB }\n${hardware}`,
       cache,
-      /^✕ 11\d % of 64 GiB, ✕ 8\d % of 2 TB$/,
+      /^✕ 11\d % of 64 GiB needed, ✕ 8\d % of 2 TB$/,
     ],
   ] as const) {
     it(`has TiKV's memory and disk where ${what}`, () => {
@@ -143,9 +148,19 @@ describe('the first screen of size', () => {
 
   // TiDB documents 64, 48 and 16 GB for TiKV, TiDB and PD, which are 128 GB together.
   for (const [what, more, nodes, cells] of [
-    ['machines of their own', '', topology, '64 GB recommended, 48 GB recommended, 16 GB recommended'],
-    ['a cache of 60 GiB', cache, topology, 'needs 128 GiB, 48 GB recommended, 16 GB recommended'],
-    ['shared machines', '', shared, '128 GB recommended, shared with TiKV, shared with TiKV'],
+    [
+      'machines of their own',
+      '',
+      topology,
+      'unknown, 64 GB recommended, unknown, 48 GB recommended, unknown, 16 GB recommended',
+    ],
+    [
+      'a cache of 60 GiB',
+      cache,
+      topology,
+      'unknown, needs 128 GiB, unknown, 48 GB recommended, unknown, 16 GB recommended',
+    ],
+    ['shared machines', '', shared, 'unknown, 128 GB recommended, shared with TiKV, shared with TiKV'],
   ] as const)
     it(`names the memory to buy, and the assumed cores, for ${what}`, () => {
       const summary = summaryOf(load, more, nodes);
@@ -192,8 +207,8 @@ describe('the first screen of size', () => {
 
   // The minimums are those for tests in TiDB's "Software and Hardware Requirements".
   for (const [machine, more, headline] of [
-    ['tidb: { memory: 8 GiB }', '', /^TiDB has less than the 8 cores and 16 GB/],
-    ['pd: { cpu: 2 }', '', /^PD has less than the 4 cores and 8 GB/],
+    ['tidb: { memory: 8 GiB }', '', /^TiDB is too small\. Even for tests, 8 cores and 16 GB/],
+    ['pd: { cpu: 2 }', '', /^PD is too small\. Even for tests, 4 cores and 8 GB/],
     ['pd: { cpu: 4, memory: 8 GiB }', '', /^The nodes are (?:probably )?enough/],
     ['tiflash: { cpu: 32 }', 'tiflash_servers: [{ host: w }, { host: x }]\n', /^TiFlash was not sized/],
   ] as const)

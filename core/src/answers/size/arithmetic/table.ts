@@ -89,10 +89,11 @@ export function useHeadings(rows: readonly FleetUse[]): Message[] {
 const comparisons = {
   inMonth: tr('In {when}, {clause}'),
   disks: tr('The data would fill the disks to {uses}.'),
+  overfull: tr('The data does not fit on the disks with {nodes}.'),
   repaired: tr('Repairing a lost {lost} would fill the other disks to {uses}.'),
   repairedMean: tr('Repairing a lost {lost} would fill the other disks to an average of {uses}.'),
-  load: tr('The busiest {name} would use {uses}.'),
-  afterLoss: tr('After the loss of one {lost}, the busiest {name} would use {uses}.'),
+  load: tr('The busiest {name} would need {uses}.'),
+  afterLoss: tr('After the loss of one {lost}, the busiest {name} would need {uses}.'),
   ofResource: tr('{use} of its {resource}'),
   ofRegions: tr('{use} of the capacity that a store has for Regions'),
   both: tr('{first}, and {second}'),
@@ -113,6 +114,10 @@ export function comparingSentence(
   const series = resource === 'disk-space' || resource === 'regions' ? data : queries;
   const sentenceOf = (rows: readonly FleetUse[]) => {
     const lost = rows[0]?.lost;
+    // The table of the roles has today's share, which a second estimate would only blur.
+    const isOverfull = resource === 'disk-space' && !lost && before.use > 1 && total <= totalToday;
+    if (isOverfull && rows.length === 1 && rows[0] === before)
+      return message(comparisons.overfull, { nodes: nameOf(before) });
     const [allUp, afterLoss] =
       resource === 'disk-space'
         ? [

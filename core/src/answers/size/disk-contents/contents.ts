@@ -15,7 +15,7 @@ const messages = {
     'Before you buy, check with `pd-ctl service-gc-safepoint` that GC advances. Old versions take space.',
   ),
   both: tr(
-    'Before you buy, check whether other files (`du`) or a stalled GC (`pd-ctl service-gc-safepoint`) fill the disks.',
+    'Before you buy, look for space to free. Find other files on the disks with `du`, and check with `pd-ctl service-gc-safepoint` that GC is not stalled.',
   ),
 };
 

@@ -20,7 +20,7 @@ const messages = {
     'The file system may keep {share} of each TiKV disk, as a plain ext4 does. Limits and dates count that only if it is in observed.otherFiles, which is a store’s capacity less its available and its used space.',
   ),
   near: tr(
-    'The file system (ext4) may keep another {share} of each disk. Measure that as observed.otherFiles.',
+    'The file system (ext4) may reserve another {share} of each disk. If it does, add that space to observed.otherFiles in the plan file.',
   ),
 };
 

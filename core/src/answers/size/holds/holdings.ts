@@ -35,6 +35,9 @@ const messages = {
   setsQps: tr(
     '{name}’s {resource} sets the QPS. Expect {low} with heavy queries, and {high} with simple ones.',
   ),
+  setsQpsFromNone: tr(
+    '{name}’s {resource} sets the QPS. Expect {high} with simple queries. At the worst estimate, the cluster has no room for any queries.',
+  ),
   setsExactQps: tr('{name}’s {resource} sets the QPS.'),
   onDisk: tr('{bytes} on disk'),
   holds: tr('Holds {amount}'),
@@ -197,8 +200,9 @@ function qpsWords(cluster: Description, server: 'tikv' | 'tidb'): HoldingWords |
   const figure = message(messages.serves, { range: amount });
   const arithmetic = qpsArithmetic(equipped, limit);
   const [low, high] = [printQps(limit.most.low), printQps(limit.most.high)];
+  const ranged = limit.most.low === 0 ? messages.setsQpsFromNone : messages.setsQps;
   const why = [
-    message(low === high ? messages.setsExactQps : messages.setsQps, {
+    message(low === high ? messages.setsExactQps : ranged, {
       low: printWholeQps(limit.most.low),
       high: printWholeQps(limit.most.high),
       ...namesOf(limit),

@@ -16,7 +16,7 @@ import type { Room } from './room';
 
 const messages = {
   resource: tr('{name}’s {resource} sets the limit, before TiKV’s disks are full.'),
-  whole: tr('Each store has all data, so no store can rebuild another.'),
+  whole: tr('Each store holds all the data, so no room is kept to rebuild a lost store.'),
   even: tr('All disks fill evenly up to their limit, and no room is kept for a repair.'),
   noQuorum: tr(
     'With fewer than three replicas, PD cannot rebuild a lost store, so no room is kept for that.',

@@ -117,11 +117,12 @@ export function datedOption(
   });
 }
 
-/** Returns true if the option adds the nodes of these orders, and no others. */
+/** Returns true if the option adds the nodes of these orders, and neither adds others nor enlarges PD. */
 function isJustTheOrder({ kind, changes }: Remedy, orders: readonly Order[]): boolean {
   const counts = changes.filter(({ key }) => !key.includes('.'));
   return (
     kind === 'nodes' &&
+    !changes.some(({ key }) => key.startsWith('hardware.pd.')) &&
     counts.length === orders.length &&
     orders.every(({ component, count }) =>
       counts.some(({ key, value }) => key === component && value === count.mid),

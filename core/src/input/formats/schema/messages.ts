@@ -76,7 +76,7 @@ export const messages = {
     'How large is a row with its indexes? Multiply “{text}” by that size. With rows of 1 kB, write “{example}”',
   ),
   bitsOrBytes: tr('Is “{text}” in bits or in bytes? Write “{bits}” or “{bytes}”'),
-  ambiguous: tr('“{text}” is read as {used}, but may mean {other}. Write one of these'),
+  ambiguous: tr('“{text}” is read as {used}, but may mean {other}. Write “{used}” or “{other}”'),
   splitNumber: tr('Inside braces, YAML ends the value at the comma of “{text}”. Write it without a comma'),
   onlyUsd: tr('“{text}” is not in USD. Only the keys of `prices` take other currencies'),
   notAQuantity: tr('Expected a quantity, such as {example}'),

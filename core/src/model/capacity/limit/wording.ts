@@ -77,7 +77,8 @@ export function toDecidingLimit(
     : [sentences.never, sentences.later];
   const sentence = message(month === null ? never : month === 0 ? todayTemplate : later, {
     subject: message(subjects[failure === undefined ? 'allUp' : after], loss),
-    use: printShare(use),
+    // Tables print whole per cent. Near the limit, the decimal shows on which side the use is.
+    use: printShare(use, failure === undefined && use < limit - 0.01 ? 'rough' : 'usual'),
     limit: printShare(limit),
     full: printShare(lowSpaceRatio),
     month: deadlineName(daysLeft ?? 0, today),

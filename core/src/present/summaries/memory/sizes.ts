@@ -23,7 +23,7 @@ const messages = {
   cache: tr('Block cache'),
   hot: tr('Hot data cached'),
   all: tr('Data cached'),
-  reads: tr('Disk reads a second, all up'),
+  reads: tr('Disk reads/s, no node down'),
   stated: tr('{bytes}, today'),
   requested: tr('{bytes} requested'),
   recommended: tr('{bytes} recommended'),

@@ -17,7 +17,7 @@ const messages = {
   time: tr('{ms} ms on {name}'),
   queryCost: tr('The CPU time of a query is assumed to be {times}.'),
   ifCached: tr('It would be {text}.'),
-  mayNeedMore: tr('{estimated}, so {name} may need more than this.'),
+  mayNeedMore: tr('{estimated}, so {name} may need even more. Set {key} to a measured value.'),
   fast: tr('With fast growth, the present nodes are enough only until {day}.'),
 };
 
@@ -79,12 +79,12 @@ function estimateText(result: SizeResult): Wording {
     result.outcome.isUnlikely && doubts.find(({ component }) => component === result.curve?.component);
   const doubt = nearest || doubts[0];
   if (doubt === undefined) return '';
-  const { component, estimated, sentence } = doubt;
+  const { component, estimated, key, sentence } = doubt;
   // The count in the sentence holds only for today's hardware and settings.
   const isChanged =
     otherThanNodes(result) && result.needs.some((need) => need.component === component && need.short);
   return isChanged && estimated
-    ? message(messages.mayNeedMore, { estimated, name: componentNames[component] })
+    ? message(messages.mayNeedMore, { estimated, key, name: componentNames[component] })
     : sentence;
 }
 

@@ -20,7 +20,9 @@ const messages = {
   parts: tr('The largest parts of the needed memory are {parts}.'),
   part: tr('{part} ({bytes})'),
   limits: tr('The limits of the processes add up like this:'),
-  moreMemory: tr('The disks have to read what the block cache misses, so TiKV’s memory matters:'),
+  moreMemory: tr(
+    'The disks must read what the block cache misses. With less or more memory, they would read:',
+  ),
 };
 
 /** The number of parts of the memory that a first screen names. */

@@ -11,7 +11,7 @@ import type { Statement } from '../../summary';
 import { repairStatements, statementsOf } from '../parts';
 import { noHeadroomText } from '../size-headroom';
 import { sentenceOf, warning } from './heads';
-import { causeOf, firstShortages, outageConditions } from './reason';
+import { causeOf, firstShortages, outageConditions, singlePointOf } from './reason';
 
 const unsized = tr('TiFlash was not sized, because its load is unknown. To size it, set workload.analytics.');
 
@@ -56,7 +56,10 @@ export function problemStatements(result: SizeResult, language: Language): State
 
 /** Returns the conditions that do not hold, unless the headline names them. */
 function conditionStatements(result: SizeResult): Statement[] {
-  const { conditions, decidedBy } = result.outcome;
+  const { decidedBy } = result.outcome;
+  // The reason already says that the loss of this role's only node stops the cluster.
+  const singlePoint = singlePointOf(firstShortages(result));
+  const conditions = result.outcome.conditions.filter(({ what }) => what !== singlePoint);
   const isOrderInHeadline = firstShortages(result).length > 0;
   const isHeadline = ({ what }: Condition) =>
     what === 'nodes' ? isOrderInHeadline || what === decidedBy : what === decidedBy && !isOrderInHeadline;

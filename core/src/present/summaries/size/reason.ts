@@ -29,11 +29,15 @@ const causes = {
   refusing: tr('TiKV’s disks are so full that it refuses writes.'),
   repairNow: tr('There is too little disk space for PD to repair a lost {lost}.'),
   repairLater: tr('From {when}, there is too little disk space for PD to repair a lost {lost}.'),
-  now: tr('{name} has too little {resource}, even with all nodes up.'),
+  now: tr('Today’s workload is over the limit for {name}’s {resource}, even if no node fails.'),
   later: tr('From {when}, {name} has too little {resource}.'),
-  failedNow: tr('After a failure, {name} would have too little {resource}.'),
+  failedNow: tr(
+    'With all nodes up, there is enough {resource} for {name}. After a failure, there is too little.',
+  ),
   failedLater: tr('From {when}, a failure would leave {name} with too little {resource}.'),
-  redundancy: tr('{name} has too little redundancy to survive a failure.'),
+  redundancy: tr('{name} has too few nodes to keep working after a failure.'),
+  none: tr('The workload needs {name}, but the cluster has none.'),
+  single: tr('There is only one {name}, so losing its host can stop the cluster.'),
   formula: tr('The count of {name} comes from a formula in the plan file.'),
   regions: tr('{name} has more Regions than its stores can manage.'),
   regionsLater: tr('From {when}, {name} has more Regions than its stores can manage.'),
@@ -42,14 +46,14 @@ const causes = {
 };
 
 const several = {
-  now: tr('{names} have too little {resource}, even with all nodes up.'),
+  now: tr('Today’s workload is over the limit for the {resource} of {names}, even if no node fails.'),
   later: tr('From {when}, {names} have too little {resource}.'),
-  redundancy: tr('{names} have too little redundancy to survive a failure.'),
+  redundancy: tr('{names} have too few nodes to keep working after a failure.'),
 };
 
 const messages = {
-  room: tr('There is room for {most} in all'),
-  dataLimit: tr('{name}’s {resource} allows {most} in all'),
+  room: tr('The disks have room for a total of {most}'),
+  dataLimit: tr('{name}’s {resource} allows a total of {most}'),
   qpsLimit: tr('{name}’s {resource} allows about {most} QPS'),
   about: tr('about {value}'),
   both: tr('{first}, and {second}'),
@@ -63,9 +67,9 @@ const messages = {
 };
 
 const assumedHardware = {
-  cpu: tr('Where the files give no cores, those that TiDB recommends are assumed.'),
-  disk: tr('Where the files give no disk size, the one that TiDB recommends is assumed.'),
-  both: tr('Where the files give no hardware, the machines that TiDB recommends are assumed.'),
+  cpu: tr('The files lack core counts, so the recommended numbers of cores are assumed.'),
+  disk: tr('The files lack disk sizes, so the recommended size is assumed.'),
+  both: tr('The files lack hardware sizes, so the machines that TiDB recommends are assumed.'),
 };
 
 /** The conditions that say whether a loss destroys data or stops the cluster, the gravest first. */
@@ -166,6 +170,13 @@ function assumedHardwareText({ holdings = [] }: SizeResult): Message | undefined
   return message(assumedHardware[only && !other ? only : 'both']);
 }
 
+/** Returns the condition of a role whose only node the cluster depends on, if `causeOf` says so for these needs. */
+export function singlePointOf([first, ...others]: readonly Need[]): ConditionName | undefined {
+  const lacksRedundancy = (need: Need) => firstReasonOf(need) === 'failures';
+  if (first?.present !== 1 || !lacksRedundancy(first) || others.some(lacksRedundancy)) return undefined;
+  return outageConditions.find((what) => what === first.component);
+}
+
 /** Returns one sentence for the components that are short for the same cause as the first. */
 export function causeOf([first, ...others]: readonly Need[], today: string | undefined): Message | undefined {
   if (!first?.short) return undefined;
@@ -177,10 +188,11 @@ export function causeOf([first, ...others]: readonly Need[], today: string | und
   const when = deadlineName(daysLeft, today);
   if (refusesWrites) return message(causes.refusing);
   if (because === null) return message(causes.formula, { name });
-  if (because === 'failures')
-    return names.length > 1
-      ? message(several.redundancy, { names: listOf(names) })
-      : message(causes.redundancy, { name });
+  if (because === 'failures') {
+    if (names.length > 1) return message(several.redundancy, { names: listOf(names) });
+    if (singlePointOf([first])) return message(causes.single, { name });
+    return message(first.present === 0 ? causes.none : causes.redundancy, { name });
+  }
   if (lacksRepairRoom(first))
     return message(month === 0 ? causes.repairNow : causes.repairLater, {
       when,

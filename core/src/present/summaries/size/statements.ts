@@ -1,5 +1,6 @@
 /** Lists everything that `size` says in words. Each part of the list has a file of its own beside this one. */
 
+import { message, tr } from '../../../base/messages/message';
 import type { SizeResult } from '../../../model/results/size-result';
 import { remarksOf, type Topic } from '../../../model/results/statements/remark';
 import type { Statement } from '../../summary';
@@ -7,10 +8,24 @@ import type { SummaryOptions } from '../parts';
 import { actionStatements, unknownDisksOf } from './actions';
 import { assumedStatements } from './assumed';
 import { evidenceStatements } from './evidence';
+import { action, reason } from './heads';
 import { limitStatements } from './limits';
 import { memoryStatements } from './memory';
 import { problemStatements } from './problems';
 import { reasonStatements } from './reason';
+
+const messages = {
+  depends: tr('The number of nodes depends on {key}, so nothing was sized.'),
+  correct: tr('Correct {key} on line {line} of the plan file, and run the command again.'),
+};
+
+/** Returns the statements of an answer that lacks a value of the plan file. */
+export function unreadStatements({ key, line }: NonNullable<SizeResult['unread']>): Statement[] {
+  return [
+    ...reason('unread-value', 'cause', true, message(messages.depends, { key })),
+    ...action('correct-value', 'workload', message(messages.correct, { key, line })),
+  ];
+}
 
 export function sizeStatements(result: SizeResult, options: SummaryOptions): Statement[] {
   const { language } = options;
