@@ -109,7 +109,7 @@ export function simulate(files: readonly InputFile[], options: SimulateOptions):
       ? call('failure', [files], options, (validOptions) =>
           withPastedSteps(
             files,
-            withPublishedPreviews(validOptions, simulateSummary),
+            { ...withPublishedPreviews(validOptions, simulateSummary), isAboutFailures: true },
             (preparedFiles, onStep) =>
               withSetKeys(preparedFiles, validOptions, (edited) =>
                 simulateFailure(edited, { seed: 1, how: 'crash', fail: '', ...validOptions, onStep }),
@@ -119,7 +119,7 @@ export function simulate(files: readonly InputFile[], options: SimulateOptions):
       : call('scenario', [files], options, (validOptions) =>
           withPastedSteps(
             files,
-            withPublishedPreviews(validOptions, simulateSummary),
+            { ...withPublishedPreviews(validOptions, simulateSummary), isAboutFailures: true },
             (preparedFiles, onStep) =>
               withSetKeys(preparedFiles, validOptions, (edited) =>
                 simulateScenario(edited, { ...validOptions, onStep }),

@@ -80,6 +80,7 @@ export type {
 export { resourceNames } from './results/resource';
 export type { LoneResult, SimulateResult, SurviveResult, Warned } from './results/results';
 export { atLeast, countBySeverity, severities } from './results/severity';
+export { sideWarnings } from './results/side-warnings';
 export {
   beforeMs,
   type ExampleRegion,

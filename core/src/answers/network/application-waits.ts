@@ -11,7 +11,7 @@ import { worstSiteLoss } from './site-loss';
 const messages = {
   mean: tr('On average, a write waits {write} on the network, and a read {read}.'),
   meanFrom: tr('On average, a write from {site} waits {write} on the network, and a read {read}.'),
-  afterLoss: tr('While {site} is down, a write waits {write}.'),
+  afterLoss: tr('While site {site} is down, a write waits {write}.'),
 };
 
 /** Returns the mean waits in ms. The loss of a site is worked out only if the sites are far apart. */

@@ -1,5 +1,6 @@
 /** Answers what each site waits for and what each link carries, also while some nodes are down. */
 
+import { sum } from '../../base/collections/sum';
 import { type Message, message, tr } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
@@ -7,6 +8,7 @@ import { printWait } from '../../base/units/print';
 import type { Description } from '../../model/description/describe';
 import { asLikely, type FailedDomain } from '../../model/description/failures/failed-domain';
 import { networkAssumptionsOf } from '../../model/network/assumptions';
+import { hopsOf, type Leg, type RequestKind, roundsOf } from '../../model/network/hops';
 import { unusedEntryMessage } from '../../model/network/link-names';
 import { linkName } from '../../model/network/links';
 import { type Network, withNodesDown } from '../../model/network/network';
@@ -25,14 +27,16 @@ const messages = {
   waits: tr('A read waits {read} on the network, and a write {write}'),
   from: tr('From {site}, a read waits {read} on the network, and a write {write}'),
   without: tr('Without {failure}, a read waits {read} on the network, and a write {write}'),
-  leaders: tr(
-    'A request goes to its Region’s leader in {sites}, and a write also waits for a majority of the replicas.',
+  leaders: tr('The Regions’ leaders are in {sites}, so requests go there.'),
+  leadersAnywhere: tr('The Regions’ leaders are in {count} sites, so most requests cross a link.'),
+  readHops: tr(
+    'A read makes {total} round trips: on average {pd} to PD’s leader for a timestamp, and {tikv} to TiKV.',
   ),
-  leadersAnywhere: tr(
-    'The Regions’ leaders are in {count} sites, so most requests cross a link. A write also waits for a majority of the replicas.',
+  writeHops: tr(
+    'A write makes {pd} round trips to PD’s leader and {tikv} to the Region’s leader. That leader makes {majority} more, to reach a majority of the replicas.',
   ),
   mean: tr(
-    'The application is assumed to use the TiDB of {count} sites, so its waits are the mean of their rows. To name its site, set `workload.zone`.',
+    'The application is assumed to use the TiDB of {count} sites, so the first line gives their mean. If it runs in one site, set `workload.zone`.',
   ),
   notServing: tr('No waits are shown, because requests are not served in this state.'),
   oneSite: tr(
@@ -111,12 +115,23 @@ function networkRemarks({ nodes }: Description, network: Network, serves: boolea
   return remarksFrom<'notes'>([
     { id: 'not-serving', topic: 'waits', part: 'reason', rank: 'main', keys: [], texts: [!serves && message(messages.notServing)] },
     { id: 'leaders', topic: 'leaders', part: 'reason', rank: 'main', keys: [], texts: [serves && siteCount > 1 && ofLeaders] },
+    { id: 'read-hops', topic: 'waits:read', part: 'why', rank: 'main', keys: [], texts: [serves && message(messages.readHops, roundTripsOf('read', network))] },
+    { id: 'write-hops', topic: 'waits:write', part: 'why', rank: 'main', keys: [], texts: [serves && message(messages.writeHops, roundTripsOf('write', network))] },
     { id: 'unused-link', topic: 'links:unused', part: 'todo', rank: 'vital', keys: ['notes'], texts: links.unused.map((unused) => unusedEntryMessage(network, unused)) },
     { id: 'one-site', topic: 'zones', part: 'reason', rank: 'main', keys: ['notes'], texts: [siteCount === 1 && message(messages.oneSite)] },
     { id: 'many-sites', topic: 'count:sites', part: 'also', rank: 'main', keys: ['notes'], texts: [siteCount > maxListedSites && message(messages.tooMany, { count: siteCount, most: maxListedSites })] },
     { id: 'no-tidb', topic: 'tidb:unlisted', part: 'assumed', rank: 'main', keys: ['notes'], texts: [nodes.every(({ role }) => role !== 'tidb') && message(messages.noTidb)] },
     { id: 'mean', topic: 'waits:mean', part: 'assumed', rank: 'main', keys: [], texts: [serves && count > 1 && application.standing !== 'stated' && message(messages.mean, { count })] },
   ]);
+}
+
+/** Counts the mean round trips of a request, by where they go. */
+function roundTripsOf(kind: RequestKind, { facts }: Network) {
+  const hops = hopsOf(kind, facts.version);
+  const count = (wanted?: Leg) =>
+    sum(hops.map(({ leg }) => (leg === (wanted ?? leg) ? roundsOf(leg).mid : 0)));
+  const [total, pd, majority] = [count(), count('timestamp'), count('majority')];
+  return { total: `${total}`, pd: `${pd}`, majority, tikv: total - pd - majority };
 }
 
 /** Returns the wordings of the application's waits, longest first. */

@@ -6,6 +6,7 @@
 import { withFields } from '../../base/collections/lazy-fields';
 import { remembered } from '../../base/collections/remembered';
 import { type Language, message, render, tr } from '../../base/messages/message';
+import { asClause } from '../../base/messages/punctuation';
 import type { Result } from '../../base/result';
 import type { OnStep } from '../../base/steps';
 import { parseFile } from '../../base/text/parse';
@@ -13,6 +14,7 @@ import { absolute } from '../../base/text/tree/place';
 import { asMap } from '../../base/text/tree/walk';
 import { pasteMark } from '../../check/refusals';
 import { type Imported, importFiles } from '../../generate/import/import';
+import { isForSizing } from '../../generate/import/missing';
 import { policiesPath } from '../../generate/import/policies-file';
 import { holdsClusters } from '../../input/cluster/described-in';
 import { kindByName } from '../../input/formats/pd/kind';
@@ -20,6 +22,7 @@ import type { Inventory } from '../../input/import/inventory';
 import { looksPasted, readOtherSql, readPasted } from '../../input/import/read';
 import type { Statement } from '../../input/import/schema/script';
 import type { ImportResult } from '../../model/results/import-result';
+import { sideWarnings } from '../../model/results/side-warnings';
 import type { InputFile } from '../../workspace/files';
 import { kubectlOutputOf } from '../../workspace/kubectl/output';
 import { resolvePath } from '../../workspace/paths';
@@ -32,13 +35,13 @@ import { type Origin, withOrigins } from './origins';
 import { columnGaps, gapsBesideTopology } from './paste-gaps';
 
 const messages = {
-  missing: tr('{what}: not in the pasted output. {how}'),
+  missing: tr('The input lacks {what}. {how}'),
   noNodes: tr(
     '{paths} names no TiKV or PD. Add the output of `tiup cluster display`, or run `regionwise import` and then `regionwise design` for a new cluster.',
   ),
-  severalPlans: tr('Pasted output can be used with only one plan file. Choose one of {paths}.'),
+  severalPlans: tr('Saved output can be used with only one plan file. Choose one of {paths}.'),
   sectionNotMerged: tr(
-    '`{key}` is taken from {path} alone. To combine it with the pasted output, run `regionwise import` and edit the plan file that it writes.',
+    '`{key}` is taken from {path} alone. To combine it with the saved output, run `regionwise import` and edit the plan file that it writes.',
   ),
 };
 
@@ -46,6 +49,8 @@ interface Options {
   readonly language: Language;
   /** True for `check`, which needs no nodes and reports unrecognised files itself. */
   readonly isCheck?: true;
+  /** True if the question is about failures, so that facts for sizing hardly bear on it. */
+  readonly isAboutFailures?: true;
   /** True for `why`, which can answer from dumps alone, and asks for what it lacks in its own next steps. */
   readonly isWhy?: true;
 }
@@ -89,11 +94,13 @@ export function importWarnings(
   { warnings, notes = [], missing }: ImportResult,
   language: Language,
 ): string[] {
-  return [
-    ...warnings,
-    ...notes,
-    ...missing.map(({ what, how }) => render(message(messages.missing, { what, how }), language)),
-  ];
+  return [...warnings, ...notes, ...missingWarnings(missing, language)];
+}
+
+function missingWarnings(missing: ImportResult['missing'], language: Language): string[] {
+  return missing.map(({ what, how }) =>
+    render(message(messages.missing, { what: asClause(what), how }), language),
+  );
 }
 
 /**
@@ -183,6 +190,11 @@ export function withPasted<T extends object>(
     ...(options.isWhy ? imported.result.result.warnings : importWarnings(imported.result.result, language)),
   ];
   const resultWithWarnings = warnings.length === 0 ? result : withFields(result, { warnings });
+  const sizingFacts = options.isAboutFailures ? imported.result.result.missing.filter(isForSizing) : [];
+  if (sizingFacts.length > 0)
+    Object.defineProperty(resultWithWarnings, sideWarnings, {
+      value: missingWarnings(sizingFacts, language),
+    });
   return { ok: true, result: finishImported?.(resultWithWarnings, sources) ?? resultWithWarnings };
 }
 

@@ -16,7 +16,7 @@ export function surviveFor(
   options: SurviveOptions,
 ): Outcome<SurviveResult> {
   const answer = call('survive', [files], options, (validOptions) =>
-    withPasted(files, validOptions, (preparedFiles) =>
+    withPasted(files, { ...validOptions, isAboutFailures: true }, (preparedFiles) =>
       withSetKeys(preparedFiles, validOptions, (edited) => survive(edited, { shown, ...validOptions })),
     ),
   );

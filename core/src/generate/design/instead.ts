@@ -26,15 +26,17 @@ import { simulatingWorst } from './worst-failure';
 const messages = {
   designCost: tr('With {changes}, a design costs {cost}.'),
   sound: tr('With {changes}, a design without this risk costs {cost}.'),
+  possible: tr('With {changes}, a design is possible.'),
+  soundPossible: tr('With {changes}, a design without this risk is possible.'),
   qps: tr('at most {qps} QPS on this cluster'),
-  budget: tr('a budget of {usd} USD/month'),
+  budget: tr('a budget of {usd} USD/month (`objectives.budget`)'),
   zone: tr('three zones in `sites`'),
   region: tr('three regions in `sites`'),
   p99: tr('a p99 latency of {ms} ms'),
   near: tr('the application and the leaders in one zone (`workload.zone: {zone}`)'),
   rto: tr('an rto of {seconds} s'),
   restore: tr('`objectives.restore: {time}`'),
-  stock: tr('{count} machines {machine} available'),
+  stock: tr('{count} machines of the type “{machine}” (`available: {count}`)'),
   generic: tr('`catalogue: generic` and no budget'),
   genericAlone: tr('`catalogue: generic`'),
   closeReads: tr('`replicaRead: closest-replicas`'),
@@ -241,7 +243,9 @@ function suggestionFor(
   loosenings: readonly Loosened[],
   template: Template = messages.designCost,
 ): Message {
-  return message(template, {
+  // A relative cost means nothing without another to compare it with.
+  const unpriced = template === messages.sound ? messages.soundPossible : messages.possible;
+  return message(found.design.costUnit === 'USD' ? template : unpriced, {
     changes: listOf(loosenings.flatMap(({ changes }) => changes(found))),
     cost: costMessage(found.design.costPerMonth, found.design.costUnit),
   });

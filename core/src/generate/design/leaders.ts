@@ -16,12 +16,14 @@ import type { Wish } from './wish';
 
 const messages = {
   runScript: tr(
-    'Run {script} to keep the leaders in {zone}, and connect the application to the TiDB servers there.',
+    'Run {script} to keep the leaders in zone {zone}, and connect the application to the TiDB servers there.',
   ),
   crossRegionP99: tr(
-    'Across regions, the p99 is about {p99}. If the application runs in one zone, name it in workload.zone to keep the leaders there.',
+    'The application is assumed to be spread across regions, so the p99 latency of its queries is about {p99}. If it runs in one zone, set workload.zone to keep the leaders there.',
   ),
-  gain: tr('The p99 is then about {near}. With leaders in every zone it is about {spread}.'),
+  gain: tr(
+    'The p99 latency of queries is then about {near}, instead of {spread} with leaders in every zone.',
+  ),
 };
 
 /**

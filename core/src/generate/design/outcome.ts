@@ -41,8 +41,8 @@ const messages = {
     tr('The design is only {share} likely to last {horizon} months'),
   ],
   unlikelyToCarry: [
-    tr('{nodes} are only {share} likely to carry your load'),
-    tr('The design is only {share} likely to carry your load'),
+    tr('{nodes} are only {share} likely to be large enough'),
+    tr('The design is only {share} likely to be large enough'),
   ],
   unfit: tr('The design has machines that are not for production'),
   forTests: tr('{nodes} are enough for tests, but not for production'),

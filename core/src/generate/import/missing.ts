@@ -87,6 +87,12 @@ const factsToReport = {
   },
 } satisfies Record<string, Missing>;
 
+/** Returns true for a missing fact that tells only how large a cluster must be. */
+export function isForSizing({ command }: Pick<Missing, 'command'>): boolean {
+  const { hardware, sizes, keys, load, queries, settings } = factsToReport;
+  return [hardware, sizes, keys, load, queries, settings].some((fact) => fact.command === command);
+}
+
 /** Returns the missing facts, most important first. `hasStatus` is true if the status of a MySQL was read. */
 export function missingIn(merged: MergedImport, hasStatus: boolean): Missing[] {
   const { nodes: allNodes, tables, dumps, measured, version, namespace, hasTiflashRules, schema } = merged;

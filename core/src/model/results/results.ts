@@ -15,6 +15,7 @@ import type { GuessedOverload, Overload } from './overload';
 import type { Resource } from './resource';
 import type { Safety } from './safety';
 import type { Service } from './service';
+import type { sideWarnings } from './side-warnings';
 import type { CrowdedRegion, ExampleRegion, SimulatedStep } from './simulation/course';
 import type { SimulatedEvent } from './simulation/event';
 import type { LastingOutages } from './simulation/lasting';
@@ -132,6 +133,7 @@ export interface Warned extends FigureDays {
   readonly now?: OutageNowResult;
   /** What the answer leaves out because the cluster's files have errors. Absent if everything could be read. */
   readonly warnings?: readonly string[];
+  readonly [sideWarnings]?: readonly string[];
   /** The number of errors that `check` finds in the cluster's files. Absent if there are none. */
   readonly errors?: number;
   /** Each file that could bear on the answer, and what became of it. */

@@ -97,12 +97,14 @@ export function importSummary(result: ImportResult, language: Language, isWritte
         .join(' '),
     ]),
   };
+  // The headline has the counts, so their table is news only if a node is not up.
+  const hasOddState = nodes.some(({ state }) => state && !/^(?:Up|Healthy|Running)/i.test(state));
   const history = result.history && historySummary(result.history, language);
   return {
     outcome,
     subject: [...(version === undefined ? [] : [version]), ...(isWritten ? files.slice(0, 1) : [])],
     ...(nodes.length > 0
-      ? { table: withoutEmptyColumns(componentTable) }
+      ? hasOddState && { table: withoutEmptyColumns(componentTable) }
       : databaseTables.length > 0 && { table: overviewOf(databaseTables.slice(0, maxTablesShown)) }),
     ...(history?.table && { table: history.table }),
     diff: [

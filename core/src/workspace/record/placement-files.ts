@@ -21,10 +21,10 @@ const messages = {
     short: tr('Placement is left out'),
   },
   leftOutClause: tr('the placement in {path} is left out'),
-  outranked: tr('{path} is not used, because its placement rules and those of {other} replace one another.'),
+  outranked: tr('{path} is not used, because {other} sets the same placement rules differently.'),
   changesDump: tr('This answer is for the placement rules of {other}. PD holds others, as {path} shows.'),
   rivals: tr(
-    'The placement rules of {one} and {other} replace one another, and this answer uses {other}. Name only the file that PD has loaded.',
+    '{one} and {other} set the same placement rules differently, and this answer uses {other}. Name only the file that PD has loaded.',
   ),
   error: tr(
     '{path} has an error on line {line}, and this answer uses only the rest. `regionwise check` shows the error.',

@@ -155,7 +155,7 @@ describe('design', () => {
       ).result;
       assert.match(
         instead.join(' '),
-        /^With three zones in `sites` and a budget of \d+ USD\/month, [^.]*\.$/,
+        /^With three zones in `sites` and a budget of \d+ USD\/month \(`objectives\.budget`\), [^.]*\.$/,
       );
     });
   });

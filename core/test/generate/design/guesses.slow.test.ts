@@ -50,7 +50,7 @@ describe('the guesses of a design', () => {
     const today = designed(steady).result.designs[0]?.nodes[0]?.count;
     assert.equal(
       guesses(steady)[0]?.sentence,
-      `The data is assumed not to grow. With 30 % a year, you need at least ${stores} TiKV instead of ${today}. To plan for growth, set workload.growth.`,
+      `The data is assumed not to grow. If it grows by 30 % a year, you need at least ${stores} TiKV instead of ${today}. To plan for growth, set workload.growth.`,
     );
   });
 

@@ -55,7 +55,7 @@ describe('design keeps the leaders in the zone of the application', () => {
 
   it('prints the p99 over regions where the plan names no zone', () => {
     const { notes } = designed(planOf('', 'survive: region')).result;
-    assert.match(notes.join('\n'), /Across regions, the p99 is about 1\d\d ms/);
+    assert.match(notes.join('\n'), /across regions, so the p99 latency of its queries is about 1\d\d ms/);
   });
 
   it('misses that p99 where the plan names no zone, and offers to name one', () => {

@@ -145,7 +145,7 @@ describe('the recommended design', () => {
     const { result } = designed(plan, { onlyCheapest: false });
     const [best, cheapest] = shownDesigns(result);
     assert.ok(best && cheapest && best.costPerMonth <= enough - 100 && best.holds > cheapest.holds);
-    assert.match(result.outcome.headline, / PD are only [67]\d % likely to carry your load$/);
+    assert.match(result.outcome.headline, / PD are only [67]\d % likely to be large enough$/);
     assert.match(result.instead.join(), new RegExp(`^With a budget of ${Math.ceil(enough)} USD`));
   });
 

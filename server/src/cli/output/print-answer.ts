@@ -1,7 +1,7 @@
 /** This module prints the result of a command, as JSON, as Markdown or as a summary for the terminal. */
 
 import { published } from '#core/commands';
-import { toJson, type Warned } from '#core/model';
+import { sideWarnings, toJson, type Warned } from '#core/model';
 import { type Summary, type SummaryOptions, summaryMarkdown } from '#core/present';
 import type { Call } from '../command';
 import { workloadFlags } from '../workload-flags';
@@ -48,8 +48,7 @@ export class AnswerPrinter<Result extends Warned> {
   preview(result: Result): void {
     const { call } = this;
     if ((call.flags.text('format') ?? 'text') !== 'text' || this.printedHead !== '') return;
-    printWarnings(result, call);
-    this.printedWarnings = result.warnings ?? [];
+    this.printNewWarnings(result);
     this.printedHead = summaryHead(this.summaryOf(result), this.options);
     call.terminal.out(this.printedHead);
   }
@@ -58,10 +57,7 @@ export class AnswerPrinter<Result extends Warned> {
   finish(result: Result): void {
     const { call, printedHead } = this;
     call.terminal.onResult?.(result);
-    printWarnings(
-      { warnings: (result.warnings ?? []).filter((one) => !this.printedWarnings.includes(one)) },
-      call,
-    );
+    this.printNewWarnings(result);
     const text = this.textOf(result);
     call.terminal.out(
       text.startsWith(printedHead)
@@ -69,6 +65,13 @@ export class AnswerPrinter<Result extends Warned> {
         : `
 ${text}`,
     );
+  }
+
+  private printNewWarnings({ warnings = [], [sideWarnings]: side = [] }: Warned): void {
+    const isFirstScreen = !this.showsAll && (this.call.flags.text('format') ?? 'text') === 'text';
+    const skipped = [...this.printedWarnings, ...(isFirstScreen ? side : [])];
+    printWarnings({ warnings: warnings.filter((one) => !skipped.includes(one)) }, this.call);
+    this.printedWarnings = warnings;
   }
 
   private textOf(result: Result): string {

@@ -83,7 +83,7 @@ const uncertainInputs: readonly UncertainInput[] = [
     key: 'workload.statements',
     names: ['rows_read'],
     print: (rows) => printNumber(Math.round(rows)),
-    template: tr('A read is assumed to return {mid} rows. With {high}, {effect}.'),
+    template: tr('A read is assumed to return {mid} rows. With {high} rows, {effect}.'),
   },
   {
     key: 'formulas.cold_share',
@@ -94,16 +94,16 @@ const uncertainInputs: readonly UncertainInput[] = [
 ];
 
 const noGrowthSentences = {
-  growth: tr('The data is assumed not to grow. With {rate} a year, {effect}.'),
-  qpsGrowth: tr('The QPS is assumed not to grow. With {rate} a year, {effect}.'),
+  growth: tr('The data is assumed not to grow. If it grows by {rate} a year, {effect}.'),
+  qpsGrowth: tr('The QPS is assumed not to grow. If it grows by {rate} a year, {effect}.'),
 };
 
 const queryCostSentences = {
   guess: tr(
-    'A query is assumed to take {mid} ms of {name}’s CPU. With heavy queries of {high} ms, {effect}.',
+    'A query is assumed to take {mid} ms of {name}’s CPU. If your queries are heavy and take {high} ms, {effect}.',
   ),
   orCached: tr(
-    'A query is assumed to take {mid} ms of {name}’s CPU, or {ms} ms as a cached prepared statement. With heavy queries of {high} ms, {effect}.',
+    'A query is assumed to take {mid} ms of {name}’s CPU (a cached prepared statement takes only {ms} ms). If your queries are heavy and take {high} ms, {effect}.',
   ),
 };
 

@@ -26,7 +26,9 @@ const messages = {
   carriesOnly: tr('The cluster carries {load}, but survives no failure.'),
   isFor: tr('The design is for {load}, and for the loss of any one {level:term}.'),
   isForOnly: tr('The design is for {load}, and survives no failure.'),
-  shortage: tr('If the estimates of your load are too low, {name} is the first to run short of {resource}.'),
+  shortage: tr(
+    'If your data or load is larger than estimated, {name} is the first to run short of {resource}.',
+  ),
   use: tr('At the peak, the {count} {name} use {share} of their {resource}.'),
   useLater: tr('In {horizon} months, the {count} {name} use {share} of their {resource} at the peak.'),
   afterLoss: tr(
@@ -36,7 +38,9 @@ const messages = {
     'In {horizon} months, the {name} that are left after the loss of a {level:term} use {share} of their {resource}.',
   ),
   restore: tr('The cluster needs many TiKV to restore a backup within `objectives.restore`.'),
-  fewestTidb: tr('One TiDB would carry the load, and the second takes over if it fails.'),
+  fewestTidb: tr(
+    'One TiDB can serve the queries at their expected cost. The second takes over if the first fails.',
+  ),
   fewestTikv: tr('{replicas} replicas need at least {count} TiKV.'),
   theirDisks: tr('Their disks start about {share} full.'),
   disks: tr('The disks of the {count} TiKV start about {share} full.'),
@@ -48,9 +52,11 @@ const messages = {
   ),
   disksLater: tr('In {horizon} months, they are about {share} full.'),
   textbook: tr(
-    '`profile: textbook` sets the number of TiKV by fixed rules of thumb, which keep much space free.',
+    '`profile: textbook` sets the number of TiKV by a rule of thumb, which ignores compression and adds large reserves.',
   ),
-  margin: tr('The number of {names} includes a margin, in case the estimates of your load are too low.'),
+  textbookDisks: tr('That is why the disks of the {count} TiKV start only about {share} full.'),
+  nodes: tr('{count} {name}'),
+  margin: tr('The design includes {nodes} as a margin, in case your data or load is larger than estimated.'),
 };
 
 /** Returns the sentence on the data, the queries and the failure that a design is made for. */
@@ -125,12 +131,14 @@ export function countReasons({ options: { horizon } }: Wish, found: FoundDesign)
   // `fullest` is empty if another resource limits the data before the disks do.
   const limit = room?.fullest.length && room.fill > Math.max(fill ?? 0, laterFill) ? room.fill : 0;
   const plainDisks = isFewest && replicas > 1 ? messages.theirDisks : messages.disks;
+  const followsTextbook = isTextbook && !isFewest && tikv?.resource === 'disk-space';
+  const modelledDisks = limit > 0 ? messages.disksBelow : hasRoom ? messages.disksWithRoom : plainDisks;
   const tikvSentences = [
     isFewest
       ? replicas > 1 && message(messages.fewestTikv, { replicas, count })
       : tikv && (tikv.resource === 'disk-space' ? isTextbook && message(messages.textbook) : useText(tikv)),
     fill !== undefined &&
-      message(limit > 0 ? messages.disksBelow : hasRoom ? messages.disksWithRoom : plainDisks, {
+      message(followsTextbook ? messages.textbookDisks : modelledDisks, {
         count,
         share: printShare(fill, 'rough'),
         limit: printMostShare(limit),
@@ -142,10 +150,12 @@ export function countReasons({ options: { horizon } }: Wish, found: FoundDesign)
   const tidbText = isPair ? message(messages.fewestTidb) : tidb && useText(tidb);
   const spare = design.nodes
     .filter(({ count: all, needed, added, machines }) => added > 0 && machines !== 0 && all > needed)
-    .map(({ component }) => componentNames[component]);
+    .map(({ component, count: all, needed, added }) =>
+      message(messages.nodes, { count: Math.min(added, all - needed), name: componentNames[component] }),
+    );
   return [
     { id: 'tikv-count', text: tikvSentences.length > 0 && paragraph(tikvSentences) },
     { id: 'tidb-count', text: demand.subject.workload.knowsQueries && tidbText },
-    { id: 'margin', text: spare.length > 0 && message(messages.margin, { names: listOf(spare) }) },
+    { id: 'margin', text: spare.length > 0 && message(messages.margin, { nodes: listOf(spare) }) },
   ];
 }

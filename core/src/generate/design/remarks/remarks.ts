@@ -105,8 +105,8 @@ export function designRemarks(wish: Wish, found: FoundDesign, outcome: AnswerOut
     row('disk-speed', 'also', decidedBy === 'disk-speed' ? 'detail' : 'main', speedNotes(cluster, horizon)),
     row('check-speed', 'todo', 'main', [decidedBy === 'disk-speed' && message(messages.checkSpeed)], []),
     ...notes.map(({ kind, text }) => row(kind, ...notePlaces[kind], [text])),
-    row('leaders', design.leaders ? 'todo' : 'also', 'main', leaderNotes(design, cluster)),
-    row('links', 'also', 'main', linkNotes(wish.plan, cluster)),
+    row('leaders', design.leaders ? 'todo' : 'assumed', 'main', leaderNotes(design, cluster)),
+    row('links', 'assumed', 'detail', linkNotes(wish.plan, cluster)),
     row('close-reads', readsClose(wish, found) ? 'todo' : 'also', 'main', closeReadsNotes(wish, found)),
     ...catalogueNotes(wish, design).map(({ id, rank, text }) => row(id, 'also', rank, [text])),
     row(

@@ -18,7 +18,7 @@ const messages = {
     'The values are too coarse for this growth, because they are rounded to {bytes} in all. Give more digits: in Grafana, turn off “Formatted data”.',
   ),
   turn: tr('The growth changed around {day}, from {bytes} a day. The forecast follows the new rate.'),
-  lone: tr('Not counted as growth: {steps}.'),
+  lone: tr('The rate of growth leaves out {steps}.'),
   load: tr('a rise of {bytes} on {day}'),
   drop: tr('a drop of {bytes} on {day}'),
   more: tr('{count} smaller steps'),

@@ -15,7 +15,7 @@ const messages = {
   count: tr('Count'),
   added: tr('To add'),
   zones: tr('By zone'),
-  machine: tr('Machine'),
+  machine: tr('Machine type'),
   coreCount: tr('Cores'),
   memory: tr('Memory'),
   disk: trAs('size', 'Disk'),

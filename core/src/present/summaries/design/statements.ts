@@ -12,6 +12,7 @@ import { cacheNotes, costRangeNotes } from './bill';
 import { repairNotes } from './disks';
 import { type DesignSummaryOptions, designSteps, relaxingSteps } from './steps';
 
+const waitsLabel = tr('Latency');
 const ruledOut = tr('The search ruled out {what}. {reason}.');
 
 export function designStatements(
@@ -38,7 +39,8 @@ export function designStatements(
       ...relaxingSteps(result.instead),
     ];
   }
-  const waits = waitSentences(design, language);
+  const { assumes, ...distantSites } = design.distantSites ?? {};
+  const waits = design.distantSites ? waitSentences({ ...design, distantSites }, language) : [];
   const cachesAll = (design.computeCache?.share ?? 1) >= 1;
   return [
     ...facts,
@@ -53,9 +55,10 @@ export function designStatements(
       ...repairNotes(design, language),
     ),
     ...statementsOf(
-      { id: 'waits', topic: 'latency', part: 'also', rank: 'vital' },
+      { id: 'waits', topic: 'latency', part: 'figures', rank: 'vital', label: message(waitsLabel) },
       waits.length > 0 && paragraph(waits),
     ),
+    ...statementsOf({ id: 'round-trip', topic: 'links', part: 'assumed', rank: 'vital' }, assumes),
     ...statementsOf(
       { id: 'compute-cache', topic: 'data:cache', part: 'also', rank: cachesAll ? 'detail' : 'main' },
       ...cacheNotes(design, language),

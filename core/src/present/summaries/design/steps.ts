@@ -3,7 +3,7 @@
 import { shellWord } from '../../../answers/actions/shell';
 import { formatIn, message, type Template, tr, type Wording } from '../../../base/messages/message';
 import { paragraph } from '../../../base/messages/punctuation';
-import { printMostShare } from '../../../base/units/print';
+import { printMostShare, printShare } from '../../../base/units/print';
 import { costDifference, type Design, type DesignResult } from '../../../model/results/design-result';
 import { resourceNames } from '../../../model/results/resource';
 import { componentNames } from '../../../model/sizing/components';
@@ -28,11 +28,11 @@ const messages = {
   hasAndMore: tr('It has {nodes}, and costs {amount} more.'),
   hasAndLess: tr('It has {nodes}, and costs {amount} less.'),
   relax: tr('Change a requirement, and run `design` again.'),
-  removeRisk: tr('To remove the risk, change the plan file.'),
+  removeRisk: tr('To remove the risk, relax a limit in the plan file.'),
   cheaper: tr('To pay {amount} less, use `--choose {name}`.'),
   noRoom: tr('It has {count} TiKV instead of {own}, and no room to rebuild a lost store.'),
   roomUpTo: tr(
-    'It has {count} TiKV instead of {own}, which can rebuild a lost store only while they are at most {share} full.',
+    'It has {count} TiKV instead of {own}. Their disks start about {fill} full, and above {share} they have no room to rebuild a lost store.',
   ),
   secondFailure: tr('Without a rebuild, a second failure can stop service.'),
   noMargin: tr('It has {nodes}, and {name} runs short of {resource} if the estimates are too low.'),
@@ -197,6 +197,7 @@ function fewerStoresText(fewer: Design, design: Design): Wording {
     message(maxFill ? messages.roomUpTo : messages.noRoom, {
       count: storeCountOf(fewer),
       own: storeCountOf(design),
+      fill: printShare(fewer.disks?.fill ?? 0, 'rough'),
       share: printMostShare(maxFill ?? 0),
     }),
     message(messages.secondFailure),

@@ -24,10 +24,11 @@ import {
 
 const messages = {
   without: tr('without {failed}'),
-  links: tr('Each hop between two sites takes the round trip of their link:'),
+  links: tr('Between two sites, each round trip takes the time of their link:'),
   move: tr('To shorten the waits, move the leaders.'),
   tryFirst: tr('This command shows the whole effect before you change anything:'),
-  from: trAs('a site', 'From'),
+  from: tr('From TiDB in'),
+  anywhere: tr('any machine'),
   anyTidb: tr('any TiDB'),
   link: trAs('between sites', 'Link'),
   roundTrip: tr('Round trip'),
@@ -57,7 +58,7 @@ const messages = {
 };
 
 /** The kinds of request that the first screen shows. */
-const mainKinds: readonly RequestKind[] = ['read', 'write', 'transaction'];
+const mainKinds: readonly RequestKind[] = ['read', 'write'];
 
 /** The lines that the two tables may take together. With more, the links are folded away. */
 const maxTableRows = 10;
@@ -90,7 +91,9 @@ export function networkSummary(result: NetworkResult, options: SummaryOptions): 
       ),
       // Below another headline, the place of the leaders explains only the waits.
       ...remarksOf(result).map((one) =>
-        one.id === 'leaders' && !headlineHasWaits ? { ...one, part: 'why' as const } : one,
+        one.id === 'leaders' && !headlineHasWaits
+          ? { ...one, part: 'why' as const, rank: 'detail' as const }
+          : one,
       ),
       ...statementsOf(
         {
@@ -129,7 +132,7 @@ function waitTable(sites: readonly SiteWaits[], { language }: SummaryOptions): T
       ...mainKinds.map((kind) => rightColumn(render(kindTitle(kind), language))),
     ],
     rows: sites.map(({ site, waits }) => [
-      site || format(messages.anyTidb),
+      site || format(messages.anywhere),
       ...waits.flatMap(({ kind, ms }) => (mainKinds.includes(kind) ? waitText(ms.mid) : [])),
     ]),
   };
