@@ -21,7 +21,7 @@ describe('a design with objectives.restore', () => {
   it('names the shortest time and the least stock where the stock is too small', () => {
     const { ok, instead } = designed(planWith('45 min', ', available: 5')).result;
     assert.equal(ok, false);
-    assert.match(instead.join('\n'), /objectives.restore: 70 min.*\n.*7 machines store/);
+    assert.match(instead.join('\n'), /objectives.restore: 70 min.*\n.*7 machines of the type “store”/);
   });
 
   it('is refused where no cluster is that fast', () => {

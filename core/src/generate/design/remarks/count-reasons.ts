@@ -55,8 +55,7 @@ const messages = {
     '`profile: textbook` sets the number of TiKV by a rule of thumb, which ignores compression and adds large reserves.',
   ),
   textbookDisks: tr('That is why the disks of the {count} TiKV start only about {share} full.'),
-  nodes: tr('{count} {name}'),
-  margin: tr('The design includes {nodes} as a margin, in case your data or load is larger than estimated.'),
+  margin: tr('The number of {names} includes a margin, in case your data or load is larger than estimated.'),
 };
 
 /** Returns the sentence on the data, the queries and the failure that a design is made for. */
@@ -150,12 +149,10 @@ export function countReasons({ options: { horizon } }: Wish, found: FoundDesign)
   const tidbText = isPair ? message(messages.fewestTidb) : tidb && useText(tidb);
   const spare = design.nodes
     .filter(({ count: all, needed, added, machines }) => added > 0 && machines !== 0 && all > needed)
-    .map(({ component, count: all, needed, added }) =>
-      message(messages.nodes, { count: Math.min(added, all - needed), name: componentNames[component] }),
-    );
+    .map(({ component }) => componentNames[component]);
   return [
     { id: 'tikv-count', text: tikvSentences.length > 0 && paragraph(tikvSentences) },
     { id: 'tidb-count', text: demand.subject.workload.knowsQueries && tidbText },
-    { id: 'margin', text: spare.length > 0 && message(messages.margin, { nodes: listOf(spare) }) },
+    { id: 'margin', text: spare.length > 0 && message(messages.margin, { names: listOf(spare) }) },
   ];
 }
