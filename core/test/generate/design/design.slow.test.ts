@@ -119,7 +119,7 @@ describe('design', () => {
       [objectives('rto: 1 s'), /an rto of (\d+) s/, '1 s', '$ s'],
       [
         zone + catalogue.replace('[tikv]', '[tikv], available: 2'),
-        /(\d+) machines store/,
+        /(\d+) machines of the type “store”/,
         'available: 2',
         'available: $',
       ],
