@@ -53,6 +53,7 @@ export interface Screen extends Readonly<Record<Part, readonly Line[]>> {
   /** The headline with its full stop. */
   readonly sentence: string;
   readonly subject: readonly string[];
+  readonly path?: string | undefined;
   readonly diff: readonly Value[];
   readonly table: Table | undefined;
   /** The parts below the figures that have something to say, in their order. */
@@ -95,6 +96,7 @@ export function composeScreen(summary: Summary, language: Language, extent: Exte
     outcome,
     sentence: asSentence(outcome.headline, language),
     subject: summary.subject,
+    path: summary.path,
     diff: summary.diff ?? [],
     table: extent === 'all' ? (wholeTable?.() ?? table) : extent === 'rest' ? wholeTable?.() : table,
     titled: (Object.keys(titles) as TitledPart[])

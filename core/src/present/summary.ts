@@ -15,6 +15,8 @@ export interface Summary {
   readonly settled?: readonly Topic[] | undefined;
   /** A few short texts that say what the answer is about: the cluster, unless its path names it, and that path last. */
   readonly subject: readonly string[];
+  /** The file of the cluster, if the answer is about only one. */
+  readonly path?: string | undefined;
   /** The differences of a change, as lines that begin with `+`, `-` or `~`. */
   readonly diff?: readonly Value[];
   readonly table?: Table | undefined;

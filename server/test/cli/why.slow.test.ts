@@ -64,7 +64,7 @@ describe('why on the command line', () => {
     assert.match(out, /\n {2}Stuck +1\n/);
     assert.match(
       out,
-      /10\.0\.1\.4:20160, because\s+it has low space, with 85 % of 107 GB used and 16\.1 GB free/,
+      /10\.0\.1\.4:20160, because\s+it has low space, with 85 % of 100 GiB used and 15 GiB free/,
     );
     assert.match(out, /balance-region: /);
     assert.match(out, /Assumptions\n {2}- PD’s state comes from the saved pd-ctl output \(store, region\)/);
@@ -91,7 +91,7 @@ describe('why on the command line', () => {
     const { out } = why();
     assert.match(
       out,
-      /\n\nTo do\n {2}1 {2}Bring back 10\.0\.1\.3:20160\. Do not .*\n {5}export CLUSTER=.*\n {5}tiup cluster start \S+ -N 10\.0\.1\.3:20160\n/,
+      /\n\nTo do\n {2}1 {2}Bring back store 10\.0\.1\.3:20160\. Do not .*\n {5}export CLUSTER=.*\n {5}tiup cluster start \S+ -N 10\.0\.1\.3:20160\n/,
     );
     assert.match(out, /\n {2}2 {2}Free or enlarge the disk of 10\.0\.1\.4:20160/);
     assert.match(desk.run(['why', 'other/three.yaml']).out, /To do\n {2}Save the pd-ctl output/);

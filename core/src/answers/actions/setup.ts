@@ -40,6 +40,8 @@ const messages = {
   mustShow: tr('prints its input, and fails unless a line matches'),
   jsonText: tr('escapes a text for a string of JSON or YAML'),
   clusterName: tr('set it as in tiup cluster list, or give regionwise --cluster-name'),
+  pdAddress: tr('set it to the HOST:PORT of a PD member'),
+  pdPod: tr('set it to the name of a PD Pod'),
 };
 
 /** Shell commands that reach the cluster by the same names and addresses. */
@@ -227,8 +229,12 @@ function variableLine(name: string, access: ClusterAccess): Wording {
   const value = name === 'PD' ? pdMember : name === 'VERSION' ? version : '';
   if (value !== '') return sanitizeLine(`${name}=${shellWord(value)}`);
   const isContext = [...(access.contexts?.values() ?? [])].includes(name);
-  const otherHint = name === 'CLUSTER' && platform === 'tiup' ? message(messages.clusterName) : '';
-  const hint = isContext ? message(messages.context) : otherHint;
+  const hints: Readonly<Record<string, Template | undefined>> = {
+    CLUSTER: platform === 'tiup' ? messages.clusterName : undefined,
+    PD: platform === 'kubernetes' ? messages.pdPod : messages.pdAddress,
+  };
+  const template = isContext ? messages.context : hints[name];
+  const hint = template ? message(template) : '';
   return message(verbatim(`export ${name}="\${${name}:?{hint}}"`), { hint });
 }
 

@@ -40,7 +40,7 @@ const messages = {
   moreForLackOfStores: tr(
     'If {lost} does not come back, PD rebuilds its replicas in other {level}s, so Regions get {count} replicas in one {level}.',
   ),
-  offline: tr('Losing that {level} too would take them offline.'),
+  offline: tr('Losing that {level} too would take those Regions offline.'),
   replace: tr('Put the replacement in {place}.'),
   store: tr('a store'),
   own: tr('its own {level}'),

@@ -36,7 +36,7 @@ const downtime = {
   tidb: tr('{disturbed} until their clients have connected to another TiDB.'),
   slow: tr('{disturbed} for the slow disk.'),
   other: tr('{disturbed} during the downtime.'),
-  pdLeader: tr('That hits all requests if PD’s leader is among the failed nodes.'),
+  pdLeader: tr('All requests are affected if PD’s leader is among the failed nodes.'),
   hibernating: tr('A Region that hibernates notices a hanging leader much later.'),
 };
 

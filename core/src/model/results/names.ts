@@ -76,6 +76,11 @@ export function partNames(selector: string, naming?: Naming): string[] {
   return [...new Set(paths.filter(Boolean).map((path) => partName(path, naming)))];
 }
 
+/** Returns a path that calls its machine a host, if that is the answer's word for the level. It is only for names. */
+export function calledAs(levelName: string | undefined, path: string): string {
+  return levelName === 'host' ? path.replace(/^machine=/, 'host=') : path;
+}
+
 interface Step {
   readonly level: string;
   readonly value: string;

@@ -23,7 +23,7 @@ const messages = {
   unknown: tr('unknown'),
   likelyUp: tr('probably stays up'),
   likelyDown: tr('probably down'),
-  dependsOn: tr('stays up if {role} does'),
+  dependsOn: tr('depends on where {role} runs'),
   perhapsDown: tr('up to {share} of data may be down'),
   overloaded: tr('{scope} overloaded'),
   load: tr('{resource} at {share}'),

@@ -165,6 +165,7 @@ export function summaryOf(result: Answer, options: SummaryOptions, listed: Liste
     ...parts,
     outcome,
     subject: [...parts.subject.filter((part) => !namesInPath.includes(part)), result.path],
+    path: result.path,
     statements,
     assumptionCount: assumptions.length,
     sections: () => [

@@ -31,7 +31,7 @@ const messages = {
   fails: tr('If this fails'),
   failsToo: tr('If this fails too'),
   service: tr('Service'),
-  repair: tr('Repair'),
+  repair: tr('Replica repair'),
   example: tr('Example'),
   one: tr('one {level}'),
   two: tr('two {level}s'),

@@ -149,7 +149,7 @@ describe('what the first screen says of the requests', () => {
   const two = `fail: "${store},store=10.0.3.2:20160"`;
   const rows: readonly (readonly [readonly string[], RegExp])[] = [
     [[`0 s, fail: "${store}"`], /requests wait while/],
-    [[`0 s, fail: "${pd(1)}"`], /Requests wait while.* all requests if PD’s leader is among/],
+    [[`0 s, fail: "${pd(1)}"`], /Requests wait while.* All requests are affected if PD’s leader is among/],
     [['0 s, fail: "tidb=10.0.2.1:4000"'], /50 % of the requests wait or fail/],
     [[`0 s, ${two}`, `5 min, heal: "${store}"`], /requests wait or fail/],
     [[`0 s, ${two}`], /100 % of the requests fail/],

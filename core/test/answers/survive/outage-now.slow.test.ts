@@ -183,7 +183,7 @@ describe('an outage that is there already', () => {
 
   it('names removed stores in the recovery, and does not start them', () => {
     const { next } = resultOf(why([topology, ...dumpsOf({ stores: { 1: 'Down', 3: 'Tombstone' } })]));
-    assert.equal(next[0]?.title, 'Bring back 10.0.1.1:20160 to restore the quorum.');
+    assert.equal(next[0]?.title, 'Bring back store 10.0.1.1:20160 to restore the quorum.');
     assert.match(next[1]?.commands[0] ?? '', /remove-failed-stores 1,3/);
   });
 

@@ -126,13 +126,13 @@ describe('“Can I take this down now?”', () => {
 
 describe('a failure', () => {
   for (const [fail, companions, next] of [
-    ['host=c2', [], 'Bring back c2:20160. Otherwise the other stores must make room for the rebuilt replicas.'],
+    ['host=c2', [], 'Bring back store c2:20160. Until then, the other stores need room for more data.'],
     ['host=a1,host=c1', [], 'Bring back PD on a1:2379 and c1:2379. Nothing else works without its majority.'],
     ['zone=a', ['The changefeeds move to b2.'], 'Bring back zone a.'],
     [
       'zone=b,host=c2',
       ['You lose your metrics and alerts, because no Prometheus is left.'],
-      'If the disks are intact, bring back c2:20160 to restore the quorum.',
+      'If the disks are intact, bring back store c2:20160 to restore the quorum.',
     ],
     [
       'host=a2,host=b2',

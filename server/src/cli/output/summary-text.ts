@@ -1,6 +1,6 @@
 /** Draws the screen of any answer in a terminal. Only commands may exceed the screen's width. */
 
-import { punctuation, sanitizeLine, translate } from '#core/base';
+import { formatIn, punctuation, sanitizeLine, tr, translate } from '#core/base';
 import { padEnd, width } from '#core/model';
 import {
   composeScreen,
@@ -21,10 +21,12 @@ import { screen as terminal, wrapParagraph } from '../text/screen';
 import { fittedTable, fullTable } from '../text/summary-table';
 import type { PrintOptions } from './check-text';
 
+const aboutFile = tr('This answer is about {path}.');
+
 /** Lines that belong together. A blank line separates two blocks. */
 type Block = readonly string[];
 
-/** With `namesSubject`, a first screen says which cluster and file it is about, as `--all` does. */
+/** With `namesSubject`, a first screen says which file it is about. */
 type Options = PrintOptions & { readonly all: boolean; readonly namesSubject?: boolean };
 
 /** Formats the first screen of a summary, or all of it. */
@@ -54,14 +56,16 @@ function joinBlocks(blocks: readonly Block[]): string {
 }
 
 function headBlocks(screen: Screen, print: Options): Block[] {
-  const { outcome, sentence, reason, subject, diff, table, figures } = screen;
+  const { outcome, sentence, reason, subject, path, diff, table, figures } = screen;
   const { style } = print;
-  const showsSubject = subject.length > 0 && (print.all || print.namesSubject);
+  const firstSubject =
+    path === undefined ? subject.join(' · ') : formatIn(print.language)(aboutFile, { path });
+  const about = print.all ? subject.join(' · ') : print.namesSubject && firstSubject;
   return [
     [
       outcomeLine({ ...outcome, headline: sentence }, style),
       ...reason.flatMap((line) => [...indented(line.text, '  '), ...belowText(line, 2, print)]),
-      ...(showsSubject ? indented(subject.join(' · '), '  ').map(style.faint) : []),
+      ...(about ? indented(about, '  ').map(style.faint) : []),
     ],
     diff.map(({ text, status }) => `  ${style.status(status)(sanitizeLine(text))}`),
     table ? fittedTable(table, print) : [],

@@ -25,6 +25,9 @@ export interface AdviceContext {
 
   /** Lists nodes for a sentence: the first few by name, and the count of the rest. */
   readonly listNames: (addresses: readonly string[]) => Wording;
+
+  /** Works like `listNames`, with "store" or "stores" before the names. */
+  readonly listStores: (addresses: readonly string[]) => Wording;
 }
 
 /** Returns the advice for one kind of trouble, or an empty list if that trouble is absent. */

@@ -80,6 +80,8 @@ const advisers: readonly Adviser[] = [
 ];
 
 const restoreNetwork = tr('Restore the network to {nodes}. They still run, and rejoin by themselves.');
+const oneStore = tr('store {names}');
+const severalStores = tr('stores {names}');
 
 /** The maximum number of nodes that a step names. The rest are counted. */
 const maxNamedNodes = 3;
@@ -90,9 +92,13 @@ const diskSpaceReasons: ReadonlySet<string> = new Set(['low-space', 'low-space-r
 /** Returns the steps to take now, in order. The list is empty if nothing is wrong. */
 export function adviceFor(trouble: ClusterTrouble): readonly Advice[] {
   const nameOf = (id: string) => (trouble.podVariables?.has(id) ? `$${trouble.podVariables.get(id)}` : id);
+  const listed = (ids: readonly string[]) => abbreviatedList(ids.map(nameOf), maxNamedNodes);
   const context: AdviceContext = {
     trouble: { ...trouble, obstacles: mergedObstacles(trouble) },
-    listNames: (ids) => namedByDomain(trouble, ids) ?? abbreviatedList(ids.map(nameOf), maxNamedNodes),
+    listNames: (ids) => namedByDomain(trouble, ids) ?? listed(ids),
+    listStores: (ids) =>
+      namedByDomain(trouble, ids) ??
+      message(ids.length === 1 ? oneStore : severalStores, { names: listed(ids) }),
   };
   const advice = (isAllLost(trouble) ? [adviseAfterTotalLoss] : advisers).flatMap((adviser) =>
     adviser(context),

@@ -1,7 +1,7 @@
 /** Explains why one of PD's filters excludes a store or a Region. `Figures` are the values behind that decision. */
 
 import { type Message, message, type Template, tr, type Wording } from '../../../base/messages/message';
-import { printBytes, printDuration, printShare } from '../../../base/units/print';
+import { naturalByteFamily, printBytes, printDuration, printShare } from '../../../base/units/print';
 import type { Figures, RefusalCode } from '../../../engines/placement/trace';
 
 const templates: Readonly<Record<RefusalCode, Template>> = {
@@ -62,7 +62,7 @@ const specialTemplates = {
 };
 
 export function refusalMessage(code: RefusalCode, figures: Figures): Message {
-  const args = Object.entries(figures).map(([name, value]) => [name, formatFigure(name, value)]);
+  const args = Object.entries(figures).map(([name, value]) => [name, formatFigure(name, value, figures)]);
   return message(templateOf(code, figures), Object.fromEntries(args));
 }
 
@@ -74,11 +74,15 @@ function templateOf(code: RefusalCode, { exclusive, coStores, pausedBy }: Figure
 }
 
 /** Formats a figure according to the unit at the end of its name. */
-function formatFigure(name: string, value: Figures[string]): Wording {
+function formatFigure(name: string, value: Figures[string], { capacityBytes }: Figures): Wording {
   if (value === null || value === '') return '–';
   if (typeof value !== 'number') return String(value);
   if (name.endsWith('Ms')) return printDuration(value);
-  if (name.endsWith('Bytes')) return printBytes(value);
+  if (name.endsWith('Bytes'))
+    return printBytes(
+      value,
+      typeof capacityBytes === 'number' ? naturalByteFamily(capacityBytes) : 'decimal',
+    );
   if (name.endsWith('Share') || name.endsWith('Ratio')) return printShare(value);
   return String(value);
 }

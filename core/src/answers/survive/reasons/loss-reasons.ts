@@ -6,7 +6,7 @@ import { listOf } from '../../../base/messages/punctuation';
 import { printShare } from '../../../base/units/print';
 import { isMachineLevel } from '../../../input/cluster/level-names';
 import { diskLimitsOf } from '../../../model/disks/account/limits';
-import { partName } from '../../../model/results/names';
+import { calledAs, partName } from '../../../model/results/names';
 import type { Breach } from '../../conditions/breaches';
 import { nodesLost } from '../../judge/damage';
 import type { Loss, LossLevel } from '../../judge/losses';
@@ -91,7 +91,7 @@ export function lossReason(model: SurvivalModel, broken: BrokenBy): LossReason |
   const name = lossName(cluster, level);
   const worded = (template: Template, args?: Arguments) =>
     message(template, {
-      domain: partName(domain.path, { withLevel: !level.ofPods, among: cluster.nodes }),
+      domain: partName(calledAs(name, domain.path), { withLevel: !level.ofPods, among: cluster.nodes }),
       level: name,
       key: level.level,
       why,

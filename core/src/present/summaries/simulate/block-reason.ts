@@ -28,7 +28,9 @@ const reasonsByCode: Readonly<Record<string, Reason>> = {
   },
   'too-few-stores': {
     block: 'waits',
-    why: tr('PD cannot rebuild the missing replicas, because each store that is left has one already.'),
+    why: tr(
+      'PD cannot rebuild the missing replicas, because each remaining store already has a replica of the affected Regions.',
+    ),
   },
   'low-space': {
     block: 'no-room',

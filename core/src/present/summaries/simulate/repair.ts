@@ -24,6 +24,7 @@ const messages = {
   waitsFor: tr('waits until {part} is back or replaced'),
   tiflash: tr('TiFlash {repair}'),
   rebuilds: tr('After {time}, PD starts to rebuild the missing replicas on other stores, and moves {bytes}.'),
+  staysShort: tr('The lost replicas stay missing, which makes the next failure more dangerous.'),
   together: tr('After the repair, {share} of the Regions have two replicas on one machine.'),
   operations: tr('Operations'),
   refused: tr('refused'),
@@ -115,8 +116,17 @@ export function repairCauses(result: SimulateResult): Statement[] {
       ? message(messages.rebuilds, { time: printDuration(repair.startsMs), bytes: printBytes(repair.bytes) })
       : undefined;
   const [largest] = operations.toSorted((a, b) => b.bytes - a.bytes);
+  // The headline names the setting, so the reason says what follows from it.
+  const isHeadline = blockage?.block === 'repair-off' && result.outcome.decidedBy === 'repair';
   return [
-    ...statementsOf({ id: 'repair', topic: 'repair', ...why }, blockage ? message(blockage.why) : course),
+    ...statementsOf(
+      { id: 'repair', topic: 'repair:risk', ...why },
+      isHeadline && message(messages.staysShort),
+    ),
+    ...statementsOf(
+      { id: 'repair', topic: 'repair', ...why, rank: isHeadline ? 'detail' : 'main' },
+      blockage ? message(blockage.why) : course,
+    ),
     ...statementsOf(
       { id: 'shared-machine', topic: 'repair:together', part: 'also', rank: 'main' },
       repair?.together ? message(messages.together, { share: printShare(repair.together) }) : undefined,

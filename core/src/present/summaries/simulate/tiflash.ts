@@ -9,11 +9,13 @@ import { markOf } from '../../../model/results/outcome';
 import type { SimulateResult } from '../../../model/results/results';
 import type { SimulatedStore } from '../../../model/results/simulation/store-result';
 import type { Statement } from '../../summary';
+import { repairBlock } from './block-reason';
 import { figureOf, type Reading } from './figure';
 
 const messages = {
   label: tr('TiFlash'),
   fails: tr('queries fail'),
+  failsUntilRepair: tr('queries fail until the repair has rebuilt their data'),
   noBucket: tr('no node reaches S3'),
   unknown: tr('unknown'),
   unplaced: tr('the location of its nodes is unknown'),
@@ -58,7 +60,13 @@ function tiflashState(result: SimulateResult): Reading | undefined {
   const status = markOf(result, 'tiflash');
   if (absences.some(({ id }) => id === bucketPath))
     return { text: message(messages.fails), status, note: message(messages.noBucket) };
-  if (status === 'warning') return { text: message(messages.fails), status, note };
+  if (status === 'warning') {
+    const isRebuilt =
+      typeof result.repair?.endsMs === 'number' &&
+      repairBlock(result) === undefined &&
+      fewestRunning.some(({ role }) => role === 'tiflash');
+    return { text: message(isRebuilt ? messages.failsUntilRepair : messages.fails), status, note };
+  }
   // `perhapsFailed` lists the nodes whose location is unknown, so that they may be in the failed domain.
   if (nodes.some(({ address }) => result.perhapsFailed.includes(address)))
     return { text: message(messages.unknown), status, note: message(messages.unplaced) };

@@ -3,7 +3,7 @@
 import { formatIn, message, type Template, tr } from '../../../base/messages/message';
 import { abbreviatedList } from '../../../base/messages/name-lists';
 import { listOf } from '../../../base/messages/punctuation';
-import { partName } from '../../../model/results/names';
+import { calledAs, partName } from '../../../model/results/names';
 import type { SurviveResult } from '../../../model/results/results';
 import { recoveryOf } from '../../../model/results/state';
 import { remarksOf } from '../../../model/results/statements/remark';
@@ -22,10 +22,10 @@ import { linkStatements, linkSteps } from './links';
 const messages = {
   down: tr('With {names} already down, the table shows what one more failure would do.'),
   waits: tr(
-    'PD cannot rebuild the replicas of a lost {level}, because no other store is allowed to take them. They stay missing until you restart or replace it.',
+    'PD cannot rebuild the replicas of a lost {level}, because no other store is allowed to take them. They stay missing until that {level} is back or replaced.',
   ),
   larger: tr(
-    'The loss of one {level} does not count for this verdict, because only a smaller loss is required.',
+    'The loss of one {level} does not count for this verdict, because the cluster is not required to survive it.',
   ),
   bringBack: tr('Bring back {names} before you stop any other node.'),
   simulate: tr('See what happens when {domain} fails.'),
@@ -183,7 +183,7 @@ function nextSteps(result: SurviveResult, levels: readonly Level[], options: Sum
   const { outcome, safety, next } = result;
   const step = (command: 'simulate' | 'size' | 'why', path?: string, level?: Level) => {
     const failFlag = path === undefined ? [] : ['--fail', [...(safety?.down ?? []), path].join(',')];
-    const domain = partName(path ?? '', { withLevel: level?.name !== 'Pod' });
+    const domain = partName(calledAs(level?.name, path ?? ''), { withLevel: level?.name !== 'Pod' });
     const title = formatIn(options.language)(messages[command], { domain });
     return stepStatements(command, [
       { title, commands: [commandForSameCluster(result, options, command, ...failFlag)] },

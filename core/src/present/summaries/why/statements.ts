@@ -14,6 +14,10 @@ const messages = {
   collect: tr(
     'Save the pd-ctl output of the running cluster with these commands, and ask again with `--state`.',
   ),
+  tiflash: tr(
+    'Some data of TiFlash is out of reach. TiKV does not depend on TiFlash, so transactions go on.',
+  ),
+  load: tr('The remaining nodes must take over the requests and the data of the failed ones.'),
   sentence: tr('{due}.'),
 };
 
@@ -55,6 +59,7 @@ export function whyStatements(result: WhyResult, options: SummaryOptions): State
       { id: 'share-cause', topic: 'cause:share', part: isEmpty ? 'reason' : 'why', rank: 'main' },
       shareCause,
     ),
+    ...lossReason(result),
     ...stateStatements(result, lead),
     ...verdict,
     ...diskStatements(result),
@@ -64,6 +69,15 @@ export function whyStatements(result: WhyResult, options: SummaryOptions): State
     ...(store ? storeFigures(store, isDiskNews, language) : []),
     ...actionStatements(result, options),
   ];
+}
+
+/** Returns the reason if a failure harms TiFlash or the load, about which PD's scheduling says nothing. */
+function lossReason({ outcome: { decidedBy, status, guess }, failed, now }: WhyResult): Statement[] {
+  const isHarmed = failed.length > 0 && !now && !guess && status !== 'unknown';
+  return statementsOf(
+    { id: 'loss', topic: 'cause:loss', part: 'reason', rank: 'main' },
+    isHarmed && (decidedBy === 'tiflash' || decidedBy === 'load') && message(messages[decidedBy]),
+  );
 }
 
 /** Beside a list of nodes, generated Regions can show an obstacle, but not that PD is really repairing. */

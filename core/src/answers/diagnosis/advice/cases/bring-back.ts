@@ -20,9 +20,7 @@ const messages = {
   ),
   lookAtPeers: tr('Check which peers of the Regions without a quorum are down. All stores are up.'),
   copiesMissing: tr('Bring back {stores}.'),
-  copiesRebuilt: tr(
-    'Bring back {stores}. Otherwise the other stores must make room for the rebuilt replicas.',
-  ),
+  copiesRebuilt: tr('Bring back {stores}. Until then, the other stores need room for more data.'),
   otherStores: tr('Do not stop or remove another store before that.'),
   others: tr('Start {servers} too.'),
   tidb: tr('Bring back at least one TiDB server.'),
@@ -66,7 +64,7 @@ export const adviseRestartingPdMembers: Adviser = ({ trouble, listNames }) => {
 };
 
 /** Advises bringing back unresponsive stores if some Regions have no quorum. Stores that restore a quorum come first. */
-export const adviseRestoringQuorums: Adviser = ({ trouble, listNames }) => {
+export const adviseRestoringQuorums: Adviser = ({ trouble, listStores }) => {
   if (trouble.noQuorumShare === 0) return [];
   const returnableStores = silentStores(trouble).flatMap(({ address, isRemoved }) =>
     isRemoved ? [] : address,
@@ -75,7 +73,7 @@ export const adviseRestoringQuorums: Adviser = ({ trouble, listNames }) => {
   const neededForQuorum = returnableStores.filter((address) => !trouble.notForQuorum?.includes(address));
   const otherStores = returnableStores.filter((address) => !neededForQuorum.includes(address));
   const step = (title: Template, stores: readonly string[]) => ({
-    title: message(title, { stores: listNames(stores) }),
+    title: message(title, { stores: listStores(stores) }),
     commands: [bringBack(stores, forgottenStores(trouble))],
     bringsBack: stores,
   });
@@ -94,11 +92,11 @@ export const adviseRestoringQuorums: Adviser = ({ trouble, listNames }) => {
 };
 
 /** Advises bringing back failed stores while every Region has a quorum. */
-export const adviseRestartingStores: Adviser = ({ trouble, listNames }) => {
+export const adviseRestartingStores: Adviser = ({ trouble, listStores }) => {
   const returnableStores = restartableStores(trouble);
   if (trouble.noQuorumShare > 0 || returnableStores.length === 0) return [];
   const step = { commands: [bringBack(returnableStores)], bringsBack: returnableStores };
-  const args = { stores: listNames(returnableStores) };
+  const args = { stores: listStores(returnableStores) };
   return trouble.missingCopyShare > 0
     ? [{ title: message(messages.copiesMissing, args), ...step, unless: message(messages.otherStores) }]
     : [{ title: message(messages.copiesRebuilt, args), ...step }];

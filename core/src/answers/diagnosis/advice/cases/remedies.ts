@@ -11,7 +11,12 @@ import { addScheduler, evictLeaders, removeScheduler, setStoreWeight } from '../
 import { setPdSetting } from '../../../actions/pd-settings';
 import { showNodes } from '../../../actions/processes';
 import type { Adviser } from '../advice';
-import type { ClusterTrouble, ObstacleReason, TroubleObstacle } from '../trouble';
+import {
+  type ClusterTrouble,
+  type ObstacleReason,
+  restartableStores,
+  type TroubleObstacle,
+} from '../trouble';
 
 /** The remedy for one obstacle. Its templates may use `{stores}`, and the obstacle's setting as `{setting}` or `{name}`. */
 interface Remedy {
@@ -84,7 +89,7 @@ const settingRemedies: readonly Remedy[] = [
   },
   {
     reason: 'limit-zero',
-    title: tr('Set {setting} back to its default. At 0, PD does none of this work.'),
+    title: tr('Set {setting} back to its default.'),
     commands: ({ setting = '' }, { version }) => backToDefault(setting, version),
     warning: skipIfIntended,
   },
@@ -166,6 +171,7 @@ export const adviseOnFullDisks = adviserFor({
 export const adviseOnPendingFailover = adviserFor({
   reason: 'failover-room',
   title: tr('If TiDB Operator’s failover Pods for {stores} stay Pending, add a Kubernetes Node with room.'),
-  commands: (_, trouble) => [showNodes(trouble)],
+  // The step that brings back the stores lists the Pods already.
+  commands: (_, trouble) => (restartableStores(trouble).length > 0 ? [] : [showNodes(trouble)]),
   warning: tr('Do not delete the volumes of the failed Pods while their Nodes can return.'),
 });

@@ -4,7 +4,7 @@ import { sum } from '../../../../base/collections/sum';
 import type { Message } from '../../../../base/messages/message';
 import { message, tr } from '../../../../base/messages/message';
 import { mib } from '../../../../base/units/factors';
-import { printBytes, printShare } from '../../../../base/units/print';
+import { naturalByteFamily, printBytes, printShare } from '../../../../base/units/print';
 import { lowSpaceFloorBytes } from '../../../../engines/placement/score/region-v2';
 import { diskOfStore } from '../../../../model/budgets/disk/shown-disk';
 import { placeholderBytesOn } from '../../../../model/sizing/reserve';
@@ -39,13 +39,14 @@ export const smallCapacity = causeOf({
 
 /** Returns the sentence on a disk whose size sets a store apart. */
 function diskSizeText(evidence: EvidenceOf<'capacityBytes'>, store: StoreWith<'capacityBytes'>): Message {
+  const family = naturalByteFamily(store.capacityBytes);
   return message(
     tr(
       'The store’s disk has {own}, and the mean is {mean}. PD balances by a score that counts the capacity and the free space.',
     ),
     {
-      own: printBytes(store.capacityBytes),
-      mean: printBytes(sum(evidence.all(figures.capacity)) / evidence.up.length),
+      own: printBytes(store.capacityBytes, family),
+      mean: printBytes(sum(evidence.all(figures.capacity)) / evidence.up.length, family),
     },
   );
 }
