@@ -107,7 +107,7 @@ export async function reshape(workbench: Workbench, editor: Editor, tally: Tally
       await button('Keep the leaders here').click();
       await tab().getByText('★ leaders').waitFor();
       await choose(button('Add a node in z2'), 'TiDB');
-      await row('One region fails', /✕ fails without east/);
+      await row('One region fails', /✕ .*, if region east fails/);
       await button(/steps, about/).waitFor();
       await workbench.screenshot('reshape-4-cities');
       await button('Save as page…').click();

@@ -18,8 +18,8 @@ export function lostRoom({ today: { description: today }, end }: Sides): Argumen
   const [before, after] = [roomIn(today), roomIn(end())];
   if (!before.innodbSize || !after.innodbSize) return undefined;
   if (after.innodbSize.mid >= before.innodbSize.mid * (1 - notableShare)) return undefined;
-  const inMysql = before.copies !== after.copies || differsInSpace(before, after);
-  const unit = { family: dataUnitOf(today.demand).family, inMysql };
+  const asData = before.copies !== after.copies || differsInSpace(before, after);
+  const unit = { family: dataUnitOf(today.demand).family, asData };
   return { room: roomText(after, unit), before: roomFigure(before, unit) };
 }
 

@@ -23,7 +23,7 @@ const messages = {
     'The figures with {name} are for a different workload than today’s. The two differ in {keys}.',
   ),
   distances: tr(
-    'Today’s files do not say how far apart the machines are, so today’s latency rests on assumed distances. It does not count for or against the change.',
+    'Today’s files do not say how far apart the machines are, so today’s latency rests on assumed distances. A difference in latency may therefore not be real.',
   ),
   moreSpace: tr('With {name}, the same data takes {factor} times the disk space, because of {settings}.'),
   lessSpace: tr(
@@ -74,7 +74,7 @@ export function againstToday(today: Side, option: Named): AgainstToday & Finding
     (today.figures.writeMs !== null || [today, option].some(({ figures }) => figures.distantSites));
   const distanceNote = revealed?.waits
     ? editNote('assumption', messages.restated, { time: printWait(revealed.waits.writeMs) })
-    : editNote('assumption', messages.distances);
+    : editNote('record', messages.distances);
   const keys = differingKeys(today.opened.plan?.workload, option.opened.plan?.workload).filter(
     (key) => key !== 'dataFrom',
   );
@@ -85,6 +85,8 @@ export function againstToday(today: Side, option: Named): AgainstToday & Finding
   const workloadKind = option.isEdited || isOnlyMode ? 'record' : 'assumption';
   const { repairPrice } = option.figures;
   const unmodelled = unmodelledSettings(today.opened.cluster, option.opened.cluster);
+  // A misspelt key that the option corrects is an error less, and no setting with an effect.
+  const mendsKeys = unmodelled.length <= (today.figures.errors ?? 0) - (option.figures.errors ?? 0);
   return {
     added: machinesOnlyIn(after, before),
     removed: machinesOnlyIn(before, after),
@@ -99,7 +101,7 @@ export function againstToday(today: Side, option: Named): AgainstToday & Finding
       ...(mode && /^[a-z-]+$/.test(mode) ? [editNote('step', messages.setReads, { mode })] : []),
       ...(unmodelled.length > 0
         ? [
-            editNote(option.isEdited ? 'record' : 'assumption', messages.unmodelled, {
+            editNote(option.isEdited || mendsKeys ? 'record' : 'assumption', messages.unmodelled, {
               keys: abbreviatedList(unmodelled),
             }),
           ]

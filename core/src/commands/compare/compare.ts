@@ -5,7 +5,7 @@
 
 import { expectedOf } from '../../answers/size/schedule/expected';
 import { ordersOf } from '../../answers/size/verdict/accepted-orders';
-import { type Language, type Message, render, tr } from '../../base/messages/message';
+import { type Language, type Message, render } from '../../base/messages/message';
 import { rendered, unpublished } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import { Preview, type Steps } from '../../base/steps';
@@ -19,7 +19,7 @@ import type { Expected } from '../../model/results/size/deadline';
 import type { Remark } from '../../model/results/statements/remark';
 import { statedAmount } from '../../model/sizing/data-unit';
 import type { InputFile } from '../../workspace/files';
-import { editNote } from '../../workspace/proposal/note';
+import type { Note } from '../../workspace/proposal/note';
 import type { OpenedCluster, Proposal } from '../../workspace/proposal/proposal';
 import { proposalOf } from '../../workspace/proposal/proposal';
 import type { AnswerOptions } from '../answer';
@@ -29,14 +29,10 @@ import type { ProspectOptions } from '../what-if/prospects';
 import { type AgainstToday, againstToday, type Findings, likeToday } from './against-today';
 import { gainsAndDrawbacks } from './differences';
 import { compareVerdict } from './headline';
-import { hasOtherGoal, onlyDemandsOf, underBothGoals, withGoalOf } from './one-goal';
+import { goalSentence, hasOtherGoal, onlyDemandsOf, underBothGoals, withGoalOf } from './one-goal';
 import { type Depth, figuresOf, type OptionFigures, unreadFigures } from './option';
 import { optionRemarks } from './remarks';
 import { editedVersion, otherVersion, type Version, withEdits } from './versions';
-
-const oneGoal = tr(
-  'The objectives are different with {name}. Every column is checked against the new objectives.',
-);
 
 export interface CompareCommandOptions extends AnswerOptions<CompareResult>, ProspectOptions {
   /** The names of today's cluster and of the other options. The default is the path of each topology. */
@@ -193,14 +189,19 @@ export function* comparingVersions(
           { name: named, isEdited: edits !== undefined, opened: opened.result, figures: own },
         )
       : { ...likeToday, found: [], notes: [] };
-    const notes =
-      version === goalSetter ? [editNote('assumption', oneGoal, { name: named }), ...limits] : limits;
     const { caveats: ofGoal, differences } =
       today.ok && opened.ok
-        ? yield* underBothGoals(found, [today.result, opened.result], (result) =>
-            figures({ ok: true, result }),
+        ? yield* underBothGoals(
+            found,
+            [today.result, opened.result],
+            (result) => figures({ ok: true, result }),
+            named,
           )
         : { caveats: [], differences: [] };
+    const notes: readonly Note[] =
+      version === goalSetter && today.ok && opened.ok && ofGoal.length === 0
+        ? [{ ...goalSentence(today.result, opened.result, named), kind: 'assumption' }, ...limits]
+        : limits;
     const { lists, remarks: ownRemarks } = optionRemarks(
       compared.length,
       [...(version.notes ?? []), ...notes],

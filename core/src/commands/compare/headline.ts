@@ -20,6 +20,7 @@ import {
   hasLikeTrouble,
   thisChange,
   todaysVerdict,
+  troubleKindOf,
   verdictClause,
   verdictWith,
 } from '../../model/results/proposal/option-trouble';
@@ -167,7 +168,10 @@ function reasonsOf(
   );
   const how = remark('means', cause ?? (means && message(messages.it, { difference: means })));
   const isEnded = isOk && today.outcome.status !== 'ok' && today.problem === undefined;
-  const ended = remark('today', isEnded && todaysVerdict(today));
+  // A headline on survival and its row already say what today's cluster does not survive.
+  const isRepeat =
+    lead.isNovel && today.outcome.status === 'failed' && troubleKindOf(today) === 'survival' && means;
+  const ended = remark('today', isEnded && !isRepeat && todaysVerdict(today));
   // The option's own verdict explains its mark if nothing else does.
   const isPlain = !isOk || (news.status === 'ok' && !lead.isNovel);
   const isBare = isPlain && [drawbacks, mark, gains, how].flat().length === 0;

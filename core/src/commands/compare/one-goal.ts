@@ -3,12 +3,14 @@
 import { phrasesOf } from '../../answers/change/difference/phrases';
 import { cached } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
-import { type Message, message, tr } from '../../base/messages/message';
+import { type Message, message, tr, type Wording } from '../../base/messages/message';
+import { listOf, paragraph } from '../../base/messages/punctuation';
 import type { Steps } from '../../base/steps';
 import { parseFile } from '../../base/text/parse';
 import type { Plan } from '../../input/formats/plan/plan';
 import { readPlan } from '../../input/formats/plan/read';
 import type { ComparedOption } from '../../model/results/proposal/compare-result';
+import { thisChange } from '../../model/results/proposal/option-trouble';
 import { planPath, withFullLevel } from '../../workspace/plans';
 import {
   differenceIn,
@@ -20,9 +22,13 @@ import { differencesOf } from './differences';
 import type { OptionFigures } from './option';
 import type { Weighed } from './weighed';
 
-const onlyWithNewGoal = tr(
-  'Under the new objectives, it {difference}. Under today’s objectives, it does not.',
-);
+const messages = {
+  goal: tr(
+    'With {name}, the plan file differs in {keys}. Every column is checked against the new objectives.',
+  ),
+  gain: tr('Under today’s objectives, the change would add no capacity.'),
+  drawback: tr('Under today’s objectives, the change would cost no capacity.'),
+};
 
 /** Returns a text that is equal for equal values of a plan. The spelling and the position of a value do not count. */
 function valueKey(value: unknown): string {
@@ -53,6 +59,12 @@ export function hasOtherGoal(one: OpenedCluster, other: OpenedCluster): boolean 
   return differingKeys(goalOf(one), goalOf(other)).length > 0;
 }
 
+/** Names the objectives that differ in an option. `name` can follow "with". */
+export function goalSentence(today: OpenedCluster, option: OpenedCluster, name: Wording): Message {
+  const keys = differingKeys(goalOf(today), goalOf(option)).map((key) => `objectives.${key}`);
+  return message(messages.goal, { name, keys: listOf(keys) });
+}
+
 /** Keeps the versions of a cluster by their goal, so that an editor works out today's figures once for all edits. */
 const versionsByGoal = remembered((_: OpenedCluster) => new Map<string, OpenedCluster>());
 
@@ -72,12 +84,13 @@ export function withGoalOf(model: OpenedCluster, opened: OpenedCluster): OpenedC
 
 /**
  * Takes the differences in capacity that vanish under today's objectives out of the list. They come from the new goal,
- * so each becomes a caveat that says so. `found` are the differences under the option's objectives.
+ * so a caveat says that instead. `found` are the differences under the option's objectives.
  */
 export function* underBothGoals(
   found: readonly Weighed[],
   [today, option]: readonly [OpenedCluster, OpenedCluster],
   figuresOf: (opened: OpenedCluster) => Steps<OptionFigures>,
+  name: Wording = thisChange,
 ): Steps<{ readonly differences: readonly Weighed[]; readonly caveats: readonly Message[] }> {
   const isCapacity = ({ what }: Weighed) => what === 'capacity';
   const old =
@@ -87,9 +100,15 @@ export function* underBothGoals(
   const differences = found.filter(
     (one) => !isCapacity(one) || old.some((other) => isCapacity(other) && other.isGain === one.isGain),
   );
-  const caveats = found
-    .filter((one) => !differences.includes(one))
-    .map(({ words }) => message(onlyWithNewGoal, { difference: words }));
+  const vanished = found.find((one) => !differences.includes(one));
+  const caveats = vanished
+    ? [
+        paragraph([
+          goalSentence(today, option, name),
+          message(vanished.isGain ? messages.gain : messages.drawback),
+        ]),
+      ]
+    : [];
   return { differences, caveats };
 }
 

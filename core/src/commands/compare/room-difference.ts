@@ -14,7 +14,7 @@ import { differsInSettings, settingsRatio, unsizedRatio } from '../../model/resu
 import type { OptionFigures } from './option';
 import type { Weighed } from './weighed';
 
-const holds = tr('holds {room} instead of {before}');
+const holds = tr('has room for {room} instead of {before}');
 
 const messages = {
   more: { ...holds, short: tr('holds more data') },
@@ -28,8 +28,8 @@ const messages = {
 /** Returns how the most data that the nodes hold differs, or undefined if it hardly does. */
 export function roomDifference(today: OptionFigures, option: OptionFigures): Weighed | undefined {
   if (!today.holds?.data || !option.holds?.data) return undefined;
-  const inMysql = today.replicas !== option.replicas || differsInSettings(today, option);
-  const todaysUnit = { family: today.byteFamily ?? 'decimal', inMysql };
+  const asData = today.replicas !== option.replicas || differsInSettings(today, option);
+  const todaysUnit = { family: today.byteFamily ?? 'decimal', asData };
   const unit = { ...todaysUnit, enlarged: unsizedRatio(today, option) };
   const gainsRepair = buysOnlyRepair(option, today);
   const ignoresRepair = gainsRepair || buysOnlyRepair(today, option);
@@ -44,13 +44,13 @@ export function roomDifference(today: OptionFigures, option: OptionFigures): Wei
   const [isGain, share] = [dataRatio > 1, Math.abs(dataRatio - 1)];
   if (share < notableShare) return undefined;
   // The estimate of the data also moves with a stated compression and the Raft logs, while the space on disk stays the same.
-  if (!unit.inMysql && (isGain ? spaceRatio : 1 / spaceRatio) < 1 + notableShare / 2) return undefined;
+  if (!unit.asData && (isGain ? spaceRatio : 1 / spaceRatio) < 1 + notableShare / 2) return undefined;
   const template = isGain ? messages.more : messages.less;
   const words = message(template, { room: roomText(after, unit), before: roomFigure(before, todaysUnit) });
   const [was = '', room = ''] = [before, after].map(({ usedBytes }) =>
     printMostBytes(usedBytes ?? 0, unit.family),
   );
-  // Every other measure is a range, and two ranges would not fit into a hint. A share is the same in all of them.
+  // Every other measure takes too many words for a hint. A share is the same in all of them.
   const hint = message(isGain ? messages.moreShare : messages.lessShare, {
     share: printShare(Math.round(100 * share) / 100),
   });
@@ -67,6 +67,6 @@ export function roomDifference(today: OptionFigures, option: OptionFigures): Wei
     words: both ? message({ ...both.template, short: template.short }, both.args) : words,
     namesRepair,
     hint: namesRepair ? message(messages.orRepair, { room: hint }) : hint,
-    ...(!unit.inMysql && !ignoresRepair && { hintOnDisk }),
+    ...(!unit.asData && !ignoresRepair && { hintOnDisk }),
   };
 }

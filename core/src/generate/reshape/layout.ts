@@ -39,7 +39,7 @@ const messages = {
     'Two cities need many TiKV, because each zone of the main city keeps room for all {count} replicas of that city. PD can then rebuild a lost zone there, so that commits stop waiting for the far city.',
   ),
   newFarCity: tr(
-    'The far city is taken to be new, so {zone} is given up. If {zone} is the far site, choose `layout two-cities far={zone}`.',
+    'The layout gives up site {zone} and adds a new site in a far city. If {zone} is already in the far city, use `layout two-cities far={zone}`.',
   ),
 };
 

@@ -4,6 +4,7 @@ import { type Language, type Message, message, tr } from '../../base/messages/me
 import { type Result, refused } from '../../base/result';
 import { quickErrorsOf } from '../../check/analyse';
 import { loweredIsolation } from '../../edits/lower-isolation';
+import { levelWord } from '../../model/results/names';
 import { editNote } from '../../workspace/proposal/note';
 import { type Proposal, reopened } from '../../workspace/proposal/proposal';
 import { withFormerNode } from '../../workspace/proposal/same-cluster';
@@ -43,7 +44,7 @@ const messages = {
   noHost: tr('An instance has no `host`. Correct that first: `regionwise check` shows the line.'),
   error: tr('{path} would get an error: {error}'),
   lowered: tr(
-    'isolation-level is lowered to {value}, the highest level with a failure domain for each replica.',
+    'isolation-level is lowered to {value}, because there are fewer {level}s than replicas. Two replicas can then share one {level}.',
   ),
   cleared: tr('isolation-level is cleared, because no level has a failure domain for each replica.'),
 };
@@ -172,6 +173,9 @@ const withFittingIsolation: Step = (proposal) => {
   if (proposal.cluster.replication.isolationLevel.value === '' || ownedByTiUP(proposal.cluster))
     return changed(proposal, {});
   const { level, edits } = loweredIsolation(described(proposal));
-  const note = editNote('problem', level === '' ? messages.cleared : messages.lowered, { value: level });
+  const note = editNote('problem', level === '' ? messages.cleared : messages.lowered, {
+    value: level,
+    level: levelWord(proposal.cluster.replication.isolationLevel.value),
+  });
   return changed(proposal, edits.length === 0 ? {} : { edits, notes: [note] });
 };

@@ -41,7 +41,7 @@ describe('compare, if a setting changes the space of a byte', () => {
       const plan = `workload: { ${workload} }`;
       const screen = screenOf({ plan }, { plan, tikv });
       const [before = '', after = ''] = screen.cells('Room for data') ?? [];
-      assert.match(before, /in MySQL/);
+      assert.match(before, /before compression/);
       assert.notEqual(after, before);
       assert.doesNotMatch(screen.headline, /as many nodes/);
       assert.equal(screen.status, status);

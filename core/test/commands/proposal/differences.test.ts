@@ -230,7 +230,7 @@ describe('a comparison on a screen', () => {
     ],
     [{ machines: 3, nodes: tikv(3) }, { added: 1, removed: 1 }, 'Machines|3|3 (1 new, 1 removed)'],
     [{ errors: 2 }, {}, 'Errors in the files|2|2'],
-    [{}, { revealsDistances: true }, 'A write takes (p99)|10 ms (assumed distances)|10 ms'],
+    [{}, { revealsDistances: true }],
     [warned, { added: 0 }],
     [{}, warned],
   ];

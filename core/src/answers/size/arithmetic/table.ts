@@ -197,6 +197,6 @@ export function repairOnlySentences({ cluster, worst, lost, count, total, allUp,
   const { family } = dataUnitOf(cluster.demand);
   const roomAt = (share: number) => (total * worst.limit) / share;
   const withRepair = { usedBytes: roomAt(use), innodbSize: null };
-  const room = bothRooms(printMostBytes(roomAt(allUp), family), withRepair, { family, inMysql: false });
+  const room = bothRooms(printMostBytes(roomAt(allUp), family), withRepair, { family, asData: false });
   return [message(messages.holds, { count, room })];
 }

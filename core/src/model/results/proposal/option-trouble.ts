@@ -1,5 +1,6 @@
 /** Words what is wrong with an option of `compare`, and tells whether two options have the same problem. */
 
+import { roleName } from '../../../base/facts/roles';
 import { type Message, message, type Template, tr, trAs, type Wording } from '../../../base/messages/message';
 import { asClause } from '../../../base/messages/punctuation';
 import { levelWord } from '../names';
@@ -10,6 +11,8 @@ const messages = {
   cluster: trAs('clause', 'the cluster {difference}'),
   survives: tr('the cluster survives the loss of any one {level}'),
   open: tr('the files leave open whether the cluster survives the loss of one {level}'),
+  unplaced: tr('the files do not say where each {role} runs, so losing one {level} may stop the cluster'),
+  guessed: tr('the files do not give the zone of every machine, so losing one {level} may stop the cluster'),
   noRoom: tr('the disks have no room to repair a lost {level}'),
   change: tr('this change'),
   option: tr('option {name}'),
@@ -51,8 +54,13 @@ export function survivalClause(option: ComparedOption): Message | undefined {
     about && message(template, { level: levelWord(about.level) });
   const widest = survives.find(({ status }) => status === outcome.status);
   if (outcome.status === 'ok') return clause(messages.survives, widest);
-  if (outcome.status === 'unknown' && troubleKindOf(option) === 'survival')
-    return clause(messages.open, widest);
+  if (outcome.status === 'unknown' && troubleKindOf(option) === 'survival') {
+    if (option.losses.some(({ likely }) => likely)) return clause(messages.guessed, widest);
+    const role = (['pd', 'tidb', 'tiproxy'] as const).find((one) => one === outcome.decidedBy);
+    return role && widest
+      ? message(messages.unplaced, { role: roleName(role), level: levelWord(widest.level) })
+      : clause(messages.open, widest);
+  }
   const full = repairs?.find(({ status }) => status === 'warning');
   return outcome.decidedBy === 'repair' ? clause(messages.noRoom, full) : undefined;
 }

@@ -1,8 +1,8 @@
 /** Prints the room for data of several versions of a cluster in one measure, for `compare` and `change`. */
 
 import { type Message, message, tr, type Wording } from '../../../base/messages/message';
-import { printBytesRange, printMostBytes } from '../../../base/units/print';
-import { dataMeasures } from '../../../input/formats/plan/other-sizes';
+import { byteUnitOf, printBytes, printMostBytes } from '../../../base/units/print';
+import { dataMeasures, dataPerByteOf } from '../../../input/formats/plan/other-sizes';
 import type { DataUnit, Holds } from '../size-result';
 import type { ComparedOption } from './compare-result';
 
@@ -10,26 +10,28 @@ import type { ComparedOption } from './compare-result';
 export const notableShare = 0.1;
 
 export interface RoomUnit extends Pick<DataUnit, 'family'> {
-  /** True to print the size in MySQL. The space on disk misleads if the replicas or the space for a byte differ. */
-  readonly inMysql: boolean;
-  /** The factor by which the data is larger on disk than the size in MySQL assumes. */
+  /** True to print the size before compression. The space on disk misleads if the replicas or the space for a byte differ. */
+  readonly asData: boolean;
+  /** The factor by which the data is larger on disk than that size assumes. */
   readonly enlarged?: number;
 }
 
 type Room = Pick<Holds, 'usedBytes' | 'innodbSize'>;
 
-/** Returns the figure alone, such as `7.1 TB` or `4 to 12 TB`. */
-export function roomFigure(room: Room, { inMysql, family, enlarged = 1 }: RoomUnit): Wording {
-  return inMysql && room.innodbSize
-    ? printBytesRange({ low: room.innodbSize.low / enlarged, high: room.innodbSize.high / enlarged }, family)
-    : printMostBytes(room.usedBytes ?? 0, family);
+const estimate = tr('about {bytes} before compression');
+
+/** Returns the figure alone, such as `7.1 TB`. */
+export function roomFigure(room: Room, { asData, family, enlarged = 1 }: RoomUnit): Wording {
+  if (!asData || !room.innodbSize) return printMostBytes(room.usedBytes ?? 0, family);
+  // Unlike `data`, the size in MySQL is also known without the room for a repair.
+  const bytes = (room.innodbSize.mid * dataPerByteOf('innodbSize')) / enlarged;
+  const { size } = byteUnitOf(bytes, family);
+  return printBytes(Number((bytes / size).toPrecision(2)) * size, family);
 }
 
 /** Returns the figure with its measure, such as `7.1 TB on disk`. */
 export function roomText(room: Room, unit: RoomUnit): Message {
-  return message(dataMeasures[unit.inMysql ? 'innodbSize' : 'sizeOnDisk'].amount, {
-    bytes: roomFigure(room, unit),
-  });
+  return message(unit.asData ? estimate : dataMeasures.sizeOnDisk.amount, { bytes: roomFigure(room, unit) });
 }
 
 const orWithRepair = tr('{room}, or {less} with automatic repair');

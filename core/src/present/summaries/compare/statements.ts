@@ -18,7 +18,8 @@ import { isWorse } from '../../../model/results/verdict';
 import { asSentence } from '../../screen';
 import type { Statement } from '../../summary';
 import { commandForSameCluster, guessText, statementsOf, stepStatements } from '../parts';
-import { compareWaits } from './waits';
+import { roomReason } from './room';
+import { compareWaits, lossWait } from './waits';
 
 const messages = {
   writeFiles: tr('To get the proposal’s files, run this command again with --output DIR.'),
@@ -55,7 +56,7 @@ export function compareStatements(
   const last = options.at(-1);
   const remarks = remarksOf(result);
   const guess = options.findLast(({ outcome }) => outcome.guess)?.outcome.guess;
-  const waits = compareWaits(result, language);
+  const [measure, roundTrip] = compareWaits(result, language);
   const hasDates = new Set(options.map(({ untilMonth }) => untilMonth)).size > 1;
   const isFileStep = ({ id }: Statement) => id === 'note-file-step';
   const { settle, write, plan } = stepsOf(result, language, summaryOptions);
@@ -70,18 +71,20 @@ export function compareStatements(
         survivalClause(last) &&
         asSentence(last.outcome.headline, language),
     ),
+    ...statementsOf({ id: 'room', topic: 'cause:room', part: 'why', rank: 'main' }, roomReason(options)),
     ...compareTroubles(result),
+    ...statementsOf(
+      { id: 'loss-wait', topic: 'option:loss-wait', part: 'also', rank: 'main' },
+      lossWait(result),
+    ),
     ...assumed('guess', 'vital', guess && guessText(guess, language)),
     ...remarks.filter((one) => !isFileStep(one)),
     ...settle,
     ...write,
     ...remarks.filter(isFileStep),
     ...plan,
-    ...assumed(
-      'waits',
-      last?.distantSites?.assumes ? 'vital' : 'detail',
-      waits.length > 0 && paragraph(waits),
-    ),
+    ...assumed('round-trip', 'vital', roundTrip),
+    ...assumed('waits', 'detail', measure),
     ...assumed(
       'expected',
       'vital',

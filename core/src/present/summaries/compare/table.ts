@@ -17,10 +17,12 @@ import {
 } from '../../../model/results/proposal/room-text';
 import { differsInSpace, unsizedRatio } from '../../../model/results/proposal/space-ratio';
 import type { Component } from '../../../model/results/resource';
+import { remarksOf } from '../../../model/results/statements/remark';
 import { componentNames } from '../../../model/sizing/components';
 import { type Cell, type Table, toValue, type Value } from '../../summary';
 import { leftColumn, markedValue } from '../parts';
-import { differsInWaits } from './waits';
+import { showsRoom } from './room';
+import { differsInWaits, showsWaits } from './waits';
 
 const messages = {
   today: trAs('option', 'Today'),
@@ -41,13 +43,18 @@ const messages = {
   write: tr('A write takes (p99)'),
   writeWait: tr('Network wait of a write'),
   readWait: tr('Network wait of a read'),
-  lossWait: tr('A write with a site down'),
-  without: tr('{time} without {site}'),
+  lossWait: tr('Wait of a write after a failure'),
+  without: tr('{time} while site {site} is down'),
   assumed: tr('{time} (assumed distances)'),
   room: tr('Room for data'),
   assumedDisks: tr('{room} (assumed disks)'),
   outage: tr('Outage in a year'),
-  fatal: tr('fails without {names}'),
+  fatal: tr('{effect}, if {level} {name} fails'),
+  severalFatal: tr('outage if {level} {names} fails'),
+  noLevel: tr('the files show no second {level}'),
+  enoughNow: tr('enough today'),
+  risky: tr('{steps}, with a risk'),
+  unproved: tr('{steps}, safety unknown'),
   equalRow: tr('1 more row is equal'),
   equalRows: tr('{count} more rows are equal'),
   until: tr('Capacity lasts until'),
@@ -98,7 +105,8 @@ const pauseNoiseMs = 2000;
 const maxTitleLength = 28;
 
 /** Returns the table, with a column for each option. A row that no option fills is left out. */
-export function compareTable({ options }: CompareResult, language: Language): ComparedTable {
+export function compareTable(result: CompareResult, language: Language): ComparedTable {
+  const { options } = result;
   const format = formatIn(language);
   const time = (ms: number) => render(printDuration(ms), language);
   const row = (
@@ -141,17 +149,21 @@ export function compareTable({ options }: CompareResult, language: Language): Co
   const wait = (key: keyof Waits) => (option: ComparedOption) =>
     option.waits ? asAssumed(option, printWait(option.waits[key]).text) : undefined;
   const waitRows = [
-    ...row(messages.writeWait, wait('writeMs')),
-    ...row(messages.readWait, wait('readMs')),
-    ...row(
-      messages.lossWait,
-      ({ distantSites: { afterLoss } = {} }) =>
-        afterLoss && format(messages.without, { time: printWait(afterLoss.writeMs), site: afterLoss.site }),
+    ...impliedIf(!showsWaits(options), [
+      ...row(messages.writeWait, wait('writeMs')),
+      ...row(messages.readWait, wait('readMs')),
+    ]),
+    ...impliedIfPartial(
+      row(
+        messages.lossWait,
+        ({ distantSites: { afterLoss } = {} }) =>
+          afterLoss && format(messages.without, { time: printWait(afterLoss.writeMs), site: afterLoss.site }),
+      ),
     ),
   ];
   const isDistant = options.some(({ distantSites }) => distantSites);
   const [today] = options;
-  const inMysql =
+  const asData =
     new Set(options.flatMap(({ replicas }) => replicas ?? [])).size > 1 ||
     options.some((option) => today && differsInSpace(today, option));
   const lossRows = ({ level, count }: Pick<Loss, 'level' | 'count'>): ComparedRow[] => {
@@ -160,7 +172,8 @@ export function compareTable({ options }: CompareResult, language: Language): Co
     const rowOf = (title: Template, cellOf: (loss: Loss) => Value | undefined) =>
       row(format(title, { level: levelWord(level) }), (option) => {
         const loss = lossOf(option);
-        return loss && cellOf(loss);
+        if (loss || count === 2 || option.losses.length === 0) return loss && cellOf(loss);
+        return `${noFigure} ${format(messages.noLevel, { level: levelWord(level) })}`;
       }).map((one): ComparedRow => {
         if (count === 1) return { ...one, about: 'survival' };
         // Few clusters survive two failures, so that is news only if an option does.
@@ -171,22 +184,26 @@ export function compareTable({ options }: CompareResult, language: Language): Co
       text ? { text, status: 'failed' } : undefined;
     const worst = ({ domains, effect, status }: Loss): Value => {
       const fatal = domains?.flatMap((domain) => (domain.status === 'failed' ? domain.name : []));
-      return fatal?.length
-        ? markedValue('failed', format(messages.fatal, { names: fatal.join(' / ') }))
-        : { text: effect, status };
+      const [name, other] = fatal ?? [];
+      if (!fatal || name === undefined) return { text: effect, status };
+      const args = { effect, name, level: levelWord(level), names: fatal.join(' / ') };
+      return other === undefined
+        ? { text: format(messages.fatal, args), status }
+        : markedValue('failed', format(messages.severalFatal, args));
     };
     // An outage in one cell beside offline data in another would look like a change, although both hold for both.
     const all = options.flatMap((option) => lossOf(option) ?? []);
     if (!all.some(({ parts, effect }) => parts?.service === effect) || !all.some(({ parts }) => parts?.data))
       return rowOf(count === 1 ? messages.one : messages.two, worst);
-    return [
-      ...rowOf(messages.two, (loss) => failed(loss.parts?.service) ?? worst(loss)),
-      ...rowOf(
-        messages.twoTikv,
-        ({ parts }) =>
-          failed(parts?.data) ?? (parts?.isDataUp ? markedValue('ok', format(messages.dataUp)) : undefined),
-      ),
-    ];
+    const ofService = rowOf(messages.two, (loss) => failed(loss.parts?.service) ?? worst(loss));
+    const ofData = rowOf(
+      messages.twoTikv,
+      ({ parts }) =>
+        failed(parts?.data) ?? (parts?.isDataUp ? markedValue('ok', format(messages.dataUp)) : undefined),
+    );
+    const marksOf = ([one]: ComparedRow[]) => one?.cells.map((cell) => toValue(cell).status).join();
+    const addsNothing = options.length > 1 && marksOf(ofData) === marksOf(ofService);
+    return [...ofService, ...impliedIf(addsNothing, ofData)];
   };
   const repairRow = (level: 'store' | 'machine') =>
     row(format(messages.repair, { level: levelWord(rowLevel(level)) }), ({ repairs }) => {
@@ -195,10 +212,15 @@ export function compareTable({ options }: CompareResult, language: Language): Co
     });
   const pauses = options.map(({ downtimeMs }) => downtimeMs?.mid ?? Number.NaN);
   const arePausesAlike = Math.max(...pauses) - Math.min(...pauses) <= pauseNoiseMs;
+  // The reason of the verdict gives the replicas, or else the replaced machines if all counts stay.
+  const tellsMeans = options.length === 2 && remarksOf(result).some(({ id }) => id === 'means');
+  const counts = options.map(({ replicas, nodes }) => [replicas, ...nodes.map(({ count }) => count)].join());
+  const isOnlyReplaced = tellsMeans && new Set(counts).size === 1;
   const rows = [
     ...(isDistant ? waitRows : []),
     ...impliedIf(
-      options.every(({ added, removed }) => added === 0 || removed === 0) && machinesFollowNodes(options),
+      (isOnlyReplaced || options.every(({ added, removed }) => added === 0 || removed === 0)) &&
+        machinesFollowNodes(options),
       row(messages.machineCount, ({ machines, added, removed }) =>
         added > 0 && removed > 0
           ? format(messages.exchanged, { count: machines ?? 0, added, removed })
@@ -210,9 +232,12 @@ export function compareTable({ options }: CompareResult, language: Language): Co
         inRow.map((component) => nodes.find((one) => one.component === component)?.count ?? 0).join(', '),
       ),
     ),
-    ...row(messages.replicas, ({ replicas }) => replicas?.toString()),
+    ...impliedIf(
+      tellsMeans,
+      row(messages.replicas, ({ replicas }) => replicas?.toString()),
+    ),
     ...[...losses.values()].sort((a, b) => a.count - b.count).flatMap(lossRows),
-    ...repairRow('store'),
+    ...impliedIfPartial(repairRow('store')),
     ...(options.some(({ repairs: [store, machine] = [] }) => machine && machine.effect !== store?.effect)
       ? repairRow('machine')
       : []),
@@ -221,15 +246,17 @@ export function compareTable({ options }: CompareResult, language: Language): Co
         ? undefined
         : markedValue(stays ? 'ok' : 'warning', format(stays ? messages.synchronous : messages.asynchronous)),
     ),
-    ...row(
-      format(messages.pause, { level: levelWord(rowLevel(planned?.level ?? 'machine')) }),
-      ({ downtimeMs, losses: own }) =>
-        downtimeMs?.mid &&
-        own.some(
-          ({ isPlanned, level }) => isPlanned && planned && rowLevel(level) === rowLevel(planned.level),
-        )
-          ? { text: time(downtimeMs.mid), isNoise: arePausesAlike }
-          : undefined,
+    ...impliedIfPartial(
+      row(
+        format(messages.pause, { level: levelWord(rowLevel(planned?.level ?? 'machine')) }),
+        ({ downtimeMs, losses: own }) =>
+          downtimeMs?.mid &&
+          own.some(
+            ({ isPlanned, level }) => isPlanned && planned && rowLevel(level) === rowLevel(planned.level),
+          )
+            ? { text: time(downtimeMs.mid), isNoise: arePausesAlike }
+            : undefined,
+      ),
     ),
     ...row(messages.outage, ({ yearlyOutageMs: ms }) => (ms === undefined ? undefined : time(ms))),
     // The time of a query includes its wait.
@@ -239,29 +266,36 @@ export function compareTable({ options }: CompareResult, language: Language): Co
           waitRows,
         )
       : []),
-    ...row(messages.write, latency('writeMs')),
-    ...row(messages.read, latency('readMs')),
+    ...impliedIf(options.length > 1 && !options.some(differsInWaits), [
+      ...row(messages.write, latency('writeMs')),
+      ...row(messages.read, latency('readMs')),
+    ]),
     ...row(messages.mostQps, ({ mostQps }) =>
       mostQps === null ? undefined : printNumber(Number(mostQps.toPrecision(2))),
     ),
-    ...row(messages.room, (option) => {
-      const { holds } = option;
-      if (!holds?.data) return undefined;
-      const unit = {
-        family: today?.byteFamily ?? 'decimal',
-        inMysql,
-        enlarged: unsizedRatio(today ?? option, option),
-      };
-      const withRepair = roomText(holds, unit);
-      const without =
-        options.some((other) => buysOnlyRepair(option, other)) && roomText(withoutRepair(holds), unit);
-      const differs = without && render(without, language) !== render(withRepair, language);
-      const room = differs ? bothRooms(without, holds, unit) : withRepair;
-      return assumesDisks(holds) ? format(messages.assumedDisks, { room }) : render(room, language);
-    }),
-    ...row(messages.until, ({ untilMonth, until, isShortByEstimate }) => {
+    ...impliedIf(
+      !showsRoom(options),
+      row(messages.room, (option) => {
+        const { holds } = option;
+        if (!holds?.data) return undefined;
+        const unit = {
+          family: today?.byteFamily ?? 'decimal',
+          asData,
+          enlarged: unsizedRatio(today ?? option, option),
+        };
+        const withRepair = roomText(holds, unit);
+        const without =
+          options.some((other) => buysOnlyRepair(option, other)) && roomText(withoutRepair(holds), unit);
+        const differs = without && render(without, language) !== render(withRepair, language);
+        const room = differs ? bothRooms(without, holds, unit) : withRepair;
+        return assumesDisks(holds) ? format(messages.assumedDisks, { room }) : render(room, language);
+      }),
+    ),
+    ...row(messages.until, ({ untilMonth, until, isShortByEstimate, outcome }) => {
       if (isShortByEstimate) return { text: format(messages.shortByEstimate), status: 'warning' };
-      return untilMonth === 0 ? { text: format(messages.shortNow), status: 'failed' } : until || undefined;
+      if (untilMonth === 0) return { text: format(messages.shortNow), status: 'failed' };
+      const isEnough = outcome.status === 'ok' && options.some((other) => other.untilMonth === 0);
+      return until || (isEnough ? format(messages.enoughNow) : undefined);
     }).map((one): ComparedRow => ({ ...one, about: 'capacity' })),
     ...row(messages.cost, ({ costPerMonth, bill, currency }) => {
       if (costPerMonth === null) return undefined;
@@ -299,7 +333,12 @@ export function tableOf({ titles, rows }: ComparedTable): Table {
 }
 
 function impliedIf(isImplied: boolean, rows: readonly ComparedRow[]): ComparedRow[] {
-  return rows.map((row) => ({ ...row, isImplied }));
+  return rows.map((row) => (isImplied ? { ...row, isImplied } : row));
+}
+
+/** A figure that some option lacks compares nothing. The rows on failures say why it has none. */
+function impliedIfPartial(rows: readonly ComparedRow[]): ComparedRow[] {
+  return rows.flatMap((row) => impliedIf(row.cells.includes(noFigure), [row]));
 }
 
 function isFailed(cell: Cell): boolean {
@@ -334,5 +373,9 @@ function changeText(
   if (steps === 0 && outcome.status === 'ok') return formatIn(language)(messages.nothing);
   if (steps === 0)
     return outcome.status === 'warning' ? formatIn(language)(messages.onlyRisks) : outcome.headline;
-  return render(stepCount(steps, minutes.mid, timeAssumes), language);
+  const count = stepCount(steps, minutes.mid, timeAssumes);
+  if (outcome.status === 'ok') return render(count, language);
+  return formatIn(language)(outcome.status === 'unknown' ? messages.unproved : messages.risky, {
+    steps: count,
+  });
 }

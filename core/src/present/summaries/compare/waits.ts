@@ -1,17 +1,37 @@
 /** Decides when a comparison speaks of the waits on the network. */
 
-import { formatIn, type Language, tr } from '../../../base/messages/message';
+import { formatIn, type Language, type Message, message, tr } from '../../../base/messages/message';
+import { printWait } from '../../../base/units/print';
 import { differsNoticeably } from '../../../model/network/waits';
 import type { ComparedOption, CompareResult } from '../../../model/results/proposal/compare-result';
 
 const messages = {
   mean: tr('The waits on the network are averages.'),
   meanFrom: tr('The waits on the network are averages, from {site}.'),
+  afterLoss: tr('With this change, a write waits {time} on the network while site {site} is down.'),
 };
 
 /** Returns true if a wait is among an option's gains or drawbacks. */
 export function differsInWaits({ gains, drawbacks }: ComparedOption): boolean {
   return [...gains, ...drawbacks].some(({ what }) => what === 'latency');
+}
+
+/** Returns true if the mean waits differ enough for a first screen. Against assumed distances, only a longer one does. */
+export function showsWaits(options: readonly ComparedOption[]): boolean {
+  const before = options[0]?.waits?.writeMs ?? 0;
+  const isNews = (option: ComparedOption) => {
+    const after = option.waits?.writeMs ?? 0;
+    return differsInWaits(option) || (after > before && differsNoticeably(before, after));
+  };
+  return options.length === 1 || options.some(isNews);
+}
+
+/** Says how long a write of the last option waits while a site is down, if today's cluster has no such figure. */
+export function lossWait({ options }: CompareResult): Message | undefined {
+  const [before, after] = [options[0], options.at(-1)].map((one) => one?.distantSites?.afterLoss);
+  return after && !before
+    ? message(messages.afterLoss, { site: after.site, time: printWait(after.writeMs) })
+    : undefined;
 }
 
 /**
