@@ -44,14 +44,14 @@ const messages = {
   },
   unwritable: tr('Writes fail, because a remaining store’s disk is full'),
   overloadedAllUp: tr('The nodes cannot carry the load'),
-  unfinished: tr('An operation does not end'),
+  unfinished: { ...tr('An operation does not end'), short: tr('An operation does not end') },
   refused: tr('{name} is refused'),
   endless: tr('{name} does not end'),
   late: {
     ...tr('Recovery takes up to {got}, which misses your goal of {wanted}'),
     short: tr('Recovery takes up to {got}'),
   },
-  never: tr('The cluster does not recover by itself'),
+  never: { ...tr('The cluster does not recover by itself'), short: tr('Does not recover by itself') },
   lostWrites: tr('Confirmed writes may be lost'),
   unknownLocations: {
     ...tr('The effect is unknown, because the location of {roles} is unknown'),

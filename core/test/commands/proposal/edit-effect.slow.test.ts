@@ -170,7 +170,7 @@ describe('one yardstick', () => {
       } = compared(start, { ...start, plan: text });
       assert.deepEqual(
         [outcome.headline, option?.gains, option?.drawbacks],
-        [`B differs only in its ${section}. Probably survives the loss of any one zone`, [], []],
+        [`Option B differs from today only in its ${section}`, [], []],
       );
     });
 
@@ -178,6 +178,6 @@ describe('one yardstick', () => {
     const answer = change(filesOf(start), filesOf({ ...start, stores: 6 }));
     assert.ok(answer.ok);
     const room = answer.result.outcome.conditions.find(({ what }) => what === 'room');
-    assert.match(`${room?.status} ${room?.reason}`, /^unknown .*fits in 9\.4 TB on disk \(was 14\.2 TB\)/);
+    assert.match(`${room?.status} ${room?.reason}`, /^unknown .*fits in 9\.4 TB on disk\. The room was 14\.2 TB/);
   });
 });
