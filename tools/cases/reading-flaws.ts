@@ -13,7 +13,7 @@ const wrappedWidth = 60;
 
 /** Our own terms, and the phrases that readers did not understand. */
 const terms: readonly RegExp[] = [
-  /\b(?:stand-ins?|ticks?|futures|doubts?)\b/i,
+  /(?<![\w-])(?:stand-ins?|ticks?|futures|doubts?)(?![\w-])/i,
   /(?<!SQL |core )\bdumps?\b/i,
   /\b(?:\d+|one|two|three|five|each|every|its|their|missing) cop(?:y|ies)\b(?! of the (?:file|topology))/i,
   /\b[Tt]he plan\b(?! files?| cache)/,
