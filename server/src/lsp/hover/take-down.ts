@@ -1,6 +1,7 @@
 import type { CancellationToken, Position } from 'vscode-languageserver';
 import { takeDownLines } from '#core/answers';
 import { type Instance, isIn } from '#core/input';
+import { inlineMarkdown } from '#core/present';
 import type { SimulatedDown } from '../../protocol/clusters';
 import { toRange, touches } from '../convert';
 import type { OpenDocument } from '../documents/document';
@@ -8,7 +9,6 @@ import { answerWhenIdle } from '../idle-answer';
 import { simulationsOfCluster } from '../requests/clusters';
 import { languageOf, type Session } from '../session';
 import { clustersOfDocument } from '../work/document-clusters';
-import { asLiteralMarkdown } from './markdown';
 
 /**
  * Returns the hover for a machine's address, which says whether the machine can be taken down now. A node counts as
@@ -42,9 +42,7 @@ export async function takeDownHover(
     );
     const takeDown = answers?.get(instance.id);
     if (takeDown === undefined) return [];
-    const [answer, ...notes] = takeDownLines(takeDown, languageOf(session, document.uri)).map(
-      asLiteralMarkdown,
-    );
+    const [answer, ...notes] = takeDownLines(takeDown, languageOf(session, document.uri)).map(inlineMarkdown);
     return [`**${answer}**\n\n${notes.join(' ')}`];
   }
   return [];

@@ -7,7 +7,7 @@ import { type Phrase, phrasesOf } from '#core/answers';
 import { render, rendered } from '#core/base';
 import type { Analysis } from '#core/check';
 import { type ChangeFiles, changing, type DeployedVersion, openProposal, priceTag } from '#core/commands';
-import type { ChangeResult } from '#core/model';
+import { toRemarkedJson } from '#core/model';
 import { differenceIn, type InputFile, withNeighbours } from '#core/workspace';
 import { withoutCommandLineAdvice } from '../../report/sentences';
 import type { JobParams } from './job-params';
@@ -27,14 +27,16 @@ export interface ChangeJobParams extends JobParams {
   readonly cluster?: string;
 }
 
-/** Returns the result of `regionwise change`, or the problem that prevents it. */
+/** Returns the result of `regionwise change` as JSON with its remarks, or the problem that prevents it. */
 export function* change(
   _: Analysis,
   params: ChangeJobParams,
-): Generator<unknown, ChangeResult | { readonly problem: string }> {
+): Generator<unknown, { readonly json: string } | { readonly problem: string }> {
   const { language, cluster } = params;
   const answer = yield* changing(sidesOf(params), { language, ...(cluster !== undefined && { cluster }) });
-  return answer.ok ? answer.result : { problem: withoutCommandLineAdvice(render(answer.problem, language)) };
+  return answer.ok
+    ? { json: toRemarkedJson(answer.result) }
+    : { problem: withoutCommandLineAdvice(render(answer.problem, language)) };
 }
 
 /** The texts that the lenses show for a change. */

@@ -28,7 +28,11 @@ describe('language server: what keeps PD from a store, in its hover', () => {
 
   it('reports a disk that the plan fills beyond the low-space line', async () => {
     const said = await hover(healthy, '10.1.1.11', disks('3 TB'));
-    assert.match(said, /PD places no peer on 10\.1\.1\.11:20160: low space \(83\.3 % of 3 TB used/);
+    assert.match(
+      said,
+      /PD places no peer on 10\.1\.1\.11:20160: it has low space, with 83\.3 % of 3 TB used/,
+    );
+    assert.match(said, /set `workload\.qps`/);
   });
 
   it('reports nothing for a healthy store', async () => {
