@@ -77,6 +77,8 @@ export type Cell = string | Value;
 export interface Column {
   readonly title: string;
   readonly align: 'left' | 'right';
+  /** Set if the cells are only values for a flag of the command line. A page leaves such a column out. */
+  readonly isForFlag?: boolean;
 }
 
 export interface Table {

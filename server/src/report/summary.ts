@@ -149,7 +149,10 @@ function tiles(figures: readonly SummaryFigure[]): Markup | undefined {
  * Returns a table. `kind` is `answer` for the main table of an answer. Each cell then names its column, so that a
  * narrow page can stack the cells.
  */
-export function tableBlock({ columns, rows }: Table, view: View, kind?: 'answer'): Markup {
+export function tableBlock(table: Table, view: View, kind?: 'answer'): Markup {
+  const isShown = (_: unknown, index: number) => !table.columns[index]?.isForFlag;
+  const columns = table.columns.filter(isShown);
+  const rows = table.rows.map((row) => row.filter(isShown));
   const align = (index: number) => (columns[index]?.align === 'right' ? html` class="right"` : undefined);
   const cell = (item: ListItem, index: number) =>
     index === 0

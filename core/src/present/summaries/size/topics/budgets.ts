@@ -97,7 +97,7 @@ export function budgetSection(
         rightColumn(format(messages.today)),
         ...(grows ? [rightColumn(format(messages.later, { month }))] : []),
         ...(hasRanges ? [leftColumn(format(grows ? messages.laterRange : messages.range, { month }))] : []),
-        leftColumn(format(messages.explain)),
+        { ...leftColumn(format(messages.explain)), isForFlag: true },
       ],
       rows: rows.map(({ title, today, later = '', range, name }) => [
         title,

@@ -92,7 +92,7 @@ export function figureSections(figures: readonly Figure[], language: Language) {
           leftColumn(format(messages.figure)),
           rightColumn(format(messages.value)),
           ...(hasRanges ? [leftColumn(format(messages.range))] : []),
-          leftColumn(format(messages.explain)),
+          { ...leftColumn(format(messages.explain)), isForFlag: true },
         ],
         rows: rows.map(({ title, value, range, name }) => [
           title,
