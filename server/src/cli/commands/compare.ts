@@ -2,7 +2,7 @@ import { message, type OnStep, toEnd, tr, translate, verbatim } from '#core/base
 import { type Comparison, comparing, published, wholeCluster } from '#core/commands';
 import { isSettings } from '#core/input';
 import { type CompareResult, toJson } from '#core/model';
-import { compareSummary, summaryMarkdown } from '#core/present';
+import { asSentence, compareSummary, summaryMarkdown } from '#core/present';
 import { sameFolder } from '#core/workspace';
 import { comparePage } from '../../report/compare/page';
 import { readClusterVersionFlag } from '../cluster-version';
@@ -163,7 +163,7 @@ function progressOf(call: Call): OnStep<CompareResult> {
       const table = (flags.has('all') && summary.wholeTable?.()) || summary.table;
       const lines = table ? fittedTable(table, call, Math.min(terminal.columns, screen.columns)) : [];
       show(
-        outcomeLine(preview.outcome, style),
+        outcomeLine({ ...preview.outcome, headline: asSentence(preview.outcome.headline, language) }, style),
         '',
         ...lines,
         `  ${style.faint(translate(planning, language))}`,
