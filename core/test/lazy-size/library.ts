@@ -1,12 +1,23 @@
+import { lazyFields, withFields } from '#core/base/collections/lazy-fields';
 import { call } from '#core/commands/library/call';
 import { withPasted } from '#core/commands/library/pasted';
+import { published } from '#core/commands/library/published';
 import { size as wholeSize } from '#core/index';
+import { sizeSummary } from '#core/present/summaries/size';
 import { size as lazySize } from './command';
 
 /** Gives the answer of the library's `size`, but computes a costly field only if a test reads it. */
-export const size: typeof wholeSize = (files, options = {}) =>
-  options.onStep || options.skipsFigures || options.skipsFutures
-    ? wholeSize(files, options)
-    : call('size', [files], options, (valid) =>
-        withPasted(files, valid, (prepared) => lazySize(prepared, valid)),
-      );
+export const size: typeof wholeSize = (files, options = {}) => {
+  if (options.onStep || options.skipsFigures || options.skipsFutures) return wholeSize(files, options);
+  const answer = call('size', [files], options, (valid) =>
+    withPasted(files, valid, (prepared) => lazySize(prepared, valid)),
+  );
+  if (!answer.ok) return answer;
+  const { result } = answer;
+  const { language = 'en' } = options;
+  // The summary reads the remedies, so the reason is as costly as the headline.
+  const reason = lazyFields({
+    reason: () => published(result, sizeSummary(result, { language }), language).outcome.reason,
+  });
+  return { ok: true, result: withFields(result, { outcome: withFields(result.outcome, reason) }) };
+};

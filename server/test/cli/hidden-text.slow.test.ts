@@ -65,6 +65,7 @@ describe('hidden characters in the names of a file', () => {
       ];
     });
     rows.push(['one', '--color', 'always'], ['one', `--${name}`], ['one', '--lang', 'zh-cn']);
+    if (command.name === 'simulate') rows.push(['one', '--all'], ['one', '--all', '--lang', 'zh-cn']);
     if (command.name === 'import') rows.push(['schema.sql', '--all'], ['schema.sql', '--format', 'json']);
     if (command.flags.some((flag) => flag.name === 'html')) rows.push(['one', '--html', 'written']);
     if (command.flags.some((flag) => flag.name === 'output'))
@@ -77,7 +78,7 @@ describe('hidden characters in the names of a file', () => {
         desk.write({ written: '' });
         const { code, out, err } = desk.run([command.name, ...flags, ...(further[command.name] ?? []), path]);
         assert.notEqual(code, null, said);
-        assert.match(out + err, /EVIL|one|many/, `${said}: ${out}${err}`);
+        assert.match(out + err, /EVIL|one|many|10\.0\.1\.1/, `${said}: ${out}${err}`);
         const all = [out, err, readFileSync(join(desk.folder, 'written'), 'utf8')].join('\n');
         const shown = row.includes('always') ? all.replace(colours, '') : all;
         const at = shown.search(unseen);

@@ -86,9 +86,9 @@ describe('what must not be read beside a topology', () => {
 
   for (const [command, answer] of [
     ['check w', /No findings in 1 file/],
-    ['size w', /w\/a\/topology\.yaml/],
+    ['size w --all', /w\/a\/topology\.yaml/],
     ['survive w', /Survives the loss of any one zone/],
-    ['simulate w --fail zone=z1 --until 1min', /z1 fails/],
+    ['simulate w --fail zone=z1 --until 1min', /survives the loss of zone z1/],
     ['why w', /Nothing in the files blocks PD/],
     ['demo w', /Survives the loss of any one zone/],
   ] as const) {

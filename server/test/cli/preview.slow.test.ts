@@ -16,7 +16,7 @@ async function writesOf(line: string): Promise<string[]> {
 
 describe('the answer comes before its extras', () => {
   for (const [line, first, rest] of [
-    ['design --data 500GB --qps 5k', /^✓ .*Total/s, /Enough without growth/],
+    ['design --data 500GB --qps 5k', /^✓ .*Monitoring/s, /Write this design/],
     ['design --data 500GB --qps 5k --all', /^✓ .*Total/s, /Rejected/],
     [`simulate ${scenario}`, /Busiest store/, /AUTO_RANDOM/],
   ] as const) {

@@ -30,7 +30,11 @@ describe('a time that depends on the amount of data', () => {
       /^. The change takes 1 step, with no downtime.*Time: [^\n]*assuming 3.4 TB on disk/s,
       /^. The change takes 1 step, about/,
     ],
-    ['simulate a --fail machine=10.0.3.1', /done after .*assuming 3.4 TB on disk/, /done after/],
+    [
+      'simulate a --fail machine=10.0.3.1',
+      /done after .*The time to move data is an estimate, assuming 3.4 TB on disk/s,
+      /done after/,
+    ],
     ['survive a', /Outage in an average year.*assuming 3.4 TB on disk/s, /Outage in an average year/],
   ] as const)
     it(`is left out or names the assumed amount in “${line}”`, () => {

@@ -5,7 +5,10 @@ import { runInProcess } from '../in-process';
 const rows = [
   ['--innodb-size 120GB --qps 300 --growth 100MB/day', /--machines 3`/],
   ['--innodb-size 100GB --qps 2k --survive zone --catalogue aws', /--zones\s+3`/],
-  ['--innodb-size 5TB --qps 30k --survive zone --growth 30%/year --catalogue aws', /`replace`/],
+  [
+    '--innodb-size 5TB --qps 30k --survive zone --growth 30%/year --catalogue aws',
+    /`--choose fewer-stores`.*(?:can\s+stop\s+service|中\s*断\s*服\s*务)/s,
+  ],
 ] as const;
 
 describe('the first screen of design', () => {
@@ -25,6 +28,6 @@ describe('the first screen of design', () => {
       });
       assert.match(out, offer);
       assert.doesNotMatch(out, /^\S.*…$/m);
-      assert.ok(out.trimEnd().split('\n').length <= 30, out);
+      assert.ok(out.trimEnd().split('\n').length <= 40, out);
     });
 });

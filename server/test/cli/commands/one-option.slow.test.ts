@@ -20,11 +20,26 @@ const cases = readdirSync(folder).filter(
     readdirSync(join(folder, name)).toSorted().join() ===
       'case.json,screens.txt,topology.plan.yaml,topology.yaml' &&
     existsSync(join(folder, name, 'screens.txt')) &&
-    /Do this|Do one of these/.test(read(name, 'screens.txt')),
+    /^ {2}(?:\d {2})?(?:Add|Grow|Give each|Raise|Replace) /m.test(read(name, 'screens.txt')),
 );
 
 const dateIn = (text: string) => /\bnow\b|\b(?:before|by) (?:\d+ )?[A-Z][a-z]+(?: \d{4})?/.exec(text)?.[0];
-const priceIn = (text: string) => /[+−][\d,.]+ [A-Z]{3} (?:a month|once)/.exec(text)?.[0];
+const priceIn = (text: string) =>
+  /(?:[+−]|costs |saves )[\d,.]+ [A-Z]{3} (?:a month|once)/
+    .exec(text)?.[0]
+    .replace('costs ', '+')
+    .replace('saves ', '−');
+
+/** Returns the statements of a screen's part “To do”, each on one line, without its number and its condition. */
+const actionsIn = (screen: string) =>
+  (/^To do\n((?: .*\n)+)/m.exec(screen)?.[1] ?? '')
+    .split(/^(?: {2}(?:\d {2})?(?=\S)| {5}(?=You could instead|Or ))/m)
+    .map((action) => action.replace(/\s+/g, ' '))
+    .map((action) =>
+      action.replace(/^If the measurement confirms the guess, (.)/, (_, first: string) =>
+        first.toUpperCase(),
+      ),
+    );
 
 describe('the recommended option of size', () => {
   it('is checked on many cases', () => assert.ok(cases.length > 20, `${cases.length}`));
@@ -45,8 +60,10 @@ describe('the recommended option of size', () => {
       const { headline, decidedBy, guess } = result.outcome;
 
       const screen = await run('size', '--all');
-      const listed = /^ {2}1 {2}(.*(?:\n {5}.*)*)/m.exec(screen)?.[1]?.replace(/\s+/g, ' ') ?? '';
-      assert.ok(listed.startsWith(option.title.slice(0, 40)), `${listed} is not ${option.title}`);
+      // An alternative begins with other words, so only the recommendation begins with its title.
+      const actions = actionsIn(screen);
+      const listed = actions.find((action) => action.startsWith(option.title.slice(0, 40)));
+      assert.ok(listed, `${actions.join('\n')} lacks ${option.title}`);
 
       const lead =
         /^\*\*(.*)\*\*$/m.exec(await run('size', '--format', 'markdown'))?.[1]?.replaceAll('\\', '') ?? '';

@@ -33,13 +33,13 @@ describe('the first screen for a small cluster', () => {
       'has one order for a trial with two PD',
       withLoad,
       manifest({ pd: 2, tikv: 1 }),
-      /^✕ Add 2 TiKV and 1 PD now.*PD +2 +3.*To do.*Add 2 TiKV\..*Add 1 PD\./s,
+      /^✕ Add 2 TiKV and 1 PD now.*PD +2 +3.*To do.*Add 2 TiKV and 1 PD\./s,
     ],
     [
       'has one order for a trial on one machine',
       withLoad,
       ['pd', 'tidb', 'tikv'].map((role) => `${role}_servers: [{ host: a }]\n`).join(''),
-      /^✕ Add 2 TiKV, 1 TiDB and 2 PD now.*TiDB +1 +2.*PD +1 +3.*To do.*Add 2 TiKV\..*Add 1 TiDB\..*Add 2 PD\./s,
+      /^✕ Add 2 TiKV, 1 TiDB and 2 PD now.*TiDB +1 +2.*PD +1 +3.*To do.*Add 2 TiKV, 1 TiDB and 2 PD\./s,
     ],
     [
       'claims no workload that it was not given',
@@ -49,7 +49,7 @@ describe('the first screen for a small cluster', () => {
       /today’s data|^ +$/m,
     ],
     ['names the Raft log on a tiny volume', 'size -', manifest({ storage: '1Gi' }), /Raft\s+log\s+takes/],
-    ['leaves it out on a large one', 'size -', manifest({ storage: '1Ti' }), /in MySQL/, /Raft\s+log/],
+    ['leaves it out on a large one', 'size -', manifest({ storage: '1Ti' }), /of MySQL data/, /Raft\s+log/],
     [
       'prints no command that its advice does not need',
       'survive -',

@@ -35,7 +35,10 @@ describe('the day on which a plan file is judged', () => {
       const [first, last] = [await run(line, asOf), await run(line, '2030-01-01')];
       assert.deepEqual([last.code, last.out], [first.code, first.out]);
       assert.match(first.out, /figures .*(?:of|from) 2 February 2026/);
-      assert.match((await run(`${line} --today ${later}`)).out, /estimate for 1 July 2026/);
+      assert.match(
+        (await run(`${line} --today ${later}`)).out,
+        /estimate for 1 July 2026|figures for 1 July 2026 are estimated/,
+      );
     });
 
   it('does not change the fingerprint of a finding', async () => {
