@@ -9,6 +9,8 @@ import type { NextStep } from '../model/results/next-step';
 type Script = Pick<NextStep, 'commands' | 'setup'>;
 
 const nameOf = (definition: string) => /^(?:export )?(\w+)/.exec(definition)?.[1] ?? '';
+/** Returns what the guard of an unknown variable tells the user to put into it. */
+const hintOf = (definition: string) => /^export \w+="\$\{\w+:\?(.+)\}"$/.exec(definition)?.[1];
 const isFunction = (definition: string) => /^\w+\(\)/.test(definition);
 
 function uses(texts: readonly string[], definition: string): boolean {
@@ -69,5 +71,16 @@ export function standaloneCommands({ commands, setup = [] }: Script): string[] |
       ? command
       : command.replace(/(?<!\\)\$\{(\w+)(?::\?)?\}/g, (whole, name: string) => values.get(name) ?? whole),
   );
-  return [...setup.filter((one) => uses(filled, one)), ...filled];
+  const needed = setup.filter((one) => uses(filled, one));
+  const hints = new Map(needed.flatMap((one) => (hintOf(one) ? [[nameOf(one), hintOf(one)]] : [])));
+  if (filled.some((command) => command.includes('<<'))) return [...needed, ...filled];
+  // The shell refuses a command while its `${NAME:?}` is unset, so a comment can take the place of the guard.
+  return [
+    ...needed.map((one) => (hints.has(nameOf(one)) ? `# ${nameOf(one)}: ${hints.get(nameOf(one))}` : one)),
+    ...filled.map((command) =>
+      command.replace(/(?<!\\)\$\{(\w+)\}/g, (whole, name: string) =>
+        hints.has(name) ? `\${${name}:?}` : whole,
+      ),
+    ),
+  ];
 }

@@ -145,6 +145,7 @@ describe('the commands of a first screen', () => {
     'PD=10.0.0.1:2379',
     `export NS="$\{NS:?}"`,
     pd,
+    `export NAME="$\{NAME:?set it to the name}"`,
     'store_id() { # ids\n  pd store\n}',
   ];
   const ctl = 'tiup ctl:v8.5.0 pd -u http://10.0.0.1:2379';
@@ -163,6 +164,11 @@ describe('the commands of a first screen', () => {
     ['call pd-ctl itself', ['pd store 4'], [`${ctl} store 4`]],
     ['have the known values', [`curl $\{PD}/status`], ['curl 10.0.0.1:2379/status']],
     ['ask for an unknown value', [`kubectl get -n $\{NS} pod`], [setup[2], `kubectl get -n $\{NS} pod`]],
+    [
+      'say what an unknown value is',
+      [`tiup cluster start $\{NAME}`],
+      ['# NAME: set it to the name', `tiup cluster start $\{NAME:?}`],
+    ],
     ['wait if they need another function', ['pd store delete "$(store_id a)"'], undefined],
     ['wait if PD’s answer decides what runs next', ['pd store 4 && tiup list'], undefined],
     ['wait together if they are long', Array(7).fill('tiup list'), undefined],

@@ -67,7 +67,7 @@ describe('the purchase plan in the tab Capacity', () => {
   it('says that the goal is met, and which figures have aged', () =>
     assert.match(
       markdown(),
-      /6\.3 TB on disk on 3 December 2026, which makes about 6\.6 TB.*is estimated to take about.*already meets its goal/s,
+      /6\.3 TB on disk on 3 December 2026, which growth brings to about 6\.6 TB.*is estimated to take about.*already meets its goal/s,
     ));
 
   // Six disks of 2 TB refuse writes at 95 %, and the placeholder file takes 1 %: 11.28 TB. With the event, the data is

@@ -40,7 +40,7 @@ const messages = {
   ),
   notServing: tr('No waits are shown, because requests are not served in this state.'),
   oneSite: tr(
-    'All nodes count as one site, so there are no links. Labels such as `zone` and `region` make sites.',
+    'The files place all nodes in one site. To describe several, give the nodes labels such as `zone` or `region`.',
   ),
   noTidb: tr('The files list no TiDB, so these are the waits of a client that takes the same steps as TiDB.'),
   tooMany: tr(

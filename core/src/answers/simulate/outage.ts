@@ -72,7 +72,7 @@ const messages = {
   pdCut: tr('No PD member reaches a majority of the {count} members, so PD gives out no timestamps.'),
   tidb: tr('Without {parts}, no TiDB server takes connections.'),
   tiproxy: tr('Without {parts}, no TiProxy takes connections.'),
-  alsoQuorums: tr('{share} of the Regions have no quorum either.'),
+  alsoQuorums: tr('In addition, {share} of the Regions lose their quorum.'),
   allStart: tr('Nothing is lost as long as the failed stores can start again.'),
   oneStarts: tr('Nothing is lost as long as one of them can start again.'),
   namedStart: tr('Nothing is lost as long as {parts} can start again.'),

@@ -45,6 +45,7 @@ const messages = {
   lacks: tr('Needs {total}, has {present}.'),
   where: tr('Add {places}.'),
   countInLocation: tr('{count} in {labels}'),
+  withLabel: tr('{place} with label {label}'),
   larger: tr(
     'Buy larger machines for PD, with {cores} cores instead of {own}. One leader does all the work.',
   ),
@@ -259,11 +260,19 @@ export function newLocationsText({ add }: Order): Wording {
   if (byLabels.has('') || byLabels.size === 0 || byLabels.size > maxLocations) return '';
   const locations = [...byLabels].map(([labels, newNodes]) =>
     message(messages.countInLocation, {
-      labels: partName(labels, { withLevel: true }),
+      labels: locationName(labels),
       count: sum(newNodes.map(({ count }) => count)),
     }),
   );
   return listOf(locations);
+}
+
+/** Names a location. A label of a storage tier is no place, so it is written as a label: `zone z1 with disk=ssd`. */
+function locationName(path: string): Wording {
+  const [, place, label] = /^(.+)\/((?:disk|engine|tier|storage)\w*=[^/]+)$/.exec(path) ?? [];
+  return place && label
+    ? message(messages.withLabel, { place: partName(place, { withLevel: true }), label })
+    : partName(path, { withLevel: true });
 }
 
 /** Returns true if TiKV is short of disk space. */

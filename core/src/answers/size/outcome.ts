@@ -71,7 +71,7 @@ const messages = {
     short: tr('Cannot tell: the location of some nodes is unknown'),
   },
   workload: {
-    ...tr('Cannot tell whether it is enough: a part of the workload is unknown'),
+    ...tr('A part of the workload is unknown, so the nodes may or may not be enough'),
     short: tr('Cannot tell: a part of the workload is unknown'),
   },
   measurement: tr('Cannot tell whether it is fast enough: measure the latency'),

@@ -20,7 +20,7 @@ import type { Weighed } from './weighed';
 
 const messages = {
   workload: tr(
-    'The figures with {name} are for a different workload than today’s. The two differ in {keys}.',
+    'The figures with {name} are for a different workload than today’s. The plan files differ in {keys}.',
   ),
   distances: tr(
     'Today’s files do not say how far apart the machines are, so today’s latency rests on assumed distances. A difference in latency may therefore not be real.',

@@ -28,8 +28,8 @@ const messages = {
   onlyUntil: tr('lasts only until {until}'),
   moreQps: tr('can serve {share} more QPS'),
   fewerQps: tr('can serve {share} fewer QPS'),
-  write: tr('writes in {time} instead of {before}'),
-  read: tr('reads in {time} instead of {before}'),
+  write: tr('takes {time} for a write instead of {before}'),
+  read: tr('takes {time} for a read instead of {before}'),
   cheaper: tr('costs {share} less'),
   dearer: tr('costs {share} more'),
 };

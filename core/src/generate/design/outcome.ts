@@ -37,8 +37,8 @@ const messages = {
   priced: tr('{headline}, for {cost}'),
   summary: tr('{headline}. The cluster costs {cost}.'),
   unlikelyToLast: [
-    tr('{nodes} are only {share} likely to last {horizon} months'),
-    tr('The design is only {share} likely to last {horizon} months'),
+    tr('{nodes} are only {share} likely to be enough for {horizon} months'),
+    tr('The design is only {share} likely to be enough for {horizon} months'),
   ],
   unlikelyToCarry: [
     tr('{nodes} are only {share} likely to be large enough'),
@@ -48,7 +48,7 @@ const messages = {
   forTests: tr('{nodes} are enough for tests, but not for production'),
   testMachines: tr('This cluster is for tests, and not for production'),
   short: tr(
-    'The design is only {share} likely to last {horizon} months. The main risk is {name} {resource}.',
+    'The design is only {share} likely to be enough for {horizon} months. The main risk is {name} {resource}.',
   ),
   undecidedStart: tr('{reason}, because there are too many placements to try.'),
   noQps: tr('The QPS is unknown, so only the data decides the counts. Give it with --qps or workload.qps.'),

@@ -65,7 +65,7 @@ const drawbacks = {
   restart: tr('Each {name} must restart.'),
   isolation: tr('A lost {level} is not rebuilt, so the data lacks a replica until it is back.'),
   preferences: tr('PD moves the replicas that are too close together.'),
-  caches: tr('More reads go to the disks, and large queries have less memory.'),
+  caches: tr('In return, more reads go to the disks, and large queries have less memory.'),
   pools: tr('Requests wait in the application while all connections are busy.'),
   replace: tr('You then replace a lost machine yourself. Until you do, a second failure can stop service.'),
 };

@@ -132,11 +132,16 @@ export function repairNote(
  * Returns a cell such as `✓ automatic` or `– waits for the zone`. The text mentions TiFlash if TiFlash's replicas are
  * the only ones that stay missing.
  */
-export function repairCell(failure: FailureResult, language: Language): Value {
+export function repairCell(failure: FailureResult, language: Language, isOfPods = false): Value {
   const format = formatIn(language);
   const { domains, service, healing, heals: restoresEveryCopy, breaches } = failure;
   const blockedText = (obstacle: RepairObstacle, isOfTiflash?: boolean) =>
-    blockedRepair(obstacle, domains, language, isOfTiflash);
+    blockedRepair(
+      obstacle,
+      isOfPods ? domains.map((path) => path.replace(/^machine=/, 'Pod=')) : domains,
+      language,
+      isOfTiflash,
+    );
   const unmarked = (text: string) => ({ text: `– ${text}` });
   if (service.pd === 'lost' || healing.outcome === 'no-quorum') {
     const status = serviceBreach(failure)?.status;

@@ -39,7 +39,7 @@ const messages = {
   memoryToday: tr('Memory today'),
   diskToday: tr('Disk today'),
   assumed: tr('Each node (assumed)'),
-  takes: trAs('of nodes', 'Capacity'),
+  takes: tr('All nodes together'),
   notSized: trAs('needed count', 'unknown'),
   useUnknown: tr('{total}, use unknown'),
   memory: tr('Memory'),

@@ -241,7 +241,12 @@ function rowsOf(levels: readonly Level[], result: SurviveResult, language: Langu
       (worst.bad < worst.count || example.count < worst.count);
     const names = namesExample ? example.domains.map((path) => partName(path)).join(' + ') : '';
     return [
-      [format(template, { level: name }), service, repairCell(failureForRepair ?? example, language), names],
+      [
+        format(template, { level: name }),
+        service,
+        repairCell(failureForRepair ?? example, language, name === 'Pod'),
+        names,
+      ],
     ];
   };
   const singleFailureRows = levels.flatMap((level) => row(messages.one, level, level.one));

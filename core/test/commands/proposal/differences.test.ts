@@ -125,7 +125,7 @@ describe('the gains and drawbacks of an option', () => {
     [{ costPerMonth: 990 }, '✓ Option B saves 10 USD a month. With this change, all is well.'],
     [{ costPerMonth: 1100, untilMonth: 23 }, '✓ Option B lasts 3 months longer, but costs 100 USD more a month. With this change, all is well.'],
     [{ costPerMonth: 2000, waits: waiting(30) }, '✓ Option B makes a write wait 30 ms instead of 10 ms. With this change, all is well.'],
-    [{ waits: waiting(9), writeMs: exactly(5) }, '✓ Option B writes in 5 ms instead of 10 ms. With this change, all is well.'],
+    [{ waits: waiting(9), writeMs: exactly(5) }, '✓ Option B takes 5 ms for a write instead of 10 ms. With this change, all is well.'],
     [{ waits: waiting(4, 9) }, '✓ Option B cuts a write’s wait from 10 ms to 4 ms, but a read waits 9 ms. With this change, all is well.'],
     [{ waits: waiting(13), ...survivalOf('machine ✓, zone ✓, region ✓') }, '✓ Unlike today’s cluster, option B survives the loss of any one region. But it makes a write wait 13 ms instead of 10 ms.'],
     [{ costPerMonth: 500, nodes: [], untilMonth: 2 }, '✓ Option B saves 500 USD a month, but has no TiFlash left. With this change, all is well.'],

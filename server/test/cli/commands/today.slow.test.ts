@@ -64,7 +64,7 @@ describe('the day on which a plan file is judged', () => {
   it('follows the clock in `compare`, which gives both amounts', async () => {
     // 149 days of 8 GB are 1.19 TB.
     const { out, code } = await run('compare .');
-    assert.match(out, /^▲.*7\.2 TB on disk on 2 February 2026, which makes about 8\.39 TB/s);
+    assert.match(out, /^▲.*7\.2 TB on disk on 2 February 2026, which growth brings to about 8\.39 TB/s);
     assert.equal(code, 0);
   });
 

@@ -18,8 +18,8 @@ import type { Order } from '../order';
 
 const messages = {
   passed: tr('The deadline passed on {day}, by an estimate. Measure again, and update the plan file.'),
-  sentence: tr('The figures were {amounts}.'),
-  both: tr('{stated} on {day}, which makes about {expected} today'),
+  sentence: tr('The files give {amounts}.'),
+  both: tr('{stated} on {day}, which growth brings to about {expected} today'),
   full: tr('disks {share} full'),
   qps: tr('{qps} QPS'),
   load: tr('the measured load'),

@@ -9,7 +9,7 @@ import { buysOnlyRepair, notableShare } from '../../../model/results/proposal/ro
 import { differsInSpace } from '../../../model/results/proposal/space-ratio';
 
 const messages = {
-  fills: tr('The data may fill {before} of TiKV’s disk space today, and {after} with {option}.'),
+  fills: tr('The limit for TiKV’s disks is {before} full today, and {after} with {option}.'),
   repair: tr('The lower limit keeps space free, so that PD can rebuild the replicas after a failure.'),
 };
 

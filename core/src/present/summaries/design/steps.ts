@@ -17,9 +17,11 @@ const messages = {
   write: tr('Write this design into the folder “cluster”:'),
   accept: tr('If you accept the risk, write this design into the folder “cluster”:'),
   check: tr('Put your own addresses and names into the files in “{folder}”, and check them:'),
-  checkNamed: tr('Put your own addresses and names into the design “{name}” in {folder}, and check it:'),
+  checkNamed: tr(
+    'The folder “{folder}” has the design “{name}”. Put your own addresses and names into its files, and check them:',
+  ),
   keep: tr(
-    'To keep the design “{name}” in {folder}, put your own addresses and names into it, and check it:',
+    'The folder “{folder}” has the design “{name}”. To keep it, put your own addresses and names into its files, and check them:',
   ),
   change: tr('Give the new nodes in “{folder}” their real addresses, and plan the steps:'),
   recommended: tr('Write the recommended design instead.'),
@@ -37,7 +39,7 @@ const messages = {
   secondFailure: tr('Without a rebuild, a second failure can stop service.'),
   noMargin: tr('It has {nodes}, and {name} runs short of {resource} if the estimates are too low.'),
   unfit: tr('It has {nodes}, and some of its machines are not for production.'),
-  neverRebuilds: tr('PD then never rebuilds a lost store.'),
+  neverRebuilds: tr('With so few TiKV, PD never rebuilds a lost store.'),
   twoMachines: tr('To survive the loss of any two machines, use `--choose safer`.'),
   wider: tr('To survive the loss of a {level:term}, use `--choose safer`.'),
   five: tr('It has {replicas} replicas, and costs {amount} more.'),

@@ -1,6 +1,7 @@
 /** Lists the statements of `size` that show how its main figure comes about, and the figures that its table lacks. */
 
-import { type Language, localized, message, tr } from '../../../base/messages/message';
+import { sum } from '../../../base/collections/sum';
+import { type Language, localized, type Message, message, tr } from '../../../base/messages/message';
 import { listOf, paragraph, punctuation } from '../../../base/messages/punctuation';
 import { printNumber, printShare } from '../../../base/units/print';
 import { resourceNames } from '../../../model/results/resource';
@@ -9,7 +10,7 @@ import { componentNames } from '../../../model/sizing/components';
 import type { Statement } from '../../summary';
 import { durationRemark } from '../durations';
 import { statementsOf } from '../parts';
-import { isMainPartKnown } from '../size-budgets';
+import { isMainPartKnown, usedBytesOf } from '../size-budgets';
 import { horizonMonthsOf, sizeLines, storageTexts } from '../size-lines';
 import { otherThanNodes } from '../size-table';
 import { sentenceOf, why } from './heads';
@@ -26,12 +27,18 @@ const labels = {
 const messages = {
   billed: tr('The costs in the table are those of month {month}.'),
   once: tr('The machines cost {cost} {currency} once, which is not in the monthly cost.'),
+  uneven: tr(
+    'The stores fill unevenly, and the fullest disk decides. On average, the disks are only {mean} full today.',
+  ),
   use: tr('{use} of its {resource}'),
   little: tr('{name} uses only {uses} today.'),
   enough: tr(
     'The smaller cluster carries even the high estimate of the load, and survives the same failures.',
   ),
 };
+
+/** A reader notices a fullest disk that is this many times as full as the average. */
+const unevenFactor = 1.15;
 
 export function evidenceStatements(result: SizeResult, language: Language): Statement[] {
   const { diskContents, holdings = [], needs, outcome } = result;
@@ -44,6 +51,7 @@ export function evidenceStatements(result: SizeResult, language: Language): Stat
     ...(isOfDisks
       ? why('storage', 'data', true, storage?.sentence)
       : figure('storage', message(labels.storage), true, storage?.figure)),
+    ...why('uneven-disks', 'disks:uneven', isOfDisks, unevenDisksText(result)),
     ...steps.flatMap(({ resource, sentence }, at) =>
       why('arithmetic', `count:${resource}-${at}`, true, sentence),
     ),
@@ -53,10 +61,31 @@ export function evidenceStatements(result: SizeResult, language: Language): Stat
       ),
     ),
     ...savingStatements(result),
-    ...why('disk-contents', 'disks:contents', true, sentenceOf(diskContents?.seen)),
+    // If only other files fill the disks, the headline and the table of their parts say so.
+    ...why(
+      'disk-contents',
+      'disks:contents',
+      !diskContents?.withoutOtherFiles?.isEnoughToday,
+      sentenceOf(diskContents?.seen),
+    ),
     ...why('other-files', 'disks:other-files', true, diskContents?.withoutOtherFiles?.sentence),
     ...figureStatements(result, language),
   ];
+}
+
+/** The table has the fullest disk. If that is far above the average, the amount of data alone does not explain it. */
+function unevenDisksText({ budgetsToday }: SizeResult): Message | undefined {
+  const disks = budgetsToday.filter(
+    ({ resource, components }) => resource === 'disk' && components.includes('tikv'),
+  );
+  if (disks.length < 2 || disks.some(({ totalBytes }) => !totalBytes)) return undefined;
+  const mean =
+    sum(disks.map((one) => one.count * usedBytesOf(one))) /
+    sum(disks.map((one) => one.count * (one.totalBytes ?? 0)));
+  const fullest = Math.max(...disks.map((one) => usedBytesOf(one) / (one.totalBytes ?? 1)));
+  return fullest > unevenFactor * mean
+    ? message(messages.uneven, { mean: printShare(mean, 'rough') })
+    : undefined;
 }
 
 function figure(
