@@ -18,10 +18,10 @@ const messages = {
   accept: tr('If you accept the risk, write this design into the folder “cluster”:'),
   check: tr('Put your own addresses and names into the files in “{folder}”, and check them:'),
   checkNamed: tr(
-    'The folder “{folder}” has the design “{name}”. Put your own addresses and names into its files, and check them:',
+    'This command wrote the design “{name}” in {folder}. Put your own addresses and names into its files, and check them:',
   ),
   keep: tr(
-    'The folder “{folder}” has the design “{name}”. To keep it, put your own addresses and names into its files, and check them:',
+    'This command wrote the design “{name}” in {folder}. To keep it, put your own addresses and names into its files, and check them:',
   ),
   change: tr('Give the new nodes in “{folder}” their real addresses, and plan the steps:'),
   recommended: tr('Write the recommended design instead.'),
