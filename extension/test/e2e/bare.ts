@@ -31,7 +31,7 @@ export async function bare(workbench: Workbench, editor: Editor, tally: Tally): 
     await workbench.screenshot('bare-question');
     await page.keyboard.press('Enter');
     // Each of the three stores has a whole replica: 3 × 3.84 TB × 79 %.
-    await page.locator('.codelens-decoration a[title^="9.1 TB on disk in 3 replicas"]').first().waitFor();
+    await page.locator('.codelens-decoration a[title^="With 3 replicas, 9.1 TB on disk"]').first().waitFor();
     assert.match(readFileSync(join(folder, 'mine.plan.yaml'), 'utf8'), /disk: 3.84 TB/);
     await workbench.runCommand('Notifications: Clear All Notifications');
   });

@@ -103,11 +103,13 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
       .locator('.purchase-plan:not([aria-busy])', { hasText: /TiKV disk, from 2 TB to 3 TB/ })
       .waitFor();
     await workbench.screenshot('tutorial-remedies');
-    await workbench.clickUntil(panel().getByText('Add nodes'), add);
+    await workbench.clickUntil(panel().getByRole('button', { name: /^Add nodes/ }), add);
     await workbench.clickUntil(add, workbench.tab('Change plan'));
     await workbench.webview().getByRole('heading', { name: '1. Add 3 TiKV' }).waitFor();
     await workbench.clickUntil(button('Undo'), page.locator('body:not(:has(.tab:has-text("Change plan")))'));
-    await panel().getByText('Add nodes').waitFor();
+    await panel()
+      .getByRole('button', { name: /^Add nodes/ })
+      .waitFor();
     await workbench.save();
   });
 

@@ -35,10 +35,10 @@ const messages = {
     'If {lost} stays down, the repair fills the disks in {place}. PD rebuilds the rest elsewhere, so some Regions get more replicas in one {level}.',
   ),
   twoForLackOfStores: tr(
-    'If {lost} does not come back, PD rebuilds its replicas in other {level}s, so Regions get two replicas in one {level}.',
+    'If {lost} fails and does not come back, PD rebuilds its replicas in other {level}s, so Regions get two replicas in one {level}.',
   ),
   moreForLackOfStores: tr(
-    'If {lost} does not come back, PD rebuilds its replicas in other {level}s, so Regions get {count} replicas in one {level}.',
+    'If {lost} fails and does not come back, PD rebuilds its replicas in other {level}s, so Regions get {count} replicas in one {level}.',
   ),
   offline: tr('Losing that {level} too would take those Regions offline.'),
   replace: tr('Put the replacement in {place}.'),

@@ -30,7 +30,7 @@ const messages = {
   all: tr('All {offered} of writes are accepted.'),
   some: tr('{accepted} of {offered} of writes are accepted, limited by {limit}.'),
   rising: tr(
-    'The keys of table {table} rise, so all inserts go to its last Region. More stores do not help, because only one can lead that Region.',
+    'Table {table} has ascending keys, so all inserts go to its last Region. More stores do not help, because only one can lead that Region.',
   ),
   few: tr('Table {table} has too few Regions to spread its writes over the stores.'),
   full: tr('{address} reaches storage.reserve-space after {time}, and refuses writes.'),

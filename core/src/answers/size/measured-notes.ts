@@ -32,7 +32,9 @@ const messages = {
   unstated: tr(
     'The measurements are assumed to come from {nodes}. If you measured with more or fewer, set observed.nodes.',
   ),
-  shared: tr('The measurements were made on {nodes}. If you measure again, correct observed.nodes.'),
+  shared: tr(
+    'The measurements were made on {nodes}, and their load is spread over the present nodes. When you measure again, set observed.nodes to the nodes that run then.',
+  ),
   firstNodes: tr(
     'The nodes differ in cores, and the first {nodes} in the files count as the measured ones. Otherwise give observed.cores.',
   ),

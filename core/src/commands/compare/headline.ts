@@ -38,7 +38,7 @@ const messages = {
   also: tr('It also {difference}.'),
   inReturn: tr('In return, it {difference}.'),
   shared: tr('With or without {option}, {verdict}.'),
-  like: tr('With {option}, {verdict}, which is a problem today too.'),
+  like: tr('With {option}, {verdict}. Today’s cluster has that problem too.'),
 };
 
 /** Each name of an option as it begins a sentence, and as it stands inside one. */

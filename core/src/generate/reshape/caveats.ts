@@ -20,7 +20,7 @@ const messages = {
   // The saved page takes the short form, which has no addresses.
   unplaced: {
     ...tr(
-      'The location of these machines is unknown, so they stay: {addresses}. State their locations before the layout, with an edit such as `{edit}`.',
+      'The proposal does not move these machines, because their location is unknown: {addresses}. To state it, put an edit such as `{edit}` before the edit `layout`.',
     ),
     short: tr('The location of some machines is unknown, so they stay.'),
   },

@@ -18,6 +18,7 @@ import { isWorse } from '../../model/results/verdict';
 import type { Cell, Summary } from '../summary';
 import { repairCell, serviceCell, withFileDoubt } from './failure-cells';
 import { leftColumn, type SummaryOptions, summaryOf } from './parts';
+import type { Level } from './survive/level';
 import { linkRows, linkSections } from './survive/links';
 import { surviveStatements } from './survive/statements';
 import { surviveSections } from './survive-sections';
@@ -42,17 +43,6 @@ const messages = {
   policies: tr('the data under each policy or rule'),
   more: tr('To learn more'),
 };
-
-/**
- * The failures of one level across all data classes. `one` is the worst loss of a single domain, and `two` is the worst
- * loss of two domains.
- */
-export interface Level<Failure = FailureResult> {
-  readonly name: string;
-  readonly failures: readonly Failure[];
-  readonly one: WorstFailure<Failure> | undefined;
-  readonly two: WorstFailure<Failure> | undefined;
-}
 
 /** Returns the effect of the worst failure of each level, from the finest level to the coarsest. */
 export function surviveSummary(result: SurviveResult, options: SummaryOptions): Summary {

@@ -67,7 +67,7 @@ describe('the price of a repair', () => {
       assert.ok(answer.ok);
       assert.match(
         answer.result.repairPrice ?? '',
-        /^If zone z1 does not come back.*two replicas in one zone.*offline\.$/,
+        /^If zone z1 fails and does not come back.*two replicas in one zone.*offline\.$/,
       );
     }
   });

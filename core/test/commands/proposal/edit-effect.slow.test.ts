@@ -178,6 +178,9 @@ describe('one yardstick', () => {
     const answer = change(filesOf(start), filesOf({ ...start, stores: 6 }));
     assert.ok(answer.ok);
     const room = answer.result.outcome.conditions.find(({ what }) => what === 'room');
-    assert.match(`${room?.status} ${room?.reason}`, /^unknown .*fits in 9\.4 TB on disk\. The room was 14\.2 TB/);
+    assert.match(
+      `${room?.status} ${room?.reason}`,
+      /^unknown .*fits in 9\.4 TB on disk\. The room was 14\.2 TB/,
+    );
   });
 });

@@ -19,7 +19,7 @@ import { coldCaches, handoversOf } from './cold-caches';
 
 const messages = {
   back: tr('TiFlash queries succeed again after {time}.'),
-  backlog: tr('A Write Node gathers {bytes} before S3 returns.'),
+  backlog: tr('A Write Node keeps {bytes} of new data on its disk until S3 returns.'),
   overflows: tr('A Write Node’s disk is full before S3 returns.'),
   behind: tr('The Write Nodes may never catch up, because the workload’s writes take all their cores.'),
   warm: tr(

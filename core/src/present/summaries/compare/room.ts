@@ -9,7 +9,9 @@ import { buysOnlyRepair, notableShare } from '../../../model/results/proposal/ro
 import { differsInSpace } from '../../../model/results/proposal/space-ratio';
 
 const messages = {
-  fills: tr('The limit for TiKV’s disks is {before} full today, and {after} with {option}.'),
+  fills: tr(
+    'Today, you can fill TiKV’s disks up to {before}. With {option}, you can fill them up to {after}.',
+  ),
   repair: tr('The lower limit keeps space free, so that PD can rebuild the replicas after a failure.'),
 };
 

@@ -51,7 +51,7 @@ export function evidenceStatements(result: SizeResult, language: Language): Stat
     ...(isOfDisks
       ? why('storage', 'data', true, storage?.sentence)
       : figure('storage', message(labels.storage), true, storage?.figure)),
-    ...why('uneven-disks', 'disks:uneven', isOfDisks, unevenDisksText(result)),
+    ...why('uneven-disks', 'disks:uneven', isOfDisks || outcome.status === 'ok', unevenDisksText(result)),
     ...steps.flatMap(({ resource, sentence }, at) =>
       why('arithmetic', `count:${resource}-${at}`, true, sentence),
     ),

@@ -15,8 +15,8 @@ import {
   statementsOf,
   stepStatements,
 } from '../parts';
-import type { Level } from '../survive';
 import { yearlyStatements } from '../yearly';
+import type { Level } from './level';
 import { linkStatements, linkSteps } from './links';
 
 const messages = {
