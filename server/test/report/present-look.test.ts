@@ -113,7 +113,7 @@ hardware: { default: { cpu: 32, memory: 128 GiB, disk: 1 TB } }
         textOf(bucket),
       );
     const [present, simulated] = buckets(data());
-    assert.match(present ?? '', /^S3 [\d.]+ [GT]B in \S+ today$/);
+    assert.match(present ?? '', /^S3 [\d.]+ [GT]B in bucket “\S+” today$/);
     assert.equal(simulated, present);
     const unplanned = reportData(readFileSync('samples/disaggregated/topology.yaml', 'utf8'));
     assert.match(buckets(unplanned)[0] ?? '', /^S3 \S+ · size unknown$/);

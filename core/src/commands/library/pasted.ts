@@ -22,7 +22,7 @@ import type { Inventory } from '../../input/import/inventory';
 import { looksPasted, readOtherSql, readPasted } from '../../input/import/read';
 import type { Statement } from '../../input/import/schema/script';
 import type { ImportResult } from '../../model/results/import-result';
-import { sideWarnings } from '../../model/results/side-warnings';
+import { sideWarnings } from '../../model/results/statements/side-warnings';
 import type { InputFile } from '../../workspace/files';
 import { kubectlOutputOf } from '../../workspace/kubectl/output';
 import { resolvePath } from '../../workspace/paths';

@@ -15,7 +15,6 @@ import type { GuessedOverload, Overload } from './overload';
 import type { Resource } from './resource';
 import type { Safety } from './safety';
 import type { Service } from './service';
-import type { sideWarnings } from './side-warnings';
 import type { CrowdedRegion, ExampleRegion, SimulatedStep } from './simulation/course';
 import type { SimulatedEvent } from './simulation/event';
 import type { LastingOutages } from './simulation/lasting';
@@ -25,6 +24,7 @@ import type { TiflashResult } from './simulation/tiflash-result';
 import type { WrittenResult } from './simulation/writes-result';
 import type { FigureDays } from './size/figure-days';
 import type { Remarked } from './statements/remark';
+import type { HasWarnings } from './statements/side-warnings';
 
 export interface ShareRange {
   readonly low: number;
@@ -127,13 +127,10 @@ export interface CutResult {
 }
 
 /** The fields that all answers on one cluster share. */
-export interface Warned extends FigureDays {
+export interface Warned extends FigureDays, HasWarnings {
   readonly outcome: AnswerOutcome;
   /** Absent unless data is offline already. */
   readonly now?: OutageNowResult;
-  /** What the answer leaves out because the cluster's files have errors. Absent if everything could be read. */
-  readonly warnings?: readonly string[];
-  readonly [sideWarnings]?: readonly string[];
   /** The number of errors that `check` finds in the cluster's files. Absent if there are none. */
   readonly errors?: number;
   /** Each file that could bear on the answer, and what became of it. */

@@ -54,7 +54,7 @@ const messages = {
   usualCache: tr(
     'The usual rule for memory counts only a block cache of {usual}, or {bytes}. Here it takes {share}.',
   ),
-  bucket: tr('{bytes} today, in the bucket “{bucket}”'),
+  bucket: tr('{bytes} in bucket “{bucket}” today'),
   bucketLater: tr('{bytes} in month {month}'),
   hot: tr('Hot data'),
   blockCaches: tr('TiKV’s block caches hold {share}'),

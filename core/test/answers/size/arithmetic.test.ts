@@ -57,8 +57,8 @@ describe('the arithmetic of a count', () => {
       return typeof cell === 'string' ? cell : cell?.text;
     };
     assert.deepEqual(['workload: { data: 100 GB }', 'observed: { storeUsed: 20 GB }'].map(needsCell), [
-      '6',
-      '6',
+      '6 for the data',
+      '6 for the data',
     ]);
   });
 });

@@ -74,7 +74,7 @@ describe('the statements of survive', () => {
 
 describe('the statements of network', () => {
   for (const [down, ids] of [
-    [[], 'reason leaders, why links'],
+    [[], 'reason leaders, why read-hops, why write-hops, why links'],
     [['zone=z1', 'zone=z2'], 'reason not-serving, why links'],
   ] as const)
     it(`explain the waits without ${down.length} zones`, () => {

@@ -140,7 +140,7 @@ describe('a failure', () => {
         'The changefeeds stop, because no TiCDC is left.',
         'You lose your metrics and alerts, because no Prometheus is left.',
       ],
-      'If the disks are intact, bring back a2:20160 and b2:20160 to restore the quorum.',
+      'If the disks are intact, bring back stores a2:20160 and b2:20160 to restore the quorum.',
     ],
   ] as const)
     it(`of ${fail} has the judge’s headline, its companions, and only what is needed first`, () => {

@@ -186,6 +186,6 @@ describe('the summary of size', () => {
     const { table } = sizeSummary(resultOf(size(filesOf({ plan: 'workload: { data: 10 GB }' }))), {
       language,
     });
-    assert.equal(table?.columns.at(-1)?.title, 'Disk today');
+    assert.equal(table?.columns.at(-1)?.title, 'Disk');
   });
 });
