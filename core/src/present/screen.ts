@@ -42,7 +42,8 @@ export type Extent = 'first' | 'hover' | 'page' | 'rest' | 'all';
 export interface Line extends Value, Pick<Statement, 'id' | 'topic' | 'rank' | 'isAlternative'> {
   /** The name of a figure. Empty for the other parts. */
   readonly label: string;
-  readonly step?: Omit<NextStep, 'title'> | undefined;
+  /** The commands of an action. Its caution is a part of `text`. */
+  readonly step?: Omit<NextStep, 'title' | 'unless'> | undefined;
   readonly table?: Table | undefined;
 }
 
@@ -144,7 +145,8 @@ function lineOf(statement: Statement, step: Statement['step'], language: Languag
   const losesCommands = (extent === 'hover' || waits) && Boolean(step?.commands.length);
   const text = losesCommands ? own.replace(/[:：]$/, punctuation(language).stop) : own;
   // `unless` is a sentence that warns when not to take the step.
-  const sentences = [text, step?.unless, waits ? message(messages.commandsWait) : undefined];
+  const { unless, ...action } = step ?? { commands: [] };
+  const sentences = [text, unless, waits ? message(messages.commandsWait) : undefined];
   const isBare = extent === 'first' || extent === 'hover';
   return {
     id,
@@ -156,7 +158,7 @@ function lineOf(statement: Statement, step: Statement['step'], language: Languag
     label: worded(label, language),
     text: sentences.flatMap((one) => (one ? worded(one, language) : [])).join(punctuation(language).sentence),
     note: note && worded(note, language),
-    step: step && isBare ? { ...step, setup: [], commands: fits ? commands : [] } : step,
+    step: step && (isBare ? { ...action, setup: [], commands: fits ? commands : [] } : action),
     table: table?.(),
   };
 }
