@@ -279,7 +279,7 @@ describe('import from a real MariaDB', function () {
         JSON.stringify(load),
       );
       assert.equal(measured.find(({ key }) => key === 'workload.costPerQuery')?.value, 'typical');
-      assert.match(err, /^✓ \d+ TiKV/m);
+      assert.match(err, /^✓ Use \d+ TiKV/m);
     });
 
     it('keeps the old file if the client fails after the first output', () => {

@@ -149,7 +149,7 @@ describe('import --prometheus', function () {
     assert.match(commentOf('qps'), /Left out: 80k QPS for 10 min on \d+ \w+.* the next peak, 20k/);
     assert.match(commentOf('tikvCpu'), /TiKV’s CPU peaks at 85 % with .* QPS, but is at 35 %/);
     // Five stores would need 85 % × 6 ÷ 5 of their cores.
-    assert.match(await sizePlanted(), /^✕ Add 3 TiKV .*now: limited by CPU/);
+    assert.match(await sizePlanted(), /^✕ Add 3 TiKV now, for more CPU/);
   });
 
   it('checks the last forecast with --update, and keeps the days that Prometheus has dropped', async () => {

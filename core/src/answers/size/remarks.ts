@@ -1,6 +1,7 @@
 /** Lists the remarks of `size` that several keys of its JSON hold. A new remark is one row here. */
 
 import type { Wording } from '../../base/messages/message';
+import type { Unrendered } from '../../base/messages/rendered';
 import { manyRegionsOf } from '../../model/capacity/many-regions';
 import type { Description } from '../../model/description/describe';
 import type { SizeResult } from '../../model/results/size-result';
@@ -51,7 +52,7 @@ export function sizeRemarks(
   found: Pick<SizeResult, 'remedies' | 'recommended'>,
   problem: Wording | undefined,
   queryDoubt: QueryDoubt | undefined,
-) {
+): Unrendered<Remarked & Pick<SizeResult, Key>> {
   const { cluster } = described.demand.subject;
   const many = manyRegionsOf(cluster, () => described);
   const warning = (id: string, topic: Topic, rank: Rank, texts: Row['texts'], key: Key = 'notes'): Row => ({

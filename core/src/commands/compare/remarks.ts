@@ -48,5 +48,8 @@ export function optionRemarks(
     const texts = withoutRepeats(textsOf(key)).map((text) => render(text, language));
     return texts.length > 0 ? [[key, texts]] : [];
   });
-  return { remarks: rendered<Remark[]>(field[unpublished], language), lists: Object.fromEntries(lists) };
+  return {
+    remarks: rendered<readonly Remark[]>(field[unpublished], language),
+    lists: Object.fromEntries(lists),
+  };
 }

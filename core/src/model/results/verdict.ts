@@ -59,6 +59,9 @@ export interface Check {
   readonly rests?: readonly Assumption[];
 }
 
+/** A verdict before translation. An inferred type that holds one needs this name, or no declaration can be written for it. */
+export interface UnrenderedOutcome extends Unrendered<AnswerOutcome> {}
+
 /** The statuses from best to worst. */
 const statuses: readonly OutcomeStatus[] = ['ok', 'warning', 'unknown', 'failed'];
 

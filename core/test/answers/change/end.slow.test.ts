@@ -211,7 +211,7 @@ const onKubernetes: readonly Row[] = [
     {},
     { edit: replace(/( {2}tikv:.*?)64Gi(.*?)64Gi/s, '$14Gi$24Gi') },
     'warning',
-    /less than/,
+    /TiKV is too small/,
   ],
   [
     'the only TiProxy restarts',

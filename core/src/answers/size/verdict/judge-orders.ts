@@ -4,7 +4,13 @@ import { message, tr } from '../../../base/messages/message';
 import { toEnd } from '../../../base/steps';
 import { usesOf } from '../../../model/budgets/uses';
 import type { Description } from '../../../model/description/describe';
-import { type Check, isWorse, type Trouble, trouble } from '../../../model/results/verdict';
+import {
+  type Check,
+  isWorse,
+  type Trouble,
+  trouble,
+  type UnrenderedOutcome,
+} from '../../../model/results/verdict';
 import { needsSampleOf } from '../../judge/losses';
 import { judgingObjectives } from '../../objectives/objectives';
 import { isEnough, isOrderForSpace, type Order } from '../order';
@@ -63,8 +69,8 @@ export function judgeOrders(
       : check,
   );
   const ofMeasuredQps = measuredShortageOf(described, needs, horizon, today) ?? [];
-  const outcome = sizeOutcome(described, allChecks.concat(ofMeasuredQps), needs, horizon);
-  const outcomeFor = (wording: OrderWording) => {
+  const outcome: UnrenderedOutcome = sizeOutcome(described, allChecks.concat(ofMeasuredQps), needs, horizon);
+  const outcomeFor = (wording: OrderWording): UnrenderedOutcome => {
     const nodes = allChecks.find(({ what, trouble }) => what === 'nodes' && trouble !== ofTime);
     const headlines = nodes?.trouble && nodesTrouble(described, needs, horizon, wording)?.headlines;
     if (!nodes?.trouble || !headlines) return outcome;

@@ -4,7 +4,7 @@
  */
 
 import type { Wording } from '../../../base/messages/message';
-import { unpublished, type Words } from '../../../base/messages/rendered';
+import { type Unrendered, unpublished, type Words } from '../../../base/messages/rendered';
 import type { ConditionName, OutcomeStatus } from './conditions';
 
 /**
@@ -77,7 +77,9 @@ export type RemarkRow<Key extends string> = Omit<Remark, 'text'> & {
 };
 
 /** Returns the remarks of the rows as the field of a result, and a function that gives the texts for a key of its JSON. */
-export function remarksFrom<Key extends string>(rows: readonly RemarkRow<Key>[]) {
+export function remarksFrom<Key extends string>(
+  rows: readonly RemarkRow<Key>[],
+): { readonly field: Required<Unrendered<Remarked>>; readonly textsOf: (key: Key) => Wording[] } {
   const textsIn = ({ texts }: RemarkRow<Key>) => texts.flatMap((text) => text || []);
   const remarks = rows.flatMap((row) => {
     const { keys: _, texts: __, ...head } = row;
