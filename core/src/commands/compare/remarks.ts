@@ -23,7 +23,7 @@ export function optionRemarks(
   notes: readonly Note[],
   caveats: readonly Note[],
   language: Language,
-): { readonly remarks: Remark[]; readonly lists: Pick<ComparedOption, Key> } {
+): { readonly remarks: readonly Remark[]; readonly lists: Pick<ComparedOption, Key> } {
   const rowOf = (id: string, kind: NoteKind, note: Note, at: number, ...keys: Key[]): RemarkRow<Key> => ({
     id: `${id}-${kind}`,
     topic: `option:${index}-${id}-${at}`,
