@@ -60,8 +60,16 @@ const cases: readonly Case[] = [
   { args: 'survive foreign.yaml', code: 2, says: /None of the files describes a TiDB cluster/ },
   { args: 'survive missing.yaml', code: 2, says: /no such file/ },
   { args: 'survive good.yaml bad.yaml', code: 2, says: /Choose one with --cluster NAME.*: good, bad\./ },
-  { args: 'survive good.yaml bad.yaml --cluster good', code: 0, says: /\n {2}6 stores .* good\.yaml\n/ },
-  { args: 'survive good.yaml bad.yaml --cluster bad.yaml', code: 0, says: /\n {2}6 stores .* bad\.yaml\n/ },
+  {
+    args: 'survive good.yaml bad.yaml --cluster good',
+    code: 0,
+    says: /\n {2}This answer is about good\.yaml\.\n/,
+  },
+  {
+    args: 'survive good.yaml bad.yaml --cluster bad.yaml',
+    code: 0,
+    says: /\n {2}This answer is about bad\.yaml\.\n/,
+  },
   {
     args: 'survive good.yaml bad.yaml --cluster ugly',
     code: 2,

@@ -24,7 +24,7 @@ describe('the margin of a design for the cost of a query', () => {
       const [guess] = screenOf(result).assumed;
       assert.match(
         guess?.text ?? '',
-        new RegExp(`of 2\\.8 ms, you need at least .*${high - middle} more TiDB`),
+        new RegExp(`take 2\\.8 ms, you need at least .*${high - middle} more TiDB`),
       );
     });
 

@@ -80,7 +80,7 @@ describe('layouts', () => {
     ['a level without values', 'layout three-zones', '+2 -2', /taken to be in one/],
     ['zones that PD lacks', 'layout three-zones', '+0 -0'],
     ['unplaced PD and TiDB', 'layout three-zones', '+0 -0', /`place pd zone=z1,z2,z3`/],
-    ['unplaced PD and TiDB', 'layout two-cities far=z3', '+6 -0', /so they stay/],
+    ['unplaced PD and TiDB', 'layout two-cities far=z3', '+6 -0', /does not move these machines/],
     ['unplaced PD and TiDB', 'layout three-zones; place pd zone=z1; place tidb zone=z1', '+0 -0'],
     ['guessed PD and TiDB', 'layout three-zones', '+2 -0', /`place pd zone=z1,z2,z1`/],
     ['an unplaced store', 'layout three-zones', '+0 -0', /`place machine=10.0.3.2 zone=/],
