@@ -79,8 +79,7 @@ export {
   sizeSummary,
 } from './summaries/size';
 export { doubtsOf } from './summaries/size/assumed';
-export { printNodeHardware } from './summaries/size/sections';
-export { shortageSections } from './summaries/size-basis';
+export { shortageSections } from './summaries/size/basis';
 export {
   budgetScope,
   budgetTitle,
@@ -91,17 +90,18 @@ export {
   printBudgetBytes,
   printBudgetBytesRoughly,
   tightestBudgetOf,
-} from './summaries/size-budgets';
-export { holdingSection } from './summaries/size-headroom';
+} from './summaries/size/budgets';
+export { holdingSection } from './summaries/size/headroom';
 export {
   comparisonSection,
   guessSentences,
   horizonMonthsOf,
   sizeLines,
-} from './summaries/size-lines';
-export { ordersTable } from './summaries/size-orders';
-export { roomSection } from './summaries/size-room';
-export { roleTable } from './summaries/size-table';
+} from './summaries/size/lines';
+export { ordersTable } from './summaries/size/orders';
+export { roomSection } from './summaries/size/room';
+export { printNodeHardware } from './summaries/size/sections';
+export { roleTable } from './summaries/size/table';
 export { surviveSummary } from './summaries/survive';
 export { showsDiskParts, whySummary } from './summaries/why';
 export { namedAccount } from './summaries/why/figures';

@@ -44,8 +44,8 @@ import {
   unknownMemoryText,
   usedBytesOf,
   withoutUnitOf,
-} from '../../present/summaries/size-budgets';
-import { cacheComparison, storageComparison } from '../../present/summaries/size-lines';
+} from '../../present/summaries/size/budgets';
+import { cacheComparison, storageComparison } from '../../present/summaries/size/lines';
 import type { Section } from '../../present/summary';
 import type { LensContext, LensFigure } from './figure';
 import { roomSections } from './holds';

@@ -41,7 +41,7 @@ import type { Basis, Component, OutOfService } from '../../model/results/size-re
 import { isWorse } from '../../model/results/verdict';
 import { countedName, roleOf } from '../../model/sizing/components';
 import { knowsTiflashCpu } from '../../model/sizing/tiflash/queries';
-import { basisSection, shortageSections } from '../../present/summaries/size-basis';
+import { basisSection, shortageSections } from '../../present/summaries/size/basis';
 import type { LensContext, LensFigure } from './figure';
 
 const titles = {

@@ -13,7 +13,7 @@ import type { Component } from '../../model/results/resource';
 import type { Holding, Holds } from '../../model/results/size-result';
 import { instancesOf } from '../../model/sizing/components';
 import { dataUnitOf } from '../../model/sizing/data-unit';
-import { roomSection } from '../../present/summaries/size-room';
+import { roomSection } from '../../present/summaries/size/room';
 import type { Section } from '../../present/summary';
 import type { LensContext, LensFigure } from './figure';
 

@@ -8,7 +8,7 @@ import type { Instance } from '../../input/cluster/cluster';
 import { isOnOneMachine } from '../../input/formats/plan/trial-cluster';
 import { sources } from '../../model/sizing/assumptions';
 import { givenValue } from '../../model/sizing/given';
-import { withoutUnitOf } from '../../present/summaries/size-budgets';
+import { withoutUnitOf } from '../../present/summaries/size/budgets';
 import { memoryRowSections, worstBudget } from './budgets';
 import type { LensContext, LensFigure } from './figure';
 import { withMemoryAdvice } from './memory-advice';

@@ -3,7 +3,7 @@
 import { remembered } from '../../base/collections/remembered';
 import { spaceBudgetsOf } from '../../model/budgets/disk/space';
 import type { Description } from '../../model/description/describe';
-import { isMainPartKnown, usedBytesOf } from '../summaries/size-budgets';
+import { isMainPartKnown, usedBytesOf } from '../summaries/size/budgets';
 
 /** Returns the used share of each node's disk today, by the node's id. It has no entry if the size or the data is unknown. */
 export const fillsOf = remembered(

@@ -12,8 +12,8 @@ import type { PictureZone } from '../../model/results/picture/picture';
 import { instancesIn, type TopologyNode } from '../../model/results/picture/topology';
 import type { SimulateResult } from '../../model/results/results';
 import type { SimulatedStep } from '../../model/results/simulation/course';
-import { isMainPartKnown } from '../summaries/size-budgets';
-import { bucketText } from '../summaries/size-lines';
+import { isMainPartKnown } from '../summaries/size/budgets';
+import { bucketText } from '../summaries/size/lines';
 import type { ColumnNetwork } from './network';
 
 const messages = {

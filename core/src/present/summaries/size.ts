@@ -7,10 +7,10 @@ import type { SizeResult } from '../../model/results/size-result';
 import type { Summary } from '../summary';
 import { diskContentsTable } from './disk-contents/account';
 import { type SummaryOptions, summaryOf } from './parts';
+import { horizonMonthsOf } from './size/lines';
 import { sizeSections } from './size/sections';
 import { settledTopics, sizeStatements, unreadStatements } from './size/statements';
-import { horizonMonthsOf } from './size-lines';
-import { needsTable } from './size-table';
+import { needsTable } from './size/table';
 
 const messages = {
   horizon: trAs('planning period', 'for {horizon} months'),

@@ -20,8 +20,8 @@ import { repairCell, serviceCell, withFileDoubt } from './failure-cells';
 import { leftColumn, type SummaryOptions, summaryOf } from './parts';
 import type { Level } from './survive/level';
 import { linkRows, linkSections } from './survive/links';
+import { surviveSections } from './survive/sections';
 import { surviveStatements } from './survive/statements';
-import { surviveSections } from './survive-sections';
 import { yearlySections } from './yearly';
 
 const messages = {

@@ -7,7 +7,7 @@ import { openWithFlags, size, sizeAnswer } from '#core/commands/size';
 import { survive } from '#core/commands/survive';
 import type { Wanted } from '#core/generate/what-if/control-definition';
 import { isWorse } from '#core/model/results/verdict';
-import { sizeLines } from '#core/present/summaries/size-lines';
+import { sizeLines } from '#core/present/summaries/size/lines';
 import type { InputFile } from '#core/workspace/files';
 import { changedFiles } from '#core/workspace/files';
 import { runs } from '../../../../tools/mocha/runs';

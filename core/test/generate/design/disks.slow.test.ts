@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { shownDesigns } from '#core/model/results/design-result';
-import { roleTable } from '#core/present/summaries/size-table';
+import { roleTable } from '#core/present/summaries/size/table';
 import { toValue } from '#core/present/summary';
 import { size } from '../../lazy-size/library';
 import { ask, designed, screenOf } from './wishes';

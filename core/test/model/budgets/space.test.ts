@@ -7,7 +7,7 @@ import { spaceBudgetsOf } from '#core/model/budgets/disk/space';
 import { placedFleetOf } from '#core/model/capacity/assumed-domains';
 import { judgeCapacity } from '#core/model/capacity/judge';
 import { describeCluster } from '#core/model/description/describe';
-import { namedParts, tightestBudgetOf } from '#core/present/summaries/size-budgets';
+import { namedParts, tightestBudgetOf } from '#core/present/summaries/size/budgets';
 import { runs } from '../../../../tools/mocha/runs';
 import {
   byZone,

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
+import { comparisonSection } from '#core/present/summaries/size/lines';
 import { sizeSections } from '#core/present/summaries/size/sections';
 import { printEstimate } from '#core/present/summaries/size/topics/estimate';
-import { comparisonSection } from '#core/present/summaries/size-lines';
 import { toValue } from '#core/present/summary';
 import { size } from '../../lazy-size/command';
 

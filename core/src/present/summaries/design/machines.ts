@@ -7,7 +7,7 @@ import type { Design, DesignNodes } from '../../../model/results/design-result';
 import { componentNames } from '../../../model/sizing/components';
 import type { Table } from '../../summary';
 import { leftColumn, rightColumn, withoutEmptyColumns } from '../parts';
-import { componentName } from '../size-budgets';
+import { componentName } from '../size/budgets';
 import { serviceCosts } from './bill';
 
 const messages = {

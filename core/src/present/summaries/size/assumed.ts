@@ -9,9 +9,9 @@ import type { Measurement, SizeResult } from '../../../model/results/size-result
 import { componentNames } from '../../../model/sizing/components';
 import type { Statement } from '../../summary';
 import { statementsOf } from '../parts';
-import { isQueryCostDecisive } from '../size-lines';
-import { otherThanNodes } from '../size-table';
 import { assumed } from './heads';
+import { isQueryCostDecisive } from './lines';
+import { otherThanNodes } from './table';
 
 const messages = {
   time: tr('{ms} ms on {name}'),

@@ -10,11 +10,11 @@ import { componentNames } from '../../../model/sizing/components';
 import type { Statement } from '../../summary';
 import { durationRemark } from '../durations';
 import { statementsOf } from '../parts';
-import { isMainPartKnown, usedBytesOf } from '../size-budgets';
-import { horizonMonthsOf, sizeLines, storageTexts } from '../size-lines';
-import { otherThanNodes } from '../size-table';
+import { isMainPartKnown, usedBytesOf } from './budgets';
 import { sentenceOf, why } from './heads';
+import { horizonMonthsOf, sizeLines, storageTexts } from './lines';
 import { isHoldingHeadline } from './reason';
+import { otherThanNodes } from './table';
 
 const labels = {
   durations: tr('Durations'),

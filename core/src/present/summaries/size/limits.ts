@@ -3,7 +3,7 @@
 import type { ConditionName } from '../../../model/results/outcome';
 import type { Bottleneck, SizeResult } from '../../../model/results/size-result';
 import type { Statement } from '../../summary';
-import { horizonMonthsOf } from '../size-lines';
+import { horizonMonthsOf } from './lines';
 
 /** A use above this fraction of its limit is news, even if it does not grow. */
 export const nearShare = 0.8;

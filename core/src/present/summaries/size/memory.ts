@@ -10,7 +10,7 @@ import type { Statement } from '../../summary';
 import { memoryLimitsTable, memoryRowsTable } from '../memory/rows';
 import { memorySizesSections } from '../memory/sizes';
 import { statementsOf } from '../parts';
-import { fullestBudget, namedParts } from '../size-budgets';
+import { fullestBudget, namedParts } from './budgets';
 import { reason, sentenceOf, why } from './heads';
 
 const messages = {

@@ -9,8 +9,8 @@ import type { SizeResult } from '../../../model/results/size-result';
 import type { Statement } from '../../summary';
 import { statementsOf } from '../parts';
 import { remedyNote, remedyPrice } from '../remedies';
-import { hasSchedule, ordersTable } from '../size-orders';
 import { sentenceOf } from './heads';
+import { hasSchedule, ordersTable } from './orders';
 
 const messages = {
   placed: tr('{title}, with {places}'),

@@ -9,7 +9,7 @@ import { isWorse } from '../../../model/results/verdict';
 import { roleOf } from '../../../model/sizing/components';
 import type { Statement } from '../../summary';
 import { repairStatements, statementsOf } from '../parts';
-import { noHeadroomText } from '../size-headroom';
+import { noHeadroomText } from './headroom';
 import { sentenceOf, warning } from './heads';
 import { causeOf, firstShortages, outageConditions, singlePointOf } from './reason';
 

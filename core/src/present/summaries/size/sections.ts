@@ -14,11 +14,11 @@ import type { Section } from '../../summary';
 import { memoryRowsSection } from '../memory/rows';
 import { memorySizesSections } from '../memory/sizes';
 import { leftColumn } from '../parts';
-import { type BasisSection, basisSection, shortageSections } from '../size-basis';
-import { componentName, tightestBudgetOf } from '../size-budgets';
-import { cacheComparison, horizonMonthsOf, storageComparison } from '../size-lines';
-import { foldedRoomSection, roomSection } from '../size-room';
-import { otherThanNodes } from '../size-table';
+import { type BasisSection, basisSection, shortageSections } from './basis';
+import { componentName, tightestBudgetOf } from './budgets';
+import { cacheComparison, horizonMonthsOf, storageComparison } from './lines';
+import { foldedRoomSection, roomSection } from './room';
+import { otherThanNodes } from './table';
 import { budgetSection, ownerCount } from './topics/budgets';
 import { explainSection, figureSections, isTotal, totalsSection } from './topics/figures';
 

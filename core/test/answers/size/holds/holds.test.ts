@@ -4,7 +4,7 @@ import { holdsOf } from '#core/answers/size/holds/holds';
 import { quickSize } from '#core/answers/size/quick-size';
 import { render } from '#core/base/messages/message';
 import { describeCluster } from '#core/model/description/describe';
-import { roleTable } from '#core/present/summaries/size-table';
+import { roleTable } from '#core/present/summaries/size/table';
 import { openWorkspace } from '#core/workspace/workspace';
 
 /** Each letter is a machine, and each of its repeats one more process on it. */

@@ -17,7 +17,7 @@ import {
   printBudgetBytes,
   printUsedOfTotal,
   unitFamilyOf,
-} from '../../size-budgets';
+} from '../budgets';
 import { printEstimate } from './estimate';
 
 const messages = {

@@ -3,8 +3,8 @@
  * compares the first two with the usual rules of thumb, which the `textbook` profile computes.
  */
 
-import { isGuessDoubted } from '../../answers/size/remarks';
-import { sum } from '../../base/collections/sum';
+import { isGuessDoubted } from '../../../answers/size/remarks';
+import { sum } from '../../../base/collections/sum';
 import {
   formatIn,
   type Language,
@@ -12,17 +12,17 @@ import {
   message,
   type Template,
   tr,
-} from '../../base/messages/message';
-import { paragraph, punctuation } from '../../base/messages/punctuation';
-import { byteUnitOf, printBytes, printNumber, printShare } from '../../base/units/print';
-import type { Derivation } from '../../engines/formula/derivation';
-import type { Budget } from '../../model/results/budget';
-import { dateAfter, monthName } from '../../model/results/size/dates';
-import type { Figure, QuickSizeResult, SizeResult } from '../../model/results/size-result';
-import { mainFiguresOf } from '../../model/results/size-result';
-import { dataAmount } from '../../model/sizing/data-unit';
-import type { Section, SummaryFigure } from '../summary';
-import { guessText } from './parts';
+} from '../../../base/messages/message';
+import { paragraph, punctuation } from '../../../base/messages/punctuation';
+import { byteUnitOf, printBytes, printNumber, printShare } from '../../../base/units/print';
+import type { Derivation } from '../../../engines/formula/derivation';
+import type { Budget } from '../../../model/results/budget';
+import { dateAfter, monthName } from '../../../model/results/size/dates';
+import type { Figure, QuickSizeResult, SizeResult } from '../../../model/results/size-result';
+import { mainFiguresOf } from '../../../model/results/size-result';
+import { dataAmount } from '../../../model/sizing/data-unit';
+import type { Section, SummaryFigure } from '../../summary';
+import { guessText } from '../parts';
 import {
   budgetAtHorizon,
   componentName,
@@ -30,7 +30,7 @@ import {
   printBudgetBytes,
   tightestBudgetOf,
   unitFamilyOf,
-} from './size-budgets';
+} from './budgets';
 
 const messages = {
   storage: tr('Storage'),

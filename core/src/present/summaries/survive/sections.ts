@@ -3,17 +3,17 @@
  * set of failures that stops the service.
  */
 
-import { roleName } from '../../base/facts/roles';
-import { formatIn, type Language, type Message, message, render, tr } from '../../base/messages/message';
-import { joinList, punctuation } from '../../base/messages/punctuation';
-import { printShare } from '../../base/units/print';
-import { levelWord, partName } from '../../model/results/names';
-import { type Overload, overloadMessage } from '../../model/results/overload';
-import type { CutResult, FailureResult, LevelResult, SurviveResult } from '../../model/results/results';
-import { recoveryOf, serviceBreach } from '../../model/results/state';
-import type { Cell, Section } from '../summary';
-import { repairCell, repairNote, serviceCell, withFileDoubt } from './failure-cells';
-import { leftColumn, rightColumn } from './parts';
+import { roleName } from '../../../base/facts/roles';
+import { formatIn, type Language, type Message, message, render, tr } from '../../../base/messages/message';
+import { joinList, punctuation } from '../../../base/messages/punctuation';
+import { printShare } from '../../../base/units/print';
+import { levelWord, partName } from '../../../model/results/names';
+import { type Overload, overloadMessage } from '../../../model/results/overload';
+import type { CutResult, FailureResult, LevelResult, SurviveResult } from '../../../model/results/results';
+import { recoveryOf, serviceBreach } from '../../../model/results/state';
+import type { Cell, Section } from '../../summary';
+import { repairCell, repairNote, serviceCell, withFileDoubt } from '../failure-cells';
+import { leftColumn, rightColumn } from '../parts';
 
 const messages = {
   meanFill: tr('the {role} disks are {share} full on average'),

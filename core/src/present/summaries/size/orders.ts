@@ -1,15 +1,15 @@
 /** Builds the table of the dated orders, which the terminal, the tab *Capacity* and the purchase request share. */
 
-import { formatIn, type Language, render, type Template, tr, trAs } from '../../base/messages/message';
-import { punctuation } from '../../base/messages/punctuation';
-import { addDays, daysBetween } from '../../base/units/day';
-import { printNumber } from '../../base/units/print';
-import { printDay } from '../../base/units/print-day';
-import type { Purchase } from '../../model/results/remedy';
-import { deadlineName, dueText } from '../../model/results/size/dates';
-import type { SizeResult } from '../../model/results/size-result';
-import type { Table } from '../summary';
-import { leftColumn, rightColumn } from './parts';
+import { formatIn, type Language, render, type Template, tr, trAs } from '../../../base/messages/message';
+import { punctuation } from '../../../base/messages/punctuation';
+import { addDays, daysBetween } from '../../../base/units/day';
+import { printNumber } from '../../../base/units/print';
+import { printDay } from '../../../base/units/print-day';
+import type { Purchase } from '../../../model/results/remedy';
+import { deadlineName, dueText } from '../../../model/results/size/dates';
+import type { SizeResult } from '../../../model/results/size-result';
+import type { Table } from '../../summary';
+import { leftColumn, rightColumn } from '../parts';
 
 const headings = {
   order: trAs('when to order', 'Order'),

@@ -1,12 +1,12 @@
 /** Builds the table of the room for data, which the terminal, the tab *Capacity* and the hover show alike. */
 
-import { lazyFields, withFields } from '../../base/collections/lazy-fields';
-import { once } from '../../base/collections/remembered';
-import { formatIn, type Language, render, tr } from '../../base/messages/message';
-import { printMostBytes, printMostShare } from '../../base/units/print';
-import type { QuickSizeResult, SizeResult } from '../../model/results/size-result';
-import type { Section } from '../summary';
-import { leftColumn, rightColumn } from './parts';
+import { lazyFields, withFields } from '../../../base/collections/lazy-fields';
+import { once } from '../../../base/collections/remembered';
+import { formatIn, type Language, render, tr } from '../../../base/messages/message';
+import { printMostBytes, printMostShare } from '../../../base/units/print';
+import type { QuickSizeResult, SizeResult } from '../../../model/results/size-result';
+import type { Section } from '../../summary';
+import { leftColumn, rightColumn } from '../parts';
 
 const messages = {
   title: tr('Keep the fullest disk below {fill}'),

@@ -1,25 +1,24 @@
 /** Builds the main table of the `size` command: the nodes that each role has and needs, and how full they are. */
 
-import { shownCount } from '../../answers/size/order';
-import { isShortage } from '../../answers/size/outcome';
-import { costIn } from '../../answers/size/prices/bill';
-import { serviceStatus } from '../../answers/size/verdict/out-of-service';
-import { sum } from '../../base/collections/sum';
-import { formatIn, type Language, message, render, tr, trAs } from '../../base/messages/message';
-import { punctuation } from '../../base/messages/punctuation';
-import { printHardwareBytes, printNumber, printShare } from '../../base/units/print';
-import { type Budget, storeComponents } from '../../model/results/budget';
-import { shortageMark } from '../../model/results/outcome';
-import { countAfter } from '../../model/results/proposal/saving';
-import { chosenRemedy, type Remedy } from '../../model/results/remedy';
-import type { Component } from '../../model/results/resource';
-import { dateAfter, monthName } from '../../model/results/size/dates';
-import type { Need, QuickSizeResult, SizeResult } from '../../model/results/size-result';
-import { roleOf } from '../../model/sizing/components';
-import { type Cell, type Table, toValue } from '../summary';
-import { serviceCosts } from './design/bill';
-import { leftColumn, rightColumn, withoutEmptyColumns } from './parts';
-import { nearShare } from './size/limits';
+import { shownCount } from '../../../answers/size/order';
+import { isShortage } from '../../../answers/size/outcome';
+import { costIn } from '../../../answers/size/prices/bill';
+import { serviceStatus } from '../../../answers/size/verdict/out-of-service';
+import { sum } from '../../../base/collections/sum';
+import { formatIn, type Language, message, render, tr, trAs } from '../../../base/messages/message';
+import { punctuation } from '../../../base/messages/punctuation';
+import { printHardwareBytes, printNumber, printShare } from '../../../base/units/print';
+import { type Budget, storeComponents } from '../../../model/results/budget';
+import { shortageMark } from '../../../model/results/outcome';
+import { countAfter } from '../../../model/results/proposal/saving';
+import { chosenRemedy, type Remedy } from '../../../model/results/remedy';
+import type { Component } from '../../../model/results/resource';
+import { dateAfter, monthName } from '../../../model/results/size/dates';
+import type { Need, QuickSizeResult, SizeResult } from '../../../model/results/size-result';
+import { roleOf } from '../../../model/sizing/components';
+import { type Cell, type Table, toValue } from '../../summary';
+import { serviceCosts } from '../design/bill';
+import { leftColumn, rightColumn, withoutEmptyColumns } from '../parts';
 import {
   budgetUseCell,
   componentName,
@@ -27,8 +26,9 @@ import {
   isMainPartKnown,
   tidbMemoryText,
   usedBytesOf,
-} from './size-budgets';
-import { horizonMonthsOf } from './size-lines';
+} from './budgets';
+import { nearShare } from './limits';
+import { horizonMonthsOf } from './lines';
 
 const messages = {
   role: tr('Role'),

@@ -1,14 +1,14 @@
 /** Lays out the arithmetic of a count or of a remedy, for the terminal, the hover, the report and the purchase request. */
 
-import { judgedCell, tableWords } from '../../answers/size/arithmetic/table';
-import { type Language, message } from '../../base/messages/message';
-import { rendered } from '../../base/messages/rendered';
-import { printNumber, printShare } from '../../base/units/print';
-import type { Reason, Remedy } from '../../model/results/remedy';
-import type { Resource } from '../../model/results/resource';
-import type { Need } from '../../model/results/size-result';
-import type { Section } from '../summary';
-import { leftColumn, markedValue, rightColumn } from './parts';
+import { judgedCell, tableWords } from '../../../answers/size/arithmetic/table';
+import { type Language, message } from '../../../base/messages/message';
+import { rendered } from '../../../base/messages/rendered';
+import { printNumber, printShare } from '../../../base/units/print';
+import type { Reason, Remedy } from '../../../model/results/remedy';
+import type { Resource } from '../../../model/results/resource';
+import type { Need } from '../../../model/results/size-result';
+import type { Section } from '../../summary';
+import { leftColumn, markedValue, rightColumn } from '../parts';
 
 /** The arithmetic for one resource. That of a machine's budget has none. */
 export type BasisSection = Section & { readonly resource: Resource | undefined };

@@ -1,12 +1,12 @@
 /** Words what a cluster holds and serves, or that it can take nothing more. */
 
-import { exhaustedText } from '../../answers/size/holds/wording';
-import { formatIn, type Language, tr } from '../../base/messages/message';
-import { punctuation } from '../../base/messages/punctuation';
-import type { QuickSizeResult, SizeResult } from '../../model/results/size-result';
-import { componentNames } from '../../model/sizing/components';
-import type { Section } from '../summary';
-import { namedParts, printBudgetBytes, tightestBudgetOf } from './size-budgets';
+import { exhaustedText } from '../../../answers/size/holds/wording';
+import { formatIn, type Language, tr } from '../../../base/messages/message';
+import { punctuation } from '../../../base/messages/punctuation';
+import type { QuickSizeResult, SizeResult } from '../../../model/results/size-result';
+import { componentNames } from '../../../model/sizing/components';
+import type { Section } from '../../summary';
+import { namedParts, printBudgetBytes, tightestBudgetOf } from './budgets';
 
 const messages = {
   full: tr('The memory of {scope} is full already. Its largest part: {part}, {bytes} of {total}.'),

@@ -1,8 +1,8 @@
 /** Formats the budgets of memory, disks and S3 for table cells, summary lines and bars. */
 
-import { groupBy } from '../../base/collections/maps';
-import { sum } from '../../base/collections/sum';
-import { advisedPdBytes } from '../../base/facts/hardware';
+import { groupBy } from '../../../base/collections/maps';
+import { sum } from '../../../base/collections/sum';
+import { advisedPdBytes } from '../../../base/facts/hardware';
 import {
   formatIn,
   type Language,
@@ -11,29 +11,29 @@ import {
   render,
   tr,
   translate,
-} from '../../base/messages/message';
+} from '../../../base/messages/message';
 import {
   naturalByteFamily,
   printBytes,
   printHardwareBytes,
   printUse,
   roundUpToPrintedBytes,
-} from '../../base/units/print';
-import type { ByteFamily } from '../../base/units/unit';
-import { partNames } from '../../model/budgets/part-names';
+} from '../../../base/units/print';
+import type { ByteFamily } from '../../../base/units/unit';
+import { partNames } from '../../../model/budgets/part-names';
 import {
   type Budget,
   type BudgetPart,
   budgetMark,
   type MemoryUse,
   storeComponents,
-} from '../../model/results/budget';
-import { statusMarks } from '../../model/results/outcome';
-import type { Component } from '../../model/results/resource';
-import type { QuickSizeResult, SizeResult } from '../../model/results/size-result';
-import { isWorse } from '../../model/results/verdict';
-import { componentNames } from '../../model/sizing/components';
-import type { Cell } from '../summary';
+} from '../../../model/results/budget';
+import { statusMarks } from '../../../model/results/outcome';
+import type { Component } from '../../../model/results/resource';
+import type { QuickSizeResult, SizeResult } from '../../../model/results/size-result';
+import { isWorse } from '../../../model/results/verdict';
+import { componentNames } from '../../../model/sizing/components';
+import type { Cell } from '../../summary';
 
 type PartName = BudgetPart['name'];
 
