@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
 
 /** Debian's Chromium without the browser's own windows, which cost CPU even unseen. Playwright's download is not used. */
@@ -24,11 +25,15 @@ export function launchChromium(moreArgs: readonly string[] = []): Promise<Browse
   if (!existsSync(executablePath)) {
     throw new Error(`${executablePath} is missing: run tools/ci/setup-editor.sh, or set CHROMIUM`);
   }
-  return chromium.launch({ executablePath, args: [...args, ...moreArgs], headless: true });
+  const env = { ...process.env, FONTCONFIG_FILE: resolve('tools/ci/fonts.conf') };
+  return chromium.launch({ executablePath, args: [...args, ...moreArgs], env, headless: true });
 }
 
-/** The longest time that a test waits for a page. It only finds hangs, so it allows for a very busy machine. */
-export const patienceMs = 120_000;
+/**
+ * The longest time that a test waits for a page. It only finds hangs, so it allows for a very busy machine. Set
+ * `PATIENCE_MS` to see a failure sooner.
+ */
+export const patienceMs = Number(process.env.PATIENCE_MS ?? 120_000);
 
 /** Opens a page whose waits have that patience. */
 export async function newPage(browser: Browser, options?: BrowserContextOptions): Promise<Page> {

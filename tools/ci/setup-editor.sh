@@ -10,8 +10,8 @@ node_major=24
 
 # code-server builds native modules when it is installed, which is what the libraries are for.
 packages=(chromium-headless-shell libkrb5-dev libx11-dev libxkbfile-dev libsecret-1-dev pkg-config make g++ python3)
-# The screenshots show Chinese, too.
-packages+=(fonts-noto-cjk)
+# The fonts of fonts.conf, and one for Chinese.
+packages+=(fonts-inter fonts-jetbrains-mono fonts-noto-cjk)
 # The other editor that the language server is tried in.
 packages+=(neovim)
 # For the commands that Regionwise prints.

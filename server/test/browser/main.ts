@@ -1,11 +1,11 @@
 /**
- * The bundles for a browser, in a browser: `npm run build && npm run test:browser`. The worker must answer with
- * the very bytes that the command line prints, and the language server must find the same in a worker. Then the
- * reports of the samples, and the playground.
+ * The bundles for a browser, in a browser: `npm run build && npm run test:browser [-- GROUP…]`. The worker must
+ * answer with the very bytes that the command line prints, and the language server must find the same in a worker. Then
+ * the reports of the samples, and the playground.
  */
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
-import type { Page } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import type { Language } from '#core/base/messages/message';
 import { isScenarioName } from '#core/workspace/neighbours';
 import { launchChromium, newPage, testArgs } from '../../../tools/ci/chromium';
@@ -130,13 +130,11 @@ function playedInBrowser(page: Page, text: string, fail: string): Promise<{ sent
   );
 }
 
-async function main(): Promise<void> {
+async function workers(browser: Browser, tally: Tally): Promise<void> {
   const site = await serveBundles();
-  const browser = await launchChromium(testArgs);
   try {
     const page = await newPage(browser);
     await page.goto(site.url);
-    const tally = new Tally('browser');
     for (const [turn, { command, language }] of questions.entries()) {
       // The sample does not change how a browser runs a command, so the samples are dealt out, and each is used once.
       const folders = samples.filter((_, at) => at % questions.length === turn);
@@ -157,7 +155,6 @@ async function main(): Promise<void> {
         paths.map((path, id) => ({ id, json: commandLine('simulate', path, 'en') })),
       );
     });
-    await scenarioReports(browser, tally);
     await tally.step('what is no question is refused, and the worker lives on', async () => {
       const [refused, answered] = await ask(page, [
         { id: 1, command: 'check', files: 'a.yaml' },
@@ -172,8 +169,6 @@ async function main(): Promise<void> {
       const expected = file.findings.map(({ code }: { code: string }) => code);
       assert.deepEqual(await diagnosticCodes(page, readFileSync(path, 'utf8')), expected);
     });
-    await reports(browser, tally);
-    await course(browser, tally);
     await tally.step(
       'the language server plays in a worker of its own what the command line plays',
       async () => {
@@ -186,11 +181,24 @@ async function main(): Promise<void> {
         assert.equal(site.requests('/server.js') - started, 2, 'the server and its worker');
       },
     );
-    await playground(browser, tally);
+  } finally {
+    site.close();
+  }
+}
+
+const groups = { workers, scenarioReports, reports, course, playground };
+
+async function main(): Promise<void> {
+  const names = process.argv.slice(2);
+  const chosen = Object.entries(groups).filter(([name]) => names.length === 0 || names.includes(name));
+  if (chosen.length < names.length) throw new Error(`The groups are: ${Object.keys(groups).join(', ')}`);
+  const browser = await launchChromium(testArgs);
+  try {
+    const tally = new Tally('browser');
+    for (const [, group] of chosen) await group(browser, tally);
     tally.close();
   } finally {
     await browser.close();
-    site.close();
   }
 }
 
