@@ -1,6 +1,6 @@
 import { type ExtensionContext, commands as editorCommands, l10n, type Uri, workspace } from 'vscode';
 import { askEditCommand, type EditQuestion } from '../../server/src/protocol/report-action';
-import { applyFixCommand, commands, readTab } from '../../server/src/protocol/requests';
+import { applyFixCommand, commands, readPlace } from '../../server/src/protocol/requests';
 import { editorHost, readHistoryCommand } from '../webview/acts/editor-host';
 import { ChangePanels } from '../webview/change-panels';
 import { FormPanel } from '../webview/form/panel';
@@ -124,9 +124,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     registerRulePages(session),
     registerOutcomeLens(outcomes, (uri) => reports.clear(uri)),
     finder,
-    registerForCluster(commands.showReport, (uri, tab) =>
-      reports.open(uri, { tab: tab === 'bill' ? tab : readTab(tab) }),
-    ),
+    registerForCluster(commands.showReport, (uri, tab) => reports.open(uri, { tab: readPlace(tab) })),
     registerForCluster(commands.simulateFailure, (uri, ...args) => simulateFailure(services, uri, ...args)),
     registerForCluster(
       commands.playScenario,

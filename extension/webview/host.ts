@@ -14,11 +14,11 @@ import {
 import type { ReportPage } from '../../server/src/protocol/report-page';
 import {
   type ReportPlace,
-  readTab,
   reportRequest,
   type Shown,
   type SimulateAnswer,
   simulateRequest,
+  tabOf,
 } from '../../server/src/protocol/requests';
 import { type WhatIfAnswer, type WhatIfParams, whatIfRequest } from '../../server/src/protocol/what-if';
 import type { Actions } from './acts/actions';
@@ -339,7 +339,7 @@ export class ReportHost {
     signal.throwIfAborted();
     // If the run cannot be simulated, fall back to the plain report. Keep the run: a node that it names may reappear in
     // the file once the user has finished typing.
-    const params = { ...target, tab: readTab(tab) };
+    const params = { ...target, tab: tab && tabOf(tab) };
     const page = await editor.request<ReportPage>(reportRequest, params, signal);
     return page && { ...page, ...(simulation?.problem !== undefined && { problem: simulation.problem }) };
   }

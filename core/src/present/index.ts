@@ -9,6 +9,7 @@ export {
   withoutBaselineFindings,
 } from './baseline';
 export { changeDocument, changeHeadings, maxLinksPerStep, stepFacts } from './change-document';
+export { type KeyFigure, wordedFigure } from './key-figure';
 export { cutLinksIn, drawnLinksOf, reachesByZone } from './picture/cut';
 export { type FollowedChoice, type FollowedRequest, followedRequestOf } from './picture/followed';
 export { addressOf, componentKeyOf, machinesIn } from './picture/machines';

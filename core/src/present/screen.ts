@@ -6,6 +6,7 @@ import type { NextStep } from '../model/results/next-step';
 import { type Headline, statusMarks } from '../model/results/outcome';
 import type { Part } from '../model/results/statements/remark';
 import { type Choice, chooseStatements } from './first-screen';
+import { type KeyFigure, wordedFigure } from './key-figure';
 import { standaloneCommands, withOwnSetup } from './standalone-commands';
 import type { Section, Statement, Summary, Table, Value } from './summary';
 
@@ -56,6 +57,8 @@ export interface Screen extends Readonly<Record<Part, readonly Line[]>> {
   readonly subject: readonly string[];
   readonly path?: string | undefined;
   readonly diff: readonly Value[];
+  /** Only a page has these. */
+  readonly keyFigures: readonly KeyFigure<string>[];
   readonly table: Table | undefined;
   /** The parts below the figures that have something to say, in their order. */
   readonly titled: readonly { readonly part: TitledPart; readonly title: string }[];
@@ -99,6 +102,7 @@ export function composeScreen(summary: Summary, language: Language, extent: Exte
     subject: summary.subject,
     path: summary.path,
     diff: summary.diff ?? [],
+    keyFigures: extent === 'page' ? keyFiguresOf(summary, lines.figures, language) : [],
     table: extent === 'all' ? (wholeTable?.() ?? table) : extent === 'rest' ? wholeTable?.() : table,
     titled: (Object.keys(titles) as TitledPart[])
       .filter((part) => lines[part].length > 0)
@@ -129,6 +133,13 @@ export function stepNumbers(lines: readonly Line[]): (number | undefined)[] {
 /** Returns the text of a line. That of a problem begins with its mark, so that colour is not its only sign. */
 export function markedText({ text, status }: Line, part: Part): string {
   return part === 'also' && status !== undefined ? `${statusMarks[status]} ${text}` : text;
+}
+
+function keyFiguresOf({ keyFigures }: Summary, figures: readonly Line[], language: Language) {
+  return (
+    keyFigures?.().map((figure) => wordedFigure(figure, language)) ??
+    figures.map(({ id, label, text, note, status }) => ({ id, label, value: text, note, status }))
+  );
 }
 
 function worded(text: Wording, language: Language): string {

@@ -7,6 +7,7 @@ import type { Template, Wording } from '../base/messages/message';
 import type { NextStep } from '../model/results/next-step';
 import type { Headline, OutcomeStatus } from '../model/results/outcome';
 import type { Remark, Topic } from '../model/results/statements/remark';
+import type { KeyFigure } from './key-figure';
 
 export interface Summary {
   /** The verdict: a mark and a headline. */
@@ -19,6 +20,8 @@ export interface Summary {
   readonly path?: string | undefined;
   /** The differences of a change, as lines that begin with `+`, `-` or `~`. */
   readonly diff?: readonly Value[];
+  /** Builds up to four large figures for a page. The default is the statements of the part `figures`. */
+  readonly keyFigures?: (() => readonly KeyFigure[]) | undefined;
   readonly table?: Table | undefined;
   /** Builds the table for `--all`, if that has more rows or cells. */
   readonly wholeTable?: (() => Table) | undefined;

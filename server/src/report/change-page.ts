@@ -10,8 +10,9 @@ import { commandBlocks, setupBlock } from './command';
 import { placeLink } from './links';
 import { html, type Markup, prose } from './markup';
 import { wholePage } from './page';
+import { screenHeading, statementList } from './screen/answer';
+import { tableBlock } from './screen/values';
 import { pageStyle } from './style';
-import { partBlock, reasonBlock, tableBlock, verdictHeading } from './summary';
 
 const messages = {
   ...changeHeadings,
@@ -46,7 +47,7 @@ section details { margin: 8px 0 0 28px; border: 0; }
 export function changePage(result: ChangeResult, language: Language, offersUndo = false): string {
   const { setup, rollback, refused, steps, assumptions } = result;
   const screen = composeScreen(changeSummary(result, language), language, 'page');
-  const { outcome, diff, table } = screen;
+  const { diff, table } = screen;
   const view = { id: 'change', language };
   const title = `${translate(messages.title, language)} · ${result.from} → ${result.to}`;
   const risks = [...(result.warnings ?? []), ...result.risks];
@@ -56,9 +57,9 @@ export function changePage(result: ChangeResult, language: Language, offersUndo 
   );
   const body = html`<main>
 <header><h1>${title}</h1>${offersUndo ? html`<button type="button" class="again" data-ask="undo" hidden>${translate(messages.undo, language)}</button>` : undefined}<button type="button" class="again" data-ask="markdown" hidden>${translate(messages.markdown, language)}</button></header>
-${verdictHeading(outcome, 2)}${reasonBlock(screen, view)}
+${screenHeading(screen, view, 2)}
 ${diff.length === 0 ? undefined : html`<ul class="diff">${diff.map(({ text, status }) => html`<li class="value ${status}">${text}</li>`)}</ul>`}
-${table && tableBlock(table, view)}${partBlock(screen, 'also', view)}
+${table && tableBlock(table, view)}${statementList(screen.also, 'also', view)}
 <p class="note">${translate(messages.snapshotNote, language)}</p>
 ${refusals}
 ${risks.length === 0 ? undefined : html`<section><h2>${translate(messages.risks, language)}</h2>${bulletList(risks)}</section>`}

@@ -14,7 +14,7 @@ import {
 import { repairCell, repairNote, serviceCell } from '#core/present';
 import type { View } from './links';
 import { html, type Markup, trusted } from './markup';
-import { valueMarkup } from './summary';
+import { valueMarkup } from './screen/values';
 
 const messages = {
   fail: tr('Fail {domain}'),

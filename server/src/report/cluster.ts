@@ -15,7 +15,8 @@ import { html, type Markup } from './markup';
 import { overviewSection } from './overview/section';
 import { realStateAppearance } from './present-look';
 import { instanceRoleName } from './role-names';
-import { collapsedSection, verdictHeading } from './summary';
+import { collapsedSection } from './screen/folds';
+import { verdictHeading } from './screen/heading';
 
 export const tabNames: Readonly<Record<ReportTab, Template>> = {
   overview: tr('Overview'),

@@ -7,7 +7,7 @@ import { lineChart } from './chart';
 import { curveName, failedRequests, fullestDisk, hasVisibleChange, missingCopies } from './curves';
 import type { View } from './links';
 import { html, type Markup } from './markup';
-import { tableBlock } from './summary';
+import { tableBlock } from './screen/values';
 import { axisPositionOf, eventTicks, pointsOf, sliderStopsOf } from './time-axis';
 import { peakWriteRate, writeCharts } from './write-charts';
 

@@ -7,8 +7,11 @@ import { failuresView } from './acts/views';
 import { comparisonSection } from './comparison';
 import { actionButton, editorRequestButton, type View } from './links';
 import { html, type Markup } from './markup';
+import { answerScreen } from './screen/answer';
+import { collapsedSection } from './screen/folds';
+import { verdictHeading } from './screen/heading';
+import { tableBlock } from './screen/values';
 import { simulationSection } from './simulation';
-import { collapsedSection, summaryBlock, tableBlock, verdictHeading } from './summary';
 
 const otherFailuresTitle = tr('Other failures');
 const ratesLabel = tr('Estimate the outage of a year…');
@@ -33,7 +36,7 @@ export function failuresSection(
     const ratesButton = lacksYear
       ? actionButton({ kind: 'ask', keys: ['failures'] }, translate(ratesLabel, language), view)
       : undefined;
-    const answer = summaryBlock(summary, failuresView(cluster, view), {
+    const answer = answerScreen(summary, failuresView(cluster, view), {
       picture: html`${drawPresentState()}<p class="acts">${editorRequestButton('scenarios', view)}${ratesButton}</p>`,
     });
     return html`<div class="survival">${answer}</div>`;

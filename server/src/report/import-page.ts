@@ -8,9 +8,10 @@ import { commandBlock } from './command';
 import type { View } from './links';
 import { html, type Markup, prose } from './markup';
 import { wholePage } from './page';
+import { answerScreen, screenHeading } from './screen/answer';
+import { statusSign } from './screen/heading';
 import { withoutCommandLineAdvice } from './sentences';
 import { pageStyle } from './style';
-import { reasonBlock, statusSign, summaryBlock, verdictHeading } from './summary';
 
 export const importTitle = tr('Import');
 
@@ -28,7 +29,6 @@ const messages = {
 };
 
 const style = `
-.tiles { grid-template-columns: repeat(auto-fit, minmax(150px, 1fr)); }
 main > .import-step { margin-top: 14px; }
 .import-list { margin: 12px 0; padding: 0; list-style: none; }
 .import-list li { margin: 0 0 14px; }
@@ -40,7 +40,7 @@ main > .import-step { margin-top: 14px; }
  * editor to handle them, and are hidden until the editor reveals them.
  */
 export function importPage(result: ImportResult, isAddition: boolean, language: Language): string {
-  const { outcome, files, warnings, missing } = result;
+  const { files, warnings, missing } = result;
   const filesMessage =
     files.length === 0 ? messages.nothingNew : isAddition ? messages.added : messages.written;
   const commandWithPasteButton = (command: string) =>
@@ -60,7 +60,7 @@ export function importPage(result: ImportResult, isAddition: boolean, language: 
   const summary = importSummary(result.history ? { ...result, missing: [] } : result, language, true);
   const found = result.history
     ? historyBlock(result, summary, written, view)
-    : html`${verdictHeading(outcome)}${reasonBlock(composeScreen(summary, language, 'page'), view)}
+    : html`${screenHeading(composeScreen(summary, language, 'page'), view)}
 ${writtenBlock(written, summary)}
 ${warningList(warnings)}
 ${result.notes?.map((text) => html`<p>${prose(text)}</p>`)}`;
@@ -72,8 +72,8 @@ ${missingItems.length === 0 ? undefined : html`<h3>${translate(messages.missing,
 /** Returns the screen that the command line prints for a history. */
 function historyBlock(result: ImportResult, summary: Summary, written: string, view: View): Markup {
   const statements = summary.statements.filter(({ part }) => part !== 'todo');
-  const aboveWhy = html`${writtenBlock(written, summary)}${warningList(result.warnings.map(withoutCommandLineAdvice))}`;
-  return summaryBlock({ ...summary, statements }, view, { aboveWhy });
+  const picture = html`${writtenBlock(written, summary)}${warningList(result.warnings.map(withoutCommandLineAdvice))}`;
+  return answerScreen({ ...summary, statements }, view, { picture });
 }
 
 /** Returns the names of the written files, and every value that changed in them. */

@@ -10,9 +10,9 @@ import type { ProposedReport } from './compare/version';
 import { findingList } from './findings';
 import type { Links, View } from './links';
 import { html, type Markup, prose, resolveShellSentences, trusted } from './markup';
+import { statusSign } from './screen/heading';
 import { pageScript } from './script';
 import { pageStyle } from './style';
-import { statusSign } from './summary';
 
 /**
  * The placeholder for the nonce, which the Content Security Policy requires on the page's style and script. Whoever

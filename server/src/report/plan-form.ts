@@ -7,8 +7,8 @@ import { historyOffer, historyOfferStyle } from './acts/history';
 import { controlStyle, errorOf, fieldControl, fieldId, fieldNotes } from './form';
 import { html, type Markup, prose } from './markup';
 import { wholePage } from './page';
+import { statusSign } from './screen/heading';
 import { pageStyle } from './style';
-import { statusSign } from './summary';
 
 export const formTitle = tr('Size {name}');
 

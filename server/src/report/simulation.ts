@@ -1,24 +1,17 @@
 /** Draws one simulation in the *Failures* tab. */
 
-import { formatIn, joinList, type Language, printDuration, punctuation, tr } from '#core/base';
+import { formatIn, joinList, printDuration, tr } from '#core/base';
 import type { ClusterReport, SimulateResult } from '#core/model';
-import { composeScreen, type SummaryFigure, simulateSummary } from '#core/present';
-import { chipRows } from './acts/chips';
+import { composeScreen, simulateSummary } from '#core/present';
 import { simulationSteps } from './course/cut-steps';
 import { simulatedLine } from './course/switches';
 import { timeline } from './course/timeline';
 import { mistakeButton } from './findings';
 import { editorRequestButton, type View } from './links';
-import { html, type Markup, prose } from './markup';
-import {
-  collapsedSections,
-  foldedRest,
-  mergedSections,
-  partBlock,
-  reasonBlock,
-  valueMarkup,
-  verdictHeading,
-} from './summary';
+import { html, type Markup } from './markup';
+import { answerFolds, screenHeading } from './screen/answer';
+import { figureRow } from './screen/figures';
+import { valueMarkup } from './screen/values';
 
 const messages = {
   failure: tr('Failure of {failure}'),
@@ -52,35 +45,20 @@ export function simulationSection(result: SimulateResult, cluster: ClusterReport
   const whole = composeScreen(summary, language, 'page');
   // The mistake has a line of its own, with the button of its fix.
   const screen = { ...whole, why: whole.why.filter(({ id }) => id !== 'mistake') };
-  const advice = {
-    notes: screen.why.length > 0 ? partBlock(screen, 'why', view) : undefined,
-    next: html`${simulationSteps(screen, result, view)}${partBlock(screen, 'also', view)}${partBlock(screen, 'assumed', view)}${chipRows(view).shown}`,
-  };
+  const advice = { notes: undefined, next: html`${simulationSteps(screen, result, view)}` };
   const rest = composeScreen(summary, language, 'rest');
-  const assumptions = rest.sections.filter(({ id }) => id === 'assumptions');
-  const details = rest.sections.filter((section) => !assumptions.includes(section));
   const heading =
     view.down === undefined
       ? html`<h3>${format(messages.simulated, { what: title ?? '' })}</h3>`
       : html`<h3 class="unseen">${title}</h3>`;
   return html`<div class="simulation" data-failure="${failure}" data-cluster="${cluster.id}">
 <div class="toolbar">${heading}${buttons}</div>${view.down && simulatedLine(view.down, result, cluster, language)}
-${verdictHeading(screen.outcome)}${reasonBlock(screen, view)}${figureLine(screen.figures, language)}${mistakeLine(result, cluster, view)}
-${timeline(result, cluster, advice, view)}${foldedRest({ ...summary, sections: () => [] }, view)}${mergedSections(details, view)}${collapsedSections(assumptions, view)}</div>`;
+${screenHeading(screen, view)}${figureRow(screen.keyFigures, view)}${mistakeLine(result, cluster, view)}
+${timeline(result, cluster, advice, view)}${answerFolds(screen, rest, view)}</div>`;
 }
 
 /** Returns the mistake that causes the outage, with a link to its line and the button of its fix. */
 function mistakeLine({ mistake }: SimulateResult, cluster: ClusterReport, view: View): Markup | undefined {
   if (mistake === undefined) return undefined;
   return html`<p class="mistake">${valueMarkup({ text: mistake.message, source: mistake }, view)} ${mistakeButton(mistake, cluster, view)}</p>`;
-}
-
-/** Returns the figures in one line, which leaves the height of the page to the picture. */
-function figureLine(figures: readonly SummaryFigure[], language: Language): Markup {
-  const { colon, remark } = punctuation(language);
-  const parts = figures.map(
-    ({ label, text, status, note }, index) =>
-      html`${index > 0 ? ' · ' : ''}<span class="unit">${label}${colon}</span><span class="value ${status}">${prose(text)}</span>${note && prose(remark(note))}`,
-  );
-  return html`<p class="figures">${parts}</p>`;
 }

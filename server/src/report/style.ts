@@ -4,6 +4,7 @@ import { designStyle } from './compare/style';
 import { courseStyle } from './course/style';
 import { overviewStyle } from './overview/style';
 import { pictureStyle } from './picture-style';
+import { screenStyle } from './screen/style';
 
 /** The colours and fonts. They come from the editor's theme (`--vscode-*`), with fallbacks for light and dark. */
 export const palette = `
@@ -21,6 +22,7 @@ export const palette = `
   --red: var(--vscode-charts-red, #cf222e);
   --blue: var(--vscode-charts-blue, #0969da);
   --purple: var(--vscode-charts-purple, #8250df);
+  --card: color-mix(in srgb, var(--fg) 4.5%, var(--bg));
   --orange: color-mix(in srgb, var(--yellow), var(--red));
   --sans: var(--vscode-font-family, system-ui, "Segoe UI", "PingFang SC", "Noto Sans CJK SC", sans-serif);
   --mono: var(--vscode-editor-font-family, ui-monospace, "Cascadia Mono", Menlo, Consolas, monospace);
@@ -50,8 +52,7 @@ export const palette = `
  * - `.unit` keeps a number on one line with its unit.
  * - A status class such as `.ok` sets the colour `--tone`. `.value` (a text), `.sign` (a mark in a circle) and
  *   `.count` (a badge) use that colour.
- * - `.about` is the line below a verdict, `.tiles` are the main figures, and `.answer` is the main table.
- * - `.next` is the box of the next step, and `.names` has the fields for shell variables.
+ * - `.answer` is the main table, and `.names` has the fields for shell variables.
  * - `.down` lists the simulated failures.
  * - `.notice` is the message bar at the bottom, and `data-stale=files` marks a page whose files have changed.
  */
@@ -64,7 +65,7 @@ export const pageStyle = `${palette}
 html { scroll-padding-top: 160px; }
 [hidden] { display: none !important; }
 body { margin: 0; padding: 0; background: var(--bg); color: var(--fg); font: 14px/1.5 var(--sans); overflow-wrap: break-word; }
-main { max-width: 1120px; margin: 0 auto; padding: 0 28px 32px; }
+main { max-width: 1000px; margin: 0 auto; padding: 0 28px 32px; }
 h1, h2 { font-size: 16px; font-weight: 600; }
 h3, h4 { font-size: 13px; font-weight: 600; margin: 20px 0 8px; }
 p, ul, ol, dl, dd, figure { margin: 0; padding: 0; }
@@ -80,13 +81,12 @@ a, .link { color: var(--link); text-underline-offset: 2px; }
 .again { padding: 2px 10px; border: 1px solid var(--line); border-radius: 6px; color: var(--link); font-size: 12.5px; line-height: 20px; white-space: nowrap; }
 .again:hover { border-color: var(--link); }
 .acts { display: flex; flex-wrap: wrap; gap: 6px; margin: 4px 0; }
-.act { max-width: 100%; padding: 2px 10px; border: 1px solid var(--link); border-radius: 6px; color: var(--link); font-size: 12.5px; font-weight: 400; line-height: 20px; text-align: left; }
+.act { display: inline-block; max-width: 100%; padding: 3px 11px; border: 1px solid var(--line); border-radius: 6px; background: var(--bg); color: var(--link); font-size: 13px; font-weight: 500; line-height: 20px; text-align: left; text-decoration: none; }
+.act:hover { border-color: var(--link); }
 .assumptions { align-items: center; margin: 12px 0; }
-.assumed { max-width: 100%; padding: 1px 10px; border: 1px dashed var(--yellow); border-radius: 12px; font-size: 12.5px; line-height: 20px; text-align: left; }
+.assumed { max-width: 100%; padding: 1px 10px; border: 1px dashed var(--faint); border-radius: 12px; font-size: 12.5px; line-height: 20px; text-align: left; }
 .assumed.stated { border-style: solid; border-color: var(--faint); }
 .assumed:hover { border-color: var(--link); }
-.next .act { margin-left: 6px; background: var(--bg); }
-.act:hover { background: color-mix(in srgb, var(--link) 10%, var(--bg)); }
 footer { margin-top: 28px; }
 [data-stale=files] .panel { opacity: .35; }
 .notice { position: fixed; inset: auto 0 0; z-index: 4; }
@@ -95,9 +95,9 @@ footer { margin-top: 28px; }
 main:has(> .notice > *) { padding-bottom: 96px; }
 
 .ok { --tone: var(--green); }
-.warning, .unknown { --tone: var(--yellow); }
+.warning { --tone: var(--yellow); }
 .failed, .error { --tone: var(--red); }
-.hint, .clusters .unknown { --tone: var(--faint); }
+.hint, .unknown { --tone: var(--faint); }
 .information { --tone: var(--blue); }
 .value, .sign, .count { color: color-mix(in srgb, var(--tone, var(--fg)) 88%, var(--fg)); }
 .sign, .count { background: color-mix(in srgb, var(--tone) 13%, var(--bg)); font-weight: 700; text-align: center; }
@@ -115,33 +115,13 @@ main:has(> .notice > *) { padding-bottom: 96px; }
 .panel-title { margin-top: 32px; color: var(--faint); font-size: 12px; letter-spacing: .06em; text-transform: uppercase; }
 .toolbar { display: flex; flex-wrap: wrap; align-items: center; gap: 6px; margin: 14px 0 -14px; }
 .toolbar h3 { margin: 0 auto 0 0; color: var(--faint); font-weight: 400; }
-.actions { float: right; margin: 3px 0 0 12px; }
 .comparison + .simulation, .simulation + .simulation { margin-top: 48px; }
 
-.verdict { display: flex; gap: 10px; margin: 20px 0 2px; font-size: 21px; font-weight: 650; line-height: 30px; letter-spacing: -.01em; text-wrap: pretty; }
-.verdict .sign { font-size: 16px; margin-top: 1px; }
-.about { margin: 2px 0 2px 37px; color: inherit; font-size: inherit; }
-.tiles { display: grid; gap: 10px; margin-top: 14px; }
-.tiles { grid-template-columns: repeat(4, minmax(0, 1fr)); }
-h4 + .tiles { margin-top: 0; }
-.tiles > div { padding: 10px 14px; border: 1px solid var(--line); border-radius: 8px; }
-.tiles dd { color: var(--faint); font-size: 12px; line-height: 1.4; }
-.tiles .value { margin: 1px 0 3px; color: color-mix(in srgb, var(--tone, var(--fg)) 88%, var(--fg)); font-size: 20px; font-weight: 650; line-height: 1.3; }
-.tiles .value::first-letter, .answer tbody th::first-letter { text-transform: uppercase; }
+.answer tbody th::first-letter { text-transform: uppercase; }
 .notes { margin-top: 12px; font-size: 13px; }
 .notes li + li { margin-top: 2px; }
 .notes .link { margin-left: 4px; }
 .next { margin: 20px 0; padding: 12px 16px; border: 1px solid var(--vscode-contrastBorder, transparent); border-radius: 8px; background: var(--raised); }
-.next h4 { margin: 0 0 2px; color: var(--link); }
-.next b, .steps b { font-weight: 600; }
-.steps { padding-left: 24px; }
-.next > .steps { margin: 0; }
-.next > .steps li + li { margin-top: 6px; }
-.steps .bare { list-style: none; }
-.steps:not(:has([value])):has(.bare) { padding-left: 0; }
-.part h4 { margin: 14px 0 0; }
-.part .notes { margin-top: 2px; }
-.steps li + li { margin-top: 14px; }
 .names label { display: inline-flex; gap: 8px; align-items: center; margin: 8px 16px 0 0; font-size: 13px; }
 .names input { width: 18ch; height: 26px; padding: 0 7px; font: inherit; border: 1px solid var(--faint); border-radius: 4px; background: var(--bg); color: var(--fg); }
 .names [aria-invalid=true] { border-color: var(--red); outline-color: var(--red); }
@@ -174,8 +154,6 @@ details { border-top: 1px solid var(--line); }
 summary { padding: 9px 0; cursor: pointer; font-size: 13px; }
 summary::marker { color: var(--faint); font-size: 11px; }
 summary small { margin-left: 4px; }
-.next details { margin: 0 0 -8px; border: 0; }
-[data-section] h4 { margin: 18px 0 4px; }
 details > div { margin-bottom: 14px; overflow-x: auto; font-size: 13px; }
 .items { padding-left: 18px; list-style: disc; }
 .items li { margin: 3px 0; }
@@ -184,6 +162,7 @@ details > div { margin-bottom: 14px; overflow-x: auto; font-size: 13px; }
 .findings div { min-width: 0; }
 .findings p + p { color: var(--faint); font-size: 12.5px; }
 .findings .link { margin-right: 6px; }
+${screenStyle}
 ${pictureStyle}
 ${courseStyle}
 ${overviewStyle}
@@ -201,28 +180,20 @@ ${designStyle}
   .cluster > header { flex-direction: row; }
 }
 @media (max-width: 720px) {
-  main { padding: 0 18px 24px; }
-  .tiles > div { padding: 8px 10px; }
-  .tiles .value { font-size: 17px; }
-  .verdict { font-size: 19px; }
+  main { padding: 0 20px 24px; }
 }
 @media (max-width: 660px) {
-  .tiles { gap: 6px; }
-  .tiles > div { padding: 7px 8px; }
-  .tiles .value { font-size: 15px; }
   .toolbar h3 { flex-basis: 100%; }
 }
-@media (max-width: 540px) {
-  main { padding: 0 14px 24px; --below-header: 74px; }
+@media (max-width: 440px) {
+  main { --below-header: 74px; }
   .cluster > header h2 { order: -1; flex: 1 1 100%; margin-bottom: -4px; }
+}
+@media (max-width: 540px) {
+  main { padding: 0 14px 24px; }
   [role=tablist] { gap: 16px; font-size: 13px; }
-  .verdict { font-size: 18px; line-height: 26px; }
-  .verdict .sign { font-size: 14px; }
-  .about { margin-left: 34px; }
   .topology .unit { display: inline-block; white-space: normal; }
-  .actions:has(.act) { max-width: 40%; }
   .toolbar { margin-bottom: -8px; }
-  .tiles { grid-template-columns: repeat(2, minmax(0, 1fr)); gap: 8px; }
   .answer thead, .answer td:empty { display: none; }
   .answer tbody tr { display: block; padding: 8px 0; }
   .answer tbody :is(th, td) { display: block; width: auto; padding: 0; text-align: left; }

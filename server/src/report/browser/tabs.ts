@@ -3,6 +3,8 @@
 import { connectArrowKeys } from '../../protocol/arrow-keys';
 import { on, swapEvent } from '../../protocol/page-events';
 
+const firstScreenFold = ':is(.folds, .folds > div) > details';
+
 /** The id of the open panel, or of the cluster list. */
 let openId = '';
 
@@ -13,6 +15,8 @@ export function connectTabs(): void {
   const openTab = (tab: Element) => navigateTo(tab.getAttribute('aria-controls') ?? '');
   connectArrowKeys('[role=tablist]', '[role=tab]', openTab);
   on('click', '[role=tab]', openTab);
+  // The folds of a first screen open in one place, so only one of them is open at a time.
+  on('click', `${firstScreenFold} > summary`, closeOtherFolds);
   // A page in a frame has no address bar, so it does not use the history.
   const hasAddressBar = window === top;
   on('click', 'a[href^="#"]', (link, event) => {
@@ -29,10 +33,23 @@ export function connectTabs(): void {
   if (hasAddressBar) navigateTo(location.hash.slice(1));
 }
 
+function closeOtherFolds({ parentElement: fold }: Element): void {
+  for (const other of fold?.closest('.folds')?.querySelectorAll(`${firstScreenFold}[open]`) ?? [])
+    if (other !== fold) other.removeAttribute('open');
+}
+
+/** Opens a panel, or a fold in its panel. */
 function navigateTo(id: string): void {
-  if (!showPanel(id)) return;
-  openId = id;
+  const summary = document.getElementById(id)?.querySelector(':scope > summary');
+  const panelId = summary?.closest('.panel')?.id ?? id;
+  if (!showPanel(panelId)) return;
+  openId = panelId;
   scrollTo(0, 0);
+  if (summary) {
+    closeOtherFolds(summary);
+    summary.parentElement?.setAttribute('open', '');
+    summary.scrollIntoView();
+  }
   document.dispatchEvent(new Event('tabchange'));
 }
 

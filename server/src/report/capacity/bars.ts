@@ -22,7 +22,7 @@ import {
   printBudgetBytesRoughly,
 } from '#core/present';
 import { html, type Markup, prose } from '../markup';
-import { statusSign } from '../summary';
+import { statusSign } from '../screen/heading';
 
 const messages = {
   disk: tr('TiKV disk'),

@@ -17,7 +17,7 @@ import {
 } from '#core/present';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
-import { collapsedSection } from '../summary';
+import { collapsedSection } from '../screen/folds';
 import { budgetBar } from './bars';
 
 const messages = {

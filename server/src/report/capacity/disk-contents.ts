@@ -5,7 +5,7 @@ import type { SizeResult } from '#core/model';
 import { diskContentsText } from '#core/present';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
-import { nextSteps } from '../summary';
+import { nextStepTask, taskList } from '../screen/tasks';
 import { accountBar } from './bars';
 
 export const diskTitle = tr('What fills the disk of {store}');
@@ -22,7 +22,10 @@ export function diskContentsBlock({ diskContents }: SizeResult, view: View): Mar
   });
   const details =
     disk && otherFiles === 'large'
-      ? html`${accountBar(title, disk, language)}${nextSteps(next.slice(0, 1), { ...view, id: `${id}-files` })}`
+      ? html`${accountBar(title, disk, language)}${taskList(
+          next.slice(0, 1).map((step) => nextStepTask('files', step, view)),
+          { ...view, id: `${id}-files` },
+        )}`
       : undefined;
   return html`<div class="disk-contents of-today">${text && html`<p>${prose(text)}</p>`}${details}</div>`;
 }

@@ -5,7 +5,8 @@ import type { MachineMemory, MemoryRow } from '#core/model';
 import { memoryRowsSection } from '#core/present';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
-import { statusSign, tableBlock } from '../summary';
+import { statusSign } from '../screen/heading';
+import { tableBlock } from '../screen/values';
 import { gauge } from './bars';
 
 const messages = {

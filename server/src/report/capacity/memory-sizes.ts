@@ -5,8 +5,9 @@ import type { SizeResult } from '#core/model';
 import { hasEstimatedReads, hitRateKey, memorySizesSections } from '#core/present';
 import { actionButton, type View } from '../links';
 import { html, type Markup } from '../markup';
+import { collapsedSection, reasonBlocks } from '../screen/folds';
+import { tableBlock, valueMarkup } from '../screen/values';
 import { withoutAdvice } from '../sentences';
-import { collapsedSection, reasonBlocks, tableBlock, valueMarkup } from '../summary';
 
 const enterHitRate = tr('Enter the hit rate from Grafana');
 

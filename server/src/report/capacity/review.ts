@@ -5,8 +5,9 @@ import { forecastNews } from '#core/commands';
 import type { ImportResult } from '#core/model';
 import { composeScreen, importSummary } from '#core/present';
 import { html, prose } from '../markup';
+import { statusSign } from '../screen/heading';
+import { tableBlock } from '../screen/values';
 import { withoutCommandLineAdvice } from '../sentences';
-import { statusSign, tableBlock } from '../summary';
 
 const messages = {
   read: tr('The history was read'),

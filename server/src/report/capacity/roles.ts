@@ -4,7 +4,7 @@ import type { QuickSizeResult } from '#core/model';
 import { leftColumn, roleTable, toValue } from '#core/present';
 import type { View } from '../links';
 import type { Markup } from '../markup';
-import { tableBlock } from '../summary';
+import { tableBlock } from '../screen/values';
 
 /** The components that have a row only if they have a problem. */
 const hiddenUnlessProblem: readonly string[] = ['pd', 'monitoring'];

@@ -11,7 +11,9 @@ import { chipRows, missingValuesRow } from '../acts/chips';
 import { fixButton } from '../findings';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
-import { collapsedSection, collapsedSections, partBlock, restBlock } from '../summary';
+import { answerFolds } from '../screen/answer';
+import { collapsedSection } from '../screen/folds';
+import { stepTasks, taskList } from '../screen/tasks';
 import { capacityFrame } from './what-if';
 
 const messages = {
@@ -67,11 +69,8 @@ function drawTab(
   const rest = composeScreen(summary, language, 'rest');
   const { status } = size.outcome;
   // The actions are visible only if there is a problem. Otherwise they go into the fold.
-  const steps = html`${partBlock(screen, 'todo', view)}${button && html`<p class="acts">${button}</p>`}`;
-  const folded = html`<p class="note of-files">${translate(messages.aboutFilesOnly, language)}</p>${partBlock(screen, 'why', view)}${status === 'ok' ? steps : undefined}${restBlock(rest, view)}${collapsedSections(
-    rest.sections.filter(({ id }) => !drawnSections.includes(id)),
-    view,
-  )}`;
+  const steps = html`${taskList(stepTasks(screen.todo, view), view)}${button && html`<p class="acts">${button}</p>`}`;
+  const folded = html`<p class="note of-files">${translate(messages.aboutFilesOnly, language)}</p>${status === 'ok' ? steps : undefined}${answerFolds(screen, { ...rest, sections: rest.sections.filter(({ id }) => !drawnSections.includes(id)) }, view)}`;
   // The count in an estimate is that of the plan file's horizon, so another period hides it.
   const notes = [...screen.reason, ...screen.also, ...screen.assumed].map(
     ({ id, text }) =>

@@ -6,7 +6,7 @@ import { type Draft, valuesOf } from '../../protocol/draft';
 import { maxNameLength } from '../../protocol/what-if';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
-import { statusSign } from '../summary';
+import { statusSign } from '../screen/heading';
 import { opensForm } from './edit-form';
 import { withEditsInWords } from './edit-words';
 

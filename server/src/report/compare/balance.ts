@@ -4,7 +4,7 @@ import { formatIn, type Language, sum, tr, trAs } from '#core/base';
 import { type BalanceLine, printAddedCost } from '#core/model';
 import { leftColumn, rightColumn } from '#core/present';
 import { html, type Markup } from '../markup';
-import { tableBlock } from '../summary';
+import { tableBlock } from '../screen/values';
 
 const messages = {
   buy: trAs('balance', 'Buy'),

@@ -17,7 +17,8 @@ import { type FollowedChoice, type FollowedRequest, pendingFigure } from '#core/
 import { commandBlocks, setupBlock } from '../command';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
-import { collapsedSection, tableBlock } from '../summary';
+import { collapsedSection } from '../screen/folds';
+import { tableBlock } from '../screen/values';
 import { warningLine } from './alternatives';
 import { withEditsInWords } from './edit-words';
 

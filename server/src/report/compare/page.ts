@@ -10,9 +10,9 @@ import { compareCost, compareReason, compareTable, compareWaits } from '#core/pr
 import { version } from '../../version';
 import { html, prose } from '../markup';
 import { wholePage } from '../page';
+import { statusSign, verdictHeading } from '../screen/heading';
 import { withoutAdvice } from '../sentences';
 import { pageStyle } from '../style';
-import { statusSign, verdictHeading } from '../summary';
 import { balanceStyle, balanceTable } from './balance';
 import { titleOfEdit } from './edit-words';
 import { changeSentences, troubleLines } from './remarks';
@@ -142,7 +142,7 @@ export function comparePage(comparison: Comparison, options: ComparePageOptions)
   const lead =
     verdicts.length > 0
       ? html`<div class="subject"><h1>${title}</h1>${workloads}</div><ul class="verdicts">${verdicts.map(({ status, headline, reason }) => html`<li>${statusSign(status)}<span>${prose(headline)}<small>${prose(reason)}</small></span></li>`)}</ul>`
-      : html`<div class="subject"><b>${title}</b>${workloads}</div>${verdictHeading(result.outcome, 1)}${about && html`<p class="about">${prose(about)}</p>`}`;
+      : html`<div class="subject"><b>${title}</b>${workloads}</div>${verdictHeading(result.outcome, about, 1)}`;
   const body = html`<main>${lead}
 <div class="drawings">${drawings}</div>${optionsTable(result, language, { subtitles })}<ul class="notes">${notes}</ul>${orders}
 ${assumptions.length > 0 ? html`<h2>${format(messages.assumptions)}</h2><ul class="items assumes">${assumptions}</ul>` : undefined}

@@ -6,7 +6,7 @@ import type { Screen } from '#core/present';
 import { commandBlocks } from '../command';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
-import { partBlock } from '../summary';
+import { stepTasks, taskList } from '../screen/tasks';
 
 const messages = {
   now: tr('Now'),
@@ -35,6 +35,6 @@ export function simulationSteps(screen: Screen, { scenario }: SimulateResult, vi
   });
   const forCut = rows.length === 0 ? undefined : html`<dl class="next cut-steps">${rows}</dl>`;
   const todo = screen.todo.filter(({ step }) => step?.when === undefined);
-  const forNodes = todo.length === 0 ? undefined : partBlock({ ...screen, todo }, 'todo', view);
+  const forNodes = todo.length === 0 ? undefined : taskList(stepTasks(todo, view), view);
   return todo[0] === screen.todo[0] ? html`${forNodes}${forCut}` : html`${forCut}${forNodes}`;
 }

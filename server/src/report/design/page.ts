@@ -26,8 +26,10 @@ import { formStyle, liveParts } from '../form';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
 import { wholePage } from '../page';
+import { answerScreen } from '../screen/answer';
+import { statusSign } from '../screen/heading';
+import { tableBlock } from '../screen/values';
 import { pageStyle } from '../style';
-import { statusSign, summaryBlock, tableBlock } from '../summary';
 import { designWords } from './names';
 import { designPlot, plotStyle } from './plot';
 import { designRequest } from './request';
@@ -168,13 +170,13 @@ function designsBlock(designed: Designed, options: Options, isLive: boolean): Ma
     sections: () => whole.sections().filter(({ id }) => id !== 'comparison'),
   };
   const heading = html`<h2 class="unseen">${result.summary}</h2>`;
-  if (firstDesign === undefined) return html`${heading}${summaryBlock(summary, view)}`;
+  if (firstDesign === undefined) return html`${heading}${answerScreen(summary, view)}`;
   const cards = html`<div class="designs">${designs.map((design, index) => designCard(design, index, designed, view, isLive))}</div>`;
   const { name } = designWords(firstDesign, result, language);
   const orderTable =
     wholeTable &&
     html`<h3>${formatIn(language)(messages.order, { name })}</h3>${tableBlock(wholeTable(), view, 'answer')}`;
-  return html`${heading}${summaryBlock(summary, view, { aboveWhy: cards, picture: html`${orderTable}${designPlot(result, language)}` })}`;
+  return html`${heading}${answerScreen(summary, view, { picture: html`${cards}${orderTable}${designPlot(result, language)}` })}`;
 }
 
 /** Returns the card of a design. `index` is its position on the page. */

@@ -4,8 +4,8 @@ import { type Language, tr, translate } from '#core/base';
 import type { WhyResult } from '#core/model';
 import { html, prose } from '../markup';
 import { wholePage } from '../page';
+import { statusSign } from '../screen/heading';
 import { pageStyle } from '../style';
-import { statusSign } from '../summary';
 import { oddStoresBlock } from './section';
 
 export const whyTitle = tr('Stores');

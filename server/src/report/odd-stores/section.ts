@@ -7,7 +7,8 @@ import { accountBar } from '../capacity/bars';
 import { diskTitle } from '../capacity/disk-contents';
 import type { View } from '../links';
 import { html, type Markup } from '../markup';
-import { summaryBlock } from '../summary';
+import { answerScreen } from '../screen/answer';
+import { tableBlock } from '../screen/values';
 
 export function oddStoresBlock(result: WhyResult, view: View): Markup {
   const { language } = view;
@@ -22,6 +23,6 @@ export function oddStoresBlock(result: WhyResult, view: View): Markup {
         row.map(toValue).map((cell) => (cell.bar === undefined ? cell : { ...cell, text: '' })),
       ),
     };
-  const summary = { ...rest, ...(drawn && { table: drawn }), sections: () => [] };
-  return html`<div class="odd-stores">${summaryBlock(summary, { ...view, id: `${view.id}-why`, chips: undefined, button: undefined }, { picture: bar })}</div>`;
+  const summary = { ...rest, sections: () => [] };
+  return html`<div class="odd-stores">${answerScreen(summary, { ...view, id: `${view.id}-why`, chips: undefined, button: undefined }, { picture: html`${drawn ? tableBlock(drawn, view, 'answer') : undefined}${bar}` })}</div>`;
 }

@@ -35,7 +35,7 @@ import {
 import { actionButton, tabLink, type View } from '../links';
 import { html, type Markup, prose } from '../markup';
 import { periodName } from '../request/bill';
-import { tableBlock } from '../summary';
+import { tableBlock } from '../screen/values';
 import { isVerdictToAddNodes, type TabHeadlines } from './lead';
 
 const messages = {

@@ -14,8 +14,9 @@ import { tabLink, type View } from '../links';
 import { html, type Markup, prose } from '../markup';
 import { oddStoresBlock } from '../odd-stores/section';
 import { purchaseRequest } from '../purchase-request';
+import { verdictHeading } from '../screen/heading';
+import { nextStepTask, taskList } from '../screen/tasks';
 import { withoutAdvice } from '../sentences';
-import { nextSteps, verdictHeading } from '../summary';
 import { leadOf, type TabHeadlines } from './lead';
 import { answerRows } from './rows';
 
@@ -51,5 +52,5 @@ export function overviewSection(
         )
       : copyButton(purchaseRequest(size, language), translate(copyRequestLabel, language), language));
   return html`<div class="overview">${button && html`<div class="actions">${button}</div>`}${verdictHeading(outcome)}${reason && html`<p class="about">${prose(view.hrefOf ? reason : withoutAdvice(reason))}</p>`}
-${cluster.restart && nextSteps([cluster.restart], { ...view, id: `${view.id}-restart` })}${answerRows(cluster, outcomes, view)}${drawing}${cluster.why && !view.isProposal ? oddStoresBlock(cluster.why, view) : undefined}${chipRows({ ...view, chips: rankedChips }).shown}${copyRequestButton && !view.isProposal ? html`<p class="acts">${copyRequestButton}</p>` : undefined}</div>`;
+${cluster.restart && taskList([nextStepTask('restart', cluster.restart, view)], { ...view, id: `${view.id}-restart` })}${answerRows(cluster, outcomes, view)}${drawing}${cluster.why && !view.isProposal ? oddStoresBlock(cluster.why, view) : undefined}${chipRows({ ...view, chips: rankedChips }).shown}${copyRequestButton && !view.isProposal ? html`<p class="acts">${copyRequestButton}</p>` : undefined}</div>`;
 }

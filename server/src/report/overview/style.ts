@@ -14,7 +14,6 @@ export const overviewStyle = `
 .answer-rows summary { list-style: none; }
 .answer-rows details > div { max-width: 460px; margin-left: 120px; }
 .overview > h4 { display: none; }
-.cluster a.act { display: inline-block; text-decoration: none; }
 @media (max-width: 540px) {
   .answer-row { grid-template-columns: 1fr auto; }
   .answer-row > :first-child { grid-column: 1 / -1; font-size: 12.5px; }

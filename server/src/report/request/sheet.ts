@@ -6,7 +6,7 @@ import { chartTitle } from '../capacity/plan/chart-words';
 import { planTable } from '../capacity/plan/table';
 import { useChart } from '../capacity/plan/use-chart';
 import { html, type Markup } from '../markup';
-import { reasonBlocks } from '../summary';
+import { reasonBlocks } from '../screen/folds';
 import { type Block, requestOf } from './content';
 
 /** A request with more characters than this is printed smaller, so that it still fits on one sheet. */

@@ -17,7 +17,7 @@ import { summaryText } from '#server/cli/output/summary-text';
 import { createStyle } from '#server/cli/style';
 import type { Terminal } from '#server/cli/terminal';
 import { changePage } from '#server/report/change-page';
-import { partBlock } from '#server/report/summary';
+import { stepTasks, taskList } from '#server/report/screen/tasks';
 import { adding, base, cluster, configured } from '../../../../core/test/answers/change/table';
 import { inputFiles } from '../../../../core/test/answers/change/written';
 
@@ -95,7 +95,12 @@ function adviceForms(command: 'simulate' | 'why', fail: string): string[][] {
     ),
     inMarkdown(summaryMarkdown(summary, language, 'all')),
     inPage(
-      String(partBlock(composeScreen(summary, language, 'all'), 'todo', { id: 'next', language })?.text),
+      String(
+        taskList(stepTasks(composeScreen(summary, language, 'all').todo, { id: 'next', language }), {
+          id: 'next',
+          language,
+        })?.text,
+      ),
     ),
   ];
 }

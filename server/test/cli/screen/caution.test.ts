@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { composeScreen, type Summary, summaryMarkdown } from '#core/present';
-import { partBlock, summaryBlock } from '#server/report/summary';
+import { answerScreen } from '#server/report/screen/answer';
+import { taskList, tasksOf } from '#server/report/screen/tasks';
 import { print } from './one-screen';
 
 describe('an action with a caution', () => {
@@ -20,8 +21,11 @@ describe('an action with a caution', () => {
     ['--all', () => print(summary, 'en', true)],
     ['a hover', () => summaryMarkdown(summary, 'en', 'hover')],
     ['Markdown', () => summaryMarkdown(summary, 'en', 'all')],
-    ['the report', () => summaryBlock(summary, view).text],
-    ['a part of the report', () => partBlock(composeScreen(summary, 'en', 'all'), 'todo', view)?.text ?? ''],
+    ['the report', () => answerScreen(summary, view).text],
+    [
+      'a part of the report',
+      () => taskList(tasksOf(composeScreen(summary, 'en', 'all'), view), view)?.text ?? '',
+    ],
   ] as const)
     it(`has each sentence once in ${form}`, () =>
       assert.deepEqual(

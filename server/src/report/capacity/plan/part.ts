@@ -40,7 +40,7 @@ import { purchaseRequest } from '../../purchase-request';
 import { periodName } from '../../request/bill';
 import { billOf, purchasesIn } from '../../request/content';
 import { requestSheet } from '../../request/sheet';
-import { collapsedSection, reasonBlocks } from '../../summary';
+import { collapsedSection, reasonBlocks } from '../../screen/folds';
 import { chartKey, chartName, chartTable, chartTitle, chosenChart } from './chart-words';
 import { planTable } from './table';
 import { useChart } from './use-chart';

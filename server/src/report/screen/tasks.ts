@@ -1,0 +1,102 @@
+/** Draws the things to do: one row each, with a number or a mark, a sentence and a button. */
+
+import { tr, translate } from '#core/base';
+import { type NextStep, type OutcomeStatus, statusMarks } from '#core/model';
+import { type Line, type Screen, stepNumbers } from '#core/present';
+import { askStepButton } from '../acts/chips';
+import { commandBlocks, commandButton, setupBlock } from '../command';
+import type { View } from '../links';
+import { html, type Markup } from '../markup';
+import { tableBlock, valueMarkup } from './values';
+
+const messages = {
+  title: tr('To do'),
+  commands: tr('Show the commands'),
+};
+
+export interface Task {
+  /** Says which kind of task this is, in every language. */
+  readonly id: string;
+  /** The number of a step, or the mark of a problem. */
+  readonly sign?: number | OutcomeStatus | undefined;
+  readonly text: Markup;
+  readonly button?: Markup | undefined;
+  /** The shell commands. A button shows them below the row. */
+  readonly commands?: Markup | undefined;
+  /** What always stands below the text, such as a table. */
+  readonly below?: Markup | undefined;
+}
+
+/** Returns the list, or undefined if it is empty. Its `title` is for screen readers. */
+export function taskList(tasks: readonly Task[], view: View, title?: string): Markup | undefined {
+  const { language } = view;
+  const row = ({ id, sign, text, button, commands, below }: Task, index: number) => {
+    const mark =
+      typeof sign === 'string'
+        ? html`<b class="value ${sign}">${statusMarks[sign]}</b>`
+        : html`<b>${sign}</b>`;
+    const fold =
+      commands &&
+      html`<details id="${view.id}-task-${index + 1}"><summary class="act">${translate(messages.commands, language)}</summary><div>${commands}</div></details>`;
+    return html`<li data-task="${id}">${mark}<p>${text}</p>${button}${fold}${below && html`<div>${below}</div>`}</li>`;
+  };
+  return tasks.length === 0
+    ? undefined
+    : html`<ol class="tasks" aria-label="${title ?? translate(messages.title, language)}">${tasks.map(row)}</ol>`;
+}
+
+/** Returns the actions of a screen in their order, then its other problems, then the guesses that decide its mark. */
+export function tasksOf({ todo, also, assumed }: Screen, view: View): Task[] {
+  const guesses = assumed.filter(({ rank }) => rank === 'vital');
+  return [
+    ...stepTasks(todo, view),
+    ...also.map((line) => lineTask(line, line.status, view)),
+    ...guesses.map((line) => lineTask(line, 'unknown', view)),
+  ];
+}
+
+/** Returns the actions of a screen, with their numbers. */
+export function stepTasks(todo: readonly Line[], view: View): Task[] {
+  const numbers = stepNumbers(todo);
+  return todo.map((line, index) => lineTask(line, numbers[index], view));
+}
+
+/** Returns the task of a step that belongs to no screen. */
+export function nextStepTask(id: string, { title, unless, ...step }: NextStep, view: View): Task {
+  return {
+    id,
+    text: html`${valueMarkup(title, view)} ${unless && valueMarkup(unless, view)}`,
+    ...stepParts(step, view),
+  };
+}
+
+function lineTask(line: Line, sign: Task['sign'], view: View): Task {
+  return {
+    id: line.id,
+    sign,
+    text: valueMarkup({ ...line, status: undefined }, view),
+    below: line.table && tableBlock(line.table, view),
+    ...(line.step && stepParts(line.step, view)),
+  };
+}
+
+/** Returns the buttons and the shell commands of a step. `keys` are the keys of the plan file to fill in. */
+function stepParts(
+  { setup = [], commands, keys = [] }: NonNullable<Line['step']>,
+  view: View,
+): Pick<Task, 'button' | 'commands'> {
+  // In an editor, where `hrefOf` is undefined, buttons replace the `regionwise` commands. It cannot ask a PD.
+  const own = view.hrefOf === undefined ? commands.filter((one) => /^regionwise (?!why --pd)/.test(one)) : [];
+  const shell = commands.filter((one) => !own.includes(one));
+  const buttons = [
+    askStepButton(keys, view),
+    ...own.map((one) => (one.startsWith('regionwise import') ? undefined : commandButton(one, view))),
+  ];
+  return {
+    button: buttons.some(Boolean) ? html`${buttons}` : undefined,
+    commands:
+      setup.length + shell.length === 0
+        ? undefined
+        : html`${setupBlock(setup, view)}${commandBlocks(shell, view.language)}`,
+  };
+}
