@@ -65,6 +65,7 @@ export {
 } from './summaries/parts';
 export { arePriced, remedyCost, remedyNote } from './summaries/remedies';
 export { simulateSummary } from './summaries/simulate';
+export { simulateKeyFigures } from './summaries/simulate/key-figures';
 export {
   hasRegionTable,
   type RegionTable,

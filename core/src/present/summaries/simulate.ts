@@ -5,6 +5,7 @@ import type { SimulateResult } from '../../model/results/results';
 import type { Summary } from '../summary';
 import { type SummaryOptions, summaryOf } from './parts';
 import { isHypothetical } from './simulate/actions';
+import { simulateKeyFigures } from './simulate/key-figures';
 import { simulateSections } from './simulate/sections';
 import { simulateStatements } from './simulate/statements';
 import { simulationTitle } from './simulate/title';
@@ -23,6 +24,7 @@ export function simulateSummary(result: SimulateResult, options: SummaryOptions)
   return summaryOf(mistake?.errorsLeft === 0 ? withoutErrors : result, options, {
     subject: [cluster, scenario ?? simulationTitle(result, language)],
     statements: simulateStatements(result, options),
+    keyFigures: () => simulateKeyFigures(result),
     todoTitle: isHypothetical(result) ? messages.ifItHappens : undefined,
     isUrgent: true,
     sections: () => simulateSections(result, language),

@@ -2,12 +2,30 @@
 
 import { message, type Template } from '../../../base/messages/message';
 import type { Topic } from '../../../model/results/statements/remark';
+import type { KeyFigure } from '../../key-figure';
 import type { Statement } from '../../summary';
 
 /** The rank is set only for a figure that never earns a place. */
-export type Reading = Pick<Statement, 'text' | 'note' | 'status' | 'rank'>;
+export interface Reading extends Pick<Statement, 'text' | 'note' | 'status' | 'rank'> {
+  /** The same in few words, for a page. It has the figure's label and status, unless it states its own. */
+  readonly large: Pick<KeyFigure, 'value'> & Partial<KeyFigure>;
+}
+
+export interface Figure extends Statement {
+  readonly large: KeyFigure;
+}
 
 /** Returns the figure of a topic, or undefined if there is nothing to report. */
-export function figureOf(topic: Topic, label: Template, reading: Reading | undefined): Statement | undefined {
-  return reading && { id: `figure-${topic}`, topic, part: 'figures', label: message(label), ...reading };
+export function figureOf(topic: Topic, title: Template, reading: Reading | undefined): Figure | undefined {
+  const label = message(title);
+  return (
+    reading && {
+      id: `figure-${topic}`,
+      topic,
+      part: 'figures',
+      label,
+      ...reading,
+      large: { id: topic, label, status: reading.status, ...reading.large },
+    }
+  );
 }

@@ -8,7 +8,7 @@ import { hasOnlySlowDisks, usualDowntimeMs } from '../../../model/results/simula
 import type { WritesResult } from '../../../model/results/simulation/writes-result';
 import type { Statement } from '../../summary';
 import { shareWithoutQuorumAtEnd } from './block-reason';
-import { figureOf, type Reading } from './figure';
+import { type Figure, figureOf, type Reading } from './figure';
 import { loadFigure } from './load';
 import { failingNote } from './network';
 import { operationsFigure, repairFigure, unneededRepairFigure } from './repair';
@@ -36,24 +36,49 @@ const messages = {
   inSync: tr('none, if DR_STATE confirms that the sites were in sync'),
 };
 
+/** The short forms of the large figures. */
+const few = {
+  atMost: tr('at most {time}'),
+  upTo: tr('at most'),
+  ifUp: tr('if it spares {roles}'),
+  direct: tr('through TiProxy'),
+  setLoad: tr('give QPS and cores'),
+  ofRegions: tr('of the Regions'),
+  majority: tr('a majority remains'),
+  ifBack: tr('if the stores come back'),
+  lastWrites: tr('last writes'),
+  possibly: tr('may be lost'),
+  forced: tr('may be lost in {share} of the Regions'),
+  inSync: tr('if the sites were in sync'),
+};
+
 /** A verdict that depends on an unknown load names that as an assumption, so this figure waits for `--all`. */
 const unknownLoad: Reading = {
   text: message(messages.unknown),
   note: message(tr('the QPS or the cores are not given')),
   rank: 'detail',
+  large: {
+    value: message(messages.unknown),
+    note: message(few.setLoad),
+    status: 'unknown',
+    assumedKeys: ['workload.qps'],
+  },
 };
 
-const maxFigures = 4;
+export const maxFigures = 4;
 
 /** The figures about writes report these operations. */
 const dataOperations: readonly string[] = ['write', 'delete', 'drop', 'split'];
 
+/** Returns all figures in their usual order. */
+export function simulateFigures(result: SimulateResult): Figure[] {
+  const { writes } = result;
+  return (writes ? figuresWithWrites(result, writes) : plainFigures(result)).flatMap((one) => one ?? []);
+}
+
 /** Returns all figures. Four of them earn a place on the first screen, and those with a mark come first. */
 export function figureStatements(result: SimulateResult): Statement[] {
-  const { writes } = result;
-  const figures = (writes ? figuresWithWrites(result, writes) : plainFigures(result)).flatMap(
-    (one) => one ?? [],
-  );
+  const figures = simulateFigures(result).map(({ large: _, ...statement }) => statement);
   const shown = [
     ...figures.filter(({ status }) => status),
     ...figures.filter(({ status, rank }) => !status && rank !== 'detail'),
@@ -64,7 +89,7 @@ export function figureStatements(result: SimulateResult): Statement[] {
   }));
 }
 
-function plainFigures(result: SimulateResult): (Statement | undefined)[] {
+function plainFigures(result: SimulateResult): (Figure | undefined)[] {
   const { failure, operations } = result;
   const repair = repairFigure(result);
   const showsOperations = operations.length > 0 && (repair === undefined || failure === '');
@@ -78,7 +103,7 @@ function plainFigures(result: SimulateResult): (Statement | undefined)[] {
   ];
 }
 
-function figuresWithWrites(result: SimulateResult, writes: WritesResult): (Statement | undefined)[] {
+function figuresWithWrites(result: SimulateResult, writes: WritesResult): (Figure | undefined)[] {
   const { accepted, hottest, disk, regions, catchUp } = writeFigures(result, writes);
   const operations = result.operations.filter(({ what }) => !dataOperations.includes(what));
   const hasFailure = result.failure !== '';
@@ -111,7 +136,7 @@ function figuresWithWrites(result: SimulateResult, writes: WritesResult): (State
   ];
 }
 
-function downtimeFigure(result: SimulateResult): Statement | undefined {
+function downtimeFigure(result: SimulateResult): Figure | undefined {
   const label = hasOnlySlowDisks(result) ? messages.slowWrites : messages.downtime;
   return figureOf('downtime', label, downtimeOf(result));
 }
@@ -121,14 +146,17 @@ function downtimeOf(result: SimulateResult): Reading {
   const { client, verdict, unplaced, outage, outcome, cut, withoutProxyMs = 0 } = result;
   const { recoveredMs, longestMs, errors } = client;
   // The clients count as recovered while a tiny share of the requests fails, but that data stays offline.
-  if (recoveredMs === null || longestMs === null || shareWithoutQuorumAtEnd(result) > 0)
+  if (recoveredMs === null || longestMs === null || shareWithoutQuorumAtEnd(result) > 0) {
+    const note = hasOnlySlowDisks(result)
+      ? message(messages.waiting, { share: printShare(errors.at(-1)?.share ?? 0) })
+      : failingNote(result);
     return {
       text: message(messages.endless),
       status: cut?.status === 'unknown' && outcome.status !== 'failed' ? 'unknown' : 'failed',
-      note: hasOnlySlowDisks(result)
-        ? message(messages.waiting, { share: printShare(errors.at(-1)?.share ?? 0) })
-        : failingNote(result),
+      note,
+      large: { value: message(messages.endless), note, status: 'failed' },
     };
+  }
   const goal = verdict.objectives.find(({ name }) => name === 'rto');
   const status = goal?.ok === false || outage ? 'failed' : undefined;
   const [time, usual] = [printDuration(longestMs), printDuration(usualDowntimeMs(result) ?? longestMs)];
@@ -136,33 +164,62 @@ function downtimeOf(result: SimulateResult): Reading {
     longestMs === 0 ? messages.none : usual.text === time.text ? messages.upTo : messages.usual,
     { usual, time },
   );
-  if (withoutProxyMs === null || withoutProxyMs > longestMs)
+  if (withoutProxyMs === null || withoutProxyMs > longestMs) {
+    const value = withoutProxyMs === null ? message(messages.endless) : printDuration(withoutProxyMs);
     return {
-      text: withoutProxyMs === null ? message(messages.endless) : printDuration(withoutProxyMs),
+      text: value,
+      large: { value, note: message(few.direct) },
       status: status ?? 'warning',
       note: message(messages.throughProxy, { time: unplaced.length > 0 ? message(messages.unknown) : text }),
     };
+  }
+  const value = longestMs === 0 ? message(messages.none) : usual;
   if (unplaced.length > 0)
     return {
       text: message(messages.unknown),
       status: 'unknown',
       note: message(messages.ifUp, { time: text, roles: listOf(unplaced) }),
+      large: { value, note: message(few.ifUp, { roles: listOf(unplaced) }) },
     };
   const namesGoal = goal && outcome.decidedBy !== 'objectives.rto';
-  return { text, status, note: namesGoal ? message(messages.goal, { time: goal.wanted }) : undefined };
+  const wanted = goal && message(messages.goal, { time: goal.wanted });
+  const most = message(usual.text === time.text ? few.upTo : few.atMost, { time });
+  // The goal limits the longest time, so that is the figure that misses it.
+  const large =
+    goal?.ok === false
+      ? { value: time, note: wanted }
+      : { value, note: longestMs === 0 || outage ? undefined : most };
+  return { text, status, note: namesGoal ? wanted : undefined, large };
 }
 
 function lossOf(result: SimulateResult): Reading {
   const { lost, recovery, drAutoSync, outage } = result;
-  const warning = (template: Template, share = 0): Reading => ({
-    text: message(template, { share: printShare(share) }),
-    status: 'warning',
-  });
-  if (lost > 0) return { ...warning(messages.regions, lost), status: 'failed' };
+  const warning = (text: Template, value: Template, note: Template, part = 0): Reading => {
+    const share = printShare(part);
+    return {
+      text: message(text, { share }),
+      status: 'warning',
+      large: { value: message(value), note: message(note, { share }) },
+    };
+  };
+  if (lost > 0) {
+    const share = printShare(lost);
+    return {
+      text: message(messages.regions, { share }),
+      status: 'failed',
+      large: { value: share, note: message(few.ofRegions) },
+    };
+  }
   const [offline, forced] = [shareWithoutQuorumAtEnd(result), recovery?.forced ?? 0];
   if (offline + forced > 0 && drAutoSync?.primaryLost?.mayLoseWrites === false)
-    return warning(messages.inSync);
-  if (forced > 0) return warning(messages.forced, forced);
-  if (outage?.needsRecovery) return warning(messages.lastWrites);
-  return { text: message(offline > 0 ? messages.ifBack : messages.none) };
+    return warning(messages.inSync, messages.none, few.inSync);
+  if (forced > 0) return warning(messages.forced, few.lastWrites, few.forced, forced);
+  if (outage?.needsRecovery) return warning(messages.lastWrites, few.lastWrites, few.possibly);
+  const value = message(messages.none);
+  if (offline > 0) return { text: message(messages.ifBack), large: { value, note: message(few.ifBack) } };
+  const hasMajority = outage?.what !== 'quorums' && result.failure !== '' && !hasOnlySlowDisks(result);
+  return {
+    text: value,
+    large: { value, status: 'ok', note: hasMajority ? message(few.majority) : undefined },
+  };
 }

@@ -9,6 +9,7 @@ import type { LoadResult, SimulateResult } from '../../../model/results/results'
 import { scopeName } from '../../../model/sizing/components';
 import type { Statement } from '../../summary';
 import { statementsOf } from '../parts';
+import type { Figure } from './figure';
 
 const messages = {
   resource: tr('{scope}’s {resource}'),
@@ -17,6 +18,9 @@ const messages = {
   rises: tr('{share}, up from {before}'),
   fills: tr('{share} full, up from {before}'),
   staysFull: tr('{share} full'),
+  full: tr('full'),
+  upFrom: tr('up from {before}'),
+  asBefore: tr('as before'),
   store: tr('store {address}'),
   fullest: tr('The disk of store {address} is the fullest, and gets {share} full.'),
   takesOver: tr(
@@ -88,7 +92,7 @@ export function loadStatements(result: SimulateResult): Statement[] {
 }
 
 /** Returns the figure of the busiest resource. There is none if the load is unknown. */
-export function loadFigure(result: SimulateResult): Statement | undefined {
+export function loadFigure(result: SimulateResult): Figure | undefined {
   const busiest = peakLoad(result);
   if (busiest === undefined) return undefined;
   const { scope, resource, before, peak } = busiest;
@@ -99,17 +103,27 @@ export function loadFigure(result: SimulateResult): Statement | undefined {
   const args = { share: print(peak), before: print(before) };
   const rises = args.share.text !== args.before.text;
   const steady = isDisk ? message(messages.staysFull, args) : args.share;
+  const label = message(isOneStore ? messages.fullestDisk : isDisk ? messages.disks : messages.resource, {
+    scope: scopeName(scope),
+    resource: message(resourceNames[resource]),
+  });
+  const [value, earlier] = [printShare(peak, 'rough'), printShare(before, 'rough')];
   return {
     id: 'figure-load',
     topic: 'load',
     part: 'figures',
-    label: message(isOneStore ? messages.fullestDisk : isDisk ? messages.disks : messages.resource, {
-      scope: scopeName(scope),
-      resource: message(resourceNames[resource]),
-    }),
+    label,
     text: rises ? message(isDisk ? messages.fills : messages.rises, args) : steady,
     note: isOneStore ? message(messages.store, { address: scope }) : undefined,
     status,
     rank: rises ? undefined : 'detail',
+    large: {
+      id: 'load',
+      label,
+      value,
+      suffix: isDisk ? message(messages.full) : undefined,
+      note: message(value.text === earlier.text ? messages.asBefore : messages.upFrom, { before: earlier }),
+      status,
+    },
   };
 }

@@ -1,6 +1,6 @@
 /** Says how the repair and the operations of a simulation go: their figures, and how those come about. */
 
-import { type Message, message, type Template, tr } from '../../../base/messages/message';
+import { message, type Template, tr, type Wording } from '../../../base/messages/message';
 import { printBytes, printDuration, printShare } from '../../../base/units/print';
 import { partLevel, partName } from '../../../model/results/names';
 import { markOf } from '../../../model/results/outcome';
@@ -8,7 +8,7 @@ import type { SimulateResult } from '../../../model/results/results';
 import type { Statement } from '../../summary';
 import { statementsOf } from '../parts';
 import { repairBlock, shareWithoutQuorumAtEnd } from './block-reason';
-import { figureOf, type Reading } from './figure';
+import { type Figure, figureOf, type Reading } from './figure';
 import { failedDomains } from './network';
 
 const messages = {
@@ -41,69 +41,142 @@ const blockedTexts = {
   waits: tr('waits until the nodes are back or replaced'),
 };
 
+/** The short forms of the large figures. */
+const few = {
+  earlier: tr('only for an earlier loss'),
+  needed: tr('needed'),
+  notStarted: tr('not started'),
+  within: tr('within {time}'),
+  after: tr('after {time}'),
+  offline: tr('for the offline data'),
+  noPd: tr('until PD has a majority'),
+  waits: tr('waits'),
+  forPart: tr('for {part}'),
+  forNodes: tr('for the failed nodes'),
+  tiflash: tr('TiFlash’s repair'),
+  repaired: tr('Regions repaired'),
+  stuck: tr('stuck'),
+  noRoom: tr('the disks have no room'),
+  doneAfter: tr('until all replicas are back'),
+  pending: tr('failover Pods stay Pending'),
+  displaced: tr('if all Pods return to their zones'),
+  assuming: tr('assuming {bytes}'),
+};
+
 /** Returns the figure for a failure that needs no repair. It says so if a store that was down before needs one. */
-export function unneededRepairFigure(result: SimulateResult): Statement | undefined {
+export function unneededRepairFigure(result: SimulateResult): Figure | undefined {
   const status = markOf(result, 'repair');
   const text = message(status === undefined ? messages.notNeeded : messages.earlier);
-  return figureOf('repair', messages.repair, { text, status });
+  const large = status ? { value: message(few.needed), note: message(few.earlier) } : { value: text };
+  return figureOf('repair', messages.repair, { text, status, large });
 }
 
 /** Returns the figure of the repair, or undefined if no replica had to be rebuilt. */
-export function repairFigure(result: SimulateResult): Statement | undefined {
+export function repairFigure(result: SimulateResult): Figure | undefined {
   return figureOf('repair', messages.repair, repairOf(result));
 }
 
 function repairOf(result: SimulateResult): Reading | undefined {
   const { repair, healsMs, horizonMs, curve, outcome } = result;
   const status = markOf(result, 'repair');
-  const timed = (template: Template, ms: number) => ({
+  const timed = (template: Template, ms: number, large: Reading['large']) => ({
     text: message(template, { time: printDuration(ms) }),
     status,
+    large,
   });
+  const unfinished = (text: Template, value: Template) =>
+    timed(text, horizonMs, {
+      value: message(value),
+      note: message(few.within, { time: printDuration(horizonMs) }),
+    });
   const { block, isOfTiflash } = repairBlock(result) ?? {};
   if (block === 'impossible') {
     const isPartial = repair?.bytes && shareWithoutQuorumAtEnd(result) > 0;
     return {
       text: message(isPartial ? messages.partial : blockedTexts.impossible),
       status: outcome.status === 'failed' ? 'failed' : status,
+      // The outage has the colour, and this is only its consequence.
+      large: {
+        value: message(blockedTexts.impossible),
+        note: message(repair === null ? few.noPd : few.offline),
+        status: undefined,
+      },
     };
   }
   if (block === 'waits') {
-    const text = waitingText(failedDomains(result));
-    return { text: isOfTiflash ? message(messages.tiflash, { repair: text }) : text, status };
+    const part = awaitedPart(failedDomains(result));
+    const text = part ? message(messages.waitsFor, { part }) : message(blockedTexts.waits);
+    return {
+      text: isOfTiflash ? message(messages.tiflash, { repair: text }) : text,
+      status,
+      large: {
+        label: message(isOfTiflash ? few.tiflash : messages.repair),
+        value: message(few.waits),
+        note: part ? message(few.forPart, { part }) : message(few.forNodes),
+      },
+    };
   }
-  if (block !== undefined) return { text: message(blockedTexts[block]), status };
+  if (block !== undefined) {
+    const text = message(blockedTexts[block]);
+    return { text, status, large: block === 'no-room' ? stuckRepair(result) : { value: text } };
+  }
   if (repair === null) return undefined;
   if (repair.startsMs === null)
     return (curve.at(-1)?.underReplicated ?? 0) > 0 && healsMs === undefined
-      ? timed(messages.notStarted, horizonMs)
+      ? unfinished(messages.notStarted, few.notStarted)
       : undefined;
-  return repair.endsMs === null
-    ? timed(messages.running, horizonMs)
-    : timed(messages[repair.pods ?? 'doneAfter'], repair.endsMs);
+  if (repair.endsMs === null) return unfinished(messages.running, messages.unfinished);
+  const kind = repair.pods ?? 'doneAfter';
+  return timed(messages[kind], repair.endsMs, {
+    value: printDuration(repair.endsMs),
+    note: message(few[kind]),
+    ...(repair.pods ? {} : assumedAmount(result)),
+  });
 }
 
-function waitingText([domain, ...others]: readonly string[]): Message {
+/** Returns the note of a time that rests on an assumed amount of data. */
+function assumedAmount({ timeAssumes, stores }: SimulateResult): Partial<Reading['large']> {
+  if (timeAssumes === undefined) return {};
+  const bytes = stores.reduce((sum, { role, before }) => sum + (role === 'tikv' ? before.usedBytes : 0), 0);
+  return {
+    note: message(few.assuming, { bytes: printBytes(bytes, 'decimal', 'rough') }),
+    assumedKeys: ['workload.sizeOnDisk'],
+  };
+}
+
+/** Says how many of the Regions that lost a replica have it back when the disks are too full for more. */
+function stuckRepair({ curve, steps }: SimulateResult): Reading['large'] {
+  const lacking = curve.map(({ underReplicated }) => underReplicated);
+  const repaired = 1 - (lacking.at(-1) ?? 0) / Math.max(...lacking);
+  const stop = steps.findLast(({ kind }) => kind === 'blocked');
+  return stop && repaired >= 0.01 && repaired < 1
+    ? {
+        label: message(few.repaired),
+        value: printShare(repaired, 'rough'),
+        note: message(few.after, { time: printDuration(stop.tMs) }),
+      }
+    : { value: message(few.stuck), note: message(few.noRoom) };
+}
+
+function awaitedPart([domain, ...others]: readonly string[]): Wording | undefined {
   return domain && others.length === 0 && partLevel(domain) !== 'tiflash'
-    ? message(messages.waitsFor, { part: partName(domain, { withLevel: true }) })
-    : message(blockedTexts.waits);
+    ? partName(domain, { withLevel: true })
+    : undefined;
 }
 
-export function operationsFigure({ operations }: SimulateResult): Statement | undefined {
+export function operationsFigure(result: SimulateResult): Figure | undefined {
+  const { operations } = result;
   const unfinished = operations.find(({ endsMs }) => endsMs === null);
   const endsMs = operations.reduce((last, operation) => Math.max(last, operation.endsMs ?? 0), 0);
-  return figureOf(
-    'operations',
-    messages.operations,
-    unfinished
-      ? {
-          text: message(unfinished.startsMs === null ? messages.refused : messages.unfinished),
-          status: 'failed',
-        }
-      : {
-          text: message(endsMs === 0 ? messages.atOnce : messages.doneAfter, { time: printDuration(endsMs) }),
-        },
-  );
+  const time = printDuration(endsMs);
+  const text = unfinished
+    ? message(unfinished.startsMs === null ? messages.refused : messages.unfinished)
+    : message(endsMs === 0 ? messages.atOnce : messages.doneAfter, { time });
+  return figureOf('operations', messages.operations, {
+    text,
+    status: unfinished && 'failed',
+    large: unfinished || endsMs === 0 ? { value: text } : { value: time, ...assumedAmount(result) },
+  });
 }
 
 /** Says why the repair and the operations take as long as they do, or why they do not end. */

@@ -1,16 +1,15 @@
 /** Builds the figure for the effect of a simulated failure on TiFlash. */
 
 import { groupBy } from '../../../base/collections/maps';
-import { message, type Template, tr } from '../../../base/messages/message';
+import { message, type Template, tr, type Wording } from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';
 import { idsIn } from '../../../model/results/absences';
 import { bucketPath } from '../../../model/results/bucket';
 import { markOf } from '../../../model/results/outcome';
 import type { SimulateResult } from '../../../model/results/results';
 import type { SimulatedStore } from '../../../model/results/simulation/store-result';
-import type { Statement } from '../../summary';
 import { repairBlock } from './block-reason';
-import { figureOf, type Reading } from './figure';
+import { type Figure, figureOf, type Reading } from './figure';
 
 const messages = {
   label: tr('TiFlash'),
@@ -23,6 +22,14 @@ const messages = {
   ofKind: tr('{left} of {count} {nodes} left'),
 };
 
+/** The short forms of the large figure. */
+const few = {
+  label: tr('TiFlash’s queries'),
+  fail: tr('fail'),
+  untilRepair: tr('until the repair ends'),
+  goOn: tr('go on'),
+};
+
 /** The plural name of each kind of TiFlash node. */
 export const tiflashNodeNames: Readonly<Record<Exclude<SimulatedStore['role'], 'tikv'>, Template>> = {
   tiflash: tr('TiFlash'),
@@ -31,7 +38,7 @@ export const tiflashNodeNames: Readonly<Record<Exclude<SimulatedStore['role'], '
 };
 
 /** Returns TiFlash's state at the moment with the fewest running nodes. Returns undefined if no TiFlash is affected. */
-export function tiflashFigure(result: SimulateResult): Statement | undefined {
+export function tiflashFigure(result: SimulateResult): Figure | undefined {
   return figureOf('tiflash', messages.label, tiflashState(result));
 }
 
@@ -58,21 +65,35 @@ function tiflashState(result: SimulateResult): Reading | undefined {
   }));
   const note = listOf(countsByKind.map((kind) => message(messages.ofKind, kind)));
   const status = markOf(result, 'tiflash');
-  if (absences.some(({ id }) => id === bucketPath))
-    return { text: message(messages.fails), status, note: message(messages.noBucket) };
+  const large = (value: Template, note: Wording) => ({
+    label: message(few.label),
+    value: message(value),
+    note,
+  });
+  if (absences.some(({ id }) => id === bucketPath)) {
+    const cause = message(messages.noBucket);
+    return { text: message(messages.fails), status, note: cause, large: large(few.fail, cause) };
+  }
   if (status === 'warning') {
     const isRebuilt =
       typeof result.repair?.endsMs === 'number' &&
       repairBlock(result) === undefined &&
       fewestRunning.some(({ role }) => role === 'tiflash');
-    return { text: message(isRebuilt ? messages.failsUntilRepair : messages.fails), status, note };
+    return {
+      text: message(isRebuilt ? messages.failsUntilRepair : messages.fails),
+      status,
+      note,
+      large: large(few.fail, isRebuilt ? message(few.untilRepair) : note),
+    };
   }
   // `perhapsFailed` lists the nodes whose location is unknown, so that they may be in the failed domain.
-  if (nodes.some(({ address }) => result.perhapsFailed.includes(address)))
-    return { text: message(messages.unknown), status, note: message(messages.unplaced) };
+  if (nodes.some(({ address }) => result.perhapsFailed.includes(address))) {
+    const cause = message(messages.unplaced);
+    return { text: message(messages.unknown), status, note: cause, large: large(messages.unknown, cause) };
+  }
   if (fewestRunning.length === nodes.length) return undefined;
   const text = message(messages.some, { left: fewestRunning.length, count: nodes.length });
-  return { text, note: countsByKind.length > 1 ? note : undefined };
+  return { text, note: countsByKind.length > 1 ? note : undefined, large: large(few.goOn, note) };
 }
 
 /** Returns true for a store that runs. In PD's terms, an `Offline` store still runs while its data is moved away. */

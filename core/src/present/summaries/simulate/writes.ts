@@ -45,6 +45,16 @@ const messages = {
   tidbCpu: tr('The writes need more CPU than TiDB has.'),
 };
 
+/** The short forms of the large figures. */
+const few = {
+  all: tr('all'),
+  rate: tr('at up to {rate}/s'),
+  ofWrites: tr('of the writes'),
+  full: tr('full'),
+  after: tr('after {time}'),
+  from: tr('{from} at the start'),
+};
+
 const limitTexts: Readonly<Record<WriteLimit, Template>> = {
   'hot-region': tr('One hot Region takes more writes than its leader can handle.'),
   'disk-bandwidth': tr('The writes and their compaction need more disk bandwidth than the stores have.'),
@@ -67,7 +77,10 @@ export function writeFigures(result: SimulateResult, writes: WritesResult) {
     catchUp: figureOf(
       'repair:catch-up',
       messages.catchUp,
-      catchUp && { text: message(messages.doneAfter, { time: catchUp.time }) },
+      catchUp && {
+        text: message(messages.doneAfter, { time: catchUp.time }),
+        large: { value: catchUp.time },
+      },
     ),
   };
 }
@@ -133,13 +146,18 @@ function acceptedOf({ series = [] }: SimulateResult, writes: WritesResult): Read
   if (limit === null) {
     const rate = printBytes(Math.max(0, ...series.map(({ written }) => written)));
     // In a run about growth, readers would mistake the total for the growth, although most writes only replace rows.
-    return { text: message(growth ? messages.rate : messages.allAccepted, { ...bytes, rate }) };
+    return {
+      text: message(growth ? messages.rate : messages.allAccepted, { ...bytes, rate }),
+      large: { value: message(few.all), note: message(few.rate, { rate }) },
+    };
   }
+  const [value, note] = [printShare(acceptedBytes / offeredBytes), message(messages.partlyAccepted, bytes)];
   return {
-    text: printShare(acceptedBytes / offeredBytes),
+    text: value,
     // Writes lost to downtime get no mark here, because downtime has its own figure and its own goal.
     status: limit === 'unavailable' ? undefined : limit === 'disk-space' ? 'failed' : 'warning',
-    note: message(messages.partlyAccepted, bytes),
+    note,
+    large: { value, note },
   };
 }
 
@@ -164,6 +182,7 @@ function hottestOf({ series = [], stores }: SimulateResult, { hot }: WritesResul
     text: message(messages.leads, { share }),
     status: hot === null ? undefined : 'warning',
     note: liveCount === 0 || even.text === share.text ? undefined : message(messages.even, { share: even }),
+    large: { value: share, note: message(few.ofWrites) },
   };
 }
 
@@ -172,18 +191,31 @@ function diskOf(
   result: SimulateResult,
   { lowSpaceMs, fullMs, growth, keptLog, limit }: WritesResult,
 ): Reading {
-  if (!hasKnownDisks(result)) return { text: message(messages.unknown) };
+  if (!hasKnownDisks(result))
+    return {
+      text: message(messages.unknown),
+      large: { value: message(messages.unknown), status: 'unknown' },
+    };
   const low =
     lowSpaceMs === null
       ? undefined
       : message(lowSpaceMs === 0 ? messages.lowNow : messages.low, { time: printDuration(lowSpaceMs) });
-  if (fullMs !== null)
-    return { text: message(messages.full, { time: printDuration(fullMs) }), status: 'failed', note: low };
+  if (fullMs !== null) {
+    const time = printDuration(fullMs);
+    const large = { value: message(few.full), note: message(few.after, { time }) };
+    return { text: message(messages.full, { time }), status: 'failed', note: low, large };
+  }
+  const fills = (result.series ?? []).map(({ fullest }) => fullest);
+  const large = {
+    value: printShare(Math.max(0, ...fills), 'rough'),
+    suffix: message(few.full),
+    note: low ?? message(few.from, { from: printShare(fills[0] ?? 0, 'rough') }),
+  };
   const text = fillChange(result, keptLog !== undefined);
-  if (low) return { text, status: 'warning', note: low };
+  if (low) return { text, status: 'warning', note: low, large };
   // The headline of a run about growth has this figure already.
   const isHeadline = growth && limit === null && result.outcome.decidedBy === undefined;
-  return { text, rank: isHeadline ? 'detail' : undefined };
+  return { text, rank: isHeadline ? 'detail' : undefined, large };
 }
 
 /** A kept Raft log is freed again, so the first and the last fill would hide it. `namesPeak` adds the highest. */
@@ -205,6 +237,10 @@ function regionsOf({ splits = 0, merges = 0, series = [] }: SimulateResult): Rea
     }),
     rank: 'detail',
     note: message(messages.changes, { splits: count(splits), merges: count(merges) }),
+    large: {
+      value: count(series.at(-1)?.regions),
+      note: message(few.from, { from: count(series[0]?.regions) }),
+    },
   };
 }
 
