@@ -2,7 +2,7 @@
 
 import { figureDaysOf } from '../answers/conditions/figure-days';
 import { restartSteps } from '../answers/judge/outage-first';
-import { usualDowntime } from '../answers/objectives/failures';
+import { timingCrash } from '../answers/simulate/crash-times';
 import { noSpareStore } from '../answers/size/listed';
 import { provenOf } from '../answers/size/schedule/expected';
 import { surviving } from '../answers/survive/survive';
@@ -22,16 +22,18 @@ import { chipsOf } from '../generate/plan/chips';
 import type { Cluster } from '../input/cluster/cluster';
 import { clusterId } from '../input/cluster/cluster-id';
 import { filesOf } from '../input/cluster/described-in';
-import { describeCluster } from '../model/description/describe';
+import { type Description, describeCluster } from '../model/description/describe';
 import { seenNodes } from '../model/disks/seen-nodes';
 import type { CheckedFile } from '../model/results/check-result';
 import type { NextStep } from '../model/results/next-step';
-import type { ClusterReport, MadeBy, ReportData } from '../model/results/report';
-import type { Warned } from '../model/results/results';
+import type { ClusterReport, MadeBy, ReportData, UsualDowntime } from '../model/results/report';
+import type { SurviveResult, Warned } from '../model/results/results';
 import type { OutageMistake } from '../model/results/simulation/lasting';
 import { pictureOf } from '../present/picture/picture';
 import { topologyOf } from '../present/picture/topology';
 import { settingPlaces } from '../present/setting-places';
+import { levelsOf } from '../present/summaries/survive';
+import { survivedLevel } from '../present/summaries/survive/key-figures';
 import { filesAbout } from '../workspace/files-about';
 import { withoutLaterStates, withScenarioInstances } from '../workspace/joining';
 import { proposalOf } from '../workspace/proposal/proposal';
@@ -135,6 +137,19 @@ export function* reporting(
   return { language, ...options, clusters, otherFiles };
 }
 
+/** Simulates the first minutes of the largest loss that the cluster survives, so that the figure is that of `simulate`. */
+function* timingUsualDowntime(
+  cluster: Description,
+  survive: SurviveResult,
+): Generator<unknown, UsualDowntime | undefined> {
+  const level = survivedLevel(levelsOf(survive));
+  const [domain] = level?.one?.example.domains ?? [];
+  if (level === undefined || domain === undefined || survive.now) return undefined;
+  const client = yield* timingCrash(cluster, domain, 'likely');
+  const ms = client.ok ? client.result.recoveredMs?.mid : undefined;
+  return ms ? { level: level.name, ms } : undefined;
+}
+
 function isTargetOfScenario(cluster: Cluster, scenarioPath: string, analysis: Analysis): boolean {
   const runnable = runnableScenario(analysis, scenarioPath);
   return runnable.ok && runnable.result.cluster === cluster;
@@ -210,9 +225,7 @@ function* clusterReport(
     ...(order && { order }),
     ...(noSpareWarning && { noSpare: render(noSpareWarning, language) }),
     survive,
-    ...(described &&
-      survive &&
-      hasValidFiles && { downtime: render(usualDowntime(described, survive), language) }),
+    downtime: stated && survive && hasValidFiles ? yield* timingUsualDowntime(stated, survive) : undefined,
     ...(restart && { restart }),
     ...(mistake && { mistake: rendered<OutageMistake>(mistake, language) }),
     ...(why?.ok && { why: why.result }),

@@ -94,6 +94,7 @@ export {
   tightestBudgetOf,
 } from './summaries/size/budgets';
 export { holdingSection } from './summaries/size/headroom';
+export { costFigure, sizeKeyFigures } from './summaries/size/key-figures';
 export {
   comparisonSection,
   guessSentences,

@@ -28,7 +28,7 @@ export function failuresSection(
 ): Markup {
   const { id, language } = view;
   const { survive, simulations = [], compared: comparedRun, input } = cluster;
-  const summary = survive && surviveSummary(survive, { language, input });
+  const summary = survive && surviveSummary(survive, { language, input, downtime: cluster.downtime });
   const [firstRun] = simulations;
   if (firstRun === undefined) {
     if (summary === undefined) return verdictHeading(fallbackHeadline);

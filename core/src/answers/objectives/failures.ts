@@ -4,12 +4,10 @@
  */
 
 import { unhashed } from '../../base/findings/fingerprint';
-import { type Message, message, tr } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import { printDuration } from '../../base/units/print';
-import { electionTimes } from '../../engines/elections/election-times';
 import type { Description } from '../../model/description/describe';
 import { partName } from '../../model/results/names';
-import type { SurviveResult } from '../../model/results/results';
 import { backOff } from '../../simulator/simulation/retries';
 import { likelyHeadlines, probablyHolds } from '../conditions/likely';
 import { timingCrash } from '../simulate/crash-times';
@@ -35,8 +33,6 @@ const messages = {
   recovers: tr('Recovers within {got}'),
   likely: tr('Probably recovers within {got}'),
   late: { ...tr('Recovery takes up to {got} (goal {wanted})'), short: tr('Recovery takes up to {got}') },
-  usual: tr('A TiKV crash pauses queries for about {usual}, and a few for {slow} or more'),
-  waits: tr('A failure can last until the nodes are back'),
   never: tr('Does not recover by itself'),
 };
 
@@ -137,20 +133,4 @@ export function judgeRecoveryBound({ raftstore }: Description, wantedMs: number)
   return wantedMs > electionAndRetriesMs
     ? undefined
     : { status: 'missed', cause: 'time', message: message(messages.electionTooSlow, args) };
-}
-
-/** Returns the downtime to show without `objectives.rto`. It comes from the times of elections, so it needs no simulation. */
-export function usualDowntime({ raftstore }: Description, { outcome, replicas }: SurviveResult): Message {
-  const stops = outcome.conditions.some(
-    ({ what, status }) => status === 'failed' && ['quorums', 'pd', 'tidb'].includes(what),
-  );
-  if (stops || replicas < 3) return message(messages.waits);
-  const times = electionTimes({
-    settings: raftstore,
-    voters: replicas,
-    survivors: replicas - 1,
-    how: 'crash',
-  });
-  const timeAt = (fraction: number) => formatDuration(1000 * Math.round(times.quantile(fraction) / 1000));
-  return message(messages.usual, { usual: timeAt(0.5), slow: timeAt(0.99) });
 }

@@ -64,6 +64,13 @@ export interface SettingPlace {
   readonly at: Position;
 }
 
+/** How long `simulate` finds the applications disturbed by the largest loss that the cluster survives. */
+export interface UsualDowntime {
+  /** The name of the level, such as `zone`. */
+  readonly level: string;
+  readonly ms: number;
+}
+
 export interface ClusterReport {
   /** True if the files have nodes or hardware that the deployed cluster lacks. Only an editor knows that. */
   readonly hasPendingOrder?: boolean;
@@ -94,8 +101,8 @@ export interface ClusterReport {
   readonly overall?: OverallVerdict;
   /** Absent if the files have errors. */
   readonly objectives?: readonly ObjectiveVerdict[];
-  /** A sentence on how long a failure interrupts queries. Absent if the files have errors. */
-  readonly downtime?: string;
+  /** Absent if the files have errors, or if the cluster survives no loss. */
+  readonly downtime?: UsualDowntime | undefined;
   /** The first step that brings back the nodes that are down. */
   readonly restart?: NextStep;
   /** The finding whose fix prevents the worst outage that a single loss causes. */

@@ -7,6 +7,7 @@ import type { SizeResult } from '../../model/results/size-result';
 import type { Summary } from '../summary';
 import { diskContentsTable } from './disk-contents/account';
 import { type SummaryOptions, summaryOf } from './parts';
+import { costFigure, sizeKeyFigures } from './size/key-figures';
 import { horizonMonthsOf } from './size/lines';
 import { sizeSections } from './size/sections';
 import { settledTopics, sizeStatements, unreadStatements } from './size/statements';
@@ -38,6 +39,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
       ...(months > 0 && grows ? [format(messages.horizon, { horizon: months })] : []),
       ...(profile === 'physical' ? [] : [format(messages.profile, { profile })]),
     ],
+    keyFigures: () => [...sizeKeyFigures(result), costFigure(result)].flatMap((figure) => figure ?? []),
     table: parts || needsTable(result, language, 'first'),
     wholeTable: () => needsTable(result, language, 'all'),
     statements: sizeStatements(result, options),

@@ -12,12 +12,14 @@ import { isMachineLevel } from '../../input/cluster/level-names';
 import { levelSummary, type WorstFailure } from '../../model/results/level-summary';
 import { levelName, partName } from '../../model/results/names';
 import type { ComparedOption } from '../../model/results/proposal/compare-result';
+import type { ClusterReport } from '../../model/results/report';
 import type { FailureEffect, FailureResult, FailureTable, SurviveResult } from '../../model/results/results';
 import { stopsService } from '../../model/results/service';
 import { isWorse } from '../../model/results/verdict';
 import type { Cell, Summary } from '../summary';
 import { repairCell, serviceCell, withFileDoubt } from './failure-cells';
 import { leftColumn, type SummaryOptions, summaryOf } from './parts';
+import { surviveKeyFigures } from './survive/key-figures';
 import type { Level } from './survive/level';
 import { linkRows, linkSections } from './survive/links';
 import { surviveSections } from './survive/sections';
@@ -45,7 +47,10 @@ const messages = {
 };
 
 /** Returns the effect of the worst failure of each level, from the finest level to the coarsest. */
-export function surviveSummary(result: SurviveResult, options: SummaryOptions): Summary {
+export function surviveSummary(
+  result: SurviveResult,
+  options: SummaryOptions & Pick<ClusterReport, 'downtime'>,
+): Summary {
   const { language } = options;
   const format = formatIn(language);
   const { cluster, stores, replicas, safety, yearly, worstLink, classes } = result;
@@ -79,6 +84,7 @@ export function surviveSummary(result: SurviveResult, options: SummaryOptions): 
       format(replicas === 1 ? messages.oneReplica : messages.replicas, { count: replicas }),
     ],
     ...(rows.length > 0 && { table: { columns, rows: rows.map((row) => row.slice(0, columns.length)) } }),
+    keyFigures: () => surviveKeyFigures(result, levels, options.downtime),
     statements,
     isUrgent: statements.some(({ id }) => id === 'bring-back'),
     todoTitle: needsNothing ? messages.more : undefined,

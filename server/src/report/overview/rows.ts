@@ -101,7 +101,7 @@ export function answerRows(cluster: ClusterReport, outcomes: TabHeadlines, view:
   const recoveryObjective =
     firstRecoveryObjective && worstOf(firstRecoveryObjective, otherRecoveryObjectives);
   const hasFaultyFiles = survive.outcome.conditions.some(({ what }) => what === 'files');
-  const noRecoveryAnswer = cluster.downtime === undefined ? messages.unjudged : verbatim(cluster.downtime);
+  const noRecoveryAnswer = messages.unjudged;
   const recovery =
     recoveryObjective?.status === 'ok'
       ? { ...recoveryObjective, headline: recoveryObjective.sentence }

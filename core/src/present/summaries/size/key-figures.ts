@@ -1,0 +1,207 @@
+/** Gives the large figures of `size`: today's disks, memory and CPU, or what the nodes hold if no workload is stated. */
+
+import { printWholeQps } from '../../../answers/size/holds/holdings';
+import { isShortage } from '../../../answers/size/outcome';
+import { message, tr, trAs } from '../../../base/messages/message';
+import {
+  printBytes,
+  printHardwareBytes,
+  printMostBytes,
+  printNumber,
+  printShare,
+  roundUpToPrintedBytes,
+} from '../../../base/units/print';
+import { type Budget, budgetMark, storeComponents } from '../../../model/results/budget';
+import { type OutcomeStatus, shortageMark } from '../../../model/results/outcome';
+import type { QuickSizeResult, SizeResult, Use } from '../../../model/results/size-result';
+import { componentNames, roleOf } from '../../../model/sizing/components';
+import type { KeyFigure } from '../../key-figure';
+import { budgetAtHorizon, fullestBudget, isMainPartKnown, tightestBudget, usedBytesOf } from './budgets';
+
+const messages = {
+  disks: tr('Disks'),
+  fullest: tr('Fullest disk'),
+  full: trAs('after a share of a disk', 'full'),
+  used: trAs('after a share of memory', 'used'),
+  needed: trAs('after a share above the whole', 'needed'),
+  on: tr('of {total} on {name}'),
+  diskToBuy: tr('Each disk needs'),
+  sizeUnknown: tr('disks are not given'),
+  room: tr('Room on disk'),
+  inAll: tr('on all TiKV'),
+  disksAssumed: tr('disks are assumed'),
+  memory: tr('Memory'),
+  advisedMemory: tr('Advised memory'),
+  forEach: tr('for each {name}'),
+  cpu: tr('Busiest CPU'),
+  estimated: tr('{name}, estimated'),
+  measured: tr('{name}, measured'),
+  serves: tr('Can serve about'),
+  range: tr('{low} to {high}'),
+  coresAssumed: tr('cores are assumed'),
+  cost: tr('Cost'),
+  aMonth: tr('a month'),
+  once: trAs('after a price', 'once'),
+  andOnce: tr('a month, and {cost} once'),
+};
+
+/** Returns the figures `disks`, `memory` and `cpu`, each if it is known. */
+export function sizeKeyFigures(result: QuickSizeResult): KeyFigure[] {
+  if (result.unread) return [];
+  return [
+    diskFigure(result) ?? roomFigure(result),
+    memoryFigure(result),
+    cpuFigure(result) ?? qpsFigure(result),
+  ].flatMap((figure) => figure ?? []);
+}
+
+/** Returns the figure `cost`, which is today's bill. It is undefined without prices. */
+export function costFigure(result: SizeResult): KeyFigure | undefined {
+  const { currency = 'USD', costPerMonth, billToday, oneTimeCost } = result;
+  const monthly = billToday?.total ?? costPerMonth;
+  const figure = { id: 'cost', label: message(messages.cost), suffix: currency };
+  const once = oneTimeCost === undefined ? undefined : printNumber(oneTimeCost);
+  if (!monthly)
+    return once === undefined ? undefined : { ...figure, value: once, note: message(messages.once) };
+  const note = once === undefined ? message(messages.aMonth) : message(messages.andOnce, { cost: once });
+  return { ...figure, value: printNumber(monthly), note };
+}
+
+function diskFigure(result: QuickSizeResult): KeyFigure | undefined {
+  const ofStores = budgetsOf(result, 'disk').filter(
+    (one) => one.components.includes('tikv') || (holdsTables(one) && isShortage(one.status)),
+  );
+  const budget = fullestBudget(ofStores);
+  const use = result.uses.find((one) => one.component === 'tikv' && one.resource === 'disk-space');
+  const figure = { id: 'disks', label: message(messages.disks) };
+  if (budget?.totalBytes && isMainPartKnown(budget)) {
+    const share = budget.statedFill ?? usedBytesOf(budget) / budget.totalBytes;
+    return {
+      ...figure,
+      ...(ofStores.length > 1 && { label: message(messages.fullest) }),
+      value: printShare(share, 'rough'),
+      suffix: message(share > 1 ? messages.needed : messages.full),
+      note: totalNote(budget, budget.totalBytes),
+      status: troubleOf(budgetMark(budget)) ?? (use && markOfUse(use, result)),
+    };
+  }
+  const question = { note: message(messages.sizeUnknown), assumedKeys: ['hardware.tikv.disk'] };
+  if (use && budget?.totalBytes === null)
+    return {
+      ...figure,
+      ...question,
+      value: printShare(use.use, 'rough'),
+      suffix: message(messages.full),
+      status: markOfUse(use, result),
+    };
+  if (budget === undefined || !isMainPartKnown(budget)) return undefined;
+  const { neededBytes } = budgetAtHorizon(result, budget) ?? budget;
+  const value = printBytes(roundUpToPrintedBytes(neededBytes.mid));
+  return { id: 'disks', label: message(messages.diskToBuy), value, ...question };
+}
+
+function roomFigure({ holds, holdings, dataUnit }: QuickSizeResult): KeyFigure | undefined {
+  if (!holds?.usedBytes) return undefined;
+  const isAssumed = holdings?.some(({ of, unknown }) => of === 'data' && unknown);
+  return {
+    id: 'disks',
+    label: message(messages.room),
+    value: printMostBytes(holds.usedBytes, dataUnit.family),
+    note: message(isAssumed ? messages.disksAssumed : messages.inAll),
+    assumedKeys: isAssumed ? ['hardware.tikv.disk'] : undefined,
+  };
+}
+
+/** TiKV's memory stands for the cluster, unless that of another role is short. */
+function memoryFigure(result: QuickSizeResult): KeyFigure | undefined {
+  const budget = tightestBudget(
+    budgetsOf(result, 'memory').filter((one) => one.components.includes('tikv') || isShortage(one.status)),
+  );
+  if (budget === undefined) return undefined;
+  const totalBytes = budget.totalBytes ?? budget.requestedBytes;
+  if (totalBytes && isMainPartKnown(budget)) {
+    const share = usedBytesOf(budget) / totalBytes;
+    return {
+      id: 'memory',
+      label: message(messages.memory),
+      value: printShare(share, 'rough'),
+      suffix: message(share > 1 ? messages.needed : messages.used),
+      note: totalNote(budget, totalBytes),
+      status: troubleOf(budgetMark(budget)),
+    };
+  }
+  const { advisedBytes } = budgetAtHorizon(result, budget) ?? budget;
+  if (advisedBytes === undefined) return undefined;
+  return {
+    id: 'memory',
+    label: message(messages.advisedMemory),
+    value: printHardwareBytes(advisedBytes),
+    note: message(messages.forEach, { name: ownerOf(budget) }),
+    assumedKeys: ['hardware.tikv.memory'],
+  };
+}
+
+function cpuFigure(result: QuickSizeResult): KeyFigure | undefined {
+  const [busiest] = result.uses
+    .filter(({ resource }) => resource === 'cpu')
+    .toSorted((a, b) => b.use - a.use);
+  if (busiest === undefined) return undefined;
+  const { component, use, isEstimated } = busiest;
+  const coresKey = `hardware.${roleOf(component)}.cpu`;
+  const isAssumed = result.outcome.conditions.some(({ rests }) => rests.includes(coresKey));
+  const source = isEstimated ? messages.estimated : messages.measured;
+  return {
+    id: 'cpu',
+    label: message(messages.cpu),
+    value: printShare(use, 'rough'),
+    suffix: use > 1 ? message(messages.needed) : undefined,
+    note: isAssumed ? message(messages.coresAssumed) : message(source, { name: componentNames[component] }),
+    assumedKeys: isAssumed ? [coresKey] : undefined,
+    status: markOfUse(busiest, result),
+  };
+}
+
+function qpsFigure({ holds, holdings }: QuickSizeResult): KeyFigure | undefined {
+  if (!holds?.qps?.mid) return undefined;
+  const { low, mid, high } = holds.qps;
+  const isAssumed = holdings?.some(({ of, unknown }) => of === 'qps' && unknown);
+  return {
+    id: 'cpu',
+    label: message(messages.serves),
+    value: printWholeQps(mid),
+    suffix: 'QPS',
+    note: isAssumed
+      ? message(messages.coresAssumed)
+      : message(messages.range, { low: printWholeQps(low), high: printWholeQps(high) }),
+    assumedKeys: isAssumed ? ['hardware.tidb.cpu'] : undefined,
+  };
+}
+
+function budgetsOf({ budgetsToday }: QuickSizeResult, resource: Budget['resource']): Budget[] {
+  return budgetsToday.filter((budget) => budget.resource === resource);
+}
+
+function holdsTables({ components }: Budget): boolean {
+  return components.some((component) => storeComponents.includes(component));
+}
+
+/** Returns the name of the role, or of the roles that share the memory or the disk. */
+function ownerOf({ components }: Budget): string {
+  return (
+    components.flatMap((one) => (one === 'monitoring' ? [] : componentNames[one])).join(' + ') || 'Prometheus'
+  );
+}
+
+function totalNote(budget: Budget, totalBytes: number) {
+  return message(messages.on, { total: printHardwareBytes(totalBytes), name: ownerOf(budget) });
+}
+
+/** Returns the mark of a use that exceeds its limit within the planned period, as the table of the roles gives it. */
+function markOfUse({ component, month }: Use, { needs }: QuickSizeResult): OutcomeStatus | undefined {
+  const short = needs.find((need) => need.component === component)?.short;
+  return month === null ? undefined : troubleOf(shortageMark({ ...short, month }));
+}
+
+function troubleOf(status: OutcomeStatus): OutcomeStatus | undefined {
+  return isShortage(status) ? status : undefined;
+}
