@@ -4,6 +4,7 @@ import { composeScreen } from '#core/present/screen';
 import { importSummary } from '#core/present/summaries/import';
 
 const five = ['a', 'b', 'c', 'd', 'e'];
+const fact = (what: string, command = '') => ({ what, how: '', command });
 const empty: ImportResult = {
   schema: 'regionwise/import/1',
   outcome: { status: 'ok', headline: 'Imported 3 TiKV', conditions: [] },
@@ -16,9 +17,16 @@ describe('the first screen of import', () => {
     ['it has warnings', { warnings: five }, /5 warnings/, [0, 0, 0]],
     [
       'facts are missing',
-      { missing: five.map((what) => ({ what, how: '', command: '' })) },
-      /5 facts/,
+      { missing: five.map((what) => fact(what)) },
+      /5 facts are missing, such as a\.$/,
       [5, 0, 0],
+    ],
+    ['one fact is missing', { missing: [fact('The QPS')] }, /but it lacks the QPS\.$/, [0, 0, 0]],
+    [
+      'an action measures one of two missing facts',
+      { missing: [fact('The keys'), fact('The peak load', 'SHOW GLOBAL STATUS')] },
+      /but it lacks the peak load, as well as the keys\.$/,
+      [0, 0, 0],
     ],
     ['it has notes', { notes: five }, /was understood/, [0, 5, 0]],
     // The changes have a title.

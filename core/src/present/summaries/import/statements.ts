@@ -15,8 +15,9 @@ const messages = {
   warnings: tr('The import has {count} warnings. Read them before you rely on the result.'),
   mean: tr('The peak load is not known yet.'),
   faster: tr('The disks hold more than the plan file expected for this day.'),
-  oneMissing: tr('The input was understood, but 1 fact is missing.'),
-  someMissing: tr('The input was understood, but {count} facts are missing.'),
+  oneMissing: tr('The input was understood, but it lacks {first}.'),
+  twoMissing: tr('The input was understood, but it lacks {first}, as well as {second}.'),
+  someMissing: tr('The input was understood, but {count} facts are missing, such as {first}.'),
   understood: tr('The input was understood.'),
   missing: tr('The input lacks {what}. {how}'),
   write: tr('Nothing was written. To write the files, add --output DIR.'),
@@ -48,14 +49,20 @@ export function importStatements(
   const { outcome, changes, notes = [], files } = result;
   const hasFiles = isWritten && files.length > 0;
   const missingLoad = missingFrom(result, /SHOW GLOBAL STATUS/);
+  const missingNodes = missingFrom(result, /^regionwise design/);
   // The actions deal with these two.
-  const withSteps = [missingLoad, hasFiles && missingFrom(result, /^regionwise design/)];
+  const withSteps = [missingLoad, hasFiles && missingNodes];
   const missing = changes ? [] : result.missing;
-  const reason =
-    outcome.reason ??
-    (markReason(result) ||
-      counted(missing.length, messages.oneMissing, messages.someMissing) ||
-      message(messages.understood));
+  // No statement of its own names a fact that has an action, so the reason begins with those.
+  const inOrder = missing.toSorted((a, b) => Number(withSteps.includes(b)) - Number(withSteps.includes(a)));
+  const reason = outcome.reason ?? (markReason(result) || missingReason(inOrder));
+  const others = missing.filter((one) => !withSteps.includes(one));
+  // If the reason names all of them, only the way to get them is left to say.
+  const areNamed = outcome.reason === undefined && !markReason(result) && missing.length <= 2;
+  // A design comes last, because it rests on the other facts.
+  const toSupply = areNamed
+    ? others.toSorted((a, b) => Number(a === missingNodes) - Number(b === missingNodes))
+    : [];
   return [
     ...statementsOf({ id: 'mark', topic: 'sources', part: 'reason', rank }, reason),
     ...[...historyFigures, ...loadFigures(result)].map(
@@ -68,6 +75,10 @@ export function importStatements(
       }),
     ),
     ...(missingLoad ? [loadStep(result, missingLoad.command, hasFiles)] : []),
+    ...statementsOf(
+      { id: 'supply', topic: 'step:supply', part: 'todo', rank },
+      ...toSupply.map(({ how }) => how),
+    ),
     ...(hasFiles ? [nextStep(result)] : []),
     ...statementsOf(
       { id: 'write', topic: 'step:write', part: 'todo', rank },
@@ -76,9 +87,8 @@ export function importStatements(
     ...statementsOf({ id: 'note', topic: 'measurements', part: 'assumed', rank }, ...notes),
     ...statementsOf(
       { id: 'missing', topic: 'sources:missing', part: 'also', rank },
-      ...missing.map(
-        (one) =>
-          !withSteps.includes(one) && message(messages.missing, { what: asClause(one.what), how: one.how }),
+      ...(areNamed ? [] : others).map(({ what, how }) =>
+        message(messages.missing, { what: asClause(what), how }),
       ),
     ),
   ];
@@ -91,6 +101,12 @@ function markReason({ warnings, load, history }: ImportResult): Message | false 
     counted(warnings.length, messages.oneWarning, messages.warnings) ||
     (load?.sinceStart === true && message(messages.mean))
   );
+}
+
+function missingReason(missing: ImportResult['missing']): Message {
+  const [first = '', second = ''] = missing.map(({ what }) => asClause(what));
+  const template = [messages.understood, messages.oneMissing, messages.twoMissing][missing.length];
+  return message(template ?? messages.someMissing, { count: missing.length, first, second });
 }
 
 function loadFigures({ load }: ImportResult): { label: Wording; text: Wording }[] {
