@@ -80,7 +80,10 @@ const risks = {
   webhook: tr(
     'If TiDB Operator’s webhook is on, it refuses a new [{section}] in the manifest. Then leave that out: what pd-ctl sets is in force.',
   ),
-  storageClass: tr('A new storageClassName applies to new volumes. The data is not moved to other storage.'),
+  storageClass: {
+    ...tr('A new storageClassName applies to new volumes. The data is not moved to other storage.'),
+    short: tr('The new storageClassName moves no data'),
+  },
 };
 
 /** Findings with these codes are not reported, because the runbook orders its steps so that the problem cannot occur. */

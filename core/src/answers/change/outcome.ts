@@ -6,6 +6,7 @@ import { asClause } from '../../base/messages/punctuation';
 import { type Unrendered, unpublished } from '../../base/messages/rendered';
 import { isTiKV } from '../../input/cluster/cluster';
 import { knowsFill } from '../../model/disks/account/known-fill';
+import { fitsHeadline } from '../../model/results/outcome';
 import { type ChangeResult, type ChangeStep, interrupts } from '../../model/results/proposal/change-result';
 import type { Topic } from '../../model/results/statements/remark';
 import { type Check, type Trouble, trouble, verdictOf } from '../../model/results/verdict';
@@ -20,6 +21,10 @@ import type { Runbook, WrittenStep } from './runbook';
 
 const messages = {
   nothing: tr('There is nothing to do'),
+  oneRisk: tr('The change has a risk'),
+  severalRisks: tr('The change has {count} risks'),
+  onlyRisk: tr('The change needs no steps, but read about its risk before you rely on the new files'),
+  onlyRisks: tr('The change needs no steps, but read its {count} risks before you rely on the new files'),
   same: tr('The running cluster needs no change to match the new files'),
   refused: tr('There is no safe way to make this change'),
   takes: tr('The change takes {verdict}'),
@@ -62,7 +67,11 @@ export function changeVerdict(
   const outageStep = steps.find(interrupts);
   // A risk, or a step with an `effect` that users notice, may be an outage that the simulation misses. So the headline
   // promises "no downtime" only if there is neither.
-  const plain = steps.length === 0 ? message(messages.nothing) : message(messages.takes, { verdict: length });
+  const riskCount = withoutRepeats(risks).length;
+  const plain =
+    steps.length === 0
+      ? headlineWithoutSteps(risks, riskCount)
+      : message(messages.takes, { verdict: length });
   const isQuiet = steps.length > 0 && risks.length === 0 && !drafts.some(({ kind }) => kind.effect);
   const withDowntime = outageStep && message(messages.downtime, { verdict: length, n: outageStep.n });
   const headline = withDowntime ?? (isQuiet ? message(messages.online, { verdict: length }) : plain);
@@ -94,7 +103,8 @@ export function changeVerdict(
     !difference.added.some(isTiKV) &&
     writeRefusalOf(today) &&
     writeRefusalOf(sides.end());
-  const riskCount = withoutRepeats(risks).length;
+  const [oneRisk, severalRisks] =
+    steps.length === 0 ? [messages.onlyRisk, messages.onlyRisks] : [messages.risk, messages.risks];
   // In each condition, `trouble` says why the condition does not hold, and `rests` lists its assumptions.
   const conditions: Check[] = [
     {
@@ -145,7 +155,7 @@ export function changeVerdict(
       what: 'risks',
       trouble: troubleOf(
         'warning',
-        riskCount > 0 && message(riskCount === 1 ? messages.risk : messages.risks, { count: riskCount }),
+        riskCount > 0 && message(riskCount === 1 ? oneRisk : severalRisks, { count: riskCount }),
       ),
     },
   ];
@@ -166,6 +176,19 @@ export function changeVerdict(
     outcome: verdictOf(conditions, [headline]),
     [unpublished]: remarks.length > 0 ? remarks : [allWell],
   };
+}
+
+/** States the first risk, if it has a short form that fits. Otherwise it counts the risks. */
+function headlineWithoutSteps([first]: readonly Message[], count: number): Message {
+  if (first === undefined) return message(messages.nothing);
+  const counted = message(count === 1 ? messages.oneRisk : messages.severalRisks, { count });
+  const { short } = first.template;
+  return short
+    ? localized((language) => {
+        const text = render(message(short, first.args), language);
+        return fitsHeadline(text) ? text : render(counted, language);
+      })
+    : counted;
 }
 
 /** Says which steps delete data, and whose. */

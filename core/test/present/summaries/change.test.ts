@@ -11,6 +11,34 @@ const setting = (line: string) =>
   zoned(3, 2).replace('server_configs:', `server_configs:\n  tikv: { ${line} }`);
 const at = (version: string) => `# regionwise: version=${version}\n${zoned(3, 2)}`;
 
+describe('a change without steps', () => {
+  const manifest = (tikv: string) => [
+    {
+      path: 'cluster.yaml',
+      text: `apiVersion: pingcap.com/v1alpha1
+kind: TidbCluster
+metadata: { name: basic }
+spec:
+  version: v8.5.0
+  pd: { replicas: 3, requests: { storage: 10Gi }, config: {} }
+  tidb: { replicas: 2, config: {} }
+  tikv: { replicas: 3, requests: { storage: 100Gi }, config: ${tikv} }
+`,
+    },
+  ];
+  for (const [name, key, headline] of [
+    ['states its risk', 'gc.batch-keys', 'TiDB Operator drops gc.batch-keys'],
+    ['counts a risk that is too long for a headline', `gc.${'x'.repeat(70)}`, 'The change has a risk'],
+  ] as const)
+    it(name, () => {
+      const answer = change(manifest('{}'), manifest(`{ ${key}: 256 }`));
+      assert.ok(answer.ok);
+      const { outcome, steps } = answer.result;
+      assert.deepEqual([steps, outcome.status, outcome.headline], [[], 'warning', headline]);
+      assert.match(outcome.reason ?? '', /^The change needs no steps/);
+    });
+});
+
 describe('the overview of a change', () => {
   const rows: readonly (readonly [
     name: string,

@@ -26,7 +26,10 @@ const risks = {
   missingFile: tr(
     'This change plan removes today’s placement rules or policies, because their file is missing beside {path}. To keep them, copy the file there.',
   ),
-  database: tr('The policy of the database {name} applies only to tables that are created later.'),
+  database: {
+    ...tr('The policy of the database {name} applies only to tables that are created later.'),
+    short: tr('The policy of the database {name} reaches only new tables'),
+  },
   inherited: tr(
     'Tables that were created in {name} keep its old policy, and TiDB does not drop a policy that is in use. Find them with SHOW PLACEMENT, and give each another policy or DEFAULT first.',
   ),

@@ -10,18 +10,30 @@ import { hasNode, onlyInDumps } from '../../../workspace/proposal/drifted-nodes'
 import type { Phase, RefusalKind } from '../runbook';
 
 const risks = {
-  unlisted: tr(
-    'Only the pd-ctl output has {names}. This change plan keeps them, and a restart or an upgrade may skip them. To remove them, add them to the old file.',
-  ),
-  tombstone: tr(
-    'Both files have {names}, but PD shows Tombstone. This change plan does not count on them. To deploy them again, prune them and take them out of the old file.',
-  ),
-  offline: tr(
-    'The new file keeps {names}, but PD shows Offline and moves their data away. This change plan does not stop that.',
-  ),
-  marked: tr(
-    'The new file keeps {names}, but the old one has `offline: true` there, so they are assumed to be leaving. This change plan does not stop that. If their scale-in was cancelled, give the output of `pd-ctl store` with --state.',
-  ),
+  unlisted: {
+    ...tr(
+      'Only the pd-ctl output has {names}. This change plan keeps them, and a restart or an upgrade may skip them. To remove them, add them to the old file.',
+    ),
+    short: tr('The cluster has {names}, but the files do not'),
+  },
+  tombstone: {
+    ...tr(
+      'Both files have {names}, but PD shows Tombstone. This change plan does not count on them. To deploy them again, prune them and take them out of the old file.',
+    ),
+    short: tr('PD shows {names} as Tombstone'),
+  },
+  offline: {
+    ...tr(
+      'The new file keeps {names}, but PD shows Offline and moves their data away. This change plan does not stop that.',
+    ),
+    short: tr('PD is moving the data away from {names}'),
+  },
+  marked: {
+    ...tr(
+      'The new file keeps {names}, but the old one has `offline: true` there, so they are assumed to be leaving. This change plan does not stop that. If their scale-in was cancelled, give the output of `pd-ctl store` with --state.',
+    ),
+    short: tr('The old file marks {names} as leaving'),
+  },
 };
 
 const unlistedPods: RefusalKind = {

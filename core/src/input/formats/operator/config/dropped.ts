@@ -78,10 +78,16 @@ export function keptConfig(node: YamlNode | undefined, component: ConfigComponen
 }
 
 const messages: Record<'dropped' | 'otherName' | 'rename' | 'more', Template> = {
-  dropped: tr(
-    'TiDB Operator drops {key}: if config is a YAML map, it keeps only legacy fields, and no dotted keys. Write the config as text (config: |) in TOML.',
-  ),
-  otherName: tr('TiDB Operator drops {key}: in a config that is a map, this setting is called {field}.'),
+  dropped: {
+    ...tr(
+      'TiDB Operator drops {key}: if config is a YAML map, it keeps only legacy fields, and no dotted keys. Write the config as text (config: |) in TOML.',
+    ),
+    short: tr('TiDB Operator drops {key}'),
+  },
+  otherName: {
+    ...tr('TiDB Operator drops {key}: in a config that is a map, this setting is called {field}.'),
+    short: tr('TiDB Operator drops {key}'),
+  },
   rename: tr('Rename {key} to {field}'),
   more: tr('{key} is dropped too.'),
 };

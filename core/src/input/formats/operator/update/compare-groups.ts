@@ -21,9 +21,12 @@ const messages = {
   moved: tr(
     'The data of {kind} {name} moves to another folder or volume: the Pods restart one by one on an empty one, and each comes back without its data. Keep the mount of type data.',
   ),
-  policy: tr(
-    'The policy applies only to new instances. Existing ones stay where they are until they are deleted and created again.',
-  ),
+  policy: {
+    ...tr(
+      'The policy applies only to new instances. Existing ones stay where they are until they are deleted and created again.',
+    ),
+    short: tr('The new policy moves no existing instance'),
+  },
 };
 
 /** Returns the findings for the update from `old` to `root`. */

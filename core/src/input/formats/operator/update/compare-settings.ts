@@ -29,9 +29,12 @@ const messages = {
   tiflash: tr(
     'TiFlash shrinks to {count}: a table with more TiFlash replicas than that keeps the scale-in from ever ending. Lower them first (ALTER TABLE … SET TIFLASH REPLICA).',
   ),
-  storageClass: tr(
-    'The storage class changes from {before} to {text}: volumes that are there keep theirs, unless TiDB Operator’s feature VolumeModifying is on and knows the driver. Only new Pods get the new one.',
-  ),
+  storageClass: {
+    ...tr(
+      'The storage class changes from {before} to {text}: volumes that are there keep theirs, unless TiDB Operator’s feature VolumeModifying is on and knows the driver. Only new Pods get the new one.',
+    ),
+    short: tr('Existing volumes keep their storage class'),
+  },
 };
 
 /** Returns the findings for the update from `old` to `root`. Components that had no Pods are skipped. */
