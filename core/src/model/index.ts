@@ -97,7 +97,7 @@ export type { MachineMemory, MemoryRow } from './results/size/memory-rows';
 export type { LimitStep, PurchasePlan, UseChart } from './results/size/purchase-plan';
 export type { Figure, Holding, LimitCurve, QuickSizeResult, SizeResult } from './results/size-result';
 export { recoveryOf } from './results/state';
-export { sideWarnings } from './results/statements/side-warnings';
+export { warningsBesideRemarks } from './results/statements/remark';
 export { fromRemarkedJson, toRemarkedJson } from './results/statements/transport';
 export type { DiskAccount } from './results/symptom';
 export { assumesId, isWorse, trouble, verdictOf, verdictSentence } from './results/verdict';

@@ -7,7 +7,7 @@ import { type Headline, statusMarks } from '../model/results/outcome';
 import type { Part } from '../model/results/statements/remark';
 import { type Choice, chooseStatements } from './first-screen';
 import { type KeyFigure, wordedFigure } from './key-figure';
-import { standaloneCommands, withOwnSetup } from './standalone-commands';
+import { isHint, standaloneCommands, withOwnSetup } from './standalone-commands';
 import type { Section, Statement, Summary, Table, Value } from './summary';
 
 const titles = { why: tr('Why'), todo: tr('To do'), also: tr('Also'), assumed: tr('Assumed') };
@@ -18,6 +18,8 @@ const messages = {
   details: tr('the details'),
   oneProblem: tr('1 more problem'),
   problems: tr('{count} more problems'),
+  oneNote: tr('1 more note'),
+  notes: tr('{count} more notes'),
   oneStep: tr('1 more step'),
   steps: tr('{count} more steps'),
   oneOption: tr('1 more option'),
@@ -90,7 +92,7 @@ export function composeScreen(summary: Summary, language: Language, extent: Exte
     reason: linesOf('reason'),
     figures: linesOf('figures'),
     why: linesOf('why'),
-    todo: linesOf('todo'),
+    todo: extent === 'first' ? withHintsOnce(linesOf('todo')) : linesOf('todo'),
     also: linesOf('also'),
     assumed: linesOf('assumed'),
   };
@@ -174,6 +176,16 @@ function lineOf(statement: Statement, step: Statement['step'], language: Languag
   };
 }
 
+/** Keeps the comment on a shell variable only where it first appears. The later commands still refuse to run without a value. */
+function withHintsOnce(lines: readonly Line[]): Line[] {
+  const all = lines.map(({ step }) => step?.commands ?? []);
+  return lines.map((line, at) => {
+    const earlier = all.slice(0, at).flat();
+    const commands = all[at]?.filter((one) => !(isHint(one) && earlier.includes(one))) ?? [];
+    return line.step ? { ...line, step: { ...line.step, commands } } : line;
+  });
+}
+
 /** A table may be costly, so it is read only for a section that has nothing else. */
 function hasContent(section: Section): boolean {
   return Boolean(section.text) || Boolean(section.items?.length) || Boolean(section.table?.rows.length);
@@ -186,9 +198,11 @@ function footerOf(summary: Summary, { ordered, shown, crowdedOut }: Choice, lang
     count === 0 ? [] : [message(count === 1 ? one : several, { count })];
   const countOf = (isCounted: (one: Statement) => boolean | undefined) => waiting.filter(isCounted).length;
   const isProblem = (one: Statement) =>
-    crowdedOut.has(one) && (one.part === 'also' || one.status === 'failed' || one.status === 'warning');
+    crowdedOut.has(one) && (one.status === 'failed' || one.status === 'warning');
+  const isNote = (one: Statement) => crowdedOut.has(one) && one.part === 'also' && !isProblem(one);
   const contents = [
     ...counted(countOf(isProblem), messages.oneProblem, messages.problems),
+    ...counted(countOf(isNote), messages.oneNote, messages.notes),
     ...counted(
       countOf(({ part, isAlternative }) => part === 'todo' && !isAlternative),
       messages.oneStep,

@@ -51,6 +51,11 @@ export function withOwnSetup<Step extends Script>(
   return copies;
 }
 
+/** Returns true for a line of `standaloneCommands` that only says what to put into a variable. */
+export function isHint(line: string): boolean {
+  return /^# [A-Z][A-Z\d_]*: .*$/.test(line);
+}
+
 /**
  * Returns commands that need no shell function, with the known values in place of their variables. It is undefined if
  * the step needs a function, except for plain calls of `pd`. `setup` must have all that the commands use.

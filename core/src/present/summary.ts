@@ -33,7 +33,7 @@ export interface Summary {
   readonly sections: () => readonly Section[];
   /** Names the most useful of the sections for the last line of a first screen, such as `every figure`. */
   readonly more?: readonly Wording[] | undefined;
-  /** The number of assumptions in the sections. */
+  /** The number of assumptions that only `--all` has, besides those that a first screen has no room for. */
   readonly assumptionCount?: number;
 }
 

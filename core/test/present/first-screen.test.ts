@@ -51,9 +51,15 @@ describe('a first screen', () => {
       ['leaves a statement without a rank to --all', [said('a', 'why')], '', 'the details'],
       [
         'counts the problems that do not fit',
-        several('abcde', 'also'),
+        [...'abcde'].map((text) => said(text, 'also', 'main', { status: 'warning' })),
         'abc',
         '2 more problems and the details',
+      ],
+      [
+        'calls nothing a problem that has no mark',
+        several('abcde', 'also'),
+        'abc',
+        '2 more notes and the details',
       ],
       ['counts the steps that do not fit', several('abcd', 'todo'), 'abc', '1 more step and the details'],
       [
@@ -180,6 +186,17 @@ describe('the commands of a first screen', () => {
         shown ? ['Act.', shown] : ['Act. --all has the commands.', []],
       );
     });
+
+  it('say only once what an unknown value is', () => {
+    const step = (verb: string) =>
+      said(verb, 'todo', 'main', { step: { setup, commands: [`${verb} $\{NAME}`] } });
+    assert.deepEqual(
+      composeScreen(summaryWith([step('stop'), step('start')]), 'en', 'first').todo.map(
+        ({ step }) => step?.commands,
+      ),
+      [['# NAME: set it to the name', `stop $\{NAME:?}`], [`start $\{NAME:?}`]],
+    );
+  });
 
   it('get the definitions of a hidden step on a page', () =>
     assert.deepEqual(stepOf(['pd store 4'], 'page')?.step?.setup, [setup[0], setup[1], pd]));

@@ -7,6 +7,7 @@ import { withFields } from '../../base/collections/lazy-fields';
 import { remembered } from '../../base/collections/remembered';
 import { type Language, message, render, tr } from '../../base/messages/message';
 import { asClause } from '../../base/messages/punctuation';
+import { unpublished } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import type { OnStep } from '../../base/steps';
 import { parseFile } from '../../base/text/parse';
@@ -22,7 +23,7 @@ import type { Inventory } from '../../input/import/inventory';
 import { looksPasted, readOtherSql, readPasted } from '../../input/import/read';
 import type { Statement } from '../../input/import/schema/script';
 import type { ImportResult } from '../../model/results/import-result';
-import { sideWarnings } from '../../model/results/statements/side-warnings';
+import { lackedFactId, type Remark, type Remarked, remarksOf } from '../../model/results/statements/remark';
 import type { InputFile } from '../../workspace/files';
 import { kubectlOutputOf } from '../../workspace/kubectl/output';
 import { resolvePath } from '../../workspace/paths';
@@ -53,6 +54,11 @@ interface Options {
   readonly isAboutFailures?: true;
   /** True for `why`, which can answer from dumps alone, and asks for what it lacks in its own next steps. */
   readonly isWhy?: true;
+}
+
+interface Answered {
+  readonly warnings?: readonly string[];
+  readonly outcome?: Remarked;
 }
 
 interface Pasted {
@@ -183,19 +189,34 @@ export function withPasted<T extends object>(
   );
   const answer = command([...derivedFiles, ...readFiles, ...unchangedFiles]);
   if (!answer.ok) return { ok: false, problem: withOrigins(answer.problem, origins) };
-  const result: T & { readonly warnings?: readonly string[] } = withOrigins(answer.result, origins);
+  const result: T & Answered = withOrigins(answer.result, origins);
+  const { result: found } = imported.result;
+  const sizingFacts = options.isAboutFailures ? found.missing.filter(isForSizing) : [];
+  const missing = found.missing.filter((fact) => !sizingFacts.includes(fact));
   const warnings = [
     ...(result.warnings ?? []),
     ...[...notes, ...(options.isWhy ? columnGaps(pasted) : [])].map((note) => render(note, language)),
-    ...(options.isWhy ? imported.result.result.warnings : importWarnings(imported.result.result, language)),
+    ...(options.isWhy ? found.warnings : importWarnings({ ...found, missing }, language)),
   ];
-  const resultWithWarnings = warnings.length === 0 ? result : withFields(result, { warnings });
-  const sizingFacts = options.isAboutFailures ? imported.result.result.missing.filter(isForSizing) : [];
-  if (sizingFacts.length > 0)
-    Object.defineProperty(resultWithWarnings, sideWarnings, {
-      value: missingWarnings(sizingFacts, language),
-    });
+  const resultWithWarnings = withWarnings(result, warnings, missingWarnings(sizingFacts, language));
   return { ok: true, result: finishImported?.(resultWithWarnings, sources) ?? resultWithWarnings };
+}
+
+/** Returns the result with its warnings. The `lacked` facts become remarks, which wait for `--all`. */
+function withWarnings<T extends Answered>(
+  result: T,
+  warnings: readonly string[],
+  lacked: readonly string[],
+): T {
+  if (warnings.length + lacked.length === 0) return result;
+  const remarks = lacked.map(
+    (text): Remark => ({ id: lackedFactId, topic: 'sources:missing', part: 'assumed', text }),
+  );
+  const outcome = remarks.length > 0 && result.outcome;
+  return withFields(result, {
+    warnings: [...warnings, ...lacked],
+    ...(outcome && { outcome: { ...outcome, [unpublished]: [...remarksOf(outcome), ...remarks] } }),
+  });
 }
 
 /** Runs `command` on a topology with the pasted output among `namedFiles`. */
@@ -221,7 +242,7 @@ function besideTopology<T extends object>(
   const answer = askBesideTopology(files, outputs, options, command);
   const gaps = (options.isWhy ? gapsBesideTopology(outputs) : []).map((gap) => render(gap, options.language));
   if (!answer.ok || gaps.length === 0) return answer;
-  const result: T & { readonly warnings?: readonly string[] } = answer.result;
+  const result: T & Answered = answer.result;
   return {
     ok: true,
     result: withFields(result, { warnings: [...(result.warnings ?? []), ...new Set(gaps)] }),

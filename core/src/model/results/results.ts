@@ -24,7 +24,6 @@ import type { TiflashResult } from './simulation/tiflash-result';
 import type { WrittenResult } from './simulation/writes-result';
 import type { FigureDays } from './size/figure-days';
 import type { Remarked } from './statements/remark';
-import type { HasWarnings } from './statements/side-warnings';
 
 export interface ShareRange {
   readonly low: number;
@@ -127,7 +126,9 @@ export interface CutResult {
 }
 
 /** The fields that all answers on one cluster share. */
-export interface Warned extends FigureDays, HasWarnings {
+export interface Warned extends FigureDays {
+  /** What the answer leaves out because the cluster's files have errors. Absent if everything could be read. */
+  readonly warnings?: readonly string[];
   readonly outcome: AnswerOutcome;
   /** Absent unless data is offline already. */
   readonly now?: OutageNowResult;

@@ -18,7 +18,7 @@ import type { GuessNote } from '../../model/results/outcome';
 import { type OutcomeStatus, statusMarks } from '../../model/results/outcome';
 import type { Warned } from '../../model/results/results';
 import type { FigureDays } from '../../model/results/size/figure-days';
-import { type Rank, remarksOf } from '../../model/results/statements/remark';
+import { lackedFactId, type Rank, remarksOf } from '../../model/results/statements/remark';
 import { outageId } from '../../model/results/verdict';
 import type { Column, Section, Statement, Summary, Table, Value } from '../summary';
 import { inputFilesSection } from './input-files';
@@ -167,7 +167,7 @@ export function summaryOf(result: Answer, options: SummaryOptions, listed: Liste
     subject: [...parts.subject.filter((part) => !namesInPath.includes(part)), result.path],
     path: result.path,
     statements,
-    assumptionCount: assumptions.length,
+    assumptionCount: assumptions.length + statements.filter(({ id }) => id === lackedFactId).length,
     sections: () => [
       ...sections(),
       assumptionSection(assumptions, language),

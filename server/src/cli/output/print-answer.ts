@@ -1,7 +1,7 @@
 /** This module prints the result of a command, as JSON, as Markdown or as a summary for the terminal. */
 
 import { published } from '#core/commands';
-import { sideWarnings, toJson, type Warned } from '#core/model';
+import { toJson, type Warned, warningsBesideRemarks } from '#core/model';
 import { type Summary, type SummaryOptions, summaryMarkdown } from '#core/present';
 import type { Call } from '../command';
 import { workloadFlags } from '../workload-flags';
@@ -67,10 +67,10 @@ ${text}`,
     );
   }
 
-  private printNewWarnings({ warnings = [], [sideWarnings]: side = [] }: Warned): void {
-    const isFirstScreen = !this.showsAll && (this.call.flags.text('format') ?? 'text') === 'text';
-    const skipped = [...this.printedWarnings, ...(isFirstScreen ? side : [])];
-    printWarnings({ warnings: warnings.filter((one) => !skipped.includes(one)) }, this.call);
+  private printNewWarnings(result: Warned): void {
+    const isJson = this.call.flags.text('format') === 'json';
+    const warnings = isJson ? (result.warnings ?? []) : warningsBesideRemarks(result);
+    printWarnings({ warnings: warnings.filter((one) => !this.printedWarnings.includes(one)) }, this.call);
     this.printedWarnings = warnings;
   }
 

@@ -70,6 +70,23 @@ export function remarksOf(result: Remarked): readonly Remark[] {
   return result[unpublished] ?? [];
 }
 
+/** The id of the remarks on facts that the input lacks, and that hardly bear on the question. They end `warnings` too. */
+export const lackedFactId = 'lacked-fact';
+
+/** Returns the warnings of an answer that its summary does not state. */
+export function warningsBesideRemarks({
+  warnings = [],
+  outcome,
+}: {
+  readonly warnings?: readonly string[];
+  readonly outcome: Remarked;
+}): readonly string[] {
+  return warnings.slice(
+    0,
+    warnings.length - remarksOf(outcome).filter(({ id }) => id === lackedFactId).length,
+  );
+}
+
 /** One kind of remark, with the texts that apply. `keys` are the keys of the JSON that list them. */
 export type RemarkRow<Key extends string> = Omit<Remark, 'text'> & {
   readonly keys: readonly Key[];
