@@ -298,8 +298,7 @@ export function nodesTrouble(
       : noCount;
   const order = orderTrouble(cluster, needs, plain);
   const question = order && ownDisksQuestion(cluster, needs, horizon);
-  if (question) return { ...order, headlines: [question.headline] };
-  return order && { ...order, reason: orderTrouble(cluster, needs, wording)?.headlines[0] };
+  return question ? { ...order, headlines: [question.headline], reason: undefined } : order;
 }
 
 function largerPdTrouble(needs: readonly Order[]): Trouble | undefined {

@@ -18,7 +18,10 @@ import { wholeSteps } from './order-headline';
 const assumed = { ...tr('{headline} (assumed)'), short: tr('{headline} (assumed)') };
 const onAssumedHardware = tr('On the assumed hardware, {claim}');
 
-/** Returns the trouble for nodes that are missing now or within the horizon, or undefined if none are. */
+/**
+ * Returns the trouble for nodes that are missing now or within the horizon, or undefined if none are. If the headlines
+ * leave out the cause, the reason has it.
+ */
 export function orderTrouble(
   cluster: Description,
   needs: readonly Order[],
@@ -28,21 +31,10 @@ export function orderTrouble(
   if (shortNeeds.length === 0) return undefined;
   const shortages = shortNeeds.flatMap(({ short }) => short ?? []);
   const isDue = shortages.some((short) => shortageMark(short) === 'failed');
-  const headlines = shortageHeadlines(shortNeeds, wording);
   const guesses = guessesOf(cluster);
   const isGuessed = shortNeeds.every(({ component, because }) =>
     guesses.some((guess) => guess.component === component && guess.resource === because),
   );
-  if (isGuessed) {
-    const isOfHardware =
-      wording.namesCause === false && guesses.every(({ missing }) => missing === 'hardware');
-    return trouble(
-      'unknown',
-      ...(isOfHardware ? headlines : []).map((one) => message(onAssumedHardware, { claim: clauseOf(one) })),
-      ...headlines.map((headline) => message(assumed, { headline })),
-    );
-  }
-  const order = trouble(isDue ? 'failed' : 'warning', ...headlines);
   // The headline is about the first order, so a guess leads it only if no proved order is due as early.
   // TiDB wins a tie, because its guess is the wider one.
   const [first] = shortages.toSorted(
@@ -52,7 +44,21 @@ export function orderTrouble(
       Number(Boolean(a.guess)) - Number(Boolean(b.guess)) ||
       Number(a.guess?.load !== 'tidb') - Number(b.guess?.load !== 'tidb'),
   );
-  return first?.guess && !isDue ? guessedTrouble(cluster, first.guess, order) : order;
+  const worded = (namesCause: boolean): Trouble => {
+    const headlines = shortageHeadlines(shortNeeds, { ...wording, namesCause });
+    if (isGuessed) {
+      const isOfHardware = !namesCause && guesses.every(({ missing }) => missing === 'hardware');
+      return trouble(
+        'unknown',
+        ...(isOfHardware ? headlines : []).map((one) => message(onAssumedHardware, { claim: clauseOf(one) })),
+        ...headlines.map((headline) => message(assumed, { headline })),
+      );
+    }
+    const order = trouble(isDue ? 'failed' : 'warning', ...headlines);
+    return first?.guess && !isDue ? guessedTrouble(cluster, first.guess, order) : order;
+  };
+  const whole = worded(true);
+  return wording.namesCause === false ? { ...worded(false), reason: whole.headlines[0] } : whole;
 }
 
 /** Returns the usages that rest on an assumption, such as an assumed disk size. */
