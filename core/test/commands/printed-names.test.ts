@@ -74,7 +74,7 @@ describe('the next steps after the loss of zones', () => {
     [
       'zone=z2,zone=z3',
       2,
-      'Bring back zone z2 and zone z3. Nothing else works without PD’s majority.',
+      'Bring back zone z2 and zone z3 to restore PD’s majority.',
       ` -N 10.0.2.1:2379,10.0.3.1:2379,${nodes(2)},${nodes(3)},10.0.2.1:4000,10.0.3.1:4000`,
     ],
   ] as const)

@@ -1,14 +1,12 @@
 /** Adds what fills TiKV's disks to an answer of `why` that finds them low on space. */
 
-import { render } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
 import { shownDiskOf } from '../../model/budgets/disk/shown-disk';
 import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
-import type { NextStep } from '../../model/results/next-step';
 import { headlineOf } from '../../model/results/outcome';
 import type { WhyResult } from '../../model/results/why-result';
-import { withoutRepeatedSetup } from '../diagnosis/advice/next-steps';
+import { isSameStep, withoutRepeatedSetup } from '../diagnosis/advice/next-steps';
 import type { TroubleObstacle } from '../diagnosis/advice/trouble';
 import { diskContentsOf } from '../size/disk-contents/contents';
 import { plannedMonths } from '../size/schedule/period';
@@ -23,8 +21,7 @@ export function withDiskContents(answer: Unrendered<WhyResult>, cluster: Descrip
   const diskContents = diskContentsOf(cluster, plannedMonths(cluster), store?.address);
   const isLarge = diskContents.otherFiles === 'large';
   const looks = diskContents.next;
-  const commandOf = ({ commands }: Unrendered<NextStep>) => render(commands.at(-1) ?? '', 'en');
-  const others = answer.next.filter((step) => !looks.map(commandOf).includes(commandOf(step)));
+  const others = answer.next.filter((step) => !looks.some((look) => isSameStep(look, step)));
   // The first step brings back a store that does not answer, which is more urgent than any files.
   const at = [...absentNodes(cluster).silent].some(({ role }) => role === 'tikv') ? 1 : 0;
   const early = isLarge ? 1 : 0;

@@ -251,6 +251,7 @@ export function nodesNotUp(cluster: Description, only?: string): NodeGroup[] {
       step: {
         title: message(step.title, { nodes: abbreviatedList(addressesOf(nodes), 3) }),
         ...commandsWithSetup(step.commands(nodes, access), access),
+        nodes: addressesOf(nodes),
         ...(step.isVital && { isVital: true }),
       },
     };

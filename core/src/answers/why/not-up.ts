@@ -72,8 +72,8 @@ const commandsOf = ({ commands }: Unrendered<NextStep>) =>
 
 /** Returns true if the steps deal with these nodes already. */
 function isAdvised({ result }: NodeGroup, steps: Answer['next']): boolean {
-  const words = steps.flatMap((step) => `${render(step.title, 'en')} ${commandsOf(step)}`.split(/\.?[\s,']/));
-  return result.what !== 'leaving-empty' && result.nodes.every(({ address }) => words.includes(address));
+  const advised = new Set(steps.flatMap(({ nodes = [] }) => nodes));
+  return result.what !== 'leaving-empty' && result.nodes.every(({ address }) => advised.has(address));
 }
 
 /** Moves the step that has the commands of `own` to the front. It keeps its caution. */

@@ -16,7 +16,7 @@ import type { FailedDomain } from '../../model/description/failures/failed-domai
 import { resolveFailure } from '../../model/description/failures/failure-domain';
 import { coversZones } from '../../model/description/failures/lost-nodes';
 import { usedPartsOf } from '../../model/disks/account/store-disks';
-import type { SymptomResult } from '../../model/results/symptom';
+import type { MarkedSymptom } from '../../model/results/symptom';
 import type { WhyResult } from '../../model/results/why-result';
 import { withoutRepeatedSetup } from '../diagnosis/advice/next-steps';
 import { obstaclesOfBlockedRegion, obstaclesOfWhyObstacle } from '../diagnosis/advice/obstacle';
@@ -40,7 +40,7 @@ import { answerOverall } from './overall';
 import { whyOfSomeStores } from './some-stores';
 import { storeShareOf } from './store-share';
 import { Evidence } from './symptoms/evidence';
-import { sightingsOf, withSymptoms } from './symptoms/symptoms';
+import { markedSymptoms, withSymptoms } from './symptoms/symptoms';
 import { withPdMajorityChecked } from './verdict';
 
 export interface WhyRequest {
@@ -92,14 +92,11 @@ export function symptomsOf(
   cluster: Cluster,
   plan: Plan | undefined,
   language: Language,
-): readonly SymptomResult[] {
+): readonly MarkedSymptom[] {
   const deployed = asDeployed(cluster);
   if (deployed.running?.state.stores === undefined) return [];
   const evidence = new Question(describeCluster(deployed, plan), [], { language }).evidence();
-  return rendered<readonly SymptomResult[]>(
-    sightingsOf(evidence).map(({ result }) => result),
-    language,
-  );
+  return rendered<readonly MarkedSymptom[]>(markedSymptoms(evidence), language);
 }
 
 /**

@@ -157,6 +157,16 @@ export function localized(compose: (language: Language) => string): Message {
   });
 }
 
+/** Returns a key that is equal for wordings with the same templates and the same values in their holes. */
+export function wordingKey(wording: Wording | number): string {
+  if (typeof wording !== 'object') return String(wording);
+  const { template, args } = wording;
+  const holes = [...template.en.matchAll(holePattern)].map(([, name = '']) =>
+    Object.hasOwn(args, name) ? wordingKey(args[name] ?? '') : '',
+  );
+  return JSON.stringify([template.en, ...holes]);
+}
+
 /** Returns the wordings without duplicates, compared by their English text. */
 export function withoutRepeats(wordings: readonly Wording[]): Wording[] {
   const seen = new Set<string>();

@@ -6,7 +6,7 @@ import { priceFacts } from '../../answers/size/prices/bill';
 import { unpricedMachineCount } from '../../answers/size/prices/machines';
 import { workloadText } from '../../answers/size/workload-text';
 import { groupBy } from '../../base/collections/maps';
-import { formatIn, type Message, message, render, tr } from '../../base/messages/message';
+import { formatIn, type Message, message, render, tr, withoutRepeats } from '../../base/messages/message';
 import { rendered, type Words } from '../../base/messages/rendered';
 import { toEnd } from '../../base/steps';
 import { printDuration } from '../../base/units/print';
@@ -21,7 +21,6 @@ import type { OpenedCluster } from '../../workspace/proposal/proposal';
 import type { ProspectOptions } from '../what-if/prospects';
 import type { Comparison } from './compare';
 import { optionProspects } from './option';
-import { notesOf } from './versions';
 
 const messages = {
   benchmarks: tr(
@@ -34,7 +33,7 @@ const messages = {
 
 /** Returns the brief of the option at `index`, or undefined if its files cannot be used. Today has the index 0. */
 export function briefOf(
-  { result, today, versions }: Comparison,
+  { result, today, versions, limits }: Comparison,
   index: number,
   options: ProspectOptions,
 ): OptionBrief | undefined {
@@ -46,9 +45,7 @@ export function briefOf(
   const base = version && today.ok ? sideOf(today.result, options) : undefined;
   const { described, prospects } = own;
   const { subject } = described.demand;
-  const { notes = [], warnings = [], distantSites } = result.options[index] ?? {};
-  // The notes of the edits are about addresses, files and settings. They are for the person who makes the change.
-  const editNotes = version ? notesOf(version, language) : [];
+  const { warnings = [], distantSites } = result.options[index] ?? {};
   const isCpuMeasured = (['tidb', 'tikv'] as const).every((role) =>
     isMeasured(described.demand, role, 'cpu'),
   );
@@ -71,7 +68,8 @@ export function briefOf(
       ),
       ...(hasOldPrice ? [formatIn(language)(messages.oldPrice)] : []),
       ...warnings,
-      ...notes.filter((note) => !editNotes.includes(note)),
+      // The notes of the edits are left out. They are about addresses, files and settings, for the one who makes the change.
+      ...withoutRepeats(limits[index - 1] ?? []).map((note) => render(note, language)),
     ],
     assumptions: rendered<readonly Words[]>(
       [

@@ -5,8 +5,8 @@
 
 import { expectedOf } from '../../answers/size/schedule/expected';
 import { ordersOf } from '../../answers/size/verdict/accepted-orders';
-import { type Language, type Message, render } from '../../base/messages/message';
-import { rendered, unpublished } from '../../base/messages/rendered';
+import { type Language, type Message, render, wordingKey } from '../../base/messages/message';
+import { rendered, type Unrendered, unpublished } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import { Preview, type Steps } from '../../base/steps';
 import type { PlanFlags } from '../../generate/plan/flags';
@@ -49,6 +49,8 @@ export interface Comparison {
   readonly today: Result<OpenedCluster>;
   /** The options after today's. */
   readonly versions: readonly Version[];
+  /** For each version: the notes on what limits its comparison with today. */
+  readonly limits: readonly (readonly Note[])[];
 }
 
 /**
@@ -170,7 +172,8 @@ export function* comparingVersions(
     change: null,
   };
   const compared = [first];
-  const remarks: Remark[] = [];
+  const remarks: Unrendered<Remark>[] = [];
+  const allLimits: (readonly Note[])[] = [];
   let lastExplanation: Message | undefined;
   for (const version of versions) {
     const { proposal, edits } = version;
@@ -202,6 +205,7 @@ export function* comparingVersions(
       version === goalSetter && today.ok && opened.ok && ofGoal.length === 0
         ? [{ ...goalSentence(today.result, opened.result, named), kind: 'assumption' }, ...limits]
         : limits;
+    allLimits.push(notes);
     const { lists, remarks: ownRemarks } = optionRemarks(
       compared.length,
       [...(version.notes ?? []), ...notes],
@@ -210,7 +214,7 @@ export function* comparingVersions(
     );
     // Several edits, or several options, may leave the same note.
     for (const remark of ownRemarks)
-      if (remarks.every(({ text }) => text !== remark.text)) remarks.push(remark);
+      if (remarks.every(({ text }) => wordingKey(text) !== wordingKey(remark.text))) remarks.push(remark);
     lastExplanation = explanation;
     const option = {
       name: version.name,
@@ -246,10 +250,11 @@ export function* comparingVersions(
       outcome: verdict.outcome,
       ...amounts,
       options: compared,
-      [unpublished]: [...verdict.remarks, ...remarks],
+      [unpublished]: [...verdict.remarks, ...rendered<readonly Remark[]>(remarks, language)],
     },
     today,
     versions,
+    limits: allLimits,
   };
 }
 

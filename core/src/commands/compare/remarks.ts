@@ -1,7 +1,7 @@
 /** Turns the notes on an option into remarks, and fills the option's `notes`, `details` and `caveats` from them. */
 
 import { type Language, render, withoutRepeats } from '../../base/messages/message';
-import { rendered, unpublished } from '../../base/messages/rendered';
+import { type Unrendered, unpublished } from '../../base/messages/rendered';
 import type { ComparedOption } from '../../model/results/proposal/compare-result';
 import { type Remark, type RemarkRow, remarksFrom } from '../../model/results/statements/remark';
 import type { Note, NoteKind } from '../../workspace/proposal/note';
@@ -23,7 +23,7 @@ export function optionRemarks(
   notes: readonly Note[],
   caveats: readonly Note[],
   language: Language,
-): { readonly remarks: readonly Remark[]; readonly lists: Pick<ComparedOption, Key> } {
+): { readonly remarks: readonly Unrendered<Remark>[]; readonly lists: Pick<ComparedOption, Key> } {
   const rowOf = (id: string, kind: NoteKind, note: Note, at: number, ...keys: Key[]): RemarkRow<Key> => ({
     id: `${id}-${kind}`,
     topic: `option:${index}-${id}-${at}`,
@@ -49,7 +49,7 @@ export function optionRemarks(
     return texts.length > 0 ? [[key, texts]] : [];
   });
   return {
-    remarks: rendered<readonly Remark[]>(field[unpublished], language),
+    remarks: field[unpublished],
     lists: Object.fromEntries(lists),
   };
 }

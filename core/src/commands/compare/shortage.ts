@@ -33,10 +33,16 @@ export function shortageOf(
   const difference = message(month === 0 ? messages.now : messages.later, args);
   const isProved = verdict.status !== 'unknown' && !guess && !(isExpected && month === 0);
   const order = isProved ? difference : message(messages.probably, { difference });
-  const resource = because !== null && because !== 'failures' && message(resourceNames[because]);
+  const resource = because !== null && because !== 'failures' && because;
   return {
     component,
-    text: render(resource ? message(messages.because, { order, resource }) : order, language),
+    text: render(
+      resource ? message(messages.because, { order, resource: message(resourceNames[resource]) }) : order,
+      language,
+    ),
     short: render(order, language),
+    ...(resource && { resource }),
+    ...(month !== 0 && { due: render(args.due, language) }),
+    ...(!isProved && { isProbable: true }),
   };
 }

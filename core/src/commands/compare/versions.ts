@@ -1,7 +1,7 @@
 /** Opens the versions of a cluster that `compare` puts beside today's: other files, or today's files after some edits. */
 
 import { remembered } from '../../base/collections/remembered';
-import { type Language, render, tr, translate } from '../../base/messages/message';
+import { type Language, tr, translate } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import { caveatsOf } from '../../generate/reshape/caveats';
 import { parseEdit } from '../../generate/reshape/cluster-edit';
@@ -85,9 +85,4 @@ export function editedVersion(
     caveats: caveatsOf(edited),
     notes: [...addressNotes(edited), ...edited.notes.filter((note) => !edited.caveats?.includes(note))],
   };
-}
-
-/** Returns the notes of a version in words, each once. */
-export function notesOf({ notes = [] }: Version, language: Language): string[] {
-  return [...new Set(notes.map((note) => render(note, language)))];
 }

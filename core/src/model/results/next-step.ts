@@ -15,6 +15,8 @@ export interface NextStep {
   readonly setup?: readonly Words[];
   /** A caution: when not to take the step, or what to avoid while it runs. */
   readonly unless?: Words;
+  /** The ids of the nodes that the step starts, removes, replaces or relieves. */
+  readonly nodes?: readonly string[];
   /** The keys of the plan that the step asks the user to fill in. */
   readonly keys?: readonly string[];
   /** True if the step is needed only if what has failed never comes back. The short form of an answer leaves it out. */

@@ -26,6 +26,11 @@ export interface SymptomResult {
   readonly disk?: DiskAccount;
 }
 
+/** A symptom as the editor gets it. `unnamed` has its words without the store, if they name one. */
+export interface MarkedSymptom extends SymptomResult {
+  readonly unnamed?: { readonly text: Words; readonly short: Words };
+}
+
 export interface DiskAccount {
   readonly address: string;
   readonly sizeBytes: number;

@@ -69,7 +69,7 @@ export function pictureOf(
             node.kind === 'label' || node.kind === 'machine'
               ? node.name
               : translate(messages[node.kind], language),
-          remarks: remarks?.get(node) ?? [],
+          ...(remarks?.get(node) ?? { remarks: [] }),
           isIgnored: ignored.has(node.level),
           sites: network?.columns.get(node)?.sites ?? [],
           hasApplication: network?.columns.get(node)?.hasApplication ?? false,

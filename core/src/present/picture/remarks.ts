@@ -44,7 +44,7 @@ export function zoneRemarks(
   columns: ReadonlyMap<TopologyNode, ColumnNetwork>,
   described: Description,
   language: Language,
-): Map<TopologyNode, string[]> {
+): Map<TopologyNode, Pick<PictureZone, 'remarks' | 'leads'>> {
   const format = formatIn(language);
   const { standings, hasUnnamedZones } = described;
   const isAssumed =
@@ -71,11 +71,14 @@ export function zoneRemarks(
   return new Map(
     held.map(({ zone, copies, share, leads }) => [
       zone,
-      [
-        copiesText(copies, language),
-        ...(held.length > 1 ? [leads ? leadersText(share) : format(messages.noLeaders)] : []),
-        ...(isAssumed ? [format(messages.assumed)] : []),
-      ],
+      {
+        remarks: [
+          copiesText(copies, language),
+          ...(held.length > 1 ? [leads ? leadersText(share) : format(messages.noLeaders)] : []),
+          ...(isAssumed ? [format(messages.assumed)] : []),
+        ],
+        leads: held.length > 1 ? leads : undefined,
+      },
     ]),
   );
 }
@@ -89,7 +92,7 @@ function copiesText(copies: number, language: Language): string {
 
 /** Returns a zone's remarks at a step of a simulation. Replicas and leaders on the stores `downIds` do not count. */
 export function zoneRemarksAt(
-  { node, remarks }: PictureZone,
+  { node, remarks, leads }: PictureZone,
   { stores, steps: [before], writes }: SimulateResult,
   step: SimulatedStep,
   downIds: ReadonlySet<string>,
@@ -122,12 +125,9 @@ export function zoneRemarksAt(
     });
   return [
     isUnchanged ? copiesBefore : copies === 0 ? format(messages.noCopies) : copiesText(copies, language),
-    ...others.map((text) =>
-      text === format(messages.assumed) ||
-      (keepsLeaders && leaderShare > 0 === (text !== format(messages.noLeaders)))
-        ? text
-        : leadersText(),
-    ),
+    ...(leads === undefined || (keepsLeaders && leaderShare > 0 === leads)
+      ? others
+      : others.with(0, leadersText())),
   ];
 }
 

@@ -3,7 +3,7 @@ import { render } from '#core/base/messages/message';
 import { checkEdits } from '#core/base/text/edit/checked-edits';
 import { clusterErrorsAndWarnings } from '#core/check/analyse';
 import { change } from '#core/commands/change';
-import { editedVersion, notesOf, withEdits } from '#core/commands/compare/versions';
+import { editedVersion, withEdits } from '#core/commands/compare/versions';
 import { compare } from '#core/index';
 import type { Cluster } from '#core/input/cluster/cluster';
 import { labelSlipsOf } from '#core/input/cluster/slips/find';
@@ -104,7 +104,10 @@ describe('stand-ins', () => {
       assert.ok(version.opened.ok);
       for (const { cluster } of [proposal.result, version.opened.result])
         assert.deepEqual(guessesOf(cluster), guessesOf(start.cluster));
-      assert.equal(/stores that leave/.test(notesOf(version, 'en').join()), hasNote);
+      assert.equal(
+        (version.notes ?? []).some((note) => /stores that leave/.test(render(note, 'en'))),
+        hasNote,
+      );
     });
 });
 

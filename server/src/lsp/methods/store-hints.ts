@@ -33,9 +33,7 @@ export async function storeHintsOf(
       const own = found.filter(({ subject }) => instances.some(({ id }) => id === subject));
       const [worst] = own;
       if (worst === undefined) return [];
-      const labels = worst.labels.map((label) =>
-        instances.length > 1 ? label : withoutSubject(label, worst.subject),
-      );
+      const labels = instances.length > 1 ? worst.labels : worst.unnamedLabels;
       return hintAfter(
         document,
         line,
@@ -44,9 +42,4 @@ export async function storeHintsOf(
       );
     });
   });
-}
-
-function withoutSubject(label: string, subject: string): string {
-  const [mark, rest] = label.replace(`Store ${subject}`, subject).split(subject);
-  return rest === undefined ? label : mark + rest.replace(/^[:： ]+/, '');
 }

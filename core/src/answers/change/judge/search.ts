@@ -1,6 +1,6 @@
 /** Searches for a sequence of the steps of a change in which no intermediate state has a flaw. */
 
-import { render } from '../../../base/messages/message';
+import { wordingKey } from '../../../base/messages/message';
 import type { Steps } from '../../../base/steps';
 import type { Phase, Runbook } from '../runbook';
 import { type Flaw, harms } from './flaw';
@@ -129,8 +129,7 @@ function obstaclesSince(
 ): Obstacle[] {
   const refused = runbook.refusals.slice(refusalCount);
   // A refused action is not applied, so the later states are meaningless.
-  if (refused.length > 0)
-    return refused.map(({ reason }) => ({ key: render(reason, 'en'), harm: 'refused' }));
+  if (refused.length > 0) return refused.map(({ reason }) => ({ key: wordingKey(reason), harm: 'refused' }));
   return [
     ...runbook.states.slice(stepCount, isLast ? -1 : undefined).flatMap(judge),
     ...untimelyRestarts(runbook, stepCount).map(

@@ -15,6 +15,8 @@ export interface Advice {
   readonly isFallback?: true;
   /** Set if the step makes sense only with the others of this procedure. */
   readonly procedure?: Procedure;
+  /** The ids of the nodes that the step deals with. The default is `bringsBack`. */
+  readonly nodes?: readonly string[];
   /** If the step only restarts failed nodes, their ids. */
   readonly bringsBack?: readonly string[];
 }

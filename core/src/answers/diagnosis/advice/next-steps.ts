@@ -1,6 +1,6 @@
 /** Combines the advice for all kinds of trouble into one ordered list of next steps. */
 
-import { message, render, tr } from '../../../base/messages/message';
+import { message, render, tr, wordingKey } from '../../../base/messages/message';
 import { abbreviatedList } from '../../../base/messages/name-lists';
 import type { Unrendered } from '../../../base/messages/rendered';
 import type { NextStep } from '../../../model/results/next-step';
@@ -115,11 +115,9 @@ function withNetworkRestored(advice: readonly Advice[], { obstacles }: ClusterTr
   const needless = advice.filter(
     ({ bringsBack = [] }) => bringsBack.length > 0 && bringsBack.every((id) => cutOff.includes(id)),
   );
-  const nodes = abbreviatedList(
-    [...new Set(needless.flatMap(({ bringsBack = [] }) => bringsBack))],
-    maxNamedNodes,
-  );
-  const restore = { title: message(restoreNetwork, { nodes }), commands: [] };
+  const nodes = [...new Set(needless.flatMap(({ bringsBack = [] }) => bringsBack))];
+  const title = message(restoreNetwork, { nodes: abbreviatedList(nodes, maxNamedNodes) });
+  const restore = { title, commands: [], nodes };
   return advice.flatMap((step) => (step === needless[0] ? restore : needless.includes(step) ? [] : step));
 }
 
@@ -131,15 +129,18 @@ export function nextSteps(trouble: ClusterTrouble): readonly Unrendered<NextStep
       ? pdMembersStartedEmpty(trouble)
       : [trouble.pdAddress];
   return withoutRepeatedSetup(
-    adviceFor(trouble).map(({ title, commands, unless, isFallback, procedure }) => ({
-      title,
-      ...commandsWithSetup(commands, { ...trouble, pdAddress }),
-      ...(unless === undefined ? {} : { unless }),
-      ...(isFallback && { isFallback }),
-      ...(procedure && { procedure }),
-      // A warning says what keeps the cluster safe meanwhile, or which setting to undo.
-      ...(unless && !isFallback && !procedure && { isVital: true }),
-    })),
+    adviceFor(trouble).map(
+      ({ title, commands, unless, isFallback, procedure, bringsBack, nodes = bringsBack }) => ({
+        title,
+        ...commandsWithSetup(commands, { ...trouble, pdAddress }),
+        ...(unless === undefined ? {} : { unless }),
+        ...(nodes?.length ? { nodes } : {}),
+        ...(isFallback && { isFallback }),
+        ...(procedure && { procedure }),
+        // A warning says what keeps the cluster safe meanwhile, or which setting to undo.
+        ...(unless && !isFallback && !procedure && { isVital: true }),
+      }),
+    ),
   );
 }
 
@@ -163,6 +164,12 @@ export function withoutRepeatedSetup(steps: readonly Unrendered<NextStep>[]): Un
     for (const line of setup) printedLines.add(render(line, 'en'));
     return setup.length === 0 ? step : { ...step, setup };
   });
+}
+
+/** Returns true if two steps end with the same command. A step without one is known by the template of its title. */
+export function isSameStep(one: Unrendered<NextStep>, other: Unrendered<NextStep>): boolean {
+  const keyOf = ({ title, commands }: Unrendered<NextStep>) => wordingKey(commands.at(-1) ?? title);
+  return keyOf(one) === keyOf(other);
 }
 
 /** Merges the obstacles that differ only in their stores, so that each remedy is advised once. */

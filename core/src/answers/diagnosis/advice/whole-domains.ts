@@ -15,7 +15,7 @@ import { type ClusterTrouble, forgottenStores } from './trouble';
 const messages = {
   start: tr('Bring back {domains}.'),
   forQuorum: tr('Bring back {domains} to restore the quorum.'),
-  forPd: tr('Bring back {domains}. Nothing else works without PD’s majority.'),
+  forPd: tr('Bring back {domains} to restore PD’s majority.'),
   others: tr('Do not stop or remove another node before that.'),
   changeNoNode: tr('Do not stop, add or remove a node before that.'),
   store: tr('the store of {domains}'),
@@ -106,18 +106,15 @@ export function withDomainRestartsMerged(
       ({ id, role }) => role === 'tikv' && idsToStart.includes(id) && !trouble.notForQuorum?.includes(id),
     );
   const title = trouble.pd === 'lost' ? messages.forPd : isForQuorum ? messages.forQuorum : messages.start;
+  const nodes = [...new Set([...idsToStart, ...servers, ...unplacedServers(enclosing.failed, trouble)])];
   const mergedStep: Advice = {
     title:
       title === messages.forQuorum && trouble.hasLostDisks
         ? message(restartOrRecover, { stores: enclosing.domains })
         : message(title, { domains: enclosing.domains }),
     // The forgotten stores are those that TiUP has removed by force and that PD still lists.
-    commands: [
-      bringBack(
-        [...new Set([...idsToStart, ...servers, ...unplacedServers(enclosing.failed, trouble)])],
-        forgottenStores(trouble),
-      ),
-    ],
+    commands: [bringBack(nodes, forgottenStores(trouble))],
+    nodes,
     // The warning that is shown with the step.
     unless: message(title === messages.start ? messages.others : messages.changeNoNode),
   };

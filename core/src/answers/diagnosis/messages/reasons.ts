@@ -1,6 +1,6 @@
 /** Explains why PD cannot repair a Region, in a sentence with the figures and the remedy. */
 
-import { type Message, message, render, type Template, tr } from '../../../base/messages/message';
+import { type Message, message, type Template, tr, wordingKey } from '../../../base/messages/message';
 import { joined, listOf } from '../../../base/messages/punctuation';
 import { matchesConstraints } from '../../../engines/placement/label-constraint';
 import type { Explainer } from '../explainer';
@@ -70,10 +70,10 @@ export function reasonMessage(blocked: BlockedNeed, explainer: Explainer): Messa
   });
   const [why = ''] = sentences;
   if (why === '') return message(plainReasons.unexplained);
-  const text = render(why, 'en');
+  const key = wordingKey(why);
   // The message quotes only the first store's sentence, so it names only the stores that have the same sentence.
   const namedStores = stores
-    .filter((_, index) => render(sentences[index] ?? '', 'en') === text)
+    .filter((_, index) => wordingKey(sentences[index] ?? '') === key)
     .slice(0, maxNamedStores);
   const names = namedStores.map(({ storeId }) => explainer.nameOf(storeId));
   const otherCount = stores.length - namedStores.length;

@@ -3,7 +3,7 @@
 import { groupBy } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
 import { roleName } from '../../../base/facts/roles';
-import { message, render, tr, verbatim } from '../../../base/messages/message';
+import { message, tr, verbatim, wordingKey } from '../../../base/messages/message';
 import type { Unrendered } from '../../../base/messages/rendered';
 import type { Description } from '../../../model/description/describe';
 import type { BalanceLine } from '../../../model/results/proposal/option-brief';
@@ -97,7 +97,7 @@ function machinesOf({ described, needs }: BilledCluster) {
   });
 }
 
-const keyOf = ({ item }: Machine) => render(item, 'en');
+const keyOf = ({ item }: Machine) => wordingKey(item);
 
 /** Returns a line for each group of equal machines, the largest amount first. */
 function linesOf(kind: BalanceLine['kind'], machines: readonly Machine[]): Line[] {

@@ -59,6 +59,8 @@ export interface Symptom<F extends Field = Field> {
     store: StoreWith<NoInfer<F>>,
     name: string,
   ) => Message;
+  /** The same words without the store, for a hint on its line. They get the arguments of `describe`. */
+  readonly unnamed?: Template;
   /** The possible causes, the likeliest first. */
   readonly causes: readonly Cause[];
 }

@@ -1,4 +1,4 @@
-import { message, tr } from '../../../base/messages/message';
+import { message, tr, trAs } from '../../../base/messages/message';
 import { printNumber } from '../../../base/units/print';
 import { leastGap, type Symptom, symptomOf } from './cause';
 import {
@@ -12,6 +12,11 @@ import {
 import { balancerOff, halted, hiddenPause, limitZero, storeWeight } from './causes/scheduling';
 import { holdsLittle } from './few-regions';
 import { figures } from './fields';
+
+export const unnamedLeaders = {
+  ...trAs('hint', 'leads {count} Regions, and the others about {usual}'),
+  short: trAs('hint', 'leads {count} Regions'),
+};
 
 /** Words how many leaders a store has, beside the usual number. */
 export const describeLeaders: Symptom<'leaderCount'>['describe'] = (evidence, store, name) =>
@@ -39,6 +44,7 @@ export const fewLeaders = symptomOf({
     );
   },
   describe: describeLeaders,
+  unnamed: unnamedLeaders,
   causes: [
     leaderScheduler('evict-leader'),
     leaderRule,

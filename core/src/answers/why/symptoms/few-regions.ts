@@ -1,4 +1,4 @@
-import { message, tr } from '../../../base/messages/message';
+import { message, tr, trAs } from '../../../base/messages/message';
 import { printNumber } from '../../../base/units/print';
 import { leastGap, symptomOf } from './cause';
 import { otherFiles, ownLowSpace, smallCapacity, smallDisk } from './causes/disks';
@@ -51,6 +51,10 @@ export const fewRegions = symptomOf({
         usual: printNumber(evidence.median(figures.regions)),
       },
     ),
+  unnamed: {
+    ...trAs('hint', 'has {count} Regions, and the others about {usual}'),
+    short: trAs('hint', 'has {count} Regions'),
+  },
   causes: [
     smallCapacity,
     ownLowSpace,

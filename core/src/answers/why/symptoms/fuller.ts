@@ -1,4 +1,4 @@
-import { message, tr } from '../../../base/messages/message';
+import { message, tr, trAs } from '../../../base/messages/message';
 import { printShare } from '../../../base/units/print';
 import { causeOf, symptomOf } from './cause';
 import { otherFiles, smallCapacity, smallDisk, worseCompression } from './causes/disks';
@@ -46,6 +46,10 @@ export const fuller = symptomOf({
         usual: printShare(evidence.median(figures.fill, 'lower'), 'rough'),
       },
     ),
+  unnamed: {
+    ...trAs('hint', 'is {share} full, and the others about {usual}'),
+    short: trAs('hint', 'is {share} full'),
+  },
   causes: [
     otherFiles,
     worseCompression,

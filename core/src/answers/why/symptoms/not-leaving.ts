@@ -1,4 +1,4 @@
-import { message, tr } from '../../../base/messages/message';
+import { message, tr, trAs } from '../../../base/messages/message';
 import { printNumber } from '../../../base/units/print';
 import { symptomOf } from './cause';
 import { repairCauses } from './causes/repairs';
@@ -15,5 +15,6 @@ export const notLeaving = symptomOf({
       name,
       count: printNumber(store.regionCount),
     }),
+  unnamed: trAs('hint', 'is leaving, but still has {count} Regions'),
   causes: repairCauses,
 });

@@ -1,6 +1,6 @@
 /** Compares the stores of a dump, and adds what is odd to the answer of `why`. */
 
-import { type Message, message, render, tr } from '../../../base/messages/message';
+import { type Message, message, tr } from '../../../base/messages/message';
 import type { Unrendered } from '../../../base/messages/rendered';
 import { labelValue } from '../../../engines/placement/store/label';
 import { isMachineLevel } from '../../../input/cluster/level-names';
@@ -8,12 +8,12 @@ import { diskOfStore } from '../../../model/budgets/disk/shown-disk';
 import { takesNoReplicas } from '../../../model/disks/account/limits';
 import type { NextStep } from '../../../model/results/next-step';
 import { headlineOf } from '../../../model/results/outcome';
-import type { ComparedStore, SymptomResult } from '../../../model/results/symptom';
+import type { ComparedStore, MarkedSymptom, SymptomResult } from '../../../model/results/symptom';
 import { isHarmless } from '../../../model/results/symptom';
 import { trouble, withCheck } from '../../../model/results/verdict';
 import type { WhyResult } from '../../../model/results/why-result';
 import { pdUrl } from '../../actions/pd-ctl';
-import { withoutRepeatedSetup } from '../../diagnosis/advice/next-steps';
+import { isSameStep, withoutRepeatedSetup } from '../../diagnosis/advice/next-steps';
 import { usedShare } from '../../diagnosis/store-state';
 import { judgeCause, lackedFields, lacksDump, type Symptom } from './cause';
 import { repairCauses } from './causes/repairs';
@@ -121,7 +121,7 @@ function scoreAssumptions(evidence: Evidence): Message[] {
 }
 
 /** Returns the symptoms of one store or of all. The harmless ones come last. */
-export function sightingsOf(evidence: Evidence, storeId?: number): Sighting[] {
+function sightingsOf(evidence: Evidence, storeId?: number): Sighting[] {
   return allSymptoms
     .flatMap((symptom) => {
       const { what, has, isOfCluster } = symptom;
@@ -151,6 +151,20 @@ export function sightingsOf(evidence: Evidence, storeId?: number): Sighting[] {
     .sort((a, b) => Number(isHarmless(a.result)) - Number(isHarmless(b.result)));
 }
 
+/** Returns the symptoms of all stores, each also in words that leave out its store. */
+export function markedSymptoms(evidence: Evidence): Unrendered<MarkedSymptom>[] {
+  return sightingsOf(evidence).map(({ symptom, store, result }) => {
+    const { args } = symptom.describe(evidence, store, result.subject);
+    const { unnamed } = symptom;
+    return {
+      ...result,
+      ...(unnamed && {
+        unnamed: { text: message(unnamed, args), short: message(unnamed.short ?? unnamed, args) },
+      }),
+    };
+  });
+}
+
 /** Returns the fields that the harmful causes of a symptom lack. */
 function fieldsForHarm({ symptom, store }: Sighting, evidence: Evidence): Field[] {
   return symptom.causes.flatMap((cause) => (cause.isHarmless ? [] : lackedFields(cause, evidence, store)));
@@ -161,13 +175,15 @@ function stepsFirst(
   own: readonly Unrendered<NextStep>[],
   others: readonly Unrendered<NextStep>[],
 ): Unrendered<NextStep>[] {
-  const keyOf = ({ title, commands }: Unrendered<NextStep>) => render(commands.at(-1) ?? title, 'en');
   // If both lists have a step, the words of `others` stay, because they name the store.
   const first = own.map((step) => ({
     ...step,
-    title: (others.find((other) => keyOf(other) === keyOf(step)) ?? step).title,
+    title: (others.find((other) => isSameStep(other, step)) ?? step).title,
   }));
-  return withoutRepeatedSetup([...first, ...others.filter((step) => !own.map(keyOf).includes(keyOf(step)))]);
+  return withoutRepeatedSetup([
+    ...first,
+    ...others.filter((step) => !own.some((one) => isSameStep(one, step))),
+  ]);
 }
 
 /** Returns the cure, or else the one command that decides between the causes. */

@@ -1,7 +1,7 @@
 /** Adds the size of a row to the tables of a schema: from TiDB's statistics, and from each table's sample of rows. */
 
 import { cached, groupBy } from '../../../base/collections/maps';
-import { type Message, message, render, tr } from '../../../base/messages/message';
+import { type Message, message, tr, wordingKey } from '../../../base/messages/message';
 import { abbreviatedList } from '../../../base/messages/name-lists';
 import type { Result } from '../../../base/result';
 import { type Catalogue, type Entry, isSystemSchema } from '../schema/catalogue';
@@ -61,7 +61,7 @@ export function withSamples(schema: Schema, files: readonly SplitFile[]): Result
     else if ((table.rows ?? Infinity) >= minSample.rows)
       unused.push({ name: table.name, reason: measured.reason });
   }
-  for (const group of groupBy(unused, ({ reason }) => render(reason, 'en')).values())
+  for (const group of groupBy(unused, ({ reason }) => wordingKey(reason)).values())
     warnings.push(
       message(messages.unused, {
         tables: abbreviatedList(group.map(({ name }) => name)),

@@ -51,6 +51,8 @@ export interface PictureZone {
   readonly name: string;
   /** Its copies and leaders, as far as they are known. */
   readonly remarks: readonly string[];
+  /** Whether it has leaders. Set only if the second of its remarks says so. */
+  readonly leads?: boolean | undefined;
   /** True if PD ignores the zone when it places replicas. */
   readonly isIgnored: boolean;
   /** The names of the sites that it stands for. */

@@ -3,7 +3,7 @@
 import type { Interval } from '../../../base/units/quantity';
 import type { ApplicationWaits } from '../network/application-waits';
 import type { Headline, OutcomeStatus } from '../outcome';
-import type { Component } from '../resource';
+import type { Component, Resource } from '../resource';
 import type { Expected } from '../size/deadline';
 import type { SpaceSettings } from '../size/space-settings';
 import type { DataUnit, Holds } from '../size-result';
@@ -58,7 +58,17 @@ export interface ComparedOption extends ApplicationWaits {
   /** The overall verdict, which the first lens of the cluster's file shows too. */
   readonly outcome: Headline;
   /** Set if a lack of nodes gives that verdict. The words can follow the option's name, such as `has too few TiKV`. */
-  readonly shortage?: { readonly text: string; readonly short: string; readonly component?: Component };
+  readonly shortage?: {
+    readonly text: string;
+    readonly short: string;
+    readonly component?: Component;
+    /** What runs out. Absent if the nodes are only too few to survive a failure. */
+    readonly resource?: Resource;
+    /** The date by which the nodes are needed, in words. Absent if they are missing today. */
+    readonly due?: string;
+    /** True if the shortage rests on a guess or an estimate. */
+    readonly isProbable?: true;
+  };
   /** The verdict with its cause, if capacity gives it and its headline lacks that cause. */
   readonly cause?: string;
   /** Why the files cannot be used, with the line. The option then has no figures. */

@@ -1,7 +1,15 @@
 /** Words what is wrong with an option of `compare`, and tells whether two options have the same problem. */
 
 import { roleName } from '../../../base/facts/roles';
-import { type Message, message, type Template, tr, trAs, type Wording } from '../../../base/messages/message';
+import {
+  type Message,
+  message,
+  type Template,
+  tr,
+  trAs,
+  type Wording,
+  wordingKey,
+} from '../../../base/messages/message';
 import { asClause } from '../../../base/messages/punctuation';
 import { levelWord } from '../names';
 import { type ConditionName, hasSameCause } from '../outcome';
@@ -88,8 +96,15 @@ export function verdictWith(option: ComparedOption, name: Wording = thisChange):
 
 /** Returns true if both options have the same problem, with the same figures and dates. */
 export function hasEqualTrouble(one: ComparedOption, other: ComparedOption): boolean {
-  const keyOf = ({ shortage, cause, outcome }: ComparedOption) => shortage?.text ?? cause ?? outcome.headline;
-  return hasLikeTrouble(one, other) && keyOf(one) === keyOf(other);
+  return hasLikeTrouble(one, other) && troubleKey(one) === troubleKey(other);
+}
+
+/** Returns the facts that `verdictClause` states. Those of a rarer problem exist only in its verdict. */
+function troubleKey(option: ComparedOption): string {
+  const { shortage } = option;
+  return shortage
+    ? [shortage.resource, shortage.due, shortage.isProbable].join()
+    : wordingKey(survivalClause(option) ?? option.cause ?? option.outcome.headline);
 }
 
 /** Returns true if both options have the same problem, perhaps to another degree. */

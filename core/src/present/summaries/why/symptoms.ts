@@ -9,7 +9,13 @@ import { abbreviatedList } from '../../../base/messages/name-lists';
 import { listOf, paragraph } from '../../../base/messages/punctuation';
 import { printNumber, printShare } from '../../../base/units/print';
 import type { Topic } from '../../../model/results/statements/remark';
-import type { CauseResult, ComparedStore, SymptomName, SymptomResult } from '../../../model/results/symptom';
+import type {
+  CauseResult,
+  ComparedStore,
+  MarkedSymptom,
+  SymptomName,
+  SymptomResult,
+} from '../../../model/results/symptom';
 import { isHarmless } from '../../../model/results/symptom';
 import type { WhyResult } from '../../../model/results/why-result';
 import type { Cell, Statement, Table } from '../../summary';
@@ -200,23 +206,29 @@ export interface SymptomHint {
   readonly subject: string;
   /** Alternative labels, from the longest to the shortest. */
   readonly labels: readonly string[];
+  /** The labels without the store, for a line that stands for only that one. */
+  readonly unnamedLabels: readonly string[];
   readonly reasons: readonly string[];
 }
 
 /** Returns a symptom as the editor shows it on the line of its store. */
-export function symptomHint(symptom: SymptomResult, language: Language): SymptomHint {
-  const { subject, text, short: brief = text, causes } = symptom;
+export function symptomHint(symptom: MarkedSymptom, language: Language): SymptomHint {
+  const { subject, text, short = text, unnamed = { text, short }, causes } = symptom;
   const format = formatIn(language);
   const isCalm = isHarmless(symptom);
   const cause = causes.find(({ status, harmless }) => status === 'found' && harmless === isCalm);
-  // If Regions are stuck, the cause explains why they are still on the store, so the whole text must stay.
   const { found, possible, further } = causeWords(symptom);
-  const labels = (isAboutRepair(symptom.what) ? [text] : [text, brief, subject]).flatMap((symptom) =>
-    cause ? format(messages.because, { symptom, cause: cause.name }) : [],
-  );
+  const labelsOf = (whole: string, brief: string, name?: string) => {
+    const because = (words?: string) =>
+      cause ? (words ? format(messages.because, { symptom: words, cause: cause.name }) : cause.name) : [];
+    // If Regions are stuck, the cause explains why they are still on the store, so the whole text must stay.
+    const withCause = (isAboutRepair(symptom.what) ? [whole] : [whole, brief, name]).flatMap(because);
+    return [...withCause, whole, brief].map((label) => (isCalm ? label : markedValue('warning', label).text));
+  };
   return {
     subject,
-    labels: [...labels, text, brief].map((label) => (isCalm ? label : markedValue('warning', label).text)),
+    labels: labelsOf(text, short, subject),
+    unnamedLabels: labelsOf(unnamed.text, unnamed.short),
     reasons: [
       format(messages.sentence, { symptom: text }),
       ...found.map(({ harmless, text }) => markedValue(harmless ? 'ok' : 'warning', text).text),

@@ -9,7 +9,7 @@ import { forgottenStores, restartableStores, silentStores } from '../trouble';
 import { recoversOnline } from './unsafe-recovery';
 
 const messages = {
-  pdMajority: tr('Bring back PD on {members}. Nothing else works without its majority.'),
+  pdMajority: tr('Bring back PD on {members} to restore its majority.'),
   noChanges: tr('Do not add, remove or move nodes before that.'),
   pdSpare: tr('Bring back PD on {members}.'),
   otherPd: tr('Do not stop another PD before that.'),

@@ -70,6 +70,7 @@ export const adviseReplacingPods: Adviser = ({ trouble, listNames }) => {
           {
             title: message(title, { nodes: listNames(idsOf(pods)) }),
             commands,
+            nodes: idsOf(pods),
             unless: paragraph(warnings.map((warning) => message(warning))),
             // A whole zone nearly always comes back.
             ...(isWide && { isFallback: true }),

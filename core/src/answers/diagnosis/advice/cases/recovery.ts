@@ -61,7 +61,11 @@ export function isAllLost(trouble: ClusterTrouble): boolean {
 
 /** Advises starting everything again, or else restoring a backup. */
 export const adviseAfterTotalLoss: Adviser = ({ trouble }) => [
-  { title: message(messages.startAll), commands: [bringBack(idsOf(trouble.deadNodes))] },
+  {
+    title: message(messages.startAll),
+    commands: [bringBack(idsOf(trouble.deadNodes))],
+    nodes: idsOf(trouble.deadNodes),
+  },
   {
     title: message(messages.restore, {
       how: message(trouble.platform === 'tiup' ? messages.byBr : messages.byObject),
@@ -140,7 +144,14 @@ function replacementSteps({ trouble, listNames }: AdviceContext): Advice[] {
     const commands = [...actionIfAny(dead, dropNodes), addNodes('tikv', 'replacements.yaml')];
     return nodes.length === 0
       ? []
-      : [{ title: message(messages.replaceNodes, { nodes: listNames(nodes) }), commands, ...warningField }];
+      : [
+          {
+            title: message(messages.replaceNodes, { nodes: listNames(nodes) }),
+            commands,
+            nodes,
+            ...warningField,
+          },
+        ];
   }
   // Leave out the PD Pods. A Pod that is still a member of PD cannot rejoin without data, and TiDB Operator's
   // failover replaces that Pod.

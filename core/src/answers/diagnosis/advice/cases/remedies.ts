@@ -37,6 +37,7 @@ function adviserFor(...remedyList: readonly Remedy[]): Adviser {
       return {
         title: message(remedy.title, { stores: listNames(stores), setting, name: setting }),
         commands: remedy.commands(obstacle, trouble),
+        nodes: stores,
         unless: message(remedy.warning),
       };
     });

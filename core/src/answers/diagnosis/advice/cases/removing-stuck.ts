@@ -36,6 +36,7 @@ export const adviseOnStuckRemoval: Adviser = (context) => {
         }),
       ),
       commands: [addNodes(tiflash === undefined ? 'tikv' : 'tiflash')],
+      nodes: stores,
       // The warning that is shown with the step.
       unless: message(stores.some(isReachable) ? messages.doNotForce : messages.forceInVain),
     })),
@@ -55,9 +56,11 @@ function cancelSteps(
   stores: readonly TroubledStore[],
 ): readonly Advice[] {
   if (trouble.platform === 'kubernetes' || stores.length === 0) return [];
+  const nodes = stores.map(({ address }) => address);
   return [
     {
-      title: message(messages.cancel, { stores: listNames(stores.map(({ address }) => address)) }),
+      title: message(messages.cancel, { stores: listNames(nodes) }),
+      nodes,
       commands: stores.flatMap((store) => cancelRemoval(trouble, store)),
       unless: message(messages.tooLate),
     },

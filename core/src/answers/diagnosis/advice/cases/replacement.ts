@@ -65,6 +65,7 @@ export const adviseReplacingNodes: Adviser = ({ trouble, listNames }) => {
           {
             title: message(title, { nodes: listNames(addresses(stores)) }),
             commands,
+            nodes: addresses(stores),
             unless: message(warning),
           },
         ];
@@ -82,6 +83,7 @@ export const adviseReplacingNodes: Adviser = ({ trouble, listNames }) => {
       }),
     ),
     commands: [...actionIfAny(serversToReplace, dropNodes), addNodes('tikv', 'replacements.yaml')],
+    nodes: idsOf(serversToReplace),
     unless: message(addressesToPrune.length === 0 ? messages.deletesData : messages.endsWithError),
   };
   const steps: Advice[] = [
