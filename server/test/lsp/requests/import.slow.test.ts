@@ -48,7 +48,7 @@ describe('language server: a second import', () => {
       assert.ok(answer.files[1]?.text.startsWith(plan));
       assert.match(
         textOf(answer.page.html),
-        /3 TiKV, 2 TiDB and 3 PD .*4 facts are missing\. Added to: prod\.yaml/,
+        /3 TiKV, 2 TiDB and 3 PD .*4 facts are missing, such as .*\. Added to: prod\.yaml/,
       );
       assert.doesNotMatch(textOf(answer.page.html), /2379 store/);
     });
