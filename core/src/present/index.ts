@@ -55,9 +55,9 @@ export { importSummary } from './summaries/import';
 export { memoryRowsSection } from './summaries/memory/rows';
 export { hasEstimatedReads, hitRateKey, memorySizesSections } from './summaries/memory/sizes';
 export { networkSummary } from './summaries/network/summary';
+export { overviewSummary } from './summaries/overview/summary';
 export {
   commandForSameCluster,
-  guessText,
   leftColumn,
   markedValue,
   rightColumn,
@@ -76,10 +76,7 @@ export {
   shownExamples,
   storySpeaker,
 } from './summaries/simulate/region-table';
-export {
-  isHeadlineAboutNodeCount,
-  sizeSummary,
-} from './summaries/size';
+export { sizeSummary } from './summaries/size';
 export { doubtsOf } from './summaries/size/assumed';
 export { shortageSections } from './summaries/size/basis';
 export {

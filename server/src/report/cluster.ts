@@ -1,21 +1,19 @@
 /** This module draws one cluster in tabs. Without scripts, and in print, the tabs appear one below the other. */
 
 import { type Language, type Template, tr, trAs, translate } from '#core/base';
-import type { ClusterReport, Headline, TopologyNode } from '#core/model';
-import { type ReportTab, reportTabs } from '../protocol/requests';
+import type { ClusterReport, Headline } from '#core/model';
+import type { ReportTab } from '../protocol/requests';
 import { capacityView } from './acts/views';
 import { capacitySection } from './capacity/section';
 import { designFrame } from './compare/tab';
 import { type ProposedReport, proposalLine, versionChooser } from './compare/version';
 import { drawCluster } from './drawing';
 import { failuresSection } from './failures';
-import { findingList, findingsOutcome } from './findings';
-import { placeLink, type View } from './links';
+import { findingsOutcome } from './findings';
+import type { View } from './links';
 import { html, type Markup } from './markup';
 import { overviewSection } from './overview/section';
 import { realStateAppearance } from './present-look';
-import { instanceRoleName } from './role-names';
-import { collapsedSection } from './screen/folds';
 import { verdictHeading } from './screen/heading';
 
 export const tabNames: Readonly<Record<ReportTab, Template>> = {
@@ -26,15 +24,16 @@ export const tabNames: Readonly<Record<ReportTab, Template>> = {
   findings: tr('Findings'),
 };
 
+/** The findings are a fold of *Overview*, so they have no panel. */
+const panelNames = ['overview', 'failures', 'capacity', 'design'] as const;
+
+type Panel = (typeof panelNames)[number];
+
 const messages = {
   fragment: tr('This file is only a part of a cluster'),
   noSize: tr('Cannot tell what it needs'),
   assumed: tr(' (assumed)'),
   all: tr('All clusters'),
-  instances: tr('Instances'),
-  instance: tr('Instance'),
-  role: tr('Role'),
-  location: tr('Location'),
 };
 
 /** Returns the headline of each tab that answers a question. */
@@ -76,11 +75,15 @@ export function clusterSection(
   const editsProposal = (tab: ReportTab) => tab === 'capacity' || tab === 'design';
   const shown = proposed?.cluster ?? cluster;
   const shownView = { ...view, isProposal: shown !== cluster };
-  const files = [shown.file, ...shown.otherFiles];
   const outcomes = tabHeadlinesOf(shown, language);
   const viewOf = (tab: ReportTab) => ({ ...(editsProposal(tab) ? view : shownView), id: `${id}-${tab}` });
-  const panels: Readonly<Record<ReportTab, Markup>> = {
-    overview: overviewSection(shown, outcomes, clusterDrawing(shown, shownView), shownView),
+  const panels: Readonly<Record<Panel, Markup>> = {
+    overview: overviewSection(
+      shown,
+      clusterDrawing(shown, shownView),
+      viewOf('overview'),
+      wantedTab === 'findings',
+    ),
     failures: failuresSection(shown, outcomes.failures, viewOf('failures'), () =>
       clusterDrawing(shown, viewOf('failures')),
     ),
@@ -89,20 +92,14 @@ export function clusterSection(
         ? capacitySection(size, cluster, capacityView(cluster, viewOf('capacity')))
         : verdictHeading(outcomes.capacity),
     design: designFrame(viewOf('design')),
-    findings: html`${verdictHeading(outcomes.findings)}${findingList(files, shownView)}${instancesSection(shown, shownView)}`,
   };
-  const { length: findingCount } = files.flatMap(({ findings }) => findings);
-  const findingsBadge =
-    findingCount === 0
-      ? undefined
-      : html` <span class="count ${outcomes.findings.status === 'ok' ? 'hint' : outcomes.findings.status}">${findingCount}</span>`;
   // Only an editor can reshape a cluster, and only one that is whole.
   const canPropose = view.hrefOf === undefined && cluster.survive !== undefined;
-  const shownTabs = reportTabs.filter((tab) => tab !== 'design' || canPropose);
-  const openTab = shownTabs.includes(wantedTab) ? wantedTab : 'overview';
+  const shownTabs = panelNames.filter((tab) => tab !== 'design' || canPropose);
+  const openTab = shownTabs.find((tab) => tab === wantedTab) ?? 'overview';
   const tabs = shownTabs.map(
     (tab) =>
-      html`<button type="button" role="tab" id="${id}-${tab}-tab" data-tab="${tab}" aria-controls="${id}-${tab}" aria-selected="${String(tab === openTab)}" tabindex="${tab === openTab ? 0 : -1}">${translate(tabNames[tab], language)}${tab === 'findings' ? findingsBadge : undefined}</button>`,
+      html`<button type="button" role="tab" id="${id}-${tab}-tab" data-tab="${tab}" aria-controls="${id}-${tab}" aria-selected="${String(tab === openTab)}" tabindex="${tab === openTab ? 0 : -1}">${translate(tabNames[tab], language)}</button>`,
   );
   const bodies = shownTabs.map(
     (tab) =>
@@ -116,17 +113,6 @@ export function clusterSection(
 ${bodies}</section>`;
 }
 
-/** Returns a collapsed table of all instances, as a text version of the drawing. Each instance links to its line. */
-function instancesSection({ path, topology }: ClusterReport, view: View): Markup {
-  const { id, language } = view;
-  const rows = instanceRows(topology, view);
-  const headerCells = [messages.instance, messages.role, messages.location].map(
-    (head) => html`<th scope="col">${translate(head, language)}</th>`,
-  );
-  const table = html`<p>${placeLink(path, { line: 0, character: 0 }, view, path)}</p><table><thead><tr>${headerCells}</tr></thead><tbody>${rows}</tbody></table>`;
-  return collapsedSection(`${id}-instances`, translate(messages.instances, language), rows.length, table);
-}
-
 function clusterDrawing(cluster: ClusterReport, view: View): Markup {
   const { id, picture, survive } = cluster;
   // `survive.alone` has the effect of losing each single failure domain or process.
@@ -134,19 +120,4 @@ function clusterDrawing(cluster: ClusterReport, view: View): Markup {
     ...view,
     cluster: id,
   });
-}
-
-/**
- * Returns a row for each instance below a node of the location tree. `parentLocation` is the location of the
- * enclosing node.
- */
-function instanceRows(node: TopologyNode, view: View, parentLocation = ''): Markup[] {
-  const location = node.kind === 'label' ? (node.domains[0] ?? parentLocation) : parentLocation;
-  return [
-    ...node.instances.map(
-      (instance) =>
-        html`<tr><th scope="row">${placeLink(instance.path, instance.at, view, instance.id)}</th><td>${instanceRoleName(instance)}</td><td>${location}</td></tr>`,
-    ),
-    ...node.children.flatMap((child) => instanceRows(child, view, location)),
-  ];
 }

@@ -15,6 +15,7 @@ import {
 import { fixDigest } from './acts/fix-digest';
 import { actionButton, placeLink, type View } from './links';
 import { html, type Markup, prose } from './markup';
+import { collapsedSection } from './screen/folds';
 
 const messages = {
   none: tr('No findings'),
@@ -25,6 +26,8 @@ const messages = {
   note: tr('1 note'),
   notes: tr('{count} notes'),
   fix: tr('Fix'),
+  fixIt: tr('Fix it'),
+  inFiles: tr('{counts} in the files'),
 };
 
 const signs = { error: '✕', warning: '▲', information: 'i', hint: '·' } as const;
@@ -50,6 +53,15 @@ export function findingsOutcome(files: readonly CheckedFile[], language: Languag
 export function worstFirst(files: readonly CheckedFile[]): { path: string; finding: FindingResult }[] {
   const allFindings = files.flatMap(({ path, findings }) => findings.map((finding) => ({ path, finding })));
   return severities.flatMap((severity) => allFindings.filter(({ finding }) => finding.severity === severity));
+}
+
+/** Returns the fold with all findings, whose title counts them. */
+export function findingsFold(files: readonly CheckedFile[], view: View, isOpen: boolean): Markup | undefined {
+  if (files.every(({ findings }) => findings.length === 0)) return undefined;
+  const title = formatIn(view.language)(messages.inFiles, {
+    counts: findingsOutcome(files, view.language).headline,
+  });
+  return collapsedSection(`${view.id}-findings`, title, undefined, findingList(files, view), isOpen);
 }
 
 export function findingList(files: readonly CheckedFile[], view: View): Markup {
@@ -100,7 +112,7 @@ export function fixButton(
   );
 }
 
-/** Returns a short button for the fix that prevents an outage. Its tooltip says what it does. */
+/** Returns the button of the fix that prevents an outage. */
 export function mistakeButton(
   { path, ...mistake }: OutageMistake,
   { file, otherFiles }: ClusterReport,
@@ -110,6 +122,16 @@ export function mistakeButton(
     .find((checked) => checked.path === path)
     ?.findings.find(({ code, range }) => code === mistake.code && range.start.line === mistake.line);
   const fix = finding?.fixes.find(({ title }) => title === mistake.fix);
-  const label = html`<span title="${mistake.fix}">${translate(messages.fix, view.language)}</span>`;
-  return finding && fix && fixButton(path, finding, fix, view, label);
+  return finding && fix && shortFixButton(path, finding, fix, view);
+}
+
+/** Returns the button of a quick fix for a list of tasks. Its tooltip says what it does. */
+export function shortFixButton(
+  path: string,
+  finding: FindingResult,
+  fix: FixResult,
+  view: View,
+): Markup | undefined {
+  const label = html`<span title="${fix.title}">${translate(messages.fixIt, view.language)}</span>`;
+  return fixButton(path, finding, fix, view, label);
 }

@@ -83,11 +83,16 @@ export function placeLink(
 }
 
 /**
- * Returns a link to another tab of the view's cluster. The view's id starts with a prefix for the cluster, such as
+ * Returns a link to a tab of the view's cluster, or to one of its folds. The view's id starts with a prefix for the cluster, such as
  * `cluster-1`.
  */
-export function tabLink(tab: ReportTab, label: Markup | string, { id }: View, cssClass = 'act'): Markup {
-  return html`<a class="${cssClass}" href="#${/^cluster-\d+/.exec(id)?.[0]}-${tab}">${label}</a>`;
+export function tabLink(
+  tab: ReportTab | `${ReportTab}-${string}`,
+  label: Markup | string,
+  { id }: View,
+  cssClass = 'act',
+): Markup {
+  return html`<a class="${cssClass}" href="#${/^cluster-\d+/.exec(id)?.[0]}-${tab === 'findings' ? 'overview-findings' : tab}">${label}</a>`;
 }
 
 /** Returns a hidden button that an editor reveals and handles. All but `clear` work on today's files. */

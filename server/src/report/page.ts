@@ -127,7 +127,7 @@ function clusterList(clusters: readonly ClusterReport[], language: Language): Ma
     const outcomes = tabHeadlinesOf(cluster, language);
     const cells = tabs.map(
       (tab) =>
-        html`<td data-column="${translate(tabNames[tab], language)}"><a class="${outcomes[tab].status}" href="#cluster-${index + 1}-${tab}">${statusSign(outcomes[tab].status)}<span>${prose(tab === 'capacity' && outcomes[tab].status === 'unknown' ? translate(messages.unknown, language) : outcomes[tab].headline)}</span></a></td>`,
+        html`<td data-column="${translate(tabNames[tab], language)}"><a class="${outcomes[tab].status}" href="#cluster-${index + 1}-${tab === 'findings' ? 'overview' : tab}">${statusSign(outcomes[tab].status)}<span>${prose(tab === 'capacity' && outcomes[tab].status === 'unknown' ? translate(messages.unknown, language) : outcomes[tab].headline)}</span></a></td>`,
     );
     const hasUniqueName = clusters.filter(({ name }) => name === cluster.name).length === 1;
     return html`<tr><th scope="row"><a href="#cluster-${index + 1}-overview">${cluster.name}</a>${hasUniqueName ? undefined : html`<small>${cluster.path.split('/').slice(-2).join('/')}</small>`}</th>${cells}</tr>`;

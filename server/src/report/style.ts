@@ -2,7 +2,6 @@ import { barStyle } from './capacity/bar-style';
 import { whatIfStyle } from './capacity/what-if-style';
 import { designStyle } from './compare/style';
 import { courseStyle } from './course/style';
-import { overviewStyle } from './overview/style';
 import { pictureStyle } from './picture-style';
 import { screenStyle } from './screen/style';
 
@@ -50,8 +49,8 @@ export const palette = `
  * - `.act` is an action button, `.acts` is a row of them, `.again` is a secondary button, and `.assumed` is a chip.
  * - `.unseen` is only for screen readers, and `.scripted` is hidden without scripts.
  * - `.unit` keeps a number on one line with its unit.
- * - A status class such as `.ok` sets the colour `--tone`. `.value` (a text), `.sign` (a mark in a circle) and
- *   `.count` (a badge) use that colour.
+ * - A status class such as `.ok` sets the colour `--tone`. `.value` (a text) and `.sign` (a mark in a circle) use
+ *   that colour.
  * - `.answer` is the main table, and `.names` has the fields for shell variables.
  * - `.down` lists the simulated failures.
  * - `.notice` is the message bar at the bottom, and `data-stale=files` marks a page whose files have changed.
@@ -99,10 +98,9 @@ main:has(> .notice > *) { padding-bottom: 96px; }
 .failed, .error { --tone: var(--red); }
 .hint, .unknown { --tone: var(--faint); }
 .information { --tone: var(--blue); }
-.value, .sign, .count { color: color-mix(in srgb, var(--tone, var(--fg)) 88%, var(--fg)); }
-.sign, .count { background: color-mix(in srgb, var(--tone) 13%, var(--bg)); font-weight: 700; text-align: center; }
+.value, .sign { color: color-mix(in srgb, var(--tone, var(--fg)) 88%, var(--fg)); }
+.sign { background: color-mix(in srgb, var(--tone) 13%, var(--bg)); font-weight: 700; text-align: center; }
 .sign { flex: none; width: 1.7em; height: 1.7em; border-radius: 50%; font-size: 12px; line-height: 1.7; }
-.count { padding: 1px 7px; border-radius: 10px; font-size: 11.5px; }
 
 .cluster > header { display: flex; flex-flow: row-reverse wrap; justify-content: space-between; align-items: center; gap: 0 24px;
   border-bottom: 1px solid var(--line); background: var(--bg); }
@@ -157,7 +155,10 @@ summary small { margin-left: 4px; }
 details > div { margin-bottom: 14px; overflow-x: auto; font-size: 13px; }
 .items { padding-left: 18px; list-style: disc; }
 .items li { margin: 3px 0; }
+.verdicts { margin-bottom: 10px; }
+.verdicts li { display: flex; gap: 8px; align-items: baseline; padding: 3px 0; }
 .findings { margin-top: 14px; }
+.folds .findings li:first-child { padding-top: 0; border: 0; }
 .findings li { display: flex; gap: 12px; padding: 10px 0 8px 4px; border-top: 1px solid var(--line); }
 .findings div { min-width: 0; }
 .findings p + p { color: var(--faint); font-size: 12.5px; }
@@ -165,7 +166,6 @@ details > div { margin-bottom: 14px; overflow-x: auto; font-size: 13px; }
 ${screenStyle}
 ${pictureStyle}
 ${courseStyle}
-${overviewStyle}
 ${barStyle}
 ${whatIfStyle}
 ${designStyle}

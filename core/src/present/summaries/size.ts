@@ -2,7 +2,6 @@
 
 import { withFields } from '../../base/collections/lazy-fields';
 import { formatIn, message, tr, trAs } from '../../base/messages/message';
-import type { AnswerOutcome } from '../../model/results/outcome';
 import type { SizeResult } from '../../model/results/size-result';
 import type { Summary } from '../summary';
 import { diskContentsTable } from './disk-contents/account';
@@ -50,9 +49,4 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
     more: [message(messages.everyFigure)],
     sections: () => sizeSections(result, language),
   });
-}
-
-/** Returns true if the verdict is not a tick and its headline is about the number of nodes. */
-export function isHeadlineAboutNodeCount({ decidedBy }: AnswerOutcome): boolean {
-  return decidedBy === 'nodes';
 }

@@ -1,7 +1,8 @@
 import { render, translate } from '#core/base';
 import { why } from '#core/index';
 import type { WhyAnswer, WhyParams } from '../../protocol/why';
-import { whyPage, whyTitle } from '../../report/odd-stores/page';
+import { whyPage } from '../../report/odd-stores/page';
+import { whyTitle } from '../../report/odd-stores/section';
 import { withoutCommandLineAdvice } from '../../report/sentences';
 import { type Session, sessionLanguage } from '../session';
 import { pastedTextName } from './import';

@@ -1,14 +1,12 @@
 /** Draws the page that explains a pasted list of stores. */
 
-import { type Language, tr, translate } from '#core/base';
+import { type Language, translate } from '#core/base';
 import type { WhyResult } from '#core/model';
 import { html, prose } from '../markup';
 import { wholePage } from '../page';
 import { statusSign } from '../screen/heading';
 import { pageStyle } from '../style';
-import { oddStoresBlock } from './section';
-
-export const whyTitle = tr('Stores');
+import { oddStoresBlock, whyTitle } from './section';
 
 /** Returns the page for pasted output. It belongs to no file, so it prints commands as a saved page does. */
 export function whyPage(result: WhyResult, language: Language): string {

@@ -1,6 +1,6 @@
 /** Draws the answer of `why`: the comparison of the stores, the causes, and what fills the disk of an odd store. */
 
-import { formatIn } from '#core/base';
+import { formatIn, tr } from '#core/base';
 import type { WhyResult } from '#core/model';
 import { showsDiskParts, toValue, whySummary } from '#core/present';
 import { accountBar } from '../capacity/bars';
@@ -9,6 +9,8 @@ import type { View } from '../links';
 import { html, type Markup } from '../markup';
 import { answerScreen } from '../screen/answer';
 import { tableBlock } from '../screen/values';
+
+export const whyTitle = tr('Stores');
 
 export function oddStoresBlock(result: WhyResult, view: View): Markup {
   const { language } = view;

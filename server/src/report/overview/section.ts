@@ -1,56 +1,61 @@
-/**
- * Draws the *Overview* tab: one headline, up to five rows of answers, the cluster's drawing, its odd stores, the assumptions and
- * the purchase request.
- */
+/** Draws the *Overview* tab: the worst verdict, the main figures, the cluster and everything that is to be done. */
 
-import { isEnough, lacksCapacity } from '#core/answers';
-import { tr, translate } from '#core/base';
+import { translate } from '#core/base';
 import { rankChips } from '#core/generate';
 import type { ClusterReport } from '#core/model';
-import { chipRows } from '../acts/chips';
-import { copyRequestLabel } from '../capacity/plan/part';
-import { copyButton } from '../command';
-import { tabLink, type View } from '../links';
-import { html, type Markup, prose } from '../markup';
-import { oddStoresBlock } from '../odd-stores/section';
-import { purchaseRequest } from '../purchase-request';
-import { verdictHeading } from '../screen/heading';
-import { nextStepTask, taskList } from '../screen/tasks';
-import { withoutAdvice } from '../sentences';
-import { leadOf, type TabHeadlines } from './lead';
-import { answerRows } from './rows';
+import { composeScreen, overviewSummary } from '#core/present';
+import { findingsFold } from '../findings';
+import type { View } from '../links';
+import type { Markup } from '../markup';
+import { oddStoresBlock, whyTitle } from '../odd-stores/section';
+import { assumptionsFold, screenHeading } from '../screen/answer';
+import { figureRow } from '../screen/figures';
+import { firstScreen } from '../screen/first-screen';
+import { collapsedSection } from '../screen/folds';
+import { taskList } from '../screen/tasks';
+import { billFold } from './bill';
+import { detailsFold } from './details';
+import { overviewTasks } from './tasks';
 
-const pendingLabel = tr('What must still be bought');
-const remediesLabel = tr('Options and the purchase request');
-
+/** Returns the tab. With `opensFindings`, the fold of the findings is open. */
 export function overviewSection(
   cluster: ClusterReport,
-  outcomes: TabHeadlines,
-  drawing: Markup,
+  picture: Markup,
   view: View,
+  opensFindings: boolean,
 ): Markup {
-  const { language } = view;
-  const { survive, chips = [] } = cluster;
-  // Ignore the sizing if the load is unknown, in which case `isEnough` returns undefined.
-  const size = cluster.size && isEnough(cluster.size.needs) !== undefined ? cluster.size : undefined;
-  const { outcome, reason, button } = leadOf(cluster, outcomes, view);
+  const { id, language } = view;
+  const { survive, size, why, chips = [] } = cluster;
+  const screen = composeScreen(overviewSummary(cluster, language), language, 'page');
   // A chip ranks higher if a verdict rests on its assumption, or if sizing advises measuring its value next.
-  const rankedChips = rankChips(
-    chips,
-    [survive, size].flatMap((answer) => answer?.outcome.conditions ?? []),
-    size ? ['capacity'] : [],
-    size?.measureNext.map(({ key }) => key),
-  );
-  const copyRequestButton =
-    size &&
-    // The request for a shortage depends on the chosen remedy, so it is beside the remedies, and so is a pending order.
-    (lacksCapacity(size.outcome) || cluster.hasPendingOrder
-      ? tabLink(
-          'capacity',
-          translate(lacksCapacity(size.outcome) ? remediesLabel : pendingLabel, language),
-          view,
-        )
-      : copyButton(purchaseRequest(size, language), translate(copyRequestLabel, language), language));
-  return html`<div class="overview">${button && html`<div class="actions">${button}</div>`}${verdictHeading(outcome)}${reason && html`<p class="about">${prose(view.hrefOf ? reason : withoutAdvice(reason))}</p>`}
-${cluster.restart && taskList([nextStepTask('restart', cluster.restart, view)], { ...view, id: `${view.id}-restart` })}${answerRows(cluster, outcomes, view)}${drawing}${cluster.why && !view.isProposal ? oddStoresBlock(cluster.why, view) : undefined}${chipRows({ ...view, chips: rankedChips }).shown}${copyRequestButton && !view.isProposal ? html`<p class="acts">${copyRequestButton}</p>` : undefined}</div>`;
+  const own = {
+    ...view,
+    chips: rankChips(
+      chips,
+      [survive, size].flatMap((answer) => answer?.outcome.conditions ?? []),
+      size?.holdings ? [] : ['capacity'],
+      size?.measureNext.map(({ key }) => key),
+    ),
+  };
+  const assumptions = survive && [{ id: 'assumptions', title: '', items: survive.assumptions }];
+  return firstScreen({
+    heading: screenHeading(screen, view),
+    figures: figureRow(screen.keyFigures, view),
+    picture,
+    tasks: taskList(overviewTasks(screen, cluster, own), view),
+    folds: [
+      findingsFold([cluster.file, ...cluster.otherFiles], view, opensFindings),
+      why && !view.isProposal
+        ? collapsedSection(
+            `${id}-stores`,
+            translate(whyTitle, language),
+            undefined,
+            oddStoresBlock(why, view),
+          )
+        : undefined,
+      size && billFold(size, view),
+      detailsFold(cluster, view),
+      assumptionsFold([], assumptions ?? [], own),
+    ],
+  });
 }

@@ -9,8 +9,14 @@ import { nestedList, tableBlock, valueMarkup } from './values';
  * Returns a collapsed section, whose content scrolls if it is too wide. An editor uses `id` to keep it open across
  * updates.
  */
-export function collapsedSection(id: string, title: string, count: number | undefined, body: Markup): Markup {
-  return html`<details id="${id}"><summary>${title}${count === undefined ? undefined : html` <small>(${count})</small>`}</summary><div role="group" aria-label="${title}" tabindex="0">${body}</div></details>`;
+export function collapsedSection(
+  id: string,
+  title: string,
+  count: number | undefined,
+  body: Markup,
+  isOpen = false,
+): Markup {
+  return html`<details id="${id}"${isOpen ? html` open` : undefined}><summary>${title}${count === undefined ? undefined : html` <small>(${count})</small>`}</summary><div role="group" aria-label="${title}" tabindex="0">${body}</div></details>`;
 }
 
 /** Returns a fold for each section. */

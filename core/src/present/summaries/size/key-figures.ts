@@ -24,7 +24,9 @@ const messages = {
   full: trAs('after a share of a disk', 'full'),
   used: trAs('after a share of memory', 'used'),
   needed: trAs('after a share above the whole', 'needed'),
-  on: tr('of {total} on {name}'),
+  each: tr('of {total} per {name}'),
+  ofOne: tr('of {total} on one {name}'),
+  shared: tr('of {total}, shared'),
   diskToBuy: tr('Each disk needs'),
   sizeUnknown: tr('disks are not given'),
   room: tr('Room on disk'),
@@ -33,6 +35,7 @@ const messages = {
   memory: tr('Memory'),
   advisedMemory: tr('Advised memory'),
   forEach: tr('for each {name}'),
+  forMachine: tr('for a shared machine'),
   cpu: tr('Busiest CPU'),
   estimated: tr('{name}, estimated'),
   measured: tr('{name}, measured'),
@@ -81,7 +84,7 @@ function diskFigure(result: QuickSizeResult): KeyFigure | undefined {
       ...(ofStores.length > 1 && { label: message(messages.fullest) }),
       value: printShare(share, 'rough'),
       suffix: message(share > 1 ? messages.needed : messages.full),
-      note: totalNote(budget, budget.totalBytes),
+      note: totalNote(budget, budget.totalBytes, ofStores.length === 1),
       status: troubleOf(budgetMark(budget)) ?? (use && markOfUse(use, result)),
     };
   }
@@ -114,9 +117,10 @@ function roomFigure({ holds, holdings, dataUnit }: QuickSizeResult): KeyFigure |
 
 /** TiKV's memory stands for the cluster, unless that of another role is short. */
 function memoryFigure(result: QuickSizeResult): KeyFigure | undefined {
-  const budget = tightestBudget(
-    budgetsOf(result, 'memory').filter((one) => one.components.includes('tikv') || isShortage(one.status)),
+  const candidates = budgetsOf(result, 'memory').filter(
+    (one) => one.components.includes('tikv') || isShortage(one.status),
   );
+  const budget = tightestBudget(candidates);
   if (budget === undefined) return undefined;
   const totalBytes = budget.totalBytes ?? budget.requestedBytes;
   if (totalBytes && isMainPartKnown(budget)) {
@@ -126,7 +130,7 @@ function memoryFigure(result: QuickSizeResult): KeyFigure | undefined {
       label: message(messages.memory),
       value: printShare(share, 'rough'),
       suffix: message(share > 1 ? messages.needed : messages.used),
-      note: totalNote(budget, totalBytes),
+      note: totalNote(budget, totalBytes, candidates.length === 1),
       status: troubleOf(budgetMark(budget)),
     };
   }
@@ -136,7 +140,10 @@ function memoryFigure(result: QuickSizeResult): KeyFigure | undefined {
     id: 'memory',
     label: message(messages.advisedMemory),
     value: printHardwareBytes(advisedBytes),
-    note: message(messages.forEach, { name: ownerOf(budget) }),
+    note:
+      budget.components.length > 1 || budget.parts.filter(({ name }) => name === 'block-cache').length > 1
+        ? message(messages.forMachine)
+        : message(messages.forEach, { name: ownerOf(budget) }),
     assumedKeys: ['hardware.tikv.memory'],
   };
 }
@@ -185,15 +192,16 @@ function holdsTables({ components }: Budget): boolean {
   return components.some((component) => storeComponents.includes(component));
 }
 
-/** Returns the name of the role, or of the roles that share the memory or the disk. */
+/** Returns the name of a budget's role. TiKV stands for the roles that share a machine with it. */
 function ownerOf({ components }: Budget): string {
-  return (
-    components.flatMap((one) => (one === 'monitoring' ? [] : componentNames[one])).join(' + ') || 'Prometheus'
-  );
+  const [first = 'tikv'] = components.includes('tikv') ? [] : components;
+  return first === 'monitoring' ? 'Prometheus' : componentNames[first];
 }
 
-function totalNote(budget: Budget, totalBytes: number) {
-  return message(messages.on, { total: printHardwareBytes(totalBytes), name: ownerOf(budget) });
+/** Says of what a share is. With `isOnly`, all nodes of the role have this budget. */
+function totalNote(budget: Budget, totalBytes: number, isOnly: boolean) {
+  const template = budget.components.length > 1 ? messages.shared : isOnly ? messages.each : messages.ofOne;
+  return message(template, { total: printHardwareBytes(totalBytes), name: ownerOf(budget) });
 }
 
 /** Returns the mark of a use that exceeds its limit within the planned period, as the table of the roles gives it. */

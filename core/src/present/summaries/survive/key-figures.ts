@@ -13,7 +13,6 @@ import type { Level } from './level';
 const messages = {
   survives: tr('Survives the loss of'),
   any: tr('Any {level}'),
-  none: tr('Not even a {level}'),
   notLarger: tr('but not every {level}'),
   largerUnknown: tr('unknown for a {level}'),
   withDowntime: tr('with {time} of downtime'),
@@ -80,7 +79,7 @@ export function surviveKeyFigures(
   return figures.flatMap((figure) => figure || []);
 }
 
-/** Returns the coarsest level of which the cluster survives any one loss, with the next level if that one is fatal. */
+/** Returns the coarsest level of which the cluster survives any one loss, or else the effect of the smallest fatal loss. */
 export function survivalFigure(
   result: SurviveResult,
   levels: readonly Level[],
@@ -90,26 +89,26 @@ export function survivalFigure(
   const next = levels[survived === undefined ? 0 : levels.indexOf(survived) + 1];
   const figure = { id: 'survival', label: message(messages.survives) };
   const isFatal = next?.one !== undefined && markOfLoss(next.one.example) === 'failed';
-  if (markOf(result, 'files') === 'unknown' && !isFatal)
+  // A fatal loss is the news, unless the cluster need not survive it.
+  if (next?.one && isFatal && (survived === undefined || result.outcome.status === 'failed'))
+    return lossFigure(figure.id, message(messages.one, { level: next.name }), next.one, result, true);
+  if (markOf(result, 'files') === 'unknown')
     return { ...figure, value: message(stateWords.unknown), note: message(messages.unread) };
-  if (survived === undefined) {
-    if (next === undefined) return undefined;
-    return isFatal
-      ? { ...figure, value: message(messages.none, { level: next.name }), status: 'failed' }
-      : {
-          ...figure,
-          value: message(stateWords.unknown),
-          note: message(messages.unplaced),
-          assumedKeys: ['hosts'],
-        };
-  }
+  if (survived === undefined)
+    return (
+      next && {
+        ...figure,
+        value: message(stateWords.unknown),
+        note: message(messages.unplaced),
+        assumedKeys: ['hosts'],
+      }
+    );
   const value = message(messages.any, { level: survived.name });
   if (next !== undefined)
     return {
       ...figure,
       value,
       note: message(isFatal ? messages.notLarger : messages.largerUnknown, { level: next.name }),
-      status: isFatal && result.outcome.status === 'failed' ? 'failed' : undefined,
     };
   if (survived.one?.state === 'unknown') return { ...figure, value, note: message(messages.guessed) };
   const note = downtime && message(messages.withDowntime, { time: printDuration(downtime.ms) });

@@ -1,0 +1,137 @@
+/** Builds the summary of a whole cluster from the answers of `survive` and `size`. It works out nothing itself. */
+
+import { isEnough } from '../../../answers/size/order';
+import { type Language, message, render, tr } from '../../../base/messages/message';
+import { fitsHeadline, type Headline, hasSameCause } from '../../../model/results/outcome';
+import type { ClusterReport, ObjectiveVerdict, OverallVerdict } from '../../../model/results/report';
+import { chooseStatements } from '../../first-screen';
+import { asSentence } from '../../screen';
+import type { Statement, Summary } from '../../summary';
+import { statementsOf, stepStatements } from '../parts';
+import { sizeSummary } from '../size';
+import { costFigure, sizeKeyFigures } from '../size/key-figures';
+import { levelsOf, surviveSummary } from '../survive';
+import { survivalFigure } from '../survive/key-figures';
+
+const messages = {
+  fragment: tr('This file is only a part of a cluster'),
+  objective: tr('The plan file sets this goal in `objectives.{key}`.'),
+  errors: tr('The other answers may be wrong until the files are corrected.'),
+  workload: tr('Enter your data and hardware, to see how long they are enough.'),
+};
+
+/** The actions of an answer that only lead to another answer, or that the findings replace. */
+const idleSteps = ['simulate', 'cut-link', 'fix-errors', 'size'];
+
+/** The headline with the statements that explain it and act on it. */
+interface Lead {
+  readonly outcome: Headline;
+  readonly statements: readonly Statement[];
+}
+
+/**
+ * Returns the worst verdict with its own reason and first action, and one statement for each other verdict that is
+ * no ✓. The id of an action or a problem says which answer has more: `failures`, `capacity`, `stores` or `workload`.
+ */
+export function overviewSummary(cluster: ClusterReport, language: Language): Summary {
+  const { name, survive, size, overall, unfilled, downtime, restart } = cluster;
+  const head = { subject: [name], sections: () => [] };
+  if (survive === undefined || overall === undefined) {
+    const headline = unfilled ?? render(message(messages.fragment), language);
+    return { ...head, outcome: { status: 'unknown', headline }, statements: [] };
+  }
+  const lead = leadOf(cluster, overall, language);
+  const hasWorkload = size === undefined || size.unread !== undefined || isEnough(size.needs) !== undefined;
+  const [survival, cost] = [survivalFigure(survive, levelsOf(survive), downtime), size && costFigure(size)];
+  const figures = [survival, ...(size ? sizeKeyFigures(size) : [])].flatMap((figure) => figure ?? []);
+  return {
+    ...head,
+    outcome: lead.outcome,
+    // The cost takes the place of the CPU, unless that is in trouble.
+    keyFigures: () =>
+      cost === undefined
+        ? figures
+        : [...figures.filter(({ id, status }) => id !== 'cpu' || status), cost].slice(0, 4),
+    statements: [
+      ...lead.statements.filter(({ part }) => part === 'reason'),
+      ...(restart
+        ? stepStatements('restart', [restart])
+        : lead.statements.filter(({ part }) => part === 'todo')),
+      ...otherProblems(cluster, hasWorkload, language),
+      ...statementsOf(
+        { id: 'workload', topic: 'data', part: 'also', rank: 'vital', status: 'unknown' },
+        !hasWorkload && message(messages.workload),
+      ),
+    ],
+  };
+}
+
+function leadOf(cluster: ClusterReport, overall: OverallVerdict, language: Language): Lead {
+  const { survive, size, objectives = [], input } = cluster;
+  const leadFrom = (id: string, summary: Summary): Lead => {
+    const shown = [...chooseStatements(summary).shown];
+    const step = shown.find((one) => one.part === 'todo' && !idleSteps.includes(one.id));
+    const action = step && overall.status !== 'ok' ? [{ ...step, id, table: undefined }] : [];
+    return { outcome: overall, statements: [...shown.filter(({ part }) => part === 'reason'), ...action] };
+  };
+  const reason = { id: 'cause', topic: 'cause', part: 'reason', rank: 'main' } as const;
+  if (survive && overall.topic !== 'capacity' && hasSameCause(survive.outcome, overall))
+    return leadFrom('failures', surviveSummary(survive, { language, input }));
+  if (size && overall.topic === 'capacity' && hasSameCause(size.outcome, overall))
+    return leadFrom('capacity', sizeSummary(size, { language, input }));
+  const objective = objectives.find((one) => hasSameCause(one, overall));
+  if (objective === undefined)
+    return {
+      outcome: overall,
+      statements: statementsOf(reason, overall.topic === 'findings' && message(messages.errors)),
+    };
+  if (fitsHeadline(objective.sentence))
+    return {
+      outcome: overall,
+      statements: statementsOf(reason, message(messages.objective, { key: objective.key })),
+    };
+  return {
+    outcome: { ...overall, headline: overall.short ?? overall.headline },
+    statements: statementsOf(reason, asSentence(whyOf(objective), language)),
+  };
+}
+
+function whyOf({ conditions, sentence }: ObjectiveVerdict): string {
+  return conditions.find(({ status }) => status !== 'ok')?.reason ?? sentence;
+}
+
+/** Returns the verdicts that are no ✓ and have another cause than the headline. The findings speak of the files. */
+function otherProblems(cluster: ClusterReport, hasWorkload: boolean, language: Language): Statement[] {
+  const { survive, size, objectives = [], overall, why } = cluster;
+  const verdicts = [
+    { id: 'failures', verdict: survive?.outcome },
+    // Without a workload, an unknown capacity is normal.
+    {
+      id: 'capacity',
+      verdict: hasWorkload || size?.outcome.status !== 'unknown' ? size?.outcome : undefined,
+    },
+    ...objectives.map((one) => ({ id: one.topic, verdict: { ...one, headline: one.sentence } })),
+    { id: 'stores', verdict: why?.outcome },
+  ];
+  const causes = new Set([overall?.decidedBy, 'files']);
+  return verdicts.flatMap(({ id, verdict }, index): Statement[] => {
+    if (
+      verdict === undefined ||
+      verdict.status === 'ok' ||
+      (id !== 'stores' && causes.has(verdict.decidedBy))
+    )
+      return [];
+    causes.add(verdict.decidedBy);
+    const { status, headline } = verdict;
+    return [
+      {
+        id,
+        topic: `cause:${index}`,
+        part: 'also',
+        rank: 'vital',
+        status,
+        text: asSentence(headline, language),
+      },
+    ];
+  });
+}

@@ -1,0 +1,90 @@
+/** Lists the things to do in *Overview*: the action for its headline, the other problems and the findings. */
+
+import { formatIn, tr, translate } from '#core/base';
+import { type ClusterReport, isWorse, type OutcomeStatus } from '#core/model';
+import type { Screen } from '#core/present';
+import { capacityView } from '../acts/views';
+import { mistakeButton, shortFixButton, worstFirst } from '../findings';
+import { actionButton, placeLink, tabLink, type View } from '../links';
+import { html, prose } from '../markup';
+import { type Task, tasksOf } from '../screen/tasks';
+
+const messages = {
+  failures: tr('See the failures'),
+  recover: tr('What to do'),
+  options: tr('See the options'),
+  capacity: tr('See the capacity'),
+  stores: tr('Compare the stores'),
+  size: tr('Size this cluster…'),
+  line: tr('Line {line}'),
+};
+
+/** The list has room for this many rows. Further findings are in their fold, whose title counts them all. */
+const maxTasks = 3;
+
+/** Returns the tasks, the worst first. Each has a button that does it, or that opens the answer which says more. */
+export function overviewTasks(screen: Screen, cluster: ClusterReport, view: View): Task[] {
+  const own = tasksOf(screen, view).map((task) => ({
+    ...task,
+    sign: typeof task.sign === 'string' ? task.sign : screen.outcome.status,
+    ...buttonsOf(task, cluster, view),
+  }));
+  const findings = findingTasks(cluster, view);
+  // A fix that prevents the outage replaces the advice for it.
+  const tasks = cluster.mistake && findings.length > 0 ? own.filter(({ id }) => id !== 'failures') : own;
+  const bySeverity = (a: MarkedTask, b: MarkedTask) =>
+    Number(isWorse(b.sign, a.sign)) - Number(isWorse(a.sign, b.sign));
+  return [...tasks, ...findings.slice(0, Math.max(1, maxTasks - tasks.length))].sort(bySeverity);
+}
+
+type MarkedTask = Task & { readonly sign: OutcomeStatus };
+
+function buttonsOf(
+  { id, button, commands }: Task,
+  cluster: ClusterReport,
+  view: View,
+): Partial<Omit<Task, 'sign'>> {
+  const { size, survive } = cluster;
+  const label = (key: keyof typeof messages) => translate(messages[key], view.language);
+  switch (id) {
+    case 'workload':
+      return { button: actionButton({ kind: 'ask' }, label('size'), view) };
+    case 'stores':
+      return { button: view.isProposal ? undefined : tabLink('overview-stores', label('stores'), view) };
+    case 'capacity': {
+      const hasOptions = size?.needs.some(({ short }) => short);
+      const link = tabLink('capacity', label(hasOptions ? 'options' : 'capacity'), view);
+      return {
+        button: hasOptions ? html`${link}${capacityView(cluster, view).button}` : (button ?? link),
+        commands: undefined,
+      };
+    }
+    case 'failures':
+      return { button: button ?? (commands ? undefined : tabLink('failures', label('failures'), view)) };
+    default:
+      return survive?.now ? { button: tabLink('failures', label('recover'), view) } : {};
+  }
+}
+
+/** Returns the errors and warnings. The one whose fix prevents an outage comes first. */
+function findingTasks(cluster: ClusterReport, view: View): MarkedTask[] {
+  const { file, otherFiles, mistake } = cluster;
+  const tasks = worstFirst([file, ...otherFiles]).flatMap(({ path, finding }) => {
+    const { severity, code, range, message, fixes } = finding;
+    const isMistake = mistake?.code === code && mistake.path === path && mistake.line === range.start.line;
+    if (!isMistake && severity !== 'error' && severity !== 'warning') return [];
+    const line = formatIn(view.language)(messages.line, { line: range.start.line + 1 });
+    const place = placeLink(path, range.start, view, path === file.path ? line : undefined);
+    const [fix] = fixes;
+    const task: MarkedTask = {
+      id: isMistake ? 'mistake' : 'finding',
+      sign: isMistake || severity === 'error' ? 'failed' : 'warning',
+      text: html`${prose(message)} ${place}`,
+      button: isMistake
+        ? mistakeButton(mistake, cluster, view)
+        : fix && shortFixButton(path, finding, fix, view),
+    };
+    return [task];
+  });
+  return [...tasks.filter(({ id }) => id === 'mistake'), ...tasks.filter(({ id }) => id !== 'mistake')];
+}
