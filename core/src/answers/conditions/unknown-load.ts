@@ -4,6 +4,7 @@ import type { SizedRole } from '../../base/facts/hardware';
 import { type Message, message, tr } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
+import { budgetsOf } from '../../model/budgets/budgets';
 import { rolesWithUnknownCpu } from '../../model/capacity/load-assumptions';
 import type { Description } from '../../model/description/describe';
 import { judgedDiskWorkOf } from '../../model/disks/account/stated-disks';
@@ -15,6 +16,10 @@ import { knowsLoad } from '../../model/sizing/demand';
 const messages = {
   tiflash: {
     ...tr('TiFlash was not sized, because its load is unknown'),
+    short: tr('The load of TiFlash is unknown'),
+  },
+  compute: {
+    ...tr('The data fits, but the load of TiFlash’s Compute Nodes is unknown'),
     short: tr('The load of TiFlash is unknown'),
   },
   queries: {
@@ -39,10 +44,13 @@ export function withUnknownLoad(
     instancesOf(demand.subject.cluster, component).length > 0 && !knowsLoad(demand, component);
   // A schedule states how many Compute Nodes are needed.
   const hasSchedule = (demand.subject.plan?.computeNodes.length ?? 0) > 0;
+  const doesDataFit = () =>
+    judgedDiskWorkOf(demand, 'tikv') &&
+    budgetsOf(cluster, 0).some(({ resource, neededBytes }) => resource === 's3' && neededBytes.mid > 0);
   if (isUnsized('tiflash') || (isUnsized('tiflash-compute') && !hasSchedule))
     return withCheck(outcome, {
       what: 'tiflash-load',
-      trouble: trouble('unknown', message(messages.tiflash)),
+      trouble: trouble('unknown', message(doesDataFit() ? messages.compute : messages.tiflash)),
       rests: [{ sources: ['workload.analytics', 'observed.tiflashCpu'] }],
     });
   const servers = serversWithoutLoad(cluster);

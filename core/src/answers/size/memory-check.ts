@@ -26,6 +26,9 @@ const messages = {
   withCause: tr('{scope} needs {needed} of memory and has {total}: {cause}'),
   tooLittle: { ...tr('{scope} needs {needed} of memory and has {total}'), short: tooLittle },
   overLimit: { ...tr('{scope} needs {needed} of memory, and its limit is {total}'), short: tooLittle },
+  processOn: tr('{name} on {scope}'),
+  machine: tr('Machine {scope}'),
+  pod: tr('Pod {scope}'),
   aboveExpected: tr('{name} uses more memory than expected'),
   aboveLimit: tr('{name} uses more memory than its own limit'),
   later: tr('{scope} lacks memory from {when}'),
@@ -129,7 +132,7 @@ function budgetTrouble(
     };
   }
   return !first?.month
-    ? { ...trouble('failed', ...failedHeadlines(worst, scope, print)), amount }
+    ? { ...failedTrouble(worst, scope, print), amount }
     : trouble(
         'warning',
         message(messages.later, {
@@ -148,19 +151,29 @@ function comparableBytes({ status, bytes, budget }: BudgetExcess): number {
   return status === 'failed' && !second && first?.capBytes === budget.totalBytes ? first.needs.bytes : bytes;
 }
 
-/** Returns the headlines for a lack of memory. A part is named as the cause if it takes more than half of what is needed. */
-function failedHeadlines(
-  { bytes, availableBytes: totalBytes, capped, budget }: BudgetExcess,
-  scope: string,
-  print: (bytes: number) => string,
-): Message[] {
+/** Says what lacks the memory: a Pod, a shared machine, or one process with its address. */
+function subjectOf({ capped, budget }: BudgetExcess, scope: string): Message {
+  const [first, second] = capped ? [capped] : budget.processes;
+  if (first && !first.instance.host) return message(messages.pod, { scope });
+  return first && !second
+    ? message(messages.processOn, { name: roleName(first.instance.role), scope })
+    : message(messages.machine, { scope });
+}
+
+/** Returns the trouble for a lack of memory. Its reason names a part as the cause if that takes more than half of what is needed. */
+function failedTrouble(excess: BudgetExcess, scope: string, print: (bytes: number) => string): Trouble {
+  const { bytes, availableBytes: totalBytes, capped, budget } = excess;
   const { parts } = capped?.needs ?? budget;
   const args = { scope, needed: print(bytes), total: print(totalBytes) };
-  const headlinesWithCause = Object.entries(causes).flatMap(([name, cause]) => {
+  const [reason] = Object.entries(causes).flatMap(([name, cause]) => {
     const partBytes = sum(parts.map((part) => (part.name === name ? part.bytes.mid : 0)));
     return partBytes > bytes / 2
       ? [message(messages.withCause, { ...args, cause: message(cause, { bytes: print(partBytes) }) })]
       : [];
   });
-  return [...headlinesWithCause, message(capped ? messages.overLimit : messages.tooLittle, args)];
+  const template = capped ? messages.overLimit : messages.tooLittle;
+  const plain = message(template, args);
+  const named = message(template, { ...args, scope: subjectOf(excess, scope) });
+  // The address alone is for a name that makes the headline too long.
+  return { ...trouble('failed', named, plain), reason: reason ?? plain };
 }

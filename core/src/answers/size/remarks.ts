@@ -23,6 +23,7 @@ import {
   placeholderNotes,
   statedFillNotes,
 } from './measured-notes';
+import { largeCacheNotes } from './memory/large-caches';
 import { littleMemoryNotes } from './memory/little-memory';
 import { newTablesNote } from './memory/new-tables';
 import type { Order } from './order';
@@ -104,6 +105,14 @@ export function sizeRemarks(
     note('placeholder', 'why', placeholderNotes(described)),
     { ...note('compression', 'also', compressionNotes(described)), status: 'warning' },
     note('measured-nodes', 'assumed', measuredNodesNotes(described, orders)),
+    {
+      id: 'large-cache',
+      topic: 'memory:caches',
+      part: 'why',
+      rank: 'main',
+      keys: [],
+      texts: largeCacheNotes(described),
+    },
     // The key `queryCost.doubt` has this text, followed by the advice.
     {
       id: queryGuessId,

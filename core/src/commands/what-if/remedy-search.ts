@@ -13,9 +13,9 @@ import { ordersOf } from '../../answers/size/verdict/accepted-orders';
 import { relievesDisk } from '../../answers/size/verdict/disks';
 import { withFields } from '../../base/collections/lazy-fields';
 import { groupBy } from '../../base/collections/maps';
-import { localized, type Message, message, render, tr } from '../../base/messages/message';
+import { localized, type Message, message, render, tr, type Wording } from '../../base/messages/message';
 import { asClause, listOf, paragraph } from '../../base/messages/punctuation';
-import { rendered } from '../../base/messages/rendered';
+import { rendered, unpublished } from '../../base/messages/rendered';
 import { clusterErrors } from '../../check/analyse';
 import { capacityStep, mergeStep, spaceStep } from '../../generate/what-if/default-steps';
 import { fasterDisksStep } from '../../generate/what-if/faster-disks';
@@ -83,6 +83,19 @@ export function titleOf(clauses: readonly Message[]): Message {
   );
 }
 
+/** Words some steps of a remedy. `cautions` stand before their drawbacks. */
+function wordsOf(kind: RemedyKind, steps: Attempt['steps'], cautions: readonly Wording[]) {
+  const settings = steps.flatMap((step) => step.settings ?? []);
+  const drawbacks = steps
+    .filter(({ addsNodes }) => !addsNodes || kind === 'nodes')
+    .flatMap(({ drawback }) => drawback ?? []);
+  return {
+    title: titleOf(steps.map(({ title }) => title)),
+    ...(settings.length > 0 && { settings: paragraph(settings) }),
+    drawback: paragraph([...cautions, ...drawbacks]),
+  };
+}
+
 export class RemedySearch {
   /** Why the last attempt that was judged is no remedy. */
   obstacle: Obstacle;
@@ -137,7 +150,8 @@ export class RemedySearch {
       drawback: remedy.drawback,
       other: asClause(other?.remedy.title ?? ''),
     });
-    return { ...chosen, remedy: withFields(remedy, { drawback: render(drawback, this.options.language) }) };
+    const words = { drawback: render(drawback, this.options.language), [unpublished]: undefined };
+    return { ...chosen, remedy: withFields(remedy, words) };
   }
 
   private completed(kind: RemedyKind, attempt: Attempt): TriedRemedy | undefined {
@@ -282,26 +296,27 @@ export class RemedySearch {
           need.component === component && need.present > 0 && present > maxGrowthFactor * need.present,
       ),
     );
-    const settings = steps.flatMap((step) => step.settings ?? []);
     // Survival preferences keep apart only the replicas of one rule, so they may not secure the quorum.
     const openQuorums = this.before.needs.some(({ costsQuorum }) => costsQuorum)
       ? after.outcome.conditions.filter(({ what, status }) => what === 'quorums' && status !== 'ok')
       : [];
+    const cautions = [
+      ...openQuorums.map(({ reason = '' }) => message(messages.openQuorum, { reason })),
+      // A proposal whose pools have grown says so itself, and no longer has today's Nodes.
+      ...(this.start.options.growsPools ? [] : lackOfNodes(proposal.cluster, this.start.cluster)),
+    ];
+    const memory = steps.filter(({ fitsMemory }) => fitsMemory);
+    const rest = steps.filter(({ fitsMemory }) => !fitsMemory);
     const remedy = {
       kind,
-      title: titleOf(steps.map(({ title }) => title)),
+      ...wordsOf(kind, steps, cautions),
       changes: steps.flatMap(({ changes }) => changes),
-      ...(settings.length > 0 && { settings: paragraph(settings) }),
       ...(multiplies && { isOutOfProportion: true as const }),
       ...(steps.some(({ givesUpSafety }) => givesUpSafety) && { givesUpSafety: true as const }),
-      drawback: paragraph([
-        ...openQuorums.map(({ reason = '' }) => message(messages.openQuorum, { reason })),
-        // A proposal whose pools have grown says so itself, and no longer has today's Nodes.
-        ...(this.start.options.growsPools ? [] : lackOfNodes(proposal.cluster, this.start.cluster)),
-        ...steps
-          .filter(({ addsNodes }) => !addsNodes || kind === 'nodes')
-          .flatMap(({ drawback }) => drawback ?? []),
-      ]),
+      ...(memory.length > 0 &&
+        rest.length > 0 && {
+          [unpublished]: { memory: wordsOf(kind, memory, []), rest: wordsOf(kind, rest, cautions) },
+        }),
       remains: after.outcome.conditions.filter(isLackOfCapacity).map(({ reason = '' }) => reason),
     };
     return withFields(rendered<Omit<Remedy, keyof Effect>>(remedy, language), effect);

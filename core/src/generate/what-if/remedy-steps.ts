@@ -41,6 +41,8 @@ export interface RemedyStep {
   readonly settings?: Message;
   readonly edits: ControlEdits;
   readonly givesUpSafety?: true;
+  /** True for the step that fits the settings to the memory. */
+  readonly fitsMemory?: true;
 }
 
 const titles = {
@@ -66,6 +68,8 @@ const drawbacks = {
   isolation: tr('A lost {level} is not rebuilt, so the data lacks a replica until it is back.'),
   preferences: tr('PD moves the replicas that are too close together.'),
   caches: tr('In return, more reads go to the disks, and large queries have less memory.'),
+  onlyCaches: tr('In return, more reads go to the disks.'),
+  onlyLimits: tr('In return, large queries have less memory.'),
   pools: tr('Requests wait in the application while all connections are busy.'),
   replace: tr('You then replace a lost machine yourself. Until you do, a second failure can stop service.'),
 };
@@ -160,10 +164,13 @@ export function cacheStep({ cluster, plan }: Proposal): RemedyStep | undefined {
     (division) => division.sizes,
   );
   if (sizes.length === 0) return undefined;
+  const ofTikv = sizes.filter(({ instance }) => instance.role === 'tikv').length;
+  const drawback = ofTikv === sizes.length ? drawbacks.onlyCaches : drawbacks.caches;
   return {
     title: message(titles.caches),
+    fitsMemory: true,
     settings: settingsSentence(cluster, sizes),
-    drawback: message(drawbacks.caches),
+    drawback: message(ofTikv === 0 ? drawbacks.onlyLimits : drawback),
     changes: smallestSizes(sizes).map((size) => ({
       key: size.key,
       value: textOf(size),

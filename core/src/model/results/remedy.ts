@@ -1,6 +1,6 @@
 /** Defines a remedy: one complete way to end a shortage of capacity. */
 
-import type { Words } from '../../base/messages/rendered';
+import type { unpublished, Words } from '../../base/messages/rendered';
 import type { Component, Resource } from './resource';
 import type { Deadline, PurchaseDates } from './size/deadline';
 
@@ -49,7 +49,12 @@ export interface Remedy {
   readonly purchases: readonly Purchase[];
   /** The arithmetic that shows how this remedy ends each shortage. */
   readonly reasons?: readonly Reason[];
+  /** Set if the remedy fits the settings to the memory and also ends another shortage. A screen makes two actions of it. */
+  readonly [unpublished]?: { readonly memory: RemedyWords; readonly rest: RemedyWords } | undefined;
 }
+
+/** What a remedy, or a part of it, says. */
+export type RemedyWords = Pick<Remedy, 'title' | 'settings' | 'drawback'>;
 
 /** A table that compares the use of one resource without a remedy and with it. */
 export interface Reason {

@@ -46,7 +46,10 @@ export function arePriced(remedies: readonly Remedy[]): boolean {
 }
 
 /** Returns what a remedy's title leaves out: the values of its settings, the shortages that remain, and its drawback. */
-export function remedyNote({ settings, remains, drawback }: Remedy, language: Language): string {
+export function remedyNote(
+  { settings, remains, drawback }: Pick<Remedy, 'settings' | 'remains' | 'drawback'>,
+  language: Language,
+): string {
   const { stop, sentence } = punctuation(language);
   const remaining =
     remains.length > 0 && formatIn(language)(messages.remains, { reason: remains.join(stop + sentence) });

@@ -26,7 +26,9 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
   if (result.unread !== undefined)
     return summaryOf(withFields(result, { assumptions: [] }), options, {
       subject: [cluster],
-      statements: unreadStatements(result.unread),
+      statements: unreadStatements(result.unread, result.errors),
+      // The only error is that value.
+      isUrgent: result.errors === 1,
     });
   const months = horizonMonthsOf(result);
   const grows = result.forecast.length > 0 || result.additions.some(({ month }) => month > 0);
@@ -42,9 +44,12 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
     table: parts || needsTable(result, language, 'first'),
     wholeTable: () => needsTable(result, language, 'all'),
     statements: sizeStatements(result, options),
-    // A cure that was tried on these files, or the memory that they lack, comes before their errors.
+    // A cure that was tried on these files, or the capacity that they lack, comes before their errors.
     isUrgent:
-      result.cure !== undefined || result.remedies.length > 0 || result.outcome.decidedBy === 'memory',
+      result.cure !== undefined ||
+      result.remedies.length > 0 ||
+      result.outcome.decidedBy === 'memory' ||
+      result.needs.some(({ short }) => short),
     settled: settledTopics(result),
     more: [message(messages.everyFigure)],
     sections: () => sizeSections(result, language),

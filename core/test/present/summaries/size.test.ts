@@ -31,12 +31,7 @@ describe('the first screen of size', () => {
   for (const [what, plan, more, cells] of [
     ['all is known', `workload: { data: 2 TB }\n${hardware}`, '', /^5\d % of 64 GiB, 3\d % of 2 TB$/],
     ['the data is unknown', `workload: { qps: 1000 }\n${hardware}`, '', /of 64 GiB, 2 TB, use unknown$/],
-    [
-      'the hardware is unknown',
-      'workload: { data: 2 TB }',
-      '',
-      /^unknown, 64 GB recommended, needs ≥ 1\.\d+ TB$/,
-    ],
+    ['the hardware is unknown', 'workload: { data: 2 TB }', '', /^64 GB recommended, needs ≥ 1\.\d+ TB$/],
     [
       'both are too small',
       `workload: { data: 5 TB }\n${hardware}`,
@@ -148,19 +143,9 @@ describe('the first screen of size', () => {
 
   // TiDB documents 64, 48 and 16 GB for TiKV, TiDB and PD, which are 128 GB together.
   for (const [what, more, nodes, cells] of [
-    [
-      'machines of their own',
-      '',
-      topology,
-      'unknown, 64 GB recommended, unknown, 48 GB recommended, unknown, 16 GB recommended',
-    ],
-    [
-      'a cache of 60 GiB',
-      cache,
-      topology,
-      'unknown, needs 128 GiB, unknown, 48 GB recommended, unknown, 16 GB recommended',
-    ],
-    ['shared machines', '', shared, 'unknown, 128 GB recommended, shared with TiKV, shared with TiKV'],
+    ['machines of their own', '', topology, '64 GB recommended, 48 GB recommended, 16 GB recommended'],
+    ['a cache of 60 GiB', cache, topology, 'needs 128 GiB, 48 GB recommended, 16 GB recommended'],
+    ['shared machines', '', shared, '128 GB recommended, shared with TiKV, shared with TiKV'],
   ] as const)
     it(`names the memory to buy, and the assumed cores, for ${what}`, () => {
       const summary = summaryOf(load, more, nodes);
@@ -225,6 +210,39 @@ describe('the first screen of size', () => {
     assert.equal(also[0]?.status, 'warning');
     assert.match(also[0].text, /^The processes may take 10\d GiB of memory, but each machine has 64 GiB/);
     assert.ok(why.every(({ text }) => !text.includes('may take')));
+  });
+
+  // A cache of 60 GiB leaves too little of 64 GiB.
+  for (const [nodes, headline, title] of [
+    [topology, /^TiKV on a needs [\d.]+ GiB of memory and has 64 GiB/, 'Memory today'],
+    [shared, /^Machine a needs [\d.]+ GiB of memory and has 64 GiB/, 'Machine’s memory today'],
+  ] as const)
+    it(`says whose memory is short: ${title}`, () => {
+      const { outcome, table } = summaryOf(load + hardware, cache, nodes);
+      assert.match(outcome.headline, headline);
+      assert.equal(table?.columns[4]?.title, title);
+    });
+
+  // 36 GiB and the default cache of 28.8 GiB exceed 64 GiB. One TiDB of 16 cores serves about 9,000 QPS.
+  it('keeps a lack of memory apart from a guess about the CPU', () => {
+    const engine = 'server_configs: { tikv: { in-memory-engine: { enable: true, capacity: 36GiB } } }\n';
+    const plan = `version: v8.5.1\nworkload: { data: 900 GB, qps: 15k }\n${hardware}`;
+    const { why, todo } = summaryOf(plan, engine);
+    assert.match(why.map(({ text }) => text).join(' '), /in-memory engine takes 36 GiB/);
+    assert.ok(why.every(({ text }) => !text.includes('CPU')));
+    assert.match(todo[0]?.text ?? '', /^Lower the caches and memory limits\. .* go to the disks\.$/);
+    assert.match(todo[1]?.text ?? '', /If a measurement confirms it, add 1 TiDB\.$/);
+  });
+
+  it('says that the data fits if only the queries of TiFlash on S3 are unknown', () => {
+    const plan = `workload: { qps: 1k, tables: [{ name: t, rows: 1000000000, row: 1 kB, tiflash: 1 }] }\n${hardware.replace('{', '{ tiflash: { cpu: 32 },')}`;
+    const more = onS3.replace(
+      /.*host: ([wx]).*\n/g,
+      (line, host) => line + line.replace(`host: ${host}`, `host: ${host}2`),
+    );
+    const { outcome, todo } = summaryOf(plan.replace('tiflash: 1', 'tiflash: 2'), more);
+    assert.match(outcome.headline, /^The data fits, but the load of TiFlash’s Compute Nodes is unknown/);
+    assert.match(todo[0]?.text ?? '', /set observed\.tiflashCpu/);
   });
 
   it('names the block cache, and not PD, if it fills a shared machine', () =>

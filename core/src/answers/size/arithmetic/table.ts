@@ -88,7 +88,7 @@ export function useHeadings(rows: readonly FleetUse[]): Message[] {
 
 const comparisons = {
   inMonth: tr('In {when}, {clause}'),
-  disks: tr('The data would fill the disks to {uses}.'),
+  disks: tr('The data would fill the fullest disk to {uses}.'),
   overfull: tr('The data does not fit on the disks with {nodes}.'),
   repaired: tr('Repairing a lost {lost} would fill the other disks to {uses}.'),
   repairedMean: tr('Repairing a lost {lost} would fill the other disks to an average of {uses}.'),

@@ -54,6 +54,7 @@ const cells = {
   buffers: tr('memtables of {bytes}'),
   limit: tr('limit of {bytes}'),
   setting: tr('`{key}` of {bytes}'),
+  thenTakes: tr('{settings} (may then take {bytes})'),
   shareOfCap: tr('{share} of `memory_limit`'),
   default: tr('the default of {share}'),
 };
@@ -118,6 +119,10 @@ function tableOf(
       size.instance.id === id ? sizeWords(size.key, print(size.bytes)) : [],
     );
     const use = useOf(first, print);
+    const advisedBytes = alike.length * round(mayTakeWith(first, sizes));
+    const settings = joined(advised, 'comma');
+    // A cache is only a part of what a process takes, and TiDB stays below its cap.
+    const isSame = sizes.some((size) => size.instance.id === id && round(size.bytes) === advisedBytes);
     return {
       name:
         alike.length === 1
@@ -127,8 +132,12 @@ function tableOf(
       uses: alike.length === 1 ? use : message(cells.each, { use }),
       mayTakeBytes: alike.length * round(mayTakeBytes(first)),
       setBy: setByOf(cluster, first, print),
-      ...(advised.length > 0 && { advised: joined(advised, 'comma') }),
-      ...(sizes.length > 0 && { advisedBytes: alike.length * round(mayTakeWith(first, sizes)) }),
+      ...(advised.length > 0 && {
+        advised: isSame
+          ? settings
+          : message(cells.thenTakes, { settings, bytes: printBytes(advisedBytes, family) }),
+      }),
+      ...(sizes.length > 0 && { advisedBytes }),
     };
   });
   rows.sort((a, b) => Number(b.role === 'tikv') - Number(a.role === 'tikv'));

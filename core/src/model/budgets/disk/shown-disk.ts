@@ -15,10 +15,12 @@ const sentences = {
   all: {
     other: { ...tr('The disks are {fill} full, but TiKV’s data takes only {data}'), short },
     data: tr('The disks are {fill} full, and TiKV’s data takes {data}'),
+    onlyData: tr('The disks are {fill} full, almost entirely with TiKV’s data'),
   },
   one: {
     other: { ...tr('The disk of {store} is {fill} full, but TiKV’s data takes only {data}'), short },
     data: tr('The disk of {store} is {fill} full, and TiKV’s data takes {data}'),
+    onlyData: tr('The disk of {store} is {fill} full, almost entirely with TiKV’s data'),
   },
 };
 
@@ -86,11 +88,12 @@ export function shownDiskOf(cluster: Description, address?: string): ShownDisk |
         Math.abs(otherShare - shown.otherShare) <= alikeShare &&
         Math.abs(account.sizeBytes / shown.account.sizeBytes - 1) <= alikeShare,
     );
-  const template = sentences[isTypical ? 'all' : 'one'][shown.otherFiles === 'large' ? 'other' : 'data'];
   const args = {
     fill: printShare(shown.fill, 'rough'),
     data: printShare(shown.fill - shown.otherShare, 'rough'),
   };
+  const { other, data, onlyData } = sentences[isTypical ? 'all' : 'one'];
+  const template = shown.otherFiles === 'large' ? other : shown.otherShare < 0.01 ? onlyData : data;
   // The name of a Pod can be too long for a headline.
   const names = shown.otherFiles === 'unseen' ? [] : [shown.account.address, message(tr('a store'))];
   return { ...shown, isTypical, wordings: names.map((store) => message(template, { store, ...args })) };

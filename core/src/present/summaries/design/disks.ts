@@ -89,7 +89,9 @@ export function diskFigures(design: Design, language: Language): SummaryFigure[]
   const format = formatIn(language);
   const fill =
     disks &&
-    format(disks.isEstimated ? figures.aboutFull : figures.full, { share: printShare(disks.fill, 'rough') });
+    format(disks.isEstimated && disks.fill >= 0.01 ? figures.aboutFull : figures.full, {
+      share: printShare(disks.fill, 'rough'),
+    });
   const rebuilding =
     repair &&
     (repair.maxFill

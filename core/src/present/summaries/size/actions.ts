@@ -12,7 +12,7 @@ import { savingSteps } from '../remedies';
 import { doubtsOf } from './assumed';
 import { action, sentenceOf } from './heads';
 import { optionStatements } from './options';
-import { isFailureHeadline } from './reason';
+import { isFailureHeadline, lacksComputeLoad } from './reason';
 
 const messages = {
   memoryFirst: tr('Add memory, lower the caches, or move a process.'),
@@ -20,6 +20,12 @@ const messages = {
   stateHardware: tr('To check the nodes, set {keys} in the plan file.'),
   stateAnalytics: tr(
     'To size TiFlash, describe its queries in workload.analytics, or set observed.tiflashCpu to its measured CPU.',
+  ),
+  stateComputeCpu: tr(
+    'Measure the peak CPU use of the Compute Nodes, and set observed.tiflashCpu. If they do not run yet, describe the queries in workload.analytics.',
+  ),
+  updateQps: tr(
+    'Set workload.qps to the measured QPS, and run the command again. The table shows the planned QPS.',
   ),
   seeFailures: tr('See which failures do that, and what prevents it:'),
   stateWorkload: tr('Give your workload, to see how many nodes it needs:'),
@@ -41,9 +47,6 @@ export function actionStatements(result: SizeResult, options: SummaryOptions): S
     ...stepStatements('find-files', findFiles ? [findFiles] : []),
     // If removing the other files is enough, nothing else has to be looked for.
     ...action('check-disks', 'disks', !diskContents?.withoutOtherFiles?.isEnough && diskContents?.unseen),
-    ...(diskContents?.settings ?? []).flatMap(({ sentence }, at) =>
-      action('disk-setting', `settings:${at}`, sentence),
-    ),
     ...optionStatements(result, language),
     ...(saving ? stepStatements('saving', savingSteps(saving, result, options)) : untriedActions(result)),
     ...failureSteps(result, options),
@@ -62,6 +65,7 @@ function untriedActions({
   outcome,
   remedies,
   costsQuorum,
+  memoryByProcess,
   today,
 }: SizeResult): Statement[] {
   // The reason already says to change the placement rules first.
@@ -69,6 +73,7 @@ function untriedActions({
   const lacksMemory =
     outcome.conditions.some(({ what, status }) => what === 'memory' && status === 'failed') &&
     !needs.some(({ short, because }) => short && because === 'memory');
+  const isAdvised = () => remedies.length > 0 || memoryByProcess.some(({ advice }) => advice);
   const orders = needs
     .filter(({ short, outOfService }) => short !== null && (remedies.length === 0 || outOfService))
     .flatMap((need) => {
@@ -92,7 +97,7 @@ function untriedActions({
     today,
   )?.sentence;
   return [
-    ...action('memory', 'memory', lacksMemory && remedies.length === 0 && message(messages.memoryFirst)),
+    ...action('memory', 'memory', lacksMemory && !isAdvised() && message(messages.memoryFirst)),
     ...orders,
     ...action('replace', 'states', sentenceOf(due)),
   ];
@@ -151,8 +156,15 @@ function missingFacts(result: SizeResult, options: SummaryOptions): Statement[] 
     ...action(
       'state-analytics',
       'tiflash-load',
-      outcome.decidedBy === 'tiflash-load' && message(messages.stateAnalytics),
+      outcome.decidedBy === 'tiflash-load' &&
+        message(lacksComputeLoad(result) ? messages.stateComputeCpu : messages.stateAnalytics),
       ['workload.analytics'],
+    ),
+    ...action(
+      'update-qps',
+      'workload',
+      outcome.decidedBy === 'query-load' && outcome.status === 'warning' && message(messages.updateQps),
+      ['workload.qps'],
     ),
     // The way to state a workload is shown even if other actions are more urgent.
     ...stepStatements('state-workload', lacksWorkload ? [step] : [], 'vital'),

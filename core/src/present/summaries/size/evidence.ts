@@ -1,20 +1,18 @@
-/** Lists the statements of `size` that show how its main figure comes about, and the figures that its table lacks. */
-
-import { sum } from '../../../base/collections/sum';
-import { type Language, localized, type Message, message, tr } from '../../../base/messages/message';
+import { type Language, localized, message, tr } from '../../../base/messages/message';
 import { listOf, paragraph, punctuation } from '../../../base/messages/punctuation';
 import { printNumber, printShare } from '../../../base/units/print';
+import { chosenRemedy } from '../../../model/results/remedy';
 import { resourceNames } from '../../../model/results/resource';
 import { mainFiguresOf, type SizeResult } from '../../../model/results/size-result';
 import { componentNames } from '../../../model/sizing/components';
 import type { Statement } from '../../summary';
 import { durationRemark } from '../durations';
 import { statementsOf } from '../parts';
-import { isMainPartKnown, usedBytesOf } from './budgets';
+import { isMainPartKnown } from './budgets';
 import { sentenceOf, why } from './heads';
 import { horizonMonthsOf, sizeLines, storageTexts } from './lines';
 import { isHoldingHeadline } from './reason';
-import { otherThanNodes } from './table';
+import { meanOfUnevenDisks, otherThanNodes } from './table';
 
 const labels = {
   durations: tr('Durations'),
@@ -28,7 +26,7 @@ const messages = {
   billed: tr('The costs in the table are those of month {month}.'),
   once: tr('The machines cost {cost} {currency} once, which is not in the monthly cost.'),
   uneven: tr(
-    'The stores fill unevenly, and the fullest disk decides. On average, the disks are only {mean} full today.',
+    'The stores fill unevenly, and the fullest disk decides. On average, the disks are {mean} full today.',
   ),
   use: tr('{use} of its {resource}'),
   little: tr('{name} uses only {uses} today.'),
@@ -37,23 +35,37 @@ const messages = {
   ),
 };
 
-/** A reader notices a fullest disk that is this many times as full as the average. */
-const unevenFactor = 1.15;
-
 export function evidenceStatements(result: SizeResult, language: Language): Statement[] {
   const { diskContents, holdings = [], needs, outcome } = result;
   const steps =
     otherThanNodes(result)?.reasons ?? needs.flatMap(({ short, basis }) => (short && basis) || []);
+  const mean = meanOfUnevenDisks(result);
   const storage = storageTexts(result);
+  // The option that resets a setting says what it costs in space.
+  const isReset = (key: string) => chosenRemedy(result)?.changes.some((change) => change.key === key);
   // The amount of data is a reason only if the disks decide.
   const isOfDisks = outcome.decidedBy === 'disks' || steps.some(({ resource }) => resource === 'disk-space');
   return [
     ...(isOfDisks
       ? why('storage', 'data', true, storage?.sentence)
       : figure('storage', message(labels.storage), true, storage?.figure)),
-    ...why('uneven-disks', 'disks:uneven', isOfDisks || outcome.status === 'ok', unevenDisksText(result)),
+    ...why(
+      'uneven-disks',
+      'disks:uneven',
+      isOfDisks || outcome.status === 'ok',
+      mean === undefined ? undefined : message(messages.uneven, { mean: printShare(mean, 'rough') }),
+    ),
+    // Below a headline on memory, a lack of nodes is one of the other problems, unless the nodes are for memory.
     ...steps.flatMap(({ resource, sentence }, at) =>
-      why('arithmetic', `count:${resource}-${at}`, true, sentence),
+      why(
+        'arithmetic',
+        `count:${resource}-${at}`,
+        outcome.decidedBy !== 'memory' || resource === 'memory',
+        sentence,
+      ),
+    ),
+    ...(diskContents?.settings ?? []).flatMap(({ key, sentence }, at) =>
+      why('disk-setting', `settings:${at}`, !isReset(key), sentence),
     ),
     ...holdings.flatMap(({ component, of, why: sentences = [] }) =>
       sentences.flatMap((text, at) =>
@@ -71,21 +83,6 @@ export function evidenceStatements(result: SizeResult, language: Language): Stat
     ...why('other-files', 'disks:other-files', true, diskContents?.withoutOtherFiles?.sentence),
     ...figureStatements(result, language),
   ];
-}
-
-/** The table has the fullest disk. If that is far above the average, the amount of data alone does not explain it. */
-function unevenDisksText({ budgetsToday }: SizeResult): Message | undefined {
-  const disks = budgetsToday.filter(
-    ({ resource, components }) => resource === 'disk' && components.includes('tikv'),
-  );
-  if (disks.length < 2 || disks.some(({ totalBytes }) => !totalBytes)) return undefined;
-  const mean =
-    sum(disks.map((one) => one.count * usedBytesOf(one))) /
-    sum(disks.map((one) => one.count * (one.totalBytes ?? 0)));
-  const fullest = Math.max(...disks.map((one) => usedBytesOf(one) / (one.totalBytes ?? 1)));
-  return fullest > unevenFactor * mean
-    ? message(messages.uneven, { mean: printShare(mean, 'rough') })
-    : undefined;
 }
 
 function figure(

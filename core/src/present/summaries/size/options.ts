@@ -1,8 +1,10 @@
 /** Lists the options of `size`: the recommended one as an action, and the others as its alternatives. */
 
 import { priceAfterOrder } from '../../../answers/size/prices/bill';
-import { type Language, type Message, message, tr } from '../../../base/messages/message';
+import { withFields } from '../../../base/collections/lazy-fields';
+import { type Language, type Message, message, type Template, tr } from '../../../base/messages/message';
 import { asClause, paragraph } from '../../../base/messages/punctuation';
+import { unpublished } from '../../../base/messages/rendered';
 import { printHardwareBytes, printNumber } from '../../../base/units/print';
 import { chosenRemedy, type Remedy, shownRemedies } from '../../../model/results/remedy';
 import type { SizeResult } from '../../../model/results/size-result';
@@ -18,6 +20,8 @@ const messages = {
   equipped: tr('{title}, each with {cores} cores and {memory} of memory'),
   oneEquipped: tr('{title}, with {cores} cores and {memory} of memory'),
   ifConfirmed: tr('If the measurement confirms the guess, {action}.'),
+  otherGuess: tr('The other shortage rests on a guess. If a measurement confirms it, {action}.'),
+  forBoth: tr('To end both shortages, you could instead {action}.'),
   instead: tr('You could instead {action}.'),
   orElse: tr('Or {action}.'),
   lasts: tr('That is enough {until}.'),
@@ -34,8 +38,32 @@ export function optionStatements(result: SizeResult, language: Language): Statem
     : undefined;
   // The headline and the reason have the dates of a single order, unless it is for an event.
   const isTableNews = purchases.length > 1 || purchases.some(({ event, until }) => event ?? until);
+  const remedies = shownRemedies(result);
+  const [first] = remedies;
+  const memory = first?.[unpublished]?.memory;
+  const memoryStep = statementsOf(
+    { id: 'option', topic: 'memory:cure', part: 'todo', rank: 'vital' },
+    memory && paragraph([sentenceOf(memory.title) ?? '', remedyNote({ ...memory, remains: [] }, language)]),
+  );
+  // An option that has the same cure for the memory does not repeat it.
+  const ownPart = (remedy: Remedy) => {
+    const parts = remedy[unpublished];
+    return parts && parts.memory.settings === memory?.settings
+      ? withFields(remedy, { settings: '', ...parts.rest })
+      : remedy;
+  };
+  const frameOf = (remedy: Remedy, index: number) => {
+    if (index > 0 && memory && ownPart(remedy) === remedy && remedy.remains.length === 0)
+      return messages.forBoth;
+    if (index > 0) return index === 1 ? messages.instead : messages.orElse;
+    if (result.outcome.guess) return messages.ifConfirmed;
+    const isGuessed = result.outcome.conditions.some(({ what, guess }) => what === 'nodes' && guess);
+    return memory && isOfMemory && isGuessed ? messages.otherGuess : undefined;
+  };
+  const isOfMemory = result.outcome.decidedBy === 'memory';
   return [
-    ...shownRemedies(result).map(
+    ...(isOfMemory ? memoryStep : []),
+    ...remedies.map(
       (remedy, index): Statement => ({
         id: 'option',
         topic: `option:${remedy.kind}`,
@@ -43,10 +71,11 @@ export function optionStatements(result: SizeResult, language: Language): Statem
         // Giving up safety is no advice, so it is offered only if nothing else is.
         rank: index > 0 && remedy.givesUpSafety ? 'detail' : 'main',
         isAlternative: index > 0,
-        text: optionText(remedy, index, result, language),
+        text: optionText(ownPart(remedy), index, frameOf(remedy, index), result, language),
         table: index === 0 && isTableNews ? table : undefined,
       }),
     ),
+    ...(isOfMemory ? [] : memoryStep),
     ...statementsOf(
       { id: 'order-dates', topic: 'date:orders', part: 'why', table },
       table && !isTableNews && message(messages.dates),
@@ -54,16 +83,21 @@ export function optionStatements(result: SizeResult, language: Language): Statem
   ];
 }
 
-function optionText(remedy: Remedy, index: number, result: SizeResult, language: Language): Message {
+function optionText(
+  remedy: Remedy,
+  index: number,
+  frame: Template | undefined,
+  result: SizeResult,
+  language: Language,
+): Message {
   const { title, until, untilMonth } = remedy;
-  const { currency = 'USD', outcome } = result;
+  const { currency = 'USD' } = result;
   const price = remedyPrice(remedy, currency, language);
   // Without growth or within eight years, there is no date to name.
   const hasDate = Boolean(untilMonth) && until !== '';
   const terms = price ? (hasDate ? messages.costsAndLasts : messages.costs) : hasDate && messages.lasts;
-  const frame =
-    [outcome.guess && messages.ifConfirmed, messages.instead][index] ?? (index > 0 && messages.orElse);
-  const bill = index === 0 && price && remedy === chosenRemedy(result) ? priceAfterOrder(result) : undefined;
+  const bill =
+    index === 0 && price && remedy.kind === result.recommended ? priceAfterOrder(result) : undefined;
   const wordsFor = (start: string) => (index === 0 && withHow(start, remedy, result)) || start;
   return paragraph([
     (frame ? message(frame, { action: wordsFor(asClause(title)) }) : sentenceOf(wordsFor(title))) ?? '',

@@ -11,9 +11,13 @@ import type { Statement } from '../../summary';
 import { repairStatements, statementsOf } from '../parts';
 import { noHeadroomText } from './headroom';
 import { sentenceOf, warning } from './heads';
-import { causeOf, firstShortages, outageConditions, singlePointOf } from './reason';
+import { causeOf, firstShortages, lacksComputeLoad, outageConditions, singlePointOf } from './reason';
 
 const unsized = tr('TiFlash was not sized, because its load is unknown. To size it, set workload.analytics.');
+
+const unsizedCompute = tr(
+  'TiFlash’s Compute Nodes were not sized, because their load is unknown. To size them, set workload.analytics.',
+);
 
 /** Every summary reports these conditions in statements of their own. */
 const reportedElsewhere: readonly ConditionName[] = ['files', 'patches', 'now'];
@@ -49,7 +53,7 @@ export function problemStatements(result: SizeResult, language: Language): State
     ),
     ...statementsOf(
       { id: 'unsized', topic: 'tiflash-load', part: 'also', rank: 'main', status: 'unknown' },
-      lacksTiflashLoad && message(unsized),
+      lacksTiflashLoad && message(lacksComputeLoad(result) ? unsizedCompute : unsized),
     ),
   ];
 }

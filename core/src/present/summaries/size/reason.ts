@@ -62,6 +62,9 @@ const messages = {
     'The files do not say where every node is, so it is unknown which failures the cluster survives.',
   ),
   cost: tr('The cluster costs {cost} {currency} a month.'),
+  unsizedCompute: tr(
+    'The Compute Nodes were not sized, because the files do not describe the analytic queries. No other role was found to need more nodes.',
+  ),
   noWorkload: tr('The files give no workload, so it is unknown whether that is enough.'),
   enoughNodes: tr('That is not for lack of capacity, because the nodes are enough for the workload.'),
 };
@@ -116,6 +119,11 @@ export function isFailureHeadline(result: SizeResult): boolean {
   return isOfLoss && status !== 'unknown';
 }
 
+/** Returns true if TiFlash is on S3, and nothing sizes the nodes that run its queries. */
+export function lacksComputeLoad({ needs }: SizeResult): boolean {
+  return needs.some(({ component, because }) => component === 'tiflash-compute' && because === null);
+}
+
 export function reasonStatements(result: SizeResult): Statement[] {
   const { outcome, saving, noRemedy, today, costPerMonth, currency = 'USD' } = result;
   const { status, decidedBy } = outcome;
@@ -131,7 +139,11 @@ export function reasonStatements(result: SizeResult): Statement[] {
     status === 'unknown' &&
     shortages.length === 0 &&
     decidedBy &&
-    (lacksPlaces ? messages.noPlaces : unknowns[decidedBy]);
+    (lacksPlaces
+      ? messages.noPlaces
+      : decidedBy === 'tiflash-load' && lacksComputeLoad(result)
+        ? messages.unsizedCompute
+        : unknowns[decidedBy]);
   const hasEnoughNodes = isFailureHeadline(result) && !lacksCapacity(outcome) && !markOf(result, 'nodes');
   return [
     ...reason('shortage', 'cause', true, causeOf(shortages, today)),

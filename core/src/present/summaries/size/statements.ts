@@ -20,9 +20,13 @@ const messages = {
 };
 
 /** Returns the statements of an answer that lacks a value of the plan file. */
-export function unreadStatements({ key, line }: NonNullable<SizeResult['unread']>): Statement[] {
+export function unreadStatements(
+  { key, line }: NonNullable<SizeResult['unread']>,
+  errors: number | undefined,
+): Statement[] {
   return [
-    ...reason('unread-value', 'cause', true, message(messages.depends, { key })),
+    // With the id `errors`, this replaces the note on a single error, which would be about the same value.
+    ...reason(errors === 1 ? 'errors' : 'unread-value', 'cause', true, message(messages.depends, { key })),
     ...action('correct-value', 'workload', message(messages.correct, { key, line })),
   ];
 }

@@ -38,6 +38,8 @@ const messages = {
   cpuToday: tr('CPU today'),
   memoryToday: tr('Memory today'),
   diskToday: tr('Disk today'),
+  machineMemory: tr('Machine’s memory today'),
+  fullestDisk: tr('Fullest disk today'),
   assumed: tr('Each node (assumed)'),
   takes: tr('All nodes together'),
   notSized: trAs('needed count', 'unknown'),
@@ -51,10 +53,15 @@ const messages = {
   about: tr('about {share}'),
   full: tr('{share} full'),
   needed: tr('{use} needed'),
-  sizeUnknown: tr('unknown, {advice}'),
   forData: tr('{count} for the data'),
   shared: tr('shared with {name}'),
 };
+
+/** A reader notices a fullest disk that is this many times as full as the average. */
+const unevenFactor = 1.15;
+
+/** Disks that differ by less than this share look alike, however empty they are. */
+const leastGap = 0.05;
 
 /** A first screen leaves out the cells that change nothing for the user. */
 type Extent = 'first' | 'all';
@@ -114,17 +121,10 @@ export function roleTable(
     if (!isUseUnknown || !budget.totalBytes) {
       const cell = budgetUseCell(result, budget, language);
       if (holdings || extent === 'all') return cell;
-      // Under the heading "today", a demand above the size and a size to buy must not read as a use.
-      if (budget.totalBytes && usedBytesOf(budget) > budget.totalBytes)
-        return { ...toValue(cell), text: format(messages.needed, { use: toValue(cell).text }) };
-      const isAdvice =
-        resource === 'memory' &&
-        budget.totalBytes === null &&
-        budget.requestedBytes === undefined &&
-        budget.advisedBytes !== undefined &&
-        tidbMemoryText(budget, result.memoryUse, language) === undefined;
-      return isAdvice && !isMarked(cell)
-        ? format(messages.sizeUnknown, { advice: toValue(cell).text })
+      // Under the heading "today", a demand above the size must not read as a use.
+      const isAbove = budget.totalBytes && usedBytesOf(budget) > budget.totalBytes;
+      return isAbove && tidbMemoryText(budget, result.memoryUse, language) === undefined
+        ? { ...toValue(cell), text: format(messages.needed, { use: toValue(cell).text }) }
         : cell;
     }
     const total = printHardwareBytes(budget.totalBytes);
@@ -164,13 +164,22 @@ export function roleTable(
     extent === 'first' &&
     budgetOf('disk', 'tikv')?.totalBytes === null &&
     !statedFillCell(result, 'tikv', language);
+  const memories = components.flatMap((component) => budgetOf('memory', component) ?? []);
+  const hasMemoryToBuy =
+    extent === 'first' && memories.some(({ advisedBytes }) => advisedBytes !== undefined);
+  // The first of the roles on a machine has the figure for all of them.
+  const isShared = memories.some(
+    (one) => one.components.filter((other) => other !== 'monitoring').length > 1,
+  );
+  const memoryToday = isShared ? messages.machineMemory : messages.memoryToday;
+  const diskToday = meanOfUnevenDisks(result) === undefined ? messages.diskToday : messages.fullestDisk;
   const columns = [
     leftColumn(format(messages.role)),
     rightColumn(format(messages.has)),
     leftColumn(when ? format(messages.needsBy, { when }) : format(messages.needs)),
     rightColumn(holdings ? 'CPU' : format(messages.cpuToday)),
-    leftColumn(format(holdings ? messages.memory : messages.memoryToday)),
-    leftColumn(format(holdings || hasDiskToBuy ? messages.disk : messages.diskToday)),
+    leftColumn(format(holdings || hasMemoryToBuy ? messages.memory : memoryToday)),
+    leftColumn(format(holdings || hasDiskToBuy ? messages.disk : diskToday)),
   ];
   if (holdings === undefined) return { columns, rows: components.map(row), components };
   const { comma } = punctuation(language);
@@ -224,6 +233,19 @@ export function needsTable(result: SizeResult, language: Language, extent: Exten
           ]),
     ],
   });
+}
+
+/** Returns the mean fill of TiKV's disks if the fullest one, which the table shows, is far above it. */
+export function meanOfUnevenDisks({ budgetsToday }: QuickSizeResult): number | undefined {
+  const disks = budgetsToday.filter(
+    ({ resource, components }) => resource === 'disk' && components.includes('tikv'),
+  );
+  if (disks.length < 2 || disks.some(({ totalBytes }) => !totalBytes)) return undefined;
+  const mean =
+    sum(disks.map((one) => one.count * usedBytesOf(one))) /
+    sum(disks.map((one) => one.count * (one.totalBytes ?? 0)));
+  const fullest = Math.max(...disks.map((one) => usedBytesOf(one) / (one.totalBytes ?? 1)));
+  return fullest > Math.max(unevenFactor * mean, mean + leastGap) ? mean : undefined;
 }
 
 /** Returns TiKV's cell of the column *Disk* if only the fill of its disks is known. */
