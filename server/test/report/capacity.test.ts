@@ -67,7 +67,7 @@ describe('the capacity in the report', () => {
     });
     assert.match(
       textOf(page),
-      /3 TiKV cannot rebuild a lost store\. .*? Lower the caches .*? Role Have Need Memory today Disk today TiKV 3 3/,
+      /3 TiKV cannot rebuild a lost store\. .*? Lower the caches .*? Role Have Need Machine’s memory today Disk today TiKV 3 3/,
     );
   });
 

@@ -44,14 +44,15 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
     table: parts || needsTable(result, language, 'first'),
     wholeTable: () => needsTable(result, language, 'all'),
     statements: sizeStatements(result, options),
-    // A cure that was tried on these files, or the capacity that they lack, comes before their errors.
-    isUrgent:
-      result.cure !== undefined ||
-      result.remedies.length > 0 ||
-      result.outcome.decidedBy === 'memory' ||
-      result.needs.some(({ short }) => short),
+    isUrgent: comesBeforeErrors(result),
     settled: settledTopics(result),
     more: [message(messages.everyFigure)],
     sections: () => sizeSections(result, language),
   });
+}
+
+/** Returns true if the actions answer the headline, so that errors in the files must not replace them. */
+function comesBeforeErrors({ cure, remedies, needs, outcome: { decidedBy } }: SizeResult): boolean {
+  const isOfLoad = decidedBy === 'memory' || decidedBy === 'query-load' || decidedBy === 'tiflash-load';
+  return isOfLoad || cure !== undefined || remedies.length > 0 || needs.some(({ short }) => short);
 }

@@ -35,7 +35,7 @@ describe('memory in the verdict of size', () => {
     ['', '42GB', 'warning', /^TiKV may take 75 GiB of memory, but each machine has 64 GiB$/],
     // No store is ordered, however little of the memory is left for peers.
     ['', '50GB', 'warning', /^TiKV may take 89 GiB/],
-    ['', '60GB', 'failed', /^k1 needs 7\d.* GiB of memory and has 64 GiB: block caches take 60 GiB$/],
+    ['', '60GB', 'failed', /^TiKV on k1 needs 7\d.* GiB of memory and has 64 GiB$/],
     // One server could not carry them after the other has failed. A setting comes before a purchase.
     ['connections: 100000', '28GB', 'failed', /^Shrink the connection pools .* now$/],
     [
@@ -53,9 +53,15 @@ describe('memory in the verdict of size', () => {
     });
   }
 
+  it('names the cause in the reason of the condition', () =>
+    assert.match(
+      sized('', '60GB').outcome.conditions.find(({ what }) => what === 'memory')?.reason ?? '',
+      /^k1 needs 7\d.* GiB of memory and has 64 GiB: block caches take 60 GiB$/,
+    ));
+
   it('outranks an order for redundancy only if a process would be killed today', () => {
     const headline = (cache: string) => sized('', cache, '16 GiB', '{ host: d1 }').outcome.headline;
-    assert.match(headline('60GB'), /^k1 needs/);
+    assert.match(headline('60GB'), /^TiKV on k1 needs/);
     const { outcome } = sized('', '50GB', '16 GiB', '{ host: d1 }');
     assert.match(outcome.headline, /add 1 TiDB now$/);
     assert.match(outcome.conditions.find(({ what }) => what === 'nodes')?.reason ?? '', /redundancy$/);

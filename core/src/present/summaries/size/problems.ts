@@ -19,6 +19,8 @@ const unsizedCompute = tr(
   'TiFlash’s Compute Nodes were not sized, because their load is unknown. To size them, set workload.analytics.',
 );
 
+const unsizedWrite = tr('TiFlash’s Write Nodes were not sized, because the rate of writes is unknown.');
+
 /** Every summary reports these conditions in statements of their own. */
 const reportedElsewhere: readonly ConditionName[] = ['files', 'patches', 'now'];
 
@@ -29,6 +31,9 @@ export function problemStatements(result: SizeResult, language: Language): State
     holdings === undefined &&
     outcome.decidedBy !== 'tiflash-load' &&
     needs.some(({ component, because }) => roleOf(component) === 'tiflash' && because === null);
+  const isOnS3 =
+    needs.some(({ component }) => component === 'tiflash-write') &&
+    needs.every(({ component, because }) => component !== 'tiflash' || because !== null);
   // A tick has room, and a lack of memory is a condition of its own.
   const mayLackRoom = outcome.status !== 'ok' && markOf(result, 'memory') !== 'failed';
   return [
@@ -53,7 +58,8 @@ export function problemStatements(result: SizeResult, language: Language): State
     ),
     ...statementsOf(
       { id: 'unsized', topic: 'tiflash-load', part: 'also', rank: 'main', status: 'unknown' },
-      lacksTiflashLoad && message(lacksComputeLoad(result) ? unsizedCompute : unsized),
+      lacksTiflashLoad &&
+        message(lacksComputeLoad(result) ? unsizedCompute : isOnS3 ? unsizedWrite : unsized),
     ),
   ];
 }

@@ -164,7 +164,7 @@ export function roleTable(
     extent === 'first' &&
     budgetOf('disk', 'tikv')?.totalBytes === null &&
     !statedFillCell(result, 'tikv', language);
-  const memories = components.flatMap((component) => budgetOf('memory', component) ?? []);
+  const memories = components.flatMap((one) => (one !== 'monitoring' && budgetOf('memory', one)) || []);
   const hasMemoryToBuy =
     extent === 'first' && memories.some(({ advisedBytes }) => advisedBytes !== undefined);
   // The first of the roles on a machine has the figure for all of them.
