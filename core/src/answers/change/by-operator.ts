@@ -77,9 +77,12 @@ const refusals = {
 } satisfies Record<string, RefusalKind>;
 
 const risks = {
-  webhook: tr(
-    'If TiDB Operator’s webhook is on, it refuses a new [{section}] in the manifest. Then leave that out: what pd-ctl sets is in force.',
-  ),
+  webhook: {
+    ...tr(
+      'If TiDB Operator’s webhook is on, it refuses a new [{section}] in the manifest. Then leave that out: what pd-ctl sets is in force.',
+    ),
+    short: tr('TiDB Operator’s webhook may refuse the new [{section}]'),
+  },
   storageClass: {
     ...tr('A new storageClassName applies to new volumes. The data is not moved to other storage.'),
     short: tr('The new storageClassName moves no data'),

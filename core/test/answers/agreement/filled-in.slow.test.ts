@@ -29,8 +29,11 @@ function answersOf(drawn: Bare, files: readonly InputFile[]): unknown {
 function assertSameAnswers(drawn: Bare, kinds: Parameters<typeof filledIn>[1]): void {
   const [short, long] = [bareFilesOf(drawn), bareFilesOf(drawn, filledIn(drawn, kinds))];
   assert.deepEqual(answersOf(drawn, long), answersOf(drawn, short));
-  for (const { outcome, steps } of [change(short, long), change(long, short)].map(resultOf)) {
-    assert.match(outcome.headline, /^There is nothing to do/);
+  for (const { outcome, steps, risks } of [change(short, long), change(long, short)].map(resultOf)) {
+    assert.match(
+      outcome.headline,
+      risks.length === 0 ? /^There is nothing to do/ : /^TiDB Operator’s webhook may refuse/,
+    );
     assert.deepEqual(steps, []);
   }
 }
