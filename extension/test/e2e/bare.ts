@@ -94,7 +94,7 @@ export async function bare(workbench: Workbench, editor: Editor, tally: Tally): 
         await workbench.openFile(`bare/${file}`);
         await verdict.getByText(/mine . Survives.*machine.* · Holds 9.1 TB on disk/).waitFor();
       }
-      await workbench.clickUntil(verdict, workbench.webview().locator('.panel.open .overview'));
+      await workbench.clickUntil(verdict, workbench.webview().locator('.panel.open[id$="-overview"] .tiles'));
       await workbench.screenshot('bare-status');
     },
   );

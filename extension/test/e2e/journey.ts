@@ -89,7 +89,7 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
     await report.locator('.topology').first().waitFor();
     await workbench.screenshot('report');
     const finding = report.locator(`.panel.open .findings [data-line="${line - 1}"]`).first();
-    await workbench.clickUntil(report.getByRole('tab', { name: /^Findings/ }), finding);
+    await workbench.clickUntil(report.locator('[id$="-findings"]:not([open]) > summary'), finding);
     await workbench.followLink(finding, line);
   });
 

@@ -20,14 +20,14 @@ export async function acts(page: Page, tally: Tally, report: () => FrameLocator)
     await page.getByRole('button', { name: 'Paste your own' }).click();
     await page.locator('#message', { hasText: 'Paste a TiUP topology' }).waitFor();
     await page.keyboard.insertText(topology);
-    await button('ssh_port').dblclick();
+    await button('Fix it').dblclick();
     await shown(/Probably survives the loss of any one zone/);
     await editor('ssh_port: 22');
     assert.match((await page.locator('#notice').textContent()) ?? '', /^Changed topology\.yaml/);
   });
-  await tally.step('a chip confirms the zones by subnet in a new plan, which can be undone', async () => {
+  await tally.step('a task confirms the zones by subnet in a new plan, which can be undone', async () => {
     const zones = async () => {
-      await report().locator('.panel.open .assumed', { hasText: 'zones by subnet' }).press('Enter');
+      await button('Confirm the zones').press('Enter');
       await shown(/Survives the loss of any one zone/);
     };
     await zones();
@@ -35,7 +35,7 @@ export async function acts(page: Page, tally: Tally, report: () => FrameLocator)
     await undo();
     await page.getByRole('tab', { name: 'topology.plan.yaml' }).waitFor({ state: 'detached' });
     await zones();
-    await report().locator('.assumed:focus').waitFor();
+    await report().locator('.cluster :focus').waitFor();
   });
   await tally.step(
     'a chip opens the form, which keeps a refused answer, and the order of the answers is added with a button',

@@ -35,11 +35,12 @@ export async function versions(page: Page, tally: Tally): Promise<void> {
     await panel.getByText(/3.TB, 12.% full/).waitFor();
     assert.equal(await report.locator(':focus').inputValue(), 'proposal');
     await screenshot('overview');
-    for (const name of ['Overview', 'Failures', 'Findings']) {
+    for (const name of ['Failures', 'Overview']) {
       await tab(name).click();
       await panel.getByText('This is the proposal: Replace').waitFor();
       assert.equal(await panel.locator('[data-act], [data-line], [data-ask]').count(), 0);
     }
+    await panel.locator('summary', { hasText: 'in the files' }).click();
     await panel.getByText('tiup/stand-in').waitFor();
   });
   await tally.step('the chooser fits a narrow pane, moves nothing, and ends with the proposal', async () => {

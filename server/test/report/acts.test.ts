@@ -11,7 +11,7 @@ describe('the chips and the buttons of a report', () => {
     const page = reportPage(reportData(topologyText(3, 1), { plan }));
     const capacity = page.slice(
       page.indexOf('id="cluster-1-capacity"'),
-      page.indexOf('id="cluster-1-findings"'),
+      page.indexOf('id="cluster-1-design"'),
     );
     const rows = [...capacity.matchAll(/<p class="acts assumptions.*?<\/p>/g)].map(([row]) => textOf(row));
     assert.match(rows[0] ?? '', /^Based on 500 GB .* no growth ✎ 5k QPS.* Add an event…$/);

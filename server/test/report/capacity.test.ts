@@ -80,7 +80,7 @@ describe('the capacity in the report', () => {
 
   it('has the objectives on the overview, also a missed one', () => {
     const page = textOf(reportPage(dataOf('data: 100 GB', 'objectives: { survive: zone, rto: 5 s }\n')));
-    assert.match(page, /Survival ✓ .+ Recovery ✕ Recovery takes up to .+goal 5 s/);
+    assert.match(page, /✕ Recovery takes up to .+goal 5 s.+ Survives the loss of Any zone/);
   });
 
   it('gives no tick to an objective that has a warning on its line', () => {

@@ -29,8 +29,8 @@ describe('the course of a simulation in a page', () => {
     const misspelt = topologyText(3, 2).replace('location-labels', 'location-label');
     const page = reportPage(reportData(misspelt, { fail: 'zone=z3' }));
     assert.match(/<p class="mistake">.*?<\/p>/.exec(page)?.[0] ?? '', /data-line="2".*data-act=.*Rename/);
-    const lead = /<div class="overview">.*/.exec(page)?.[0] ?? '';
-    assert.match(lead, /data-act=.*Rename.*Did you mean/);
+    const lead = /<li data-task="mistake">.*?<\/li>/.exec(page)?.[0] ?? '';
+    assert.match(lead, /Did you mean.*data-act=.*Rename/);
   });
 
   it('uses the guessed zones in the table of other failures too', () => {

@@ -7,7 +7,7 @@ import { sizeSummary } from '#core/present';
 import { escapeText } from '#server/report/markup';
 import { reportPage } from '#server/report/page';
 import { purchaseRequest } from '#server/report/purchase-request';
-import { reportData, textOf } from './fixture';
+import { reportData, textOf, topologyText } from './fixture';
 
 const topology = readFileSync('samples/three-zones/topology.yaml', 'utf8');
 const hosts = [1, 2, 3].flatMap((zone) =>
@@ -30,60 +30,86 @@ function sized(plan: string, language: 'en' | 'zh-cn' = 'en', text = topology) {
   return answer.result;
 }
 
-function overview(plan: string, language: 'en' | 'zh-cn' = 'en'): string {
-  const page = reportPage(reportData(topology, { plan, language }));
-  return page.slice(page.indexOf('<div class="overview"'), page.indexOf('id="cluster-1-failures"'));
+function overview(plan: string, language: 'en' | 'zh-cn' = 'en', text = topology): string {
+  const page = reportPage(reportData(text, { plan, language }));
+  return page.slice(page.indexOf('id="cluster-1-overview"'), page.indexOf('id="cluster-1-failures"'));
+}
+
+/** Returns the text of the headline, the reason, the figures and the tasks, without the picture and the folds. */
+function firstScreenOf(markup: string) {
+  const textsOf = (pattern: RegExp) => [...markup.matchAll(pattern)].map(([part]) => textOf(part));
+  const [tasks = ''] = /<ol class="tasks".*?<\/ol>/s.exec(markup.split('<div class="folds"')[0] ?? '') ?? [];
+  return {
+    headline: textsOf(/<h3 class="verdict".*?<\/h3>/g)[0] ?? '',
+    reason: textsOf(/<p class="about".*?<\/p>/g)[0] ?? '',
+    figures: textsOf(/<div class="\w*" data-figure.*?<\/div>/g),
+    tasks: [...tasks.matchAll(/<li .*?<\/li>/gs)].map(([task]) => textOf(task)),
+  };
 }
 
 describe('the overview', () => {
-  it('has one headline with its reason and its button, and five rows', () => {
-    const text = textOf(overview(planOf(growing, `${prices}objectives: { rto: 1 min }`)));
+  const down = topology.replace('host: 10.1.1.11', '$& # regionwise: state=Down');
+
+  it('has a headline with its reason, four figures, and the action with its buttons', () => {
+    const markup = overview(planOf(growing, `${prices}objectives: { rto: 1 min }`));
+    const { headline, reason, figures, tasks } = firstScreenOf(markup);
+    assert.match(headline, /^▲ Add 3 TiKV by day \d+/);
+    assert.match(reason, /disk space/);
+    // 16 machines cost 1,000 USD each.
     assert.match(
-      text,
-      /^Add to topology ▲ Add 3 TiKV by day (\d+) From day \1, the other disks have no room to rebuild/,
+      figures.join(' | '),
+      /^Survives the loss of Any zone .* \| Disks ▲ \d+ % full of 2 TB per TiKV \| Memory \d+ % used of 256 GiB per TiKV \| Cost 16,000 USD a month$/,
     );
-    assert.match(
-      text,
-      /Survival ✓ .* Recovery ✓ Recovers within \d+ s\. The goal is 1 min .* Capacity ▲ Takes up to .* Today: 7 TB before compression and 5,000 QPS .* Files .* Cost 16,000 USD a month\. In 1 year, with 3 more TiKV: 19,000 /,
-    );
+    assert.match(tasks.join(), /^▲ .*3 TiKV.* See the options Add to topology$/);
+    assert.match(textOf(markup), /16,000 USD a month\. In 1 year, with 3 more TiKV: 19,000 /);
+    assert.match(textOf(markup), /✓ Recovers within \d+ s\. The goal is 1 min/);
   });
 
-  for (const language of ['en', 'zh-cn'] as const)
-    it(`repeats no sentence of the headline below it, in ${language}`, () => {
-      const text = topology.replace('host: 10.1.1.11', '$& # regionwise: state=Down');
-      const page = reportPage(reportData(text, { plan: planOf(small), language }));
-      const [lead = ''] = textOf(page.slice(page.indexOf('<div class="overview"')))
-        .split('✕')
-        .slice(1);
-      assert.equal(lead.match(/TiKV (is down|已?宕机)/g)?.length, 1, lead);
+  it('gives the downtime that simulate gives', () => {
+    const [cluster] = reportData(topology, { plan: planOf(small), fail: 'zone=z1' }).clusters;
+    assert.equal(cluster?.downtime?.ms, cluster?.simulations?.[0]?.client.recoveredMs?.mid);
+    assert.match(firstScreenOf(overview(planOf(small))).figures[0] ?? '', /with \d+ s of downtime/);
+  });
+
+  for (const [error, written] of [
+    ['an isolation level that is no label', '$&\n    replication.isolation-level: rack'],
+    ['an unknown field', '$&\nglobal: { ssh_prot: 22 }'],
+  ])
+    it(`gives two zones as the cause of an outage, and not ${error}`, () => {
+      const sound = topologyText(2, 3);
+      const [before, after] = [sound, sound.replace('[zone, host]', written ?? '')].map((text) =>
+        firstScreenOf(overview('', 'en', text)),
+      );
+      assert.match(before?.headline ?? '', /^✕ Losing/);
+      assert.deepEqual([after?.headline, after?.reason], [before?.headline, before?.reason]);
+      assert.ok(after?.tasks.some((task) => /^✕ .* Line \d+/.test(task)));
     });
 
-  it('has no row that repeats the headline', () => {
-    const text = textOf(overview(planOf(small)));
-    assert.equal(text.match(/Survives the loss of any one zone/g)?.length, 1, text);
+  for (const language of ['en', 'zh-cn'] as const)
+    it(`says an outage once, with the command that starts the store, in ${language}`, () => {
+      const { headline, reason, tasks } = firstScreenOf(overview(planOf(small), language, down));
+      const lead = [headline, reason, ...tasks].join(' ');
+      assert.equal(lead.match(/TiKV (is down|已?宕机)/g)?.length, 1, lead);
+      assert.match(tasks[0] ?? '', /tiup cluster start .*10\.1\.1\.11:20160/);
+    });
+
+  it('has nothing to do for a sound cluster', () => {
+    const { headline, tasks } = firstScreenOf(overview(planOf(small)));
+    assert.deepEqual([headline, tasks], ['✓ Survives the loss of any one zone', []]);
   });
 
-  it('shows no key and no chip without a value while the plan file is empty', () =>
-    assert.doesNotMatch(textOf(overview('')), /plan lacks|no queries|disk not checked|\( hosts \)|[:✎] ✎/));
-
-  it('says an outage once, with the command that starts the store', () => {
-    const down = topology.replace('host: 10.1.1.11', '$& # regionwise: state=Down');
-    const page = reportPage(reportData(down, { plan: planOf(small) }));
-    const [text = ''] = textOf(page.slice(page.indexOf('<div class="overview"'))).split(' Files ');
-    assert.equal(text.match(/\bdown\b/gi)?.length, 1, text);
-    assert.match(text, /tiup cluster start .*10\.1\.1\.11:20160/);
+  it('says which figures are assumed while the plan file is empty, and asks for the workload', () => {
+    const { figures, tasks } = firstScreenOf(overview(''));
+    assert.match(figures.join(' | '), /Room on disk .* disks are assumed ✎ .* QPS cores are assumed ✎$/);
+    assert.match(tasks.at(-1) ?? '', /Size this cluster…$/);
+    assert.doesNotMatch(textOf(overview('')), /plan lacks|no queries|disk not checked|[:✎] ✎/);
   });
 
-  for (const [what, rest, wanted] of [
-    // An election starts after 10 to 20 ticks of 1 s.
-    ['the downtime without a goal', '', /Recovery A TiKV crash pauses queries for about 1\d s/],
-    [
-      'a one-time price apart',
-      'prices: { tikv: 9000 EUR, node: 100 EUR/month }',
-      /81,000 EUR once and 700 EUR a month/,
-    ],
-  ] as const)
-    it(`shows ${what}`, () => assert.match(textOf(overview(planOf(small, rest))), wanted));
+  it('shows a one-time price apart', () =>
+    assert.match(
+      firstScreenOf(overview(planOf(small, 'prices: { tikv: 9000 EUR, node: 100 EUR/month }'))).figures[3] ?? '',
+      /^Cost 700 EUR a month, and 81,000 once$/,
+    ));
 
   for (const [lacking, plan, action] of [
     ['prices', planOf(small), { kind: 'ask', keys: ['prices'] }],

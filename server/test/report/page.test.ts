@@ -88,8 +88,9 @@ describe('the report page', () => {
       'overview',
       [
         'Overview ▲ The processes may take 103 GB of memory, but each machine has 64 GB',
-        'Survival ✓ Survives the loss of any one zone',
-        'Files ✓ 1 note',
+        'Survives the loss of Any zone',
+        '1 note in the files',
+        'Instance Role Location',
       ],
     ],
     [
@@ -102,7 +103,6 @@ describe('the report page', () => {
         'one zone ✓ stays up',
       ],
     ],
-    ['findings', ['Instances (15)']],
     ['capacity', ['Role Have Need', 'Memory of', 'Used space on all TiKV disks']],
   ] as const) {
     it(`has the answer in the tab ${tab}`, () => {
@@ -123,7 +123,7 @@ describe('the report page', () => {
       [idle, 'capacity', 'cluster-1-capacity'],
       [data.clusters, undefined, 'cluster-1-failures'],
       [[...idle, ...data.clusters], undefined, 'cluster-2-failures'],
-      [[...idle, ...idle], 'findings', 'cluster-1-findings'],
+      [[...idle, ...idle], 'findings', 'cluster-1-overview'],
       [[...idle, ...idle], undefined, 'clusters'],
     ] as const) {
       const open = /"cluster open" id="(clusters)"|"cluster open".*?"panel open"[^>]*? id="([^"]+)"/s.exec(
@@ -133,21 +133,24 @@ describe('the report page', () => {
     }
   });
 
+  it('opens the fold of the findings if that tab is requested', () =>
+    assert.deepEqual(
+      ([undefined, 'findings'] as const).map((tab) => reportPage(data, { tab }).includes('-overview-findings" open')),
+      [false, true],
+    ));
+
   it('has the first error on the first screen', () => {
     const broken = reportPage(reportData(`global: { a: 1, b: 1, c: 1, d: 1 }\n${healthy}`));
     assert.match(
       tabOf(broken, 'overview'),
-      /^Overview .*✕ 4 errors: TiUP refuses this file .*\ba\b.* Recovery /,
+      /^Overview .*✕ 4 errors: TiUP refuses this file .*\ba\b.* 4 errors in the files /,
     );
-    const counts = ['overview', 'findings'].map(
-      (tab) => tabOf(broken, tab).match(/tiup\/unknown-field/g)?.length,
-    );
-    assert.deepEqual(counts, [undefined, 4]);
+    assert.equal(tabOf(broken, 'overview').match(/tiup\/unknown-field/g)?.length, 4);
   });
 
   it('counts the findings of the plan with those of the topology', () => {
     const shown = reportPage(reportData(healthy, { plan: 'workload: { data: much }\n' }));
-    assert.match(tabOf(shown, 'overview'), /Files ✕ 1 error/);
+    assert.match(tabOf(shown, 'overview'), /1 error in the files/);
     assert.match(tabOf(shown, 'findings'), /topology\.plan\.yaml:1/);
   });
 
