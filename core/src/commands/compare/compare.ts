@@ -27,6 +27,7 @@ import { changingTo } from '../change';
 import { isDump, openProposal, openToday } from '../open-proposal';
 import type { ProspectOptions } from '../what-if/prospects';
 import { type AgainstToday, againstToday, type Findings, likeToday } from './against-today';
+import { changeRiskOf } from './change-risk';
 import { gainsAndDrawbacks } from './differences';
 import { compareVerdict } from './headline';
 import { goalSentence, hasOtherGoal, onlyDemandsOf, underBothGoals, withGoalOf } from './one-goal';
@@ -270,6 +271,7 @@ function* changeOf(proposal: Proposal, language: Language, isDue: boolean) {
   if (!planned.ok) return known.set(language, planned).get(language);
   const { ok, steps, minutes, outcome } = planned.result;
   const { status, headline } = outcome;
+  const risk = changeRiskOf(planned.result, language);
   const timeAssumes = timeAssumedBy(steps);
   const result = {
     ok,
@@ -277,6 +279,7 @@ function* changeOf(proposal: Proposal, language: Language, isDue: boolean) {
     minutes,
     ...(timeAssumes && { timeAssumes }),
     outcome: { status, headline },
+    ...(risk && { risk }),
   };
   return known.set(language, { ok: true, result }).get(language);
 }

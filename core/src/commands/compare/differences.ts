@@ -7,7 +7,7 @@ import { maxLimitSearchMonths } from '../../model/capacity/limit/deciding';
 import type { ComparedOption } from '../../model/results/proposal/compare-result';
 import { buysOnlyRepair, notableShare } from '../../model/results/proposal/room-text';
 import { differsInSettings } from '../../model/results/proposal/space-ratio';
-import { componentNames, roleOf } from '../../model/sizing/components';
+import { countedName, roleOf } from '../../model/sizing/components';
 import { harmSteps } from './harm';
 import { harmWords } from './harm-words';
 import { waitDifferences } from './latency';
@@ -22,8 +22,9 @@ const messages = {
   losesComponent: tr('has no {component} left'),
   endsShortage: tr('ends the shortage of capacity'),
   isShort: tr('has too little capacity today'),
-  longer: tr('lasts {months} months longer'),
-  shorter: tr('lasts {months} months less'),
+  longer: tr('lasts until {until} instead of {before}'),
+  shorter: tr('lasts only until {until} instead of {before}'),
+  until: tr('lasts until {until}'),
   forYears: tr('lasts {until}'),
   onlyUntil: tr('lasts only until {until}'),
   moreQps: tr('can serve {share} more QPS'),
@@ -38,6 +39,8 @@ const messages = {
 const hints = {
   endsShortage: tr('enough capacity'),
   isShort: tr('not enough capacity'),
+  longer: tr('lasts {months} months longer'),
+  shorter: tr('lasts {months} months less'),
 };
 
 /** Smaller differences are within the error of the estimates. */
@@ -109,7 +112,7 @@ function componentsOnlyIn(one: OptionFigures, other: OptionFigures, isGain: bool
       what: 'component',
       isGain,
       words: message(isGain ? messages.gainsComponent : messages.losesComponent, {
-        component: componentNames[component],
+        component: countedName(component, 2),
       }),
       ratio: relatives.length > 0 ? 1 : Number.MAX_SAFE_INTEGER,
     };
@@ -138,15 +141,17 @@ export function lastingDifference(today: Dated, option: Dated, isEnough: boolean
   if (before === undefined || after === undefined || Math.abs(after - before) < least.months)
     return undefined;
   const isGain = after > before;
-  const [ifGain, ifDrawback] =
-    today.untilMonth === null || option.untilMonth === null
-      ? [messages.forYears, messages.onlyUntil]
-      : [messages.longer, messages.shorter];
-  const template = isGain ? ifGain : ifDrawback;
+  const hasDates = today.untilMonth !== null && option.untilMonth !== null;
+  const [ifGain, ifDrawback] = hasDates
+    ? [today.until ? messages.longer : messages.until, messages.shorter]
+    : [messages.forYears, messages.onlyUntil];
+  const months = Math.floor(Math.abs(after - before));
   return {
     what,
     isGain,
-    words: message(template, { months: Math.floor(Math.abs(after - before)), until: option.until }),
+    // Whole months differ from those between the dates in the table, so only a hint counts them.
+    words: message(isGain ? ifGain : ifDrawback, { until: option.until, before: today.until }),
+    ...(hasDates && { hint: message(isGain ? hints.longer : hints.shorter, { months }) }),
     ratio: Math.max(before, after) / Math.max(1, Math.min(before, after)),
   };
 }

@@ -2,6 +2,7 @@
 
 import {
   type Language,
+  localized,
   type Message,
   message,
   render,
@@ -12,6 +13,8 @@ import {
 } from '../../base/messages/message';
 import { listOf, paragraph } from '../../base/messages/punctuation';
 import { rendered } from '../../base/messages/rendered';
+import { isMachineLevel } from '../../input/cluster/level-names';
+import { levelWord } from '../../model/results/names';
 import { fitsHeadline, type Headline, headlineOf } from '../../model/results/outcome';
 import type { ComparedOption } from '../../model/results/proposal/compare-result';
 import {
@@ -38,6 +41,12 @@ const messages = {
   also: tr('It also {difference}.'),
   inReturn: tr('In return, it {difference}.'),
   shared: tr('With or without {option}, {verdict}.'),
+  doubt: tr('{verdict}.'),
+  sharedDoubt: tr('{verdict}. That is also true today.'),
+  guessed: tr('That is not certain, because the files do not give the zone of every machine.'),
+  inside: tr('Today’s cluster already survives the loss of a whole {wider}, so the {level}s add no safety.'),
+  gainAndPrice: tr('Unlike today’s cluster, {name} {gain}, but it {drawback}.'),
+  named: tr('{headline}.'),
   like: tr('With {option}, {verdict}. Today’s cluster has that problem too.'),
 };
 
@@ -143,7 +152,7 @@ function reasonsOf(
   language: Language,
   cause?: Wording,
 ): Remark[] {
-  const { lead, gain, bonus, price, drawback, risk, means, isVerdictTold } = news;
+  const { lead, gain, bonus, price, drawback, risk, means, uneven, isVerdictTold } = news;
   const remark = (id: string, text: Wording | false | undefined) =>
     text ? [{ id, topic: `cause:${id}`, text: render(text, language) } as const] : [];
   if (last.problem !== undefined)
@@ -159,7 +168,13 @@ function reasonsOf(
         difference: listOf(untold.map(({ text }) => text)),
       }),
   );
-  const mark = remark('mark', !isOk && !isVerdictTold && markSentence(today, last));
+  const mark = remark('mark', !isOk && !isVerdictTold && markSentence(today, last, lead));
+  const asReason = (one: ReturnType<typeof remark>[number]) =>
+    ({ ...one, part: 'reason', rank: 'vital' }) as const;
+  if (uneven?.cause) {
+    const trade = remark('gain', tradeSentence(last, gain, untold));
+    return [remark('majority', uneven.cause), trade, mark].flat().map(asReason);
+  }
   const gains = remark(
     'gain',
     gain && gain !== lead
@@ -175,19 +190,63 @@ function reasonsOf(
   // The option's own verdict explains its mark if nothing else does.
   const isPlain = !isOk || (news.status === 'ok' && !lead.isNovel);
   const isBare = isPlain && [drawbacks, mark, gains, how].flat().length === 0;
-  const own = remark('mark', isBare && verdictWith(last));
+  const own = remark('mark', isBare && (isOk ? unchangedSentence(today, last) : verdictWith(last)));
   const chosen = [drawbacks, mark, gains, ended, how, own].flat().slice(0, 2);
   return [how, drawbacks, gains, ended, mark, own]
     .flat()
-    .flatMap((one) =>
-      chosen.includes(one) ? { ...one, part: 'reason' as const, rank: 'vital' as const } : [],
-    );
+    .flatMap((one) => (chosen.includes(one) ? asReason(one) : []));
 }
 
-function markSentence(today: ComparedOption, last: ComparedOption): Message {
-  if (!hasLikeTrouble(today, last)) return verdictWith(last);
+/** Says what an option gains and loses besides. It follows a sentence on a site, so it names the option again. */
+function tradeSentence(
+  option: ComparedOption,
+  gain: Phrase | undefined,
+  prices: readonly Phrase[],
+): Message | undefined {
+  const name = nameOf(option);
+  const drawback = listOf(prices.map(({ text }) => text));
+  if (gain && prices.length > 0)
+    return message(messages.gainAndPrice, {
+      name: message(name[1], { name: option.name }),
+      gain: gain.text,
+      drawback,
+    });
+  const only = gain ?? (prices.length > 0 && { text: drawback });
+  return only ? message(messages.named, { headline: headlineWith(name, option.name, [only]) }) : undefined;
+}
+
+/** Says what a sound option survives, if nothing else explains its mark. */
+function unchangedSentence(today: ComparedOption, last: ComparedOption): Message {
+  const [before, after] = [today, last].map(
+    ({ survives }) => survives.find(({ status }) => status === 'ok')?.level,
+  );
+  if (after === undefined || before !== after) return verdictWith(last);
+  const added = last.survives.find(
+    ({ level, status }) => status === 'ok' && today.survives.every((one) => one.level !== level),
+  );
+  return added && !isMachineLevel(added.level) && last.gains.length === 0
+    ? message(messages.inside, { wider: levelWord(after), level: levelWord(added.level) })
+    : message(messages.shared, { option: thisChange, verdict: verdictClause(last) });
+}
+
+/** Lets a clause begin a sentence. */
+function capitalised(clause: Wording): Message {
+  return localized((language) =>
+    render(clause, language).replace(/^[a-z](?=[a-z]*[ ,])/, (first) => first.toUpperCase()),
+  );
+}
+
+function markSentence(today: ComparedOption, last: ComparedOption, lead: Phrase): Message {
+  const [verdict, isShared] = [verdictClause(last), hasLikeTrouble(today, last)];
+  // What the files leave open is no effect of the change, so it does not follow "With this change".
+  if (last.outcome.status === 'unknown' && !last.shortage) {
+    const isGuess = troubleKindOf(last) === 'survival' && last.losses.some(({ likely }) => likely === 'ok');
+    if (isGuess && lead.isNovel && !isShared) return message(messages.guessed);
+    return message(isShared ? messages.sharedDoubt : messages.doubt, { verdict: capitalised(verdict) });
+  }
+  if (!isShared) return verdictWith(last);
   return message(hasEqualTrouble(today, last) ? messages.shared : messages.like, {
     option: thisChange,
-    verdict: verdictClause(last),
+    verdict,
   });
 }

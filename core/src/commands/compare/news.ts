@@ -2,6 +2,7 @@
 
 import { type Message, message, tr, type Wording } from '../../base/messages/message';
 import { printNumber, printWait } from '../../base/units/print';
+import { levelWord } from '../../model/results/names';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import { addedCost } from '../../model/results/proposal/added-cost';
 import type { ComparedOption, OptionDifference } from '../../model/results/proposal/compare-result';
@@ -11,6 +12,7 @@ import { printFactor } from '../../model/results/size/space-settings';
 import { componentNames } from '../../model/sizing/components';
 import { isFatalAlone } from './harm';
 import { drawbacksToName, revealedWait } from './latency';
+import { unevenLoss } from './uneven-loss';
 
 /** Each text continues a sentence that begins with the option's name. */
 const messages = {
@@ -33,6 +35,8 @@ const messages = {
   unmodelled: tr('differs in settings whose effect is not modelled'),
   revealed: tr('shows that a write waits {time} on the network'),
   shown: tr('shows that {wait}'),
+  proved: tr('is sure to survive the loss of any one {level}'),
+  corrected: tr('corrects the errors in today’s files'),
   mended: tr('solves a problem of today’s cluster'),
   same: tr('has as many nodes as today, and survives the same failures'),
   alike: tr('has as many nodes as today'),
@@ -68,6 +72,8 @@ export interface News {
   readonly risk?: Phrase | undefined;
   /** How the option gets to its main difference, such as `has 9 TiKV instead of 6`. */
   readonly means?: Message | undefined;
+  /** Set if `lead` names the domains that may not fail. It has the cause, if that is known. */
+  readonly uneven?: { readonly cause?: string | undefined } | undefined;
   /** True if `lead` says what the option's own verdict does. */
   readonly isVerdictTold?: boolean;
 }
@@ -75,9 +81,14 @@ export interface News {
 export function newsOf(today: ComparedOption, last: ComparedOption): News {
   const { status, decidedBy } = last.outcome;
   const cost = costPhrase(today, last);
-  const phrases = new Map(
-    [...last.gains, ...last.drawbacks].map((one) => [one, phraseOf(one, last, cost)] as const),
-  );
+  const uneven = unevenLoss(today, last);
+  const named = uneven && { text: uneven.text, short: uneven.short, isDrawback: true };
+  const isNamed = ({ loss }: OptionDifference) =>
+    loss?.level === uneven?.loss.level && loss?.count === 1 && loss.harm === 'stops-service';
+  const phrases = new Map([
+    ...last.gains.map((one) => [one, phraseOf(one, last, cost)] as const),
+    ...last.drawbacks.map((one) => [one, (isNamed(one) && named) || phraseOf(one, last, cost)] as const),
+  ]);
   const phrase = (one: OptionDifference | undefined) => one && phrases.get(one);
   const lost = last.drawbacks.find(
     ({ what, loss }) => what === 'survival' && loss?.harm !== 'repairs-itself',
@@ -102,12 +113,18 @@ export function newsOf(today: ComparedOption, last: ComparedOption): News {
     isNewShortage && !today.problem ? { text: last.shortage.text, isDrawback: true } : undefined;
   const means = meansOf(today, last);
   const difference =
-    (isOverloaded ? overload : phrase(fatal ?? lost)) ?? shortage ?? gain ?? price ?? risk ?? cost;
-  const lead = difference ?? { text: means ?? neutralWords(today, last) };
-  // The shortage says more than "too little capacity" does.
+    (isOverloaded ? overload : phrase(fatal ?? lost)) ?? shortage ?? named ?? gain ?? price ?? risk ?? cost;
+  const lead =
+    difference ??
+    (means ? { text: means } : (provedSurvival(today, last) ?? { text: neutralWords(today, last) }));
+  // The shortage or the overload says more than "too little capacity" does.
   const [first] = last.drawbacks;
   const isImplied = (one: Phrase | undefined) =>
-    lead === shortage && first?.what === 'capacity' && last.untilMonth === 0 && one === phrase(first);
+    (lead === shortage || lead === overload) &&
+    first?.what === 'capacity' &&
+    last.untilMonth === 0 &&
+    one === phrase(first);
+  const isMarkNamed = lead === phrase(fatal) || (lead === named && uneven?.loss.isPlanned === true);
   return {
     status: status === 'ok' && risk ? 'warning' : status,
     lead,
@@ -120,9 +137,10 @@ export function newsOf(today: ComparedOption, last: ComparedOption): News {
     drawback: isImplied(phrase(first)) ? undefined : phrase(first),
     risk,
     means: difference && means,
+    uneven: lead === named ? uneven?.loss : undefined,
     isVerdictTold:
       lead === shortage ||
-      (lead === phrase(fatal) && troubleKindOf(last) === 'survival' && !hasLikeTrouble(today, last)),
+      (isMarkNamed && troubleKindOf(last) === 'survival' && !hasLikeTrouble(today, last)),
   };
 }
 
@@ -207,10 +225,20 @@ function meansOf(today: ComparedOption, last: ComparedOption): Message | undefin
   return last.differsOnlyIn && message(messages[last.differsOnlyIn]);
 }
 
+/** Names the loss that today's files leave open, and that the option survives. */
+function provedSurvival(today: ComparedOption, last: ComparedOption): Phrase | undefined {
+  const isOpen = (level: string) =>
+    today.survives.some((one) => one.level === level && one.status === 'unknown');
+  const proved = last.survives.find(({ level, status }) => status === 'ok' && isOpen(level));
+  if (!proved || last.outcome.status !== 'ok' || today.outcome.status === 'ok') return undefined;
+  return { text: message(messages.proved, { level: levelWord(proved.level) }), isNovel: true };
+}
+
 /** Says how an option differs if it has today's nodes, and neither a gain nor a drawback. */
 function neutralWords(today: ComparedOption, last: ComparedOption): Message {
   if (today.problem !== undefined) return message(messages.alone);
-  if (today.outcome.status !== 'ok' && last.outcome.status === 'ok') return message(messages.mended);
+  if (today.outcome.status !== 'ok' && last.outcome.status === 'ok')
+    return message(troubleKindOf(today) === 'files' && !last.errors ? messages.corrected : messages.mended);
   if (last.revealsDistances && last.distantSites && last.waits)
     return message(messages.revealed, { time: printWait(last.waits.writeMs) });
   if (last.unmodelled) return message(messages.unmodelled);

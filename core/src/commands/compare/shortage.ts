@@ -12,6 +12,8 @@ import { countedName } from '../../model/sizing/components';
 const messages = {
   now: tr('has too few {name}'),
   later: tr('needs more {name} {due}'),
+  diskNow: tr('has too little disk space on {name}'),
+  diskLater: tr('needs more disk space on {name} {due}'),
   probably: trAs('difference', 'probably {difference}'),
   because: tr('{order}, because of {resource}'),
 };
@@ -30,14 +32,17 @@ export function shortageOf(
   if (verdict.decidedBy !== 'nodes' || outcome.hasNoCount || !first) return undefined;
   const { component, because, month, daysLeft, guess, isExpected } = first;
   const args = { name: countedName(component, 2), due: dueText(daysLeft, today) };
-  const difference = message(month === 0 ? messages.now : messages.later, args);
+  // Larger disks may be the better cure, so these words do not ask for nodes.
+  const isOfDisks = because === 'disk-space';
+  const [now, later] = isOfDisks ? [messages.diskNow, messages.diskLater] : [messages.now, messages.later];
+  const difference = message(month === 0 ? now : later, args);
   const isProved = verdict.status !== 'unknown' && !guess && !(isExpected && month === 0);
   const order = isProved ? difference : message(messages.probably, { difference });
   const resource = because !== null && because !== 'failures' && because;
   return {
     component,
     text: render(
-      resource ? message(messages.because, { order, resource: message(resourceNames[resource]) }) : order,
+      resource && !isOfDisks ? message(messages.because, { order, resource: message(resourceNames[resource]) }) : order,
       language,
     ),
     short: render(order, language),

@@ -29,6 +29,8 @@ export interface Rejection {
   /** The option that was rejected, such as a machine for a role. */
   readonly what: Message;
   readonly reason: Message;
+  /** For a machine type that is too small or too rare: a sentence with its figures, which stands alone. */
+  readonly figures?: Message;
   /** For the cause `p99`: the lowest latency that more nodes reached, in ms. */
   readonly lowestMs?: number;
 }

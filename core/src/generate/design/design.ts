@@ -42,7 +42,7 @@ import {
 import { replicaYearNotes } from './recommend/replica-years';
 import { noDesignRemarks } from './remarks/remarks';
 import { designOf, type Judgement, judgementOf } from './shown-design';
-import { designSharedCluster, sharedLayoutOffer, testClusterOffer } from './small-layouts';
+import { designSharedCluster, sharedLayout, testClusterOffer } from './small-layouts';
 import {
   type DesignOptions,
   likelihoodOf,
@@ -220,10 +220,13 @@ function* searchDesigns(givenTask: Task): Steps<Designed> {
     margin && (yield* designOf('cpu-margin', { wish: withCpuMargin(wish), search }, margin));
   const fewer = yield* fewerStoresDesign(wish, cheapest, recommended);
   const fewerDesign = fewer && (yield* designOf('fewer-stores', { wish: fewer.wish, search }, fewer.found));
+  const shared = yield* sharedLayout(wish, recommended);
+  const sharedFound = written === 'shared' ? shared?.found : undefined;
+  const sharedDesign = sharedFound && (yield* designOf('shared', task, sharedFound));
   const { field, ...judgement } = yield* judgementOf(wish, recommended, recommended, {
     instead,
     fewerStores: fewerDesign ? [fewerStoresOffer(fewerDesign, recommended)] : [],
-    sharedMachines: yield* sharedLayoutOffer(wish, recommended),
+    sharedMachines: shared ? [shared.offer] : [],
     // These are on the other number of replicas, a cluster for tests, and reads from TiDB's own zone.
     further: isBrief
       ? []
@@ -239,6 +242,7 @@ function* searchDesigns(givenTask: Task): Steps<Designed> {
     safer,
     'cpu-margin': margin,
     'fewer-stores': fewer?.found,
+    shared: sharedFound,
   };
   const writtenDesign = (written && others[written]) ?? recommended;
   return {
@@ -246,7 +250,7 @@ function* searchDesigns(givenTask: Task): Steps<Designed> {
       ...earlyResult,
       ...judgement,
       ...field,
-      designs: [...designs, ...[marginDesign, fewerDesign].flatMap((one) => one ?? [])],
+      designs: [...designs, ...[marginDesign, fewerDesign, sharedDesign].flatMap((one) => one ?? [])],
       ...(written &&
         writtenDesign !== recommended &&
         writtenFields(written, yield* judgementOf(wish, writtenDesign, recommended))),
@@ -256,7 +260,10 @@ function* searchDesigns(givenTask: Task): Steps<Designed> {
       }),
       rejected,
     },
-    files: [...files, ...[safer, margin, fewer?.found].flatMap((found) => (found ? [found.files] : []))],
+    files: [
+      ...files,
+      ...[safer, margin, fewer?.found, sharedFound].flatMap((found) => (found ? [found.files] : [])),
+    ],
   };
 }
 
@@ -307,6 +314,7 @@ function* noDesign({ wish, search }: Task, attempt: Attempt): Steps<DesignResult
   const rejected = rejectedOf(wish, attempt.rejected);
   const { field, instead, doubts, notes } = noDesignRemarks(
     wish,
+    attempt.rejected,
     yield* suggestWishChanges(wish, attempt, search),
   );
   return {

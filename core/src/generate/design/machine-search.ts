@@ -32,6 +32,7 @@ import { countForDisks } from './companions/scratch-disks';
 import { pdTimestampProblem } from './pd-limit';
 import type { Reserve } from './recommend/future-loads';
 import { machinesOfWantedGrade } from './recommend/grades';
+import { tooRareType, tooSmallType } from './remarks/refusal';
 import { seedCluster, writeNodeDiskBytes } from './seed-cluster';
 import { nodesPerMachineOf } from './sharing';
 import { hasPrices, type Wish } from './wish';
@@ -215,9 +216,16 @@ export class MachineSearch {
       const what = message(messages.what, { role: componentNames[this.role], machine: machine.name });
       const { count, reason = message(messages.many), cause = 'machine' } = bound;
       const { available = count } = machine;
-      if (!Number.isFinite(count)) return [{ cause, what, reason }];
+      if (!Number.isFinite(count)) return [{ cause, what, reason, figures: tooSmallType(machine, reason) }];
       if (count > available)
-        return [{ cause: 'stock', what, reason: message(messages.stock, { count, available }) }];
+        return [
+          {
+            cause: 'stock',
+            what,
+            reason: message(messages.stock, { count, available }),
+            figures: tooRareType(machine, this.role, count),
+          },
+        ];
       const cost = count * costOf(machine);
       if (chosen === undefined || cost <= chosen.count * costOf(chosen.machine)) return [];
       const args = { count, cost: costMessage(cost, hasPrices(this.wish) ? 'USD' : 'relative') };

@@ -54,7 +54,7 @@ export function* judgementOf(
     (yield* simulatingWorst(cluster, wish)).problem,
     found === recommended,
   );
-  const { reason, ...remarks } = designRemarks(wish, found, outcome, options);
+  const { reason, ...remarks } = designRemarks(wish, found, outcome, options, found === recommended);
   return {
     outcome: { ...outcome, reason },
     ...remarks,

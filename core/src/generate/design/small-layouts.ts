@@ -22,7 +22,10 @@ import { forTests, isForTests, likelihoodOf, type Wish } from './wish';
 
 const messages = {
   shared: tr(
-    'To pay {saving} less, let TiKV, TiDB and PD share 3 machines of TiKV’s type ({machine}). They then compete for cores and disk. To write that cluster, run `{command}`.',
+    'To pay {saving} less, use `--choose shared`. TiKV, TiDB and PD then share 3 machines of the type “{machine}”, and compete for their cores and disks.',
+  ),
+  compete: tr(
+    'TiKV, TiDB and PD share the machines, and compete for their cores and disks. The topology limits the memory of each node.',
   ),
   tests: tr('For tests, `--environment test` gives a cluster for {cost}.'),
   tooFew: tr(
@@ -107,19 +110,31 @@ function* sharedDesign(
   return found;
 }
 
-/** Offers three shared machines of the type that TiKV has, if three stores are enough and that layout is likely to last. */
-export function* sharedLayoutOffer(wish: Wish, recommended: FoundDesign): Steps<Message[]> {
+/** Returns three shared machines of the type that TiKV has, if three stores are enough and that layout is likely to last. */
+export function* sharedLayout(
+  wish: Wish,
+  recommended: FoundDesign,
+): Steps<{ readonly found: FoundDesign; readonly offer: Message } | undefined> {
   const { candidate } = recommended;
-  if (candidate === undefined || candidate.isAllShared || isForTests(wish)) return [];
+  if (candidate === undefined || candidate.isAllShared || isForTests(wish)) return undefined;
   const { nodes, ...arrangement } = candidate;
   const { machine, count } = nodes.tikv;
-  if (count !== defaultCopies || !canShare(wish, arrangement)) return [];
-  const found = yield* sharedDesign({ ...wish, isTrial: true }, arrangement, machine, count);
-  const command = `regionwise new --machines 3${candidate.level === 'zone' ? ' --zones 3' : ''}`;
+  if (count !== defaultCopies || !canShare(wish, arrangement)) return undefined;
+  const isTrial = wish.options.written !== 'shared';
+  const found = yield* sharedDesign(
+    { ...wish, isTrial },
+    { ...arrangement, sharedMemoryBytes: machine.memoryBytes },
+    machine,
+    count,
+  );
   if (found === undefined || found.size.outcome.status === 'warning' || !isCheaper(wish, found, recommended))
-    return [];
+    return undefined;
   const saving = costDifference(found.design, recommended.design);
-  return [message(messages.shared, { machine: machine.name, command, saving })];
+  // The machines are shared by choice here, and not for lack of stock.
+  const notes = found.notes.map((note) =>
+    note.kind === 'shared-machines' ? { ...note, text: message(messages.compete) } : note,
+  );
+  return { found: { ...found, notes }, offer: message(messages.shared, { machine: machine.name, saving }) };
 }
 
 /** Offers a test cluster, if the workload leaves the smallest production cluster of built-in machines nearly idle. */

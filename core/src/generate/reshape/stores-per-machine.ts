@@ -36,7 +36,7 @@ import { removing } from './machines';
 import { changed, described, inTurn, type Step, unusualStyle, withNotes } from './steps';
 
 const messages = {
-  disks: tr('Each new store needs a disk of its own, mounted at {mounts}.'),
+  disks: tr('Give each new store a disk of its own, mounted at {mounts}.'),
   assumed: tr(
     'No file gives the hardware of TiKV’s machines, so the caches and threads are set for {cores} cores and {memory}.',
   ),

@@ -91,8 +91,9 @@ export interface Design extends ApplicationWaits {
    * - `safer` survives the next wider level of failure, or else has five replicas.
    * - `cpu-margin` also keeps a margin for a guessed cost of a query, so that its `holds` is at least 0.8.
    * - `fewer-stores` is the recommended design with one TiKV machine less in each zone, and no room kept for a repair.
+   * - `shared` runs TiKV, TiDB and PD on three machines. It is listed only if it is the written one.
    */
-  readonly name: 'cheapest' | 'least-regret' | 'safer' | 'cpu-margin' | 'fewer-stores';
+  readonly name: 'cheapest' | 'least-regret' | 'safer' | 'cpu-margin' | 'fewer-stores' | 'shared';
   readonly replicas: number;
   /** The sum of the middle values of `bill`. */
   readonly costPerMonth: number;

@@ -29,13 +29,16 @@ const messages = {
     'No design with more margin for the CPU was found, so nothing was written. Leave out --choose.',
   ),
   'fewer-stores': tr('No design with fewer stores is enough, so nothing was written. Leave out --choose.'),
+  shared: tr(
+    'No design on shared machines is enough and cheaper, so nothing was written. Leave out --choose.',
+  ),
 } as const;
 
 /** The result's name for the recommended design. On the command line, it is `--choose recommended`. */
 const recommendedName = 'least-regret';
 
 /** The designs that an answer may lack. */
-const optionalNames = ['safer', 'cpu-margin', 'fewer-stores'] as const;
+const optionalNames = ['safer', 'cpu-margin', 'fewer-stores', 'shared'] as const;
 
 /** The flags that state the requirements for the design. */
 const wishFlags: readonly Flag[] = [
@@ -105,7 +108,7 @@ export const design: Command = {
       values: ['recommended', ...Object.keys(designNames)],
       placeholder: 'DESIGN',
       about: tr(
-        'recommended, cheapest, safer, cpu-margin or fewer-stores (default: cheapest with --output, else recommended)',
+        'recommended, cheapest, safer, cpu-margin, fewer-stores or shared (default: cheapest with --output, else recommended)',
       ),
     },
     formatFlag('text', 'json', 'markdown'),

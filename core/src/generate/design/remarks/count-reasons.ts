@@ -24,6 +24,7 @@ const messages = {
   carries: tr('The cluster carries {load}, and survives the loss of any one {level:term}.'),
   thenCarries: tr('The cluster then carries {load}, and survives the loss of any one {level:term}.'),
   carriesOnly: tr('The cluster carries {load}, but survives no failure.'),
+  load: tr('The cluster carries {load}.'),
   isFor: tr('The design is for {load}, and for the loss of any one {level:term}.'),
   isForOnly: tr('The design is for {load}, and survives no failure.'),
   shortage: tr(
@@ -59,7 +60,12 @@ const messages = {
 };
 
 /** Returns the sentence on the data, the queries and the failure that a design is made for. */
-export function loadSentence({ options }: Wish, { cluster, design }: FoundDesign, outcome: AnswerOutcome) {
+export function loadSentence(
+  { options }: Wish,
+  { cluster, design }: FoundDesign,
+  outcome: AnswerOutcome,
+  isRecommended: boolean,
+) {
   const { demand } = cluster;
   const qps = demand.subject.workload.given.get('qps')?.value.mid;
   const data = statedAmount(demand);
@@ -67,6 +73,9 @@ export function loadSentence({ options }: Wish, { cluster, design }: FoundDesign
   const load = changesOverTime(demand.forecast)
     ? message(messages.growing, { load: today, horizon: options.horizon })
     : today;
+  // The headline of any other new design already says what it survives.
+  if (!isRecommended && !options.from && outcome.status === 'ok' && design.survives !== 'none')
+    return message(messages.load, { load });
   const isGrown = options.from && design.nodes.some(({ added }) => added > 0);
   const [withLoss, without] =
     outcome.status === 'ok'

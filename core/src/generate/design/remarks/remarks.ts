@@ -13,7 +13,7 @@ import {
   remarksFrom,
 } from '../../../model/results/statements/remark';
 import { scaledSizeNotes } from '../../../model/sizing/data-unit';
-import type { FoundDesign, NoteKind } from '../attempt';
+import type { FoundDesign, NoteKind, Rejection } from '../attempt';
 import { trafficNotes } from '../bill/assumptions';
 import { closeReadsNotes, usesCloseReads } from '../bill/close-reads';
 import { relativeCostsNote } from '../catalogue';
@@ -26,6 +26,7 @@ import { linkNotes } from '../sites/links';
 import { twoSiteNotes } from '../sites/two-sites';
 import { isOnAws, type Wish } from '../wish';
 import { countReasons, loadSentence, shortageReason } from './count-reasons';
+import { refusalReason } from './refusal';
 
 const messages = {
   generic: tr('The machines are usual sizes, and not those of any vendor.'),
@@ -67,7 +68,13 @@ function row(id: string, part: Part, rank: Rank, texts: Row['texts'], keys: Key[
 }
 
 /** Returns the remarks on a design with the keys of the JSON that they fill, and the reason for its verdict. */
-export function designRemarks(wish: Wish, found: FoundDesign, outcome: AnswerOutcome, options: Options) {
+export function designRemarks(
+  wish: Wish,
+  found: FoundDesign,
+  outcome: AnswerOutcome,
+  options: Options,
+  isRecommended: boolean,
+) {
   const { horizon, onlyCheapest, language } = wish.options;
   const { design, cluster, findings, notes } = found;
   const { decidedBy } = outcome;
@@ -89,7 +96,7 @@ export function designRemarks(wish: Wish, found: FoundDesign, outcome: AnswerOut
     { ...doubt('may-run-short', false, shortRisk), rank: isShort ? 'detail' : 'vital' } as const,
     row('shortage', 'reason', 'vital', [isShort && shortageReason(wish, found)], []),
     ...doubtsOf(found).map(({ what, texts }) => doubt(`doubt-${what}`, what === decidedBy, texts)),
-    row('load', 'reason', 'vital', [loadSentence(wish, found, outcome)], []),
+    row('load', 'reason', 'vital', [loadSentence(wish, found, outcome, isRecommended)], []),
     ...countReasons(wish, found).map(({ id, text }) => row(id, 'why', 'main', [text], [])),
     row('fewer-stores', 'todo', 'detail', options.fewerStores ?? [], ['notes', 'offers']),
     row('shared-layout', 'todo', 'main', options.sharedMachines ?? [], ['notes', 'offers']),
@@ -127,9 +134,10 @@ export function designRemarks(wish: Wish, found: FoundDesign, outcome: AnswerOut
 }
 
 /** Returns the remarks of an answer without a design. `instead` are the changes that would allow one. */
-export function noDesignRemarks(wish: Wish, instead: readonly Message[]) {
+export function noDesignRemarks(wish: Wish, rejected: readonly Rejection[], instead: readonly Message[]) {
   const layouts = twoSiteNotes(wish);
   const rows = [
+    row('ruled-out', 'reason', 'vital', [refusalReason(wish, rejected)], []),
     row('two-sites', 'why', 'main', [layouts.length > 0 && message(messages.twoSites)], []),
     ...layouts.map((layout, index) => row(`two-sites-${index + 1}`, 'why', 'main', [layout])),
     row('instead', 'todo', 'main', instead, ['instead']),

@@ -105,6 +105,8 @@ export interface ComparedOption extends ApplicationWaits {
     readonly likely?: 'ok' | 'failed';
     /** The mark of each domain, if the level has only a few and some of them may fail while others may not. */
     readonly domains?: readonly { readonly name: string; readonly status: OutcomeStatus }[];
+    /** Why only one of those domains may not fail, if it has a majority of the replicas or of PD. */
+    readonly cause?: string;
     /**
      * For two machines: the worst that some pair does to PD, TiDB or TiProxy, and the worst that some pair does to the
      * data. `effect` shows only the worse of these. `isDataUp` is set if the data certainly survives every pair.
@@ -169,6 +171,8 @@ export interface ComparedOption extends ApplicationWaits {
     /** The amount of data that `minutes` rests on, such as `assuming 5.4 TB on TiKV`. Absent unless it is assumed. */
     readonly timeAssumes?: string;
     readonly outcome: Headline;
+    /** The first risk or doubt that keeps `outcome` from being `ok`. Absent if the change is refused. */
+    readonly risk?: string;
   } | null;
   readonly noChange?: string;
 }

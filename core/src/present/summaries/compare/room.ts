@@ -1,18 +1,25 @@
 /** Decides when a comparison shows the room for data, and explains what the counts of nodes and replicas do not. */
 
-import { type Message, message, tr } from '../../../base/messages/message';
+import { type Language, type Message, message, render, tr } from '../../../base/messages/message';
 import { paragraph } from '../../../base/messages/punctuation';
 import { printShare } from '../../../base/units/print';
 import type { ComparedOption } from '../../../model/results/proposal/compare-result';
 import { changeName } from '../../../model/results/proposal/option-trouble';
-import { buysOnlyRepair, notableShare } from '../../../model/results/proposal/room-text';
-import { differsInSpace } from '../../../model/results/proposal/space-ratio';
+import {
+  assumesDisks,
+  bothRooms,
+  buysOnlyRepair,
+  notableShare,
+  roomText,
+  withoutRepair,
+} from '../../../model/results/proposal/room-text';
+import { differsInSpace, unsizedRatio } from '../../../model/results/proposal/space-ratio';
 
 const messages = {
-  fills: tr(
-    'Today, you can fill TiKV’s disks up to {before}. With {option}, you can fill them up to {after}.',
-  ),
-  repair: tr('The lower limit keeps space free, so that PD can rebuild the replicas after a failure.'),
+  fills: tr('With {option}, TiKV’s disks may fill to {after} instead of {before}.'),
+  repair: tr('That keeps room for a repair.'),
+  assumedDisks: tr('{room} (assumed disks)'),
+  limited: tr('{room}, because the disks may fill only to {share}.'),
 };
 
 /** Returns false if the options last until different dates, which say the same in one figure. */
@@ -22,19 +29,63 @@ export function showsRoom(options: readonly ComparedOption[]): boolean {
   return dates.size === 1 || dates.has('') || options.some((one) => today && differsInSpace(today, one));
 }
 
-/** Says how much of their disks today's cluster and the last option may fill, if that differs, and why. */
+/** Returns how much of their disks two options may fill, if that explains why one has more room than the other. */
+function fillsOf(today: ComparedOption, option: ComparedOption) {
+  // The row itself then has the room with a repair and without one.
+  if (buysOnlyRepair(today, option) || buysOnlyRepair(option, today)) return undefined;
+  const [before, after] = [today, option].map(
+    ({ holds }) => (holds?.usedBytes ?? 0) / (holds?.diskBytes ?? 1),
+  );
+  if (!before || !after || Math.abs(after / before - 1) < notableShare) return undefined;
+  const hasLessRoom = (option.holds?.data?.mid ?? 0) < (today.holds?.data?.mid ?? 0);
+  const share = (value: number) => printShare(Math.round(100 * value) / 100);
+  return hasLessRoom === after < before
+    ? { before: share(before), after: share(after), hasLessRoom }
+    : undefined;
+}
+
+/** Says how much of its disks the last option may fill, if that differs from today, and why. */
 export function roomReason(options: readonly ComparedOption[]): Message | undefined {
   const [today, last] = [options[0], options.at(-1)];
-  if (!today || !last || !showsRoom(options)) return undefined;
-  // The row itself then has the room with a repair and without one.
-  if (buysOnlyRepair(today, last) || buysOnlyRepair(last, today)) return undefined;
-  const [before, after] = [today, last].map(({ holds }) => (holds?.usedBytes ?? 0) / (holds?.diskBytes ?? 1));
-  if (!before || !after || Math.abs(after / before - 1) < notableShare) return undefined;
-  const { usedBytes, usedBytesWithoutRepair, limit } = (after < before ? last : today).holds ?? {};
+  const fills = today && last && showsRoom(options) && fillsOf(today, last);
+  if (!fills) return undefined;
+  const { usedBytes, usedBytesWithoutRepair, limit } = last.holds ?? {};
   const keepsRoom = (usedBytesWithoutRepair ?? 0) > (usedBytes ?? 0);
-  const share = (value: number) => printShare(Math.round(100 * value) / 100);
   return paragraph([
-    message(messages.fills, { before: share(before), after: share(after), option: changeName(last) }),
-    ...(keepsRoom ? [message(messages.repair)] : limit ? [limit] : []),
+    message(messages.fills, { before: fills.before, after: fills.after, option: changeName(last) }),
+    ...(keepsRoom ? [message(messages.repair)] : []),
+    ...(limit ? [limit] : []),
   ]);
+}
+
+/** Returns an option's cell in the row on the room. With `explains`, less room on as many disks comes with its reason. */
+export function roomCell(
+  option: ComparedOption,
+  options: readonly ComparedOption[],
+  language: Language,
+  explains: boolean,
+): string | undefined {
+  const { holds } = option;
+  if (!holds?.data) return undefined;
+  const [today = option] = options;
+  const unit = {
+    family: today.byteFamily ?? 'decimal',
+    asData:
+      new Set(options.flatMap(({ replicas }) => replicas ?? [])).size > 1 ||
+      options.some((one) => differsInSpace(today, one)),
+    enlarged: unsizedRatio(today, option),
+  };
+  const withRepair = roomText(holds, unit);
+  const without =
+    options.some((other) => buysOnlyRepair(option, other)) && roomText(withoutRepair(holds), unit);
+  const differs = without && render(without, language) !== render(withRepair, language);
+  const figure = differs ? bothRooms(without, holds, unit) : withRepair;
+  const room = assumesDisks(holds) ? message(messages.assumedDisks, { room: figure }) : figure;
+  const keepsDisks = (holds.diskBytes ?? 0) >= (today.holds?.diskBytes ?? 0);
+  const fills = explains && keepsDisks ? fillsOf(today, option) : undefined;
+  if (!fills?.hasLessRoom) return render(room, language);
+  return render(
+    paragraph([message(messages.limited, { room, share: fills.after }), holds.limit ?? '']),
+    language,
+  );
 }

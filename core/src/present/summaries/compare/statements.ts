@@ -26,6 +26,10 @@ const messages = {
   seeSteps: tr('See the steps of the change:'),
   seeRisks: tr('See the steps of the change, and what to watch out for:'),
   seeRefusal: tr('See why the change is not safe, and what to do instead:'),
+  holdBack: tr('Do not make this change as it is.'),
+  settleDoubt: tr('See what the files leave open, and how to state it:'),
+  changeRisk: tr('The change plan has a risk. {risk}'),
+  changeDoubt: tr('The change plan may not be safe. {risk}'),
   todaysCluster: tr('today’s cluster'),
   unread: tr('Option {name} cannot be read. {problem}'),
   data: tr('Today’s data is taken to be {data}.'),
@@ -58,6 +62,7 @@ export function compareStatements(
   const guess = options.findLast(({ outcome }) => outcome.guess)?.outcome.guess;
   const [measure, roundTrip] = compareWaits(result, language);
   const hasDates = new Set(options.map(({ untilMonth }) => untilMonth)).size > 1;
+  const isFailed = result.outcome.status === 'failed';
   const isFileStep = ({ id }: Statement) => id === 'note-file-step';
   const { settle, write, plan } = stepsOf(result, language, summaryOptions);
   const assumed = (id: string, rank: Rank, text: Statement['text'] | false | undefined) =>
@@ -73,16 +78,19 @@ export function compareStatements(
     ),
     ...statementsOf({ id: 'room', topic: 'cause:room', part: 'why', rank: 'main' }, roomReason(options)),
     ...compareTroubles(result),
+    ...changeRisk(last, language),
     ...statementsOf(
       { id: 'loss-wait', topic: 'option:loss-wait', part: 'also', rank: 'main' },
       lossWait(result),
     ),
     ...assumed('guess', 'vital', guess && guessText(guess, language)),
+    // A failure comes before the steps of the change, and a lesser problem after them.
+    ...(isFailed ? settle : []),
     ...remarks.filter((one) => !isFileStep(one)),
-    ...settle,
     ...write,
     ...remarks.filter(isFileStep),
     ...plan,
+    ...(isFailed ? [] : settle),
     ...assumed('round-trip', 'vital', roundTrip),
     ...assumed('waits', 'detail', measure),
     ...assumed(
@@ -134,6 +142,21 @@ export function compareTroubles(
   ];
 }
 
+/** Names the risk that the row on the change plan mentions. */
+function changeRisk(option: ComparedOption | undefined, language: Language): Statement[] {
+  if (!option?.change?.risk) return [];
+  const {
+    risk,
+    outcome: { status },
+  } = option.change;
+  return statementsOf(
+    { id: 'change-risk', topic: 'risks', part: 'also', rank: 'main', status },
+    message(status === 'unknown' ? messages.changeDoubt : messages.changeRisk, {
+      risk: asSentence(risk, language),
+    }),
+  );
+}
+
 /** Returns the steps that look into the problem behind the mark, write the files, and plan the change. */
 function stepsOf(
   { options }: CompareResult,
@@ -147,7 +170,7 @@ function stepsOf(
   const pathOf = (option: ComparedOption | undefined) => (option?.edits ? written : option?.name);
   const kind = troubleKindOf(last);
   // The flags describe today's cluster, and a problem that it has too can be looked into without the option's files.
-  const isShared = kind && hasLikeTrouble(today, last) && !/^-$|:/.test(today.name);
+  const isShared = kind && hasLikeTrouble(today, last);
   const planned = options.findLast(
     ({ change }) =>
       change !== null && (change.steps > 0 || !change.ok || change.outcome.status === 'warning'),
@@ -155,21 +178,37 @@ function stepsOf(
   const wanted = pathOf(planned);
   const isUnwritten = last.edits !== undefined && written === undefined;
   const { ok, outcome } = planned?.change ?? {};
-  const input = { language, input: [today.name, ...flags, ...(kind === 'capacity' ? workload : [])] };
+  // A problem of the option alone needs its files. Those that were written already have the values of the flags.
+  const path = isShared ? today.name : pathOf(last);
+  const given = isShared || !last.edits ? [...flags, ...(kind === 'capacity' ? workload : [])] : [];
+  const command =
+    kind &&
+    path &&
+    !/^-$|:/.test(path) &&
+    commandForSameCluster({ path }, { language, input: [path, ...given] }, followUps[kind][0]);
+  const { status } = last.outcome;
+  const isHarmful =
+    status === 'failed' &&
+    !hasLikeTrouble(today, last) &&
+    (today.outcome.status === 'ok' || last.drawbacks.length > 0);
   return {
-    settle: isShared
-      ? step(
-          'settle',
-          followUps[kind][1],
-          commandForSameCluster({ path: today.name }, input, followUps[kind][0]),
-        )
-      : [],
+    settle: [
+      ...(isHarmful ? step('hold-back', messages.holdBack) : []),
+      ...(kind && command
+        ? step(
+            'settle',
+            kind === 'survival' && status === 'unknown' ? messages.settleDoubt : followUps[kind][1],
+            command,
+            'vital',
+          )
+        : []),
+    ],
     write: isUnwritten
       ? step(
           'write',
           messages.writeFiles,
           undefined,
-          last.differsOnlyIn && planned !== last ? 'detail' : 'main',
+          last.differsOnlyIn && !last.change?.steps ? 'detail' : 'main',
         )
       : [],
     plan:

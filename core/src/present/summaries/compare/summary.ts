@@ -17,7 +17,7 @@ export function compareSummary(
 ): Summary {
   const { outcome, options, data } = result;
   const [today, last] = [options[0], options.at(-1)];
-  const table = compareTable(result, language);
+  const table = compareTable(result, language, false);
   // A problem that both sides have stands in the reason, so its rows would repeat it. A preview has no reason yet.
   const hasReason = remarksOf(result).some(({ id }) => id === 'mark');
   const told = hasReason && today && last && hasEqualTrouble(today, last) && troubleKindOf(last);

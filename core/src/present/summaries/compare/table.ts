@@ -8,21 +8,13 @@ import type { Waits } from '../../../model/network/waits';
 import { levelWord } from '../../../model/results/names';
 import type { ComparedOption, CompareResult } from '../../../model/results/proposal/compare-result';
 import type { TroubleKind } from '../../../model/results/proposal/option-trouble';
-import {
-  assumesDisks,
-  bothRooms,
-  buysOnlyRepair,
-  roomText,
-  withoutRepair,
-} from '../../../model/results/proposal/room-text';
-import { differsInSpace, unsizedRatio } from '../../../model/results/proposal/space-ratio';
 import type { Component } from '../../../model/results/resource';
 import { remarksOf } from '../../../model/results/statements/remark';
 import { componentNames } from '../../../model/sizing/components';
 import { type Cell, type Table, toValue, type Value } from '../../summary';
 import { leftColumn, markedValue } from '../parts';
-import { showsRoom } from './room';
-import { differsInWaits, showsWaits } from './waits';
+import { roomCell, showsRoom } from './room';
+import { differsInWaits, namesWaits, showsWaits } from './waits';
 
 const messages = {
   today: trAs('option', 'Today'),
@@ -47,7 +39,6 @@ const messages = {
   without: tr('{time} while site {site} is down'),
   assumed: tr('{time} (assumed distances)'),
   room: tr('Room for data'),
-  assumedDisks: tr('{room} (assumed disks)'),
   outage: tr('Outage in a year'),
   fatal: tr('{effect}, if {level} {name} fails'),
   severalFatal: tr('outage if {level} {names} fails'),
@@ -58,6 +49,9 @@ const messages = {
   equalRow: tr('1 more row is equal'),
   equalRows: tr('{count} more rows are equal'),
   until: tr('Capacity lasts until'),
+  capacity: tr('Capacity'),
+  enoughUntil: tr('enough until {until}'),
+  enoughFor: tr('enough for {until}'),
   shortNow: tr('too little today'),
   shortByEstimate: tr('too little, by an estimate'),
   cost: tr('Cost a month'),
@@ -104,8 +98,11 @@ const pauseNoiseMs = 2000;
 /** The most characters of a name above a column. The end of a path tells options apart. */
 const maxTitleLength = 28;
 
-/** Returns the table, with a column for each option. A row that no option fills is left out. */
-export function compareTable(result: CompareResult, language: Language): ComparedTable {
+/**
+ * Returns the table, with a column for each option. A row that no option fills is left out. `explainsRoom` is false if a
+ * statement beside the table says why the room shrinks.
+ */
+export function compareTable(result: CompareResult, language: Language, explainsRoom = true): ComparedTable {
   const { options } = result;
   const format = formatIn(language);
   const time = (ms: number) => render(printDuration(ms), language);
@@ -162,10 +159,9 @@ export function compareTable(result: CompareResult, language: Language): Compare
     ),
   ];
   const isDistant = options.some(({ distantSites }) => distantSites);
-  const [today] = options;
-  const asData =
-    new Set(options.flatMap(({ replicas }) => replicas ?? [])).size > 1 ||
-    options.some((option) => today && differsInSpace(today, option));
+  const hasOnlyDates = options.every(({ untilMonth }) => untilMonth !== 0);
+  // A first screen shows the measure of latency that the verdict uses: the waits, or else the p99.
+  const comparesWaits = options.some((option) => namesWaits(options, option));
   const lossRows = ({ level, count }: Pick<Loss, 'level' | 'count'>): ComparedRow[] => {
     const lossOf = ({ losses: own }: ComparedOption) =>
       own.find((one) => rowLevel(one.level) === level && one.count === count);
@@ -259,14 +255,8 @@ export function compareTable(result: CompareResult, language: Language): Compare
       ),
     ),
     ...row(messages.outage, ({ yearlyOutageMs: ms }) => (ms === undefined ? undefined : time(ms))),
-    // The time of a query includes its wait.
-    ...(!isDistant && options.some(differsInWaits)
-      ? impliedIf(
-          options.every(({ writeMs }) => writeMs),
-          waitRows,
-        )
-      : []),
-    ...impliedIf(options.length > 1 && !options.some(differsInWaits), [
+    ...(!isDistant && options.some(differsInWaits) ? impliedIf(!comparesWaits, waitRows) : []),
+    ...impliedIf(options.length > 1 && (comparesWaits || !options.some(differsInWaits)), [
       ...row(messages.write, latency('writeMs')),
       ...row(messages.read, latency('readMs')),
     ]),
@@ -275,28 +265,18 @@ export function compareTable(result: CompareResult, language: Language): Compare
     ),
     ...impliedIf(
       !showsRoom(options),
-      row(messages.room, (option) => {
-        const { holds } = option;
-        if (!holds?.data) return undefined;
-        const unit = {
-          family: today?.byteFamily ?? 'decimal',
-          asData,
-          enlarged: unsizedRatio(today ?? option, option),
-        };
-        const withRepair = roomText(holds, unit);
-        const without =
-          options.some((other) => buysOnlyRepair(option, other)) && roomText(withoutRepair(holds), unit);
-        const differs = without && render(without, language) !== render(withRepair, language);
-        const room = differs ? bothRooms(without, holds, unit) : withRepair;
-        return assumesDisks(holds) ? format(messages.assumedDisks, { room }) : render(room, language);
-      }),
+      row(messages.room, (option) => roomCell(option, options, language, explainsRoom)),
     ),
-    ...row(messages.until, ({ untilMonth, until, isShortByEstimate, outcome }) => {
-      if (isShortByEstimate) return { text: format(messages.shortByEstimate), status: 'warning' };
-      if (untilMonth === 0) return { text: format(messages.shortNow), status: 'failed' };
-      const isEnough = outcome.status === 'ok' && options.some((other) => other.untilMonth === 0);
-      return until || (isEnough ? format(messages.enoughNow) : undefined);
-    }).map((one): ComparedRow => ({ ...one, about: 'capacity' })),
+    ...row(
+      hasOnlyDates ? messages.until : messages.capacity,
+      ({ untilMonth, until, isShortByEstimate, outcome }) => {
+        if (isShortByEstimate) return { text: format(messages.shortByEstimate), status: 'warning' };
+        if (untilMonth === 0) return { text: format(messages.shortNow), status: 'failed' };
+        if (hasOnlyDates) return until || undefined;
+        if (until) return format(untilMonth === null ? messages.enoughFor : messages.enoughUntil, { until });
+        return outcome.status === 'ok' ? format(messages.enoughNow) : undefined;
+      },
+    ).map((one): ComparedRow => ({ ...one, about: 'capacity' })),
     ...row(messages.cost, ({ costPerMonth, bill, currency }) => {
       if (costPerMonth === null) return undefined;
       const cost = printNumber(Math.round(costPerMonth));

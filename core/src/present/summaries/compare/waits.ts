@@ -16,6 +16,13 @@ export function differsInWaits({ gains, drawbacks }: ComparedOption): boolean {
   return [...gains, ...drawbacks].some(({ what }) => what === 'latency');
 }
 
+/** Returns true if that gain or drawback is in the waits on the network, and not in the p99. */
+export function namesWaits([today]: readonly ComparedOption[], option: ComparedOption): boolean {
+  const [before, after] = [today?.waits, option.waits];
+  if (!before || !after || !differsInWaits(option)) return false;
+  return (['writeMs', 'readMs'] as const).some((key) => differsNoticeably(before[key], after[key]));
+}
+
 /** Returns true if the mean waits differ enough for a first screen. Against assumed distances, only a longer one does. */
 export function showsWaits(options: readonly ComparedOption[]): boolean {
   const before = options[0]?.waits?.writeMs ?? 0;

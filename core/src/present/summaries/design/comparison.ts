@@ -30,6 +30,7 @@ export const designNames: Readonly<Record<Design['name'], Template>> = {
   safer: tr('Safer'),
   'cpu-margin': tr('CPU margin'),
   'fewer-stores': tr('Fewer TiKV'),
+  shared: tr('Shared machines'),
 };
 
 const messages = {

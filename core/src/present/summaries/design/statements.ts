@@ -3,7 +3,7 @@
 import { waitSentences } from '../../../answers/network/application-waits';
 import { groupBy } from '../../../base/collections/maps';
 import { message, tr } from '../../../base/messages/message';
-import { asClause, paragraph } from '../../../base/messages/punctuation';
+import { paragraph } from '../../../base/messages/punctuation';
 import { type DesignResult, type Guess, shownDesigns } from '../../../model/results/design-result';
 import type { Remark } from '../../../model/results/statements/remark';
 import type { Statement } from '../../summary';
@@ -13,7 +13,6 @@ import { repairNotes } from './disks';
 import { type DesignSummaryOptions, designSteps, relaxingSteps } from './steps';
 
 const waitsLabel = tr('Latency');
-const ruledOut = tr('The search ruled out {what}. {reason}.');
 
 export function designStatements(
   result: DesignResult,
@@ -21,24 +20,14 @@ export function designStatements(
   options: DesignSummaryOptions,
 ): Statement[] {
   const { language } = options;
-  const { expected, rejected } = result;
+  const { expected } = result;
   const [design] = shownDesigns(result);
   // The sentences of one kind of remark belong together.
   const said = [...groupBy(remarks, ({ id }) => id).values()].flatMap((kind) =>
     kind.slice(0, 1).map((first) => ({ ...first, text: paragraph(kind.map(({ text }) => text)) })),
   );
   const facts = said.filter(({ part }) => part !== 'todo');
-  if (design === undefined) {
-    const [first] = rejected;
-    return [
-      ...statementsOf(
-        { id: 'ruled-out', topic: 'cause', part: 'reason', rank: 'vital' },
-        first && message(ruledOut, { ...first, what: asClause(first.what) }),
-      ),
-      ...facts,
-      ...relaxingSteps(result.instead),
-    ];
-  }
+  if (design === undefined) return [...facts, ...relaxingSteps(result.instead)];
   const { assumes, ...distantSites } = design.distantSites ?? {};
   const waits = design.distantSites ? waitSentences({ ...design, distantSites }, language) : [];
   const cachesAll = (design.computeCache?.share ?? 1) >= 1;

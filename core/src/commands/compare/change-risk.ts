@@ -1,0 +1,19 @@
+/** Names the risk that keeps the change plan of an option from getting a tick. */
+
+import { formatIn, type Language, tr } from '../../base/messages/message';
+import type { ChangeResult } from '../../model/results/proposal/change-result';
+
+/** `change` words these conditions with figures that a comparison has in another measure, or not at all. */
+const ownWords = {
+  room: tr('It works only if the data fits, so check the disk usage first.'),
+  files: tr('The files have problems, which `regionwise check` lists.'),
+};
+
+/** Returns the first risk or doubt of a change plan, or undefined if it has none or is refused. */
+export function changeRiskOf({ ok, outcome, risks }: ChangeResult, language: Language): string | undefined {
+  const { status, decidedBy, conditions } = outcome;
+  if (!ok || status === 'ok') return undefined;
+  if (decidedBy === 'room' || decidedBy === 'files') return formatIn(language)(ownWords[decidedBy]);
+  // The condition `risks` only counts them.
+  return decidedBy === 'risks' ? risks[0] : conditions.find(({ what }) => what === decidedBy)?.reason;
+}
