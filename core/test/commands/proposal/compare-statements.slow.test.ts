@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert';
 import { compare } from '#core/index';
 import { chooseStatements } from '#core/present/first-screen';
 import { compareSummary } from '#core/present/summaries/compare/summary';
+import { compareTable } from '#core/present/summaries/compare/table';
 import { tunedCluster } from '../tuned-cluster';
 
 describe('the statements on the first screen of compare', () => {
@@ -24,4 +25,40 @@ describe('the statements on the first screen of compare', () => {
       const copies = [{ ...answer.result }, ...answer.result.options];
       assert.deepEqual(copies.flatMap(Object.getOwnPropertySymbols), []);
     });
+});
+
+describe('a comparison of layouts', () => {
+  const compared = (edit: string) => {
+    const plan = 'workload: { sizeOnDisk: 600 GB, qps: 1k }\nobjectives: { survive: zone }';
+    const answer = compare(tunedCluster({ plan, zones: [1, 2, 3, 1, 2, 3] }), [], { edits: [edit] });
+    assert.ok(answer.ok);
+    return answer.result;
+  };
+
+  it('says which of two cities may fail, and why', () => {
+    // TiDB's documentation puts four voters into the main city, and one into the far one.
+    const { outcome, options } = compared('layout two-cities');
+    assert.equal(outcome.headline, 'The proposal survives the loss of west, but not of east');
+    assert.match(
+      options[1]?.losses.find(({ cause }) => cause)?.cause ?? '',
+      /^The city east has 4 of the 5 replicas/,
+    );
+  });
+
+  it('says in the row why three regions have less room on the same stores', () => {
+    // One store takes the replicas of the other one in its region, so each may fill half of 79 %.
+    const row = compareTable(compared('layout three-regions'), 'en').rows.find(
+      ({ title }) => title === 'Room for data',
+    );
+    assert.match(
+      String(row?.cells[1]),
+      /may fill only to (39|40)\s%\. .*rebuilt within its region, on 1 TiKV/,
+    );
+  });
+
+  it('names the risk of the change plan', () => {
+    const { shown } = chooseStatements(compareSummary(compared('replicas 1'), 'en'));
+    const ids = [...shown].map(({ id }) => id);
+    for (const id of ['hold-back', 'change-risk']) assert.ok(ids.includes(id), `${id} in ${ids}`);
+  });
 });

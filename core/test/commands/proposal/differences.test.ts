@@ -61,7 +61,7 @@ const today: OptionFigures = {
   outcome: { status: 'ok', headline: 'All is well' },
   nodes: [{ component: 'tiflash', count: 2, byZone: {} }],
   ...survivalOf('machine ✓, zone ✓, 2 machine ✓'),
-  ...{ writeMs: exactly(10), waits: waiting(10), costPerMonth: 1000, untilMonth: 20, until: 'in 20 months' },
+  ...{ writeMs: exactly(10), waits: waiting(10), costPerMonth: 1000, untilMonth: 20, until: 'month 20' },
 };
 
 describe('the gains and drawbacks of an option', () => {
@@ -123,7 +123,7 @@ describe('the gains and drawbacks of an option', () => {
   const rows: readonly (readonly [Partial<OptionFigures>, string, hasWay?: false])[] = [
     [{ waits: waiting(8.1), writeMs: exactly(9.1), untilMonth: 22 }, '✓ Option B has as many nodes as today, and survives the same failures. With this change, all is well.'],
     [{ costPerMonth: 990 }, '✓ Option B saves 10 USD a month. With this change, all is well.'],
-    [{ costPerMonth: 1100, untilMonth: 23 }, '✓ Option B lasts 3 months longer, but costs 100 USD more a month. With this change, all is well.'],
+    [{ costPerMonth: 1100, untilMonth: 23, until: 'month 23' }, '✓ Option B lasts until month 23 instead of month 20. But it costs 100 USD more a month.'],
     [{ costPerMonth: 2000, waits: waiting(30) }, '✓ Option B makes a write wait 30 ms instead of 10 ms. With this change, all is well.'],
     [{ waits: waiting(9), writeMs: exactly(5) }, '✓ Option B takes 5 ms for a write instead of 10 ms. With this change, all is well.'],
     [{ waits: waiting(4, 9) }, '✓ Option B cuts a write’s wait from 10 ms to 4 ms, but a read waits 9 ms. With this change, all is well.'],
@@ -133,7 +133,7 @@ describe('the gains and drawbacks of an option', () => {
     [{ costPerMonth: 500 }, '▲ Option B saves 500 USD a month. But it has no safe change plan.', false],
     [{ costPerMonth: 2000 }, '▲ Option B costs 1,000 USD more a month. It also has no safe change plan.', false],
     [{ nodes: [] }, '▲ Option B has no TiFlash left. It also has no safe change plan.', false],
-    [{ costPerMonth: 2000, untilMonth: 30, outcome: { status: 'unknown', headline: 'Zones are unknown' } }, '? Option B lasts 10 months longer. But it costs 1,000 USD more a month. With this change, zones are unknown.'],
+    [{ costPerMonth: 2000, untilMonth: 30, until: 'month 30', outcome: { status: 'unknown', headline: 'Zones are unknown' } }, '? Option B lasts until month 30 instead of month 20. But it costs 1,000 USD more a month. Zones are unknown.'],
     [{ costPerMonth: 2000, outcome: { status: 'warning', headline: 'PD lacks memory' } }, '▲ Option B costs 1,000 USD more a month. With this change, PD lacks memory.'],
     [{ costPerMonth: 500, ...survivalOf('machine ✓, zone ✕✕') }, '▲ Option B loses data for good if one zone is lost. In return, it saves 500 USD a month.'],
     [{ waits: waiting(30), distantSites: {}, ...survivalOf('machine ✓, zone ✓, region ▲') }, '✓ Option B survives the loss of any one region (▲ TiFlash stops). But it makes a write wait 30 ms instead of 10 ms.'],
@@ -215,7 +215,7 @@ describe('a comparison on a screen', () => {
       'Cost a month|1,000 USD|1,100 USD now, 1,200 in 12 months',
     ],
     [{ ...survivalOf('machine ✓, rack ?, zone ✕') }, {}, 'One rack fails||', 'One zone fails||'],
-    [{ untilMonth: 0 }, {}, 'Capacity lasts until|too little today|too little today'],
+    [{ untilMonth: 0 }, {}, 'Capacity|too little today|too little today'],
     [{ yearlyOutageMs: 300_000 }, { yearlyOutageMs: 600_000 }, 'Outage in a year|5 min|10 min'],
     [
       { machines: 3, nodes: tikv(3) },

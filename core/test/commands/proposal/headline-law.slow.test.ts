@@ -38,12 +38,24 @@ describe('the verdict of compare', () => {
   // A repair needs the disks below 79 % with one store of six lost, so below 66 % with all up. Disks at 60 % get there
   // within a year. Three stores are twice as full as six: 84 % instead of 42 %, and 120 % instead of 60 %.
   const rows: readonly (readonly [used: number, edit: string, expected: RegExp])[] = [
-    [20, 'add 3 tikv', /^✓ The proposal lasts \d+ months longer, but costs 300 USD more a month\. /],
-    [60, 'add 3 tikv', /^✓ The proposal lasts \d+ months longer, but costs 300 USD more a month\. /],
-    [60, 'add 1 tikv', /^▲ .*needs more TiKV (by|before) /],
-    [60, 'add 3 tidb', /^▲ .*With or without this change, the cluster needs more TiKV (by|before) /],
+    [
+      20,
+      'add 3 tikv',
+      /^✓ The proposal lasts until \w+ \d+ instead of \w+ \d+\. .*But it costs 300 USD more a month\./,
+    ],
+    [
+      60,
+      'add 3 tikv',
+      /^✓ The proposal lasts until \w+ \d+ instead of \w+ \d+\. .*But it costs 300 USD more a month\./,
+    ],
+    [60, 'add 1 tikv', /^▲ .*needs more disk space on TiKV (by|before) /],
+    [
+      60,
+      'add 3 tidb',
+      /^▲ .*With or without this change, the cluster needs more disk space on TiKV (by|before) /,
+    ],
     [20, 'remove 3 tikv', /^▲ The proposal no longer repairs a lost store\. .*saves 300 USD a month\.$/],
-    [42, 'remove 3 tikv', /^✕ .*has too few TiKV, because of disk space\./],
+    [42, 'remove 3 tikv', /^✕ .*has too little disk space on TiKV\./],
     [60, 'remove 3 tikv', /^✕ .*With this change, the data does not fit on the disks/],
     [20, 'replicas 1', /^✕ The proposal loses data for good if one machine is lost\./],
   ];

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { formatIn } from '#core/base/messages/message';
 import { designTitle } from '#core/present/summaries/design/comparison';
-import { catalogue, designed, screenOf } from './wishes';
+import { ask, catalogue, designed, screenOf } from './wishes';
 
 const nineStores = 'workload: { data: 8 TB, qps: 40k }\nobjectives: { survive: zone }\n';
 const brief = { onlyCheapest: false, isBrief: true };
@@ -34,6 +34,27 @@ describe('the first screen of design', () => {
       const parts = [reason, why, todo, also, assumed].map((lines) => lines.map(({ id }) => id).join(' '));
       assert.equal(parts.join(' | '), ids);
     });
+
+  const small = 'workload: { data: 200 GB, qps: 1k }\nobjectives: { survive: zone }\n';
+  const machine = (more: string) =>
+    `catalogue: [{ name: box, cpu: 16, memory: 64 GiB, disk: 2 TB, price: 900 USD/month${more} }]`;
+
+  it('writes the shared machines that it offers, with the workload and the machine type', () => {
+    const answer = ask(small + machine(''), { ...brief, written: 'shared' });
+    assert.ok(answer.ok);
+    const { result, files } = answer.result;
+    assert.match(result.offers?.join() ?? '', /`--choose shared`/);
+    assert.equal(result.designs.at(-1)?.nodes.find(({ component }) => component === 'tikv')?.count, 3);
+    assert.match(files.at(-1)?.[1]?.text ?? '', /qps: 1k[\s\S]*64 GiB/);
+    assert.match(result.written?.outcome.headline ?? '', /survive/);
+    assert.doesNotMatch(result.written?.outcome.reason ?? '', /survive/);
+  });
+
+  it('gives the figures of a refusal', () => {
+    // Three replicas take three machines.
+    const { reason } = screenOf(designed(small + machine(', available: 2')).result);
+    assert.match(reason[0]?.text ?? '', /at least 3 machines of the type “box”, and only 2 are available/);
+  });
 
   it('calls no design the cheapest if one with fewer stores costs less', () => {
     const { result } = designed(nineStores, brief);
