@@ -1,6 +1,6 @@
 /** This module draws the *Failures* tab, which shows either a simulation or what the cluster survives. */
 
-import { tr, translate } from '#core/base';
+import { formatIn, tr } from '#core/base';
 import type { ClusterReport, Headline } from '#core/model';
 import { surviveSummary } from '#core/present';
 import { failuresView } from './acts/views';
@@ -13,8 +13,12 @@ import { verdictHeading } from './screen/heading';
 import { tableBlock } from './screen/values';
 import { simulationSection } from './simulation';
 
-const otherFailuresTitle = tr('Other failures');
-const ratesLabel = tr('Estimate the outage of a year…');
+const messages = {
+  levels: tr('Every kind of failure'),
+  others: tr('Other failures'),
+  click: tr('Click a part of the cluster to fail it.'),
+  rates: tr('Estimate the outage of a year…'),
+};
 
 /**
  * Returns the tab. `fallbackHeadline` is shown if the cluster has no answer, and `drawPresentState` draws the cluster
@@ -29,28 +33,38 @@ export function failuresSection(
   const { id, language } = view;
   const { survive, simulations = [], compared: comparedRun, input } = cluster;
   const summary = survive && surviveSummary(survive, { language, input, downtime: cluster.downtime });
+  const format = formatIn(language);
   const [firstRun] = simulations;
+  const levels =
+    summary?.table &&
+    collapsedSection(
+      `${id}-others`,
+      format(firstRun ? messages.others : messages.levels),
+      undefined,
+      tableBlock(summary.table, view, 'answer'),
+    );
   if (firstRun === undefined) {
     if (summary === undefined) return verdictHeading(fallbackHeadline);
     const lacksYear = summary.table !== undefined && (survive?.yearly?.outageMs ?? null) === null;
     const ratesButton = lacksYear
-      ? actionButton({ kind: 'ask', keys: ['failures'] }, translate(ratesLabel, language), view)
+      ? actionButton({ kind: 'ask', keys: ['failures'] }, format(messages.rates), view, 'again')
       : undefined;
-    const answer = answerScreen(summary, failuresView(cluster, view), {
-      picture: html`${drawPresentState()}<p class="acts">${editorRequestButton('scenarios', view)}${ratesButton}</p>`,
+    // The line of controls keeps the picture where a simulation has it.
+    const controls = html`<p class="run">${format(messages.click)}</p>${editorRequestButton('scenarios', view)}<span class="run-acts">${ratesButton}</span>`;
+    const answer = answerScreen({ ...summary, table: undefined }, failuresView(cluster, view), {
+      controls: view.hrefOf === undefined ? controls : undefined,
+      picture: drawPresentState(),
+      folds: [levels],
     });
     return html`<div class="survival">${answer}</div>`;
   }
   const runSections = simulations.map((run, index) =>
-    simulationSection(run, cluster, failuresView(cluster, { ...view, id: `${id}-run-${index + 1}` }, run)),
+    simulationSection(
+      run,
+      cluster,
+      failuresView(cluster, { ...view, id: `${id}-run-${index + 1}` }, run),
+      index === 0 ? levels : undefined,
+    ),
   );
-  const otherFailuresSection =
-    summary?.table &&
-    collapsedSection(
-      `${id}-others`,
-      translate(otherFailuresTitle, language),
-      undefined,
-      tableBlock(summary.table, view, 'answer'),
-    );
-  return html`${comparedRun && comparisonSection([firstRun, comparedRun], view)}${runSections}${otherFailuresSection}`;
+  return html`${comparedRun && comparisonSection([firstRun, comparedRun], view)}${runSections}`;
 }

@@ -1,6 +1,6 @@
 /** This module draws the links and buttons that lead to a line of a file, to another tab, or to an action of the editor. */
 
-import { type Language, type Position, tr, translate } from '#core/base';
+import { type Language, type Position, tr, trAs, translate } from '#core/base';
 import type { RankedChips } from '#core/generate';
 import type { ReportAction } from '../protocol/report-action';
 import type { ReportTab } from '../protocol/requests';
@@ -56,8 +56,8 @@ export interface View extends Links {
 const editorRequestLabels = {
   another: tr('Another failure…'),
   scenarios: tr('Scenarios…'),
-  compare: tr('Compare with…'),
-  save: tr('Save as scenario'),
+  compare: trAs('button', 'Compare'),
+  save: tr('Save'),
   clear: tr('Clear'),
 };
 
@@ -99,9 +99,10 @@ export function tabLink(
 export function editorRequestButton(
   request: keyof typeof editorRequestLabels,
   { language, isProposal }: View,
+  label = translate(editorRequestLabels[request], language),
 ): Markup | undefined {
   if (isProposal && request !== 'clear') return undefined;
-  return html`<button type="button" class="again" data-ask="${request}" hidden>${translate(editorRequestLabels[request], language)}</button>`;
+  return html`<button type="button" class="again" data-ask="${request}" hidden>${label}</button>`;
 }
 
 /** Returns a button that changes files, or undefined for a proposal and in a saved page, which has no editor. */

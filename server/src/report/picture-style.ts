@@ -25,7 +25,7 @@ const drawingWithFailures = '.topology:is([data-present], :not(.choosing))';
 /**
  * The styles of the cluster drawing (`.topology`) and the charts.
  * - Instances: `.store` is a store's box, and `.chip` any other instance. `.bar` joins those of one machine.
- * - Failures: `.falls` marks the nodes of a previewed failure. `.down` lists the simulated failures.
+ * - Failures: `.falls` marks the nodes of a previewed failure.
  * - Caption: `.key` is a legend entry. `.if-live` is shown in an editor, and `.if-saved` in a saved page.
  * - `data-stale=run` dims an outdated simulation, except a verdict that is already up to date (`.early`).
  * - Charts: `.written` is for simulated writes, `.sides` compares two runs, and `.moment` is the slider's caption.
@@ -71,14 +71,7 @@ ${drawingWithFailures} .card:has([data-state=failed]):not(:has([data-node]:not([
 .card > p .unit { text-decoration: var(--lost, none); }
 .topology figcaption { margin-top: 8px; font-size: 12px; }
 .topology:not(.live) .if-live, .live .if-saved { display: none; }
-.down { display: flex; flex-wrap: wrap; align-items: center; gap: 4px 6px; margin: 22px 0 0; font-size: 13px; }
-.down + .verdict { margin-top: 6px; }
-.down .real { margin-left: 8px; color: var(--red); font-weight: 600; }
-.down button { padding: 1px 10px; border: 1px dashed var(--red); border-radius: 12px; background: color-mix(in srgb, var(--red) 8%, var(--bg)); line-height: 20px; overflow-wrap: anywhere; }
-.down select { max-width: 100%; height: 24px; border: 1px solid var(--link); border-radius: 6px; background: var(--bg); color: var(--link); font: inherit; }
-.down button:disabled { cursor: default; }
-.down button:enabled::after { content: " ×"; }
-[data-stale=run] .panel :is(.down, .verdict:not(.early), .about, .tiles, .figures, .effects, .course, .sentences, .regions tbody, .story, .answer, .notes, .legend, .chart, .moment, .next, :not(.next) > details) { opacity: .35; }
+[data-stale=run] .panel :is(.down, .verdict:not(.early), .about, .tiles, .effects, .course, .told, .tasks, .regions tbody, .story, .answer, .notes, .legend, .chart, .moment, .next, :not(.next) > details) { opacity: .35; }
 .key { display: inline-block; margin-left: 10px; }
 .key .store { width: 14px; height: 14px; font-size: 9px; line-height: 12px; vertical-align: middle; }
 .key [data-state=low] { --fill: 100%; }

@@ -111,8 +111,6 @@ main:has(> .notice > *) { padding-bottom: 96px; }
 [role=tab][aria-selected=true] { color: var(--fg); border-color: var(--link); text-shadow: 0 0 .6px; }
 .back { display: inline-block; margin-top: 10px; line-height: 24px; font-size: 12.5px; text-decoration: none; }
 .panel-title { margin-top: 32px; color: var(--faint); font-size: 12px; letter-spacing: .06em; text-transform: uppercase; }
-.toolbar { display: flex; flex-wrap: wrap; align-items: center; gap: 6px; margin: 14px 0 -14px; }
-.toolbar h3 { margin: 0 auto 0 0; color: var(--faint); font-weight: 400; }
 .comparison + .simulation, .simulation + .simulation { margin-top: 48px; }
 
 .answer tbody th::first-letter { text-transform: uppercase; }
@@ -148,7 +146,7 @@ tbody tr { border-top: 1px solid var(--line); }
 .clusters tr > :is(:first-child, :last-child) a { white-space: nowrap; }
 .clusters a:hover > :last-child, .clusters th a:hover { text-decoration: underline; }
 details { border-top: 1px solid var(--line); }
-:not(details, .next, .simulation) + details { margin-top: 20px; }
+:not(details, .next) + details { margin-top: 20px; }
 summary { padding: 9px 0; cursor: pointer; font-size: 13px; }
 summary::marker { color: var(--faint); font-size: 11px; }
 summary small { margin-left: 4px; }
@@ -172,8 +170,6 @@ ${designStyle}
 @media screen and (scripting: enabled) {
   .cluster:not(.open), .panel:not(.open), .panel-title { display: none; }
   .cluster > header { position: sticky; top: 0; z-index: 2; }
-  .down, .down + .verdict { position: sticky; top: var(--below-header, 48px); z-index: 1; background: var(--bg); box-shadow: 0 0 0 5px var(--bg); }
-  .down + .verdict { top: calc(var(--below-header, 48px) + 30px); }
 }
 @media print, (scripting: none) {
   .scripted { display: none !important; }
@@ -181,9 +177,6 @@ ${designStyle}
 }
 @media (max-width: 720px) {
   main { padding: 0 20px 24px; }
-}
-@media (max-width: 660px) {
-  .toolbar h3 { flex-basis: 100%; }
 }
 @media (max-width: 440px) {
   main { --below-header: 74px; }
@@ -193,7 +186,6 @@ ${designStyle}
   main { padding: 0 14px 24px; }
   [role=tablist] { gap: 16px; font-size: 13px; }
   .topology .unit { display: inline-block; white-space: normal; }
-  .toolbar { margin-bottom: -8px; }
   .answer thead, .answer td:empty { display: none; }
   .answer tbody tr { display: block; padding: 8px 0; }
   .answer tbody :is(th, td) { display: block; width: auto; padding: 0; text-align: left; }

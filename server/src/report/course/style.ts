@@ -1,6 +1,5 @@
 import { fates } from '#core/model';
 import { replicaMarks } from '#core/present';
-import { cutStepsStyle } from './cut-steps';
 import { storesWidthsPx } from './regions';
 
 /** The width of the table's first and last column together. */
@@ -13,31 +12,47 @@ const uprightRules = storesWidthsPx.map(
 const mark = (kind: keyof typeof replicaMarks) => `[data-mark="${replicaMarks[kind].shape}"]`;
 
 /**
- * The styles of a simulation's top: `.figures` below the headline, the steps in `.course`, their `.sentences`, the
- * table `.regions`, and the `.story` of its selected row.
+ * The styles of a simulation: `.down` lists the failed parts, and `.course` has the steps. Below them are their
+ * `.sentences` and the legend `.states`. A fold has the table `.regions`, and the `.story` of its selected row.
  */
-export const courseStyle = `${cutStepsStyle}
-.mistake { margin: 6px 0; padding-left: 10px; border-left: 3px solid var(--line); font-size: 13px; }
-.simulation .toolbar { gap: 0 16px; margin: 6px 0 -16px; }
-.simulation .toolbar .again { padding-inline: 0; border: 0; }
-.simulation .toolbar .again:hover { text-decoration: underline; }
-.figures { margin-top: 5px; color: var(--faint); font-size: 12.5px; }
-.figures .value { font-weight: 600; }
-.figures + .notes { margin-top: 4px; font-size: 12.5px; }
-.course { display: flex; gap: 6px; max-width: 860px; margin-top: 14px; }
-.course > div { display: grid; flex: 1; grid-auto-flow: column; grid-auto-columns: minmax(48px, auto); gap: 3px; min-width: 0; }
-@media (max-width: 460px) { .course > div { grid-auto-flow: row; grid-template-columns: repeat(3, minmax(0, 1fr)); } }
-.course [data-step] { display: flex; flex-direction: column; justify-content: space-between; min-width: 0; padding: 4px; border-top: 3px solid var(--line); font-size: 11.5px; line-height: 16px; text-align: left; }
-.course b { display: -webkit-box; max-width: 100%; overflow: hidden; -webkit-box-orient: vertical; -webkit-line-clamp: 3; font-weight: 600; }
+export const courseStyle = `
+.down { display: flex; flex-wrap: wrap; align-items: center; gap: 4px 8px; min-width: 0; }
+.down, .run { color: var(--faint); line-height: 26px; }
+.down .real { color: var(--red); font-weight: 600; }
+.down :is(button, select) { padding: 0 10px; border: 1px solid var(--line); border-radius: 13px; background: var(--bg); color: var(--fg); font: inherit; line-height: 24px; }
+.down button { border-color: var(--red); color: color-mix(in srgb, var(--red) 82%, var(--fg)); overflow-wrap: anywhere; }
+.down select { max-width: 100%; height: 26px; padding-right: 2px; field-sizing: content; }
+.down button:disabled { cursor: default; }
+.down button:enabled::after { content: " ×"; }
+.run-acts { display: flex; gap: 14px; margin-left: auto; }
+:is(.simulation, .survival) .question .again { padding: 3px 0; border: 0; font-size: 13px; }
+:is(.simulation, .survival) .question .again:hover { text-decoration: underline; }
+:is(.simulation, .survival) .about { min-height: 2.9em; }
+.course { display: flex; gap: 5px; margin-top: 12px; }
+.course > div { display: grid; flex: 1; grid-auto-flow: column; grid-auto-columns: minmax(0, 1fr); gap: 2px; min-width: 0; }
+.course [data-step] { display: flex; flex-direction: column; min-width: 0; padding: 5px 7px 7px; border: 1px solid transparent; border-radius: 8px; font-size: 12px; line-height: 17px; text-align: left; }
+.course b { display: -webkit-box; max-width: 100%; overflow: hidden; -webkit-box-orient: vertical; -webkit-line-clamp: 2; font-weight: 600; }
+.course span { min-height: 17px; margin-bottom: auto; color: color-mix(in srgb, var(--faint) 80%, var(--fg)); }
+.course svg { flex: none; width: 100%; height: 12px; margin-top: 4px; border-radius: 4px; background: var(--line); }
 .course [data-step]:hover { background: var(--raised); }
-.course [data-step][aria-current=true] { padding-top: 2px; border-top: 5px solid var(--link); background: color-mix(in srgb, var(--link) 11%, var(--bg)); }
-.play { display: grid; flex: none; place-items: center; width: 32px; height: 43px; border: 1px solid transparent; border-radius: 6px; background: var(--link); }
-.play::before { content: ""; width: 11px; height: 12px; background: var(--bg); clip-path: polygon(10% 0, 100% 50%, 10% 100%); }
-.play.playing::before { border-inline: 4px solid var(--bg); box-sizing: border-box; background: none; clip-path: none; }
-.sentences { display: grid; align-items: center; margin: 8px 0 6px; font-size: 13px; line-height: 1.4; }
+.course [data-step][aria-current=true] { border-color: var(--link); background: color-mix(in srgb, var(--link) 8%, var(--bg)); }
+:is(.course, .states) .whole { --state: var(--green); }
+:is(.course, .states) .lacking { --state: var(--yellow); }
+:is(.course, .states) .stopped { --state: var(--red); }
+.course rect { fill: var(--state); }
+.states { margin-left: auto; color: var(--faint); font-size: 12px; }
+.states span { margin-left: 8px; white-space: nowrap; }
+.states i { display: inline-block; width: 9px; height: 9px; margin-right: 5px; border-radius: 2px; background: var(--state); }
+.play { display: grid; flex: none; place-items: center; width: 32px; border: 1px solid var(--line); border-radius: 8px; background: var(--card); }
+.play:hover { border-color: var(--link); }
+.play::before { content: ""; width: 11px; height: 12px; background: var(--link); clip-path: polygon(10% 0, 100% 50%, 10% 100%); }
+.play.playing::before { border-inline: 4px solid var(--link); box-sizing: border-box; background: none; clip-path: none; }
+.told { display: flex; flex-wrap: wrap; gap: 2px 16px; margin-top: 6px; }
+.sentences { display: grid; flex: 1 1 230px; min-width: 0; font-size: 12.5px; line-height: 18px; }
 .sentences p { grid-area: 1 / 1; min-width: 0; }
 .sentences p:last-child { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 [data-told=false] { visibility: hidden; }
+@media (max-width: 500px) { .course > div { grid-auto-flow: row; grid-template-columns: repeat(3, minmax(0, 1fr)); } }
 .scrolls { position: relative; container-type: inline-size; overflow-x: auto; }
 .regions table { width: auto; min-width: min(100%, 620px); font-size: 12px; line-height: 1.25; }
 .regions :is(th, td) { padding: 0; text-align: center; vertical-align: middle; }
@@ -85,5 +100,5 @@ ${[...fates, 'crowded'].map((kind) => `.regions:has([value=${kind}]:checked) ~ .
   body:not(.vscode-reduce-motion) [data-mark] { transition: background-color .3s, scale .3s; }
 }
 :is(.vscode-high-contrast, .vscode-high-contrast-light) .course [aria-current=true] { box-shadow: 0 0 0 1px var(--link); }
-@media (forced-colors: active) { .play, .course [data-step] { forced-color-adjust: none; color: var(--fg); } }
+@media (forced-colors: active) { .play, .course [data-step], .states i { forced-color-adjust: none; color: var(--fg); } }
 @media print { .story ol { max-height: none; } }`;

@@ -1,18 +1,22 @@
-/** Draws the line "Simulated: …", which names what fails. Its switches choose how, and where PD's leader is. */
+/** Draws the controls of a simulation. They name what fails, and choose how, and where PD's leader is. */
 
 import { abbreviatedList } from '#core/answers';
-import { formatIn, type Language, tr, withTerms } from '#core/base';
+import { formatIn, joinList, type Language, printDuration, tr, trAs, withTerms } from '#core/base';
 import { bucketPath, type ClusterReport, instancesIn, type SimulateResult } from '#core/model';
 import { drawnLinksOf } from '#core/present';
 import type { Run } from '../../protocol/requests';
 import { linkToken, nodeNumbersById } from '../choice';
-import type { ChosenFailure, DownPart } from '../links';
+import { type ChosenFailure, type DownPart, editorRequestButton, type View } from '../links';
 import { html, type Markup } from '../markup';
 import { isStore } from '../picture/appearance';
 import { failureKinds } from './failure-kinds';
 
 const messages = {
-  simulated: tr('Simulated:'),
+  failed: trAs('list of parts', 'Failed'),
+  failure: tr('Failure of {failure}'),
+  scenario: tr('Scenario {name}'),
+  writes: tr('{time} of writes'),
+  add: tr('Add a failure…'),
   real: tr('Down in the real cluster: {names}'),
   bringBack: tr('Bring back {domain}'),
   link: tr('link {name} is cut'),
@@ -25,8 +29,30 @@ const messages = {
 
 type Option = readonly [value: string, label: string, detail?: string];
 
-/** Returns the line. Each part is a button that brings it back. The controls are disabled outside an editor. */
-export function simulatedLine(
+/** Returns the line above the headline. `view.down` is set only if the user can change what fails. */
+export function simulationControls(result: SimulateResult, cluster: ClusterReport, view: View): Markup {
+  const { down, language } = view;
+  const format = formatIn(language);
+  const what = down ? failedParts(down, result, cluster, language) : html`<p class="run">${titleOf(result, language)}</p>`;
+  const buttons = [
+    editorRequestButton('compare', view),
+    down && editorRequestButton('save', view),
+    editorRequestButton('clear', view),
+  ];
+  return html`${what}${editorRequestButton('another', view, down && format(messages.add))}<span class="run-acts">${buttons}</span>`;
+}
+
+/** Names the scenario, or else the failure. Without either, it gives the duration of the writes, or the first event. */
+function titleOf(result: SimulateResult, language: Language): string | undefined {
+  const format = formatIn(language);
+  const { scenario, failure, failedNames, events, cut, writes, horizonMs } = result;
+  if (scenario !== undefined) return format(messages.scenario, { name: scenario.replace(/.*\//, '') });
+  if (failure !== '') return cut?.title ?? format(messages.failure, { failure: joinList(failedNames, language) });
+  return writes ? format(messages.writes, { time: printDuration(horizonMs) }) : events[0]?.name;
+}
+
+/** Each part is a button that brings it back. The controls are disabled outside an editor. */
+function failedParts(
   failure: ChosenFailure,
   result: SimulateResult,
   { topology, picture, survive }: ClusterReport,
@@ -64,7 +90,7 @@ export function simulatedLine(
   const reallyDown =
     survive?.down &&
     html` <span class="real">${format(messages.real, { names: abbreviatedList(survive.down, 3) })}</span>`;
-  return html`<p class="down">${format(messages.simulated)}${parts.map(partButton)}${howSwitch}${links.map(linkButton)}${pdLeaderSwitch(result, failure, language)}${reallyDown}</p>`;
+  return html`<p class="down">${format(messages.failed)}${parts.map(partButton)}${howSwitch}${links.map(linkButton)}${pdLeaderSwitch(result, failure, language)}${reallyDown}</p>`;
 }
 
 /** Returns the switch if the place of PD's leader matters. Its empty value leaves the place to the files. */

@@ -1,6 +1,6 @@
 /** Draws the parts of a simulation that share one position in time: the steps, the table, the drawing and the chart. */
 
-import { formatIn, type Language, monthMs, printDuration, printShare, render, tr } from '#core/base';
+import { formatIn, type Language, monthMs, printDuration, printShare, render, tr, translate } from '#core/base';
 import {
   beforeMs,
   type ClusterReport,
@@ -26,16 +26,23 @@ import { drawCluster } from '../drawing';
 import type { View } from '../links';
 import { html, type Markup } from '../markup';
 import { type DrawingAppearance, nodeStates } from '../picture/appearance';
+import { collapsedSection } from '../screen/folds';
 import { axisPositionOf, eventTicks, pointsOf, sliderStopsOf } from '../time-axis';
 import { writeCharts } from '../write-charts';
 import { isOfNetwork, type Moment, momentAt } from './moments';
 import { regionsBlock } from './regions';
-import { openingTime, stepRow } from './steps';
+import { hasCourse, openingTime, stepRow } from './steps';
 
 const messages = {
   slider: tr('Time since the first event'),
   lowSpace: tr('low space'),
   add: tr('add {name}'),
+  cluster: tr('The cluster'),
+};
+
+const foldTitles = {
+  region: tr('Follow one Region'),
+  charts: tr('Charts'),
   cluster: tr('The cluster'),
 };
 
@@ -46,16 +53,16 @@ interface RunCurve extends Curve {
   readonly isStepped: boolean;
 }
 
-/**
- * Returns the parts at the most telling step, so that they need no script. `next` goes below the part that has the
- * answer: the drawing of a cut, the table, or else the pictures.
- */
-export function timeline(
-  result: SimulateResult,
-  today: ClusterReport,
-  { notes, next }: Readonly<Record<'notes' | 'next', Markup | undefined>>,
-  view: View,
-): Markup {
+interface Timeline {
+  /** The attributes of the element around all parts. The page's script reads the moments from them. */
+  readonly attributes: Markup;
+  /** The picture of the first screen, with the steps below it. */
+  readonly picture: Markup;
+  readonly folds: readonly (Markup | undefined)[];
+}
+
+/** Returns the parts at the most telling step, so that they need no script. */
+export function timeline(result: SimulateResult, today: ClusterReport, view: View): Timeline {
   const { language } = view;
   const { scenario = '', failure, steps, writes } = result;
   // A scenario that adds nodes has its own picture, which includes them.
@@ -69,24 +76,23 @@ export function timeline(
   const opening = momentAt(openingTime(result), result, axis, cluster, language);
   const table = regionsBlock(result, opening, cluster, view);
   const picture = drawing(cluster, result, moments, opening, view);
-  const chart = curveChart(result, curves, stops, opening, language);
+  // After a single step, every curve is flat.
+  const chart = writes || hasCourse(result) ? curveChart(result, curves, stops, opening, language) : undefined;
   const written = writeCharts(result, stops, language);
-  // The picture that shows what the run is about comes first: a failure, a disk that fills, or the writes.
+  // The first screen shows what the run is about: a failure, a disk that fills, or the writes.
   const isAboutDisks = writes?.lowSpaceMs !== null || writes.growth;
-  const pictures =
-    failure !== '' || !writes
-      ? [picture, chart, written]
-      : isAboutDisks
-        ? [chart, picture, written]
-        : [written, chart, picture];
-  const row = stepRow(result, opening, language);
-  // The answer to a cut is in the drawing. If nothing happens after the cut, the steps tell too little to come first.
-  const parts = result.cut
-    ? steps.length > 2
-      ? [row, picture, next, table, notes, chart, written]
-      : [picture, next, table, notes, row, chart, written]
-    : [row, table, notes, table ? [next, pictures] : [pictures, next]];
-  return html`<div class="timeline${writes && ' written'}"${opening.cut && html` data-cut="${opening.cut}"`} data-moments="${JSON.stringify(moments)}" data-opening="${times.indexOf(opening.tMs)}">${parts}</div>`;
+  const main = (failure !== '' || !writes ? undefined : isAboutDisks ? chart : written) ?? picture;
+  const fold = (name: keyof typeof foldTitles, ...parts: (Markup | undefined)[]) => {
+    const rest = parts.filter((part) => part !== undefined && part !== main);
+    return rest.length === 0
+      ? undefined
+      : collapsedSection(`${view.id}-${name}`, translate(foldTitles[name], language), undefined, html`${rest}`);
+  };
+  return {
+    attributes: html`class="timeline${writes && ' written'}"${opening.cut && html` data-cut="${opening.cut}"`} data-moments="${JSON.stringify(moments)}" data-opening="${times.indexOf(opening.tMs)}"`,
+    picture: html`${main}${hasCourse(result) ? stepRow(result, opening, language) : undefined}`,
+    folds: [fold('region', table), fold('charts', chart, written), fold('cluster', picture)],
+  };
 }
 
 /**
