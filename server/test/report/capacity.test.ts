@@ -87,7 +87,7 @@ describe('the capacity in the report', () => {
     const plan = 'data: 100 GB, growth: 5 GB/day';
     assert.match(
       textOf(reportPage(dataOf(plan, 'objectives: { survive: zone }\n'))),
-      /Survival ✓ .+ Capacity ▲ /,
+      /Overview ▲ .+ Details ✓ Survives the loss of any one zone ▲ /,
     );
   });
 

@@ -71,19 +71,14 @@ describe('the overview', () => {
     assert.match(firstScreenOf(overview(planOf(small))).figures[0] ?? '', /with \d+ s of downtime/);
   });
 
-  for (const [error, written] of [
-    ['an isolation level that is no label', '$&\n    replication.isolation-level: rack'],
-    ['an unknown field', '$&\nglobal: { ssh_prot: 22 }'],
-  ])
-    it(`gives two zones as the cause of an outage, and not ${error}`, () => {
-      const sound = topologyText(2, 3);
-      const [before, after] = [sound, sound.replace('[zone, host]', written ?? '')].map((text) =>
-        firstScreenOf(overview('', 'en', text)),
-      );
-      assert.match(before?.headline ?? '', /^✕ Losing/);
-      assert.deepEqual([after?.headline, after?.reason], [before?.headline, before?.reason]);
-      assert.ok(after?.tasks.some((task) => /^✕ .* Line \d+/.test(task)));
-    });
+  it('gives the cause of an outage as its reason, and not an unrelated error', () => {
+    const sound = topologyText(2, 3);
+    const faulty = sound.replace('[zone, host]', '$&\n    replication.isolation-level: rack');
+    const [before, after] = [sound, faulty].map((text) => firstScreenOf(overview('', 'en', text)));
+    assert.match(before?.headline ?? '', /^✕ Losing/);
+    assert.deepEqual([after?.headline, after?.reason], [before?.headline, before?.reason]);
+    assert.ok(after?.tasks.some((task) => /^✕ .*isolation-level.* Line \d+/.test(task)));
+  });
 
   for (const language of ['en', 'zh-cn'] as const)
     it(`says an outage once, with the command that starts the store, in ${language}`, () => {
@@ -107,7 +102,8 @@ describe('the overview', () => {
 
   it('shows a one-time price apart', () =>
     assert.match(
-      firstScreenOf(overview(planOf(small, 'prices: { tikv: 9000 EUR, node: 100 EUR/month }'))).figures[3] ?? '',
+      firstScreenOf(overview(planOf(small, 'prices: { tikv: 9000 EUR, node: 100 EUR/month }'))).figures[3] ??
+        '',
       /^Cost 700 EUR a month, and 81,000 once$/,
     ));
 

@@ -135,7 +135,9 @@ describe('the report page', () => {
 
   it('opens the fold of the findings if that tab is requested', () =>
     assert.deepEqual(
-      ([undefined, 'findings'] as const).map((tab) => reportPage(data, { tab }).includes('-overview-findings" open')),
+      ([undefined, 'findings'] as const).map((tab) =>
+        reportPage(data, { tab }).includes('-overview-findings" open'),
+      ),
       [false, true],
     ));
 
@@ -143,15 +145,15 @@ describe('the report page', () => {
     const broken = reportPage(reportData(`global: { a: 1, b: 1, c: 1, d: 1 }\n${healthy}`));
     assert.match(
       tabOf(broken, 'overview'),
-      /^Overview .*✕ 4 errors: TiUP refuses this file .*\ba\b.* 4 errors in the files /,
+      /^Overview .*✕ 4 errors: TiUP refuses this file .*\ba\b.* 4 errors.* in the files /,
     );
     assert.equal(tabOf(broken, 'overview').match(/tiup\/unknown-field/g)?.length, 4);
   });
 
   it('counts the findings of the plan with those of the topology', () => {
     const shown = reportPage(reportData(healthy, { plan: 'workload: { data: much }\n' }));
-    assert.match(tabOf(shown, 'overview'), /1 error in the files/);
-    assert.match(tabOf(shown, 'findings'), /topology\.plan\.yaml:1/);
+    assert.match(tabOf(shown, 'overview'), /1 error, 1 note in the files/);
+    assert.match(tabOf(shown, 'overview'), /topology\.plan\.yaml:1/);
   });
 
   it('has a copy button for every command, and keeps numbers with their units', () => {

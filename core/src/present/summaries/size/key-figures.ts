@@ -2,8 +2,10 @@
 
 import { printWholeQps } from '../../../answers/size/holds/holdings';
 import { isShortage } from '../../../answers/size/outcome';
+import { sum } from '../../../base/collections/sum';
 import { message, tr, trAs } from '../../../base/messages/message';
 import {
+  naturalByteFamily,
   printBytes,
   printHardwareBytes,
   printMostBytes,
@@ -13,7 +15,8 @@ import {
 } from '../../../base/units/print';
 import { type Budget, budgetMark, storeComponents } from '../../../model/results/budget';
 import { type OutcomeStatus, shortageMark } from '../../../model/results/outcome';
-import type { QuickSizeResult, SizeResult, Use } from '../../../model/results/size-result';
+import type { Component, Resource } from '../../../model/results/resource';
+import type { QuickSizeResult, SizeResult } from '../../../model/results/size-result';
 import { componentNames, roleOf } from '../../../model/sizing/components';
 import type { KeyFigure } from '../../key-figure';
 import { budgetAtHorizon, fullestBudget, isMainPartKnown, tightestBudget, usedBytesOf } from './budgets';
@@ -33,6 +36,8 @@ const messages = {
   inAll: tr('on all TiKV'),
   disksAssumed: tr('disks are assumed'),
   memory: tr('Memory'),
+  peakMemory: tr('Memory at a peak'),
+  only: tr('but there are {total}'),
   advisedMemory: tr('Advised memory'),
   forEach: tr('for each {name}'),
   forMachine: tr('for a shared machine'),
@@ -48,8 +53,10 @@ const messages = {
   andOnce: tr('a month, and {cost} once'),
 };
 
+type Sized = QuickSizeResult & Partial<Pick<SizeResult, 'memoryByProcess'>>;
+
 /** Returns the figures `disks`, `memory` and `cpu`, each if it is known. */
-export function sizeKeyFigures(result: QuickSizeResult): KeyFigure[] {
+export function sizeKeyFigures(result: Sized): KeyFigure[] {
   if (result.unread) return [];
   return [
     diskFigure(result) ?? roomFigure(result),
@@ -85,7 +92,7 @@ function diskFigure(result: QuickSizeResult): KeyFigure | undefined {
       value: printShare(share, 'rough'),
       suffix: message(share > 1 ? messages.needed : messages.full),
       note: totalNote(budget, budget.totalBytes, ofStores.length === 1),
-      status: troubleOf(budgetMark(budget)) ?? (use && markOfUse(use, result)),
+      status: troubleOf(budgetMark(budget)) ?? markOfResource(result, 'tikv', 'disk-space'),
     };
   }
   const question = { note: message(messages.sizeUnknown), assumedKeys: ['hardware.tikv.disk'] };
@@ -95,7 +102,7 @@ function diskFigure(result: QuickSizeResult): KeyFigure | undefined {
       ...question,
       value: printShare(use.use, 'rough'),
       suffix: message(messages.full),
-      status: markOfUse(use, result),
+      status: markOfResource(result, 'tikv', 'disk-space'),
     };
   if (budget === undefined || !isMainPartKnown(budget)) return undefined;
   const { neededBytes } = budgetAtHorizon(result, budget) ?? budget;
@@ -116,12 +123,14 @@ function roomFigure({ holds, holdings, dataUnit }: QuickSizeResult): KeyFigure |
 }
 
 /** TiKV's memory stands for the cluster, unless that of another role is short. */
-function memoryFigure(result: QuickSizeResult): KeyFigure | undefined {
+function memoryFigure(result: Sized): KeyFigure | undefined {
   const candidates = budgetsOf(result, 'memory').filter(
     (one) => one.components.includes('tikv') || isShortage(one.status),
   );
   const budget = tightestBudget(candidates);
   if (budget === undefined) return undefined;
+  const allowed = budget.status === 'warning' ? allowedMemoryFigure(result, budget) : undefined;
+  if (allowed) return allowed;
   const totalBytes = budget.totalBytes ?? budget.requestedBytes;
   if (totalBytes && isMainPartKnown(budget)) {
     const share = usedBytesOf(budget) / totalBytes;
@@ -148,6 +157,20 @@ function memoryFigure(result: QuickSizeResult): KeyFigure | undefined {
   };
 }
 
+/** Returns what the processes of a machine may take, if today's use fits and only their limits exceed its memory. */
+function allowedMemoryFigure({ memoryByProcess = [] }: Sized, budget: Budget): KeyFigure | undefined {
+  const machine = memoryByProcess.find(({ scope }) => scope === budget.scope);
+  const bytes = sum(machine?.rows.map((row) => row.mayTakeBytes) ?? []);
+  if (machine === undefined || bytes <= machine.totalBytes) return undefined;
+  return {
+    id: 'memory',
+    label: message(messages.peakMemory),
+    value: printBytes(bytes, naturalByteFamily(machine.totalBytes)),
+    note: message(messages.only, { total: printHardwareBytes(machine.totalBytes) }),
+    status: 'warning',
+  };
+}
+
 function cpuFigure(result: QuickSizeResult): KeyFigure | undefined {
   const [busiest] = result.uses
     .filter(({ resource }) => resource === 'cpu')
@@ -164,7 +187,7 @@ function cpuFigure(result: QuickSizeResult): KeyFigure | undefined {
     suffix: use > 1 ? message(messages.needed) : undefined,
     note: isAssumed ? message(messages.coresAssumed) : message(source, { name: componentNames[component] }),
     assumedKeys: isAssumed ? [coresKey] : undefined,
-    status: markOfUse(busiest, result),
+    status: markOfResource(result, component, 'cpu'),
   };
 }
 
@@ -204,9 +227,15 @@ function totalNote(budget: Budget, totalBytes: number, isOnly: boolean) {
   return message(template, { total: printHardwareBytes(totalBytes), name: ownerOf(budget) });
 }
 
-/** Returns the mark of a use that exceeds its limit within the planned period, as the table of the roles gives it. */
-function markOfUse({ component, month }: Use, { needs }: QuickSizeResult): OutcomeStatus | undefined {
-  const short = needs.find((need) => need.component === component)?.short;
+/** Returns the mark of a resource that runs short within the planned period, with all nodes up or after a loss. */
+function markOfResource(
+  { needs, uses }: QuickSizeResult,
+  component: Component,
+  resource: Resource,
+): OutcomeStatus | undefined {
+  const { short, because } = needs.find((need) => need.component === component) ?? {};
+  if (short && [because, short.resource].includes(resource)) return troubleOf(shortageMark(short));
+  const month = uses.find((use) => use.component === component && use.resource === resource)?.month ?? null;
   return month === null ? undefined : troubleOf(shortageMark({ ...short, month }));
 }
 

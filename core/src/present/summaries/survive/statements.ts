@@ -35,15 +35,15 @@ const messages = {
 
 /** The reasons and the steps for a headline that is about the files or the present state, and not about a loss. */
 const ofState = {
-  unread: tr('The table rests only on what could be read, so any of its rows may be wrong.'),
+  unread: tr('The figures below rest only on what could be read, so any of them may be wrong.'),
   saveAgain: tr('Correct the files or save them again, and then repeat this command.'),
   undeployable: tr(
-    'The table shows what the cluster with its {stores} stores would survive if it could be deployed.',
+    'The figures below show what the cluster with its {stores} stores would survive if it could be deployed.',
   ),
-  patches: tr('The patches could change any row of the table.'),
+  patches: tr('The patches could change any of the figures below.'),
   kustomize: tr('Run Regionwise on the output of `kubectl kustomize`.'),
   pods: tr(
-    'A Pod stays Pending if no Node accepts it. The table shows what the cluster would survive with all Pods running.',
+    'A Pod stays Pending if no Node accepts it. The figures below show what the cluster would survive with all Pods running.',
   ),
   findPods: tr('Find out why no Node accepts those Pods.'),
   replicas: tr('A Region that lacks replicas can lose its majority with the next failure.'),
