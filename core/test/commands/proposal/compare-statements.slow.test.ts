@@ -56,9 +56,12 @@ describe('a comparison of layouts', () => {
     );
   });
 
-  it('names the risk of the change plan', () => {
-    const { shown } = chooseStatements(compareSummary(compared('replicas 1'), 'en'));
-    const ids = [...shown].map(({ id }) => id);
-    for (const id of ['hold-back', 'change-risk']) assert.ok(ids.includes(id), `${id} in ${ids}`);
-  });
+  for (const [edit, id] of [
+    ['replicas 1', 'hold-back'],
+    ['add 2 tiflash', 'change-risk'],
+  ] as const)
+    it(`warns with ${id} after ${edit}`, () => {
+      const { shown } = chooseStatements(compareSummary(compared(edit), 'en'));
+      assert.ok([...shown].some((one) => one.id === id));
+    });
 });
