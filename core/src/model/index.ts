@@ -48,11 +48,10 @@ export type {
   MachineGroup,
   Picture,
   PictureCity,
-  PictureLine,
   PictureLink,
   PictureMachine,
-  PictureRow,
   PictureZone,
+  ZoneRemark,
 } from './results/picture/picture';
 export { instancesIn, type TopologyInstance, type TopologyNode } from './results/picture/topology';
 export { addedCost, printAddedCost } from './results/proposal/added-cost';

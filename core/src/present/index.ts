@@ -14,7 +14,7 @@ export { cutLinksIn, drawnLinksOf, reachesByZone } from './picture/cut';
 export { type FollowedChoice, type FollowedRequest, followedRequestOf } from './picture/followed';
 export { addressOf, componentKeyOf, machinesIn } from './picture/machines';
 export { pictureOf } from './picture/picture';
-export { zoneRemarksAt } from './picture/remarks';
+export { zoneRemarkAt, zoneRemarkWithout } from './picture/remarks';
 export { topologyOf } from './picture/topology';
 export { sarif } from './sarif';
 export {

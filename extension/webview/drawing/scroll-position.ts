@@ -29,23 +29,10 @@ export function holdScrollPosition(clicked: HTMLElement): () => void {
       fail === undefined || isStart ? undefined : occurrencesIn(panel?.querySelector(sameKind))[index];
     const part = samePart ?? panel?.querySelector<HTMLElement>('[data-part-down]') ?? occurrencesIn(panel)[0];
     if (part === undefined) return;
+    // A link that was mended goes back into its fold.
+    if (samePart) part.closest('details.links')?.setAttribute('open', '');
     // Never take the focus away from the text editor.
     if (document.hasFocus()) part.focus({ preventScroll: true });
-    // The table is at the top of the page, where scrolling or added space would hide the steps.
-    if (samePart && !samePart.closest('.regions')) scrollPartTo(samePart, top);
+    if (samePart) scrollBy({ top: samePart.getBoundingClientRect().top - top, behavior: 'instant' });
   };
-}
-
-/**
- * Scrolls until a part is `topPx` below the top of the window. If the page is too short for that, adds space above
- * the drawing's title or at the bottom.
- */
-function scrollPartTo(part: HTMLElement, topPx: number): void {
-  const [title, main] = [part.closest('.topology')?.previousElementSibling, part.closest('main')];
-  if (!(title instanceof HTMLElement) || main === null) return;
-  const scrollTop = scrollY + part.getBoundingClientRect().top - topPx;
-  if (scrollTop < 0)
-    title.style.paddingTop = `${(Number.parseFloat(title.style.paddingTop) || 0) - scrollTop}px`;
-  else main.style.minHeight = `${scrollTop + innerHeight}px`;
-  scrollTo({ top: scrollTop, behavior: 'instant' });
 }

@@ -1,8 +1,9 @@
 /** This module computes the appearance of a cluster's drawing in its real state, before any failure is simulated. */
 
 import { formatIn, type Language, printShare, tr, trAs } from '#core/base';
-import type { ClusterReport, SeenNode, TopologyInstance } from '#core/model';
-import { type DrawingAppearance, fillLevelOf, type NodeState, nodeStates } from './picture/appearance';
+import { type ClusterReport, instancesIn, type SeenNode, type TopologyInstance } from '#core/model';
+import { zoneRemarkWithout } from '#core/present';
+import { type DrawingAppearance, type NodeState, nodeStates, stateOfFill } from './picture/appearance';
 
 const messages = {
   down: trAs('failed', 'down'),
@@ -23,7 +24,7 @@ function stateOf({ state, isLowOnSpace }: SeenNode): NodeState | undefined {
  * from `size`. The two are never mixed, because the averages would then look measured too.
  */
 export function realStateAppearance(cluster: ClusterReport, language: Language): DrawingAppearance {
-  const { seen: observedNodes = [], size } = cluster;
+  const { seen: observedNodes = [], size, picture } = cluster;
   const format = formatIn(language);
   const byId = new Map(observedNodes.map((node) => [node.id, node]));
   const isMeasured = observedNodes.some(({ fill }) => fill !== undefined);
@@ -39,15 +40,18 @@ export function realStateAppearance(cluster: ClusterReport, language: Language):
       ? averageDiskUses.find(({ component }) => component === role)?.use
       : undefined;
   };
+  const downIds = new Set(observedNodes.flatMap(({ id, state }) => (state === 'down' ? id : [])));
+  const drawnStateOf = (instance: TopologyInstance) =>
+    stateOf(byId.get(instance.id) ?? { id: instance.id }) ??
+    (isMeasured ? undefined : stateOfFill(diskUseOf(instance), picture));
+  const states = new Set(instancesIn(picture.topology).map(drawnStateOf));
   return {
-    caption: isMeasured ? 'filled' : averageDiskUses.length > 0 ? 'average' : 'squares',
     showsRealState: true,
-    states: nodeStates.filter((state) => observedNodes.some((node) => stateOf(node) === state)),
-    stateOf: ({ id }) => stateOf(byId.get(id) ?? { id }),
-    fillOf: (instance) => {
-      const share = diskUseOf(instance);
-      return share === undefined ? undefined : fillLevelOf(share);
-    },
+    states: nodeStates.filter((state) => states.has(state)),
+    stateOf: drawnStateOf,
+    fillOf: diskUseOf,
+    cpu: size?.uses.find(({ resource, scope }) => resource === 'cpu' && scope === 'tidb')?.use,
+    remarkOf: (zone) => zoneRemarkWithout(zone, downIds, language),
     notesOf: ({ id }) => {
       const { state, fill } = byId.get(id) ?? {};
       return [

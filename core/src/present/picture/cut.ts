@@ -4,9 +4,9 @@ import type { CutResult, SiteReach } from '../../model/results/network/cut-resul
 import type { Picture, PictureLink, PictureZone } from '../../model/results/picture/picture';
 import { instancesIn } from '../../model/results/picture/topology';
 
-/** Returns the links that a picture draws, as lines or in its table. */
-export function drawnLinksOf({ lines, linkTable }: Picture): PictureLink[] {
-  return [...lines, ...(linkTable?.rows.flatMap(({ links }) => links) ?? [])];
+/** Returns the links that a picture draws, also the folded ones. */
+export function drawnLinksOf({ links }: Picture): readonly PictureLink[] {
+  return links;
 }
 
 /**

@@ -1,4 +1,4 @@
-/** Finds the machines of a picture in the tree of locations, and gives each a short name and a row. */
+/** Finds the machines of a picture in the tree of locations, and gives each a short name. */
 
 import { type Language, trAs, translate } from '../../base/messages/message';
 import { isMachineLevel } from '../../input/cluster/level-names';
@@ -7,9 +7,6 @@ import type { MachineGroup, PictureMachine } from '../../model/results/picture/p
 import type { TopologyInstance, TopologyNode } from '../../model/results/picture/topology';
 
 const newName = trAs('node', 'new');
-
-/** The key of the row for machines that run several components. */
-export const sharedRow = 'shared';
 
 /** Returns true for a machine, and for a label such as `host` that names one. */
 function isMachine({ kind, level, children }: TopologyNode): boolean {
@@ -28,8 +25,10 @@ function addressesIn(node: TopologyNode): string[] {
   return [addressOf(node) ?? [], node.children.flatMap(addressesIn)].flat();
 }
 
+type Naming = Pick<PictureMachine, 'name' | 'isNamed'>;
+
 /** Returns a function that names a machine by its label, or else by its IP address or its short host name. */
-export function machineNamer(topology: TopologyNode, language: Language): (node: TopologyNode) => string {
+export function machineNamer(topology: TopologyNode, language: Language): (node: TopologyNode) => Naming {
   const isIpv4 = (text: string) => /^\d+(\.\d+){3}$/.test(text);
   const addresses = [...new Set(addressesIn(topology))];
   const hostNames = addresses.filter((one) => !isIpv4(one)).map((one) => one.split('.', 1).join());
@@ -42,21 +41,26 @@ export function machineNamer(topology: TopologyNode, language: Language): (node:
     if (name !== address || isIpv4(name)) return name;
     return areHostNamesUnique ? name.split('.', 1).join() : name;
   };
-  return (node) => shortName(node.name, addressOf(node));
+  return (node) => {
+    const address = addressOf(node);
+    return {
+      name: shortName(node.name, address),
+      isNamed: address === undefined || (node.name !== address && !isStandIn(address)),
+    };
+  };
 }
 
 /** Returns the racks and the machines below a location. */
-export function groupOf(node: TopologyNode, nameOf: (node: TopologyNode) => string): MachineGroup {
-  const machines = [...ownMachinesOf(node), ...node.children.filter(isMachine)].map((machine) => {
-    const [row = sharedRow, other] = new Set(machine.instances.map(componentKeyOf));
-    return {
-      node: machine,
-      name: nameOf(machine),
-      row: other ? sharedRow : row,
-      instances: machine.instances,
-    };
-  });
-  const racks = node.children.filter((child) => !isMachine(child)).map((rack) => groupOf(rack, nameOf));
+export function groupOf(
+  node: TopologyNode,
+  describe: (machine: TopologyNode) => Naming & Pick<PictureMachine, 'hardware'>,
+): MachineGroup {
+  const machines = [...ownMachinesOf(node), ...node.children.filter(isMachine)].map((machine) => ({
+    node: machine,
+    instances: machine.instances,
+    ...describe(machine),
+  }));
+  const racks = node.children.filter((child) => !isMachine(child)).map((rack) => groupOf(rack, describe));
   return { node, racks, machines };
 }
 
@@ -71,15 +75,4 @@ function ownMachinesOf(node: TopologyNode): TopologyNode[] {
 
 export function machinesIn({ racks, machines }: MachineGroup): PictureMachine[] {
   return [...racks.flatMap(machinesIn), ...machines];
-}
-
-/** Keeps the machines of one row, and the racks that have any. */
-export function inRow({ node, racks, machines }: MachineGroup, key: string): MachineGroup {
-  return {
-    node,
-    racks: racks
-      .map((rack) => inRow(rack, key))
-      .filter((rack) => rack.racks.length + rack.machines.length > 0),
-    machines: machines.filter(({ row }) => row === key),
-  };
 }

@@ -6,10 +6,10 @@ import { sum } from '../../base/collections/sum';
 import { formatIn, type Language, tr, trAs } from '../../base/messages/message';
 import { printBandwidth, printShare, printWait } from '../../base/units/print';
 import type { Description } from '../../model/description/describe';
-import { type Distance, joins, type Link, linkName } from '../../model/network/links';
+import { type Distance, type Link, linkName } from '../../model/network/links';
 import { byName, isNamed, namesOf, nodesAt, type Site } from '../../model/network/sites';
 import { isServing, meanWaitsOf } from '../../model/network/waits';
-import type { Picture, PictureLine, PictureLink } from '../../model/results/picture/picture';
+import type { Picture, PictureLink } from '../../model/results/picture/picture';
 import { instancesIn, type TopologyNode } from '../../model/results/picture/topology';
 import { isBusyLink, linkTrafficOf } from '../../model/sizing/link-traffic';
 
@@ -18,13 +18,12 @@ const messages = {
   use: tr('{share} used'),
   read: tr('read {time}'),
   write: tr('write {time}'),
-  trips: tr('Round trip'),
   waits: tr('The times of reads and writes are mean waits on the network.'),
   tooMany: tr('The links of {count} sites are too many to draw.'),
 };
 
-/** The most sites that lines join. */
-const maxJoinedSites = 4;
+/** The most links that stand below the zones. The others are folded. */
+const maxShownLinks = 3;
 
 export interface ColumnNetwork {
   /** Its share of the Regions' leaders. It is undefined if a site has stores in this column and in another. */
@@ -34,19 +33,27 @@ export interface ColumnNetwork {
   readonly hasApplication: boolean;
 }
 
-export interface PictureNetwork extends Pick<Picture, 'lines' | 'linkTable' | 'notes' | 'waitsNote'> {
+export interface PictureNetwork extends Pick<Picture, 'links' | 'notes' | 'waitsNote'> {
   readonly columns: ReadonlyMap<TopologyNode, ColumnNetwork>;
+  /** The link between the cities, if there are two and all their zones are equally far apart. */
+  readonly cityLink: PictureLink | undefined;
 }
 
-/** Returns what the picture with these columns says about the network. */
+/** Returns true for a distance that is stated or long. An assumed millisecond between zones is no news. */
+function isNews({ isAssumed, level }: Distance): boolean {
+  return !isAssumed || level === 'region';
+}
+
+/** Returns what the picture with these columns and the cities with these names says about the network. */
 export function pictureNetworkOf(
   columns: readonly TopologyNode[],
   described: Description,
   language: Language,
+  cityNames: readonly string[] = [],
 ): PictureNetwork {
   const format = formatIn(language);
   const { network } = described;
-  const { sites, leaders, servers, application, facts } = network;
+  const { sites, links, leaders, servers, application, facts } = network;
   const nodeById = new Map(facts.nodes.map((node) => [node.id, node]));
   const nodesByColumn = columns.map((column) =>
     instancesIn(column).flatMap(({ id }) => nodeById.get(id) ?? []),
@@ -61,7 +68,11 @@ export function pictureNetworkOf(
     );
   const places = new Map(sites.all.map((site) => [site, columnsAt(site)]));
   const storeColumns = leaders.map(({ site }) => columnsAt(site, 'tikv'));
-  const hasWaits = sites.all.length > 1 && isServing(network);
+  const isTooLarge = sites.all.length > maxListedSites;
+  const isAnyNews = (isTooLarge ? sites.all.slice(0, 1) : sites.all).some((one) =>
+    sites.all.some((other) => one !== other && isNews(links.distance(one, other))),
+  );
+  const hasWaits = isAnyNews && isServing(network);
   const homeBySite = new Map(
     sites.all.map((site) => [site, columnsAt(site, 'tidb')[0] ?? places.get(site)?.[0]]),
   );
@@ -89,12 +100,11 @@ export function pictureNetworkOf(
       ),
     };
   });
-  const isTooLarge = sites.all.length > maxListedSites;
   return {
     columns: new Map(
       columns.flatMap((column, index) => (columnNetworks[index] ? [[column, columnNetworks[index]]] : [])),
     ),
-    ...(isTooLarge ? { lines: [], linkTable: undefined } : linksOf(described, places, language)),
+    ...(isTooLarge ? { links: [], cityLink: undefined } : linksOf(described, cityNames, language)),
     waitsNote: hasWaits ? format(messages.waits) : '',
     notes: isTooLarge ? [format(messages.tooMany, { count: sites.all.length })] : [],
   };
@@ -110,12 +120,25 @@ function coveringNames({ ends }: Link): string[] {
   );
 }
 
-/** Returns lines if there are few sites, and each has columns of its own. Otherwise it returns the table. */
+/** Returns the link between exactly two cities, if it has the distance of all their zones. */
+function cityLinkOf({ network: { sites, links } }: Description, names: readonly string[]): Link | undefined {
+  const [one, other, third] = names.map((name) => ({
+    name,
+    sites: sites.all.filter((site) => isNamed(site, name)),
+  }));
+  if (!one?.sites.length || !other?.sites.length || third) return undefined;
+  const link = links.between(one, other);
+  const isEven = one.sites.every((from) =>
+    other.sites.every((to) => links.distance(from, to).roundTripMs.mid === link?.roundTripMs.mid),
+  );
+  return isEven ? link : undefined;
+}
+
 function linksOf(
   described: Description,
-  columnsBySite: ReadonlyMap<Site, readonly number[]>,
+  cityNames: readonly string[],
   language: Language,
-): Pick<Picture, 'lines' | 'linkTable'> {
+): Pick<PictureNetwork, 'links' | 'cityLink'> {
   const format = formatIn(language);
   const { sites, links, facts } = described.network;
   const idsAt = remembered((site: Site) => nodesAt(facts.nodes, sites, site).map(({ id }) => id));
@@ -124,8 +147,21 @@ function linksOf(
   const traffic = links.all().some(({ bandwidth }) => bandwidth !== undefined)
     ? linkTrafficOf(described.demand)
     : [];
-  const drawn = (link: Link, { roundTripMs, isAssumed }: Distance = link): PictureLink => {
-    const use = traffic.find((one) => one.link === link)?.use;
+  const useOf = (link: Link) => traffic.find((one) => linkName(one.link) === linkName(link))?.use;
+  const between = cityLinkOf(described, cityNames);
+  const cityName = between && linkName(between);
+  const listed = links.all();
+  const all = between && !listed.some((link) => linkName(link) === cityName) ? [between, ...listed] : listed;
+  const isBusy = (link: Link) => isBusyLink({ use: useOf(link) });
+  // The line of the remote city tells the distance of its zones.
+  const isTold = (link: Link) => cityName !== undefined && coveringNames(link).includes(cityName);
+  const shown = all
+    .filter((link) => link.bandwidth !== undefined || (isNews(link) && !isTold(link)))
+    .sort((a, b) => Number(isBusy(b)) - Number(isBusy(a)) || b.roundTripMs.mid - a.roundTripMs.mid)
+    .slice(0, maxShownLinks);
+  const drawn = all.map((link): PictureLink => {
+    const { roundTripMs, isAssumed } = link;
+    const use = useOf(link);
     const load =
       use === undefined
         ? link.bandwidth && printBandwidth(link.bandwidth)
@@ -135,36 +171,12 @@ function linksOf(
       title: link.between.join(' – '),
       time: printWait(roundTripMs.mid).text,
       remarks: [...(isAssumed ? [format(messages.assumed)] : []), ...(load ? [load] : [])],
-      isBusy: isBusyLink({ use }),
+      isBusy: isBusy(link),
+      isShown: shown.includes(link),
       cutBy: [linkName(link), ...coveringNames(link)],
       nodeIds: [idsIn(link.ends[0]), idsIn(link.ends[1])],
     };
-  };
-  const columnsOf = (some: readonly Site[]) => some.flatMap((site) => columnsBySite.get(site) ?? []);
-  const taken = columnsOf(sites.all);
-  const hasOwnColumns =
-    new Set(taken).size === taken.length && sites.all.every((site) => columnsOf([site]).length > 0);
-  if (sites.all.length === 1 || (sites.all.length <= maxJoinedSites && hasOwnColumns)) {
-    const lines = links.all().map((link): PictureLine => {
-      // The line joins the two columns of its ends that are nearest to each other.
-      const [[left, right] = [0, 0]] = columnsOf(link.ends[0])
-        .flatMap((one) =>
-          columnsOf(link.ends[1]).map((other) => [Math.min(one, other), Math.max(one, other)] as const),
-        )
-        .sort((a, b) => a[1] - a[0] - (b[1] - b[0]));
-      return { ...drawn(link), left, right, isShared: link.ends.some(({ length }) => length > 1) };
-    });
-    return { lines, linkTable: undefined };
-  }
-  const ordered = sites.all.toSorted((a, b) => (columnsOf([a])[0] ?? 0) - (columnsOf([b])[0] ?? 0));
-  const widthOf = ({ ends }: Link) => ends[0].length * ends[1].length;
-  const narrowestFirst = links.all().toSorted((a, b) => widthOf(a) - widthOf(b));
-  const rows = ordered.map((site, index) => ({
-    site: site.name,
-    links: ordered.slice(0, index).flatMap((other) => {
-      const link = narrowestFirst.find((one) => joins(one, site, other));
-      return link ? drawn(link, links.distance(site, other)) : [];
-    }),
-  }));
-  return { lines: [], linkTable: { title: format(messages.trips), rows } };
+  });
+  // A link with a bandwidth has more to say than fits a city's line.
+  return { links: drawn, cityLink: drawn.find(({ name, isShown }) => name === cityName && !isShown) };
 }

@@ -1,4 +1,4 @@
-/** Builds the architecture picture of a cluster, which every tab, the saved pages and the SVG draw. */
+/** Builds the picture of a cluster, which every tab, the saved pages and the SVG draw. */
 
 import { groupBy } from '../../base/collections/maps';
 import { roleName } from '../../base/facts/roles';
@@ -7,14 +7,15 @@ import { listOf } from '../../base/messages/punctuation';
 import { distanceLabelsOf } from '../../input/cluster/distance-labels';
 import { isMachineLevel, rankOf } from '../../input/cluster/level-names';
 import type { Description } from '../../model/description/describe';
+import { diskLimitsOf } from '../../model/disks/account/limits';
 import { hasBucket } from '../../model/results/bucket';
-import type { Picture, PictureCity } from '../../model/results/picture/picture';
+import type { Picture, PictureCity, PictureZone } from '../../model/results/picture/picture';
 import { instancesIn, type TopologyNode } from '../../model/results/picture/topology';
+import { hardwareText, roleLines } from './hardware';
 import { ignoredLevels } from './ignored';
-import { groupOf, inRow, machineNamer, machinesIn } from './machines';
+import { groupOf, machineNamer } from './machines';
 import { pictureNetworkOf } from './network';
-import { applicationText, bucketRemark, zoneRemarks } from './remarks';
-import { rowsOf } from './rows';
+import { applicationText, bucketRemark, cityRemark, distanceText, ignoredRemark, noRemark, zoneRemarks } from './remarks';
 
 const messages = {
   unplaced: tr('Location unknown'),
@@ -25,8 +26,11 @@ const messages = {
   unnamed: tr('The three zones are assumed, because the manifest names none.'),
 };
 
-/** The most instances for which a picture names the machines. */
-const maxNamedInstances = 64;
+/** The most instances and the most stores for which a picture names the machines. */
+const [maxNamedInstances, maxNamedStores] = [64, 36];
+
+/** The most stores that get thick bars. */
+const maxRoomyStores = 12;
 
 /** Returns the picture. Without a description, as for a template, it has only the machines and their places. */
 export function pictureOf(
@@ -35,7 +39,8 @@ export function pictureOf(
   language: Language,
 ): Picture {
   const instances = instancesIn(topology);
-  const isDense = instances.length > maxNamedInstances;
+  const storeCount = instances.filter(({ role }) => role === 'tikv').length;
+  const isDense = instances.length > maxNamedInstances || storeCount > maxNamedStores;
   const guessedIds = new Set(described?.nodes.flatMap(({ id, likelyDomains }) => (likelyDomains ? id : [])));
   const guessed = [
     ...groupBy(
@@ -43,40 +48,47 @@ export function pictureOf(
       ({ role }) => role,
     ),
   ].map(([role, { length }]) => message(messages.nodes, { count: length, name: roleName(role) }));
-  const nameOf = isDense ? () => '' : machineNamer(topology, language);
-  const frames = framesOf(topology, described && distanceLabelsOf(described.source.cluster).region).map(
-    ({ node, columns }) => ({
-      node,
-      groups: columns.map((column) => groupOf(column, nameOf)),
-    }),
-  );
-  const allGroups = frames.flatMap(({ groups }) => groups);
-  const rows = rowsOf(allGroups.flatMap(machinesIn), described, language);
-  const columns = allGroups.map(({ node }) => node);
-  const network = described && pictureNetworkOf(columns, described, language);
-  const remarks = network && zoneRemarks(network.columns, described, language);
-  const sites = frames.flatMap(({ node, groups }) => [node ?? [], groups.map((group) => group.node)].flat());
+  const nameOf = isDense ? undefined : machineNamer(topology, language);
+  const describe = (machine: TopologyNode) =>
+    nameOf
+      ? { ...nameOf(machine), hardware: hardwareText(machine.instances, described, language) }
+      : { name: '', isNamed: false, hardware: '' };
+  const frames = framesOf(topology, described && distanceLabelsOf(described.source.cluster).region);
+  const cityNames = frames.flatMap(({ node }) => node?.name ?? []);
+  const allColumns = frames.flatMap(({ columns }) => columns);
+  const network = described && pictureNetworkOf(allColumns, described, language, cityNames);
+  const words = network && zoneRemarks(network.columns, described, language);
+  const sites = frames.flatMap(({ node, columns }) => [node ?? [], columns].flat());
   const ignored = described ? ignoredLevels(sites, described, language) : new Map<string, string>();
-  const cities = frames.map(({ node: city, groups }): PictureCity => {
+  const zoneOf = (node: TopologyNode): PictureZone => ({
+    node,
+    name: node.kind === 'label' || node.kind === 'machine' ? node.name : translate(messages[node.kind], language),
+    remark: ignored.has(node.level) ? ignoredRemark(language) : (words?.get(node)?.remark ?? noRemark),
+    details: words?.get(node)?.details ?? [],
+    isIgnored: ignored.has(node.level),
+    sites: network?.columns.get(node)?.sites ?? [],
+    hasApplication: network?.columns.get(node)?.hasApplication ?? false,
+    waits: network?.columns.get(node)?.waits ?? [],
+    group: groupOf(node, describe),
+  });
+  /** Returns the city that alone has such a zone. */
+  const onlyCityWith = (isWanted: (zone: TopologyNode) => boolean | undefined) => {
+    const [first, second] = frames.filter(({ columns }) => columns.some(isWanted));
+    return second || cityNames.length < 2 ? undefined : first?.node;
+  };
+  const served = onlyCityWith((zone) => network?.columns.get(zone)?.hasApplication);
+  const leading = onlyCityWith((zone) => words?.get(zone)?.leads);
+  const remote = frames.findLast(({ node }) => node !== undefined && node !== (served ?? leading))?.node;
+  const link = network?.cityLink;
+  const cities = frames.map(({ node, columns }): PictureCity => {
+    const isIgnored = node !== undefined && ignored.has(node.level);
+    const remark = node ? cityRemark(node === served, node === leading, language) : '';
     return {
-      node: city,
-      isIgnored: city !== undefined && ignored.has(city.level),
-      zones: groups.map((group) => {
-        const { node } = group;
-        return {
-          node,
-          name:
-            node.kind === 'label' || node.kind === 'machine'
-              ? node.name
-              : translate(messages[node.kind], language),
-          ...(remarks?.get(node) ?? { remarks: [] }),
-          isIgnored: ignored.has(node.level),
-          sites: network?.columns.get(node)?.sites ?? [],
-          hasApplication: network?.columns.get(node)?.hasApplication ?? false,
-          waits: network?.columns.get(node)?.waits ?? [],
-          cells: isDense ? [group] : rows.map(({ key }) => inRow(group, key)),
-        };
-      }),
+      node,
+      isIgnored,
+      remark: isIgnored ? ignoredRemark(language).text : remark,
+      ...(link && node === remote && { distance: { link, text: distanceText(link, language) } }),
+      zones: columns.map(zoneOf),
     };
   });
   const notes = [
@@ -86,12 +98,12 @@ export function pictureOf(
   const hasTidb = instances.some(({ role }) => role === 'tidb');
   return {
     topology,
-    rows,
     cities,
-    isDense,
-    application: described && hasTidb ? applicationText(described, language) : undefined,
-    lines: network?.lines ?? [],
-    linkTable: network?.linkTable,
+    density: isDense ? 'many' : storeCount > maxRoomyStores ? 'compact' : 'roomy',
+    roles: roleLines(instances, described, language),
+    diskLimit: described && diskLimitsOf(described).lowSpace,
+    application: described && hasTidb && network?.links.length ? applicationText(described, language) : undefined,
+    links: network?.links ?? [],
     waitsNote: network?.waitsNote ?? '',
     bucket: hasBucket(instances) ? bucketRemark(described, language) : undefined,
     warnings: [...ignored.values()],

@@ -1,10 +1,11 @@
 /** This script writes one moment of a simulation into the page. The lists of a moment are in the order of the page. */
 
 import type { Moment, TableMoment } from '../course/moments';
+import { levelOf } from '../picture/levels';
 
 /** Shows a moment. Between two steps, the last event replaces the step's sentence, unless it would only flash by. */
 export function drawMoment(timeline: Element, moment: Moment, isPlaying: boolean): void {
-  const { tMs, step, isStep, stop, time, text, values, states, fills, remarks, table } = moment;
+  const { tMs, step, isStep, stop, time, text, values, table } = moment;
   if (moment.cut) timeline.setAttribute('data-cut', moment.cut);
   else timeline.removeAttribute('data-cut');
   for (const [index, button] of each(timeline, '[data-step]')) {
@@ -16,16 +17,9 @@ export function drawMoment(timeline: Element, moment: Moment, isPlaying: boolean
   for (const [, element] of each(timeline, '[data-time]')) element.textContent = time;
   for (const [, element] of each(timeline, '[data-text]')) element.textContent = text;
   for (const [index, element] of each(timeline, '[data-value]')) element.textContent = values[index] ?? '';
-  const zoneTexts = remarks.flat();
-  for (const [index, element] of each(timeline, '.card > p .unit'))
-    element.textContent = zoneTexts[index] ?? '';
   for (const [, entry] of each(timeline, '[data-at]'))
     entry.toggleAttribute('data-later', Number(entry.dataset.at) > tMs);
-  for (const [, { dataset }] of each(timeline, '[data-node]')) {
-    const index = Number(dataset.node);
-    dataset.state = states[index] ?? '';
-    if (dataset.fill !== undefined) dataset.fill = String(Number.parseInt(fills[index] ?? '0', 36));
-  }
+  drawPicture(timeline, moment);
   if (table) drawTable(timeline, table);
   const slider = timeline.querySelector<HTMLInputElement>('.chart input');
   if (slider === null) return;
@@ -34,6 +28,31 @@ export function drawMoment(timeline: Element, moment: Moment, isPlaying: boolean
   );
   slider.valueAsNumber = stop;
   slider.ariaValueText = [time, text, ...figures].filter(Boolean).join(' · ');
+}
+
+/** Writes only what changes, because a picture can have hundreds of nodes. */
+function drawPicture(timeline: Element, { remarks, states, fills, cpu }: Moment): void {
+  const write = (element: Element | null, text: string) => {
+    if (element && element.textContent !== text) element.textContent = text;
+  };
+  for (const [index, card] of each(timeline, '.card')) {
+    const { text = '', short = '', isDown = false } = remarks[index] ?? {};
+    card.classList.toggle('lost', isDown);
+    write(card.querySelector('[data-remark]'), text);
+    card.querySelector('[data-short]')?.setAttribute('data-short', short);
+  }
+  for (const [, node] of each(timeline, '[data-node]')) {
+    const { dataset } = node;
+    const [state = '', fill] = [states[Number(dataset.node)], fills[Number(dataset.node)]];
+    if ((dataset.state ?? '') !== state) dataset.state = state;
+    if (typeof fill !== 'number') continue;
+    if (dataset.fill !== levelOf(fill)) dataset.fill = levelOf(fill);
+    write(node.querySelector('[data-percent]'), String(fill));
+  }
+  for (const [, figure] of each(timeline, '[data-percent=cpu]')) {
+    figure.parentElement?.toggleAttribute('hidden', cpu === undefined);
+    write(figure, String(cpu ?? ''));
+  }
 }
 
 function drawTable(timeline: Element, { marks, down, up, disks }: TableMoment): void {

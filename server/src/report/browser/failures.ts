@@ -30,7 +30,7 @@ export function connectFailures(): void {
     chosen.focus();
     setChosen(chosen, false);
   });
-  connectArrowKeys('.topology', '[data-fail]');
+  connectArrowKeys('.topology', ':is([data-fail], summary)');
   // Make one part of each drawing reachable with the Tab key.
   prepare('.topology', (drawing) => {
     const parts = [...drawing.querySelectorAll('[data-fail]')];
@@ -52,7 +52,7 @@ function setChosen(part: HTMLElement, isChosen: boolean): void {
   popup.hidden = !isChosen;
   part.ariaExpanded = isChosen ? 'true' : null;
   if (!isChosen) return;
-  title.textContent = (title.dataset.title ?? '').replace('{domain}', () => part.title);
+  title.textContent = (title.dataset.title ?? '').replace('{domain}', () => part.title.split('\n', 1).join());
   for (const [index, answerElement] of popup.querySelectorAll('dl').entries())
     answerElement.hidden = index !== Number(answerIndex);
   popup.querySelector('[data-simulate]')?.setAttribute('data-simulate', domain);

@@ -6,21 +6,21 @@ import { instancesIn, type OptionSheet, type TopologyNode } from '#core/model';
 import { addressOf, componentKeyOf, machinesIn } from '#core/present';
 import type { View } from '../links';
 import { html, type Markup } from '../markup';
-import { fillLevelOf, type PartButtons, type PictureText, type ZoneExtras } from '../picture/appearance';
+import { type PartButtons, type PictureText, stateOfFill, type ZoneExtras } from '../picture/appearance';
 import { drawPicture } from '../picture/grid';
 import { opensForm } from './edit-form';
 import { opensMenu } from './menus';
-import { changeSentences } from './remarks';
+import { removedSentence } from './remarks';
 
 const messages = {
-  hint: tr('Select a part or a link to change it, or drag a machine to another zone.'),
-  selectHint: tr('Select a part to change it.'),
+  hint: tr('Click a node to change it, or drag it to another zone.'),
+  selectHint: tr('Click a node to change it.'),
   add: tr('Add a node in {zone}'),
   isNew: trAs('node', 'new'),
   fill: tr('disk {share} full'),
 };
 
-/** Returns the picture with its caption. `toPlace` has the addresses of the machines for which a drag only records the zone. */
+/** Returns the picture with its hint. `toPlace` has the addresses of the machines for which a drag only records the zone. */
 export function editablePicture(
   sheet: OptionSheet,
   { zones, components, hasMachines }: ReshapeChoices,
@@ -30,7 +30,7 @@ export function editablePicture(
   const { picture, addedIds, fills } = sheet;
   const format = formatIn(view.language);
   const columns = picture.cities.flatMap((city) => city.zones);
-  const machines = columns.flatMap(({ cells }) => cells.flatMap(machinesIn));
+  const machines = columns.flatMap(({ group }) => machinesIn(group));
   const unplaced = new Set([
     ...columns.flatMap(({ node }) => (node.kind === 'unplaced' ? instancesIn(node) : [])),
     ...machines.flatMap(({ node, instances }) => (toPlace.has(addressOf(node) ?? '') ? instances : [])),
@@ -58,13 +58,7 @@ export function editablePicture(
     const form = formOf(title, ...part);
     return form && html`aria-label="${title}" ${form}`;
   };
-  const buttonOf = ({ kind, subject }: PictureText) => {
-    if (kind === 'role')
-      return roleButton(
-        machines.flatMap(({ row, instances }) => (row === subject ? instances.map(componentKeyOf) : [])),
-      );
-    return picture.lines.length > 0 || picture.linkTable ? button(opensForm(kind, subject)) : undefined;
-  };
+  const buttonOf = ({ kind, subject }: PictureText) => button(opensForm(kind, subject));
   const extrasOf = (card: TopologyNode): ZoneExtras | undefined => {
     const zone = zones.find(
       ({ place }) => place.toLowerCase() === `${card.level}=${card.name}`.toLowerCase(),
@@ -76,15 +70,17 @@ export function editablePicture(
       }
     );
   };
-  const cards = drawPicture(
+  const hint = format(zones.length > 1 ? messages.hint : messages.selectHint);
+  const content = drawPicture(
     picture,
     { attributesFor },
     {
-      caption: 'squares',
+      canPlaceApplication: true,
       extrasOf,
       buttonOf,
       isNew: ({ id }) => addedIds.has(id),
-      fillOf: ({ id }) => (fills.has(id) ? fillLevelOf(fills.get(id) ?? 0) : undefined),
+      fillOf: ({ id }) => fills.get(id),
+      stateOf: ({ id }) => stateOfFill(fills.get(id), picture),
       notesOf: ({ id, role }) => [
         ...(addedIds.has(id) ? [format(messages.isNew)] : []),
         ...(fills.has(id) && role === 'tikv'
@@ -93,7 +89,7 @@ export function editablePicture(
       ],
     },
     view,
+    html`${removedSentence(sheet, view.language) ?? hint}`,
   );
-  const hint = format(zones.length > 1 ? messages.hint : messages.selectHint);
-  return html`<figure class="shape">${cards}<figcaption>${[...changeSentences(sheet, view.language), picture.waitsNote, ...picture.notes, hint].filter(Boolean).join(' ')}</figcaption></figure>`;
+  return html`<figure class="shape">${content}</figure>`;
 }

@@ -22,7 +22,7 @@ import { optionsTable, withColouredMarks } from './table';
 const messages = {
   title: tr('Options for {cluster}'),
   svg: tr('Save as SVG'),
-  squares: tr('TiKV is blue and TiFlash is violet.'),
+  squares: tr('Each small cell is a TiKV.'),
   bars: tr('A bar shows how full a disk is.'),
   buy: tr('What to buy: {name}'),
   assumptions: trAs('heading', 'Assumptions'),
@@ -150,7 +150,10 @@ ${assumptions.length > 0 ? html`<h2>${format(messages.assumptions)}</h2><ul clas
   return wholePage(title, language, style, body, true);
 }
 
-/** Explains only what a picture has. The colours matter only where no row names the roles. */
+/** Explains only what a picture has. */
 function legendOf({ picture, fills }: OptionSheet) {
-  return [...(picture.isDense ? [messages.squares] : []), ...(fills.size > 0 ? [messages.bars] : [])];
+  return [
+    ...(picture.density === 'many' ? [messages.squares] : []),
+    ...(fills.size > 0 ? [messages.bars] : []),
+  ];
 }

@@ -9,14 +9,16 @@ const messages = {
   removed: tr('Removed: {parts}.'),
 };
 
-/** Returns the sentences below a drawing. */
-export function changeSentences({ addedIds, removed }: OptionSheet, language: Language): string[] {
-  const format = formatIn(language);
+/** Returns the sentence on what a drawing lacks, because the option removes it. */
+export function removedSentence({ removed }: OptionSheet, language: Language): string | undefined {
   const parts = removed.join(language === 'en' ? '; ' : punctuation(language).comma);
-  return [
-    ...(addedIds.size > 0 ? [format(messages.added)] : []),
-    ...(parts ? [format(messages.removed, { parts })] : []),
-  ];
+  return parts ? formatIn(language)(messages.removed, { parts }) : undefined;
+}
+
+/** Returns the sentences below a drawing. */
+export function changeSentences(sheet: OptionSheet, language: Language): string[] {
+  const added = sheet.addedIds.size > 0 ? formatIn(language)(messages.added) : undefined;
+  return [added ?? [], removedSentence(sheet, language) ?? []].flat();
 }
 
 /** Returns the problems of the options, each with its mark. Those of `told` stand elsewhere. */

@@ -7,7 +7,7 @@ import { versionStyle } from './version';
 /**
  * The styles of the tab *Design*.
  * - `.tool` is a button of the toolbar, `.plus` adds a node to a zone, and `.edit` is the chip of one edit.
- * - `.new` marks a node that the proposal adds, and `.misfit` an edit that cannot be made.
+ * - `.misfit` marks an edit that cannot be made.
  * - `.dragged` is the machine under the pointer, and `.target` the zone in which it would land. The script marks the picture
  *   with `.dragging`, because a rule such as `:has(…) *` makes the browser restyle all nodes after each update.
  */
@@ -25,14 +25,8 @@ button.tool:hover { border-color: var(--link); }
 .menu button { display: block; width: 100%; min-width: 120px; padding: 3px 12px; border-radius: 4px; text-align: left; }
 .menu button:is(:hover, :focus-visible) { background: color-mix(in srgb, var(--link) 16%, var(--raised)); outline-offset: -2px; }
 .shape { user-select: none; }
-.shape figcaption { margin-top: 6px; font-size: 12px; }
-.shape button.remark { min-height: 24px; text-align: inherit; line-height: inherit; text-decoration: underline dotted var(--faint); text-underline-offset: 3px; }
-.shape button.remark:hover { color: var(--link); }
-.shape .client span:has(> button) { padding-block: 0; }
-.shape .wire > span:hover { border-color: var(--link); }
-.plus { float: right; width: 24px; height: 24px; margin-top: 2px; border: 1px dashed var(--edge); border-radius: 4px; color: var(--link); line-height: 1; }
-.plus:hover { border: 1px solid var(--link); }
-.shape .cards :is(.store, .chip).new { border: 2px dashed var(--green); font-weight: 600; line-height: 20px; }
+.plus { flex: none; width: 24px; height: 24px; margin-right: -4px; border-radius: 6px; color: var(--link); font-size: 16px; line-height: 1; }
+.plus:hover { background: var(--tint); }
 .shape [data-movable] { cursor: grab; }
 .shape.dragging, .shape.dragging * { cursor: grabbing; }
 .shape .dragged { position: relative; z-index: 3; opacity: .75; pointer-events: none; }
@@ -50,4 +44,4 @@ html:has(.panel.open .reshape) { scroll-padding-bottom: 72px; }
 .reshape .notes + details { margin-top: 4px; border: 0; color: var(--faint); }
 .reshape .notes { color: var(--faint); font-size: 12.5px; }
 @container (max-width: 600px) { .reshape [data-part=status] { min-height: 112px; } .options { font-size: 12.5px; } .options :is(th, td) { padding-right: 8px; } }
-@media (forced-colors: active) { .shape .cards :is(.store, .chip).new { border-color: Highlight; } .edit { border-color: CanvasText; } }`;
+@media (forced-colors: active) { .edit { border-color: CanvasText; } }`;

@@ -9,11 +9,13 @@ import {
   instancesIn,
   isInS3,
   type SimulateResult,
+  type ZoneRemark,
 } from '#core/model';
-import { hasRegionTable, regionTable, replicaMarks, type Value, zoneRemarksAt } from '#core/present';
+import { hasRegionTable, regionTable, replicaMarks, type Value, zoneRemarkAt } from '#core/present';
 import { nodeNumbersById } from '../choice';
 import { diskShares, type Shares } from '../curves';
-import { fillLevelOf, type NodeState } from '../picture/appearance';
+import { type NodeState, percentOf } from '../picture/appearance';
+import { tidbCpuAt } from '../picture/cpu';
 import { axisPositionOf, timeLabel } from '../time-axis';
 
 /** What changes in the table of example Regions. */
@@ -39,8 +41,8 @@ export interface Moment {
   readonly cut: CutPhase | undefined;
   /** The nearest position of the slider. */
   readonly stop: number;
-  /** The remarks of each zone in the drawing. */
-  readonly remarks: readonly (readonly string[])[];
+  /** The remark of each zone in the drawing. */
+  readonly remarks: readonly ZoneRemark[];
   readonly table: TableMoment | undefined;
   readonly time: string;
   /** The events at this time. If there are none, the most recent events, followed by their time. */
@@ -49,8 +51,10 @@ export interface Moment {
   readonly values: readonly string[];
   /** The state of each instance and of S3, keyed by its number in the cluster's drawing. Healthy ones are omitted. */
   readonly states: Readonly<Record<number, NodeState>>;
-  /** How full the disk of each instance is, as one base-36 digit per instance, or `-` if that is unknown. */
-  readonly fills: string;
+  /** How full the disk of each instance is, in per cent. The list is empty if no disk is known. */
+  readonly fills: readonly (number | null)[];
+  /** The use of TiDB's CPU in per cent, if it is known. */
+  readonly cpu: number | undefined;
 }
 
 /** The maximum number of events named for one moment. The table of events lists all. */
@@ -118,6 +122,7 @@ export function momentAt(
   const stepIndex = steps.findLastIndex((one) => one.tMs <= tMs);
   const step = steps[stepIndex];
   const downIds = new Set(idsByState.flatMap(({ state, ids }) => (state === 'failed' ? [...ids] : [])));
+  const cpu = tidbCpuAt(result, picture, tMs);
   return {
     tMs,
     step: stepIndex,
@@ -126,7 +131,7 @@ export function momentAt(
     stop: tMs === beforeMs ? 0 : Math.round(axisPositionOf(stops, tMs) * (stops.length - 1)),
     remarks: picture.cities
       .flatMap(({ zones }) => zones)
-      .map((zone) => (step ? zoneRemarksAt(zone, result, step, downIds, language) : zone.remarks)),
+      .map((zone) => zoneRemarkAt(zone, result, step, downIds, language)),
     table: hasRegionTable(result) ? tableAt(tMs, result, diskShareById, language) : undefined,
     time: step?.kind === 'before' ? step.name : timeLabel(tMs, result, language),
     text:
@@ -138,9 +143,10 @@ export function momentAt(
       return point ? render(printShare(point.share), language) : '–';
     }),
     states,
-    fills: instances
-      .map(({ id }) => (diskShareById.has(id) ? fillLevelOf(diskShareById.get(id) ?? 0).toString(36) : '-'))
-      .join(''),
+    fills: (diskShareById.size > 0 ? instances : []).map(({ id }) =>
+      diskShareById.has(id) ? percentOf(Math.min(1, diskShareById.get(id) ?? 0)) : null,
+    ),
+    cpu: cpu && percentOf(cpu),
   };
 }
 
@@ -167,7 +173,6 @@ function tableAt(
   const { groups, rows } = regionTable(result, tMs, language);
   const stores = groups.flatMap((group) => group.stores);
   const sharesBefore = diskShares(result, beforeMs);
-  const percentOf = (share = 0) => Math.round(100 * share);
   const hasDisks = stores.some(({ address }) => diskShareById.has(address));
   return {
     marks: rows.flatMap(({ cells }) => cells.map((mark) => (mark ? replicaMarks[mark].shape : ' '))).join(''),
@@ -175,8 +180,8 @@ function tableAt(
     up: rows.map(({ up }) => up),
     disks: (hasDisks ? stores : []).map(({ address, index, isDown }) => {
       if (isDown || !diskShareById.has(address)) return ['', ''];
-      const percent = percentOf(diskShareById.get(address));
-      return [String(percent), percent > percentOf(sharesBefore[index]) ? 'grown' : ''];
+      const percent = percentOf(diskShareById.get(address) ?? 0);
+      return [String(percent), percent > percentOf(sharesBefore[index] ?? 0) ? 'grown' : ''];
     }),
   };
 }

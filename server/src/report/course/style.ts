@@ -95,7 +95,6 @@ ${[...fates, 'crowded'].map((kind) => `.regions:has([value=${kind}]:checked) ~ .
 .story li { display: grid; grid-column: 1 / -1; grid-template-columns: subgrid; padding: 1px 0 1px 8px; border-left: 2px solid var(--link); }
 .story [data-later] { border-left: 2px dotted var(--line); color: var(--faint); }
 .story .link { min-height: 0; line-height: inherit; }
-.simulation .card > p .unit { text-decoration: none; }
 @media (prefers-reduced-motion: no-preference) {
   body:not(.vscode-reduce-motion) [data-mark] { transition: background-color .3s, scale .3s; }
 }

@@ -7,7 +7,6 @@ import {
   componentNames,
   hasKnownDisks,
   idsIn,
-  instancesIn,
   type SimulateResult,
 } from '#core/model';
 import { cutLinksIn, reachesByZone } from '#core/present';
@@ -25,7 +24,8 @@ import {
 import { drawCluster } from '../drawing';
 import type { View } from '../links';
 import { html, type Markup } from '../markup';
-import { type DrawingAppearance, nodeStates } from '../picture/appearance';
+import type { DrawingAppearance } from '../picture/appearance';
+import { momentAppearance } from '../picture/moment';
 import { collapsedSection } from '../screen/folds';
 import { axisPositionOf, eventTicks, pointsOf, sliderStopsOf } from '../time-axis';
 import { writeCharts } from '../write-charts';
@@ -37,7 +37,6 @@ const messages = {
   slider: tr('Time since the first event'),
   lowSpace: tr('low space'),
   add: tr('add {name}'),
-  cluster: tr('The cluster'),
 };
 
 const foldTitles = {
@@ -191,12 +190,8 @@ function drawing(
   opening: Moment,
   view: View,
 ): Markup {
-  const instances = instancesIn(picture.topology);
-  const zones = picture.cities.flatMap((city) => city.zones);
-  const nodeNumbers = new Map(instances.map((instance, index) => [instance, index]));
   const appearance: DrawingAppearance = {
-    title: html`${formatIn(view.language)(messages.cluster)} · <span data-time>${opening.time}</span>`,
-    remarksOf: (zone) => opening.remarks[zones.findIndex(({ node }) => node === zone.node)],
+    ...momentAppearance(picture, opening, moments),
     cutLinks:
       cut &&
       cutLinksIn(
@@ -209,25 +204,9 @@ function drawing(
         ),
       ),
     reaches: cut && reachesByZone(picture, cut),
-    // In `states`, the state of the S3 bucket follows those of the instances.
-    bucketState: opening.states[instances.length],
-    // `fills` has one base-36 digit for each instance, or `-` if its disk usage is unknown.
-    caption: /[^-]/.test(opening.fills) ? 'filled' : 'squares',
-    states: nodeStates.filter((state) => moments.some(({ states }) => Object.values(states).includes(state))),
-    stateOf: (instance) => opening.states[nodeNumbers.get(instance) ?? -1],
-    fillOf: (instance) => {
-      const digit = opening.fills[nodeNumbers.get(instance) ?? -1] ?? '-';
-      return digit === '-' ? undefined : Number.parseInt(digit, 36);
-    },
   };
-  const rows = picture.rows.map((row) => ({ ...row, lines: row.linesWithoutFill }));
-  // The waits are those of the healthy cluster.
-  const cities = picture.cities.map((city) => ({
-    ...city,
-    zones: city.zones.map((zone) => ({ ...zone, waits: [] })),
-  }));
   // `survive.alone` holds the effect of losing each single failure domain or process.
-  return drawCluster({ ...picture, rows, cities, waitsNote: '' }, survive?.alone ?? [], appearance, {
+  return drawCluster(picture, survive?.alone ?? [], appearance, {
     ...view,
     cluster: id,
   });

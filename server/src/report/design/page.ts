@@ -231,12 +231,16 @@ function designCard(
 function clusterDrawing(files: readonly InputFile[], view: View): Markup | undefined {
   const { clusters, lines } = analyse(files, { language: view.language, withoutRules: true });
   const [cluster] = clusters;
-  const look = { caption: 'squares', fillOf: () => undefined } as const;
   return (
     cluster &&
-    drawCluster(pictureOf(topologyOf(cluster, lines), undefined, view.language), [], look, {
-      ...view,
-      cluster: view.id,
-    })
+    drawCluster(
+      pictureOf(topologyOf(cluster, lines), undefined, view.language),
+      [],
+      {},
+      {
+        ...view,
+        cluster: view.id,
+      },
+    )
   );
 }

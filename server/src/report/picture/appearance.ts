@@ -1,6 +1,13 @@
 /** Defines what a tab adds to the picture of a cluster: the states of the nodes, the fill of the disks, and buttons. */
 
-import type { PictureZone, SiteReach, TopologyInstance, TopologyNode } from '#core/model';
+import type {
+  Picture,
+  PictureZone,
+  SiteReach,
+  TopologyInstance,
+  TopologyNode,
+  ZoneRemark,
+} from '#core/model';
 import type { FailureButtons } from '../choice';
 import type { Markup } from '../markup';
 
@@ -9,15 +16,16 @@ export const nodeStates = ['failed', 'cutOff', 'impaired', 'outside', 'low'] as 
 
 export type NodeState = (typeof nodeStates)[number];
 
-/** The number of fill levels of a square. The page's security policy forbids inline styles, so each level is a CSS rule. */
-export const fillSteps = 20;
-
 /** The appearance of the instances in a drawing. */
 export interface DrawingAppearance {
-  /** The key of the message below the drawing, which says what the squares show. */
-  readonly caption: 'squares' | 'filled' | 'average';
-  /** Returns the fill level, from 0 to `fillSteps`, or undefined if it is unknown. */
-  readonly fillOf: (instance: TopologyInstance) => number | undefined;
+  /** Returns the used share of a store's disk, or undefined if it is unknown. */
+  readonly fillOf?: (instance: TopologyInstance) => number | undefined;
+  /** Returns that share before a failure. What has come since is amber. */
+  readonly fillBeforeOf?: (instance: TopologyInstance) => number | undefined;
+  /** The used share of each TiDB's CPU. */
+  readonly cpu?: number | undefined;
+  /** True for a moment of a simulation, which outdates the waits and the places of the leaders. */
+  readonly isSimulated?: true;
   readonly stateOf?: (instance: TopologyInstance) => NodeState | undefined;
   /** The states that the legend explains. */
   readonly states?: readonly NodeState[];
@@ -30,8 +38,8 @@ export interface DrawingAppearance {
   readonly showsRealState?: true;
   /** Returns true for an instance that a proposal adds. */
   readonly isNew?: (instance: TopologyInstance) => boolean;
-  /** Returns a zone's remarks, in place of those of the healthy cluster. */
-  readonly remarksOf?: (zone: PictureZone) => readonly string[] | undefined;
+  /** Returns a zone's remark, in place of that of the healthy cluster. */
+  readonly remarkOf?: (zone: PictureZone) => ZoneRemark | undefined;
   /** Returns what a zone gets besides its nodes: attributes, and markup beside its name. */
   readonly extrasOf?: (zone: TopologyNode) => ZoneExtras | undefined;
   /** Returns the attributes that make a text of the picture a button. */
@@ -40,15 +48,15 @@ export interface DrawingAppearance {
   readonly cutLinks?: ReadonlySet<string> | undefined;
   /** What the TiDB of each zone can do while the network is cut. */
   readonly reaches?: ReadonlyMap<TopologyNode, readonly SiteReach[]> | undefined;
-  /** The heading, in place of the default one. */
-  readonly title?: Markup;
+  /** True if `buttonOf` has a button for the application. */
+  readonly canPlaceApplication?: true;
   readonly bucketState?: NodeState | undefined;
 }
 
-/** A text that names no node: the head of a row, a link or the application. */
+/** A text that names no node: a link or the application. */
 export interface PictureText {
-  readonly kind: 'role' | 'link' | 'application';
-  /** The key of the row, or the name of the link. */
+  readonly kind: 'link' | 'application';
+  /** The name of the link. */
   readonly subject?: string | undefined;
 }
 
@@ -60,9 +68,14 @@ export interface ZoneExtras {
 /** Creates the HTML attributes that make a part clickable. */
 export type PartButtons = Pick<FailureButtons, 'attributesFor'>;
 
-/** Converts the used fraction of a disk to a fill level. A disk with any data has at least level 1. */
-export function fillLevelOf(share: number): number {
-  return share <= 0 ? 0 : Math.min(fillSteps, Math.max(1, Math.round(share * fillSteps)));
+/** Returns a share in whole per cent. A disk with any data is never drawn as empty. */
+export function percentOf(share: number): number {
+  return share <= 0 ? 0 : Math.max(1, Math.round(share * 100));
+}
+
+/** Returns `low` for a disk that has reached PD's limit. */
+export function stateOfFill(share: number | undefined, { diskLimit }: Picture): NodeState | undefined {
+  return share !== undefined && share >= (diskLimit ?? 1) ? 'low' : undefined;
 }
 
 export function isStore({ role }: TopologyInstance): boolean {

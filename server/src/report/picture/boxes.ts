@@ -13,6 +13,7 @@ export interface Box {
 /** The styles of text. A character is taken to be `characterPx` wide, which is enough for wide fonts. */
 const fonts = {
   title: { characterPx: 8, linePx: 17, attributes: html` font-size="12" font-weight="600"` },
+  name: { characterPx: 6.6, linePx: 15, attributes: html` font-weight="600"` },
   plain: { characterPx: 6.6, linePx: 15, attributes: undefined },
   faint: { characterPx: 5.9, linePx: 14, attributes: html` font-size="10.5" fill="#59636e"` },
 };
@@ -21,15 +22,14 @@ export function at(x: number, y: number, { markup }: Pick<Box, 'markup'>): Marku
   return html`<g transform="translate(${x} ${y})">${markup}</g>`;
 }
 
-/** Returns a text in as many lines as it needs. A word that is too long is shortened. */
+/** Returns a text in as many lines as it needs, and a name in one. A word that is too long is shortened. */
 export function textBox(text: string, font: keyof typeof fonts, maxWidth: number): Box {
   const { characterPx, linePx, attributes } = fonts[font];
   const columns = Math.max(2, Math.floor(maxWidth / characterPx));
-  const lines = text === '' ? [] : wrapped(text, columns).map((line) => shortened(line, columns));
+  const whole = font === 'name' ? [text] : wrapped(text, columns);
+  const lines = text === '' ? [] : whole.map((line) => shortened(line, columns));
   const width = Math.ceil(Math.max(0, ...lines.map(columnsOf)) * characterPx);
-  // Plain text stands in the middle of a frame.
-  const anchor = font === 'plain' ? html` x="${width / 2}" text-anchor="middle"` : undefined;
-  const markup = html`${lines.map((line, index) => html`<text y="${(index + 1) * linePx - 4}"${anchor}${attributes}>${line}</text>`)}`;
+  const markup = html`${lines.map((line, index) => html`<text y="${(index + 1) * linePx - 4}"${attributes}>${line}</text>`)}`;
   return { width, height: lines.length * linePx, markup };
 }
 

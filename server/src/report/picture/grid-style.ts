@@ -1,119 +1,143 @@
 import { maxColumns } from './grid';
-import { stepsPerColumn } from './wires';
+import { levelRules } from './levels';
 
-const upTo = (last: number, ruleOf: (count: number) => string) =>
-  Array.from({ length: last + 1 }, (_, count) => ruleOf(count)).join('');
+const spanRules = Array.from(
+  { length: maxColumns },
+  (_, index) => `[data-zones="${index + 1}"]{--span:${index + 1}}`,
+);
 
-/** The page's security policy forbids inline styles, so each count is a rule. */
-const countRules = [
-  upTo(
-    maxColumns,
-    (count) => `[data-columns="${count}"]{--columns:${count}}[data-zones="${count}"]{--span:${count}}`,
-  ),
-  upTo(12, (count) => `[data-rows="${count}"]{--rows:${count + 2}}[data-lane="${count}"]{--lane:${count}}`),
-  upTo(
-    maxColumns * stepsPerColumn,
-    (step) => `[data-from="${step}"]{--from:${step + 1}}[data-to="${step}"]{--to:${step + 1}}`,
-  ),
-].join('\n');
+/** The pictures whose failed nodes are marked. A simulation's marks give way to the preview of a click (`.choosing`). */
+const settled = '.topology:is([data-present], :not(.choosing))';
 
-/** Returns the rules that turn the pictures with `first` to `last` columns into a grid, if they have the width. */
-function gridRules(first: number, last: number, widthPx: number): string {
-  const counts = Array.from({ length: last - first + 1 }, (_, index) => `[data-columns="${first + index}"]`);
-  return `@container picture (min-width: ${widthPx}px) { :is(${counts.join()}) > .sheet {
-  display: grid; grid-template: auto repeat(var(--rows), auto) auto auto / fit-content(23%) repeat(var(--columns), minmax(0, 1fr)); gap: 0; max-width: calc(420px + var(--columns) * 180px);
-  & :is(.heads, .region, .card) { display: grid; grid-template-rows: subgrid; gap: 0 6px; }
-  & .region { grid-row: 2 / -3; }
-  & .heads { grid-area: 4 / 1 / -3; padding-right: 2cqw; }
-  & .heads p { padding: 4px 0; }
-  & .heads small { display: block; margin: 0; }
-  & :is(.client, .wires) { display: grid; grid-template-columns: repeat(calc(var(--columns) * ${stepsPerColumn}), minmax(0, 1fr)); gap: 0; margin: 0; }
-  & .client { grid-area: 1 / 2 / 2 / -1; }
-  & :is(.client, .wires) > * { grid-column: var(--from, 1) / var(--to, -1); }
-  & .client > i { display: block; grid-row: 2; height: 7px; margin-right: -1px; border: solid var(--faint); border-width: 1px 1px 0; }
-  & .wires { grid-area: -3 / 2 / -2 / -1; padding-bottom: 12px; }
-  & .wire { position: relative; grid-row: 1; align-self: start; height: calc(var(--lane) * 28px - 8px); border: var(--wire, solid var(--faint)); border-width: 0 1px 1px; border-radius: 0 0 6px 6px; }
-  & .wire > span { position: absolute; z-index: 1; top: 100%; left: 50%; translate: -50% -50%; width: max-content; max-width: 60cqw; overflow: clip; overflow-clip-margin: 3px; white-space: nowrap; }
-  & .wire:not(.shared) .ends { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
-  & .storage { grid-area: -2 / 2 / -1 / -1; margin: 0; }
-  & .region { grid-column: span var(--span); grid-template-columns: repeat(var(--span), minmax(0, 1fr)); }
-  & .region + .region { padding-bottom: 6px; margin-left: 6px; }
-  & .card { grid-row: 2 / -1; grid-template-columns: minmax(0, 1fr); }
-  & .rows { padding: 5px 0; }
-  & .rows[data-role]::before { content: none; }
-} }`;
-}
+const failedNode = `:is(${settled} [data-state=failed], .cards .falls)`;
+const lostCard = `:is(${settled} .card.lost, .choosing .card:has(> p > :is([aria-expanded=true], [aria-pressed=true])))`;
 
 /**
- * The layout of the architecture picture, `.cards`. It is `.named`, or has `.many` machines without names.
- * - `.region` is a city, `.card` a zone, and `.rows` the machines of one role in it. `.heads` names the roles.
- * - `.client` is the application, and `.storage` holds the bucket. `.wire` is a link, and `.trips` the table of links.
- * - `.severed` is a link that is cut, and `.effects` says what a zone's TiDB can then do. Both show in `[data-cut]`.
- * - Without room for the grid, the zones wrap, each cell names its role, and each link its ends.
+ * The picture of a cluster, `.cards`, which has its density as a class.
+ * - `.region` is a city and `.card` a zone. `.frames` holds its racks and shared machines, and `.rows` or `.cells` its nodes.
+ * - `.store` is a node with data, and `.chip` any other. `.joint` joins the cells of one machine.
+ * - A bar is filled to `--fill`, is amber beyond `--was`, and has a mark at `--limit`.
+ * - A zone's remark that does not fit wraps out of sight. Its short form then grows from one pixel to the whole line.
+ * - `.falls` marks the nodes of a previewed failure, and `.lost` a zone that is down.
+ * - `.wire` is a link. `.severed` is one that is cut, and `.effects` says what a zone's TiDB can then do. Both show in `[data-cut]`.
+ * - `.key` is an entry of the legend. `.if-live` is shown in an editor, and `.if-saved` in a saved page.
  */
 export const gridStyle = `
-${countRules}
-.cards { container: picture / inline-size; --edge: color-mix(in srgb, var(--fg) 24%, var(--bg)); }
-.sheet, .region { display: flex; flex-wrap: wrap; gap: 6px; }
-.sheet small { font-size: 11.5px; }
-.heads { display: flex; flex-wrap: wrap; gap: 0 16px; font-size: 13px; line-height: 1.35; }
-.heads small + small { margin-left: 6px; }
-.heads, .client, .storage, .region, .region > p, .wires { flex: 1 1 100%; min-width: 0; }
-.client > i { display: none; }
-.client > p, .storage { display: flex; flex-direction: column; align-items: center; }
-.client { margin-bottom: -6px; }
-.storage { margin-top: -6px; }
-.client > p > span { max-width: 100%; padding: 3px 12px; border: 1px solid var(--faint); border-radius: 14px; font-size: 12.5px; line-height: 1.35; text-align: center; }
-.client > p::after, .storage::before { content: ""; height: 8px; border-left: 1px solid var(--faint); }
-.sheet:has(> .region ~ .region) > .storage::after { content: ""; width: 76%; height: 6px; border: solid var(--faint); border-width: 0 1px 1px; order: -1; }
-.framed { row-gap: 3px; padding: 2px 6px 6px; border-radius: 10px; background: color-mix(in srgb, var(--fg) 5%, var(--bg)); }
-.region > p { grid-column: 1 / -1; padding: 0 0 2px .8cqw; line-height: 1.3; }
-.wires { display: flex; flex-wrap: wrap; gap: 4px 6px; overflow-wrap: anywhere; }
-.wire > span { display: block; padding: 0 7px; border: 1px solid var(--edge); border-radius: 12px; background: var(--bg); font-size: 12px; line-height: 20px; }
-.sheet .wire small, .trips small { font-size: 10.5px; }
-.trips { position: relative; display: block; margin-top: 8px; font-size: 12px; overflow-x: auto; }
-.trips :is(th, td) { padding: 1px 12px 1px 0; }
-.trips .ends { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
-.waits { display: flex; flex-wrap: wrap; gap: 0 8px; align-content: start; color: var(--faint); font-size: 11.5px; line-height: 1.35; }
-.effects { padding: 2px 0; font-size: 12px; font-weight: 600; line-height: 1.3; }
+${spanRules.join('')}
+${['fill', 'was', 'limit'].map(levelRules).join('\n')}
+.topology, .shape { position: relative; --soft: color-mix(in srgb, var(--faint) 80%, var(--fg)); --tint: color-mix(in srgb, var(--blue) 8%, var(--bg));
+  --edge: color-mix(in srgb, var(--blue) 24%, var(--bg)); --track: color-mix(in srgb, var(--faint) 26%, var(--bg)); --amber: oklch(from var(--yellow) .76 .155 78);
+  --bad: color-mix(in srgb, var(--red) 82%, var(--fg)); --warn: color-mix(in srgb, var(--yellow) 78%, var(--fg)); }
+.cards { container: picture / inline-size; display: flex; flex-wrap: wrap; gap: 8px; --zone: 148px; --node: 66px; line-height: 1.3; }
+.cards.wrapped { --zone: 186px; }
+.region { display: flex; flex: var(--span) 1 calc(var(--span) * (var(--zone) + 8px) - 8px); flex-direction: column; min-width: 0; }
+.region.rest, .bucket { flex-basis: 100%; }
+.region > div { display: grid; flex: 1; grid-template-columns: repeat(auto-fit, minmax(min(var(--zone), 100%), 1fr)); gap: 8px; }
+.region > p { display: flex; align-items: baseline; gap: 0 4px; margin-top: -4px; padding-left: 2px; white-space: nowrap; }
+.region > p > small { overflow: hidden; text-overflow: ellipsis; font-size: 12px; }
+.card { container: card / inline-size; display: flex; flex-direction: column; gap: 5px; min-width: 0; padding: 4px 6px 7px; border: 1px solid var(--line); border-radius: 10px; }
+.card.unplaced { border-style: dashed; }
+.card.ignored, .region.ignored .card { border: 1px dashed var(--yellow); }
+.ignored > p > small { color: var(--warn); }
+.card > p:first-child { display: flex; align-items: center; gap: 6px; margin-bottom: -2px; padding: 0 2px; }
+.card > p > small { display: flex; flex: 1 1 0; flex-wrap: wrap; min-width: 0; height: 18px; overflow: hidden; color: var(--soft); font-size: 12px; line-height: 18px; text-align: right; white-space: nowrap; }
+.card [data-remark] { flex: 9999 0 auto; }
+.card [data-short] { position: relative; order: -1; flex: 1 0 1px; height: 18px; overflow: hidden; }
+.card [data-short]::before { content: attr(data-short) / ""; position: absolute; inset: 0 1px; overflow: hidden; text-overflow: ellipsis; }
+.name { display: inline-block; min-width: 24px; min-height: 24px; font-size: 11.5px; line-height: 24px; text-align: left; overflow-wrap: anywhere; }
+.cards .name { flex: none; max-width: 100%; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+.card > p > .name { flex: 0 1 auto; font-size: 14px; font-weight: 650; }
+.region > p > .name { flex: 0 1 auto; font-size: 12.5px; font-weight: 650; }
+button.name:hover { color: var(--link); text-decoration: underline; }
+
+.cards .rows { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(var(--node), 100%), 1fr)); gap: 5px; }
+.cards .rows.terse { --node: 88px; }
+.cards .rows.wide { --node: 140px; }
+.frames { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(190px, 100%), 1fr)); gap: 5px; }
+.rack, .machine { display: flex; flex-wrap: wrap; align-content: start; gap: 0 3px; min-width: 0; }
+:is(.rack, .machine) > .name { padding-left: 2px; color: var(--soft); font-weight: 500; }
+:is(.rack, .machine) > div { display: grid; flex: 1 1 136px; gap: 4px; min-width: 0; }
+:is(.rack, .machine) :is(.rows, .frames) { gap: 4px; }
+.roomy .machine { padding: 0 4px 4px; border-radius: 8px; background: var(--card); }
+.roomy .machine > div, .rack:has(.frames) > div { flex-basis: 100%; }
+.rows > *, .bucket { position: relative; display: flex; flex-wrap: wrap; justify-content: space-between; align-items: baseline; align-content: start; gap: 0 3px; min-width: 0; }
+.cards :is(.store, .chip, .bucket), .key .store { border: 1px solid var(--edge); background: var(--tint); }
+.cards :is(.rows > *, .bucket) { flex-wrap: nowrap; min-height: 25px; padding: 0 5px; border-radius: 6px; font-size: 12px; line-height: 23px; white-space: nowrap; }
+.cards .rows > * { container: node / inline-size; }
+.cards :is(.rows, .bucket) b { overflow: hidden; text-overflow: ellipsis; font-weight: 600; }
+.cards :is(.rows, .bucket) small { flex: none; color: var(--soft); font-size: 11px; letter-spacing: -.02em; word-spacing: -.06em; }
+.cards .rows i { font-style: normal; }
+.cards .bucket { justify-content: center; gap: 8px; white-space: normal; }
+.cards .bucket :is(b, small) { flex: 0 1 auto; overflow: visible; font-size: 12px; letter-spacing: 0; word-spacing: 0; }
+@container node (max-width: 77px) { .store i, .chip:not(.new) small { display: none; } }
+@container node (max-width: 104px) { .terse i { display: none; } }
+@container node (max-width: 150px) { .wide i { display: none; } }
+.cards .rows > [data-fill] { --bar: 4px; padding-bottom: 6px; line-height: 19px; }
+.roomy .rows > .tikv { min-height: 34px; padding-top: 2px; }
+.roomy .rows > [data-fill] { --bar: 11px; --below: 7px; min-height: 46px; padding-top: 4px; }
+.rows > [data-fill]::before, .rows > [data-fill]::after { content: ""; position: absolute; inset: auto 5px var(--below, 3px); height: var(--bar); }
+.rows > [data-fill]::before { border-radius: 4px; background: linear-gradient(to right, var(--blue) min(var(--was, 100%), var(--fill)), var(--amber) 0 var(--fill), var(--track) 0); }
+.rows > [data-fill]::after { background: linear-gradient(to right, transparent var(--limit, 100%), var(--fg) 0 calc(var(--limit, 100%) + 2px), transparent 0); }
+.cards button[data-node]:hover { border-color: var(--link); }
+
+.many { --node: 40px; }
+.many .rows { gap: 3px; }
+.many .rows > :not(.store) { justify-content: center; padding: 0 2px; }
+.many .rows:has(.tidb small) { --node: 88px; }
+.many .rows:has(.tidb small) > * { justify-content: space-between; padding: 0 5px; }
+.many .frames { gap: 2px 12px; }
+.many .rack > div { flex-basis: 100px; }
+.cells { --cell: clamp(10px, (100cqw - 46px) / 10, 24px); display: flex; flex-wrap: wrap; gap: 2px 3px; }
+.cells > div { position: relative; display: flex; gap: 1px; padding-bottom: 5px; }
+.cells .store { width: var(--cell); height: 20px; border-radius: 3px; font-size: 10px; line-height: 18px; text-align: center; }
+.cells [data-fill] { background: linear-gradient(to top, transparent var(--limit), var(--fg) 0 calc(var(--limit) + 1px), transparent 0),
+  linear-gradient(to top, color-mix(in srgb, var(--blue) 70%, var(--bg)) min(var(--was, 100%), var(--fill)), var(--amber) 0 var(--fill), var(--tint) 0); }
+.joint { position: absolute; inset: auto 0 0; width: 100%; height: 5px; border-block: 1.5px solid transparent; background: var(--track) padding-box; }
+button.joint:hover { background-color: var(--link); }
+
+.cards [data-state=low] small { color: var(--warn); font-weight: 600; }
+.cards .cells [data-state=low], .key .store[data-state=low] { border-color: var(--yellow); background: var(--amber); color: #000; }
+:is(.cells, .key) [data-state=low]::after { content: "!"; font-weight: 700; }
+:is(.cards, .key) [data-state=impaired][data-state] { border: 1px dotted var(--yellow); outline-color: var(--focus); box-shadow: 0 0 0 .5px var(--yellow); background-color: color-mix(in srgb, var(--yellow) 12%, var(--bg)); }
+:is(.cards, .key) [data-state=cutOff][data-state] { border: 1px dashed var(--yellow); background-color: color-mix(in srgb, var(--yellow) 12%, var(--bg)); }
+:is(.cards, .key) [data-state=outside][data-state] { border: 1px dashed var(--faint); background: none; }
+.cards .new[data-node] { border: 1px dashed var(--green); background-color: color-mix(in srgb, var(--green) 10%, var(--bg)); }
+.cards .rows .new small { color: color-mix(in srgb, var(--green) 75%, var(--fg)); font-weight: 500; }
+${failedNode}[data-node] { border: 1px solid color-mix(in srgb, var(--red) 50%, var(--bg)); background: color-mix(in srgb, var(--red) 8%, var(--bg)); color: var(--bad); }
+${failedNode} b { text-decoration: line-through; }
+:is(${failedNode}, .cards [data-state=outside]) { &::before, &::after, &:not(.bucket) small { visibility: hidden; } }
+.cells ${failedNode}::after { content: "✕"; visibility: visible; }
+${lostCard} { border-color: var(--red); background: color-mix(in srgb, var(--red) 8%, var(--bg)); & .machine { background: none; } }
+${settled} .lost > p > small { color: var(--bad); font-weight: 500; }
+
+.waits { display: flex; flex-wrap: wrap; gap: 0 10px; margin: auto 2px -2px; color: var(--faint); font-size: 11.5px; }
+.waits.used { color: var(--fg); }
+.effects { margin: auto 2px -1px; font-size: 12px; font-weight: 600; }
 .timeline:not([data-cut]) .effects, [data-cut=fresh] .effects .ok { visibility: hidden; }
 .timeline:not([data-cut]) .if-cut, [data-cut] .if-whole { display: none; }
 .if-cut { font-weight: 650; }
-.topology .remark { min-height: 24px; margin-block: -2px; line-height: inherit; }
-.topology .wire > span:has(.remark:hover) { border-color: var(--link); }
-.topology .wire .remark:focus-visible { outline: none; }
-.topology .wire > span:has(:focus-visible) { outline: 2px solid var(--focus); outline-offset: 1px; }
-.topology .trips .remark { margin: 0; }
-.topology .trips .remark:hover { color: var(--link); }
-[data-cut] .topology:not(.choosing) .wire.severed, .choosing .wire:has([aria-pressed=true]) { --wire: dashed var(--red); & > span { border-color: var(--red); } }
-.waits.used { color: var(--fg); }
-.card { flex: 1 1 112px; min-width: 0; padding: 2px clamp(4px, 1cqw, 10px) 4px; border: 1px solid var(--edge); border-radius: 8px; background: var(--bg); }
-.card.unplaced { border: 1px dashed var(--faint); }
-:is(.card, .region).ignored { border: 1px dashed var(--yellow); }
-.cards > p { margin-top: 6px; font-size: 13px; }
-.card > p { line-height: 1.2; }
-:is(.card, .region) > p > small { display: inline-block; }
-.name { display: inline-block; min-width: 24px; min-height: 24px; font-size: 11.5px; line-height: 24px; text-align: left; overflow-wrap: anywhere; }
-:is(.card, .region) > p > .name { padding: 4px 0; line-height: 16px; font-size: clamp(12px, 2.4cqw, 13.5px); font-weight: 650; }
-button.name:hover { color: var(--link); text-decoration: underline; }
-.rows, .rack, .machine, :is(.rack, .machine) > div { display: flex; flex-wrap: wrap; gap: 4px; align-items: center; align-content: start; min-width: 0; }
-.rows { padding: 2px 0; }
-.rows[data-role]:not(:empty)::before { content: attr(data-role); flex-basis: 100%; color: var(--faint); font-size: 10.5px; line-height: 1.1; }
-.named .rack { gap: 0 2px; padding: 3px; border: 1px solid var(--edge); border-left-width: 3px; border-radius: 4px; }
-.named .rack > .name { color: var(--faint); text-align: center; }
-.named .machine > div { gap: 2px; }
-.named .machine { gap: 0 2px; padding: 2px; border: 1px solid var(--edge); border-radius: 6px; background: color-mix(in srgb, var(--fg) 4%, var(--bg)); }
-.named .machine > .name { padding: 0 4px; }
-.many .heads { flex-basis: 300px; align-self: center; }
-.many .client { flex: 0 1 auto; margin-inline: auto; align-self: end; }
-.many .card { position: relative; flex-basis: 100%; padding-block: 0; }
-@container picture (min-width: 560px) { .many .waits { position: absolute; top: 5px; right: 40px; } }
-.many .rows { gap: 0 5px; padding: 0; align-items: start; }
-.many .rack { gap: 0 4px; align-items: start; margin-right: 8px; }
-.many :is(.rows, .rack) > [data-node] { margin-bottom: 5px; }
-.many .machine { position: relative; gap: 1px; padding-bottom: 7px; }
-@container picture (max-width: 400px) { .many .framed { padding: 0; background: none; } .many .rack { margin: 0; } .many :is(.heads small, .client, .waits), .topology .many .wires { display: none; } }
-${[gridRules(1, 2, 330), gridRules(3, 3, 450), gridRules(4, 5, 620), gridRules(6, maxColumns, 900)].join('\n')}
-:is(.vscode-high-contrast, .vscode-high-contrast-light) .cards { --edge: var(--line); }
-:is(.vscode-high-contrast, .vscode-high-contrast-light) .framed { outline: 1px solid var(--line); outline-offset: -1px; }
-@media (forced-colors: active) { .framed { outline: 1px solid; outline-offset: -1px; } }`;
+:is(.topology, .shape):not(.regions) > figcaption { display: flex; flex-wrap: wrap; align-items: center; gap: 2px 6px; min-height: 24px; margin: 5px 0 -6px; font-size: 12px; }
+figcaption > .aside { margin-left: auto; padding-left: 6px; text-align: right; }
+.topology:not(.live) .if-live, .live .if-saved { display: none; }
+.wire .remark { display: inline-block; min-height: 24px; padding: 0 8px; border: 1px solid var(--line); border-radius: 12px; color: var(--soft); font-size: 12px; line-height: 22px; text-align: left; overflow-wrap: anywhere; }
+.wire b { color: var(--fg); font-weight: 600; }
+.wire small { font-size: 11px; }
+.wire button.remark:hover { border-color: var(--link); }
+.region .wire .remark { padding: 0; border: 0; line-height: 24px; }
+.region .wire button.remark { color: var(--link); &:hover { text-decoration: underline; } }
+[data-cut] .topology:not(.choosing) .severed .remark, .choosing .wire [aria-pressed=true] { border: 1px dashed var(--red); padding: 0 8px; line-height: 22px; }
+details.links { margin: 0; border: 0; }
+.links > summary { margin-right: 4px; padding: 0 2px; font-size: 12px; line-height: 24px; }
+.links > summary:hover { color: var(--fg); }
+.links > p { display: flex; flex-wrap: wrap; gap: 4px 6px; margin-bottom: 4px; }
+.links:not([open]) > p { display: none; }
+@supports selector(::details-content) { details.links { display: contents; } .links::details-content { order: 1; flex-basis: 100%; min-width: 0; } }
+.key { display: inline-block; margin-left: 10px; }
+figcaption > .key { margin: 0 4px 0 2px; }
+.key .store { display: inline-block; width: 13px; height: 13px; border-radius: 3px; font-size: 9px; line-height: 11px; text-align: center; vertical-align: -2px; }
+.key .limit { display: inline-block; width: 2px; height: 11px; margin-right: 2px; background: var(--fg); vertical-align: -1px; }
+.key .limit.flat { width: 11px; height: 1px; vertical-align: middle; }
+@container picture (max-width: 440px) { .region { flex-basis: 100%; --zone: 100%; } }
+:is(.vscode-high-contrast, .vscode-high-contrast-light) :is(.topology, .shape) { --edge: var(--line); }
+:is(.vscode-high-contrast, .vscode-high-contrast-light) .roomy .machine { outline: 1px solid var(--line); outline-offset: -1px; }
+@media (forced-colors: active) { .cards [data-node], .joint, .key > * { forced-color-adjust: none; color: CanvasText; --edge: CanvasText; } }`;

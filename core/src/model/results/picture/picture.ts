@@ -1,68 +1,67 @@
 /**
- * Defines the architecture picture of a cluster. Roles are rows, and zones are columns inside their cities. It has all
- * texts and no sizes, so that a page and an SVG can each lay it out.
+ * Defines the picture of a cluster: a card for each zone, inside its city. It has all texts and no sizes, so that a page
+ * and an SVG can each lay it out.
  */
 
 import type { TopologyInstance, TopologyNode } from './topology';
 
 export interface Picture {
   readonly topology: TopologyNode;
-  readonly rows: readonly PictureRow[];
   readonly cities: readonly PictureCity[];
-  /** True if there are too many machines to name. Each zone then has one cell, with small squares for all roles. */
-  readonly isDense: boolean;
-  /** The text for the application. Undefined if the cluster has no TiDB. */
+  /** The stores are `roomy` with a thick bar, `compact` in one line, or `many` small cells without names. */
+  readonly density: 'roomy' | 'compact' | 'many';
+  /** A line for each role, with its count and its hardware. */
+  readonly roles: readonly string[];
+  /** The used share of a disk at which PD stops adding replicas. */
+  readonly diskLimit: number | undefined;
+  /** Says where the application runs. Undefined if the cluster has no TiDB or no links. */
   readonly application: string | undefined;
-  /** The links between up to four sites. */
-  readonly lines: readonly PictureLine[];
-  readonly linkTable: LinkTable | undefined;
+  readonly links: readonly PictureLink[];
   /** The sentence that says what the waits of the zones measure. Empty if there are none. */
   readonly waitsNote: string;
   /** The text for the S3 bucket. Undefined if the cluster has no Write Nodes. */
   readonly bucket: string | undefined;
   /** The sentences that explain the zones and cities that PD ignores, each with its mark. */
   readonly warnings: readonly string[];
-  /** The sentences that explain the marks of assumptions. */
+  /** The sentences that say which places are assumed. */
   readonly notes: readonly string[];
 }
 
-export interface PictureRow {
-  /** A component, such as `tiflash-write`, or `shared` for the machines with several. */
-  readonly key: string;
-  /** The name of the role. Empty for shared machines. */
-  readonly name: string;
-  readonly title: string;
-  /** The lines below the title, such as the size of the machines. */
-  readonly lines: readonly string[];
-  /** The same lines for a simulation, in which the fill of the disks changes. */
-  readonly linesWithoutFill: readonly string[];
-}
-
-/** A frame around zones. The zones that are in no city share a frame without a `node`. */
+/** The zones of a city. Those that are in no city share one without a `node`. */
 export interface PictureCity {
   readonly node: TopologyNode | undefined;
   /** True if PD ignores the city when it places replicas. */
   readonly isIgnored: boolean;
+  /** The words after its name, such as `has the leaders`. */
+  readonly remark: string;
+  /** Set for the remote one of two cities. `text` says how far away it is. */
+  readonly distance?: { readonly link: PictureLink; readonly text: string };
   readonly zones: readonly PictureZone[];
+}
+
+/** The one thing that a zone says beside its name. `short` replaces `text` in a narrow card. */
+export interface ZoneRemark {
+  readonly text: string;
+  readonly short: string;
+  /** Set if none of the zone's nodes runs. */
+  readonly isDown?: true;
 }
 
 export interface PictureZone {
   readonly node: TopologyNode;
   readonly name: string;
-  /** Its copies and leaders, as far as they are known. */
-  readonly remarks: readonly string[];
-  /** Whether it has leaders. Set only if the second of its remarks says so. */
-  readonly leads?: boolean | undefined;
+  readonly remark: ZoneRemark;
+  /** Its replicas and leaders in full, as far as they are known. */
+  readonly details: readonly string[];
   /** True if PD ignores the zone when it places replicas. */
   readonly isIgnored: boolean;
   /** The names of the sites that it stands for. */
   readonly sites: readonly string[];
   /** True if the application uses a TiDB in it. */
   readonly hasApplication: boolean;
-  /** What a read and a write from its TiDB wait on the network. Empty in a cluster with one site. */
+  /** What a read and a write from its TiDB wait on the network. Empty unless a distance is stated or long. */
   readonly waits: readonly string[];
-  /** Its machines in each row. */
-  readonly cells: readonly MachineGroup[];
+  readonly group: MachineGroup;
 }
 
 export interface PictureLink {
@@ -74,24 +73,12 @@ export interface PictureLink {
   /** Whether the round trip is assumed, and the use or the bandwidth. */
   readonly remarks: readonly string[];
   readonly isBusy: boolean;
+  /** True for the few links that stand below the zones, because they are stated, long or busy. */
+  readonly isShown: boolean;
   /** The names of the links whose cut includes this one: its own, and those that end at its regions. */
   readonly cutBy: readonly string[];
   /** The ids of the nodes at each end. */
   readonly nodeIds: readonly [readonly string[], readonly string[]];
-}
-
-/** The table that replaces the lines. Each site has its links to the sites before it. */
-export interface LinkTable {
-  readonly title: string;
-  readonly rows: readonly { readonly site: string; readonly links: readonly PictureLink[] }[];
-}
-
-/** A link with the indexes of the columns at its ends. */
-export interface PictureLine extends PictureLink {
-  readonly left: number;
-  readonly right: number;
-  /** True if an end has several sites, so that the line needs its title. */
-  readonly isShared: boolean;
 }
 
 /** Some machines of a zone or of a rack, which `node` is. */
@@ -104,9 +91,11 @@ export interface MachineGroup {
 /** A machine or a Pod. */
 export interface PictureMachine {
   readonly node: TopologyNode;
-  /** A short name, such as `kv1` or `.1.11`. */
+  /** A short name, such as `kv1` or `10.0.1.11`. */
   readonly name: string;
-  /** The key of its row. */
-  readonly row: string;
+  /** True if the name is a label or that of a Pod, and not only an address. */
+  readonly isNamed: boolean;
+  /** Its cores, its memory and its disks, as far as they are stated. Empty among `many` stores. */
+  readonly hardware: string;
   readonly instances: readonly TopologyInstance[];
 }

@@ -1,0 +1,16 @@
+/** Names the nodes of a picture, for the page and for the SVG. */
+
+import type { PictureMachine, TopologyInstance } from '#core/model';
+import { roleName } from '../role-names';
+
+const modeNames = { write: 'TiFlash Write', compute: 'TiFlash Compute' };
+
+/** Returns the name of a node's role. A TiKV that `isAlone` on a machine with a name has that name. */
+export function nodeName(
+  { role, tiflashMode }: TopologyInstance,
+  { name, isNamed }: PictureMachine,
+  isAlone: boolean,
+): string {
+  if (tiflashMode !== undefined) return modeNames[tiflashMode];
+  return role === 'tikv' && isAlone && isNamed ? name : roleName(role);
+}
