@@ -20,25 +20,18 @@ function stateOf({ state, isLowOnSpace }: SeenNode): NodeState | undefined {
 }
 
 /**
- * Returns the appearance of the drawing. It shows the measured disk use if any node has one, and otherwise the averages
- * from `size`. The two are never mixed, because the averages would then look measured too.
+ * Returns the appearance of the drawing. It shows the measured disk use if any node has one, and otherwise the estimates
+ * of `size`. The two are never mixed, because the estimates would then look measured too.
  */
 export function realStateAppearance(cluster: ClusterReport, language: Language): DrawingAppearance {
   const { seen: observedNodes = [], size, picture } = cluster;
   const format = formatIn(language);
   const byId = new Map(observedNodes.map((node) => [node.id, node]));
   const isMeasured = observedNodes.some(({ fill }) => fill !== undefined);
-  const knowsDiskCapacity = size?.figures.some(({ name }) => name === 'storage.capacity');
-  // The average disk use of each component. `scope === component` selects the figure for all of its nodes.
-  const averageDiskUses = (knowsDiskCapacity ? (size?.uses ?? []) : []).filter(
-    ({ resource, scope, component }) => resource === 'disk-space' && scope === component,
-  );
-  const diskUseOf = ({ id, role, tiflashMode }: TopologyInstance) => {
+  const diskUseOf = ({ id, tiflashMode }: TopologyInstance) => {
     if (isMeasured) return byId.get(id)?.fill;
-    // TiFlash's Write and Compute Nodes have their data in S3, so they get no average.
-    return tiflashMode === undefined
-      ? averageDiskUses.find(({ component }) => component === role)?.use
-      : undefined;
+    // TiFlash's Write and Compute Nodes have their data in S3, so they get no estimate.
+    return tiflashMode === undefined ? picture.fills.get(id) : undefined;
   };
   const downIds = new Set(observedNodes.flatMap(({ id, state }) => (state === 'down' ? id : [])));
   const drawnStateOf = (instance: TopologyInstance) =>

@@ -7,8 +7,8 @@ import { clusterSvg } from '#server/report/compare/svg';
 import { momentAt } from '#server/report/course/moments';
 import { fullestDisk } from '#server/report/curves';
 import { drawCluster } from '#server/report/drawing';
-import { fillLevelOf } from '#server/report/picture/appearance';
-import { wiresOf } from '#server/report/picture/wires';
+import { percentOf } from '#server/report/picture/appearance';
+import { levelOf } from '#server/report/picture/levels';
 import { axisPositionOf, eventTicks, sliderStopsOf } from '#server/report/time-axis';
 import { reportData, textOf, topologyText } from './fixture';
 
@@ -191,31 +191,8 @@ describe('the drawing', () => {
     });
   }
 
-  it('lays a longer line around the shorter ones, with an end of its own', () => {
-    const line = (left: number, right: number) => ({
-      left,
-      right,
-      name: '',
-      title: '',
-      time: '',
-      remarks: [],
-      isBusy: false,
-      isShared: false,
-      cutBy: [],
-      nodeIds: [[], []] as const,
-    });
-    assert.deepEqual(
-      wiresOf([line(0, 2), line(0, 1), line(1, 2)]).map(({ from, to, lane }) => [from, to, lane]),
-      [
-        [6, 14, 1],
-        [16, 24, 1],
-        [4, 26, 2],
-      ],
-    );
-  });
-
-  it('fills a square in steps, and never draws a little data as empty', () => {
-    assert.deepEqual([0, 0.001, 0.5, 1, 4].map(fillLevelOf), [0, 1, 10, 20, 20]);
+  it('fills a bar by the per cent, and never draws a little data as empty', () => {
+    assert.deepEqual([0, 0.001, 0.55, 1, 4].map(percentOf).map(levelOf), ['00', '01', '55', '99', '99']);
   });
 });
 
@@ -259,8 +236,8 @@ describe('the timeline', () => {
     assert.deepEqual(first?.states, { 11: 'failed' });
     // Every second store shares its disk with PD and TiDB. The other store of the zone takes all copies.
     assert.deepEqual(
-      [first?.fills, last?.fills].map((fills) => fills?.replaceAll('-', '').slice(0, 5)),
-      ['83838', '8383b'],
+      [first?.fills, last?.fills].map((fills) => fills?.flatMap((fill) => (fill === null ? [] : Math.round(fill / 5) * 5)).slice(0, 5)),
+      [[40, 15, 40, 15, 40], [40, 15, 40, 15, 55]],
     );
   });
 
@@ -291,6 +268,6 @@ describe('the timeline', () => {
 
   it('shows no fill if the data is assumed', () => {
     const { at } = run(hardware);
-    assert.match(at(0).fills, /^-+$/);
+    assert.deepEqual(at(0).fills, []);
   });
 });

@@ -11,6 +11,7 @@ import { diskLimitsOf } from '../../model/disks/account/limits';
 import { hasBucket } from '../../model/results/bucket';
 import type { Picture, PictureCity, PictureZone } from '../../model/results/picture/picture';
 import { instancesIn, type TopologyNode } from '../../model/results/picture/topology';
+import { fillsOf } from './fills';
 import { hardwareText, roleLines } from './hardware';
 import { ignoredLevels } from './ignored';
 import { groupOf, machineNamer } from './machines';
@@ -101,6 +102,7 @@ export function pictureOf(
     cities,
     density: isDense ? 'many' : storeCount > maxRoomyStores ? 'compact' : 'roomy',
     roles: roleLines(instances, described, language),
+    fills: described ? fillsOf(described) : new Map(),
     diskLimit: described && diskLimitsOf(described).lowSpace,
     application: described && hasTidb && network?.links.length ? applicationText(described, language) : undefined,
     links: network?.links ?? [],

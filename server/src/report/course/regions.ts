@@ -94,7 +94,7 @@ function headRows(
   { language }: View,
 ): Markup {
   const format = formatIn(language);
-  const machines = cities.flatMap(({ zones }) => zones.flatMap(({ cells }) => cells.flatMap(machinesIn)));
+  const machines = cities.flatMap(({ zones }) => zones.flatMap(({ group }) => machinesIn(group)));
   const storeButton = (name: string, address: string) => {
     const machine = machines.find(({ instances }) => instances.some(({ id }) => id === address));
     const stores = machine?.instances.filter(({ role }) => role === 'tikv') ?? [];

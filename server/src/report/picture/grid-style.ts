@@ -47,13 +47,17 @@ ${['fill', 'was', 'limit'].map(levelRules).join('\n')}
 .name { display: inline-block; min-width: 24px; min-height: 24px; font-size: 11.5px; line-height: 24px; text-align: left; overflow-wrap: anywhere; }
 .cards .name { flex: none; max-width: 100%; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 .card > p > .name { flex: 0 1 auto; font-size: 14px; font-weight: 650; }
-.region > p > .name { flex: 0 1 auto; font-size: 12.5px; font-weight: 650; }
+.region > p > .wire { min-width: 0; }
+.region > p > .name { max-width: 60%; font-size: 12.5px; font-weight: 650; }
 button.name:hover { color: var(--link); text-decoration: underline; }
 
 .cards .rows { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(var(--node), 100%), 1fr)); gap: 5px; }
+.cards .rows.services { display: flex; flex-wrap: wrap; }
+.services > * { flex: 1 1 var(--chip, 56px); }
+.cards .services > .chip { min-width: max-content; }
 .cards .rows.terse { --node: 88px; }
 .cards .rows.wide { --node: 140px; }
-.frames { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(190px, 100%), 1fr)); gap: 5px; }
+.frames { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(156px, 100%), 1fr)); gap: 5px; }
 .rack, .machine { display: flex; flex-wrap: wrap; align-content: start; gap: 0 3px; min-width: 0; }
 :is(.rack, .machine) > .name { padding-left: 2px; color: var(--soft); font-weight: 500; }
 :is(.rack, .machine) > div { display: grid; flex: 1 1 136px; gap: 4px; min-width: 0; }
@@ -63,13 +67,13 @@ button.name:hover { color: var(--link); text-decoration: underline; }
 .rows > *, .bucket { position: relative; display: flex; flex-wrap: wrap; justify-content: space-between; align-items: baseline; align-content: start; gap: 0 3px; min-width: 0; }
 .cards :is(.store, .chip, .bucket), .key .store { border: 1px solid var(--edge); background: var(--tint); }
 .cards :is(.rows > *, .bucket) { flex-wrap: nowrap; min-height: 25px; padding: 0 5px; border-radius: 6px; font-size: 12px; line-height: 23px; white-space: nowrap; }
-.cards .rows > * { container: node / inline-size; }
+.cards .rows > .store { container: node / inline-size; }
 .cards :is(.rows, .bucket) b { overflow: hidden; text-overflow: ellipsis; font-weight: 600; }
 .cards :is(.rows, .bucket) small { flex: none; color: var(--soft); font-size: 11px; letter-spacing: -.02em; word-spacing: -.06em; }
 .cards .rows i { font-style: normal; }
 .cards .bucket { justify-content: center; gap: 8px; white-space: normal; }
 .cards .bucket :is(b, small) { flex: 0 1 auto; overflow: visible; font-size: 12px; letter-spacing: 0; word-spacing: 0; }
-@container node (max-width: 77px) { .store i, .chip:not(.new) small { display: none; } }
+@container node (max-width: 77px) { .store i { display: none; } }
 @container node (max-width: 104px) { .terse i { display: none; } }
 @container node (max-width: 150px) { .wide i { display: none; } }
 .cards .rows > [data-fill] { --bar: 4px; padding-bottom: 6px; line-height: 19px; }
@@ -80,11 +84,8 @@ button.name:hover { color: var(--link); text-decoration: underline; }
 .rows > [data-fill]::after { background: linear-gradient(to right, transparent var(--limit, 100%), var(--fg) 0 calc(var(--limit, 100%) + 2px), transparent 0); }
 .cards button[data-node]:hover { border-color: var(--link); }
 
-.many { --node: 40px; }
+.many { --chip: 0px; }
 .many .rows { gap: 3px; }
-.many .rows > :not(.store) { justify-content: center; padding: 0 2px; }
-.many .rows:has(.tidb small) { --node: 88px; }
-.many .rows:has(.tidb small) > * { justify-content: space-between; padding: 0 5px; }
 .many .frames { gap: 2px 12px; }
 .many .rack > div { flex-basis: 100px; }
 .cells { --cell: clamp(10px, (100cqw - 46px) / 10, 24px); display: flex; flex-wrap: wrap; gap: 2px 3px; }
@@ -123,7 +124,7 @@ figcaption > .aside { margin-left: auto; padding-left: 6px; text-align: right; }
 .wire b { color: var(--fg); font-weight: 600; }
 .wire small { font-size: 11px; }
 .wire button.remark:hover { border-color: var(--link); }
-.region .wire .remark { padding: 0; border: 0; line-height: 24px; }
+.region .wire .remark { display: block; max-width: 100%; padding: 0; overflow: hidden; border: 0; text-overflow: ellipsis; line-height: 24px; }
 .region .wire button.remark { color: var(--link); &:hover { text-decoration: underline; } }
 [data-cut] .topology:not(.choosing) .severed .remark, .choosing .wire [aria-pressed=true] { border: 1px dashed var(--red); padding: 0 8px; line-height: 22px; }
 details.links { margin: 0; border: 0; }
@@ -137,7 +138,7 @@ figcaption > .key { margin: 0 4px 0 2px; }
 .key .store { display: inline-block; width: 13px; height: 13px; border-radius: 3px; font-size: 9px; line-height: 11px; text-align: center; vertical-align: -2px; }
 .key .limit { display: inline-block; width: 2px; height: 11px; margin-right: 2px; background: var(--fg); vertical-align: -1px; }
 .key .limit.flat { width: 11px; height: 1px; vertical-align: middle; }
-@container picture (max-width: 440px) { .region { flex-basis: 100%; --zone: 100%; } }
+@container picture (max-width: 440px) { .region { flex-basis: 100%; --zone: 100%; --node: 80px; } }
 :is(.vscode-high-contrast, .vscode-high-contrast-light) :is(.topology, .shape) { --edge: var(--line); }
 :is(.vscode-high-contrast, .vscode-high-contrast-light) .roomy .machine { outline: 1px solid var(--line); outline-offset: -1px; }
 @media (forced-colors: active) { .cards [data-node], .joint, .key > * { forced-color-adjust: none; color: CanvasText; --edge: CanvasText; } }`;

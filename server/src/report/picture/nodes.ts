@@ -96,9 +96,9 @@ function rows(all: readonly Placed[], context: Context, frames?: Markup): Markup
     const own = roles.flatMap((role) => byRole.get(role) ?? []);
     if (own.length === 0) return undefined;
     const names = own.map(({ instance, machine, isAlone }) => nodeName(instance, machine, isAlone));
-    const widest = own.some(({ instance }) => isStore(instance)) ? Math.max(...names.map(width)) : 0;
+    const widest = Math.max(...names.map(width));
     const size = widest > maxMediumName ? ' wide' : widest > maxShortName ? ' terse' : '';
-    return html`<div class="rows${size}">${own.map((one, index) => box(one, names[index], context))}</div>`;
+    return html`<div class="rows${roles === serviceOrder ? ' services' : size}">${own.map((one, index) => box(one, names[index], context))}</div>`;
   };
   return html`${row(serviceOrder)}${frames}${row(['tikv'])}${row(['tiflash'])}`;
 }

@@ -12,6 +12,8 @@ export interface Picture {
   readonly density: 'roomy' | 'compact' | 'many';
   /** A line for each role, with its count and its hardware. */
   readonly roles: readonly string[];
+  /** The used share of each store's disk today, by the store's id. A store is missing if that is unknown. */
+  readonly fills: ReadonlyMap<string, number>;
   /** The used share of a disk at which PD stops adding replicas. */
   readonly diskLimit: number | undefined;
   /** Says where the application runs. Undefined if the cluster has no TiDB or no links. */
