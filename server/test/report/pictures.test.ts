@@ -236,8 +236,13 @@ describe('the timeline', () => {
     assert.deepEqual(first?.states, { 11: 'failed' });
     // Every second store shares its disk with PD and TiDB. The other store of the zone takes all copies.
     assert.deepEqual(
-      [first?.fills, last?.fills].map((fills) => fills?.flatMap((fill) => (fill === null ? [] : Math.round(fill / 5) * 5)).slice(0, 5)),
-      [[40, 15, 40, 15, 40], [40, 15, 40, 15, 55]],
+      [first?.fills, last?.fills].map((fills) =>
+        fills?.flatMap((fill) => (fill === null ? [] : Math.round(fill / 5) * 5)).slice(0, 5),
+      ),
+      [
+        [40, 15, 40, 15, 40],
+        [40, 15, 40, 15, 55],
+      ],
     );
   });
 

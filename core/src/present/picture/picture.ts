@@ -16,7 +16,15 @@ import { hardwareText, roleLines } from './hardware';
 import { ignoredLevels } from './ignored';
 import { groupOf, machineNamer } from './machines';
 import { pictureNetworkOf } from './network';
-import { applicationText, bucketRemark, cityRemark, distanceText, ignoredRemark, noRemark, zoneRemarks } from './remarks';
+import {
+  applicationText,
+  bucketRemark,
+  cityRemark,
+  distanceText,
+  ignoredRemark,
+  noRemark,
+  zoneRemarks,
+} from './remarks';
 
 const messages = {
   unplaced: tr('Location unknown'),
@@ -63,7 +71,8 @@ export function pictureOf(
   const ignored = described ? ignoredLevels(sites, described, language) : new Map<string, string>();
   const zoneOf = (node: TopologyNode): PictureZone => ({
     node,
-    name: node.kind === 'label' || node.kind === 'machine' ? node.name : translate(messages[node.kind], language),
+    name:
+      node.kind === 'label' || node.kind === 'machine' ? node.name : translate(messages[node.kind], language),
     remark: ignored.has(node.level) ? ignoredRemark(language) : (words?.get(node)?.remark ?? noRemark),
     details: words?.get(node)?.details ?? [],
     isIgnored: ignored.has(node.level),
@@ -104,7 +113,8 @@ export function pictureOf(
     roles: roleLines(instances, described, language),
     fills: described ? fillsOf(described) : new Map(),
     diskLimit: described && diskLimitsOf(described).lowSpace,
-    application: described && hasTidb && network?.links.length ? applicationText(described, language) : undefined,
+    application:
+      described && hasTidb && network?.links.length ? applicationText(described, language) : undefined,
     links: network?.links ?? [],
     waitsNote: network?.waitsNote ?? '',
     bucket: hasBucket(instances) ? bucketRemark(described, language) : undefined,

@@ -1,6 +1,15 @@
 /** Draws the parts of a simulation that share one position in time: the steps, the table, the drawing and the chart. */
 
-import { formatIn, type Language, monthMs, printDuration, printShare, render, tr, translate } from '#core/base';
+import {
+  formatIn,
+  type Language,
+  monthMs,
+  printDuration,
+  printShare,
+  render,
+  tr,
+  translate,
+} from '#core/base';
 import {
   beforeMs,
   type ClusterReport,
@@ -76,7 +85,8 @@ export function timeline(result: SimulateResult, today: ClusterReport, view: Vie
   const table = regionsBlock(result, opening, cluster, view);
   const picture = drawing(cluster, result, moments, opening, view);
   // After a single step, every curve is flat.
-  const chart = writes || hasCourse(result) ? curveChart(result, curves, stops, opening, language) : undefined;
+  const chart =
+    writes || hasCourse(result) ? curveChart(result, curves, stops, opening, language) : undefined;
   const written = writeCharts(result, stops, language);
   // The first screen shows what the run is about: a failure, a disk that fills, or the writes.
   const isAboutDisks = writes?.lowSpaceMs !== null || writes.growth;
@@ -85,7 +95,12 @@ export function timeline(result: SimulateResult, today: ClusterReport, view: Vie
     const rest = parts.filter((part) => part !== undefined && part !== main);
     return rest.length === 0
       ? undefined
-      : collapsedSection(`${view.id}-${name}`, translate(foldTitles[name], language), undefined, html`${rest}`);
+      : collapsedSection(
+          `${view.id}-${name}`,
+          translate(foldTitles[name], language),
+          undefined,
+          html`${rest}`,
+        );
   };
   return {
     attributes: html`class="timeline${writes && ' written'}"${opening.cut && html` data-cut="${opening.cut}"`} data-moments="${JSON.stringify(moments)}" data-opening="${times.indexOf(opening.tMs)}"`,
