@@ -7,9 +7,12 @@ export function connectVersions(send: (message: PageMessage) => void): void {
   on('click', '[data-version]', ({ dataset: { cluster } }) =>
     send({ type: 'version', cluster, tab: 'failures' }),
   );
-  on('click', '[data-try-edit]', ({ dataset: { cluster, tryEdit = '' } }) =>
-    send({ type: 'version', cluster, tab: 'failures', edit: tryEdit }),
-  );
+  on('click', '[data-try-edit]', (button) => {
+    const { cluster, tryEdit = '' } = button.dataset;
+    const headline = button.closest('.simulation')?.querySelector('.verdict')?.textContent ?? '';
+    document.addEventListener(swapEvent, () => showReplaced(headline), { once: true });
+    send({ type: 'version', cluster, tab: 'failures', edit: tryEdit });
+  });
   on('change', '.version select', (chooser) => {
     if (!(chooser instanceof HTMLSelectElement)) return;
     send({ type: 'version', cluster: chooser.value === 'proposal' ? chooser.dataset.cluster : undefined });
@@ -43,4 +46,13 @@ export function connectVersions(send: (message: PageMessage) => void): void {
     event.stopPropagation();
     button.click();
   });
+}
+
+/** Names the headline that a tried cure has replaced. The next update removes it, so it is never outdated. */
+function showReplaced(headline: string): void {
+  const panel = document.querySelector('.cluster.open .panel.open');
+  const line = panel?.querySelector<HTMLElement>('.proposed small');
+  if (!line?.lastElementChild || panel?.querySelector('.verdict')?.textContent === headline) return;
+  line.lastElementChild.textContent = headline;
+  line.hidden = false;
 }

@@ -52,7 +52,6 @@ export const palette = `
  * - A status class such as `.ok` sets the colour `--tone`. `.value` (a text) and `.sign` (a mark in a circle) use
  *   that colour.
  * - `.answer` is the main table, and `.names` has the fields for shell variables.
- * - `.down` lists the simulated failures.
  * - `.notice` is the message bar at the bottom, and `data-stale=files` marks a page whose files have changed.
  */
 export const pageStyle = `${palette}

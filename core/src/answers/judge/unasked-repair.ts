@@ -58,23 +58,30 @@ export function unaskedRepairOf(cluster: Description, outlook = today, until = o
     time: printDuration(cluster.view.config.schedule.maxStoreDownMs),
     limit: printShare(diskLimitsOf(cluster).lowSpace),
   };
-  const remedy = isEnoughIsolated(cluster, key.toLowerCase(), until) ? messages.isolation : messages.raise;
+  const remedy = isEnoughIsolated(cluster, key, until) ? messages.isolation : messages.raise;
   return paragraph([messages.fills, remedy, messages.room].map((template) => message(template, args)));
 }
 
-/** Returns true if `isolation-level` stops the repair of a domain of `level`, and the stores can repair every other loss. */
-function isEnoughIsolated(cluster: Description, level: string, outlook: Outlook): boolean {
-  const { groups, rules, tolerance } = placedFleetOf(cluster);
+/** Returns true if `isolation-level` would stop the repair of a whole domain of `level`. */
+export function isStoppedByIsolation(cluster: Description, level: string): boolean {
   // With placement policies, the setting does not govern all data.
   if (cluster.demand.subject.cluster.placement !== undefined) return false;
   const domains = new Set(
-    groups.flatMap(({ location, processes }) =>
-      processes.some(({ component }) => component === 'tikv') ? (location.get(level) ?? '') : [],
+    placedFleetOf(cluster).groups.flatMap(({ location, processes }) =>
+      processes.some(({ component }) => component === 'tikv')
+        ? (location.get(level.toLowerCase()) ?? '')
+        : [],
     ),
   );
-  if (domains.has('') || domains.size !== cluster.demand.subject.replicas) return false;
+  return !domains.has('') && domains.size === cluster.demand.subject.replicas;
+}
+
+/** Returns true if `isolation-level` stops the repair of a domain of `level`, and the stores can repair every other loss. */
+export function isEnoughIsolated(cluster: Description, level: string, outlook = today): boolean {
+  if (!isStoppedByIsolation(cluster, level)) return false;
+  const { groups, rules, tolerance } = placedFleetOf(cluster);
   const isolated = rules.map((rule) =>
-    rule.component === 'tikv' ? { ...rule, isolationLevel: level } : rule,
+    rule.component === 'tikv' ? { ...rule, isolationLevel: level.toLowerCase() } : rule,
   );
   const fleet = { groups, rules: isolated, tolerance };
   return !lacksNodesForLoad(fleet, withoutGuessedDisks(cluster.demand), outlook, ['tikv']);

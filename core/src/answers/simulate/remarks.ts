@@ -13,6 +13,7 @@ import { type RemarkRow, remarksFrom, type Topic } from '../../model/results/sta
 import { repairWords } from '../diagnosis/messages/repair';
 import { tiflashDuring } from './after-simulation';
 import { downtimeMessage, survivalMessage } from './causes';
+import { analyticsDuring } from './effects/analytics';
 import type { Ending } from './ending';
 import { limitMessage } from './operations';
 import type { SimulationFigures } from './outcome';
@@ -26,9 +27,8 @@ const messages = {
   outOfSpace: tr(
     'TiKV keeps no reserve here, so a full disk takes it down. It needs free space to start again.',
   ),
-  tiflash: tr(
-    'Some data of TiFlash is out of reach. TiKV does not depend on TiFlash, so transactions go on.',
-  ),
+  noBucket: tr('Some data of TiFlash is out of reach.'),
+  transactions: tr('TiKV does not depend on TiFlash, so transactions go on.'),
   link: tr('The speed at which replicas move is limited by {limit}.'),
   leaders: tr('The leaders end up in {places}.'),
   place: tr('{name} ({share})'),
@@ -51,9 +51,19 @@ export function simulationRemarks(
   const faults = faultMessages(ending);
   const isOutOfSpace = ending.failures.some((one) => one.isOutOfSpace);
   const recovery = recoveryMessages(ending);
-  const failsTiflash = ending.stage.periods.some(
-    (one) => tiflashDuring(ending.script.start, one) === 'fails',
-  );
+  const { script, stage, failures } = ending;
+  const failing = stage.periods.find((one) => tiflashDuring(script.start, one) === 'fails');
+  const failedTiflash =
+    failing &&
+    paragraph([
+      analyticsDuring(script.start, failing)?.sentence ?? message(messages.noBucket),
+      message(messages.transactions),
+    ]);
+  // A stopped cluster answers no query at all, and a planned restart is no loss.
+  const servingTiflash =
+    failing || figures.outage || failures.length === 0
+      ? undefined
+      : stage.periods.flatMap((one) => analyticsDuring(script.start, one) ?? [])[0];
   return remarksFrom<string>([
     { ...whyRow('survival', 'quorums', survivalMessage(ending)), rank: 'detail' },
     { ...whyRow('recovered', 'lost-data', recovery.length > 0 && paragraph(recovery)), rank: 'vital' },
@@ -69,7 +79,8 @@ export function simulationRemarks(
     },
     ...ofWrites,
     ...ofTiflash,
-    { ...whyRow('tiflash', 'tiflash:cause', failsTiflash && message(messages.tiflash)), rank: 'detail' },
+    { ...whyRow('tiflash', 'tiflash:cause', failedTiflash), rank: 'detail' },
+    whyRow('tiflash-serves', 'tiflash:cause', servingTiflash?.sentence),
     {
       ...whyRow('lowered-fill', 'data:fill', ...loweredFillRemarks(ending, maxSafeFill)),
       ...listed,

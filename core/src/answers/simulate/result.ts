@@ -31,6 +31,7 @@ import { lastingRepairPrice, undecidedRoles } from './after-simulation';
 import { simulationAssumptionsOf } from './assumptions';
 import { examplesOf } from './course/examples';
 import { storeNames } from './course/store-names';
+import { isolationCure } from './effects/isolation-cure';
 import type { Ending } from './ending';
 import { timeline } from './events';
 import { expectationResults } from './expectations';
@@ -129,6 +130,7 @@ export function simulationResultOf(
   const failure = failureExpression(failures);
   const repair = repairOf(ending, maxSafeFill);
   const repairPrice = lastingRepairPrice(ending);
+  const cure = repairPrice && isolationCure(ending);
   const timeAssumes = [repair, ...operations].some((one) => one?.bytes) && assumedData(ending.cluster);
   const events = timeline(ending, stores, client.recoveredMs);
   const absences = absencesOf(ending);
@@ -157,6 +159,7 @@ export function simulationResultOf(
     load,
     repair,
     ...(repairPrice && { repairPrice }),
+    ...(cure && { cure }),
     ...(timeAssumes && { timeAssumes }),
     stores,
     absences,

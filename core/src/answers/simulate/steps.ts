@@ -21,11 +21,13 @@ import { beforeMs, type SimulatedStep } from '../../model/results/simulation/cou
 import { hasOnlySlowDisks } from '../../model/results/simulation/downtime';
 import { eventSentence } from '../../model/results/simulation/event';
 import { lastingErrors } from '../../model/results/simulation/lasting';
+import { nodesIn } from '../../simulator/simulation/script/script';
 import { type SharePoint, shareAt } from '../../simulator/simulation/shares';
 import type { Period, Progress } from '../../simulator/simulation/stage';
 import { plainReasons } from '../diagnosis/messages/reasons';
 import { openIsolation } from './course/repair-story';
 import { storeName } from './course/store-names';
+import { analyticsDuring } from './effects/analytics';
 import type { Ending } from './ending';
 import { operationPhrase } from './events';
 import { operationName } from './operations';
@@ -80,6 +82,7 @@ const messages = {
   repair: tr('PD starts to rebuild the missing replicas on other stores.'),
   repaired: tr('PD has rebuilt the replicas on {stores}.'),
   lacking: tr('{share} of the Regions still lack a replica.'),
+  tiflashLacks: tr('The lost replicas of TiFlash stay missing. TiKV has all data.'),
   stillOffline: tr('{share} of the Regions stay offline, because PD cannot repair them without a majority.'),
   event: tr('{event}.'),
 };
@@ -256,7 +259,9 @@ function repairSteps(ending: Ending): Candidate[] {
     lastPeriod.noQuorum > 0
       ? message(messages.stillOffline, { share: printShare(lastPeriod.noQuorum) })
       : paragraph([
-          message(messages.lacking, { share: printShare(missingShare) }),
+          obstacles.length > 0 && obstacles.every(({ isOfTiflash }) => isOfTiflash)
+            ? message(messages.tiflashLacks)
+            : message(messages.lacking, { share: printShare(missingShare) }),
           ...(stage.pd.hasMajority
             ? obstacles.slice(0, 1).map(({ sentence }) => sentence)
             : [message(plainReasons['no-pd'])]),
@@ -294,7 +299,8 @@ function lackingAt({ curve }: Ending, tMs: number): number {
 function stateSentence(ending: Ending, figures: Figures, { tMs, kind }: Candidate): Message {
   const { unavailable, client } = figures;
   const disturbed = hasOnlySlowDisks(figures) ? messages.slow : messages.disturbed;
-  const { service, noQuorum, domains } = periodAt(ending, tMs);
+  const period = periodAt(ending, tMs);
+  const { service, noQuorum, domains } = period;
   if (service.pd === 'lost') return message(messages.noPd);
   const electing = shareAt(unavailable, tMs) - noQuorum;
   // The curve rounds its shares to nine digits.
@@ -318,5 +324,10 @@ function stateSentence(ending: Ending, figures: Figures, { tMs, kind }: Candidat
       [messages.degraded, lackingAt(ending, tMs)],
     ] as const
   ).find(([, one]) => one > 0) ?? [messages.healthy, 0];
-  return message(template, { share: printShare(share) });
+  // The replicas that a lost TiFlash takes are none of the Regions' voters.
+  const isAboutTiflash =
+    (template === messages.degraded || template === messages.healthy) &&
+    !nodesIn(domains).some(({ role }) => role === 'tikv');
+  const analytics = isAboutTiflash ? analyticsDuring(ending.script.start, period) : undefined;
+  return analytics?.sentence ?? message(template, { share: printShare(share) });
 }

@@ -43,6 +43,7 @@ export type ClusterEdit =
   | LinkEdit
   | RenameEdit
   | { readonly kind: 'forwarding' }
+  | { readonly kind: 'isolation'; readonly level: string }
   | { readonly kind: 'set'; readonly assignment: string };
 
 /** The form of each edit, with an example. */
@@ -64,6 +65,7 @@ const forms: Readonly<Record<ClusterEdit['kind'], readonly [form: string, exampl
   layout: [`layout ${layoutNames.join('|')} [far=Z]`, 'layout two-cities'],
   link: ['link A:B [roundTrip=] [bandwidth=]', 'link east:west roundTrip=30ms bandwidth=1Gbps'],
   forwarding: ['forwarding', 'forwarding'],
+  isolation: ['isolation LEVEL', 'isolation zone'],
   rename: ['rename OLD NEW', 'rename new-tikv-1.invalid 10.0.1.7'],
   set: ['set KEY=VALUE', 'set workload.data=3TB'],
 };
@@ -99,6 +101,7 @@ const titles = {
   leaders: tr('Leaders in {place}'),
   far: tr('Two cities, with {place} far'),
   forwarding: tr('TiDB with enable-forwarding'),
+  isolation: tr('PD with isolation-level: {level}'),
   rename: tr('Rename {key} to {to}'),
   racks: tr('Racks in each zone: {count}'),
   'stores-per-machine': tr('{count} TiKV on each machine'),
@@ -165,6 +168,8 @@ function parseWords(text: string): Result<ClusterEdit> {
       return parseLayout(operandsOf(words)) ?? malformed;
     case 'link':
       return parseLink(words) ?? malformed;
+    case 'isolation':
+      return second === undefined ? accepted({ kind, level: first }) : malformed;
     case 'rename':
       return parseRename(words) ?? malformed;
     case 'set': {
@@ -252,6 +257,8 @@ export function editTitle(edit: ClusterEdit): Message {
         : message(titles.far, { place: edit.far });
     case 'link':
       return linkTitle(edit);
+    case 'isolation':
+      return message(titles.isolation, { level: edit.level });
     case 'rename':
       return message(titles.rename, { key: lastValue(edit.from), to: edit.to });
     case 'set':

@@ -30,6 +30,7 @@ import { replace } from './replace';
 import { replicas } from './replicas';
 import { set } from './set';
 import { forwarding } from './settings/forwarding';
+import { isolation } from './settings/isolation';
 import { withoutStaleComments } from './stale-comments';
 import { withoutStaleLinks } from './stale-links';
 import { changed, described, inTurn, type Step } from './steps';
@@ -39,7 +40,7 @@ import { tiflashS3 } from './tiflash-s3';
 const messages = {
   part: tr('This file describes only a part of a cluster. Edit its whole topology.'),
   manifest: tr(
-    'A manifest has no single machines, so it takes only `add`, `remove N`, `replicas`, `link`, `forwarding`, `set` and `layout three-zones`. For any other change, edit a copy and run `regionwise compare today/ wanted/`.',
+    'A manifest has no single machines, so it takes only `add`, `remove N`, `replicas`, `link`, `forwarding`, `isolation`, `set` and `layout three-zones`. For any other change, edit a copy and run `regionwise compare today/ wanted/`.',
   ),
   noHost: tr('An instance has no `host`. Correct that first: `regionwise check` shows the line.'),
   error: tr('{path} would get an error: {error}'),
@@ -95,6 +96,7 @@ export function kindRefusal({ cluster }: Pick<Proposal, 'cluster'>, edit: Cluste
     edit.kind === 'remove-count' ||
     edit.kind === 'replicas' ||
     edit.kind === 'forwarding' ||
+    edit.kind === 'isolation' ||
     (edit.kind === 'layout' && edit.name === 'three-zones');
   return cluster.kubernetes && !fitsManifest ? message(messages.manifest) : ownedByTiUP(cluster);
 }
@@ -161,6 +163,8 @@ function made(proposal: Proposal, edit: ClusterEdit): Result<Proposal> {
       return link(proposal, edit);
     case 'forwarding':
       return forwarding(proposal);
+    case 'isolation':
+      return isolation(proposal, edit.level);
     case 'rename':
       return rename(proposal, edit);
     case 'set':

@@ -236,6 +236,8 @@ export interface SimulateResult extends LastingOutages, Remarked, Warned, WithCu
   readonly remarks?: readonly Words[];
   /** The price of a repair that needs other zones. Absent if the replicas stay as far apart as before. */
   readonly repairPrice?: Words;
+  /** With `repairPrice`: a setting that makes PD wait instead. It is a choice, so `verdict.next` does not have it. */
+  readonly cure?: NextStep;
   /** The time at which the last failure ends. Absent if a failure is permanent. */
   readonly healsMs?: number;
   readonly horizonMs: number;

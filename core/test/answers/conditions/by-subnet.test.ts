@@ -137,12 +137,12 @@ describe('zones by subnet', () => {
     });
   }
 
-  for (const [pd, step] of [
-    [[1, 2, 3], /PD still has its majority\. Its zones are unknown/],
-    [[2, 2, 3], /zones are unknown\. By their subnets, PD has no majority/],
+  for (const [pd, index, step] of [
+    [[1, 2, 3], 1, /PD still has its majority\. Its zones are unknown/],
+    [[2, 2, 3], 0, /zones are unknown\. By their subnets, PD has no majority/],
   ] as const)
     it(`word the next step for PD in the subnets ${pd}`, () =>
-      assert.match(open(pd).simulate().verdict.next[0]?.title ?? '', step));
+      assert.match(open(pd).simulate().verdict.next[index]?.title ?? '', step));
 
   it('do not soften a failure that does not depend on them', () => {
     const { outcome, verdict } = open([1, 2, 3]).simulate({ fail: 'zone=z1,zone=z2' });

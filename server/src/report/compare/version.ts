@@ -15,7 +15,9 @@ const messages = {
   proposal: tr('Proposal'),
   always: tr('This tab edits the proposal, so it always shows it.'),
   isProposal: tr('This is the proposal: {edits}'),
-  apply: tr('Apply'),
+  before: tr('Without it:'),
+  apply: tr('Write it into the file'),
+  back: tr('Go back'),
   design: trAs('tab', 'Design'),
   refused: tr('This is today’s cluster, because the proposal cannot be shown. {problem}'),
 };
@@ -34,7 +36,9 @@ export const versionStyle = `
 .versioned:has(option:checked:not([selected])) ~ .panel:not([data-edits]), [data-stale=run] .proposed ~ .findings, [data-stale=run] .proposed ~ * .answer-rows { opacity: .35; }
 .versioned [role=tablist] { order: 2; }
 .cluster > .versioned h2 { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
-.proposed { margin: 10px 0; overflow-wrap: anywhere; }
+.proposed { display: flex; flex-wrap: wrap; align-items: center; gap: 6px 8px; margin: 10px 0 0; padding: 7px 10px 7px 12px; border: 1px solid var(--link); border-radius: 8px; background: color-mix(in srgb, var(--link) 8%, var(--bg)); font-size: 13px; overflow-wrap: anywhere; }
+.proposed > span { flex: 1 1 16em; }
+.proposed small { display: block; }
 @media (width > 740px) { .cluster > .versioned { flex-wrap: nowrap; gap: 16px; } }
 @media (width <= 740px) {
   .versioned ~ .panel { --below-header: 74px; }
@@ -65,17 +69,20 @@ export function proposalLine(proposed: ProposedReport, view: View): Markup {
   const sentence = proposed.cluster
     ? format(messages.isProposal, { edits: proposed.titles.join(' · ') })
     : prose(format(messages.refused, { problem: proposed.problem }));
-  return html`<p class="proposed note">${sentence}${proposed.cluster && applyButton(proposed.wanted, view)}</p>`;
+  // The page's script fills in the headline that a tried cure has replaced.
+  const before = html`<small hidden>${format(messages.before)} <span></span></small>`;
+  return html`<p class="proposed"><span>${sentence}${before}</span>${proposed.cluster && cureButtons(proposed.wanted, view)}</p>`;
 }
 
 /**
- * Returns the way to write a proposal that *Simulate that* has made. With further parts, it leads to *Design*, which
- * asks for the addresses of new machines.
+ * Returns the ways to write a proposal that *Try it* has made, and to leave it. With further parts, the first leads to
+ * *Design*, which asks for the addresses of new machines.
  */
-function applyButton({ edits = [], ...values }: Wanted, view: View): Markup | undefined {
-  if (!edits.includes(forwardingEdit)) return undefined;
+function cureButtons({ edits = [], ...values }: Wanted, view: View): Markup | undefined {
+  const cure = edits.find((edit) => edit === forwardingEdit || edit.startsWith('isolation '));
+  if (cure === undefined) return undefined;
   const format = formatIn(view.language);
-  const action = { kind: 'what-if', wanted: { edits: forwardingEdit } } as const;
+  const action = { kind: 'what-if', wanted: { edits: cure } } as const;
   const isAlone = edits.length === 1 && Object.values(values).every((value) => value === undefined);
-  return html` ${isAlone ? actionButton(action, format(messages.apply), view) : tabLink('design', `${format(messages.design)} ›`, view)}`;
+  return html`${isAlone ? actionButton(action, format(messages.apply), view) : tabLink('design', `${format(messages.design)} ›`, view)}<button type="button" class="act" data-version>${format(messages.back)}</button>`;
 }

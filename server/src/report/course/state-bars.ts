@@ -39,7 +39,8 @@ const minWidth = 3;
 export function regionSplit(result: SimulateResult, tMs: number): Split {
   const { unavailable, outage } = result;
   // Without PD or TiDB, no Region serves, although each has a leader.
-  const isAllDown = outage && outage.what !== 'quorums' && tMs >= outage.fromMs && tMs < (outage.toMs ?? Infinity);
+  const isAllDown =
+    outage && outage.what !== 'quorums' && tMs >= outage.fromMs && tMs < (outage.toMs ?? Infinity);
   const stopped = isAllDown ? 1 : shareAt(unavailable, tMs);
   const harmed = Math.max(stopped, shareAt(missingCopies.sharesOf(result), tMs));
   return { whole: 1 - harmed, lacking: harmed - stopped, stopped };
@@ -69,10 +70,11 @@ export function stateBars(
     const shown = states.filter(([state]) => split[state] > 1e-6);
     const widths = shown.map(([state]) => Math.max(minWidth, 100 * split[state]));
     const total = widths.reduce((sum, width) => sum + width, 0);
-    const percent = (some: readonly number[]) => Math.round((100 * some.reduce((sum, one) => sum + one, 0)) / total);
-    // Each part reaches the right end, and the next covers it.
+    const percent = (some: readonly number[]) =>
+      Math.round((100 * some.reduce((sum, one) => sum + one, 0)) / total);
     const rects = shown.map(
-      ([state], at) => html`<rect class="${state}" x="${percent(widths.slice(0, at))}%" width="100%" height="100%"/>`,
+      ([state], at) =>
+        html`<rect class="${state}" x="${percent(widths.slice(0, at))}%" width="${percent(widths.slice(0, at + 1)) - percent(widths.slice(0, at))}%" height="100%"/>`,
     );
     const words = shown.map(([state, name]) =>
       format(part, { share: printShare(split[state], 'rough'), state: format(name) }),

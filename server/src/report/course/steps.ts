@@ -21,6 +21,9 @@ export function hasCourse({ steps }: SimulateResult): boolean {
 /** Returns the time of the step that a page opens on: the worst state that outlasts the elections, or the end of the writes. */
 export function openingTime(result: SimulateResult): number {
   const { steps, horizonMs } = result;
+  // If the repair decides the mark, the page shows where it stops.
+  const blocked = result.outcome.decidedBy === 'repair' && steps.findLast(({ kind }) => kind === 'blocked');
+  if (blocked) return blocked.tMs;
   const worstMs = isLinear(result) ? horizonMs : worstTime(result);
   const index = steps.findLastIndex(({ tMs }) => tMs <= worstMs);
   const isElecting = steps[index]?.kind === 'failure' && steps[index + 1]?.kind === 'leaders';

@@ -21,7 +21,7 @@ export const courseStyle = `
 .down .real { color: var(--red); font-weight: 600; }
 .down :is(button, select) { padding: 0 10px; border: 1px solid var(--line); border-radius: 13px; background: var(--bg); color: var(--fg); font: inherit; line-height: 24px; }
 .down button { border-color: var(--red); color: color-mix(in srgb, var(--red) 82%, var(--fg)); overflow-wrap: anywhere; }
-.down select { max-width: 100%; height: 26px; padding-right: 2px; field-sizing: content; }
+.down select { max-width: 100%; height: 26px; min-width: 82px; padding: 0 4px 0 6px; field-sizing: content; }
 .down button:disabled { cursor: default; }
 .down button:enabled::after { content: " ×"; }
 .run-acts { display: flex; gap: 14px; margin-left: auto; }
@@ -33,12 +33,12 @@ export const courseStyle = `
 .course [data-step] { display: flex; flex-direction: column; min-width: 0; padding: 5px 7px 7px; border: 1px solid transparent; border-radius: 8px; font-size: 12px; line-height: 17px; text-align: left; }
 .course b { display: -webkit-box; max-width: 100%; overflow: hidden; -webkit-box-orient: vertical; -webkit-line-clamp: 2; font-weight: 600; }
 .course span { min-height: 17px; margin-bottom: auto; color: color-mix(in srgb, var(--faint) 80%, var(--fg)); }
-.course svg { flex: none; width: 100%; height: 12px; margin-top: 4px; border-radius: 4px; background: var(--line); }
+.course svg { flex: none; width: 100%; height: 12px; margin-top: 4px; border-radius: 4px; background: var(--card); }
 .course [data-step]:hover { background: var(--raised); }
 .course [data-step][aria-current=true] { border-color: var(--link); background: color-mix(in srgb, var(--link) 8%, var(--bg)); }
-:is(.course, .states) .whole { --state: var(--green); }
-:is(.course, .states) .lacking { --state: var(--yellow); }
-:is(.course, .states) .stopped { --state: var(--red); }
+:is(.course, .states) .whole { --state: #2ea043; }
+:is(.course, .states) .lacking { --state: #d29922; mask: repeating-linear-gradient(135deg, #000 0 4px, #0009 4px 7px); }
+:is(.course, .states) .stopped { --state: #f85149; }
 .course rect { fill: var(--state); }
 .states { margin-left: auto; color: var(--faint); font-size: 12px; }
 .states span { margin-left: 8px; white-space: nowrap; }

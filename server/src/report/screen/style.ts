@@ -1,8 +1,8 @@
 const fold = ':is(.folds, .folds > div) > details';
 
 /** The main button is the first of the row of buttons, or else the first one in the list of tasks. */
-const firstTaskButton = `.first-screen:not(:has(.main-acts)) > :is(.tasks, div:not(.picture, .folds)) li:has(> .act, > details):not(li:has(> .act, > details) ~ li)`;
-const mainButton = `.main-acts > .act:first-child, ${firstTaskButton} > p + :is(.act, details) > summary, ${firstTaskButton} > p + .act`;
+const firstTaskButton = `.first-screen:not(:has(.main-acts), .proposed:has([data-act]) ~ * *) > :is(.tasks, div:not(.picture, .folds)) li:has(> .act, > details):not(li:has(> .act, > details) ~ li)`;
+const mainButton = `.main-acts > .act:first-child, .proposed > [data-act], ${firstTaskButton} > p + :is(.act, details) > summary, ${firstTaskButton} > p + .act`;
 
 /**
  * The styles of a first screen. `.question` has its controls, `.verdict` is the headline and `.about` its reason.

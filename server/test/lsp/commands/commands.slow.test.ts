@@ -197,7 +197,7 @@ describe('language server: its commands', () => {
     await start(true, 'zh-cn');
     answers = ['多个部分', '可用区', '可用区 z1', '不再添加'];
     await run('simulateFailure', client.open(healthy));
-    assert.match(asked.at(-1)?.[0] ?? '', /^进程崩溃 · /);
+    assert.match(asked.at(-1)?.[0] ?? '', /^机器损毁 · /);
   });
 
   it('say why they cannot continue', async () => {

@@ -15,6 +15,7 @@ import {
   adviseRestartingTiproxy,
   adviseRestoringPdMajority,
   adviseRestoringQuorums,
+  confirmingPdAt,
   withOtherServersStarted,
 } from './cases/bring-back';
 import { adviseReplacingPods } from './cases/lost-pods';
@@ -62,6 +63,7 @@ const advisers: readonly Adviser[] = [
   adviseRestartingTidb,
   adviseRestartingTiproxy,
   adviseRestartingPdMembers,
+  confirmingPdAt('before-recovery'),
   schedulingAt('before-recovery'),
   (context) => (context.trouble.isDivided ? [] : adviseRecovery(context)),
   // Changing a setting takes one command, so it comes before everything that needs a machine.
@@ -69,6 +71,7 @@ const advisers: readonly Adviser[] = [
   adviseOnPdSettings,
   adviseOnSlowStores,
   adviseRestartingStores,
+  confirmingPdAt('after-restarts'),
   adviseOnFullDisks,
   schedulingAt('after-restarts'),
   adviseAddingStores,

@@ -10,6 +10,7 @@ import { whyNoPlaceForForwarding } from '../../../input/config/forwarding-place'
 import { loadAfter } from '../../../model/capacity/serving-load';
 import type { Description } from '../../../model/description/describe';
 import { serviceWithout } from '../../../model/description/failures/service';
+import type { CutSide } from '../../../model/network/cuts';
 import type { PdSeat } from '../../../model/network/leaders-after-cut';
 import type { Origin, Reach } from '../../../model/network/reach';
 import { byName } from '../../../model/network/sites';
@@ -79,8 +80,11 @@ function stepsNow({ stage, script, cluster }: Ending, reach: Reach, canServe: bo
     const title = servers ? message(messages.move, { site, servers }) : message(messages.restore, { site });
     steps.push({ title, commands: [], when: 'now' });
   }
+  // A link to a site that is down would carry nothing.
+  const isDown = ({ ids }: CutSide) =>
+    ids.size > 0 && [...ids].every((id) => situation.silent.has(id) && !situation.cutOff.has(id));
   const links = stage.faults.active.flatMap(({ failure }) =>
-    failure.cut ? cutNames(failure, script.cluster.nodes) : [],
+    failure.cut && !failure.cut.some(isDown) ? cutNames(failure, script.cluster.nodes) : [],
   );
   if (links.length === 0) return steps;
   const detour = canServe && failing.high > 0 && !isApplicationCutOff ? detourOf(cluster, reach) : [];

@@ -36,7 +36,8 @@ export function actionStatements(result: SimulateResult, options: SummaryOptions
     result.outcome.decidedBy === 'objectives.rto' && Boolean(result.client.longestMs) && !result.outage;
   const step = { commands: [commandForSameCluster(result, options, 'size')] };
   return [
-    ...stepStatements('next', stepsWithCommands(result, options)),
+    ...stepStatements('next', withCommands(result.verdict.next, result, options)),
+    ...stepStatements('cure', withCommands(result.cure ? [result.cure] : [], result, options), 'detail'),
     ...statementsOf(
       { id: 'add-nodes', topic: 'load', part: 'todo', rank: 'vital', step },
       isOverloaded && message(result.failure === '' ? messages.add : messages.addBefore),
@@ -56,11 +57,15 @@ function waitsForElections(result: SimulateResult): boolean {
 }
 
 /** Gives the steps that propose an edit the commands that apply and try it. */
-function stepsWithCommands(result: SimulateResult, options: SummaryOptions): NextStep[] {
-  const { verdict, scenario, failure } = result;
+function withCommands(
+  steps: readonly NextStep[],
+  result: SimulateResult,
+  options: SummaryOptions,
+): NextStep[] {
+  const { scenario, failure } = result;
   const onCopy = { ...options, input: [folder] };
   const run = scenario === undefined ? ['--fail', failure] : ['--scenario', scenario];
-  return verdict.next.map((step) =>
+  return steps.map((step) =>
     step.edit === undefined
       ? step
       : {

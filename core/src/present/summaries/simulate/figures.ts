@@ -217,7 +217,9 @@ function lossOf(result: SimulateResult): Reading {
   if (outage?.needsRecovery) return warning(messages.lastWrites, few.lastWrites, few.possibly);
   const value = message(messages.none);
   if (offline > 0) return { text: message(messages.ifBack), large: { value, note: message(few.ifBack) } };
-  const hasMajority = outage?.what !== 'quorums' && result.failure !== '' && !hasOnlySlowDisks(result);
+  const hasMajority =
+    outage?.what !== 'quorums' &&
+    result.stores.some(({ role, address }) => role === 'tikv' && result.failed.includes(address));
   return {
     text: value,
     large: { value, status: 'ok', note: hasMajority ? message(few.majority) : undefined },

@@ -8,7 +8,7 @@ import { maxFigures, simulateFigures } from './figures';
 
 const messages = {
   offline: tr('Data offline'),
-  endless: tr('until you act'),
+  noQuorum: tr('it has no quorum'),
   lasts: tr('for {time}'),
 };
 
@@ -18,11 +18,12 @@ export function simulateKeyFigures(result: SimulateResult): KeyFigure[] {
   const all = [...offlineFigure(result), ...figures.map(({ large }) => large)];
   const minor = figures.flatMap(({ rank, large }) => (rank === 'detail' ? large : []));
   const urgency = (one: KeyFigure) =>
-    one.status === 'failed' ? 0 : one.status && one.status !== 'ok' ? 1 : minor.includes(one) ? 3 : 2;
+    one.status === 'failed' ? 0 : minor.includes(one) ? 3 : one.status && one.status !== 'ok' ? 1 : 2;
+  // If transactions notice nothing, TiFlash is the news.
+  const place = ({ id, status }: KeyFigure) =>
+    status === 'failed' ? 0 : id === 'tiflash' && result.client.longestMs === 0 ? 1 : 2;
   const shown = all.toSorted((a, b) => urgency(a) - urgency(b)).slice(0, maxFigures);
-  return all
-    .filter((one) => shown.includes(one))
-    .toSorted((a, b) => Number(b.status === 'failed') - Number(a.status === 'failed'));
+  return all.filter((one) => shown.includes(one)).toSorted((a, b) => place(a) - place(b));
 }
 
 /** A terminal has this share in its headline, so no statement gives it. */
@@ -31,7 +32,7 @@ function offlineFigure({ outage }: SimulateResult): KeyFigure[] {
   const { share, fromMs, toMs } = outage;
   const note =
     toMs === null
-      ? message(messages.endless)
+      ? message(messages.noQuorum)
       : message(messages.lasts, { time: printDuration(toMs - fromMs) });
   return [
     { id: 'offline', label: message(messages.offline), value: printShare(share), note, status: 'failed' },

@@ -1,6 +1,6 @@
 /** Describes the peak load and the fullest disk of a simulation. */
 
-import { message, tr } from '../../../base/messages/message';
+import { message, tr, trAs } from '../../../base/messages/message';
 import { printShare } from '../../../base/units/print';
 import { markOf } from '../../../model/results/outcome';
 import { busyShare } from '../../../model/results/overload';
@@ -18,7 +18,7 @@ const messages = {
   rises: tr('{share}, up from {before}'),
   fills: tr('{share} full, up from {before}'),
   staysFull: tr('{share} full'),
-  full: tr('full'),
+  full: trAs('after a share of a disk', 'full'),
   upFrom: tr('up from {before}'),
   asBefore: tr('as before'),
   store: tr('store {address}'),

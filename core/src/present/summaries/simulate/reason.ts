@@ -45,7 +45,12 @@ const choicesByCondition: Readonly<Partial<Record<ConditionName, Choices>>> = {
 function choicesFor({ outcome: { decidedBy, status }, failure, writes }: SimulateResult): Choices {
   const own = decidedBy && choicesByCondition[decidedBy];
   if (own?.[0] === interruption && status === 'unknown') return ofUnknownPlaces;
-  return own ?? [writes && failure === '' ? [...ofWrites, ...survival] : survival, ['expectations']];
+  return (
+    own ?? [
+      writes && failure === '' ? [...ofWrites, ...survival] : survival,
+      ['expectations', 'tiflash-serves'],
+    ]
+  );
 }
 
 /** Returns the statements with those that explain the mark moved into the reason. */

@@ -8,6 +8,7 @@ import { bucketPath } from '../../../model/results/bucket';
 import { markOf } from '../../../model/results/outcome';
 import type { SimulateResult } from '../../../model/results/results';
 import type { SimulatedStore } from '../../../model/results/simulation/store-result';
+import { remarksOf } from '../../../model/results/statements/remark';
 import { repairBlock } from './block-reason';
 import { type Figure, figureOf, type Reading } from './figure';
 
@@ -18,6 +19,7 @@ const messages = {
   noBucket: tr('no node reaches S3'),
   unknown: tr('unknown'),
   unplaced: tr('the location of its nodes is unknown'),
+  goOn: tr('queries go on'),
   some: tr('{left} of {count} nodes left'),
   ofKind: tr('{left} of {count} {nodes} left'),
 };
@@ -64,17 +66,21 @@ function tiflashState(result: SimulateResult): Reading | undefined {
     count: nodesOfRole.length,
   }));
   const note = listOf(countsByKind.map((kind) => message(messages.ofKind, kind)));
+  const hitKinds = countsByKind.filter(({ left, count }) => left < count);
+  const shortNote = listOf(hitKinds.map((kind) => message(messages.ofKind, kind)));
   const status = markOf(result, 'tiflash');
   const large = (value: Template, note: Wording) => ({
     label: message(few.label),
     value: message(value),
     note,
+    status: value === few.fail ? ('warning' as const) : status,
   });
   if (absences.some(({ id }) => id === bucketPath)) {
     const cause = message(messages.noBucket);
     return { text: message(messages.fails), status, note: cause, large: large(few.fail, cause) };
   }
-  if (status === 'warning') {
+  // With guessed zones, the mark is only a question, although the queries fail in the simulation.
+  if (status === 'warning' || remarksOf(result).some(({ id }) => id === 'tiflash')) {
     const isRebuilt =
       typeof result.repair?.endsMs === 'number' &&
       repairBlock(result) === undefined &&
@@ -83,7 +89,7 @@ function tiflashState(result: SimulateResult): Reading | undefined {
       text: message(isRebuilt ? messages.failsUntilRepair : messages.fails),
       status,
       note,
-      large: large(few.fail, isRebuilt ? message(few.untilRepair) : note),
+      large: large(few.fail, isRebuilt ? message(few.untilRepair) : shortNote),
     };
   }
   // `perhapsFailed` lists the nodes whose location is unknown, so that they may be in the failed domain.
@@ -92,8 +98,18 @@ function tiflashState(result: SimulateResult): Reading | undefined {
     return { text: message(messages.unknown), status, note: cause, large: large(messages.unknown, cause) };
   }
   if (fewestRunning.length === nodes.length) return undefined;
-  const text = message(messages.some, { left: fewestRunning.length, count: nodes.length });
-  return { text, note: countsByKind.length > 1 ? note : undefined, large: large(few.goOn, note) };
+  const left =
+    countsByKind.length > 1
+      ? note
+      : message(messages.some, { left: fewestRunning.length, count: nodes.length });
+  // While the cluster is down, no query goes on.
+  if (result.outage)
+    return {
+      text: left,
+      rank: 'detail',
+      large: { value: `${fewestRunning.length} / ${nodes.length}`, note: shortNote },
+    };
+  return { text: message(messages.goOn), note: left, large: large(few.goOn, shortNote) };
 }
 
 /** Returns true for a store that runs. In PD's terms, an `Offline` store still runs while its data is moved away. */

@@ -51,6 +51,7 @@ const few = {
   rate: tr('at up to {rate}/s'),
   ofWrites: tr('of the writes'),
   full: tr('full'),
+  filled: trAs('after a share of a disk', 'full'),
   after: tr('after {time}'),
   from: tr('{from} at the start'),
 };
@@ -208,7 +209,7 @@ function diskOf(
   const fills = (result.series ?? []).map(({ fullest }) => fullest);
   const large = {
     value: printShare(Math.max(0, ...fills), 'rough'),
-    suffix: message(few.full),
+    suffix: message(few.filled),
     note: low ?? message(few.from, { from: printShare(fills[0] ?? 0, 'rough') }),
   };
   const text = fillChange(result, keptLog !== undefined);

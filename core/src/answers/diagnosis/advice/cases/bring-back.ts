@@ -50,8 +50,22 @@ export const adviseRestoringPdMajority: Adviser = ({ trouble, listNames }) => {
       { title, commands: [bringBack(pdFailed)], bringsBack: pdFailed, unless: message(messages.noChanges) },
     ];
   }
-  return [{ title: message(lookAtPd[trouble.likelyPd ?? 'unknown']), commands: [showNodes(trouble, 'pd')] }];
+  return pd === 'unknown' && trouble.likelyPd === 'quorum' ? [] : [lookAtPdStep(trouble)];
 };
+
+/** Advises confirming a majority that PD has by the guessed zones. That can wait for the restarts, but not for a recovery. */
+export function confirmingPdAt(position: 'before-recovery' | 'after-restarts'): Adviser {
+  return ({ trouble }) =>
+    trouble.pd === 'unknown' &&
+    trouble.likelyPd === 'quorum' &&
+    position === (trouble.noQuorumShare > 0 ? 'before-recovery' : 'after-restarts')
+      ? [lookAtPdStep(trouble)]
+      : [];
+}
+
+function lookAtPdStep(trouble: AdviceContext['trouble']): Advice {
+  return { title: message(lookAtPd[trouble.likelyPd ?? 'unknown']), commands: [showNodes(trouble, 'pd')] };
+}
 
 /** Advises bringing back failed PD members while PD's majority is not lost. */
 export const adviseRestartingPdMembers: Adviser = ({ trouble, listNames }) => {
@@ -97,6 +111,11 @@ export const adviseRestartingStores: Adviser = ({ trouble, listStores }) => {
   if (trouble.noQuorumShare > 0 || returnableStores.length === 0) return [];
   const step = { commands: [bringBack(returnableStores)], bringsBack: returnableStores };
   const args = { stores: listStores(returnableStores) };
+  const isTiflash = ({ role }: { readonly role: string }) => role === 'tiflash';
+  const lostTiflash = idsOf(trouble.deadNodes.filter(isTiflash));
+  // Only another TiFlash could take the replicas of a lost one.
+  if (returnableStores.every((id) => lostTiflash.includes(id)) && !trouble.liveNodes.some(isTiflash))
+    return [{ title: message(messages.copiesMissing, args), ...step }];
   return trouble.missingCopyShare > 0
     ? [{ title: message(messages.copiesMissing, args), ...step, unless: message(messages.otherStores) }]
     : [{ title: message(messages.copiesRebuilt, args), ...step }];
