@@ -42,7 +42,7 @@ export function stepRow(result: SimulateResult, opening: Moment, language: Langu
       html`<button type="button" data-step="${index}" aria-current="${isCurrent(index)}" title="${name}"><b>${name}</b> <span>${kind === 'before' ? '' : timeLabel(tMs, result, language)}</span>${bars[index]}</button>`,
   );
   const sentences = result.steps.map(
-    ({ sentence }, index) => html`<p data-told="${isCurrent(index)}">${sentence}</p>`,
+    ({ sentence }, index) => html`<p data-told="${isCurrent(index)}" title="${sentence}">${sentence}</p>`,
   );
   const play = translate(messages.play, language);
   return html`<div class="course" role="group" aria-label="${translate(messages.steps, language)}"><button type="button" class="play scripted" title="${play}" data-play="${play}" data-pause="${translate(messages.pause, language)}"></button><div>${buttons}</div></div>

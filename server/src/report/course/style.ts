@@ -49,8 +49,7 @@ export const courseStyle = `
 .play.playing::before { border-inline: 4px solid var(--link); box-sizing: border-box; background: none; clip-path: none; }
 .told { display: flex; flex-wrap: wrap; gap: 2px 16px; margin-top: 6px; }
 .sentences { display: grid; flex: 1 1 230px; min-width: 0; font-size: 12.5px; line-height: 18px; }
-.sentences p { grid-area: 1 / 1; min-width: 0; }
-.sentences p:last-child { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+.sentences p { display: -webkit-box; grid-area: 1 / 1; min-width: 0; overflow: hidden; -webkit-box-orient: vertical; -webkit-line-clamp: 2; }
 [data-told=false] { visibility: hidden; }
 @media (max-width: 500px) { .course > div { grid-auto-flow: row; grid-template-columns: repeat(3, minmax(0, 1fr)); } }
 .scrolls { position: relative; container-type: inline-size; overflow-x: auto; }

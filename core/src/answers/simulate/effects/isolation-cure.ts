@@ -12,7 +12,7 @@ const messages = {
   cure: tr(
     'With `isolation-level: {key}`, PD waits for the {level} instead of putting two replicas in another.',
   ),
-  noRoom: tr('Each {level} then needs more room to rebuild a lost store.'),
+  noRoom: tr('Each {level} then needs more TiKV to rebuild a lost store.'),
 };
 
 /** Returns the step if the loss that lasts is that of one whole domain, whose repair the setting would stop. */

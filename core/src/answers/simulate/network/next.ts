@@ -10,7 +10,7 @@ import { whyNoPlaceForForwarding } from '../../../input/config/forwarding-place'
 import { loadAfter } from '../../../model/capacity/serving-load';
 import type { Description } from '../../../model/description/describe';
 import { serviceWithout } from '../../../model/description/failures/service';
-import type { CutSide } from '../../../model/network/cuts';
+import type { Cut } from '../../../model/network/cuts';
 import type { PdSeat } from '../../../model/network/leaders-after-cut';
 import type { Origin, Reach } from '../../../model/network/reach';
 import { byName } from '../../../model/network/sites';
@@ -80,11 +80,8 @@ function stepsNow({ stage, script, cluster }: Ending, reach: Reach, canServe: bo
     const title = servers ? message(messages.move, { site, servers }) : message(messages.restore, { site });
     steps.push({ title, commands: [], when: 'now' });
   }
-  // A link to a site that is down would carry nothing.
-  const isDown = ({ ids }: CutSide) =>
-    ids.size > 0 && [...ids].every((id) => situation.silent.has(id) && !situation.cutOff.has(id));
   const links = stage.faults.active.flatMap(({ failure }) =>
-    failure.cut && !failure.cut.some(isDown) ? cutNames(failure, script.cluster.nodes) : [],
+    failure.cut && !endsAtDeadSite(failure.cut, reach) ? cutNames(failure, script.cluster.nodes) : [],
   );
   if (links.length === 0) return steps;
   const detour = canServe && failing.high > 0 && !isApplicationCutOff ? detourOf(cluster, reach) : [];
@@ -95,6 +92,11 @@ function stepsNow({ stage, script, cluster }: Ending, reach: Reach, canServe: bo
     ...steps,
     { title: paragraph([...detour, repair]), commands: [], unless, when: 'now', isVital: true },
   ];
+}
+
+/** Returns true if all nodes on one side of a cut are down, so that the link would carry nothing. */
+function endsAtDeadSite(cut: Cut, { situation: { silent, cutOff } }: Reach): boolean {
+  return cut.some(({ ids }) => ids.size > 0 && [...ids].every((id) => silent.has(id) && !cutOff.has(id)));
 }
 
 /** Says which TiDB serves all queries wherever PD's leader is, or else with PD's leader at one site. */
@@ -162,6 +164,7 @@ function forwardingSteps({ stage, script: { start } }: Ending): Step[] {
   if (failing.some(({ service, noQuorum }) => stopsService(service) || noQuorum > 0)) return [];
   const reaches = [...new Set(failing.flatMap(({ reach }) => reach ?? []))];
   if (reaches.length === 0 || !reaches.every(isCuredByForwarding)) return [];
+  if (reaches.every((reach) => reach.situation.cuts.every((cut) => endsAtDeadSite(cut, reach)))) return [];
   // Elections and DR auto-sync add waits of their own.
   const isOnlyWait = reaches.every(
     ({ situation, mayElectPd, pausedCommits }) =>
