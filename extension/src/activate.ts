@@ -1,6 +1,7 @@
 import { type ExtensionContext, commands as editorCommands, l10n, type Uri, workspace } from 'vscode';
 import { askEditCommand, type EditQuestion } from '../../server/src/protocol/report-action';
-import { applyFixCommand, commands, readPlace } from '../../server/src/protocol/requests';
+import { readPlace } from '../../server/src/protocol/report-place';
+import { applyFixCommand, commands } from '../../server/src/protocol/requests';
 import { editorHost, readHistoryCommand } from '../webview/acts/editor-host';
 import { ChangePanels } from '../webview/change-panels';
 import { FormPanel } from '../webview/form/panel';

@@ -12,13 +12,12 @@ import {
   lossVerdictRequest,
 } from '../../server/src/protocol/loss-verdict';
 import type { ReportPage } from '../../server/src/protocol/report-page';
+import { type ReportPlace, tabOf } from '../../server/src/protocol/report-place';
 import {
-  type ReportPlace,
   reportRequest,
   type Shown,
   type SimulateAnswer,
   simulateRequest,
-  tabOf,
 } from '../../server/src/protocol/requests';
 import { type WhatIfAnswer, type WhatIfParams, whatIfRequest } from '../../server/src/protocol/what-if';
 import type { Actions } from './acts/actions';

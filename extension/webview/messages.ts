@@ -5,7 +5,8 @@
 
 import type { LossVerdict } from '../../server/src/protocol/loss-verdict';
 import type { BrokenFile } from '../../server/src/protocol/report-page';
-import { type ReportPlace, type Run, runOperations, type Shown } from '../../server/src/protocol/requests';
+import type { ReportPlace } from '../../server/src/protocol/report-place';
+import { type Run, runOperations, type Shown } from '../../server/src/protocol/requests';
 import type { PlanView, WantedValues } from '../../server/src/protocol/what-if';
 import { type ActMessage, readAct } from './acts/message';
 import { type EditFormMessage, type EditFormUpdate, readEditForm } from './design/form-messages';

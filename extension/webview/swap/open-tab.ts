@@ -1,4 +1,4 @@
-import { type ReportPlace, tabOf } from '../../../server/src/protocol/requests';
+import { type ReportPlace, tabOf } from '../../../server/src/protocol/report-place';
 
 /**
  * Opens a tab of the report. For a topic, it also opens the fold whose id ends with that topic. The tab *Failures* opens
