@@ -48,7 +48,12 @@ import { whenTopologyAppears } from './watch';
  * browser share this code, and differ only in how `createClient` reaches the server.
  */
 export function activateRegionwise(context: ExtensionContext, createClient: CreateClient): void {
-  const status = new TopologyStatus();
+  // The outcomes of simulations, which are drawn into the editors.
+  const outcomes: Outcomes = new Outcomes({
+    rerunsAutomatically: (uri) => reports.rerunsAutomatically(uri),
+    rerun: (uri, outcome) => void simulate(services, uri, outcome),
+  });
+  const status = new TopologyStatus(outcomes);
   const notes = new SectionNotes();
   const editHints = new EditHints();
   const session: Session = new Session(
@@ -61,17 +66,12 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     (document, lenses) => {
       // The server has sent the lenses of a document. Some are also shown as notes after a section's first line, but
       // not while the outcome of a simulation is displayed there.
-      notes.show(document, outcomes.captionOf(document.uri) === undefined ? lenses : []);
-      return lensesBesideOutcome(outcomes, document.uri, lenses);
+      notes.show(document, outcomes.storyAbout(document.uri) === undefined ? lenses : []);
+      return lensesBesideOutcome(outcomes, document, lenses);
     },
     () => outcomes.simulated(),
     editHints,
   );
-  // The outcomes of simulations, which are drawn into the editors.
-  const outcomes: Outcomes = new Outcomes({
-    rerunsAutomatically: (uri) => reports.rerunsAutomatically(uri),
-    rerun: (uri, outcome) => void simulate(services, uri, outcome),
-  });
   const changes = new ChangePanels(context.workspaceState);
   const reports = new ReportPanel(context.extensionUri, session, outcomes, changes, context.workspaceState);
   const imports: ImportPanel = new ImportPanel(
@@ -123,7 +123,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     new ClusterView(session, outcomes),
     new ScenarioTests(session),
     registerRulePages(session),
-    registerOutcomeLens(outcomes, (uri) => reports.clear(uri)),
+    registerOutcomeLens(outcomes, reports),
     finder,
     registerForCluster(commands.showReport, (uri, tab) => reports.open(uri, { tab: readPlace(tab) })),
     registerForCluster(commands.simulateFailure, (uri, ...args) => simulateFailure(services, uri, ...args)),

@@ -9,28 +9,16 @@ import {
   workspace,
 } from 'vscode';
 import type { EditHintData } from '../../server/src/protocol/edit-hint';
-import { afterLineDecoration, afterLineStyle } from './after-line';
+import { Badges } from './after-line';
 
 type MarkedHint = InlayHint & { readonly data?: EditHintData };
-
-const colours: Readonly<Record<EditHintData['editStatus'], string>> = {
-  ok: 'charts.green',
-  warning: 'editorWarning.foreground',
-  failed: 'editorError.foreground',
-  unknown: 'descriptionForeground',
-};
 
 /** Draws the hint of the last edit in the colour of its mark. An inlay hint cannot have a colour of its own. */
 export class EditHints implements Disposable {
   private readonly hintByDocument = new WeakMap<TextDocument, MarkedHint>();
-  private readonly decorationTypeByStatus = new Map(
-    Object.entries(colours).map(([status, colour]) => [
-      status,
-      window.createTextEditorDecorationType(afterLineStyle(colour, { margin: '0 0 0 1em' })),
-    ]),
-  );
+  private readonly badges = new Badges();
   private readonly subscription = Disposable.from(
-    ...this.decorationTypeByStatus.values(),
+    this.badges,
     window.onDidChangeVisibleTextEditors(() => this.redraw()),
     workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
       if (contentChanges.length > 0 && this.hintByDocument.delete(document)) this.redraw();
@@ -63,13 +51,14 @@ export class EditHints implements Disposable {
   private redraw(): void {
     for (const editor of window.visibleTextEditors) {
       const hint = this.hintByDocument.get(editor.document);
-      const decoration = hint && {
-        ...afterLineDecoration(editor.document, hint.position.line, String(hint.label)),
+      const badge = hint?.data && {
+        line: hint.position.line,
+        text: String(hint.label),
+        status: hint.data.editStatus,
         // The tooltip quotes names from the file, so it is not read as Markdown. `appendText` would keep lines from wrapping.
-        hoverMessage: new MarkdownString(String(hint.tooltip).replace(/[\\`*_[\]<>#~|&]/g, '\\$&')),
+        hover: new MarkdownString(String(hint.tooltip).replace(/[\\`*_[\]<>#~|&]/g, '\\$&')),
       };
-      for (const [status, type] of this.decorationTypeByStatus)
-        editor.setDecorations(type, decoration && hint.data?.editStatus === status ? [decoration] : []);
+      this.badges.draw(editor, badge ? [badge] : []);
     }
   }
 }

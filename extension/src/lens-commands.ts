@@ -8,6 +8,9 @@ export class LensCommands implements Disposable {
   /** The registered commands, by original command and arguments. A file has only a few distinct ones. */
   private readonly registered = new Map<string, { readonly id: string; readonly handle: Disposable }>();
 
+  /** `name` keeps the commands of two providers of lenses apart. */
+  constructor(private readonly name = 'lens') {}
+
   /**
    * Replaces a lens's command with one that has the arguments built in. The lens is changed in place, because it also
    * carries data of the language client.
@@ -16,7 +19,7 @@ export class LensCommands implements Disposable {
     if (!lens.command?.arguments?.length) return lens;
     const { command, arguments: args, ...shown } = lens.command;
     const key = JSON.stringify([command, args]);
-    const id = this.registered.get(key)?.id ?? `_regionwise.lens.${this.registered.size}`;
+    const id = this.registered.get(key)?.id ?? `_regionwise.${this.name}.${this.registered.size}`;
     if (!this.registered.has(key)) {
       const handle = editorCommands.registerCommand(id, () =>
         editorCommands.executeCommand(command, ...args),

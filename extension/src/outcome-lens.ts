@@ -1,26 +1,37 @@
 import {
   CodeLens,
+  type Command,
   Disposable,
   EventEmitter,
   commands as editorCommands,
   languages,
   Range,
+  type TextDocument,
   Uri,
   workspace,
 } from 'vscode';
 import { commands, settingsSection } from '../../server/src/protocol/requests';
+import type { ReportPanel } from '../webview/panel';
+import { escapeIcons } from './commands/pick';
+import { LensCommands } from './lens-commands';
 import type { Outcomes } from './outcomes';
 
 const clearCommand = 'regionwise.clearSimulation';
 
+/** Moves a simulation by some steps. It takes no index, so that a second click on a lens that is still drawn counts too. */
+const stepCommand = '_regionwise.stepSimulation';
+
 /** The context key that is set during a simulation. Only then does the palette offer to clear it. */
 const simulatingContextKey = 'regionwise.simulating';
 
-/** Registers two lenses on the first line of a topology whose simulation is displayed: its verdict, and *Clear*. */
-export function registerOutcomeLens(outcomes: Outcomes, clear: (uri: Uri) => void): Disposable {
+/** Registers the lenses of a displayed simulation: its verdict, its steps, *Clear*, and the state of each section. */
+export function registerOutcomeLens(outcomes: Outcomes, reports: ReportPanel): Disposable {
   const changes = new EventEmitter<void>();
+  const lensCommands = new LensCommands('outcome');
   return Disposable.from(
     changes,
+    lensCommands,
+    outcomes.onDidChangeStep(() => changes.fire()),
     outcomes.onDidChange(() => {
       changes.fire();
       void editorCommands.executeCommand(
@@ -31,28 +42,65 @@ export function registerOutcomeLens(outcomes: Outcomes, clear: (uri: Uri) => voi
     }),
     // From the command palette there is no argument, and all simulations are cleared.
     editorCommands.registerCommand(clearCommand, (uri: unknown) => {
-      for (const topology of uri instanceof Uri ? [uri] : outcomes.topologies()) clear(topology);
+      for (const topology of uri instanceof Uri ? [uri] : outcomes.topologies()) void reports.clear(topology);
+    }),
+    editorCommands.registerCommand(stepCommand, (uri: Uri, by: number) => {
+      const { story, step = 0 } = outcomes.storyAbout(uri) ?? {};
+      // The steps go round, so that the end leads back to the start.
+      if (story?.steps.length) reports.showStep(uri, (step + by + story.steps.length) % story.steps.length);
     }),
     languages.registerCodeLensProvider('yaml', {
       onDidChangeCodeLenses: changes.event,
-      provideCodeLenses: ({ uri }) => {
-        const isEnabled = workspace.getConfiguration(settingsSection, uri).get('codeLens.enabled', true);
-        // The caption has the titles of the two lenses.
-        const caption = isEnabled ? outcomes.captionOf(uri) : undefined;
-        const lens = (title: string, command: string, ...extraArgs: string[]) =>
-          new CodeLens(new Range(0, 0, 0, 0), { title, command, arguments: [uri, ...extraArgs] });
-        return (
-          caption && [lens(caption.lens, commands.showReport, 'failures'), lens(caption.clear, clearCommand)]
-        );
-      },
+      provideCodeLenses: (document) =>
+        workspace.getConfiguration(settingsSection, document.uri).get('codeLens.enabled', true)
+          ? outcomeLenses(outcomes, document).map((lens) => lensCommands.bindArguments(lens))
+          : [],
     }),
   );
 }
 
-/**
- * Returns the server's lenses. While a simulation's lenses occupy the first line, the server's lenses on that line are
- * dropped.
- */
-export function lensesBesideOutcome(outcomes: Outcomes, uri: Uri, lenses: CodeLens[]): CodeLens[] {
-  return outcomes.captionOf(uri) === undefined ? lenses : lenses.filter(({ range }) => range.start.line > 0);
+function outcomeLenses(outcomes: Outcomes, document: TextDocument): CodeLens[] {
+  const told = outcomes.storyAbout(document.uri);
+  if (told === undefined) return [];
+  const { topology, story, step } = told;
+  const lens = (line: number, title: string, command: Omit<Command, 'title'>) =>
+    new CodeLens(new Range(line, 0, line, 0), { ...command, title: escapeIcons(title) });
+  const toFailures = { command: commands.showReport, arguments: [topology, 'failures'] };
+  const caption = outcomes.captionOf(document.uri);
+  const stepLens = (title: string, by: number) =>
+    lens(0, title, {
+      command: stepCommand,
+      arguments: [topology, by],
+      tooltip: story.steps.at((step + by) % story.steps.length)?.tooltip ?? '',
+    });
+  const now = story.steps[step];
+  const firstRow = caption && [
+    lens(0, story.lens, { ...toFailures, tooltip: story.statusLine }),
+    ...(now ? [stepLens('◀', -1), stepLens(`${now.title} ▶`, 1)] : []),
+    lens(0, caption.clear, { command: clearCommand, arguments: [topology] }),
+  ];
+  return [
+    ...(firstRow ?? []),
+    ...outcomes
+      .sectionsIn(document)
+      // A section that begins on the first line leaves that row to the verdict.
+      .flatMap(({ line, titles }) =>
+        titles.map((title) => lens(Math.max(line, firstRow ? 1 : 0), title, toFailures)),
+      ),
+  ];
+}
+
+/** Returns the server's lenses, without those of the first line and of the sections that a simulation has taken. */
+export function lensesBesideOutcome(
+  outcomes: Outcomes,
+  document: TextDocument,
+  lenses: CodeLens[],
+): CodeLens[] {
+  const taken = [
+    ...(outcomes.captionOf(document.uri) ? [{ line: 0, lastLine: 0 }] : []),
+    ...outcomes.sectionsIn(document),
+  ];
+  return lenses.filter(({ range: { start } }) =>
+    taken.every(({ line, lastLine }) => start.line < line || start.line > lastLine),
+  );
 }

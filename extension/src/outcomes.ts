@@ -1,40 +1,37 @@
 import {
-  type DecorationOptions,
+  DecorationRangeBehavior,
   type Disposable,
   EventEmitter,
   l10n,
   MarkdownString,
   Range,
   type TextDocument,
-  type TextEditorDecorationType,
   TextEditorRevealType,
   Uri,
   window,
   workspace,
 } from 'vscode';
 import type { SimulatedDown } from '../../server/src/protocol/clusters';
-import type { OutcomeLine, Shown, SimulateAnswer } from '../../server/src/protocol/requests';
+import type { OutcomeLine, Shown } from '../../server/src/protocol/requests';
 import type { RunCaption } from '../../server/src/protocol/run-caption';
 import { failedParts, runName, takesDown } from '../../server/src/protocol/run-name';
-import { afterLineDecoration, afterLineStyle } from './after-line';
+import { hintsAt, type RunStory, type SectionLenses } from '../../server/src/protocol/run-story';
+import type { Answer } from '../webview/host';
+import { type Badge, Badges } from './after-line';
 import { moveMarks } from './marks';
 
-/** The theme colour of a line's annotation, by the state of the line's instance after a simulation. */
-const colours: Readonly<Record<OutcomeLine['state'], string>> = {
-  failed: 'charts.red',
-  full: 'charts.red',
-  filling: 'charts.yellow',
-  grows: 'charts.blue',
-  met: 'charts.green',
-  same: 'descriptionForeground',
+/** The colour of a line's annotation, by the state of the line's instance after a simulation. */
+const statusByState: Readonly<Record<OutcomeLine['state'], Badge['status']>> = {
+  failed: 'failed',
+  full: 'failed',
+  filling: 'warning',
+  grows: 'unknown',
+  met: 'ok',
+  same: 'unknown',
 };
 
-/**
- * The annotations of one file. Each is drawn after an instance's line, and says what the simulation did to the
- * instance.
- */
-interface FileAnnotations {
-  readonly lines: readonly OutcomeLine[];
+/** The texts of a file that has annotations. */
+interface AnnotatedFile {
   /** The file's text when it was simulated, which the line numbers refer to. Absent until the file is opened. */
   simulatedText?: string;
   /** The file's text after the latest edit. */
@@ -46,11 +43,13 @@ interface DrawnSimulation {
   readonly uri: Uri;
   /** What was simulated: a failure, an operation or a scenario. */
   readonly failure: Shown;
-  /** The simulation's name and verdict in words. Undefined until the server's answer has arrived. */
-  readonly caption: RunCaption | undefined;
-  readonly files: ReadonlyMap<string, FileAnnotations>;
-  /** The annotations of the step that the report shows, for all files. They hide those of the end. */
-  stepLines?: readonly OutcomeLine[] | undefined;
+  /** The server's latest answer. Empty until the first has arrived. */
+  readonly answer: Partial<Answer>;
+  /** True while the next answer is awaited. The lenses and the status bar keep the last, so that they do not flicker. */
+  readonly isPending: boolean;
+  readonly files: ReadonlyMap<string, AnnotatedFile>;
+  /** The index of the step that is shown. Undefined for the end. */
+  step?: number | undefined;
   /** True if the text has changed and the failure is not simulated again, so that the annotations would be wrong. */
   outdated: boolean;
   /** The JSON of the last simulation to whose failed machine the editors have scrolled. */
@@ -72,15 +71,25 @@ export interface Rerunner {
 export class Outcomes implements Disposable {
   /** The drawn simulations, by the URI of the topology. */
   private readonly drawn = new Map<string, DrawnSimulation>();
-  private readonly decorationTypes = new Map<OutcomeLine['state'], TextEditorDecorationType>();
+  private readonly badges = new Badges();
+  /** Fades the entry of an instance that is down. */
+  private readonly faded = window.createTextEditorDecorationType({
+    opacity: '0.5',
+    rangeBehavior: DecorationRangeBehavior.ClosedClosed,
+  });
   private readonly subscriptions: Disposable[];
   private readonly changes = new EventEmitter<Uri>();
   /** Fires with the URI of a topology whose outcome was drawn or cleared. */
   readonly onDidChange = this.changes.event;
+  private readonly stepChanges = new EventEmitter<void>();
+  readonly onDidChangeStep = this.stepChanges.event;
 
   constructor(private readonly rerunner: Rerunner) {
     this.subscriptions = [
       this.changes,
+      this.stepChanges,
+      this.badges,
+      this.faded,
       window.onDidChangeVisibleTextEditors(() => this.redraw()),
       workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
         if (contentChanges.length > 0) this.onEdit(document);
@@ -107,40 +116,95 @@ export class Outcomes implements Disposable {
   /** Returns the caption of the displayed simulation of a topology. */
   captionOf(uri: Uri): RunCaption | undefined {
     const drawn = this.drawn.get(uri.toString());
-    return drawn?.outdated ? undefined : drawn?.caption;
+    return drawn?.outdated ? undefined : drawn?.answer.caption;
+  }
+
+  /** Returns the displayed simulation that a file belongs to, with the index of its step. */
+  storyAbout(file: Uri): { topology: Uri; story: RunStory; step: number } | undefined {
+    const isFile = (uri: string) => Uri.parse(uri).toString() === file.toString();
+    const drawn =
+      this.drawn.get(file.toString()) ??
+      [...this.drawn.values()].find(
+        ({ answer, files }) => files.has(file.toString()) || answer.sources?.some(isFile),
+      );
+    const story = drawn?.outdated ? undefined : drawn?.answer.story;
+    const last = (story?.steps.length ?? 0) - 1;
+    return drawn && story && { topology: drawn.uri, story, step: Math.min(drawn.step ?? last, last) };
+  }
+
+  /** Returns the lenses of a document's sections at the displayed step. */
+  sectionsIn(document: TextDocument): SectionLenses[] {
+    return this.marksIn(
+      document,
+      ({ answer: { story }, step }) => (story?.steps[step ?? -1] ?? story?.steps.at(-1))?.sections ?? [],
+    );
   }
 
   /** Returns what is down in each displayed simulation. */
   simulated(): SimulatedDown[] {
     return [...this.drawn.values()]
       .filter(({ outdated }) => !outdated)
-      .map(({ uri, failure, caption, files }) => ({
-        uri: uri.toString(),
-        cluster: failure.cluster,
-        caption,
-        fail: takesDown(failure) ? failedParts(failure) : undefined,
-        down: [...files.values()].flatMap(({ lines }) => lines.flatMap(({ down = [] }) => down)),
-        cutOff: [...files.values()].flatMap(({ lines }) => lines.flatMap(({ cutOff = [] }) => cutOff)),
-      }));
+      .map(({ uri, failure, answer, isPending }) => {
+        const { caption, lines = [] } = isPending ? {} : answer;
+        return {
+          uri: uri.toString(),
+          cluster: failure.cluster,
+          caption,
+          fail: takesDown(failure) ? failedParts(failure) : undefined,
+          down: lines.flatMap(({ down = [] }) => down),
+          cutOff: lines.flatMap(({ cutOff = [] }) => cutOff),
+        };
+      });
   }
 
-  draw(
-    uri: Uri,
-    failure: Shown,
-    { lines = [], stepLines = [], caption }: Partial<SimulateAnswer> = {},
-  ): void {
+  /** Draws the answer of a simulation, or without `answer` waits for it. */
+  draw(uri: Uri, failure: Shown, answer?: Answer): void {
+    const last = this.drawn.get(uri.toString());
+    const empty = { uri, answer: {}, files: new Map(), outdated: false, scrolledFor: undefined };
+    this.drawn.set(
+      uri.toString(),
+      answer
+        ? this.answered(uri, failure, answer)
+        : { ...(last?.outdated === false ? last : empty), failure, isPending: true },
+    );
+    this.redraw();
+    this.changes.fire(uri);
+  }
+
+  /** Shows one step of the drawn simulation, or without `step` its end. */
+  drawStep(uri: Uri, step: number | undefined): void {
+    const drawn = this.drawn.get(uri.toString());
+    if (drawn === undefined || drawn.step === step) return;
+    drawn.step = step;
+    this.redraw();
+    this.stepChanges.fire();
+  }
+
+  clear(uri: Uri): void {
+    if (!this.drawn.delete(uri.toString())) return;
+    this.redraw();
+    this.changes.fire(uri);
+  }
+
+  dispose(): void {
+    for (const each of this.subscriptions) each.dispose();
+  }
+
+  /** Records the texts that an answer is about, and scrolls to what has failed. */
+  private answered(uri: Uri, failure: Shown, answer: Answer): DrawnSimulation {
+    const { lines = [], stepLines = [], story } = answer;
     const allLines = [...lines, ...stepLines.flat()];
-    const files = new Map<string, FileAnnotations>();
+    const marks = [
+      ...allLines,
+      ...(story?.hints ?? []),
+      ...(story?.steps.flatMap(({ sections }) => sections) ?? []),
+    ];
+    const files = new Map<string, AnnotatedFile>();
     // Track the scenario file too, because editing it also makes the annotations outdated.
     const scenario = failure.scenario === undefined ? [] : [Uri.parse(failure.scenario).toString()];
-    for (const file of new Set([...allLines.map((line) => fileOf(line, uri)), ...scenario])) {
-      const fileLines = lines.filter((line) => fileOf(line, uri) === file);
-      const document = workspace.textDocuments.find((each) => each.uri.toString() === file);
-      const text = document?.getText();
-      files.set(file, {
-        lines: fileLines,
-        ...(text === undefined ? {} : { simulatedText: text, textNow: text }),
-      });
+    for (const file of new Set([...marks.map((mark) => fileOf(mark, uri)), ...scenario])) {
+      const text = workspace.textDocuments.find((each) => each.uri.toString() === file)?.getText();
+      files.set(file, text === undefined ? {} : { simulatedText: text, textNow: text });
     }
     // Only the first answer scrolls. Later ones follow edits, and must not move the text that is being typed.
     const before = this.drawn.get(uri.toString())?.scrolledFor;
@@ -152,27 +216,7 @@ export class Outcomes implements Disposable {
             file,
             allLines.filter((line) => fileOf(line, uri) === file),
           );
-    this.drawn.set(uri.toString(), { uri, failure, caption, files, outdated: false, scrolledFor });
-    this.redraw();
-    this.changes.fire(uri);
-  }
-
-  /** Shows the annotations of one step of the drawn simulation, or without `lines` those of its end. */
-  drawStep(uri: Uri, lines: readonly OutcomeLine[] | undefined): void {
-    const drawn = this.drawn.get(uri.toString());
-    if (drawn === undefined) return;
-    drawn.stepLines = lines;
-    this.redraw();
-  }
-
-  clear(uri: Uri): void {
-    if (!this.drawn.delete(uri.toString())) return;
-    this.redraw();
-    this.changes.fire(uri);
-  }
-
-  dispose(): void {
-    for (const each of [...this.subscriptions, ...this.decorationTypes.values()]) each.dispose();
+    return { uri, failure, answer, isPending: false, files, outdated: false, scrolledFor };
   }
 
   /** Records an edit, and hides or restores the affected annotations. */
@@ -196,7 +240,7 @@ export class Outcomes implements Disposable {
     if (hasOutdatedChanged) this.redraw();
   }
 
-  private async warnOutdated({ uri, failure, caption }: DrawnSimulation): Promise<void> {
+  private async warnOutdated({ uri, failure, answer: { caption } }: DrawnSimulation): Promise<void> {
     const againLabel = l10n.t('Simulate Again');
     const name = caption?.name ?? runName(failure);
     const sentence =
@@ -207,51 +251,59 @@ export class Outcomes implements Disposable {
       this.rerunner.rerun(uri, failure);
   }
 
-  private redraw(): void {
-    for (const editor of window.visibleTextEditors) {
-      const { uri } = editor.document;
-      const text = editor.document.getText();
-      const annotations = [...this.drawn.values()].flatMap((drawn) => {
-        const file = drawn.files.get(uri.toString());
-        if (file === undefined || drawn.outdated) return [];
-        file.simulatedText ??= text;
-        file.textNow ??= text;
-        // The file changed while it was closed, so the positions of its lines are unknown.
-        if (file.textNow !== text) return [];
-        const lines = drawn.stepLines?.filter((line) => fileOf(line, drawn.uri) === uri.toString());
-        return moveMarks(lines ?? file.lines, file.simulatedText, text).map((line) => ({
-          line,
-          simulationName: drawn.caption?.name ?? '',
-        }));
-      });
-      for (const state of Object.keys(colours) as OutcomeLine['state'][]) {
-        const annotationsInState = annotations.filter(({ line }) => line.state === state);
-        if (annotationsInState.length === 0 && !this.decorationTypes.has(state)) continue;
-        editor.setDecorations(
-          this.decorationTypeOf(state),
-          annotationsInState.map(({ line, simulationName }) =>
-            decorationOf(editor.document, line, simulationName),
-          ),
-        );
-      }
-    }
+  /** Returns those marks of the displayed simulations that are in a document, on their present lines. */
+  private marksIn<Mark extends Pick<OutcomeLine, 'uri' | 'line' | 'lastLine'>>(
+    document: TextDocument,
+    marksOf: (drawn: DrawnSimulation) => readonly Mark[],
+  ): (Mark & { readonly lastLine: number })[] {
+    const uri = document.uri.toString();
+    return [...this.drawn.values()].flatMap((drawn) => {
+      const file = drawn.files.get(uri);
+      if (file === undefined || drawn.outdated) return [];
+      const text = document.getText();
+      file.simulatedText ??= text;
+      file.textNow ??= text;
+      // The file changed while it was closed, so the positions of its lines are unknown.
+      if (file.textNow !== text) return [];
+      const marks = marksOf(drawn)
+        .filter((mark) => fileOf(mark, drawn.uri) === uri)
+        .map((mark) => ({ ...mark, length: (mark.lastLine ?? mark.line) - mark.line }));
+      return moveMarks(marks, file.simulatedText, text).map((mark) => ({
+        ...mark,
+        lastLine: mark.line + mark.length,
+      }));
+    });
   }
 
-  private decorationTypeOf(state: OutcomeLine['state']): TextEditorDecorationType {
-    const cachedType = this.decorationTypes.get(state);
-    if (cachedType !== undefined) return cachedType;
-    const newType = window.createTextEditorDecorationType({
-      // Italics distinguish a simulation from the notes about the real cluster.
-      ...afterLineStyle(colours[state], { fontStyle: 'italic' }),
-      isWholeLine: state === 'failed',
-      ...(state === 'failed' ? { opacity: '0.65' } : {}),
-    });
-    this.decorationTypes.set(state, newType);
-    return newType;
+  private redraw(): void {
+    for (const editor of window.visibleTextEditors) {
+      const hints = this.marksIn(editor.document, ({ answer, step, isPending }) =>
+        isPending ? [] : hintsAt(answer, step).map((hint) => ({ ...hint, name: answer.caption?.name ?? '' })),
+      );
+      this.badges.draw(
+        editor,
+        hints.map(({ line, text, state, hover, name }) => ({
+          line,
+          text,
+          status: statusByState[state],
+          hover: new MarkdownString()
+            .appendText(`${l10n.t('Simulated: {0}', name)} · `)
+            .appendMarkdown(hover),
+        })),
+      );
+      editor.setDecorations(
+        this.faded,
+        hints
+          .filter(({ state }) => state === 'failed')
+          .map(({ line, lastLine }) =>
+            editor.document.validateRange(new Range(line, 0, lastLine, Number.MAX_SAFE_INTEGER)),
+          ),
+      );
+    }
   }
 }
 
-function fileOf({ uri }: OutcomeLine, topology: Uri): string {
+function fileOf({ uri }: Pick<OutcomeLine, 'uri'>, topology: Uri): string {
   return (uri === undefined ? topology : Uri.parse(uri)).toString();
 }
 
@@ -268,15 +320,4 @@ function revealFirstFailed(file: string, lines: readonly OutcomeLine[]): void {
   for (const editor of window.visibleTextEditors)
     if (editor.document.uri.toString() === file)
       editor.revealRange(new Range(line, 0, line, 0), TextEditorRevealType.InCenterIfOutsideViewport);
-}
-
-function decorationOf(
-  document: TextDocument,
-  { line, text, hover }: OutcomeLine,
-  simulationName: string,
-): DecorationOptions {
-  const hoverMessage = new MarkdownString()
-    .appendText(`${l10n.t('Simulated: {0}', simulationName)} · `)
-    .appendMarkdown(hover);
-  return { ...afterLineDecoration(document, line, text), hoverMessage };
 }

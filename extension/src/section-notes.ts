@@ -1,6 +1,6 @@
 import { type CodeLens, Disposable, type TextDocument, window, workspace } from 'vscode';
 import type { LensNote } from '../../server/src/protocol/lens-note';
-import { afterLineDecoration, afterLineStyle } from './after-line';
+import { Badges } from './after-line';
 import { moveMarks } from './marks';
 
 type NotedLens = CodeLens & { readonly data?: { readonly note?: LensNote } };
@@ -17,13 +17,9 @@ interface Notes {
  */
 export class SectionNotes implements Disposable {
   private readonly notesByDocument = new Map<TextDocument, Notes>();
-  /** The colours of lists would not do, because the high contrast themes leave them undefined. */
-  private readonly decorationTypeByStatus = new Map([
-    ['warning', window.createTextEditorDecorationType(afterLineStyle('editorWarning.foreground'))],
-    ['failed', window.createTextEditorDecorationType(afterLineStyle('editorError.foreground'))],
-  ]);
+  private readonly badges = new Badges();
   private readonly subscription = Disposable.from(
-    ...this.decorationTypeByStatus.values(),
+    this.badges,
     window.onDidChangeVisibleTextEditors(() => this.redraw()),
     workspace.onDidCloseTextDocument((document) => this.notesByDocument.delete(document)),
   );
@@ -47,14 +43,7 @@ export class SectionNotes implements Disposable {
         // `linesAbove` is the distance from the lens's line up to the line of the section's key.
         data?.note ? [{ ...data.note, line: range.start.line - data.note.linesAbove }] : [],
       );
-      const notes = moveMarks(storedNotes, stored.text, document.getText());
-      for (const [status, type] of this.decorationTypeByStatus) {
-        const notesWithStatus = notes.filter((note) => note.status === status);
-        editor.setDecorations(
-          type,
-          notesWithStatus.map(({ line, text }) => afterLineDecoration(document, line, text)),
-        );
-      }
+      this.badges.draw(editor, moveMarks(storedNotes, stored.text, document.getText()));
     }
   }
 }

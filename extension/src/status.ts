@@ -11,6 +11,7 @@ import {
 } from 'vscode';
 import { commands, type StatusParams } from '../../server/src/protocol/requests';
 import { documentSelector } from './documents';
+import type { Outcomes } from './outcomes';
 import { VerdictItem } from './verdict-item';
 
 /** The context key that is set while the active editor has a topology. The editor's menus depend on it. */
@@ -40,9 +41,10 @@ export class TopologyStatus implements Disposable {
   private readonly statusByUri = new Map<string, StatusParams>();
   private readonly subscription: Disposable;
   private items: { readonly file: LanguageStatusItem; readonly server: LanguageStatusItem } | undefined;
-  private readonly verdict = new VerdictItem((uri) => this.statusByUri.get(uri));
+  private readonly verdict: VerdictItem;
 
-  constructor() {
+  constructor(outcomes: Outcomes) {
+    this.verdict = new VerdictItem((uri) => this.statusByUri.get(uri), outcomes);
     this.subscription = Disposable.from(
       window.onDidChangeActiveTextEditor((editor) => this.show(editor)),
       workspace.onDidCloseTextDocument(({ uri }) => this.statusByUri.delete(uri.toString())),

@@ -1,39 +1,83 @@
-import { Disposable, l10n, StatusBarAlignment, type TextDocument, window } from 'vscode';
-import { commands, type StatusParams } from '../../server/src/protocol/requests';
+import {
+  Disposable,
+  l10n,
+  MarkdownString,
+  StatusBarAlignment,
+  type TextDocument,
+  ThemeColor,
+  window,
+} from 'vscode';
+import { commands, type ReportTab, type StatusParams } from '../../server/src/protocol/requests';
+import type { RunStory } from '../../server/src/protocol/run-story';
+import { Badges } from './after-line';
 import { escapeIcons } from './commands/pick';
+import type { Outcomes } from './outcomes';
 
-/** Shows the verdict on the active file's cluster in the status bar. A click opens the report. */
+/** VS Code allows only these two backgrounds. */
+const backgrounds: Readonly<Partial<Record<RunStory['status'], ThemeColor>>> = {
+  warning: new ThemeColor('statusBarItem.warningBackground'),
+  failed: new ThemeColor('statusBarItem.errorBackground'),
+};
+
+/**
+ * Shows the verdict on the active file's cluster in the status bar, or that of its simulation. A click opens the
+ * report. Without a simulation, a verdict that has failed also stands at the top of its file.
+ */
 export class VerdictItem implements Disposable {
   private readonly item = window.createStatusBarItem('verdict', StatusBarAlignment.Left);
-  private readonly subscription = Disposable.from(
-    this.item,
-    window.onDidChangeActiveTextEditor(() => this.refresh()),
-    window.onDidChangeVisibleTextEditors(() => this.refresh()),
-  );
+  private readonly hints = new Badges();
+  private readonly subscription: Disposable;
   private document: TextDocument | undefined;
 
-  constructor(private readonly statusOf: (uri: string) => StatusParams | undefined) {
+  constructor(
+    private readonly statusOf: (uri: string) => StatusParams | undefined,
+    private readonly outcomes: Outcomes,
+  ) {
     this.item.name = l10n.t('The verdict on the cluster');
+    this.subscription = Disposable.from(
+      this.item,
+      this.hints,
+      window.onDidChangeActiveTextEditor(() => this.refresh()),
+      window.onDidChangeVisibleTextEditors(() => this.refresh()),
+      outcomes.onDidChange(() => this.refresh()),
+    );
   }
 
   refresh(): void {
+    this.drawHints();
     // While a page such as the report has the focus, the verdict stays with the file beside it.
     const editor =
       window.activeTextEditor ?? window.visibleTextEditors.find(({ document }) => document === this.document);
     this.document = editor?.document;
     const status = this.document && this.statusOf(this.document.uri.toString());
-    if (status?.summary === undefined) {
-      this.item.hide();
-      return;
-    }
-    const title = l10n.t('Show Report');
-    this.item.text = escapeIcons(status.summary);
-    this.item.tooltip = `${status.headline}\n${title}`;
-    this.item.command = { title, command: commands.showReport, arguments: [status.uri, 'overview'] };
-    this.item.show();
+    const told = this.document && this.outcomes.storyAbout(this.document.uri);
+    this.item.backgroundColor = told && backgrounds[told.story.status];
+    if (told) this.show(told.story.statusLine, told.story.headline, told.topology.toString(), 'failures');
+    else if (status?.summary !== undefined)
+      this.show(status.summary, status.headline, status.uri, 'overview');
+    else this.item.hide();
   }
 
   dispose(): void {
     this.subscription.dispose();
+  }
+
+  private show(text: string, headline: string | undefined, uri: string, tab: ReportTab): void {
+    const title = l10n.t('Show Report');
+    this.item.text = escapeIcons(text);
+    this.item.tooltip = `${headline}\n${title}`;
+    this.item.command = { title, command: commands.showReport, arguments: [uri, tab] };
+    this.item.show();
+  }
+
+  private drawHints(): void {
+    for (const editor of window.visibleTextEditors) {
+      const { uri } = editor.document;
+      const hint = this.outcomes.storyAbout(uri) ? undefined : this.statusOf(uri.toString())?.hint;
+      this.hints.draw(
+        editor,
+        hint ? [{ ...hint, status: 'failed', hover: new MarkdownString(hint.hover) }] : [],
+      );
+    }
   }
 }

@@ -19,6 +19,7 @@ import {
   type SimulateAnswer,
   simulateRequest,
 } from '../../server/src/protocol/requests';
+import type { ToldRun } from '../../server/src/protocol/run-story';
 import { type WhatIfAnswer, type WhatIfParams, whatIfRequest } from '../../server/src/protocol/what-if';
 import type { Actions } from './acts/actions';
 import { answerEditForm } from './design/form-messages';
@@ -26,7 +27,14 @@ import { runAfter, runSwitched } from './drawing/down';
 import type { Histories } from './live/history';
 import { type ProposalStorage, Proposals } from './live/proposals';
 import { StagedRequests } from './live/stages';
-import type { PageMessage, PageUpdate, ProposalUpdate, ReportUpdate, VersionMessage } from './messages';
+import type {
+  PageMessage,
+  PageUpdate,
+  ProposalUpdate,
+  ReportUpdate,
+  StepMessage,
+  VersionMessage,
+} from './messages';
 
 /** The debounce delay between an edit and the refresh of the report. */
 const debounceMs = 250;
@@ -42,7 +50,7 @@ export interface ReportEditor {
   /** Replaces the displayed page with a new one. */
   load(html: string, uri: string): void;
   /** Sends an update to the displayed page. */
-  post(update: ReportUpdate | PageUpdate | ProposalUpdate): void;
+  post(update: ReportUpdate | PageUpdate | ProposalUpdate | StepMessage): void;
   /** Returns a sentence that says why there is no report: the document has no cluster, or `error` occurred. */
   explainMissingReport(error?: unknown): string;
   /** The label of the button that requests a missing report again. Without it, there is no such button. */
@@ -54,8 +62,8 @@ export interface ReportEditor {
    * when `answer` arrives.
    */
   draw(shown: Shown | undefined, answer?: Answer): void;
-  /** Replaces those annotations with the ones of the step that the page shows. */
-  drawStep(lines: SimulateAnswer['lines']): void;
+  /** Makes those annotations show the step with this index. */
+  drawStep(index: number): void;
   /** Handles the page's messages that `ReportHost` does not handle itself. */
   handleMessage(message: PageMessage): void;
   /** Returns true if the page is visible. No requests are sent for a hidden page. */
@@ -66,8 +74,7 @@ export interface ReportEditor {
  * The server's answer. Besides the page, it may have the run's outcome for each line of the topology, or the reason why
  * the run could not be simulated.
  */
-export type Answer = ReportPage &
-  Partial<Pick<SimulateAnswer, 'lines' | 'stepLines' | 'caption' | 'problem'>>;
+export type Answer = ReportPage & ToldRun & Pick<SimulateAnswer, 'caption' | 'problem'>;
 
 /** What a report should show. */
 export interface ShowOptions {
@@ -243,6 +250,12 @@ export class ReportHost {
     else this.editor.handleMessage(message);
   }
 
+  /** Makes the page show a step that the user has chosen in the file. */
+  chooseStep(index: number): void {
+    this.step = index;
+    this.editor.post({ type: 'step', index });
+  }
+
   /** Returns the URI of a file that the page links to, or undefined if the server did not list that path. */
   uriOf(path: string | undefined): string | undefined {
     return path === undefined ? this.uri : this.page?.files?.[path];
@@ -289,8 +302,7 @@ export class ReportHost {
   /** Makes the annotations follow a step. Those of a stale page belong to another text or run. */
   private showStep(index: number): void {
     this.step = index;
-    const lines = this.page?.stepLines?.[index];
-    if (lines !== undefined && this.status.stale === undefined) this.editor.drawStep(lines);
+    if (this.page?.stepLines?.[index] && this.status.stale === undefined) this.editor.drawStep(index);
   }
 
   private async refresh(mode?: 'headline first'): Promise<void> {
@@ -370,7 +382,7 @@ export class ReportHost {
     this.status = { stale: 'files', notice: { sentence, retryLabel: this.editor.retryLabel } };
     if (this.page === undefined) this.editor.showNothing(sentence);
     else this.publish();
-    this.draw();
+    this.draw(this.page && { title: this.page.title, html: '' });
   }
 
   /** Flags the page as stale. The reason `files` takes precedence over `run`. */

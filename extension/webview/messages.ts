@@ -87,8 +87,8 @@ export interface DesignMessage {
   readonly index: number;
 }
 
-/** The page shows the step of its simulation with this index. */
-interface StepMessage {
+/** The page shows the step of its simulation with this index. Sent to the page, it chooses that step. */
+export interface StepMessage {
   readonly type: 'step';
   readonly index: number;
 }

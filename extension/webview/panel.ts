@@ -11,7 +11,7 @@ import {
   window,
   workspace,
 } from 'vscode';
-import { commands, type OutcomeLine, type Shown, settingsSection } from '../../server/src/protocol/requests';
+import { commands, type Shown, settingsSection } from '../../server/src/protocol/requests';
 import type { Session } from '../src/client';
 import { topologyOf } from '../src/commands/topology-finder';
 import { detectIn } from '../src/detect-in';
@@ -30,6 +30,7 @@ import {
   type ReportUpdate,
   readMessage,
   readState,
+  type StepMessage,
 } from './messages';
 import { messagePage } from './page';
 import { revealSource } from './reveal-source';
@@ -103,6 +104,12 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
     else this.outcomes.clear(uri);
   }
 
+  /** Shows a step of a topology's simulation in the editor, and in the report if that has the topology. */
+  showStep(uri: Uri, index: number): void {
+    this.outcomes.drawStep(uri, index);
+    if (this.panel !== undefined && this.host.uri === uri.toString()) this.host.chooseStep(index);
+  }
+
   /** The topology of the report, or undefined if the report does not have the focus. */
   get activeCluster(): Uri | undefined {
     return this.panel?.active ? this.uri : undefined;
@@ -142,7 +149,7 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
     if (this.panel !== undefined) showPage(this.panel.webview, html, this.host.uri);
   }
 
-  post(update: ReportUpdate | PageUpdate | ProposalUpdate): void {
+  post(update: ReportUpdate | PageUpdate | ProposalUpdate | StepMessage): void {
     void this.panel?.webview.postMessage(update);
   }
 
@@ -166,8 +173,8 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
     else this.outcomes.draw(this.uri, shown, answer);
   }
 
-  drawStep(lines: readonly OutcomeLine[]): void {
-    this.outcomes.drawStep(this.uri, lines);
+  drawStep(index: number): void {
+    this.outcomes.drawStep(this.uri, index);
   }
 
   handleMessage(message: PageMessage): void {
@@ -219,7 +226,7 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
     panel.onDidDispose(() => {
       this.panel = undefined;
       this.switchCount += 1;
-      // Without the report, nothing would say which step the annotations show.
+      // Only a lens would still say which step the annotations show, and lenses may be switched off.
       this.outcomes.drawStep(this.uri, undefined);
       host.discardPage();
       for (const subscription of subscriptions) subscription.dispose();

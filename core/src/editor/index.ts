@@ -27,6 +27,7 @@ export { whyNoTopology } from './look-alike';
 export { findingLossOf, mayCostQuorum } from './outcomes/finding-loss';
 export { outcomeLines } from './outcomes/outcome-lines';
 export { scenarioAnnotations } from './outcomes/scenario-marks';
+export { sectionOutcomes } from './outcomes/section-outcomes';
 export { planHover } from './plan/formulas';
 export { cutLinkHover, linkHover } from './plan/links';
 export { planOffers } from './plan/offers';

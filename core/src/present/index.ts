@@ -65,6 +65,7 @@ export {
 } from './summaries/parts';
 export { arePriced, remedyCost, remedyNote } from './summaries/remedies';
 export { simulateSummary } from './summaries/simulate';
+export { headlineClause, simulateBrief } from './summaries/simulate/brief';
 export { simulateKeyFigures } from './summaries/simulate/key-figures';
 export {
   hasRegionTable,

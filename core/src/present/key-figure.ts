@@ -15,6 +15,8 @@ export interface KeyFigure<Text extends Wording = Wording> {
   readonly suffix?: Text | undefined;
   /** A few words below the value that say when it holds, or what it rests on. */
   readonly note?: Text | undefined;
+  /** The figure inside a line of text, such as `18 s of downtime`. Absent if it is not worth a place there. */
+  readonly clause?: Wording | undefined;
   /** Set for trouble, and for good news that answers the question. Other figures have no colour. */
   readonly status?: OutcomeStatus | undefined;
   /** The keys of the plan file that would replace an assumed value. The note then says what is assumed. */

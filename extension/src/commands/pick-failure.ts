@@ -14,8 +14,9 @@ import {
 import { parseSimulationArguments } from '../../../server/src/protocol/read-failure';
 import type { Shown } from '../../../server/src/protocol/requests';
 import { isLink } from '../../../server/src/protocol/run-name';
-import { downIn, isDown, type Part, runWith, withParts } from '../../webview/drawing/down';
+import { downIn, isDown, leadsNowhere, type Part, runWith, withParts } from '../../webview/drawing/down';
 import { escapeIcons } from './pick';
+import { rankedRows } from './rank-rows';
 
 interface Row extends QuickPickItem {
   /** The part that this row takes down. */
@@ -55,7 +56,7 @@ export async function pickFailure(
   if (cluster === undefined && clusters.length > 0) return undefined;
   const parts = menu.parts.filter((part) => part.cluster === cluster);
   const down = downIn(menu, cluster);
-  const runningParts = parts.filter((part) => !isDown(part, down));
+  const runningParts = parts.filter((part) => !isDown(part, down) && !leadsNowhere(part, down));
   const pickedRow = await pickOne(title, menu, down, rowsOf(runningParts));
   if (pickedRow?.partToRestore !== undefined) {
     const fail = down.filter((part) => part !== pickedRow.partToRestore).map(({ path }) => path);
@@ -69,7 +70,7 @@ export async function pickFailure(
   if (pickedRow.leadsTo !== 'several') return pickFailingAs(pickedRow.leadsTo, menu, parts);
   const failed = await pickSeveral(title, words, rowsOf(parts), down);
   return parseSimulationArguments(
-    failed?.map(({ path }) => path),
+    failed?.filter((part) => !leadsNowhere(part, failed)).map(({ path }) => path),
     cluster,
   );
 }
@@ -82,6 +83,7 @@ async function pickFailingAs(
 ): Promise<Shown | undefined> {
   const rows = rowsOf(parts.filter((part) => kindsFor(menu, [part]).includes(kind)));
   const list = createList(`${kind.label} · ${kind.detail}`, menu.words.whatFails, rows);
+  showBestFirst(list, (typed) => matchingRows(rows, typed));
   const part = await show(list, () => list.selectedItems[0]?.part);
   return part && parseSimulationArguments(part.path, part.cluster, isLink(part.path) ? undefined : kind.how);
 }
@@ -117,13 +119,31 @@ function pickOne(
     ...kinds.slice(1).map((kind) => ({ label: `${kind.label}…`, description: kind.detail, leadsTo: kind })),
   ];
   const list = createList(title, restoreRows.length === 0 ? words.whatFails : words.whatElse, rows);
-  list.onDidChangeValue((value) => {
-    const typed = value.trim();
-    const row = { label: escapeIcons(typed), description: words.asTyped, alwaysShow: true, typed };
-    if (typed.includes('=')) list.items = [row];
-    else if (list.items.length !== rows.length) list.items = rows;
-  });
+  showBestFirst(list, (typed) =>
+    typed.includes('=')
+      ? [{ label: escapeIcons(typed), description: words.asTyped, alwaysShow: true, typed }]
+      : matchingRows(rows, typed),
+  );
   return show(list, () => list.selectedItems[0]);
+}
+
+/** Returns the rows in their order for a typed text. That order mixes the groups, so it has no headings. */
+function matchingRows(rows: readonly Row[], typed: string): readonly Row[] {
+  return typed === ''
+    ? rows
+    : rankedRows(
+        rows.filter(({ kind }) => kind !== QuickPickItemKind.Separator),
+        typed,
+      );
+}
+
+/** Replaces the order of VS Code, which is alphabetical and so puts the link z1–z2 before the zone z2. */
+function showBestFirst(list: QuickPick<Row>, rowsFor: (typed: string) => readonly Row[]): void {
+  // The types of VS Code lack this option.
+  Object.assign(list, { sortByLabel: false });
+  list.onDidChangeValue((value) => {
+    list.items = rowsFor(value.trim());
+  });
 }
 
 function pickSeveral(

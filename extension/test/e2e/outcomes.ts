@@ -13,6 +13,8 @@ import type { Workbench } from './workbench';
 export async function outcomes(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
   const toast = (words: string | RegExp) => page.locator('.notification-toast', { hasText: words }).first();
+  const verdictItem = (words: RegExp, kind = '') =>
+    page.locator(`.statusbar-item${kind}`, { hasText: words });
 
   await tally.step('every component has its outcome on its line', async () => {
     await workbench.closeAll();
@@ -20,8 +22,12 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.openFile('three-zones/topology.yaml');
     await workbench.runCommand('Regionwise: Simulate Failure…');
     await workbench.pick('Zone z3');
-    await waitForLineMark(workbench, '10.1.3.1', /✕ down · 2 of 3 PD left/);
-    await waitForLineMark(workbench, '10.1.3.2', /✕ down · 2 of 3 TiDB left/);
+    for (const host of ['10.1.3.1', '10.1.3.2']) await waitForLineMark(workbench, host, /^✕ down$/);
+    await workbench.lenses(/2\sof\s3\sPD\sare\sup,\swhich\sis\sa\smajority/);
+    // Two servers do the work of three, and the lens "3 are enough" has gone.
+    await workbench.lenses(/2\sof\s3\sTiDB\sare\sup\s*\|\s*CPU\s24\s%\s→\s36\s%/);
+    assert.equal(await page.locator('.codelens-decoration', { hasText: /enough/ }).count(), 0);
+    await verdictItem(/✓ Simulated: z3 is down · 18 s of downtime · no data lost/).waitFor();
     await waitForLineMark(workbench, '10.1.1.2', /50 % more connections/);
     await workbench.webview().getByRole('heading', { name: 'Failure of z3' }).waitFor();
     await workbench.screenshot('outcomes');
@@ -55,11 +61,15 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
       await page.getByPlaceholder('What else fails?').waitFor();
       await workbench.screenshot('failure-list');
       await workbench.pick('h1 (10.1.1.11)');
-      await workbench.lenses(/Simulated:\sz3\sand\sh1\sdown/);
+      await workbench.lenses(/✕\sz3\sand\sh1\sare\sdown/);
+      await verdictItem(
+        /✕ Simulated: z3 and h1 are down · a third of the data is offline/,
+        '.error-kind',
+      ).waitFor();
       await workbench.screenshot('outcomes-added');
       await workbench.runCommand('Regionwise: Simulate Failure…');
       await workbench.pick('h1');
-      await workbench.lenses(/✓\sSimulated:\sz3\sdown/);
+      await workbench.lenses(/✓\sz3\sis\sdown/);
     },
   );
 
@@ -99,13 +109,13 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
       member.and(report.locator('[aria-pressed=false]')),
       report.locator('[data-part-down^=pd]'),
     );
-    for (const host of ['10.1.1.1', '10.1.3.1'])
-      await waitForLineMark(workbench, host, /✕ down · 1 of 3 PD left/);
-    await workbench.lenses(/down\s·\sall\sdata\sis\soffline/);
+    for (const host of ['10.1.1.1', '10.1.3.1']) await waitForLineMark(workbench, host, /^✕ down$/);
+    await workbench.lenses(/✕\s1\sof\s3\sPD\sis\sup,\swhich\sis\sno\smajority/);
+    await workbench.lenses(/down:\sall\sdata\sis\soffline/);
     await workbench.screenshot('outcomes-clicked');
     await member.and(report.locator(':focus')).waitFor();
     await page.keyboard.press('Enter');
-    await waitForLineMark(workbench, '10.1.3.1', /✕ down · 2 of 3 PD left/);
+    await workbench.lenses(/2\sof\s3\sPD\sare\sup/);
   });
 
   await tally.step('the simulated failure is saved as a scenario beside the topology', async () => {
@@ -123,7 +133,8 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.openFile('kubernetes/tidb-cluster.yaml');
     await workbench.runCommand('Regionwise: Simulate Failure…');
     await workbench.pick('orders-tikv-0');
-    await waitForLineMark(workbench, 'replicas: 6', /✕ 1 down, leaders/);
+    await waitForLineMark(workbench, 'replicas: 6', /^✕ tikv-0 down/);
+    await workbench.lenses(/5\sof\s6\sTiKV\sare\sup/);
     await workbench.screenshot('outcomes-manifest');
   });
 
@@ -132,6 +143,7 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.goTo(1, 1);
     await workbench.clickUntil(lens('Clear'), lens(/^.\s(?:Probably\ss|S)urvives/));
     await waitForLineMark(workbench, 'replicas: 6', /^$/);
+    await verdictItem(/^\s*orders . (?:Probably s|S)urvives/).waitFor();
     await workbench.closeAll();
   });
 }

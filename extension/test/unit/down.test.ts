@@ -29,6 +29,25 @@ describe('a click in the drawing', () => {
   }
 });
 
+describe('a link beside a failed zone', () => {
+  const [z1, z2] = [
+    { path: 'zone=z1', nodes: ['a', 'b'] },
+    { path: 'zone=z2', nodes: ['c'] },
+  ];
+  const link = { path: 'link=z1:z2', nodes: ['link=z1:z2'], ends: [z1.nodes, z2.nodes] };
+  const host = { path: 'host=a', nodes: ['a'] };
+  const listed = (part: Part) => ({ label: '', detail: '', group: '', hasStores: true, ...part });
+  for (const [down, added, fail] of [
+    [link, z2, ['zone=z2']],
+    [z2, link, ['zone=z2']],
+    [link, host, ['link=z1:z2', 'host=a']],
+  ] as const)
+    it(`${down.path} and then ${added.path} is ${fail}`, () => {
+      const menu = { parts: [z1, z2, link, host].map(listed), down: [listed(down)] };
+      assert.deepEqual(runWith(menu, { fail: down.path }, { fail: added.path }), { fail });
+    });
+});
+
 // A run says what to simulate. Its `fail` lists the failed parts.
 describe('the run after a click', () => {
   const click = { type: 'down', cluster: 'shop', isFirst: false, add: ['h7'], remove: [] } as const;

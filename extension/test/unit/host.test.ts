@@ -65,7 +65,7 @@ async function run(steps: string): Promise<{ page: string; requests: number }> {
         [html, marks] = ['', [sentence]];
       },
       draw: () => undefined,
-      drawStep: (lines) => marks.push(...lines.map(({ text }) => text)),
+      drawStep: (index) => marks.push(['up', 'down'][index] ?? ''),
       handleMessage: () => undefined,
       isVisible: () => isVisible,
     },

@@ -14,11 +14,18 @@ export interface Part {
   readonly path: string;
   /** The instances that fail with the part. */
   readonly nodes: readonly string[];
+  /** For a link, the instances at each of its ends. */
+  readonly ends?: readonly (readonly string[])[];
 }
 
 /** Returns true if all instances of a part are down, whichever parts caused that. */
 export function isDown(part: Part, down: readonly Part[]): boolean {
   return part.nodes.every((node) => down.some(({ nodes }) => nodes.includes(node)));
+}
+
+/** Returns true for a link to a site that is down. Cutting it would change nothing. */
+export function leadsNowhere({ path, ends = [] }: Part, down: readonly Part[]): boolean {
+  return ends.some((nodes) => isDown({ path, nodes }, down));
 }
 
 /**
@@ -61,7 +68,11 @@ export function runWith(
     const part = parts.find((one) => one.path === path) ?? { path, nodes: [path] };
     if (!isDown(part, down)) down = afterClick(part, down, []);
   }
-  return withParts(displayedRun, [...new Set(down.map(({ path }) => path))]);
+  const paths = [...new Set(down.map(({ path }) => path))];
+  return withParts(
+    displayedRun,
+    paths.filter((path) => !parts.some((part) => part.path === path && leadsNowhere(part, down))),
+  );
 }
 
 /**

@@ -6,7 +6,7 @@ import type { LossVerdict } from '../../../server/src/protocol/loss-verdict';
 import { swapEvent } from '../../../server/src/protocol/page-events';
 import { connectClicks } from '../drawing/clicks';
 import { holdScrollPosition } from '../drawing/scroll-position';
-import type { PageMessage, ReportUpdate } from '../messages';
+import type { PageMessage, ReportUpdate, StepMessage } from '../messages';
 import { mainOf, morph } from './morph';
 import { openReportTab } from './open-tab';
 
@@ -36,6 +36,10 @@ export function connectUpdates(uri: string, send: (message: PageMessage) => void
     }
     showStatus(data);
     if (tab !== undefined) openReportTab(tab);
+  });
+  window.addEventListener('message', ({ data }: MessageEvent<StepMessage | null>) => {
+    if (data?.type === 'step')
+      document.querySelector<HTMLElement>(`.course [data-step="${Number(data.index)}"]`)?.click();
   });
   send({ type: 'ready', uri });
 }

@@ -55,6 +55,8 @@ export interface FailurePart {
   readonly group: string;
   /** The ids of the nodes that fail with the part. A link has only its own path here. */
   readonly nodes: readonly string[];
+  /** For a link, the nodes at each of its ends. */
+  readonly ends?: readonly (readonly string[])[];
   /** True if TiKV or TiFlash is among these nodes. */
   readonly hasStores: boolean;
   /** True for TiFlash's bucket on S3, which has only one kind of failure. */

@@ -3,7 +3,11 @@
  * types. In a list of choices, `label` is the main text and `detail` is shown beside it.
  */
 
+import type { OutcomeLine } from './outcome-line';
 import type { RunCaption } from './run-caption';
+import type { RunStory } from './run-story';
+
+export type { OutcomeLine };
 
 /** The parameters of a slow request. As in LSP, the server reports progress under `workDoneToken`. */
 export interface WorkDone {
@@ -61,6 +65,8 @@ export interface StatusParams {
   readonly headline?: string;
   /** One line for a status bar: the cluster's name, the verdict of its first lens, and what its nodes hold. */
   readonly summary?: string;
+  /** The verdict as a hint at the top of the file, if it is a failure. */
+  readonly hint?: OutcomeLine;
   /** The number of clusters that the file describes, alone or with other files. `stores` counts their TiKV stores. */
   readonly clusters?: number;
   readonly stores?: number;
@@ -228,6 +234,8 @@ export interface SimulateAnswer {
   readonly problem?: string;
   readonly sentence: string;
   readonly caption?: RunCaption;
+  /** The status bar and the lenses during the simulation. */
+  readonly story?: RunStory;
   /** The headline and the figures in one line, for a notification. */
   readonly summary?: string;
   readonly ok: boolean;
@@ -243,26 +251,6 @@ export interface SimulateAnswer {
   readonly html: string;
   readonly title: string;
   readonly files?: Readonly<Record<string, string>>;
-}
-
-/** A text that the editor draws after a line: what happened to an instance, a component's Pods or an expectation. */
-export interface OutcomeLine {
-  /** The URI of the line's file. Absent if that is the request's document. */
-  readonly uri?: string;
-  /** The line, counted from 0. */
-  readonly line: number;
-  readonly text: string;
-  /** A longer text for the hover, in Markdown. */
-  readonly hover: string;
-  /**
-   * Selects the colour. `filling` is a warning, `full` a severe warning, `grows` means more load, `same` is neutral,
-   * and `met` is a success.
-   */
-  readonly state: 'failed' | 'filling' | 'full' | 'grows' | 'same' | 'met';
-  /** The ids of the line's instances that are down at the end. */
-  readonly down?: readonly string[];
-  /** The ids of those that run, but are cut off from the majority at the end. */
-  readonly cutOff?: readonly string[];
 }
 
 /** The deployed version of a cluster. `at` is a git revision, the URI of a file, or the URI of a folder of PD's dumps. */

@@ -10,6 +10,7 @@ import {
   scenariosRequest,
 } from '../../../server/src/protocol/requests';
 import { failedParts, failsParts } from '../../../server/src/protocol/run-name';
+import { hintsAt } from '../../../server/src/protocol/run-story';
 import {
   type SaveScenarioAnswer,
   type SaveScenarioParams,
@@ -102,7 +103,7 @@ export class Answers implements ReportEditor {
   }
 
   async draw(shown: Shown | undefined, answer?: Answer): Promise<void> {
-    this.editors.draw(answer?.lines ?? []);
+    this.editors.draw(hintsAt(answer ?? {}));
     if (answer === undefined) return;
     this.elements.message.textContent = '';
     this.choices ??= this.client.request(scenariosRequest, { uri: this.host.uri });
@@ -110,8 +111,8 @@ export class Answers implements ReportEditor {
     if (this.host.page === answer) this.menu.offer(choices?.scenarios ?? [], shown, answer.caption?.name);
   }
 
-  drawStep(lines: NonNullable<Answer['lines']>): void {
-    this.editors.draw(lines);
+  drawStep(index: number): void {
+    this.editors.draw(hintsAt(this.host.page ?? {}, index));
   }
 
   handleMessage(message: PageMessage): void {

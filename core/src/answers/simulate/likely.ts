@@ -10,6 +10,7 @@ import { asLikely } from '../../model/description/failures/failed-domain';
 import { resolveFailure } from '../../model/description/failures/failure-domain';
 import { type AnswerOutcome, headlineOf } from '../../model/results/outcome';
 import type { SimulateResult } from '../../model/results/results';
+import { troublesOf } from '../../model/results/simulation/likely';
 import { trouble, withCheck } from '../../model/results/verdict';
 import { nodesIn, type Script, type Step } from '../../simulator/simulation/script/script';
 import { ifBySubnet } from '../conditions/likely';
@@ -62,12 +63,20 @@ export function withKnownMarks(likely: Simulation, known: Simulation, script: Sc
     isOneLoss(script) &&
     likely.cut === undefined &&
     (likely.outage !== undefined || !goalsMet(likely).includes(false));
+  const outcome = mergedOutcome(likely.outcome, known.outcome, knownHasLikelyHeadline);
   return {
     ...likely,
     [unpublished]: [guessRemark, ...(likely[unpublished] ?? [])],
     ...(likely.cut && { cut: { ...likely.cut, sites: withoutTicks(likely.cut.sites) } }),
+    ...(script.withLikely && {
+      likely: {
+        outcome: likely.likely?.outcome ?? likely.outcome,
+        sites: likely.likely?.sites ?? likely.cut?.sites.map(({ status }) => status) ?? [],
+        replaces: troublesOf(outcome),
+      },
+    }),
     expect,
-    outcome: mergedOutcome(likely.outcome, known.outcome, knownHasLikelyHeadline),
+    outcome,
     verdict: {
       ...verdict,
       ok: known.verdict.ok,

@@ -17,6 +17,7 @@ import type { NextStep } from '../../model/results/next-step';
 import type { Guess } from '../../model/results/outcome';
 import { isLikelyOverload } from '../../model/results/overload';
 import type { SimulateResult } from '../../model/results/results';
+import { troublesOf } from '../../model/results/simulation/likely';
 import type { SimulatedStore } from '../../model/results/simulation/store-result';
 import { verdictSentence } from '../../model/results/verdict';
 import { highestSafeFill } from '../../simulator/pd/assumed-fill';
@@ -188,6 +189,13 @@ export function simulationResultOf(
     assumptions: [...simulationAssumptionsOf(ending), ...(s3?.assumptions ?? [])],
   };
   const outcome = simulateOutcome(ending, result, objectives, writesGuess);
+  const likelyCut = script.withLikely && cut?.status === 'unknown' ? cutResultOf(ending, true) : undefined;
+  const likely = likelyCut &&
+    likelyCut.status !== 'unknown' && {
+      outcome: simulateOutcome(ending, { ...result, cut: likelyCut }, objectives, writesGuess),
+      sites: likelyCut.sites.map(({ status }) => status),
+      replaces: troublesOf(outcome),
+    };
   const verdict = {
     ok,
     sentence: paragraph([failureMessage(ending), verdictSentence(outcome), ...details]),
@@ -201,7 +209,14 @@ export function simulationResultOf(
   });
   const remarks = textsOf('remarks');
   return withOutageFirst(
-    { ...result, ...(remarks.length > 0 && { remarks }), ...field, verdict, outcome },
+    {
+      ...result,
+      ...(remarks.length > 0 && { remarks }),
+      ...(likely && { likely }),
+      ...field,
+      verdict,
+      outcome,
+    },
     script.start,
   );
 }

@@ -53,7 +53,7 @@ export function absenceOutcome(
   if (lastingImpairment !== undefined) return { state: 'filling', text: format(lastingImpairment) };
   const outages = absences.filter(({ why }) => absenceKinds[why] === 'failed' && why !== 'restart');
   const back = outages.every(({ why }) => why === 'partition') ? messages.reconnected : messages.back;
-  if (outages.length > 0) return { state: 'filling', text: format(back, durationMs(outages)) };
+  if (outages.length > 0) return { state: 'same', text: format(back, durationMs(outages)) };
   const [pastImpairment] = absences.flatMap(({ why }) => impairmentTexts[why] ?? []);
   if (pastImpairment !== undefined) {
     const ms = durationMs(absences.filter(({ why }) => impairmentTexts[why] === pastImpairment));

@@ -13,7 +13,7 @@ const messages = {
   errors: tr('Its clients get the error {errors}.'),
   worstLeader: tr('This is the worst case, with PD’s leader in {site}.'),
   knownLeader: tr('PD’s leader is in {site}.'),
-  guessed: tr('Some locations are guessed or unknown.'),
+  guessed: tr('Some locations are unknown.'),
 };
 
 /** The widest text that a line shows. A longer cause is only in the hover. */
@@ -21,7 +21,7 @@ const maxColumns = 40;
 
 /** What a cut does to one instance. Its line is never dimmed like that of a node which is down. */
 export interface CutOutcome {
-  readonly state: 'full' | 'filling' | 'same';
+  readonly state: 'full' | 'filling' | 'same' | 'met';
   readonly text: string;
   readonly detail: string;
   /** `off` if the instance is cut off from the majority, and `partly` if it is a TiDB that lacks something else. */
@@ -37,15 +37,17 @@ export function idsCutOff(absences: readonly Absence[]): Set<string> {
 }
 
 /** Returns the outcomes by id. They include each TiDB that serves all queries while a link is cut. */
-export function cutOutcomes({ absences, cut }: MarkedRun, format: Format): Map<string, CutOutcome> {
+export function cutOutcomes({ absences, cut, likely }: MarkedRun, format: Format): Map<string, CutOutcome> {
   const outcomes = new Map<string, CutOutcome>();
   const lasts = (wanted: Absence['why']) => absences.some(({ why, toMs }) => why === wanted && toMs === null);
   const silent = idsIn(absences, 'failed', Number.POSITIVE_INFINITY);
   // Beside a partition, even a TiDB that lacks nothing waits for the elections.
   const isShown = ({ lacks }: SiteReach) => lacks !== 'everything' && (lacks !== 'nothing' || lasts('cut'));
+  // The guess is named once for the whole file, so a line has the mark that holds if the guess is right.
+  const sites = cut?.sites.map((site, at) => ({ ...site, status: likely?.sites[at] ?? site.status })) ?? [];
   if (cut !== undefined && (lasts('cut') || lasts('partition')))
     // A TiDB without a location is at several sites, and the worst of them counts.
-    for (const site of cut.sites.filter(isShown).sort((a, b) => a.failing.mid - b.failing.mid))
+    for (const site of sites.filter(isShown).sort((a, b) => a.failing.mid - b.failing.mid))
       for (const id of site.servers) if (!silent.has(id)) outcomes.set(id, serverOutcome(site, cut, format));
   const [text, detail] = [format(messages.cutOff), format(messages.keepsRunning)];
   for (const id of idsCutOff(absences)) outcomes.set(id, { state: 'full', text, detail, cut: 'off' });
@@ -66,7 +68,7 @@ function serverOutcome(
     ...(pdLeader ? [format(leader, { site: pdLeader.site })] : []),
     ...(status === 'unknown' ? [format(messages.guessed)] : []),
   ].join('  \n');
-  if (lacks === 'nothing') return { state: 'same', text, detail };
+  if (lacks === 'nothing') return { state: status === 'ok' ? 'met' : 'same', text, detail };
   return { state: status === 'failed' ? 'full' : 'filling', text, detail, cut: 'partly' };
 }
 

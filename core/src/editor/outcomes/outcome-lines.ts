@@ -2,6 +2,7 @@
 
 import { append } from '../../base/collections/maps';
 import { formatIn, type Language, tr } from '../../base/messages/message';
+import { punctuation } from '../../base/messages/punctuation';
 import type { Place } from '../../base/text/tree/node';
 import type { Instance } from '../../input/cluster/cluster';
 import { idsIn } from '../../model/results/absences';
@@ -14,6 +15,8 @@ import { type Outcome, type OutcomeState, outcomesOf } from './outcomes';
 export interface LineOutcome {
   /** The token that stands for the instance or component, such as the host's value. It determines the line. */
   readonly head: Place;
+  /** The whole entry of the instance. Absent if the line stands for several. */
+  readonly entry?: Place | undefined;
   /** Selects the colour of the text. `filling` is a warning, `full` a severe warning, and `same` neutral. */
   readonly state: OutcomeState;
   /** The text shown after the line, with one figure. */
@@ -27,16 +30,23 @@ export interface LineOutcome {
 }
 
 const messages = {
-  allDown: tr('✕ all {count} Pods down'),
-  someDown: tr('✕ {gone} of {count} Pods down'),
-  someCutOff: tr('✕ {gone} of {count} Pods cut off'),
-  othersToo: tr('✕ {gone} down, {text}'),
+  allDown: tr('✕ all Pods down'),
+  someDown: tr('✕ {pods} down'),
+  someCutOff: tr('✕ {pods} cut off'),
+  othersToo: tr('{down} · others {text}'),
+  several: tr('several Pods'),
   eachPod: tr('each Pod {text}'),
   somePods: tr('some Pods {text}'),
 };
 
 /** The width of the text after an instance's line that is visible between the explorer and the report. */
 const maxColumns = 28;
+
+/** The line of a group of Pods is short, so it leaves more room. */
+const maxGroupColumns = 40;
+
+/** The most Pods that a line names. The lens above it counts them. */
+const maxNamedPods = 2;
 
 /** The maximum number of Pods that a hover lists by name. */
 const maxListedPods = 12;
@@ -55,6 +65,7 @@ export function outcomeLines(
   const byHead = new Map<Place, Outcome[]>();
   for (const [index, { head }] of instances.entries())
     if (instanceOutcomes[index]) append(byHead, head, instanceOutcomes[index]);
+  const entries = new Map(instances.map(({ head, place }) => [head, place]));
   const idsDownAtEnd = idsIn(result.absences, 'failed', Number.POSITIVE_INFINITY);
   const cutOffAtEnd = idsCutOff(result.absences);
   const silentIdsOf = (outcomes: readonly Outcome[]) => {
@@ -65,9 +76,18 @@ export function outcomeLines(
     };
   };
   return [...byHead]
-    .map(([head, outcomes]) => ({ head, ...mergeOutcomes(outcomes, language), ...silentIdsOf(outcomes) }))
-    .filter(({ text }) => text !== '')
-    .map((line) => ({ ...line, text: shortenToFit(line.text) }));
+    .map(([head, outcomes]) => {
+      const { text, ...merged } = mergeOutcomes(outcomes, language);
+      const isGroup = outcomes.length > 1;
+      return {
+        head,
+        entry: isGroup ? undefined : entries.get(head),
+        ...merged,
+        text: shortenToFit(text, isGroup ? maxGroupColumns : maxColumns),
+        ...silentIdsOf(outcomes),
+      };
+    })
+    .filter(({ text }) => text !== '');
 }
 
 /** Drops the last ` · ` parts of a text until it fits. The first part is always kept. */
@@ -92,7 +112,7 @@ function mergeOutcomes(
   const format = formatIn(language);
   const count = outcomes.length;
   const failedPods = outcomes.filter(({ state }) => state === 'failed');
-  const mostAffected = (['full', 'filling', 'grows', 'same'] as const)
+  const mostAffected = (['full', 'filling', 'grows', 'same', 'met'] as const)
     .map((worst) => outcomes.find(({ state, text }) => state === worst && text !== ''))
     .find(Boolean);
   const detail = outcomes
@@ -100,17 +120,18 @@ function mergeOutcomes(
     .map((outcome) => `${outcome.id}: ${outcome.text === '' ? outcome.detail : outcome.text}`)
     .concat(count > maxListedPods ? ['…'] : [])
     .join('  \n');
-  if (failedPods.length === count)
-    return { state: 'failed', text: format(messages.allDown, { count }), detail };
+  if (failedPods.length === count) return { state: 'failed', text: format(messages.allDown), detail };
+  // A Pod's name begins with that of its cluster, which the file already says.
+  const named = (pods: readonly Outcome[]) => {
+    const names = pods.map(({ id }) => /[^-]+-\d+$/.exec(id)?.[0] ?? id).join(punctuation(language).comma);
+    return {
+      pods: pods.length > maxNamedPods || width(names) > maxColumns ? format(messages.several) : names,
+    };
+  };
   const text = mostAffected?.text ?? '';
   if (failedPods.length === 0) {
-    const gone = outcomes.filter(({ cut }) => cut === 'off').length;
-    if (gone > 0)
-      return {
-        state: gone === count ? 'full' : 'filling',
-        text: format(messages.someCutOff, { gone, count }),
-        detail,
-      };
+    const cutOff = outcomes.filter(({ cut }) => cut === 'off');
+    if (cutOff.length > 0) return { state: 'full', text: format(messages.someCutOff, named(cutOff)), detail };
     // Pods at different sites lack different things, and the cause leaves no room for a name.
     if (mostAffected?.cut !== undefined) {
       const worst = outcomes.filter((outcome) => outcome.text === text).length;
@@ -133,7 +154,6 @@ function mergeOutcomes(
       detail,
     };
   }
-  const state = mostAffected?.state === 'full' ? 'full' : 'filling';
-  const args = { gone: failedPods.length, count, text: text.replace(/^↑ /, '') };
-  return { state, text: format(text === '' ? messages.someDown : messages.othersToo, args), detail };
+  const down = format(messages.someDown, named(failedPods));
+  return { state: 'full', text: text === '' ? down : format(messages.othersToo, { down, text }), detail };
 }

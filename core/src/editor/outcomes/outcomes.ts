@@ -6,7 +6,6 @@
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { majority } from '../../base/facts/majority';
-import { roleName } from '../../base/facts/roles';
 import {
   type Format,
   formatIn,
@@ -25,7 +24,6 @@ import { markOf } from '../../model/results/outcome';
 import type { SimulateResult } from '../../model/results/results';
 import { diskFill, hasKnownDisks, isInS3 } from '../../model/results/simulation/disk-fill';
 import type { SimulatedStore } from '../../model/results/simulation/store-result';
-import { tiflashNodeNames } from '../../present/summaries/simulate/tiflash';
 import { absenceOutcome } from './absence-outcome';
 import { type CutOutcome, cutOutcomes, isNoticed } from './cut-outcomes';
 import { withEvenLeaders } from './even-leaders';
@@ -34,9 +32,9 @@ import { writeEffectOn } from './write-marks';
 
 /**
  * Selects the colour of an outcome. The names describe the disk of a store, but all roles use them: `filling` is a
- * warning, `full` a severe warning, `grows` means more load, and `same` is neutral.
+ * warning, `full` a severe warning, `grows` means more load, `same` is neutral, and `met` is good news.
  */
-export type OutcomeState = 'failed' | 'filling' | 'full' | 'grows' | 'same';
+export type OutcomeState = 'failed' | 'filling' | 'full' | 'grows' | 'same' | 'met';
 
 /** The outcome of a simulation for one process, in a few words for its line in the file. */
 export interface Outcome extends Pick<CutOutcome, 'cut'> {
@@ -46,6 +44,8 @@ export interface Outcome extends Pick<CutOutcome, 'cut'> {
   readonly text: string;
   /** The text of the hover. */
   readonly detail: string;
+  /** True if the instance may be down or cut off, because its location is unknown. */
+  readonly isInDoubt?: true;
 }
 
 const messages = {
@@ -65,7 +65,6 @@ const messages = {
   shrinks: tr('↓ disk {before} → {after}'),
   lessData: tr('↓ {share} less data'),
   noLeaders: tr('↓ no leaders'),
-  downWithSurvivors: tr('✕ down · {left} of {count} {role} left'),
   possiblyDown: tr('? may be down too · location unknown'),
   possiblyCutOff: tr('? may be cut off too · location unknown'),
   noMajority: tr('✕ PD has no majority'),
@@ -118,15 +117,7 @@ export function outcomesOf(
   const maxNoQuorumShare = Math.max(0, ...result.stores.filter(isDown).map(({ noQuorum = 0 }) => noQuorum));
   const downText = ({ role, before, noQuorum = 0 }: SimulatedStore) => {
     if (isDownState(before.state)) return format(messages.downInRealCluster);
-    if (role !== 'tikv') {
-      const storesOfRole = result.stores.filter((one) => one.role === role);
-      const left = storesOfRole.filter((one) => !isDown(one)).length;
-      return format(messages.downWithSurvivors, {
-        left,
-        count: storesOfRole.length,
-        role: format(tiflashNodeNames[role]),
-      });
-    }
+    if (role !== 'tikv') return format(messages.down);
     // If any store gets `allOffline`, the others get plain `down` instead of `someOffline`, so that the worst stores
     // stand out.
     if (noQuorum === 1) return format(messages.allOffline);
@@ -203,7 +194,6 @@ function nonStoreOutcomes(
     const instancesOfRole = instances.filter((each) => each.role === role);
     const members = instancesOfRole.filter((each) => !outside.has(each.id));
     const [count, left] = [members.length, members.filter((each) => !failed.has(each.id)).length];
-    const displayedRole = ['pd', 'tidb', 'tiproxy', 'ticdc'].includes(role) ? roleName(role) : undefined;
     const companion = companions?.find((one) => one.role === role);
     if (companion?.takeOver.includes(id))
       return { id, state: 'grows', text: format(messages.takesOver), detail: companion.sentence };
@@ -215,15 +205,9 @@ function nonStoreOutcomes(
           text: format(allCompanionsDownTexts[companion.role]),
           detail: companion.sentence,
         };
-      return toOutcome(
-        id,
-        'failed',
-        displayedRole === undefined
-          ? format(messages.down)
-          : format(messages.downWithSurvivors, { left, count, role: displayedRole }),
-      );
+      return toOutcome(id, 'failed', format(messages.down));
     }
-    if (possiblyDownIds.has(id)) return toOutcome(id, 'filling', format(possiblyDown));
+    if (possiblyDownIds.has(id)) return { ...toOutcome(id, 'same', format(possiblyDown)), isInDoubt: true };
     if (role === 'pd' && left < majority(count)) return toOutcome(id, 'full', format(messages.noMajority));
     const countBefore = instancesOfRole.filter((each) => !joining.has(each.id)).length;
     if ((role === 'tidb' || role === 'tiproxy') && left < countBefore) {
@@ -241,7 +225,11 @@ function diskChange(store: SimulatedStore, hasRepairWarning: boolean): Change {
   const { before, after, fullAtMs } = store;
   const [fillBefore, fill] = [diskFill(store, 'before'), diskFill(store, 'after')];
   const args = { before: printShare(fillBefore, 'rough'), after: printShare(fill, 'rough') };
-  if (fullAtMs !== null) return ['full', message(messages.full, args)];
+  if (fullAtMs !== null)
+    return [
+      'filling',
+      message(args.before.text === args.after.text ? messages.full : messages.grows, { mark: '▲', ...args }),
+    ];
   // On a nearly empty disk, both figures would read the same.
   if (Math.round(100 * fill) === Math.round(100 * fillBefore)) return sizeChange(store);
   if (after.peers < before.peers * minUnchangedPeerShare) return ['same', message(messages.shrinks, args)];

@@ -15,7 +15,7 @@ const messages = {
 };
 
 /** The editor's style for each status. `filling` is the style of a warning, and `full` that of a failure. */
-const styleByStatus = { ok: 'met', warning: 'filling', unknown: 'filling', failed: 'full' } as const;
+const styleByStatus = { ok: 'met', warning: 'filling', unknown: 'same', failed: 'full' } as const;
 
 export interface ScenarioAnnotation {
   /** The line number, starting at 0. */

@@ -11,6 +11,7 @@ export type MarkedRun = Pick<
   | 'absences'
   | 'companions'
   | 'cut'
+  | 'likely'
   | 'lowSpaceRatio'
   | 'perhapsFailed'
   | 'series'

@@ -19,7 +19,7 @@ const minReportedFillChange = 0.01;
 
 /**
  * Returns the text, with the most important part first, or undefined if the writes did not change the store. `state`
- * only selects the colour: `full` for a store that is full or low on space, `filling` for a hot store, `grows` for more
+ * only selects the colour: `full` for a store that is full, `filling` for one that is hot or low on space, `grows` for more
  * data, and the neutral `same` for less data.
  */
 export function writeEffectOn(
@@ -56,8 +56,8 @@ export function writeEffectOn(
   ];
   if (parts.length === 0) return undefined;
   const text = parts.join(' · ');
-  if (spaceWarning.length > 0) return { state: 'full', text: `${fullText.length > 0 ? '✕' : '▲'} ${text}` };
-  if (isHot) return { state: 'filling', text: `▲ ${text}` };
+  if (fullText.length > 0) return { state: 'full', text: `✕ ${text}` };
+  if (spaceWarning.length > 0 || isHot) return { state: 'filling', text: `▲ ${text}` };
   return fillAfter > fillBefore
     ? { state: 'grows', text: `↑ ${text}` }
     : { state: 'same', text: `↓ ${text}` };

@@ -18,6 +18,7 @@ import type { Service } from './service';
 import type { CrowdedRegion, ExampleRegion, SimulatedStep } from './simulation/course';
 import type { SimulatedEvent } from './simulation/event';
 import type { LastingOutages } from './simulation/lasting';
+import type { WithLikely } from './simulation/likely';
 import type { DrAutoSyncResult } from './simulation/replication-result';
 import type { SimulatedStore } from './simulation/store-result';
 import type { TiflashResult } from './simulation/tiflash-result';
@@ -221,7 +222,13 @@ export interface DataClassResult {
   readonly assumptions: readonly Words[];
 }
 
-export interface SimulateResult extends LastingOutages, Remarked, Warned, WithCut, Partial<WrittenResult> {
+export interface SimulateResult
+  extends LastingOutages,
+    Remarked,
+    Warned,
+    WithCut,
+    WithLikely,
+    Partial<WrittenResult> {
   readonly schema: 'regionwise/simulate/1';
   readonly cluster: string;
   readonly path: string;

@@ -48,7 +48,7 @@ describe('the marks on the lines behind a cut', () => {
       [
         'filling ▲ cannot reach 33 % of the leaders',
         'full ✕ cannot reach PD’s leader',
-        'same ✓ serves all queries',
+        'met ✓ serves all queries',
       ],
     ],
     [
@@ -100,15 +100,15 @@ describe('the marks on the lines behind a cut', () => {
         assert.match(rows.find(({ label }) => label === 'z3')?.detail ?? '', /^Simulated: cut off/);
       });
 
-  it('count the Pods of a manifest', () => {
+  it('name the Pods of a manifest', () => {
     // PD and TiDB have one Pod in each zone, and TiKV has two.
     assert.deepEqual(textsOf(manifest, { fail: 'link=zone-a:zone-b' }), [
       'full ✕ cannot reach PD’s leader (1/3)',
     ]);
     assert.deepEqual(textsOf(manifest, { fail: 'link=zone-a:zone-c,link=zone-b:zone-c' }).toSorted(), [
-      'filling ✕ 1 of 3 Pods cut off',
-      'filling ✕ 1 of 3 Pods cut off',
-      'filling ✕ 2 of 6 Pods cut off',
+      'full ✕ pd-2 cut off',
+      'full ✕ tidb-2 cut off',
+      'full ✕ tikv-2, tikv-5 cut off',
     ]);
   });
 });

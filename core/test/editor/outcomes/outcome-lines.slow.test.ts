@@ -57,41 +57,36 @@ describe('the outcome of a failure on the lines of a file', () => {
       topology,
       'machine=10.0.0.1',
       [
-        '6 - host: 10.0.0.1 | failed | ✕ down · 2 of 3 PD left',
-        '10 - host: 10.0.0.1 | failed | ✕ down · 1 of 2 TiDB left',
+        '6 - host: 10.0.0.1 | failed | ✕ down',
+        '10 - host: 10.0.0.1 | failed | ✕ down',
         '11 - host: 10.0.0.2 | grows | ↑ 100 % more connections',
         '13 - host: 10.0.0.1 | failed | ✕ down · no monitoring',
         '15 - host: 10.0.0.1 | failed | ✕ down',
         '24 - host: 10.0.0.4 | grows | ↑ 100 % more data',
       ],
     ],
-    [
-      'one PD member of three',
-      topology,
-      'pd=pd-10.0.0.3-2379',
-      ['8 - host: 10.0.0.3 | failed | ✕ down · 2 of 3 PD left'],
-    ],
+    ['one PD member of three', topology, 'pd=pd-10.0.0.3-2379', ['8 - host: 10.0.0.3 | failed | ✕ down']],
     [
       'two PD members of three',
       topology,
       'pd=pd-10.0.0.2-2379,pd=pd-10.0.0.3-2379',
       [
         '6 - host: 10.0.0.1 | full | ✕ PD has no majority',
-        '7 - host: 10.0.0.2 | failed | ✕ down · 1 of 3 PD left',
-        '8 - host: 10.0.0.3 | failed | ✕ down · 1 of 3 PD left',
+        '7 - host: 10.0.0.2 | failed | ✕ down',
+        '8 - host: 10.0.0.3 | failed | ✕ down',
       ],
     ],
     [
       'a Pod of a component',
       manifest,
       'store=shop-tikv-1',
-      ['8 tikv: { replicas: 4 } | filling | ✕ 1 down, 33 % more data'],
+      ['8 tikv: { replicas: 4 } | full | ✕ tikv-1 down · others ↑ 33 % more data'],
     ],
     [
       'all Pods of a component',
       manifest,
       'tidb=shop-tidb-0,tidb=shop-tidb-1',
-      ['9 tidb: { replicas: 2 } | failed | ✕ all 2 Pods down'],
+      ['9 tidb: { replicas: 2 } | failed | ✕ all Pods down'],
     ],
   ];
   for (const [what, text, fail, lines] of cases) {
@@ -101,10 +96,10 @@ describe('the outcome of a failure on the lines of a file', () => {
   it('says that an instance is down, and at the end that it is back', () => {
     assert.deepEqual(drawn(topology, 'tidb=10.0.0.2:4000', 600_000, 1), [
       '10 - host: 10.0.0.1 | grows | ↑ 100 % more connections',
-      '11 - host: 10.0.0.2 | failed | ✕ down · 1 of 2 TiDB left',
+      '11 - host: 10.0.0.2 | failed | ✕ down',
     ]);
     assert.deepEqual(drawn(topology, 'tidb=10.0.0.2:4000', 600_000), [
-      '11 - host: 10.0.0.2 | filling | ↻ back after 10 min',
+      '11 - host: 10.0.0.2 | same | ↻ back after 10 min',
     ]);
   });
 

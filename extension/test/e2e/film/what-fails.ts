@@ -8,8 +8,8 @@ import { waitForLineMark } from '../outcomes';
 import type { Workbench } from '../workbench';
 import { animatedPng, type Frame } from './animated-png';
 
-/** The part of the window that the animation shows: the file and the report. */
-const clip = { x: 48, y: 35, width: 1392, height: 700 };
+/** The part of the window that the animation shows: the file, the report and the status bar. */
+const clip = { x: 0, y: 35, width: 1440, height: 865 };
 
 /**
  * Tests the way from a finding to its failure, and from its fix to the same failure survived. The marks on the lines
@@ -62,11 +62,12 @@ export async function whatFails(workbench: Workbench, editor: Editor, tally: Tal
     await workbench.runCommand('Regionwise: Show Report');
     await headline('Losing one zone').waitFor();
     await workbench.lenses(/destroys\sdata/);
+    await waitForLineMark(workbench, '# regionwise', /^✕ /);
     await choose('Show what fails', headline('22.6 % of the data is offline'));
     // A busy editor has kept its old lenses here. It asks for new ones whenever its text gets the focus back.
     await workbench.repeatUntil(
       () => workbench.goTo(11, 6),
-      page.locator('.codelens-decoration', { hasText: 'Simulated' }),
+      page.locator('.codelens-decoration', { hasText: /z1\sis\sdown/ }),
     );
     await page.locator('.notification-toast').waitFor({ state: 'hidden' });
     await showStep('Before', /^$/, /^$/, 1500);
@@ -79,7 +80,7 @@ export async function whatFails(workbench: Workbench, editor: Editor, tally: Tal
       await choose('Rename', page.locator('.view-line', { hasText: 'location-labels' }));
       await headline('The cluster survives the loss of zone z1').waitFor();
       await drawnHint(workbench, 'survives');
-      await workbench.lenses(/✓\sSimulated/);
+      await workbench.lenses(/✓\sz1\sis\sdown/);
       await showStep('z1 fails', /^✕ down$/, /^$/, 2500);
       // Six stores take over from nine, so each has about half as much again.
       await showStep('New leaders', /^✕ down$/, /^↑ leaders 11 % → 17 %$/, 2500);
@@ -87,6 +88,20 @@ export async function whatFails(workbench: Workbench, editor: Editor, tally: Tal
       writeFileSync('out/screenshots/what-fails.png', animatedPng(frames));
     },
   );
+
+  await tally.step('the first lens steps through time, and the report and the sections follow', async () => {
+    const lens = (words: RegExp) => page.locator('.codelens-decoration a', { hasText: words });
+    await workbench.lenses(/Disks\s34\s%\s→\s5\d\s%\sfull/);
+    // The last step leads back to the first.
+    await lens(/later\s▶/).click();
+    await report.locator('.course [aria-current=true]', { hasText: 'Before' }).waitFor();
+    await workbench.lenses(/9\sof\s9\sTiKV\sare\sup/);
+    await lens(/Before\s▶/).click();
+    await report.locator('.course [aria-current=true]', { hasText: 'z1 fails' }).waitFor();
+    await waitForLineMark(workbench, lost, /^✕ down$/);
+    await showStep('New leaders', /^✕ down$/, /leaders/);
+    await lens(/18\ss\slater\s▶/).waitFor();
+  });
 
   await tally.step('the marks return to the end of the run when the report closes', async () => {
     await showStep('Before', /^$/, /^$/);

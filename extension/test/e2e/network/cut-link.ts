@@ -36,11 +36,12 @@ export async function cutLink(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.openFile('wires/wires.yaml');
     await find('network');
     await workbench.pick('Link z1–z2', () => workbench.screenshot('cut-1-palette'));
-    await waitForLineMark(workbench, '10.7.1.2', /^\? cannot reach 33.* of the leaders/);
-    await waitForLineMark(workbench, '10.7.2.2', /^\? cannot reach PD’s leader/);
-    await waitForLineMark(workbench, '10.7.3.2', /serves all queries/);
+    await waitForLineMark(workbench, '10.7.1.2', /^▲ cannot reach 33.* of the leaders/);
+    await waitForLineMark(workbench, '10.7.2.2', /^✕ cannot reach PD’s leader/);
+    await waitForLineMark(workbench, '10.7.3.2', /^✓ serves all queries/);
+    await waitForLineMark(workbench, 'pd_servers', /^\? Zones are guessed from subnets$/);
     await waitForLineMark(workbench, '10.7.1.1', /^$/);
-    await workbench.lenses(/Simulated:\sthe\slink\sz1–z2\sis\scut/);
+    await workbench.lenses(/the\slink\sz1–z2\sis\scut/);
     await workbench
       .webview()
       .locator('.panel.open .verdict', { hasText: /probably fail/ })
@@ -56,7 +57,7 @@ export async function cutLink(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.screenshot('cut-3-both');
     await find('h3', 'What else fails?');
     await workbench.pick('bring it back');
-    await workbench.lenses(/Simulated:\sthe\slink\sz1–z2\sis\scut/);
+    await workbench.lenses(/the\slink\sz1–z2\sis\scut/);
   });
 
   await tally.step('Save as scenario writes the link', async () => {
@@ -70,6 +71,14 @@ export async function cutLink(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.screenshot('cut-4-scenario');
   });
 
+  await tally.step('"z2" and Enter fail the zone, which replaces the link to it', async () => {
+    await workbench.openFile('wires/wires.yaml');
+    await find('z2', 'What else fails?');
+    await workbench.screenshot('cut-4-zone');
+    await page.keyboard.press('Enter');
+    await workbench.lenses(/✓\sz2\sis\sdown:/);
+  });
+
   await tally.step('"partition" cuts a zone off, and its nodes are not down', async () => {
     await workbench.closeAll();
     await workbench.openFile('wires/wires.yaml');
@@ -79,7 +88,7 @@ export async function cutLink(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.pick('Zone z3', () => workbench.screenshot('cut-5-kind'));
     for (const host of ['10.7.3.1', '10.7.3.2', '10.7.3.3'])
       await waitForLineMark(workbench, host, /^✕ cut off from the majority/);
-    await workbench.lenses(/Simulated:\sz3\sis\scut\soff/);
+    await workbench.lenses(/z3\sis\scut\soff/);
     await workbench.screenshot('cut-6-partition');
     await workbench.clearSimulations();
     await workbench.closeAll();
@@ -93,7 +102,7 @@ export async function cutLink(workbench: Workbench, editor: Editor, tally: Tally
       await workbench.openFile(file);
       await find('link');
       await workbench.pick(`Link ${link}`);
-      await workbench.lenses(/Simulated:\sthe\slink\s.*\sis\scut/);
+      await workbench.lenses(/the\slink\s.*\sis\scut/);
       await workbench.webview().locator('.panel.open .verdict:not(.pending)').waitFor();
       await workbench.screenshot(`cut-7-${file.split('/')[0]}`);
       await workbench.clearSimulations();

@@ -5,6 +5,7 @@ import type { OpenDocument } from '../documents/document';
 import { answerWhenIdle, lastAnswer } from '../idle-answer';
 import { CancellationTokenSource } from '../protocol-values';
 import { languageOf, type Session } from '../session';
+import { verdictHint } from '../verdict-hint';
 import { clustersOfDocument, hasVerdict } from '../work/document-clusters';
 
 /** Sends the client a document's kind, finding counts and verdict, unless they are unchanged. */
@@ -28,6 +29,15 @@ export function sendStatus(session: Session, document: OpenDocument): void {
     warnings: countBySeverity(findings, 'warning'),
     sentence: survival?.sentence ?? '',
     ...(survival && { headline: survival.headline, summary: survival.summary }),
+    ...(survival?.status === 'failed' &&
+      clusters.some((one) => one === first) && {
+        hint: verdictHint(
+          document.getText(),
+          'failed',
+          sanitizeLine(survival.titles[0] ?? ''),
+          survival.headline,
+        ),
+      }),
     clusters: clusters.length,
     stores: clusters.reduce(
       (sum, { instances }) => sum + instances.filter(({ role }) => role === 'tikv').length,

@@ -131,7 +131,7 @@ export function failureParts(
       nodes: nodes.map(({ id }) => id),
       hasStores: nodes.some(({ role }) => role === 'tikv' || role === 'tiflash'),
     }));
-    const links = plans ? linkParts(cluster, plans.get(cluster), language) : [];
+    const links = plans ? linkParts(cluster, plans.get(cluster), domains, language) : [];
     const afterSites = parts.findIndex(({ group }) => !siteHeadings.includes(group));
     const linksAt = links.length > maxLeadingLinks || afterSites < 0 ? parts.length : afterSites;
     return [
@@ -143,14 +143,24 @@ export function failureParts(
   });
 }
 
-function linkParts(cluster: Cluster, plan: Plan | undefined, language: Language): FailurePart[] {
+function linkParts(
+  cluster: Cluster,
+  plan: Plan | undefined,
+  domains: readonly DomainChoice[],
+  language: Language,
+): FailurePart[] {
   const format = formatIn(language);
+  const domainNamed = (name: string) =>
+    domains.find(({ path }) => partName(path).toLowerCase() === name.toLowerCase());
   return listLinks(describeCluster(cluster, plan).network).map((link) => ({
     path: linkPath(link),
     label: sanitizeLine(format(linkTexts.label, { between: linkTitle(link.between) })),
     detail: format(linkTexts.detail),
     group: format(linkTexts.group),
     nodes: [linkPath(link)],
+    ends: link.between
+      .flatMap((name) => domainNamed(name) ?? [])
+      .map(({ nodes }) => nodes.map(({ id }) => id)),
     hasStores: false,
   }));
 }

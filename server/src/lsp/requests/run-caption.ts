@@ -1,8 +1,10 @@
-import { formatIn, joinList, type Language, sanitizeLine, tr } from '#core/base';
-import { partName, type SimulateResult, statusMarks } from '#core/model';
+import { formatIn, joinList, type Language, punctuation, sanitizeLine, tr } from '#core/base';
+import { formatOutcome, likelyVerdict, partName, type SimulateResult, statusMarks, width } from '#core/model';
+import { headlineClause, simulateBrief } from '#core/present';
 import type { Run } from '../../protocol/requests';
 import type { RunCaption } from '../../protocol/run-caption';
 import { failedParts, isLink, runName, takesDown } from '../../protocol/run-name';
+import type { RunStory } from '../../protocol/run-story';
 
 const messages = {
   simulated: tr('Simulated: {what}'),
@@ -11,6 +13,8 @@ const messages = {
   link: tr('the link {name}'),
   many: tr('{count} parts'),
   clear: tr('Clear'),
+  isDown: tr('{name} is down'),
+  areDown: tr('{name} are down'),
 };
 
 /**
@@ -19,20 +23,71 @@ const messages = {
  */
 const maxNamedParts = 3;
 
-/**
- * Matches a first letter that is a capital only because it starts the sentence. It does not match in `PD`, `TiKV` or
- * `Regions`.
- */
-const firstCapital = /^(?!Region)[A-Z](?=[a-z]*\b)/;
+/** The widths that VS Code leaves to an item of the status bar, and that the first lens leaves to the verdict. */
+const [statusColumns, lensColumns] = [95, 48];
 
 /** Returns a one-line summary of a simulation, for the lens and the side bar. `run` has the simulation's parameters. */
-export function captionOf(
-  run: Run,
-  { outcome, failedNames, cut }: SimulateResult,
-  language: Language,
-): RunCaption {
+export function captionOf(run: Run, result: SimulateResult, language: Language): RunCaption {
   const format = formatIn(language);
+  const { outcome, failedNames } = result;
   const { status, headline, short: shortHeadline = headline } = outcome;
+  const { name, count, cutTitle } = namesOf(run, result, language);
+  const verdict = headlineClause(outcome);
+  const verdictNamesAllParts =
+    count > 0 && run.fail !== undefined && failedNames.every((part) => shortHeadline.includes(part));
+  const summary = cutTitle
+    ? format(messages.other, { name: cutTitle, verdict })
+    : verdictNamesAllParts
+      ? verdict
+      : format(takesDown(run) ? messages.down : messages.other, { name, verdict });
+  const text = sanitizeLine(format(messages.simulated, { what: summary }));
+  return { name, status, text, lens: `${statusMarks[status]} ${text}`, clear: format(messages.clear) };
+}
+
+/** Returns the verdict of a simulation for the status bar and the first lens: what happens, and its key figures. */
+export function storyVerdictOf(
+  run: Run,
+  result: SimulateResult,
+  language: Language,
+): Omit<RunStory, 'hints' | 'steps'> {
+  const format = formatIn(language);
+  const { name, count, cutTitle } = namesOf(run, result, language);
+  const [failure] = run.fail === undefined ? [] : result.steps.filter(({ kind }) => kind === 'failure');
+  const what =
+    cutTitle ??
+    (takesDown(run)
+      ? format(count > 1 ? messages.areDown : messages.isDown, { name })
+      : (failure?.name ?? name));
+  const verdict = likelyVerdict(result);
+  const mark = statusMarks[verdict.status];
+  const { colon, comma } = punctuation(language);
+  const clauses = simulateBrief(result, language);
+  /** Drops clauses from the end until the line fits, and the good news before the bad. `least` of them stay. */
+  const fitted = (
+    columns: number,
+    least: number,
+    lineOf: (texts: readonly string[]) => string,
+    kept = clauses,
+  ): string => {
+    const line = sanitizeLine(`${mark} ${lineOf(kept.map(({ text }) => text))}`);
+    if (width(line) <= columns || kept.length <= least) return line;
+    const dropped = kept.findLastIndex(({ isTrouble }) => !isTrouble);
+    return fitted(columns, least, lineOf, kept.toSpliced(dropped, 1));
+  };
+  const troubles = clauses.filter(({ isTrouble }) => isTrouble).length;
+  return {
+    status: verdict.status,
+    headline: formatOutcome(verdict),
+    statusLine: fitted(statusColumns, Math.max(1, troubles), (texts) =>
+      format(messages.simulated, { what: [what, ...texts].join(' · ') }),
+    ),
+    lens: fitted(lensColumns, 1, (texts) => what + colon + texts.join(comma)),
+  };
+}
+
+/** Names a simulation. What is cut or cut off is not down, so `cutTitle` then says what happens. */
+function namesOf(run: Run, { failedNames, cut }: SimulateResult, language: Language) {
+  const format = formatIn(language);
   const parts = failedParts(run);
   const nameOf = (path: string) =>
     isLink(path) ? format(messages.link, { name: partName(path) }) : partName(path);
@@ -42,18 +97,9 @@ export function captionOf(
   const partsText = count > maxNamedParts ? format(messages.many, { count }) : joinList(names, language);
   // If the run has a `--fail` value, name it after the failed parts.
   const name = sanitizeLine(run.fail === undefined ? runName(run) : partsText);
-  const verdict = shortHeadline.replace(firstCapital, (letter) => letter.toLowerCase());
-  const verdictNamesAllParts =
-    count > 0 && run.fail !== undefined && failedNames.every((part) => shortHeadline.includes(part));
-  // What is cut or cut off is not down, so the title of the cut says what happened.
-  const summary = cut
-    ? format(messages.other, {
-        name: run.fail === undefined || count > maxNamedParts ? name : cut.title,
-        verdict,
-      })
-    : verdictNamesAllParts
-      ? verdict
-      : format(takesDown(run) ? messages.down : messages.other, { name, verdict });
-  const text = sanitizeLine(format(messages.simulated, { what: summary }));
-  return { name, status, text, lens: `${statusMarks[status]} ${text}`, clear: format(messages.clear) };
+  return {
+    name,
+    count,
+    cutTitle: cut && (run.fail === undefined || count > maxNamedParts ? name : cut.title),
+  };
 }

@@ -9,7 +9,7 @@ import { asMap, find, joinList, type Language, message, punctuation, render } fr
 import { scenarioAnnotations } from '#core/editor';
 import { formatOutcome, fromRemarkedJson, partNames, type SimulateResult } from '#core/model';
 import { composeScreen, simulateSummary } from '#core/present';
-import type { OutcomeLine, Run, SimulateAnswer, SimulateParams } from '../../protocol/requests';
+import type { Run, SimulateAnswer, SimulateParams } from '../../protocol/requests';
 import { runName } from '../../protocol/run-name';
 import type { ProposalParams } from '../../protocol/what-if';
 import { toRange } from '../convert';
@@ -18,9 +18,9 @@ import { messages, progressTexts } from '../messages';
 import { withProgress } from '../progress';
 import { languageOf, type Session } from '../session';
 import type { SimulatedAnswer } from '../work/failure';
-import type { BuiltReport, LineInFile } from '../work/report';
+import type { BuiltReport } from '../work/report';
 import { fileUrisByPath, type JobControl, makeReport, toReportPage } from './report';
-import { captionOf } from './run-caption';
+import { captionOf, storyVerdictOf } from './run-caption';
 import { validateTried } from './what-if';
 
 const emptyAnswer: SimulateAnswer = { sentence: '', ok: false, lines: [], html: '', title: '' };
@@ -165,20 +165,27 @@ async function simulateAndReport(
   if (failure === undefined) return emptyAnswer;
   const { sentence, ok } = failure;
   const urisByPath = fileUrisByPath(session, document);
-  const withUri = ({ path, ...line }: LineInFile): OutcomeLine[] => {
+  const withUri = <Mark>({ path, ...mark }: Mark & { readonly path: string }) => {
     const otherUri = urisByPath[path];
-    if (path === document.path) return [line];
-    return otherUri === undefined ? [] : [{ ...line, uri: otherUri }];
+    if (path === document.path) return [mark];
+    return otherUri === undefined ? [] : [{ ...mark, uri: otherUri }];
   };
   const isUneditedScenario = run.scenario !== undefined && document.revision === simulatedRevision;
   const annotations = isUneditedScenario
     ? scenarioAnnotations(result, eventsLine(session, document), language)
     : [];
   const scenarioLines = annotations.map((annotation) => ({ ...annotation, uri: document.uri }));
-  const stepLines = (document.revision === reportRevision ? failure.stepLines : []).map((lines) => [
-    ...lines.flatMap(withUri),
-    ...scenarioLines,
-  ]);
+  const { hints = [], steps = [] } = (document.revision === reportRevision && failure.inFiles) || {};
+  const stepLines = steps.map(({ lines }) => [...lines.flatMap(withUri), ...scenarioLines]);
+  const story = {
+    ...storyVerdictOf(run, result, language),
+    hints: hints.flatMap(withUri),
+    steps: steps.map(({ title, tooltip, sections }) => ({
+      title,
+      tooltip,
+      sections: sections.flatMap(withUri),
+    })),
+  };
   return {
     ...verdict,
     ...toReportPage(builtReport, urisByPath),
@@ -186,6 +193,7 @@ async function simulateAndReport(
     ok,
     lines: stepLines.at(-1) ?? scenarioLines,
     stepLines,
+    story,
   };
 }
 

@@ -26,7 +26,7 @@ import { openTried, type Tried } from './proposal/tried';
 export interface SimulationJobParams extends JobParams, Run {
   /** The proposal to simulate in the place of today's cluster. */
   readonly tried?: Tried | undefined;
-  /** True to add the example Regions, which only a report shows. */
+  /** True to add the example Regions and the likely marks, which only an editor shows. */
   readonly regions?: boolean;
 }
 
@@ -71,7 +71,9 @@ export function* failure(
       function* () {
         const steps = function* () {
           const script = scriptOf(describeCluster(cluster, plan), plan, request);
-          return script.ok ? yield* simulatingScript({ ...script.result, regions }, language) : script;
+          return script.ok
+            ? yield* simulatingScript({ ...script.result, regions, withLikely: regions }, language)
+            : script;
         };
         return toAnswer(yield* simulatingOn(analysis, cluster, language, steps()), language);
       },
@@ -99,7 +101,10 @@ function* simulateScenario(
     analysis.files.map((file) => [file.path, file.parsed.text]),
   ]);
   const answer = yield* simulationCache.getOrCompute(cacheKey, function* () {
-    const steps = simulatingScript({ ...script, seed: seed ?? script.seed, regions }, language);
+    const steps = simulatingScript(
+      { ...script, seed: seed ?? script.seed, regions, withLikely: regions },
+      language,
+    );
     return toAnswer(yield* simulatingOn(analysis, cluster, language, steps), language);
   });
   return 'played' in answer ? { ...answer, cluster: clusterId(cluster) } : answer;

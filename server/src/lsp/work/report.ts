@@ -3,24 +3,23 @@
 import { firstSyntaxError, type Language, remembered, render, syntaxRefusal, translate } from '#core/base';
 import type { Analysis } from '#core/check';
 import { pendingProposal, reporting, report as wholeReport } from '#core/commands';
-import { outcomeLines } from '#core/editor';
-import { type Cluster, clusterId, filesOf } from '#core/input';
+import { clusterId, filesOf } from '#core/input';
 import type { ClusterReport, ReportData, SimulateResult } from '#core/model';
 import { fromRemarkedJson } from '#core/model';
-import { filesAbout, planPath, proposalOf, withScenarioInstances } from '#core/workspace';
+import { filesAbout, planPath, proposalOf } from '#core/workspace';
 import type { BrokenFile } from '../../protocol/report-page';
-import type { OutcomeLine, ReportTab, Shown } from '../../protocol/requests';
+import type { ReportTab, Shown } from '../../protocol/requests';
 import { failsParts } from '../../protocol/run-name';
 import type { ProposedReport } from '../../report/compare/version';
 import { reportPage } from '../../report/page';
 import { version } from '../../version';
-import { toRange } from '../convert';
 import { messages } from '../messages';
 import { type DeployedFiles, deployedVersionOf } from './change';
 import { chosenFailure } from './down-parts';
 import type { JobParams } from './job-params';
 import { LruCache } from './lru-cache';
 import { openTried, type Tried } from './proposal/tried';
+import { type RunInFiles, runInFiles } from './simulation/in-files';
 
 export interface ReportJobParams extends JobParams {
   /** The result of the simulation to show in the report, as the JSON text of a `SimulateResult`. */
@@ -40,8 +39,6 @@ export interface ReportJobParams extends JobParams {
   readonly links?: Readonly<Record<string, string>>;
 }
 
-export type LineInFile = OutcomeLine & { readonly path: string };
-
 /** A finished report page. With a simulation, `failure` has the outcome for each instance. */
 export interface BuiltReport {
   readonly title: string;
@@ -53,8 +50,8 @@ export interface BuiltReport {
   readonly failure?: {
     readonly sentence: string;
     readonly ok: boolean;
-    /** For each step of the run, the outcomes that the editor shows beside the instances. */
-    readonly stepLines: readonly (readonly LineInFile[])[];
+    /** Absent for a proposal. */
+    readonly inFiles?: RunInFiles;
   };
 }
 
@@ -147,12 +144,22 @@ export function* report(
         tab: 'failures',
         proposed: { ...proposed, cluster: withRuns(proposed.cluster) },
       }),
-      failure: { sentence, ok, stepLines: [] },
+      failure: { sentence, ok },
     };
   return {
     ...pageInfo,
     html: reportPage({ ...data, clusters: data.clusters.map(withRuns) }, { ...options, down }, requestedRuns),
-    failure: { sentence, ok, stepLines: instanceOutcomeLines(analysis, cluster, result, language) },
+    failure: {
+      sentence,
+      ok,
+      inFiles: runInFiles(
+        analysis,
+        cluster,
+        result,
+        result.scenario === undefined ? path : result.path,
+        language,
+      ),
+    },
   };
 }
 
@@ -173,42 +180,4 @@ function brokenFile(
   const clusterFiles = files.filter(({ path }) => paths.includes(path));
   const [error, refusal] = [firstSyntaxError(clusterFiles), syntaxRefusal(clusterFiles)];
   return error && refusal && { sentence: render(refusal, language), path: error.path, line: error.line - 1 };
-}
-
-/** Returns the outcome of each instance with its line, for each step. It includes the instances that a scenario adds. */
-function instanceOutcomeLines(
-  analysis: Analysis,
-  cluster: Cluster,
-  result: SimulateResult,
-  language: Language,
-): LineInFile[][] {
-  const { files, lines } = analysis;
-  const scenario = files.find(({ path }) => path === result.scenario)?.read.scenario;
-  const { instances } = scenario === undefined ? cluster : withScenarioInstances(cluster, scenario, analysis);
-  return result.steps.map((_, step) =>
-    outcomeLines(result, instances, language, step).flatMap(
-      ({ head: instancePlace, state, text, detail, down, cutOff }) => {
-        const { path } = instancePlace.block;
-        const lineIndex = lines.get(path);
-        return lineIndex === undefined
-          ? []
-          : [
-              {
-                path,
-                line: toRange(instancePlace, lineIndex).start.line,
-                text,
-                hover: detail,
-                state,
-                ...(cutOff.length > 0 && { cutOff }),
-                down: down.filter(isPrintable),
-              },
-            ];
-      },
-    ),
-  );
-}
-
-/** Returns false for an id with control characters. Such an id is not sent, so the side bar does not mark that node. */
-function isPrintable(id: string): boolean {
-  return !/\p{C}/u.test(id);
 }

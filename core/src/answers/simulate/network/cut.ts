@@ -44,13 +44,20 @@ const messages = {
   },
 };
 
-/** Returns the last state in which something is cut, or undefined if nothing ever is. */
-export function cutResultOf({ stage, failures, script }: Ending): Unrendered<CutResult> | undefined {
+/**
+ * Returns the last state in which something is cut, or undefined if nothing ever is. With `trustsGuess`, a site that is
+ * guessed counts as known.
+ */
+export function cutResultOf(
+  { stage, failures, script }: Ending,
+  trustsGuess = false,
+): Unrendered<CutResult> | undefined {
   const { periods, faults } = stage;
   const last = periods.findLast(({ reach }) => reach);
   if (last?.reach === undefined) return undefined;
   const { reach, noQuorum, tMs } = last;
-  const status = isCutAffecting(reach) ? reachStatus(reach) : 'ok';
+  const judged = trustsGuess && reach.isAllGuessed ? { ...reach, uncertainRoles: [] } : reach;
+  const status = isCutAffecting(reach) ? reachStatus(judged) : 'ok';
   const lasting = faults.all.filter(
     ({ fromMs, nodes, endedMs }) => fromMs <= tMs && (nodes.size > 0 || Math.max(...endedMs.values()) > tMs),
   );

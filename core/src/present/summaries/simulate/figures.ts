@@ -52,6 +52,17 @@ const few = {
   inSync: tr('if the sites were in sync'),
 };
 
+/** The figures inside a line of text. A downtime that has failed needs none, because the headline says it. */
+const clauses = {
+  downtime: tr('{time} of downtime'),
+  noDowntime: tr('no downtime'),
+  slowWrites: tr('{time} of slow writes'),
+  lost: tr('{share} of the data is lost'),
+  noLoss: tr('no data lost'),
+  ifBack: tr('no data lost if the stores return'),
+  lastWrites: tr('the last writes may be lost'),
+};
+
 /** A verdict that depends on an unknown load names that as an assumption, so this figure waits for `--all`. */
 const unknownLoad: Reading = {
   text: message(messages.unknown),
@@ -184,11 +195,13 @@ function downtimeOf(result: SimulateResult): Reading {
   const namesGoal = goal && outcome.decidedBy !== 'objectives.rto';
   const wanted = goal && message(messages.goal, { time: goal.wanted });
   const most = message(usual.text === time.text ? few.upTo : few.atMost, { time });
+  const lasting = hasOnlySlowDisks(result) ? clauses.slowWrites : clauses.downtime;
+  const clause = message(longestMs === 0 ? clauses.noDowntime : lasting, { time: usual });
   // The goal limits the longest time, so that is the figure that misses it.
   const large =
     goal?.ok === false
       ? { value: time, note: wanted }
-      : { value, note: longestMs === 0 || outage ? undefined : most };
+      : { value, note: longestMs === 0 || outage ? undefined : most, clause: status ? undefined : clause };
   return { text, status, note: namesGoal ? wanted : undefined, large };
 }
 
@@ -199,7 +212,11 @@ function lossOf(result: SimulateResult): Reading {
     return {
       text: message(text, { share }),
       status: 'warning',
-      large: { value: message(value), note: message(note, { share }) },
+      large: {
+        value: message(value),
+        note: message(note, { share }),
+        clause: value === few.lastWrites ? message(clauses.lastWrites) : undefined,
+      },
     };
   };
   if (lost > 0) {
@@ -207,7 +224,7 @@ function lossOf(result: SimulateResult): Reading {
     return {
       text: message(messages.regions, { share }),
       status: 'failed',
-      large: { value: share, note: message(few.ofRegions) },
+      large: { value: share, note: message(few.ofRegions), clause: message(clauses.lost, { share }) },
     };
   }
   const [offline, forced] = [shareWithoutQuorumAtEnd(result), recovery?.forced ?? 0];
@@ -216,12 +233,21 @@ function lossOf(result: SimulateResult): Reading {
   if (forced > 0) return warning(messages.forced, few.lastWrites, few.forced, forced);
   if (outage?.needsRecovery) return warning(messages.lastWrites, few.lastWrites, few.possibly);
   const value = message(messages.none);
-  if (offline > 0) return { text: message(messages.ifBack), large: { value, note: message(few.ifBack) } };
+  if (offline > 0)
+    return {
+      text: message(messages.ifBack),
+      large: { value, note: message(few.ifBack), clause: message(clauses.ifBack) },
+    };
   const hasMajority =
     outage?.what !== 'quorums' &&
     result.stores.some(({ role, address }) => role === 'tikv' && result.failed.includes(address));
   return {
     text: value,
-    large: { value, status: 'ok', note: hasMajority ? message(few.majority) : undefined },
+    large: {
+      value,
+      status: 'ok',
+      note: hasMajority ? message(few.majority) : undefined,
+      clause: message(clauses.noLoss),
+    },
   };
 }

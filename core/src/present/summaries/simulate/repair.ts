@@ -63,6 +63,14 @@ const few = {
   assuming: tr('assuming {bytes}'),
 };
 
+/** The figures inside a line of text. */
+const clauses = {
+  waits: tr('the repair waits'),
+  done: tr('repaired after {time}'),
+  stops: tr('the repair stops at {share}'),
+  stuck: tr('the repair has no room'),
+};
+
 /** Returns the figure for a failure that needs no repair. It says so if a store that was down before needs one. */
 export function unneededRepairFigure(result: SimulateResult): Figure | undefined {
   const status = markOf(result, 'repair');
@@ -112,6 +120,7 @@ function repairOf(result: SimulateResult): Reading | undefined {
       large: {
         label: message(isOfTiflash ? few.tiflash : messages.repair),
         value: message(few.waits),
+        clause: message(clauses.waits),
         note: part ? message(few.forPart, { part }) : message(few.forNodes),
       },
     };
@@ -131,6 +140,10 @@ function repairOf(result: SimulateResult): Reading | undefined {
     value: printDuration(repair.endsMs),
     note: message(few[kind]),
     ...(repair.pods ? {} : assumedAmount(result)),
+    // A line has no room to say what the time assumes, or what is left to do.
+    ...(!result.timeAssumes &&
+      !repair.pods &&
+      !status && { clause: message(clauses.done, { time: printDuration(repair.endsMs) }) }),
   });
 }
 
@@ -153,9 +166,10 @@ function stuckRepair({ curve, steps }: SimulateResult): Reading['large'] {
     ? {
         label: message(few.repaired),
         value: printShare(repaired, 'rough'),
+        clause: message(clauses.stops, { share: printShare(repaired, 'rough') }),
         note: message(few.after, { time: printDuration(stop.tMs) }),
       }
-    : { value: message(few.stuck), note: message(few.noRoom) };
+    : { value: message(few.stuck), note: message(few.noRoom), clause: message(clauses.stuck) };
 }
 
 function awaitedPart([domain, ...others]: readonly string[]): Wording | undefined {

@@ -23,6 +23,8 @@ export interface Script {
   readonly writing?: Writing;
   /** True to record what happens to each Region, for the examples. */
   readonly regions?: boolean | undefined;
+  /** True to add the marks that hold if the guessed zones are right. */
+  readonly withLikely?: boolean | undefined;
   /** The id of the PD member that the user has chosen as the leader, in place of what the files say. */
   readonly pdLeader?: string | undefined;
   /** The scenario file, and the time of the first step in that file. */

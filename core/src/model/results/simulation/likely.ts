@@ -1,0 +1,36 @@
+/** Defines the verdict of a simulation if the guessed zones are right. */
+
+import type { AnswerOutcome, Condition, OutcomeStatus } from '../outcome';
+
+export interface WithLikely {
+  /** Present only on request, and only if a guess matters to the run. */
+  readonly likely?: {
+    readonly outcome: AnswerOutcome;
+    /** The mark of each of `cut.sites`. */
+    readonly sites: readonly OutcomeStatus[];
+    /** The troubles of the verdict that `outcome` may replace, from `troublesOf`. */
+    readonly replaces: string;
+  };
+}
+
+/** Returns a key for the conditions of a verdict that do not hold. */
+export function troublesOf({
+  conditions,
+}: {
+  readonly conditions: readonly Omit<Condition, 'reason'>[];
+}): string {
+  return JSON.stringify(
+    conditions.flatMap(({ what, status, rests }) => (status === 'ok' ? [] : [what, status, rests])),
+  );
+}
+
+/**
+ * Returns the verdict for a view that names the guess by itself, so that the guess does not erase the mark. The
+ * result's own verdict stays if it is known, or if the files have added a trouble, such as a value that cannot be read.
+ */
+export function likelyVerdict({
+  outcome,
+  likely,
+}: WithLikely & { readonly outcome: AnswerOutcome }): AnswerOutcome {
+  return outcome.status === 'unknown' && likely?.replaces === troublesOf(outcome) ? likely.outcome : outcome;
+}
