@@ -14,9 +14,9 @@ import { escapeIcons } from './commands/pick';
 import type { Outcomes } from './outcomes';
 
 /** VS Code allows only these two backgrounds. */
-const backgrounds: Readonly<Partial<Record<RunStory['status'], ThemeColor>>> = {
-  warning: new ThemeColor('statusBarItem.warningBackground'),
-  failed: new ThemeColor('statusBarItem.errorBackground'),
+const backgrounds: Readonly<Partial<Record<RunStory['status'], string>>> = {
+  warning: 'statusBarItem.warningBackground',
+  failed: 'statusBarItem.errorBackground',
 };
 
 /**
@@ -51,7 +51,8 @@ export class VerdictItem implements Disposable {
     this.document = editor?.document;
     const status = this.document && this.statusOf(this.document.uri.toString());
     const told = this.document && this.outcomes.storyAbout(this.document.uri);
-    this.item.backgroundColor = told && backgrounds[told.story.status];
+    const background = told && backgrounds[told.story.status];
+    this.item.backgroundColor = background === undefined ? undefined : new ThemeColor(background);
     if (told) this.show(told.story.statusLine, told.story.headline, told.topology.toString(), 'failures');
     else if (status?.summary !== undefined)
       this.show(status.summary, status.headline, status.uri, 'overview');

@@ -115,7 +115,7 @@ export async function bare(workbench: Workbench, editor: Editor, tally: Tally): 
       await workbench.goTo(2, 1);
       await workbench.type('unknown: 1 ');
       await workbench.save();
-      await workbench.lenses(/Simulated.*2\serrors/);
+      await workbench.lenses(/is\sdown.*2\serrors/);
       await page.locator('.view-line', { hasText: /#\stop/ }).waitFor();
       await workbench.runCommand('Regionwise: Clear Simulation');
       assert.doesNotMatch((await workbench.offeredCommands('Simulat')).join(), /Clear Simulation/);

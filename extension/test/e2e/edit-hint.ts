@@ -49,7 +49,7 @@ function findHint(text: string) {
   for (const span of Array.from(document.querySelectorAll('.view-line span'))) {
     const { content, color } = getComputedStyle(span, '::after');
     if (!content.includes(text)) continue;
-    const [red = 0, green = 0] = color.match(/\d+/g)?.map(Number) ?? [];
+    const [red = 0, green = 0] = color.match(/[\d.]+/g)?.map(Number) ?? [];
     const { right, top, height } = span.getBoundingClientRect();
     return { red, green, x: right - 40, y: top + height / 2 };
   }

@@ -136,8 +136,8 @@ describe('the answer to a failure describes its worst lasting state', () => {
       ({ state }) => state === 'failed',
     );
     assert.deepEqual(Object.fromEntries(marks.map(({ id, text }) => [id, text])), {
-      'a2:2379': '✕ down · 2 of 3 PD left',
-      'b2:4000': '✕ down · 1 of 2 TiDB left',
+      'a2:2379': '✕ down',
+      'b2:4000': '✕ down',
       'a2:20160': '✕ down',
       'b2:20160': '✕ down',
       'b3:20160': '✕ down · data offline',

@@ -160,7 +160,7 @@ describe('a failure', () => {
     const companions = instances.filter(({ role }) => role === 'ticdc' || role === 'monitoring');
     assert.deepEqual(
       outcomeLines(simulated('zone=b'), companions, 'en').map(({ text }) => text),
-      ['↑ takes over changefeeds', '✕ down · 1 of 2 TiCDC left', '✕ down · no monitoring'],
+      ['↑ takes over changefeeds', '✕ down', '✕ down · no monitoring'],
     );
   });
 });
