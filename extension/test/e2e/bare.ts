@@ -109,7 +109,7 @@ export async function bare(workbench: Workbench, editor: Editor, tally: Tally): 
       await workbench.runCommand('Regionwise: Simulate Failure…');
       await workbench.pick('Zone z3');
       await waitForLineMark(workbench, '10.1.3.11', /✕/);
-      await verdict.getByText(/long ✕/).waitFor();
+      await verdict.getByText(/✕ Simulated: z3 is down/).waitFor();
       await workbench.webview().locator('.panel.open .card.ignored').first().waitFor();
       await workbench.screenshot('bare-scrolled');
       await workbench.goTo(2, 1);
