@@ -166,7 +166,8 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     today,
     from: todayInput?.files,
     isBrief: !isRequest && flags.text('format') !== 'json' && !flags.has('all') && !flags.has('html'),
-    written: outputFolder === undefined ? undefined : chosenName,
+    // The shared machines are among the designs only if they are written, be it as a purchase request.
+    written: outputFolder === undefined && chosenName !== 'shared' ? undefined : chosenName,
   });
   // The arguments that state the requirements. The summary repeats them in the commands that it suggests.
   const requirementArguments = [
