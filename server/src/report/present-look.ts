@@ -28,11 +28,10 @@ export function realStateAppearance(cluster: ClusterReport, language: Language):
   const format = formatIn(language);
   const byId = new Map(observedNodes.map((node) => [node.id, node]));
   const isMeasured = observedNodes.some(({ fill }) => fill !== undefined);
-  const diskUseOf = ({ id, tiflashMode }: TopologyInstance) => {
-    if (isMeasured) return byId.get(id)?.fill;
-    // TiFlash's Write and Compute Nodes have their data in S3, so they get no estimate.
-    return tiflashMode === undefined ? picture.fills.get(id) : undefined;
-  };
+  const diskUseOf = ({ id }: TopologyInstance) => (isMeasured ? byId.get(id)?.fill : picture.fills.get(id));
+  // A second use is that of a TiDB that is busier than the others, which then have no common figure.
+  const [cpu, uneven] =
+    size?.uses.filter(({ resource, component }) => resource === 'cpu' && component === 'tidb') ?? [];
   const downIds = new Set(observedNodes.flatMap(({ id, state }) => (state === 'down' ? id : [])));
   const drawnStateOf = (instance: TopologyInstance) =>
     stateOf(byId.get(instance.id) ?? { id: instance.id }) ??
@@ -43,7 +42,7 @@ export function realStateAppearance(cluster: ClusterReport, language: Language):
     states: nodeStates.filter((state) => states.has(state)),
     stateOf: drawnStateOf,
     fillOf: diskUseOf,
-    cpu: size?.uses.find(({ resource, scope }) => resource === 'cpu' && scope === 'tidb')?.use,
+    cpu: cpu?.scope === 'tidb' && !(uneven && uneven.use > cpu.use + 0.01) ? cpu.use : undefined,
     remarkOf: (zone) => zoneRemarkWithout(zone, downIds, language),
     notesOf: ({ id }) => {
       const { state, fill } = byId.get(id) ?? {};

@@ -7,10 +7,10 @@ function drawn(text: string, fail: string): string[] {
   const page = reportPage(reportData(text, { fail }));
   const [drawing = ''] =
     /<figure class="topology".*?<\/figure>/s.exec(page.split('class="simulation"')[1] ?? '') ?? [];
-  const [picture = ''] = drawing.split('<figcaption');
+  const picture = drawing.replace(/<span class="key">.*?<\/span>/g, '');
   const all = (pattern: RegExp) => [...picture.matchAll(pattern)].map(([, found = '']) => textOf(found));
   return [
-    all(/<span class="ends">([^<]*)<\/span><span class="if-cut/g)
+    all(/<span class="ends[^"]*">([^<]*)<\/span><span class="if-cut/g)
       .sort()
       .join(', '),
     all(/<div class="effects">(.*?)<\/div>/g)
@@ -38,7 +38,14 @@ describe('a cut in the drawing', () => {
       '✓✓✕',
       'cutOff cutOff cutOff',
     ],
-    ['a link between cities', twoCities, 'link=east:west', 'z1 – z3, z2 – z3', '✓✓✕', 'cutOff cutOff cutOff'],
+    [
+      'a link between cities',
+      twoCities,
+      'link=east:west',
+      'east – west, z1 – z3, z2 – z3',
+      '✓✓✕',
+      'cutOff cutOff cutOff',
+    ],
     ['a link and a TiDB', threeZones, 'link=z1:z2,tidb=10.0.3.1:4000', 'z1 – z2', '▲✕', 'failed'],
     ['a link in the table of five zones', topologyText(5, 1), 'link=z1:z2', 'z1 – z2', '▲✕✓✓✓', ''],
     ['no link for a zone that is down', threeZones, 'zone=z3', '', '', 'failed failed failed'],

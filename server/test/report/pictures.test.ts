@@ -7,6 +7,7 @@ import { clusterSvg } from '#server/report/compare/svg';
 import { momentAt } from '#server/report/course/moments';
 import { fullestDisk } from '#server/report/curves';
 import { drawCluster } from '#server/report/drawing';
+import { reportPage } from '#server/report/page';
 import { percentOf } from '#server/report/picture/appearance';
 import { levelOf } from '#server/report/picture/levels';
 import { axisPositionOf, eventTicks, sliderStopsOf } from '#server/report/time-axis';
@@ -35,28 +36,29 @@ describe('the drawing', () => {
   const inCities = three
     .replace('[zone,', '[region, zone,')
     .replace(/zone: "z(\d)"/g, (label, zone) => `region: ${zone < 3 ? 'east' : 'west'}, ${label}`);
+  // Tooltips count as text, because the SVG prints what the page keeps in them.
   const rows: readonly (readonly [name: string, text: string, wanted: RegExp, plan?: string])[] = [
     [
       'has the roles inside a shared machine',
       three,
-      /3 shared machines.* z1 1 replica · 33 % of leaders h1-1 PD TiDB TiKV read.* z2/,
+      /z1 1 replica of each Region h1-1 (PD TiDB|TiDB PD) TiKV z2/,
     ],
-    ['groups machines by rack', withRacks, /r1 h1-1 PD TiDB TiKV r2 h1-2 read.* z2/],
+    ['groups machines by rack', withRacks, /r1 h1-1 (PD TiDB|TiDB PD) TiKV r2 h1-2 z2/],
+    ['has one card without labels', withoutLabels, /^Machines (PD b TiKV TiKV|b TiKV TiKV PD) TiKV/],
     [
-      'has one column without labels, and no sizes',
-      withoutLabels,
-      /1 PD 3 TiKV on 2 machines Machines p a b TiKV TiKV/,
+      'names no machine of a large cluster',
+      topologyText(3, 20),
+      /z1 1 replica of each Region (PD TiDB|TiDB PD) z2/,
     ],
-    ['names no machine of a large cluster', topologyText(3, 20), /57 TiKV.* leaders PD TiDB read.* z2/],
     [
       'sets apart what has no zone',
       three.replace('10.0.1.1', 'p.example.com'),
-      /z1.*z2.*z3.*Location unknown p\b(?!\.)/,
+      /z1.*z2.*z3.*Location unknown PD/,
     ],
     [
       'marks a guessed zone',
       three.replace('10.0.1.1', '10.0.1.9'),
-      /leaders 10\.0\.1\.9 .*zones of 1 PD are guessed/,
+      /z1 .*PD.* z2 .*zones of 1 PD are guessed/,
     ],
     [
       'skips levels that no store has',
@@ -71,14 +73,22 @@ describe('the drawing', () => {
     [
       'shows a zone that rejects leaders',
       withSetting(three, 'label-property: { reject-leader: [{ key: zone, value: z3 }] }'),
-      /z2 1 replica · 50 % of leaders.*z3 1 replica · no leaders/,
+      /z2 1 replica of each Region.*z3 1 replica, no leaders/,
     ],
     ['counts no copies if a store lacks its zone', three.replace('zone: "z3", ', ''), /^(?!.* cop(y|ies))/],
+    ['says how far the other city is', inCities, /west is 8 ms away z3/, 'network: { region: 8 ms }'],
+    ['marks an assumed distance between cities', inCities, /west is 30 ms away \(assumed\) z3/],
     [
-      'marks only the assumed round trip',
+      'says which city has the application',
       inCities,
-      / 1 ms (· )?assumed .*8 ms (?!.*assumed)/,
-      'network: { region: 8 ms }',
+      /east is 20 ms away z1.*west has the application z3/,
+      'workload: { zone: z3 }\nnetwork: { links: [{ between: [east, west], roundTrip: 20 ms }] }',
+    ],
+    [
+      'names each link if the zones of two cities are not equally far apart',
+      inCities,
+      /^(?!.*away).*z1 – z3 20 ms/,
+      'network: { links: [{ between: [z1, z3], roundTrip: 20 ms }] }',
     ],
     // Two of three leaders are 9 ms away, so a trip takes 6 ms. A read has 2.5 trips. A write has 3.5, and 9 ms for the majority.
     [
@@ -88,70 +98,64 @@ describe('the drawing', () => {
       'network: { host: 0.001 ms, zone: 9 ms }',
     ],
     ['has no link and no wait with one site', topologyText(1, 3), /^(?!.*\d ms)/],
+    ['has no link and no wait that is only assumed between zones', three, /^(?!.*\d ms)/],
     [
       'gives a bandwidth',
       three,
-      /20 ms (· )?1 Gbit\/s/,
+      /z1 – z3 20 ms (· )?1 Gbit\/s/,
       'network: { links: [{ between: [z1, z3], roundTrip: 20 ms, bandwidth: 1 Gbit/s }] }',
     ],
     [
       'marks a busy link',
       three,
-      /▲ (z1 – z3 )?1 ms (· )?assumed (· )?\S+ % used/,
+      /▲ z1 – z3 1 ms (· )?assumed (· )?\S+ % used/,
       'workload: { qps: 20000 }\nnetwork: { links: [{ between: [z1, z3], bandwidth: 1 Mbit/s }] }',
     ],
     [
-      'names a line that sites share',
-      inCities,
-      /east – west 20 ms/,
-      'network: { links: [{ between: [east, west], roundTrip: 20 ms }] }',
-    ],
-    [
-      'has a table for five sites',
+      'has the stated link among five sites',
       topologyText(5, 1),
-      /z1 z2 z3 z4 z2 .* z5 (z1 – z5 )?7 ms/,
+      /z5 .* write \S+ ms z1 – z5 7 ms/,
       'network: { links: [{ between: [z1, z5], roundTrip: 7 ms }] }',
     ],
     ['leaves out the links of 13 sites', topologyText(13, 1), /links of 13 sites are too many/],
-    ['has the application', three, /Application in z2 · 20k QPS/, 'workload: { qps: 20000, zone: z2 }'],
     [
-      'gives the range of sizes',
+      'gives the hardware',
       three,
-      /8–16 cores · 64 GiB 2 TB per store/,
+      /8(–16)? cores · 64 GiB · 2 TB per store/,
       'hardware: { default: { cpu: 16, memory: 64 GiB, disk: 2 TB } }\nhosts: { 10.0.1.1: { cpu: 8 } }',
     ],
     [
       'gives no fill without the size of the disks',
       three,
-      /^(?!.*% full)/,
+      /^(?!.*TiKV \d+ %)/,
       'observed: { storeUsed: 760 GB }',
     ],
     [
-      'gives the fill',
+      'gives the fill of the stores only',
       three,
-      /2 TB, 38 % full/,
+      /h1-1 (PD TiDB|TiDB PD) TiKV 38 %/,
       'hardware: { tikv: { disk: 2 TB } }\nobserved: { storeUsed: 760 GB }',
     ],
     [
       'gives no fill above the whole',
       three,
-      /1 TB, too small/,
+      /TiKV &gt; 100 %/,
       'hardware: { tikv: { disk: 1 TB } }\nworkload: { data: 90 TB }',
     ],
     [
       'draws the zones that PD ignores',
       topologyText(3, 3).replace('location-labels', 'location-label'),
-      /z1 .*h1-2.* z2 .* z3 .*▲ PD ignores these zones, so all 3 replicas/,
+      /z1 ▲ ignored by PD .* z2 .* z3 .*▲ PD ignores these zones, so all 3 replicas/,
     ],
     [
       'does not say that one store can hold all replicas',
       three.replace('[zone, host]', '[host]'),
-      /z1 h1-1.*▲ PD ignores these zones when/,
+      /h1-1.*▲ PD ignores these zones when/,
     ],
     [
       'draws the cities that PD ignores',
       inCities.replace('[region, ', '['),
-      /east.*z1 1 replica.*west.*▲ PD ignores these regions when/,
+      /east ▲ ignored by PD z1 1 replica.*west.*▲ PD ignores these regions when/,
     ],
     [
       'draws no ignored zone that has all stores',
@@ -160,9 +164,10 @@ describe('the drawing', () => {
     ],
     ['keeps names as text', topologyText(2, 1, (zone) => `<b>${zone}`), /&lt;b&gt;1/],
     [
-      'keeps names as text in a table',
+      'keeps names as text in a link',
       topologyText(5, 1, (zone) => `<img src='${zone}'>`),
-      /&lt;img src=&#39;1&#39;&gt; &lt;img/,
+      /&lt;img src=&#39;1&#39;&gt; – &lt;img/,
+      'network: { zone: 9 ms }',
     ],
   ];
   for (const [name, text, wanted, plan] of rows) {
@@ -178,18 +183,32 @@ describe('the drawing', () => {
       assert.ok(cluster);
       const described = describeCluster(cluster, plans.get(cluster));
       const picture = pictureOf(topologyOf(cluster, lines, described), described, 'en');
-      const look = { caption: 'squares', fillOf: () => undefined } as const;
+      const look = { fillOf: ({ id }: { id: string }) => picture.fills.get(id) };
       for (const { text: markup } of [
         drawCluster(picture, [], look, { language: 'en', id: 'd', cluster: '' }),
-        clusterSvg({ picture, addedIds: new Set(), removed: [], fills: new Map() }, ''),
+        clusterSvg({ picture, addedIds: new Set(), removed: [] }, ''),
       ]) {
-        assert.match(textOf(markup.replace(/<title>.*?<\/title>|<\/span>/g, ' ')), wanted);
+        const tooltips = [...markup.matchAll(/(?:<small title="|&#10;)([^"]*)/g)].map(
+          ([, tooltip]) => tooltip,
+        );
+        assert.match(
+          [textOf(markup.replace(/<title>.*?<\/title>|<\/span>/g, ' ')), ...tooltips].join(' '),
+          wanted,
+        );
         assert.doesNotMatch(markup, /<img|<b>\d+</);
         for (const { id } of cluster.instances)
           assert.equal(markup.split(` ${id}`).length, 2, `${id} is drawn once`);
       }
     });
   }
+
+  it('marks the limit that PD has', () => {
+    const plan = 'hardware: { tikv: { disk: 2 TB } }\nobserved: { storeUsed: 760 GB }';
+    const limits = [three, withSetting(three, 'schedule.low-space-ratio: 0.9')].map(
+      (text) => /class="cards[^>]* data-limit="(\d+)"/.exec(reportPage(reportData(text, { plan })))?.[1],
+    );
+    assert.deepEqual(limits, ['80', '90']);
+  });
 
   it('fills a bar by the per cent, and never draws a little data as empty', () => {
     assert.deepEqual([0, 0.001, 0.55, 1, 4].map(percentOf).map(levelOf), ['00', '01', '55', '99', '99']);
@@ -258,6 +277,24 @@ describe('the timeline', () => {
     assert.ok(result !== undefined && result.stores.length === 6);
     const load = result.load.find(({ resource }) => resource === 'disk-space');
     assert.equal(fullestDisk.sharesOf(result)[0]?.share.toFixed(2), load?.before.toFixed(2));
+  });
+
+  it('follows a lost zone with the remarks of the zones and the CPU of the other TiDB', () => {
+    const text = topologyText(3, 2).replace(
+      /(?<=tidb_servers:.*)(10\.0\.\d)\.1\n(?=.*tikv_servers)/gs,
+      '$1.9\n',
+    );
+    const plan = `workload: { data: 20 GB, qps: 12000 }\n${hardware}`;
+    const [cluster] = reportData(text, { plan, fail: 'zone=z3' }).clusters;
+    const [result] = cluster?.simulations ?? [];
+    assert.ok(cluster && result);
+    const [before, last] = [result.steps[0], result.steps.at(-1)].map((step) =>
+      momentAt(step?.tMs ?? 0, result, { stops: [0, 1], curves: [] }, cluster, 'en'),
+    );
+    assert.deepEqual(new Set(before?.remarks.map(({ text }) => text)), new Set(['1 replica of each Region']));
+    assert.match(last?.remarks.map(({ text }) => text).join() ?? '', /^([45]\d % of the leaders,){2}✕ down$/);
+    // Two TiDB do the work of three.
+    assert.ok(Math.abs((last?.cpu ?? 0) - 1.5 * (before?.cpu ?? Number.NaN)) <= 1.5);
   });
 
   it('has no more stops than a page can hold', () => {

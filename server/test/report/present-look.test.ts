@@ -4,12 +4,12 @@ import type { ReportData } from '#core/model/results/report';
 import { reportPage } from '#server/report/page';
 import { reportData, textOf, topologyText } from './fixture';
 
-/** Each square and chip of the first drawing below a mark: its classes, tooltip, fill of 20 and state. */
+/** Each square and chip of the first drawing below a mark: its classes, tooltip, fill in per cent and state. */
 function drawn(data: ReportData, below = 'id="cluster-1-overview"'): { nodes: string[]; caption: string } {
   const page = reportPage(data);
   const [figure = ''] = /<figure class="topology.*?<\/figure>/s.exec(page.slice(page.indexOf(below))) ?? [];
   const node =
-    /class="(?:store|chip) ([^"]+)" title="([^"]+)" data-node="\d+"(?: data-fill="(\d+)")?(?: data-state="(\w+)")?/g;
+    /class="(?:store|chip) ([^"]+)" title="([^"&]+)[^"]*" data-node="\d+"(?: data-fill="(\d+)")?(?: data-state="(\w+)")?/g;
   return {
     nodes: [...figure.matchAll(node)].map(([, ...parts]) => parts.map((part) => part ?? '-').join(' | ')),
     caption: textOf(figure.slice(figure.indexOf('<figcaption'))),
@@ -50,16 +50,16 @@ describe('the drawing of a running cluster', () => {
     assert.deepEqual(
       nodes.filter((node) => !node.endsWith('- | -')),
       [
-        'tikv | TiKV 10.0.1.1:20160 (disk 25 % full) | 5 | -',
-        'tikv | TiKV 10.0.1.2:20160 (disk 85 % full) | 17 | low',
+        'tikv | TiKV 10.0.1.1:20160 (disk 25 % full) | 25 | -',
+        'tikv | TiKV 10.0.1.2:20160 (disk 85 % full) | 85 | low',
         'pd | PD 10.0.2.1:2379 (down) | - | failed',
-        'tikv | TiKV 10.0.2.1:20160 (down, disk 50 % full) | 10 | failed',
-        'tikv | TiKV 10.0.2.2:20160 (down, disk 50 % full) | 10 | failed',
-        'tikv | TiKV 10.0.3.1:20160 (leaving, disk 10 % full) | 2 | impaired',
-        'tikv | TiKV 10.0.3.2:20160 (disk 50 % full) | 10 | -',
+        'tikv | TiKV 10.0.2.1:20160 (down, disk 50 % full) | 50 | failed',
+        'tikv | TiKV 10.0.2.2:20160 (down, disk 50 % full) | 50 | failed',
+        'tikv | TiKV 10.0.3.1:20160 (leaving, disk 10 % full) | 10 | impaired',
+        'tikv | TiKV 10.0.3.2:20160 (disk 50 % full) | 50 | -',
       ],
     );
-    assert.match(caption, /disk use of each store\..* down impaired or leaving low on space$/);
+    assert.match(caption, /PD’s limit of 80 % impaired or leaving/);
   });
 
   it('keeps them down while another failure is simulated', () => {
@@ -90,7 +90,8 @@ hardware: { default: { cpu: 32, memory: 128 GiB, disk: 1 TB } }
         'tikv | TiKV | filled',
       ]);
     }
-    assert.match(textOf(reportPage(made)), /1 TiFlash Compute 32 cores · 128 GiB 2 TiFlash Write/);
+    assert.match(textOf(reportPage(made)), /TiFlash Write TiFlash Write TiFlash Compute/);
+    assert.match(reportPage(made), /title="TiFlash Compute Node \S+&#10;32 cores · 128 GiB"/);
     const rows = textOf(reportPage(made)).match(/10\.7\.0\.3\d:9000 Up [^%]*? S3/g);
     assert.equal(rows?.length, 2, 'the table of stores has no share of a disk for a Write Node');
   });

@@ -6,7 +6,6 @@ import { formatIn, type Language, tr } from '../../base/messages/message';
 import { columnLevelOf, locationOf, machinesOf, nodesIn } from '../../generate/reshape/locations';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { OptionSheet } from '../../model/results/proposal/option-sheet';
-import { fillsOf } from '../../present/picture/fills';
 import { pictureOf } from '../../present/picture/picture';
 import { topologyOf } from '../../present/picture/topology';
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
@@ -31,7 +30,6 @@ export function sheetOf(
     picture: pictureOf(topologyOf(opened.cluster, new Map(), described), described, language),
     addedIds: new Set(described.nodes.flatMap(({ id }) => (oldIds.has(id) ? [] : id))),
     removed: removedParts(before, described, language),
-    fills: fillsOf(described),
   };
 }
 

@@ -27,7 +27,8 @@ export function editablePicture(
   toPlace: ReadonlySet<string>,
   view: View,
 ): Markup {
-  const { picture, addedIds, fills } = sheet;
+  const { picture, addedIds } = sheet;
+  const { fills } = picture;
   const format = formatIn(view.language);
   const columns = picture.cities.flatMap((city) => city.zones);
   const machines = columns.flatMap(({ group }) => machinesIn(group));

@@ -151,9 +151,9 @@ ${assumptions.length > 0 ? html`<h2>${format(messages.assumptions)}</h2><ul clas
 }
 
 /** Explains only what a picture has. */
-function legendOf({ picture, fills }: OptionSheet) {
+function legendOf({ picture }: OptionSheet) {
   return [
     ...(picture.density === 'many' ? [messages.squares] : []),
-    ...(fills.size > 0 ? [messages.bars] : []),
+    ...(picture.fills.size > 0 ? [messages.bars] : []),
   ];
 }

@@ -11,7 +11,7 @@ import type {
 } from '#core/model';
 import { machinesIn } from '#core/present';
 import { html, type Markup } from '../markup';
-import { percentOf } from '../picture/appearance';
+import { overfull, percentOf } from '../picture/appearance';
 import { at, type Box, flowed, framed, stacked, textBox } from '../picture/boxes';
 import { nodeName } from '../picture/names';
 import { instanceRoleName } from '../role-names';
@@ -173,12 +173,12 @@ function box(
   instance: TopologyInstance,
   name: string,
   width: number,
-  { picture, addedIds, fills }: OptionSheet,
+  { picture, addedIds }: OptionSheet,
 ): Box {
-  const fill = fills.get(instance.id);
+  const fill = picture.fills.get(instance.id);
   const height = name === '' ? 16 : px.line + (fill === undefined ? 0 : px.bar + 3);
   const share = Math.min(1, fill ?? 0);
-  const figure = fill === undefined ? '' : `${percentOf(fill)} %`;
+  const figure = fill === undefined ? '' : fill > 1 ? overfull : `${percentOf(fill)} %`;
   const bar = (length: number, colour: string, from = 0) =>
     html`<rect x="${5 + Math.round(from * (width - 10))}" y="${px.line - 2}" width="${Math.ceil(length * (width - 10))}" height="${px.bar}" fill="${colour}"/>`;
   const disk =

@@ -68,6 +68,9 @@ export interface ZoneExtras {
 /** Creates the HTML attributes that make a part clickable. */
 export type PartButtons = Pick<FailureButtons, 'attributesFor'>;
 
+/** Stands for the fill of a disk that cannot hold its data. */
+export const overfull = '> 100 %';
+
 /** Returns a share in whole per cent. A disk with any data is never drawn as empty. */
 export function percentOf(share: number): number {
   return share <= 0 ? 0 : Math.max(1, Math.round(share * 100));

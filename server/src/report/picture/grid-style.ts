@@ -53,15 +53,17 @@ button.name:hover { color: var(--link); text-decoration: underline; }
 
 .cards .rows { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(var(--node), 100%), 1fr)); gap: 5px; }
 .cards .rows.services { display: flex; flex-wrap: wrap; }
-.services > * { flex: 1 1 var(--chip, 56px); }
+.services > * { flex: 1 1 0px; }
 .cards .services > .chip { min-width: max-content; }
-.cards .rows.terse { --node: 88px; }
+.cards .rows.terse:has([data-fill]) { --node: 82px; }
 .cards .rows.wide { --node: 140px; }
-.frames { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(156px, 100%), 1fr)); gap: 5px; }
+.frames { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(var(--frame, 200px), 100%), 1fr)); gap: 5px; }
 .rack, .machine { display: flex; flex-wrap: wrap; align-content: start; gap: 0 3px; min-width: 0; }
-:is(.rack, .machine) > .name { padding-left: 2px; color: var(--soft); font-weight: 500; }
-:is(.rack, .machine) > div { display: grid; flex: 1 1 136px; gap: 4px; min-width: 0; }
+:is(.rack, .machine) > .name { padding-left: 2px; color: var(--soft); font-weight: 500; font-variant-numeric: tabular-nums; letter-spacing: -.03em; }
+:is(.rack, .machine) > div { display: grid; flex: 1 1 144px; gap: 4px; min-width: 0; }
 :is(.rack, .machine) :is(.rows, .frames) { gap: 4px; }
+.roomy { --frame: 156px; }
+.compact .machine > .name { min-width: 32px; }
 .roomy .machine { padding: 0 4px 4px; border-radius: 8px; background: var(--card); }
 .roomy .machine > div, .rack:has(.frames) > div { flex-basis: 100%; }
 .rows > *, .bucket { position: relative; display: flex; flex-wrap: wrap; justify-content: space-between; align-items: baseline; align-content: start; gap: 0 3px; min-width: 0; }
@@ -84,14 +86,13 @@ button.name:hover { color: var(--link); text-decoration: underline; }
 .rows > [data-fill]::after { background: linear-gradient(to right, transparent var(--limit, 100%), var(--fg) 0 calc(var(--limit, 100%) + 2px), transparent 0); }
 .cards button[data-node]:hover { border-color: var(--link); }
 
-.many { --chip: 0px; }
 .many .rows { gap: 3px; }
 .many .frames { gap: 2px 12px; }
 .many .rack > div { flex-basis: 100px; }
 .cells { --cell: clamp(10px, (100cqw - 46px) / 10, 24px); display: flex; flex-wrap: wrap; gap: 2px 3px; }
 .cells > div { position: relative; display: flex; gap: 1px; padding-bottom: 5px; }
 .cells .store { width: var(--cell); height: 20px; border-radius: 3px; font-size: 10px; line-height: 18px; text-align: center; }
-.cells [data-fill] { background: linear-gradient(to top, transparent var(--limit), var(--fg) 0 calc(var(--limit) + 1px), transparent 0),
+.cells [data-fill] { background: linear-gradient(to top, transparent var(--limit), color-mix(in srgb, var(--fg) 45%, transparent) 0 calc(var(--limit) + 1px), transparent 0),
   linear-gradient(to top, color-mix(in srgb, var(--blue) 70%, var(--bg)) min(var(--was, 100%), var(--fill)), var(--amber) 0 var(--fill), var(--tint) 0); }
 .joint { position: absolute; inset: auto 0 0; width: 100%; height: 5px; border-block: 1.5px solid transparent; background: var(--track) padding-box; }
 button.joint:hover { background-color: var(--link); }
@@ -102,6 +103,7 @@ button.joint:hover { background-color: var(--link); }
 :is(.cards, .key) [data-state=impaired][data-state] { border: 1px dotted var(--yellow); outline-color: var(--focus); box-shadow: 0 0 0 .5px var(--yellow); background-color: color-mix(in srgb, var(--yellow) 12%, var(--bg)); }
 :is(.cards, .key) [data-state=cutOff][data-state] { border: 1px dashed var(--yellow); background-color: color-mix(in srgb, var(--yellow) 12%, var(--bg)); }
 :is(.cards, .key) [data-state=outside][data-state] { border: 1px dashed var(--faint); background: none; }
+.chip[data-state=cutOff] small { visibility: hidden; }
 .cards .new[data-node] { border: 1px dashed var(--green); background-color: color-mix(in srgb, var(--green) 10%, var(--bg)); }
 .cards .rows .new small { color: color-mix(in srgb, var(--green) 75%, var(--fg)); font-weight: 500; }
 ${failedNode}[data-node] { border: 1px solid color-mix(in srgb, var(--red) 50%, var(--bg)); background: color-mix(in srgb, var(--red) 8%, var(--bg)); color: var(--bad); }
@@ -138,7 +140,7 @@ figcaption > .key { margin: 0 4px 0 2px; }
 .key .store { display: inline-block; width: 13px; height: 13px; border-radius: 3px; font-size: 9px; line-height: 11px; text-align: center; vertical-align: -2px; }
 .key .limit { display: inline-block; width: 2px; height: 11px; margin-right: 2px; background: var(--fg); vertical-align: -1px; }
 .key .limit.flat { width: 11px; height: 1px; vertical-align: middle; }
-@container picture (max-width: 440px) { .region { flex-basis: 100%; --zone: 100%; --node: 80px; } }
+@container picture (max-width: 440px) { .region { flex-basis: 100%; --zone: 100%; --node: 80px; } .roomy .frames { grid-template-columns: 100%; } }
 :is(.vscode-high-contrast, .vscode-high-contrast-light) :is(.topology, .shape) { --edge: var(--line); }
 :is(.vscode-high-contrast, .vscode-high-contrast-light) .roomy .machine { outline: 1px solid var(--line); outline-offset: -1px; }
 @media (forced-colors: active) { .cards [data-node], .joint, .key > * { forced-color-adjust: none; color: CanvasText; --edge: CanvasText; } }`;

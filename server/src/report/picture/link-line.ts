@@ -8,6 +8,7 @@ import { type Context, part } from './nodes';
 
 const messages = {
   cut: trAs('a link', 'cut'),
+  isCut: tr('link is cut'),
   links: tr('Links'),
   more: tr('More links'),
 };
@@ -25,7 +26,7 @@ export function wire(link: PictureLink, context: Context, words?: string): Marku
   const isCut = context.cutLinks?.has(name);
   // The style sheet shows one of the two texts, depending on the moment of the simulation.
   const text = isCut
-    ? html`${ends}<span class="if-cut value failed">${statusMarks.failed} ${translate(messages.cut, context.language)}</span><span class="if-whole">${figures}</span>`
+    ? html`${ends}<span class="if-cut value failed">${statusMarks.failed} ${translate(words ? messages.isCut : messages.cut, context.language)}</span><span class="if-whole">${figures}</span>`
     : html`${mark}${ends}${figures}`;
   return html`<span class="wire${isCut ? ' severed' : ''}">${textButton({ kind: 'link', subject: name }, text, context)}</span>`;
 }

@@ -26,14 +26,20 @@ import { machinesIn } from '#core/present';
 import type { View } from '../links';
 import { html, type Markup } from '../markup';
 import { instanceRoleName } from '../role-names';
-import { classOf, type DrawingAppearance, isStore, type PartButtons, percentOf } from './appearance';
+import {
+  classOf,
+  type DrawingAppearance,
+  isStore,
+  overfull,
+  type PartButtons,
+  percentOf,
+} from './appearance';
 import { levelOf } from './levels';
 import { nodeName } from './names';
 
 const messages = {
   full: tr('{share} full'),
   cpu: tr('CPU {share}'),
-  tooSmall: trAs('disk', 'too small'),
   isNew: trAs('node', 'new'),
 };
 
@@ -168,7 +174,7 @@ function figureOf(
   fill: number | undefined,
   { cpu, language }: Context,
 ): Markup | undefined {
-  if (fill !== undefined && fill > 1) return html`<small>${translate(messages.tooSmall, language)}</small>`;
+  if (fill !== undefined && fill > 1) return html`<small>${overfull}</small>`;
   const [kind, share] = role === 'tidb' ? (['cpu', cpu] as const) : (['full', fill] as const);
   if (share === undefined) return undefined;
   const [before, after] = wordsAround(messages[kind], language).map(

@@ -8,6 +8,4 @@ export interface OptionSheet {
   readonly addedIds: ReadonlySet<string>;
   /** What today's cluster has and the option lacks, such as `z3, with 5 machines`. */
   readonly removed: readonly string[];
-  /** The used fraction of each store's disk, by the store's id. A store is missing if that is unknown. */
-  readonly fills: ReadonlyMap<string, number>;
 }
