@@ -98,6 +98,7 @@ export type { LimitStep, PurchasePlan, UseChart } from './results/size/purchase-
 export type { Figure, Holding, LimitCurve, QuickSizeResult, SizeResult } from './results/size-result';
 export { recoveryOf } from './results/state';
 export { warningsBesideRemarks } from './results/statements/remark';
+export { remarksOf } from './results/statements/remark';
 export { fromRemarkedJson, toRemarkedJson } from './results/statements/transport';
 export type { DiskAccount } from './results/symptom';
 export { assumesId, isWorse, trouble, verdictOf, verdictSentence } from './results/verdict';

@@ -63,7 +63,7 @@ export {
   rightColumn,
   type SummaryOptions,
 } from './summaries/parts';
-export { arePriced, remedyCost, remedyNote } from './summaries/remedies';
+export { arePriced, remedyCost, remedyFigure, remedyNote } from './summaries/remedies';
 export { simulateSummary } from './summaries/simulate';
 export { headlineClause, simulateBrief } from './summaries/simulate/brief';
 export { simulateKeyFigures } from './summaries/simulate/key-figures';

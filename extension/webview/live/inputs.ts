@@ -10,11 +10,15 @@
 import { on } from '../../../server/src/protocol/page-events';
 import { isSameProposal, type PlanView } from '../../../server/src/protocol/what-if';
 import type { PageMessage, PageUpdate, ProposalUpdate, ReportUpdate } from '../messages';
+import { topicEvent } from '../swap/open-tab';
 import { Controls, type Target, targetOf } from './controls';
 import { keepControlsInPlace, markBusy, replacePart, showStatus } from './parts';
 
 /** The debounce delay of a text field in a slow form. */
 const debounceMs = 500;
+
+/** The content of an open fold that is computed only on request. */
+const openFold = 'details[open] [data-fold]';
 
 type Field = HTMLInputElement | HTMLSelectElement | HTMLTextAreaElement;
 
@@ -67,16 +71,35 @@ export class LiveInputs {
       if (target.type === 'textarea') for (const name of measuredFields) delete this.typed[name];
       this.request(form, target.type === 'text' && form.dataset.inputs !== '' ? debounceMs : 0);
     });
-    const choose = (control: HTMLElement, value: string | undefined) => {
+    const choose = (
+      control: HTMLElement,
+      value: string | undefined,
+      choice = control.dataset.choice ?? '',
+    ) => {
       const form = control.closest<HTMLElement>('[data-inputs]');
       if (form === null) return;
-      const [{ cluster }, { choice = '' }] = [form.dataset, control.dataset];
+      const { cluster } = form.dataset;
       this.planViews.set(cluster, { ...this.planViews.get(cluster), [choice]: value });
       this.request(form, 0, this.isSettled);
     };
     on('click', '[data-inputs] [data-choice]:not(select)', (button) => choose(button, button.dataset.value));
     on('change', '[data-inputs] select[data-choice]', (list) =>
       choose(list, (list as HTMLSelectElement).value),
+    );
+    document.addEventListener(topicEvent, (event) => {
+      if (!(event instanceof CustomEvent && event.target instanceof HTMLElement)) return;
+      const { cluster } = event.target.dataset;
+      this.planViews.set(cluster, { ...this.planViews.get(cluster), request: '' });
+      choose(event.target, event.detail, 'chart');
+    });
+    // The event `toggle` does not bubble.
+    document.addEventListener(
+      'toggle',
+      ({ target }) => {
+        const isEmptyFold = target instanceof HTMLElement && target.querySelector(`${openFold}:empty`);
+        if (isEmptyFold && this.form?.contains(target)) this.request(this.form, 0, this.isSettled);
+      },
+      { capture: true },
     );
     on('keydown', '[data-inputs]', (form, { key, isComposing, target }) => {
       if (key === 'Enter' && !isComposing && isField(target)) this.request(form, 0);
@@ -146,7 +169,8 @@ export class LiveInputs {
     }
     const inputs = { ...this.typed, ...this.controls.valuesOf(form) };
     const html = isPlanOnly ? undefined : this.foreseenHtml.get(JSON.stringify(inputs));
-    const shown = this.planViews.get(cluster);
+    const fold = form.querySelector<HTMLElement>(openFold)?.dataset.fold;
+    const shown = fold ? { ...this.planViews.get(cluster), fold } : this.planViews.get(cluster);
     const send = () =>
       this.send({
         type: 'inputs',

@@ -19,6 +19,8 @@ export function replacePart(fresh: Element, isLatest: boolean): void {
   // that the part does not flicker while a slider is dragged.
   else for (const animation of part.getAnimations()) animation.currentTime = 0;
   part.inert = fresh.hasAttribute('inert');
+  // The plan brings the whole answer for the files, and a shorter one would only flicker before it.
+  if (fresh.querySelector('[data-origin=interim]') && part.querySelector('[data-origin=files]')) return;
   const { innerHTML } = fresh;
   if (part.inert || appliedHtml.get(part) === innerHTML) return;
   appliedHtml.set(part, innerHTML);

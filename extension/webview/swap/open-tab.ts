@@ -1,5 +1,8 @@
 import { type ReportPlace, tabOf } from '../../../server/src/protocol/report-place';
 
+/** The event that asks the form of the tab *Capacity* for the picture of a topic, which is its `detail`. */
+export const topicEvent = 'topic';
+
 /**
  * Opens a tab of the report. For a topic, it also opens the fold whose id ends with that topic. The tab *Failures* opens
  * in the cluster that has the simulation. Other tabs open in the current cluster.
@@ -10,6 +13,10 @@ export function openReportTab(place: ReportPlace): void {
     tab === 'failures' ? document.querySelector('.simulation')?.closest('.cluster') : null;
   const cluster = simulatedCluster ?? document.querySelector('.cluster.open:not(#clusters)') ?? document;
   cluster.querySelector<HTMLElement>(`[role=tab][data-tab=${tab}]`)?.click();
+  if (tab === 'capacity' && place !== tab)
+    cluster
+      .querySelector('.what-if')
+      ?.dispatchEvent(new CustomEvent(topicEvent, { bubbles: true, detail: place }));
   const fold = cluster.querySelector(`details[id$="-${tab}-${place}"]`);
   if (!fold) return;
   if (!fold.hasAttribute('open')) fold.querySelector('summary')?.click();

@@ -52,9 +52,11 @@ export interface PlanView {
   readonly months?: string;
   /** The kind of a remedy. The default is the one that the headline names first. */
   readonly option?: string;
-  /** A component and a resource, such as `tidb/cpu`. The default is the one that is short first. */
+  /** A component and a resource, such as `tidb/cpu`, or a topic such as `memory`. The default is that of the headline. */
   readonly chart?: string;
-  /** Not empty while the purchase request is previewed. */
+  /** The open fold, `arithmetic` or `roles`. The others are not computed. */
+  readonly fold?: string;
+  /** Not empty while the purchase request is previewed. With `open`, it first asks for the values that it lacks. */
   readonly request?: string;
   /** The kind of the followed request, the site of its TiDB, and the site of its row's leader. */
   readonly kind?: string;

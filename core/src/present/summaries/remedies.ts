@@ -1,12 +1,15 @@
 /** Words the remedies of `size` for the terminal, the report and the purchase request. */
 
-import { formatIn, type Language, type Template, tr } from '../../base/messages/message';
+import { sum } from '../../base/collections/sum';
+import { formatIn, type Language, message, type Template, tr, trAs } from '../../base/messages/message';
 import { joinList, punctuation } from '../../base/messages/punctuation';
 import { printNumber } from '../../base/units/print';
 import type { NextStep } from '../../model/results/next-step';
+import { printAddedCost } from '../../model/results/proposal/added-cost';
 import type { Saving } from '../../model/results/proposal/saving';
 import type { Remedy } from '../../model/results/remedy';
 import type { SizeResult } from '../../model/results/size-result';
+import type { KeyFigure } from '../key-figure';
 import { commandForSameCluster, type SummaryOptions } from './parts';
 
 const messages = {
@@ -38,6 +41,29 @@ export function remedyCost(remedy: Remedy, currency: string, language: Language)
   );
   const isUnpriced = remedy.costPerMonth === null && remedy.purchases.length > 0;
   return joinList(amounts, language) || format(isUnpriced ? messages.unpriced : messages.free);
+}
+
+const figureWords = {
+  label: tr('Extra cost'),
+  monthly: tr('a month'),
+  once: trAs('after a price', 'once'),
+  more: tr('a month, and {cost} once'),
+};
+
+/** Returns the added cost of a remedy as a large figure. It is undefined if that is unknown, or nothing. */
+export function remedyFigure(remedy: Remedy, currency = 'USD'): KeyFigure | undefined {
+  const costs = costsOf(remedy);
+  const monthly = costs.find(([, template]) => template === messages.monthly)?.[0] ?? 0;
+  const once = sum(costs.map(([cost]) => cost)) - monthly;
+  if (costs.length === 0) return undefined;
+  const note = monthly ? (once ? figureWords.more : figureWords.monthly) : figureWords.once;
+  return {
+    id: 'cost',
+    label: message(figureWords.label),
+    value: printAddedCost(monthly || once),
+    suffix: currency,
+    note: message(note, { cost: printNumber(once) }),
+  };
 }
 
 /** Returns true if any of the remedies has a price, so that a column of costs says something. */

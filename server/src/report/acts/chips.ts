@@ -116,15 +116,15 @@ export function askStepButton(keys: readonly string[], view: View): Markup | und
 }
 
 /**
- * Returns a button for the values that the verdict lacks and that no chip shows, such as the size of the disks. There
- * is none if the next step already asks for one of them with `stepKeys`.
+ * Returns the question for the values that the verdict lacks and that no chip shows, such as the size of the disks.
+ * There is none if a step already asks for one of them with `stepKeys`.
  */
-export function missingValuesRow(stepKeys: readonly string[], view: View): Markup | undefined {
+export function missingValueTasks(stepKeys: readonly string[], view: View) {
   const missing = view.chips?.needed.filter(({ label }) => label === '') ?? [];
-  if (missing.some(({ settles }) => settles.some((key) => stepKeys.includes(key)))) return undefined;
-  const button = askStepButton(
-    missing.map(({ key }) => key),
-    view,
-  );
-  return button && html`<p class="acts">${button}</p>`;
+  const isAsked = missing.some(({ settles }) => settles.some((key) => stepKeys.includes(key)));
+  const keys = missing.map(({ key }) => key);
+  const button = isAsked ? undefined : askStepButton(keys, view);
+  return button
+    ? [{ id: 'missing', sign: 'unknown' as const, text: html`${missing[0]?.question}`, button }]
+    : [];
 }

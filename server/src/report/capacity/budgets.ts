@@ -1,9 +1,6 @@
-/**
- * Draws the main bars of the *Capacity* tab, which show TiKV's disk and memory budgets. Also draws a collapsed section
- * with their calculation and the other bars.
- */
+/** Draws the bars of the *Capacity* tab, and lists their calculation. */
 
-import { formatIn, type Language, punctuation, tr, translate } from '#core/base';
+import { formatIn, type Language, punctuation, tr } from '#core/base';
 import type { Budget, QuickSizeResult } from '#core/model';
 import {
   budgetScope,
@@ -15,48 +12,34 @@ import {
   sizeLines,
   tightestBudgetOf,
 } from '#core/present';
-import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
-import { collapsedSection } from '../screen/folds';
 import { budgetBar } from './bars';
 
-const messages = {
-  details: tr('Calculation'),
-  line: tr('{label}: {text}.'),
-};
+const lineText = tr('{label}: {text}.');
 
-/** The maximum number of bars in the collapsed section. A table elsewhere in the tab lists all budgets. */
-const maxCollapsedBars = 24;
+/** The maximum number of bars beside the main ones. A table elsewhere in the tab lists all budgets. */
+const maxOtherBars = 24;
 
 /** Returns two bars: the tightest disk budget and the tightest memory budget of TiKV. */
 export function mainBars(budgets: readonly Budget[], language: Language): Markup {
   return html`${mainBudgets(budgets).map((budget) => budgetBar(budget, language))}`;
 }
 
-/**
- * Returns a collapsed section with `notes`, the calculation of the main bars, and the other bars. Bars with a problem
- * come first. The notes are the side effects of writing the *What if* values into the files.
- */
-export function calculationSection(
-  size: QuickSizeResult,
-  notes: readonly string[],
-  { id, language }: View,
-): Markup | undefined {
-  const items = [...notes, ...calculationTexts(size, language)].map((text) => html`<li>${prose(text)}</li>`);
-  const budgets = size.budgetsToday;
-  const budgetsOfMainBars = mainBudgets(budgets);
-  const otherBars = budgets
-    .filter((budget) => isMainPartKnown(budget) && !budgetsOfMainBars.includes(budget))
+/** Returns the main bars, and then the others. Of those, the ones with a problem come first. */
+export function allBars(budgets: readonly Budget[], language: Language): Markup {
+  const main = mainBudgets(budgets);
+  const others = budgets
+    .filter((budget) => isMainPartKnown(budget) && !main.includes(budget))
     .sort((a, b) => Number(a.status === 'ok') - Number(b.status === 'ok'))
-    .slice(0, maxCollapsedBars)
+    .slice(0, maxOtherBars)
     .map((budget) => budgetBar(budget, language, budgetScope(budget, language)));
-  if (items.length + otherBars.length === 0) return undefined;
-  return collapsedSection(
-    `${id}-calculation`,
-    translate(messages.details, language),
-    undefined,
-    html`<ul class="items">${items}</ul>${otherBars}`,
-  );
+  return html`${mainBars(budgets, language)}${others}`;
+}
+
+/** Returns the calculation of the main bars, or undefined if there is none. */
+export function calculationList(size: QuickSizeResult, language: Language): Markup | undefined {
+  const items = calculationTexts(size, language).map((text) => html`<li>${prose(text)}</li>`);
+  return items.length === 0 ? undefined : html`<ul class="items">${items}</ul>`;
 }
 
 /** Returns the text that explains each main budget, and the figures for storage, S3 and hot data. */
@@ -64,7 +47,7 @@ function calculationTexts(size: QuickSizeResult, language: Language): string[] {
   const format = formatIn(language);
   const { storage, s3, hot } = sizeLines(size, language);
   const { comma, remark } = punctuation(language);
-  const line = (label: string, text: string) => format(messages.line, { label, text });
+  const line = (label: string, text: string) => format(lineText, { label, text });
   return [
     ...holdingSection(size, language).items,
     ...mainBudgets(size.budgetsToday).map((budget) => {

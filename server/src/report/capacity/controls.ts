@@ -46,6 +46,8 @@ export function controlPanel(controls: readonly WhatIfControl[], view: View): Ma
   const steppersWhere = (isVisible: boolean) =>
     controls
       .filter((control) => !isSlider(control) && visibleStepperKeys.includes(control.key) === isVisible)
+      // The large figure of the disks asks for their size.
+      .filter((control) => control.key !== 'disk' || displayedValue(control) !== '?')
       .map((control) => stepper(control, view));
   const refusals = controls.map(
     ({ key, label, refusal }) =>

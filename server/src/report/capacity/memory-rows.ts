@@ -1,33 +1,28 @@
-/** Draws what each process of a machine may take: a bar for today, a bar for the advised settings, and their table. */
+/** Draws what each process of a machine may take: a bar for today, and one for the advised settings. */
 
 import { formatIn, type Language, naturalByteFamily, printBytes, sum, tr } from '#core/base';
 import type { MachineMemory, MemoryRow } from '#core/model';
-import { memoryRowsSection } from '#core/present';
-import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
 import { statusSign } from '../screen/heading';
-import { tableBlock } from '../screen/values';
 import { gauge } from './bars';
 
 const messages = {
   today: tr('Today; the line is at {total}'),
-  advised: tr('Advised'),
+  advised: tr('What they may take with the advised settings'),
 };
 
 const shadeOf = { tikv: 'main', tiflash: 'repair', tidb: 'rest' } as const;
 
-/** Returns the block of one machine. `fix` is the button that writes the advised settings. */
-export function memoryRowsBlock(machine: MachineMemory, view: View, fix?: Markup): Markup {
-  const { status, title, totalBytes, rows, advice } = machine;
-  const { language } = view;
+/** Returns the bars of one machine. */
+export function memoryBars(machine: MachineMemory, language: Language): Markup {
+  const { status, title, totalBytes, rows } = machine;
   const format = formatIn(language);
-  const { table } = memoryRowsSection(machine, language);
   const total = printBytes(totalBytes, naturalByteFamily(totalBytes));
   const isExceeded = sum(rows.map((row) => row.mayTakeBytes)) > totalBytes;
   const hasAdvised = rows.some(({ advisedBytes }) => advisedBytes !== undefined);
   const today = html`${isExceeded ? html`<small>${format(messages.today, { total })}</small>` : undefined}${bar(machine, (row) => row.mayTakeBytes, language)}`;
   const advised = html`<small>${format(messages.advised)}</small>${bar(machine, (row) => row.advisedBytes ?? 0, language)}`;
-  return html`<div class="budget memory-rows"><h4>${status === 'ok' ? undefined : html`${statusSign(status)} `}${prose(title)}</h4>${today}${hasAdvised ? advised : undefined}<div class="reason">${table && tableBlock(table, view)}</div>${advice && html`<p class="note">${prose(advice)}</p>`}${fix && html`<p class="acts">${fix}</p>`}</div>`;
+  return html`<div class="budget memory-rows"><h4>${status === 'ok' ? undefined : html`${statusSign(status)} `}${prose(title)}</h4>${today}${hasAdvised ? advised : undefined}</div>`;
 }
 
 /** Returns a bar with one segment for each row. Both bars have the scale of today's. */

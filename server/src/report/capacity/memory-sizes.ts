@@ -11,7 +11,7 @@ import { withoutAdvice } from '../sentences';
 
 const enterHitRate = tr('Enter the hit rate from Grafana');
 
-/** Returns the block, or undefined if there are no sizes. It is about the files, so it is hidden while values are tried. */
+/** Returns the block, or undefined if there are no sizes. */
 export function memorySizesBlock(size: SizeResult, view: View): Markup | undefined {
   const [section] = memorySizesSections(size, view.language);
   if (section === undefined) return undefined;

@@ -1,133 +1,75 @@
 /**
- * This module draws the *Capacity* tab: the parts that react to the controls of *What if*, then the next steps and
- * the caveats.
+ * This module draws the tab *Capacity* for the values in the files. In an editor, the plan and the controls of *What if*
+ * come later, with the request `regionwise/whatIf`.
  */
 
-import { remembered, tr, translate, withFields } from '#core/base';
-import { filesHeadline } from '#core/commands';
+import { remembered, tr, translate } from '#core/base';
 import type { ClusterReport, SizeResult } from '#core/model';
-import { composeScreen, type Statement, sizeSummary } from '#core/present';
-import { chipRows, missingValuesRow } from '../acts/chips';
-import { fixButton } from '../findings';
+import { reviewSlot } from '../../protocol/import';
 import type { View } from '../links';
-import { html, type Markup, prose } from '../markup';
-import { answerFolds } from '../screen/answer';
+import { html, type Markup, trusted } from '../markup';
+import { firstScreen } from '../screen/first-screen';
 import { collapsedSection } from '../screen/folds';
-import { stepTasks, taskList } from '../screen/tasks';
-import { capacityFrame } from './what-if';
+import { taskList } from '../screen/tasks';
+import { controlButtons } from './controls';
+import { explainingFolds } from './folds';
+import { capacityHeadline, figuresPart, planFigures, statusPart } from './heading';
+import { chosenPicture, memoryKey, picturesOf } from './picture';
+import { savingPart } from './plan/options';
+import { planParts } from './plan/parts';
+import { tasksAndAssumptions } from './tasks';
+import { barsPart, editsPart, whatIfBody } from './what-if';
 
-const messages = {
-  write: tr('Write this into the file'),
-  caveats: tr('Caveats'),
-  aboutFilesOnly: tr('These are about the files, not about the tried values.'),
-};
+const whatIfTitle = tr('What if…');
 
 /** Holds the tab of a result until its other inputs change. */
 const drawnOf = remembered((_: SizeResult): { tab?: Markup } => ({}));
 
 /** Returns the tab for a complete cluster. Each simulated failure redraws the page, but not this tab. */
-export function capacitySection(
-  size: SizeResult,
-  { input, noSpare, file, otherFiles, purchasePlan }: ClusterReport,
-  { down: _, ...view }: View,
-): Markup {
+export function capacitySection(size: SizeResult, report: ClusterReport, { down: _, ...view }: View): Markup {
+  const { input, noSpare, file, otherFiles } = report;
   const links = view.hrefOf && [file, ...otherFiles].map(({ path }) => view.hrefOf?.(path));
   const drawn = drawnOf(size, JSON.stringify([input, noSpare, view, links]));
-  drawn.tab ??= drawTab(size, { input, noSpare, purchasePlan }, view, memoryFixButton(file, view));
+  drawn.tab ??= drawTab(size, report, view);
   return drawn.tab;
 }
 
-const memoryCodes = /^resources\/(?:block-caches|cache-beyond-limit|memory-on-machine)$|^k8s\/block-cache$/;
-
-/** Returns the button for the quick fix that divides the memory, if a finding has it. */
-function memoryFixButton({ path, findings }: ClusterReport['file'], view: View): Markup | undefined {
-  const finding = findings.find(({ code, fixes }) => memoryCodes.test(code) && fixes.length > 0);
-  const [fix] = finding?.fixes ?? [];
-  return (
-    finding && fix && fixButton(path, finding, fix, view, html`${translate(messages.write, view.language)}`)
-  );
-}
-
-function drawTab(
-  size: SizeResult,
-  {
-    input: commandArguments,
-    noSpare,
-    purchasePlan,
-  }: { [Key in 'input' | 'noSpare' | 'purchasePlan']: ClusterReport[Key] },
-  view: View,
-  memoryFix: Markup | undefined,
-): Markup {
-  const { language, button } = view;
-  const whole = sizeSummary(
-    // The tab draws what fills the disks itself, in a fold.
-    withFields(size, { diskContents: undefined }),
-    { language, input: commandArguments },
-  );
-  const summary = { ...whole, statements: whole.statements.flatMap((one) => forTab(one, view)) };
-  const screen = composeScreen(summary, language, 'page');
-  const rest = composeScreen(summary, language, 'rest');
-  const { status } = size.outcome;
-  // The actions are visible only if there is a problem. Otherwise they go into the fold.
-  const steps = html`${taskList(stepTasks(screen.todo, view), view)}${button && html`<p class="acts">${button}</p>`}`;
-  const folded = html`<p class="note of-files">${translate(messages.aboutFilesOnly, language)}</p>${status === 'ok' ? steps : undefined}${answerFolds(screen, { ...rest, sections: rest.sections.filter(({ id }) => !drawnSections.includes(id)) }, view)}`;
-  // The count in an estimate is that of the plan file's horizon, so another period hides it.
-  const notes = [...screen.reason, ...screen.also, ...screen.assumed].map(
-    ({ id, text }) =>
-      html`<p class="note of-today${id === 'estimate' ? ' own-period' : ''}">${prose(text)}</p>`,
-  );
-  const missing = status === 'unknown' ? missingValuesRow(screen.todo[0]?.step?.keys ?? [], view) : undefined;
-  const basis = html`${missing}${chipRows(view).shown}${notes}${status === 'ok' ? undefined : html`<div class="files-steps">${steps}</div>`}`;
-  const content = {
-    verdict: filesHeadline({ size, noSpare }, language),
-    basis,
-    plan: purchasePlan,
-    memoryFix,
+function drawTab(size: SizeResult, report: ClusterReport, tab: View): Markup {
+  const view = { ...tab, id: `${tab.id}-what-if` };
+  const { id, language } = view;
+  const { purchasePlan: plan, input } = report;
+  const isLive = tab.hrefOf === undefined;
+  // The page keeps the answered parts when the report is drawn again, but takes these blocks from the new report.
+  const ofFiles = (name: string, content: Markup | undefined) =>
+    html`<div class="files-${name}" id="${id}-files-${name}" data-of-files>${content}</div>`;
+  const picture = chosenPicture(picturesOf(size, plan?.charts ?? [], language), size, undefined);
+  const headline = capacityHeadline(size, plan?.remedy, picture?.key === memoryKey, language);
+  const planned = planParts(plan, picture, view);
+  const { tasks, assumptions } = tasksAndAssumptions(size, report, tab);
+  const explained = {
+    plan: plan ?? { size, deployed: size, remedy: undefined },
+    chart: picture?.chart,
+    input,
   };
-  return html`<div class="capacity">${capacityFrame(size, content, view)}${collapsedSection(`${view.id}-caveats`, translate(messages.caveats, language), undefined, folded)}</div>`;
-}
-
-/** The statements and the sections that the tab's own charts, options and tables show. */
-const drawnStatements = [
-  'shortage',
-  'late',
-  'no-remedy',
-  'saving',
-  'option',
-  'order-dates',
-  'fast-growth',
-  'storage',
-  's3',
-  'hot-data',
-  'memory-limits',
-  'memory-rows',
-  'memory-advice',
-  'memory-sizes',
-  'expected',
-  'later-order',
-];
-const drawnSections = ['memory-sizes', 'memory-rows', 'room', 'basis'];
-
-/** These statements qualify the answer, as the chips do, so the tab folds them. */
-const foldedStatements = [
-  'assumes',
-  'query-cost',
-  'headroom',
-  'no-workload',
-  'repair-price',
-  'unasked-repair',
-  'outage-room',
-  'waits',
-  'durations',
-  'cost',
-  'limit',
-];
-
-/** Returns a statement as the tab shows it, or nothing. A link to this tab would lead nowhere, so its command goes. */
-function forTab(statement: Statement, { hrefOf }: View): Statement[] {
-  const { id, step } = statement;
-  if (drawnStatements.includes(id)) return [];
-  const commands = step?.commands.filter((command) => hrefOf || !command.startsWith('regionwise size')) ?? [];
-  const rank = foldedStatements.includes(id) ? 'detail' : statement.rank;
-  return [{ ...statement, rank, step: step && { ...step, commands } }];
+  const screen = firstScreen({
+    heading: html`<header>${isLive ? controlButtons(view) : undefined}${statusPart(headline, view, 'files')}</header>`,
+    figures: figuresPart(planFigures(size, plan?.remedy, language), view, 'files'),
+    picture: html`${isLive ? html`${ofFiles('review', trusted(`${reviewSlot}</div>`))}${editsPart([], view)}` : undefined}${planned.picture}${barsPart('bars', size.budgetsToday, view)}${planned.options}${savingPart(size.saving, view)}`,
+    tasks: ofFiles('tasks', taskList(tasks, tab)),
+    buttons: planned.buttons,
+    folds: [
+      planned.orders,
+      ...explainingFolds(isLive ? undefined : explained, view),
+      isLive
+        ? collapsedSection(`${id}-others`, translate(whatIfTitle, language), undefined, whatIfBody(view))
+        : undefined,
+      ofFiles('assumptions', assumptions),
+      planned.watching,
+    ],
+  });
+  const expectsChart = size.dataGrowth !== 1 || (size.curve?.points.length ?? 0) > 1;
+  const isShort = size.additions.length > 0;
+  return isLive
+    ? html`<div class="capacity"><div class="what-if${expectsChart ? ' charted' : ''}${isShort ? ' short' : ''}" id="${id}" data-inputs data-cluster="${tab.cluster}">${screen}</div></div>`
+    : html`<div class="capacity">${screen}</div>`;
 }

@@ -1,5 +1,8 @@
 import { planStyle } from './plan/style';
-import { remedyStyle } from './remedies';
+
+/** An editor's report has its tasks before the options are known, which then take the place of these. */
+const optionTasks = ':is([data-task=order], [data-task=memory], [data-task=memory-advice])';
+const withOptions = ':is(.what-if:has([data-choice=option]), .short:has(.purchase-options:empty[aria-busy]))';
 
 /**
  * The styles of *What if*.
@@ -7,24 +10,23 @@ import { remedyStyle } from './remedies';
  * - `.reading`: a control's displayed value. `.stepper`: a pair of − and + buttons.
  * - `.moved`: a control that the user has changed. `.unset`: a control with no single value in the files.
  * - `.tried-…`: the parts of the result.
- * - `.tried`: present while a value differs from the files. Shows the note `.of-files` and hides the next steps.
+ * - `data-origin=tried`: present while a value differs from the files. It hides their tasks.
+ * - `.charted`, `.short`: a form that keeps room for its chart and its options until they come.
  * - `data-part`: an element that is replaced on each change. It is `inert` if it could not be updated.
  * - `data-kept=outdated`: a form with an outdated result. `data-stale=files`: a page whose files have changed.
  */
-export const whatIfStyle = `${remedyStyle}
+export const whatIfStyle = `
+.reason { margin: 12px 0; overflow-x: auto; }
+.reason p { margin: 4px 0; }
 .capacity { display: flow-root; container-type: inline-size; overflow-anchor: none; }
-.what-if > header { display: flow-root; padding-bottom: 10px; background: var(--bg); }
-.what-if:has(.others[open]) > header { min-height: 82px; position: sticky; top: calc(var(--below-header, 48px) - 8px); z-index: 1; }
+.what-if header { display: flow-root; margin-bottom: -8px; padding-bottom: 8px; background: var(--bg); }
+.what-if:has([id$=-others][open]) header { position: sticky; top: calc(var(--below-header, 48px) - 8px); z-index: 1; }
 .what-if .buttons { position: relative; z-index: 1; float: right; display: flex; gap: 6px; margin: 18px 0 0 10px; }
-.capacity .verdict { display: block; position: relative; margin: 0; padding: 16px 0 2px 37px; }
-.capacity .verdict .sign { position: absolute; left: 0; }
-.capacity .about { margin-left: 37px; }
-.what-if .buttons:has([data-reset][aria-disabled=true]) { visibility: hidden; }
-.what-if:not(:has(.others[open])) .buttons:has([data-reset][aria-disabled=true]) { display: none; }
+.what-if .buttons:has([data-reset][aria-disabled=true]) { display: none; }
 .what-if [role=status] > span { display: block; padding-top: 18px; }
-.what-if .apply, .what-if .apply:hover { background: color-mix(in srgb, var(--link) 88%, var(--fg)); color: var(--bg); font-weight: 600; }
+.what-if .apply, .what-if .apply:hover { border-color: var(--vscode-button-border, transparent); background: var(--vscode-button-background, #0b62d6); color: var(--vscode-button-foreground, #ffffff); }
 .what-if .act[aria-disabled=true] { border-color: var(--line); background: none; color: var(--faint); cursor: default; }
-.controls { min-height: 86px; padding: 6px 14px 8px; border: 1px solid var(--line); border-radius: 8px; font-size: 13px; }
+.controls { min-height: 72px; padding: 0 4px; font-size: 13px; }
 .controls .note { margin-top: 4px; font-size: 12px; }
 .sliders, .steppers { display: grid; grid-template-columns: repeat(3, minmax(0, 1fr)); gap: 4px 18px; }
 .controls details { margin: 0; border: 0; }
@@ -58,40 +60,33 @@ export const whatIfStyle = `${remedyStyle}
 .stepper button { height: 24px; border: 1px solid var(--line); border-radius: 6px; color: var(--link); font-size: 15px; line-height: 1; touch-action: manipulation; }
 .stepper button:hover { border-color: var(--link); }
 .stepper button[aria-disabled=true] { border-color: var(--line); color: var(--faint); opacity: .5; cursor: default; }
-.tried-hardware .acts { margin-top: 8px; font-size: 13px; line-height: 26px; }
-.tried-findings p { display: flex; gap: 8px; align-items: baseline; margin-top: 8px; font-size: 13px; }
-.tried-findings .sign { font-size: 11px; }
-.tried-roles .answer { margin-top: 8px; border-bottom: 0; font-size: 13px; }
-@container (min-width: 441px) { .tried-roles .answer :is(thead, tbody) :is(th, td) { padding: 5px 10px 5px 0; } }
-.capacity:not(:has(.tried)) .of-files, .capacity:has(.tried) :is(.files-steps, .of-today, .memory-sizes) { display: none; }
-.capacity:has(.option b, .request) .files-steps, .planned:has(.purchase-plan:empty[aria-busy]) .files-steps { display: none; }
-.disk-contents > p { margin: 10px 0; }
-.what-if > details, .plan-folds > details { margin: 0; }
-.plan-folds { margin-top: 12px; }
-.capacity .others[open], .capacity .fills[open] { padding-bottom: 12px; }
-:is(.others, .fills) > div { margin-bottom: 0; overflow: visible; }
-.capacity > details { margin-top: 0; }
-.tried-folds { margin-top: 12px; }
+.tried-hardware .acts, .acts.remedies { margin-top: 8px; font-size: 13px; line-height: 26px; }
+.what-if:not(:has(.purchase-plan :is(.use, .budget))) .tried-fold-bars { display: none; }
+[data-fold]:empty { min-height: 120px; }
+[data-fold] > :first-child { margin-top: 0; }
+[data-fold] > .answer { border-bottom: 0; font-size: 13px; }
+@container (min-width: 441px) { [data-fold] > .answer :is(thead, tbody) :is(th, td) { padding: 5px 10px 5px 0; } }
+.capacity:has([data-origin=tried]) :is(.files-tasks, .of-today) { display: none; }
+${withOptions} .files-tasks > ol:not(:has(> li:not(${optionTasks}))), ${withOptions} ${optionTasks} { display: none; }
+${withOptions} ${optionTasks}:first-child + li { border-top: 0; }
 .what-if [data-part][inert] { opacity: .3; filter: grayscale(1); }
 main:not([data-stale=files]) [data-kept=outdated] :is([data-part=result], [data-part=plan], [role=status]) { opacity: .35; }
 .what-if [aria-busy=true] { animation: late .15s .15s forwards; }
 @keyframes late { to { opacity: .35; } }
-@container (min-width: 900px) { .tried-bars { display: grid; grid-template-columns: 1fr 1fr; gap: 0 24px; } }
-@container (max-width: 760px) { .slider .reading s { display: none; } .what-if:has(.others[open]) > header { min-height: 108px; } }
+@container (max-width: 760px) { .slider .reading s { display: none; } }
 @container (max-width: 600px) { .controls details .steppers { grid-template-columns: repeat(2, minmax(0, 1fr)); } }
 @container (max-width: 760px) { .sliders { grid-template-columns: minmax(0, 2.2fr) minmax(0, 1fr) minmax(0, 1.7fr); } }
 @container (max-width: 440px) {
   .sliders { grid-template-columns: minmax(0, 1fr); }
   .steppers { grid-template-columns: repeat(2, minmax(0, 1fr)); }
   .controls summary { width: auto; margin: 4px 0 0; }
-  .what-if:has(.others[open]) > header { min-height: 130px; }
 }
 @container (min-width: 441px) and (max-width: 540px) {
-  .tried-roles .answer thead { display: table-header-group; }
-  .tried-roles .answer tbody tr { display: table-row; }
-  .tried-roles .answer tbody :is(th, td) { display: table-cell; }
-  .tried-roles .answer tbody .right { width: 1%; text-align: right; }
-  .tried-roles .answer td::before { content: none; }
+  [data-fold] > .answer thead { display: table-header-group; }
+  [data-fold] > .answer tbody tr { display: table-row; }
+  [data-fold] > .answer tbody :is(th, td) { display: table-cell; }
+  [data-fold] > .answer tbody .right { width: 1%; text-align: right; }
+  [data-fold] > .answer td::before { content: none; }
 }
 @media (forced-colors: active) { .slider input { appearance: auto; } .what-if .apply { background: ButtonFace; color: ButtonText; } }
 @media print { .what-if .buttons { display: none; } }${planStyle}`;

@@ -3,13 +3,12 @@
  * saved page all show these texts.
  */
 
-import { datedOption, lacksCapacity, orderReasons } from '#core/answers';
+import { lacksCapacity, optionHeadline, orderReasons } from '#core/answers';
 import {
   asClause,
   formatIn,
   joinList,
   type Language,
-  message,
   printNumber,
   printShare,
   punctuation,
@@ -18,7 +17,6 @@ import {
   type Template,
   tr,
   trAs,
-  verbatim,
   withFields,
 } from '#core/base';
 import {
@@ -26,6 +24,7 @@ import {
   type Purchase,
   type PurchasePlan,
   type Remedy,
+  remarksOf,
   resourceNames,
   type SizeResult,
   shownRemedies,
@@ -45,7 +44,6 @@ import {
   shortageSections,
   type Table,
 } from '#core/present';
-import { sentencesOf } from '../sentences';
 import { type BillCourse, billCourseOf, periodName } from './bill';
 
 const messages = {
@@ -58,6 +56,8 @@ const messages = {
   estimatedDisk: tr('Today’s data is estimated to take about {use} of the fullest {name} disk.'),
   estimatedUse: tr('The busiest {name} is estimated to need about {use} of its {resource} today.'),
   mayNeedMore: tr('{estimated}, so {name} may need more than this.'),
+  mayNeed: tr('{estimated}, so you may need up to {count} {name}.'),
+  atOnce: tr('These dates assume delivery at once, so order earlier by the time that delivery takes.'),
   priced: tr('{order}: {reason}'),
   item: trAs('line of a bill', 'Item'),
   count: trAs('of items', 'Count'),
@@ -84,6 +84,16 @@ const serviceNames = new Map([
   ['s3', tr('storage in S3')],
   ['backups', tr('backups')],
 ]);
+
+/** What a buyer must know of these remarks of `size`, whose own texts advise the DBA. */
+const buyerDoubts = new Map([
+  ['own-disks', tr('No TiKV has to be bought if each has a disk of its own.')],
+  ['unknown-disks', tr('The size of some disks is unknown.')],
+  ['disk-speed', tr('The speed of TiKV’s disks was not checked.')],
+]);
+
+/** These remarks state facts, so a buyer reads them as they are. */
+const quotedRemarks = ['small-first-disk', 'little-memory'];
 
 /** A smaller use, such as that of an empty database, is no argument for a purchase. */
 const minQuotedUse = 0.01;
@@ -156,18 +166,6 @@ export function requestOf(
           : size.answer,
         size.noRemedy ?? (size.additions.length > 0 ? format(messages.untried) : undefined),
       ];
-  // The first sentence of a note states a fact. The others advise the DBA, and are of no use to a buyer.
-  const doubts = [
-    ...doubtsOf(size)
-      .slice(0, 1)
-      // The count in the sentence holds only for today's hardware and settings.
-      .map(({ sentence, estimated, component }) =>
-        remedy && remedy.kind !== 'nodes' && estimated
-          ? format(messages.mayNeedMore, { estimated, name: componentName(component, language) })
-          : sentence,
-      ),
-    ...(size.notes ?? []),
-  ].map((text) => (sentencesOf(text)[0] ?? text).trimEnd());
   const { seen, withoutOtherFiles } = size.diskContents ?? {};
   const otherFiles = withoutOtherFiles ? [seen + punctuation(language).stop, withoutOtherFiles.sentence] : [];
   const unknown = remedy && outcome.conditions.find(({ status }) => status === 'unknown');
@@ -186,6 +184,7 @@ export function requestOf(
       outcome.guess && guesses,
       size.isNew ? machines : undefined,
       purchaseTable(purchases, size, language),
+      assumesDeliveryAtOnce(plan, language) ? format(messages.atOnce) : undefined,
       prose(...priceSentences(size, billOf(plan, language), language), size.priceSource),
     ),
     sections: [
@@ -214,7 +213,7 @@ export function requestOf(
           ...otherFiles,
           !outcome.guess && guesses,
           size.ifFaster,
-          ...doubts,
+          ...doubtSentences(plan, language),
           outcome.assumes,
         ),
       ),
@@ -222,10 +221,35 @@ export function requestOf(
   };
 }
 
+/** Says which estimate may raise a count, and what `size` could not check. */
+function doubtSentences({ deployed: size, remedy }: Ordered, language: Language): string[] {
+  const format = formatIn(language);
+  const estimates = doubtsOf(size)
+    .slice(0, 1)
+    .flatMap(({ estimated, component, before }) => {
+      // The count holds only for today's hardware and settings.
+      const text = remedy && remedy.kind !== 'nodes' ? messages.mayNeedMore : messages.mayNeed;
+      const args = { count: before.high, name: componentName(component, language) };
+      return estimated ? format(text, { estimated, ...args }) : [];
+    });
+  const remarks = remarksOf(size).flatMap(({ id, text }) => {
+    const doubt = buyerDoubts.get(id);
+    return doubt ? format(doubt) : quotedRemarks.includes(id) ? text : [];
+  });
+  return [...estimates, ...new Set(remarks)];
+}
+
+/** Returns true if an order is due on the day on which its machines are needed, and that day lies ahead. */
+export function assumesDeliveryAtOnce(plan: Ordered, language: Language): boolean {
+  return purchasesIn(plan, language).some(
+    ({ daysLeft, daysToOrder }) => daysLeft > 0 && daysToOrder === daysLeft,
+  );
+}
+
 /** Returns the first line of a request, such as `Add 3 TiKV before May 2027: +2,590 USD a month`. */
 function leadOf(remedy: Remedy, size: SizeResult, language: Language): string {
   const { needs, today, currency = 'USD' } = size;
-  const order = render(datedOption(message(verbatim(remedy.title)), remedy, needs, today), language);
+  const order = render(optionHeadline(remedy, needs, today), language);
   return arePriced([remedy])
     ? formatIn(language)(messages.priced, { order, reason: remedyCost(remedy, currency, language) })
     : order;

@@ -99,7 +99,8 @@ export function statementList(lines: readonly Line[], part: TitledPart, view: Vi
   return lines.length === 0 ? undefined : html`<ul class="notes" data-part="${part}">${lines.map(item)}</ul>`;
 }
 
-function detailsBody(screen: Screen, rest: Screen, view: View): Markup | undefined {
+/** Returns the figures in full, the further actions and problems, and the sections. */
+export function detailsBody(screen: Screen, rest: Screen, view: View): Markup | undefined {
   const own = { ...view, id: `${view.id}-details` };
   // A large figure is shorter than its statement, so the statements stand here in full.
   const figures = [...screen.figures, ...rest.figures].map(({ label, ...value }) => ({ label, value }));

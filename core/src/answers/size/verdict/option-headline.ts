@@ -68,6 +68,15 @@ export function shortageHeadlines(
   ];
 }
 
+/** Returns the headline for an option that the user has chosen: its title and its first date. */
+export function optionHeadline(
+  option: Remedy,
+  orders: readonly Shortage[],
+  today: string | undefined,
+): Message {
+  return datedOption(message(verbatim(option.title)), option, orders, today);
+}
+
 /** Returns an option in a few words, with its date and without it. A headline `hasSubject`, and a lens has none. */
 export function optionTitles(
   option: Remedy,

@@ -1,16 +1,18 @@
 /** The background jobs of the purchase plan: its part of the tab *Capacity*, and its request as a page. */
 
-import { type Result, remembered, render } from '#core/base';
+import { type Result, remembered, render, withFields } from '#core/base';
 import type { Analysis } from '#core/check';
-import { filesHeadline, maxHorizonMonths, planningPurchases, type WhatIf } from '#core/commands';
+import { maxHorizonMonths, planningPurchases, type WhatIf } from '#core/commands';
 import type { Wanted } from '#core/generate';
 import { horizonOf } from '#core/input';
-import { type PurchasePlan, remedyKinds } from '#core/model';
+import { chosenRemedy, type PurchasePlan, remedyKinds } from '#core/model';
 import type { PlanView, WantedValues } from '../../../protocol/what-if';
+import { foldParts } from '../../../report/capacity/folds';
+import { capacityHeadline, figuresPart, planFigures, statusPart } from '../../../report/capacity/heading';
+import { chosenPicture, memoryKey, type Picture, picturesOf } from '../../../report/capacity/picture';
 import { chosenChart } from '../../../report/capacity/plan/chart-words';
-import { planPart, reasonsPart } from '../../../report/capacity/plan/part';
-import { statusPart } from '../../../report/capacity/what-if';
-import { html } from '../../../report/markup';
+import { planParts } from '../../../report/capacity/plan/parts';
+import { html, resolveShellSentences } from '../../../report/markup';
 import { requestPage } from '../../../report/request/page';
 import { type DeployedFiles, deployedVersionOf } from '../change';
 import type { JobParams } from '../job-params';
@@ -56,20 +58,32 @@ export function* purchasePlan(
   // The other stages say why values cannot be tried.
   const plan = planned.ok ? planned.result : undefined;
   const ownMonths = horizonOf(trial.callersProposal.plan);
-  // The headline of the files follows the period. That of tried values says how long they last, whatever the period is.
-  const status =
-    plan && Object.keys(wanted).length === 0 ? statusPart(yield* headlineOf(trial, plan), view) : undefined;
-  const parts = html`${status}${planPart(plan, view, { shown, wanted: values, ownMonths, offersHistory })}${reasonsPart(plan, view, shown)}`;
-  return parts.text;
+  const hasLeadTime = trial.callersProposal.plan?.objectives.leadTime !== undefined;
+  const picture = plan && chosenPicture(picturesOf(plan.size, plan.charts, language), plan.size, shown.chart);
+  const asked = { shown, wanted: values, ownMonths, hasLeadTime, offersHistory };
+  const isOfFiles = Object.keys(wanted).length === 0;
+  // The table of the roles says how few nodes would do.
+  const saving = isOfFiles && shown.fold === 'roles' ? yield* trial.saving() : null;
+  const explained = plan && {
+    plan: saving ? withFields(plan, { size: withFields(plan.size, { saving }) }) : plan,
+    chart: picture?.chart,
+  };
+  const parts = [
+    // The headline of the files follows the period. That of tried values says how long they last, whatever the period is.
+    plan && isOfFiles ? statusPart(yield* headlineOf(trial, plan, picture), view, 'files') : undefined,
+    plan && figuresPart(planFigures(plan.size, plan.remedy, language), view, isOfFiles ? 'files' : 'tried'),
+    Object.values(planParts(plan, picture, view, asked)),
+    foldParts(explained, shown.fold, view),
+  ];
+  return resolveShellSentences(html`${parts}`, false).text;
 }
 
-function* headlineOf(trial: WhatIf, { size }: PurchasePlan) {
+function* headlineOf(trial: WhatIf, { size, option }: PurchasePlan, picture: Picture | undefined) {
   const compared = yield* trial.comparing({});
-  const before = compared.ok ? compared.result.before : undefined;
   // Errors in the files come first.
-  return compared.ok && before?.size.outcome.decidedBy === 'files'
+  return compared.ok && compared.result.before.size.outcome.decidedBy === 'files'
     ? compared.result.verdict
-    : filesHeadline({ size, noSpare: before?.noSpare }, trial.options.language);
+    : capacityHeadline(size, chosenRemedy(size, option), picture?.key === memoryKey, trial.options.language);
 }
 
 /** Returns the purchase request as a page, or undefined if the files lack the cluster. */

@@ -51,7 +51,8 @@ const messages = {
 };
 
 /** Returns the value by which a page chooses a chart. */
-export const chartKey = ({ component, resource }: UseChart) => `${component}/${resource}`;
+export const chartKey = ({ component, resource }: Pick<UseChart, 'component' | 'resource'>) =>
+  `${component}/${resource}`;
 
 /** Returns the chart with this key, or else that of the resource which is short first. */
 export function chosenChart(charts: readonly UseChart[], key?: string): UseChart | undefined {
@@ -98,6 +99,7 @@ export function stepName(chart: UseChart, { nodes: count, each }: LimitStep, lan
   });
 }
 
+export const diskSpaceLabel = messages.disk;
 export const todayLabel = messages.today;
 export const measuredLabel = messages.measured;
 export const unnamedEvent = tr('Event');

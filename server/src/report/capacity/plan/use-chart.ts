@@ -1,6 +1,6 @@
 /**
- * Draws a chart of the purchase plan: the measured use, the expected use with its range, the limit as a staircase, today
- * and the events. It scales to the available width while its text keeps its size.
+ * Draws a chart of the purchase plan: the measured use, the expected use with its range, the limit as a staircase, what
+ * is missing without an order, and the events. It scales to the available width while its text keeps its size.
  */
 
 import {
@@ -14,9 +14,10 @@ import {
   render,
   tr,
 } from '#core/base';
-import { width as columnsOf, monthName, shortened, type UseChart } from '#core/model';
+import { monthName, shortened, type UseChart } from '#core/model';
 import { roundTicks, type Tick, xAxisLabels } from '../../chart';
 import { html, type Markup, prose } from '../../markup';
+import { taskList } from '../../screen/tasks';
 import {
   chartTitle,
   countsBytes,
@@ -27,21 +28,22 @@ import {
   todayLabel,
   unnamedEvent,
 } from './chart-words';
+import { labelPlacer, linePx, type Place } from './labels';
 
 const messages = {
-  expected: tr('expected use'),
-  jump: tr('not counted as growth'),
+  expected: tr('Expected use'),
+  missing: tr('Missing if you do nothing'),
+  firstLimit: tr('Limit of {nodes}: {limit}'),
+  assumedLimit: tr('Assumed limit of {nodes}: {limit}'),
+  shortLimit: tr('Limit: {limit}'),
+  laterLimit: tr('Limit with {nodes}'),
   noLimit: tr('The limit is unknown until the plan file has the size of TiKV’s disks.'),
-  range: tr('its range'),
-  limit: tr('the most that the nodes allow'),
-  assumedLimit: tr('the most that the nodes allow, on assumed hardware'),
 };
 
-const heightPx = 190;
-/** The labels in the plot are placed for this width, which the tab has beside the explorer and a file. */
-const narrowPx = 420;
-const [letterPx, linePx] = [6.4, 14];
+const heightPx = 176;
 const maxNameColumns = 26;
+
+type Line = readonly (readonly [day: number, value: number])[];
 
 const tenth = (value: number) => Math.round(value * 10) / 10;
 
@@ -56,7 +58,7 @@ export function useChart(chart: UseChart, language: Language): Markup {
   const percentOf = (day: number) => `${tenth(100 * xOf(day))}%`;
   const gridValues = gridOf(chart);
   const yOf = (value: number) => tenth(heightPx * (1 - Math.max(0, value) / (gridValues.at(-1) ?? 1)));
-  const pathOf = (line: readonly (readonly [day: number, value: number])[]) =>
+  const pathOf = (line: Line) =>
     line.map(([day, value], index) => `${index ? 'L' : 'M'}${tenth(1000 * xOf(day))} ${yOf(value)}`).join('');
   const lineOf = (end: 'low' | 'mid' | 'high') => points.map((point) => [point.day, point[end]] as const);
   const spans = steps
@@ -72,18 +74,63 @@ export function useChart(chart: UseChart, language: Language): Markup {
   ]);
   const hasRange = points.some(({ low, high }) => high > 1.005 * low);
 
-  const place = labelPlacer();
-  const stepLabels = spans.map(({ step, from, to }) => {
-    const [text, y] = [stepName(chart, step, language), yOf(step.limit)];
-    const fits = (xOf(to) - xOf(from)) * narrowPx > letterPx * columnsOf(text);
-    const [start, end] = [{ x: xOf(from), anchor: 'start' } as const, { x: xOf(to), anchor: 'end' } as const];
-    const sides = fits ? [start, end] : [end, start];
-    return place(
-      text,
-      'nodes',
-      [y - 5, y - 5 - linePx, y + linePx].flatMap((top) => sides.map((side) => ({ ...side, y: top }))),
+  const limit = steps[0]?.limit ?? Number.POSITIVE_INFINITY;
+  const gap = partAbove(lineOf('mid'), limit);
+  const [gapStart, gapEnd] = [gap[0]?.[0] ?? 0, gap.at(-1)?.[0] ?? 0];
+  const oldLimit = gap.length > 0 ? [gapStart, gapEnd].map((day) => [day, limit] as const) : [];
+  const place = labelPlacer(
+    [lineOf('mid'), stairs, measured, oldLimit].map((line) =>
+      line.map(([day, value]) => [xOf(day), yOf(value)]),
+    ),
+    heightPx,
+  );
+  const moments = momentsOf(chart, language);
+  const due = moments.find(({ isDeadline }) => isDeadline);
+  const dueLabel =
+    due &&
+    place(
+      [due.cells[0]],
+      'day',
+      [1.5, 2.5, -1].flatMap((row) =>
+        (['middle', 'start', 'end'] as const).map((anchor) => ({
+          x: xOf(due.day),
+          y: yOf(due.use) + row * linePx,
+          anchor,
+        })),
+      ),
     );
+  const stepLabels = spans.map(({ step, from, to }, index) => {
+    const args = { nodes: stepName(chart, step, language), limit: printAmount(chart, step.limit, language) };
+    const texts =
+      index === 0
+        ? [chart.isAssumed ? messages.assumedLimit : messages.firstLimit, messages.shortLimit]
+        : [messages.laterLimit];
+    const sides = [{ x: xOf(from), anchor: 'start' } as const, { x: xOf(to), anchor: 'end' } as const];
+    const places = [-5, linePx, -5 - linePx].flatMap((dy) =>
+      sides.map((side) => ({ ...side, y: yOf(step.limit) + dy })),
+    );
+    return place([...texts.map((text) => format(text, args)), args.nodes], 'nodes', places);
   });
+  const gapLabel =
+    gap.length > 0
+      ? place(
+          [format(messages.missing)],
+          'missing',
+          [-5, linePx, 2 * linePx, 3 * linePx].map((dy) => ({
+            x: xOf(gapEnd),
+            y: yOf(limit) + dy,
+            anchor: 'end',
+          })),
+        )
+      : undefined;
+  /** Returns the places above and below some of the points of a line. */
+  const beside = (line: Line, shares: readonly number[]): Place[] =>
+    [-8, 18, -20, 30].flatMap((dy) =>
+      shares.flatMap((share) => {
+        const [day = 0, value = 0] = line[Math.floor(share * (line.length - 1))] ?? [];
+        return (['end', 'start'] as const).map((anchor) => ({ x: xOf(day), y: yOf(value) + dy, anchor }));
+      }),
+    );
   const eventMarks = events
     .filter((event) => event.lastDay >= firstDay)
     .map(({ name = format(unnamedEvent), firstDay: day, lastDay: until }) => {
@@ -95,9 +142,8 @@ export function useChart(chart: UseChart, language: Language): Markup {
         until < lastDay
           ? html`<rect x="${percentOf(day)}" width="${tenth(100 * (xOf(until + 1) - xOf(day)))}%" height="${heightPx}"/>`
           : undefined;
-      return html`<g class="happening">${shade}<line x1="${percentOf(day)}" x2="${percentOf(day)}" y2="${heightPx}"/>${place(shortened(name, maxNameColumns), 'name', places)}</g>`;
+      return html`<g class="happening">${shade}<line x1="${percentOf(day)}" x2="${percentOf(day)}" y2="${heightPx}"/>${place([shortened(name, maxNameColumns)], 'name', places)}</g>`;
     });
-  const moments = momentsOf(chart, language);
   // A label stands below the lowest measured day, or else above the highest, so that it does not cover the line.
   const measuredYs = measured.map(([, bytes]) => yOf(bytes));
   const jumpRows = [
@@ -107,7 +153,7 @@ export function useChart(chart: UseChart, language: Language): Markup {
   const jumpMarks = moments.flatMap(({ day, use, jump }) => {
     if (jump === undefined) return [];
     for (const y of jumpRows) {
-      const label = place(jump, 'name', [
+      const label = place([jump], 'name', [
         { x: xOf(day), y, anchor: 'end' },
         { x: xOf(day), y, anchor: 'start' },
       ]);
@@ -129,15 +175,32 @@ export function useChart(chart: UseChart, language: Language): Markup {
     ? html`<path class="band" d="${pathOf([...lineOf('low'), ...lineOf('high').reverse()])}Z"/>`
     : undefined;
   const ticks = ticksOf(chart, firstDay, lastDay, language).map((tick) => ({ ...tick, x: xOf(tick.x) }));
-  const key = (name: string, label: string) => html`<span class="key ${name}">${label}</span> `;
-  const measuredLine =
-    measured.length > 0 ? html`<path class="measured" d="${pathOf(measured)}"/>` : undefined;
-  const pastKeys = html`${measuredLine && key('measured', format(measuredLabel))}${past?.jumps[0] && key('jump', format(messages.jump))}`;
-  const notes = [
-    past?.note && render(past.note, language),
-    steps[0] ? undefined : format(messages.noLimit),
-  ].map((text) => text && html`<p class="note">${prose(text)}</p>`);
-  return html`<figure class="use"><div class="chart"><svg width="100%" height="${heightPx}" role="group" aria-label="${chartTitle(chart, language)}"><g aria-hidden="true">${grid}<line class="today" x1="${percentOf(0)}" x2="${percentOf(0)}" y2="${heightPx}"/><svg class="cut" viewBox="0 0 1000 ${heightPx}" preserveAspectRatio="none">${band}<path class="stairs" d="${pathOf(stairs)}"/><path class="expected" d="${pathOf(lineOf('mid'))}"/>${measuredLine}</svg>${jumpMarks}${eventMarks}${stepLabels}${xAxisLabels(ticks, heightPx - 6)}</g>${circles}</svg></div><figcaption><span class="keys">${pastKeys}${key('expected', format(messages.expected))}${hasRange ? key('range', format(messages.range)) : undefined}${steps[0] && key('stairs', format(chart.isAssumed ? messages.assumedLimit : messages.limit))}</span><span class="pointed" aria-hidden="true"></span></figcaption></figure>${notes}`;
+  const hasPast = measured.length > 0;
+  const lineLabels = [
+    place([format(messages.expected)], 'use-name', beside(lineOf('mid'), [0.75, 0.9, 0.6, 0.4, 0.2])),
+    hasPast ? place([format(measuredLabel)], 'use-name', beside(measured, [0, 0.3, 0.6])) : undefined,
+  ];
+  const shade =
+    gap.length > 0
+      ? html`<path class="gap" d="${pathOf([...gap, ...oldLimit.toReversed()])}Z"/><path class="old-limit" d="${pathOf(oldLimit)}"/>`
+      : undefined;
+  const paths = html`${band}${shade}<path class="stairs" d="${pathOf(stairs)}"/><path class="expected${hasPast ? ' after-past' : ''}" d="${pathOf(lineOf('mid'))}"/>${hasPast ? html`<path class="measured" d="${pathOf(measured)}"/>` : undefined}`;
+  const problems = [past?.note && render(past.note, language), !steps[0] && format(messages.noLimit)].flatMap(
+    (text) => (text ? { id: 'chart', sign: 'unknown' as const, text: prose(text) } : []),
+  );
+  return html`<figure class="use"><div class="chart"><svg width="100%" height="${heightPx}" role="group" aria-label="${chartTitle(chart, language)}"><g aria-hidden="true">${grid}<line class="today" x1="${percentOf(0)}" x2="${percentOf(0)}" y2="${heightPx}"/><svg class="cut" viewBox="0 0 1000 ${heightPx}" preserveAspectRatio="none">${paths}</svg>${jumpMarks}${eventMarks}${stepLabels}${dueLabel}${gapLabel}${lineLabels}${xAxisLabels(ticks, heightPx - 6)}</g>${circles}</svg></div><span class="pointed" aria-hidden="true"></span></figure>${taskList(problems, { id: 'chart', language })}`;
+}
+
+/** Returns the outline of what a line has above a limit, from where it first crosses it to where it last does. */
+function partAbove(line: Line, limit: number): Line {
+  return line.flatMap(([day, value], index) => {
+    const [dayBefore, before] = line[index - 1] ?? [day, value];
+    const crossing = dayBefore + ((day - dayBefore) * (limit - before)) / (value - before);
+    return [
+      ...(before > limit !== value > limit ? [[crossing, limit] as const] : []),
+      ...(value > limit ? [[day, value] as const] : []),
+    ];
+  });
 }
 
 /** Returns the values of the grid lines. A wide range is cut off, because it would flatten the line and the limit. */
@@ -171,30 +234,4 @@ function ticksOf({ today }: UseChart, firstDay: number, lastDay: number, languag
     { x: 0, label: formatIn(language)(todayLabel) },
     ...intervals.flatMap((interval) => ticks.filter(({ month }) => month % interval === 0)),
   ];
-}
-
-interface Place {
-  /** A fraction of the width. */
-  readonly x: number;
-  readonly y: number;
-  readonly anchor: 'start' | 'end';
-}
-
-/** Returns a function that draws a label at the first of its places that is free. Without one, only the table has the text. */
-function labelPlacer(): (text: string, cssClass: string, places: readonly Place[]) => Markup | undefined {
-  const taken: { left: number; right: number; y: number }[] = [];
-  return (text, cssClass, places) => {
-    const labelPx = letterPx * columnsOf(text) + 4;
-    for (const { x, y, anchor } of places) {
-      const left = x * narrowPx - (anchor === 'end' ? labelPx : 0);
-      const right = left + labelPx;
-      const isFree = taken.every(
-        (one) => right <= one.left || left >= one.right || Math.abs(y - one.y) >= linePx - 1,
-      );
-      if (!isFree || left < -2 || right > narrowPx + 2) continue;
-      taken.push({ left, right, y });
-      return html`<text class="${cssClass} ${anchor}" x="${tenth(100 * x)}%" dx="${anchor === 'end' ? -4 : 4}" y="${tenth(y)}">${text}</text>`;
-    }
-    return undefined;
-  };
 }

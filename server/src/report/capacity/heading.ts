@@ -1,0 +1,77 @@
+/** Draws the headline of the tab *Capacity* and its large figures. Both follow the chosen option and the tried values. */
+
+import { optionHeadline } from '#core/answers';
+import { type Language, render } from '#core/base';
+import { type CapacityHeadline, filesHeadline } from '#core/commands';
+import type { QuickSizeResult, Remedy, SizeResult } from '#core/model';
+import {
+  asSentence,
+  costFigure,
+  type KeyFigure,
+  reasonOf,
+  remedyFigure,
+  sizeKeyFigures,
+  sizeSummary,
+  wordedFigure,
+} from '#core/present';
+import type { View } from '../links';
+import { html, type Markup } from '../markup';
+import { figureRow } from '../screen/figures';
+import { verdictHeading } from '../screen/heading';
+
+/** A large figure and a card say these. */
+const drawnReasons = ['cost', 'saving'];
+
+/**
+ * What a part shows: the answer for the `files`, or for `tried` values. An `interim` answer is for the files too, but
+ * lacks the plan, so the page takes it only in the place of a tried one.
+ */
+export type Origin = 'files' | 'tried' | 'interim';
+
+export function statusPart(verdict: CapacityHeadline, { id }: View, origin: Origin): Markup {
+  return html`<div id="${id}-status" role="status" data-part="status"><div data-origin="${origin}">${verdictHeading(verdict, verdict.about)}</div></div>`;
+}
+
+export function figuresPart(figures: readonly KeyFigure<string>[], view: View, origin: Origin): Markup {
+  return html`<div id="${view.id}-figures" data-part="result"><div data-origin="${origin}">${figureRow(figures, view)}</div></div>`;
+}
+
+/** Returns the figures of the nodes, and then the `cost`. */
+export function nodeFigures(
+  size: QuickSizeResult,
+  language: Language,
+  cost?: KeyFigure,
+): KeyFigure<string>[] {
+  return [...sizeKeyFigures(size), ...(cost ? [cost] : [])].map((figure) => wordedFigure(figure, language));
+}
+
+/** Returns the figures of a plan. The last one is the extra cost of its option, or else today's bill. */
+export function planFigures(
+  size: SizeResult,
+  remedy: Remedy | undefined,
+  language: Language,
+): KeyFigure<string>[] {
+  return nodeFigures(size, language, (remedy && remedyFigure(remedy, size.currency)) ?? costFigure(size));
+}
+
+/** Returns the headline for the files. It names the `option`. With `isOfMemory`, a lack of memory comes first. */
+export function capacityHeadline(
+  size: SizeResult,
+  option: Remedy | undefined,
+  isOfMemory: boolean,
+  language: Language,
+): CapacityHeadline {
+  const summary = sizeSummary(size, { language });
+  const statements = summary.statements.filter(({ id }) => !drawnReasons.includes(id));
+  const { status, headline } = filesHeadline({ size }, language);
+  const { decidedBy, conditions } = size.outcome;
+  const memory = conditions.find((one) => one.what === 'memory' && one.status !== 'ok');
+  if (isOfMemory && memory?.reason && decidedBy !== 'memory' && memory.status !== 'unknown')
+    return { status: memory.status, headline: memory.reason, about: asSentence(headline, language) };
+  const isOrder = option && size.leadingRemedy && option.kind !== size.leadingRemedy && decidedBy === 'nodes';
+  return {
+    status,
+    headline: isOrder ? render(optionHeadline(option, size.needs, size.today), language) : headline,
+    about: reasonOf({ ...summary, statements }, language),
+  };
+}
