@@ -40,7 +40,7 @@ const foldedStatements = [
 ];
 
 /** Returns the summary of `size` without what the tab draws itself. */
-export function tabSummary(size: SizeResult, input: ClusterReport['input'], view: View): Summary {
+export function tabSummary(size: SizeResult, input: ClusterReport['input'] | undefined, view: View): Summary {
   const summary = sizeSummary(size, { language: view.language, ...(input && { input }) });
   return { ...summary, statements: summary.statements.flatMap((one) => forTab(one, view)) };
 }

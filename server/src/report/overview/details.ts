@@ -3,7 +3,7 @@
 import { isEnough, lacksCapacity } from '#core/answers';
 import { tr, translate } from '#core/base';
 import type { ClusterReport, SizeResult, TopologyNode } from '#core/model';
-import { copyRequestLabel } from '../capacity/plan/part';
+import { copyRequestLabel } from '../capacity/plan/parts';
 import { copyButton } from '../command';
 import { actionButton, placeLink, tabLink, type View } from '../links';
 import { html, type Markup, prose } from '../markup';
