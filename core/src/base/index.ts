@@ -59,6 +59,7 @@ export {
   printBandwidth,
   printBytes,
   printDuration,
+  printMostBytes,
   printNumber,
   printShare,
   printWait,

@@ -4,7 +4,10 @@ import { planningPurchases } from '#core/commands/purchase-plan';
 import { WhatIf } from '#core/commands/what-if/what-if';
 import { openWorkspace } from '#core/workspace/workspace';
 import type { PlanView } from '#server/protocol/what-if';
-import { planPart, reasonsPart } from '#server/report/capacity/plan/part';
+import { foldParts } from '#server/report/capacity/folds';
+import { chosenPicture, picturesOf } from '#server/report/capacity/picture';
+import { planParts } from '#server/report/capacity/plan/parts';
+import { html } from '#server/report/markup';
 import { reportPage } from '#server/report/page';
 import { purchaseRequest } from '#server/report/purchase-request';
 import { requestPage } from '#server/report/request/page';
@@ -23,10 +26,10 @@ workload:
   events: [{ name: "${name}", from: 2027-10-01, sizeOnDisk: 4 TB }]
 ${benchPlan.slice(benchPlan.indexOf('objectives:'))}`;
 
-function planOf(months: number) {
+function planOf(months: number, text = planText) {
   const files = [
     { path: 'topology.yaml', text: topology },
-    { path: 'topology.plan.yaml', text: planText },
+    { path: 'topology.plan.yaml', text },
   ];
   const workspace = openWorkspace(files, { today });
   const [cluster] = workspace.clusters;
@@ -43,8 +46,12 @@ describe('the purchase plan in the tab Capacity', () => {
     planned = planOf(24);
   });
   const view = { id: 'a', language: 'en' } as const;
-  const tab = (shown: PlanView = {}) =>
-    planPart(planned.plan, view, { shown, wanted: {}, ownMonths: 12 }).text;
+  const tab = (shown: PlanView = {}, { plan } = planned) => {
+    const picture = chosenPicture(picturesOf(plan.size, plan.charts, 'en'), plan.size, shown.chart);
+    return html`${Object.values(planParts(plan, picture, view, { shown, wanted: {}, ownMonths: 12 }))}`.text;
+  };
+  const arithmetic = () =>
+    html`${foldParts({ plan: planned.plan, chart: planned.plan.charts[0] }, 'arithmetic', view)}`.text;
   const markdown = () => {
     const { deployed, remedy, metGoal } = planned.plan;
     return purchaseRequest(deployed, 'en', remedy, metGoal);
@@ -75,24 +82,52 @@ describe('the purchase plan in the tab Capacity', () => {
   it('says when writes would stop', () =>
     assert.match(markdown(), /last until September 2027\. TiKV then refuses writes/));
 
-  it('has the price of each option on its switch, and the recommended one first', () => {
+  it('has the price of each option on its card, and the recommended one first', () => {
     const buttons = [...tab().matchAll(/data-choice="option" data-value="(\w+)".*?<\/button>/g)];
     assert.equal(buttons[0]?.[1], planned.plan.size.recommended);
     for (const [button, kind] of buttons)
-      assert.match(button, kind === 'objective' ? /<small>/ : /<small>\+[\d,]+ USD a month/);
+      assert.match(button, kind === 'objective' ? /"price">/ : /"price">\+[\d,]+ USD a month/);
+  });
+
+  const withoutKey = (key: string) => planText.replace(new RegExp(`${key}: (?:\\{.*\\}|[^,}\\n]*,?)`), '');
+  for (const [key, headline, saidInPage] of [
+    ['prices', 'The request lacks prices', /cost is unknown/],
+    ['leadTime', 'The request lacks a lead time', /dates assume delivery at once/],
+  ] as const)
+    it(`asks for ${key} before the request, and goes on without`, () => {
+      const lacking = planOf(24, withoutKey(key));
+      const question = tab({ request: 'open' }, lacking);
+      assert.match(textOf(question), new RegExp(`^\\? ${headline} .*Go on without`));
+      assert.match(question, new RegExp(`ask&quot;,&quot;keys&quot;:\\[&quot;[a-z.]*${key}&quot;\\]`));
+      assert.match(textOf(tab({ request: 'anyway' }, lacking)), saidInPage);
+      assert.match(textOf(requestPage(lacking.plan, undefined, 'en')), saidInPage);
+      assert.doesNotMatch(textOf(page()), saidInPage);
+    });
+
+  for (const [topic, key] of [
+    [undefined, 'tikv/disk-space'],
+    ['disks', 'tikv/disk-space'],
+    ['memory', 'memory'],
+    ['cpu', 'tidb/cpu'],
+  ] as const)
+    it(`shows ${key} for the topic ${topic}`, () =>
+      assert.match(tab(topic && { chart: topic }), new RegExp(`data-value="${key}" aria-pressed="true"`)));
+
+  it('shades what is missing, and names its lines in the chart', () => {
+    assert.match(tab(), /class="gap"/);
+    for (const label of [/>Missing if you do nothing</, />Expected use</, /class="day [^>]*>[\w ]+ 2027</])
+      assert.match(tab(), label);
   });
 
   it('keeps the name of an event as text', () => {
     const escaped = '&lt;img src=x&gt; *a* | [b](c) &#123;&#123;nonce}}';
-    for (const markup of [tab(), tab({ request: 'open' }), reasonsPart(planned.plan, view).text, page()])
+    for (const markup of [tab(), tab({ request: 'open' }), arithmetic(), page()])
       assert.ok(markup.includes(escaped) && !markup.includes('<img'));
     assert.ok(markdown().includes('\\<img src=x\\> \\*a\\* \\| \\[b\\](c)') && !markdown().includes(' <img'));
   });
 
   it('has a row of the table for each point of the chart', () => {
-    const rows = reasonsPart(planned.plan, view)
-      .text.split('chart-table')[1]
-      ?.match(/scope="row"/g);
+    const rows = /id="a-table".*?<\/details>/s.exec(arithmetic())?.[0].match(/scope="row"/g);
     assert.equal(tab().match(/<circle/g)?.length, rows?.length);
   });
 

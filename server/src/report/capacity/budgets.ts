@@ -1,6 +1,6 @@
 /** Draws the bars of the *Capacity* tab, and lists their calculation. */
 
-import { formatIn, type Language, punctuation, tr } from '#core/base';
+import { formatIn, type Language, printBytes, printMostBytes, punctuation, tr } from '#core/base';
 import type { Budget, QuickSizeResult } from '#core/model';
 import {
   budgetScope,
@@ -13,9 +13,14 @@ import {
   tightestBudgetOf,
 } from '#core/present';
 import { html, type Markup, prose } from '../markup';
-import { budgetBar } from './bars';
+import { budgetBar, gauge } from './bars';
 
-const lineText = tr('{label}: {text}.');
+const messages = {
+  line: tr('{label}: {text}.'),
+  disks: tr('All TiKV disks'),
+  room: tr('room for data'),
+  kept: tr('must stay free'),
+};
 
 /** The maximum number of bars beside the main ones. A table elsewhere in the tab lists all budgets. */
 const maxOtherBars = 24;
@@ -23,6 +28,28 @@ const maxOtherBars = 24;
 /** Returns two bars: the tightest disk budget and the tightest memory budget of TiKV. */
 export function mainBars(budgets: readonly Budget[], language: Language): Markup {
   return html`${mainBudgets(budgets).map((budget) => budgetBar(budget, language))}`;
+}
+
+/** Returns the bar of how much the disks can hold, and the main bars. It is undefined if the files state a workload. */
+export function roomBars(
+  { holdings, holds, dataUnit, budgetsToday }: QuickSizeResult,
+  language: Language,
+): Markup | undefined {
+  const { usedBytes, diskBytes } = (holdings && holds) || {};
+  if (!usedBytes || !diskBytes) return undefined;
+  const format = formatIn(language);
+  const { family } = dataUnit;
+  const keptBytes = diskBytes - usedBytes;
+  const segments = [
+    {
+      shade: 'main',
+      label: format(messages.room),
+      bytes: usedBytes,
+      text: printMostBytes(usedBytes, family),
+    },
+    { shade: 'kept', label: format(messages.kept), bytes: keptBytes, text: printBytes(keptBytes, family) },
+  ] as const;
+  return html`<div class="budget"><h4>${format(messages.disks)}<small> · ${printBytes(diskBytes, family)}</small></h4>${gauge(segments, diskBytes, diskBytes, language)}</div>${mainBars(budgetsToday, language)}`;
 }
 
 /** Returns the main bars, and then the others. Of those, the ones with a problem come first. */
@@ -47,7 +74,7 @@ function calculationTexts(size: QuickSizeResult, language: Language): string[] {
   const format = formatIn(language);
   const { storage, s3, hot } = sizeLines(size, language);
   const { comma, remark } = punctuation(language);
-  const line = (label: string, text: string) => format(lineText, { label, text });
+  const line = (label: string, text: string) => format(messages.line, { label, text });
   return [
     ...holdingSection(size, language).items,
     ...mainBudgets(size.budgetsToday).map((budget) => {

@@ -1,7 +1,7 @@
 /** Draws the headline of the tab *Capacity* and its large figures. Both follow the chosen option and the tried values. */
 
-import { optionHeadline } from '#core/answers';
-import { type Language, render } from '#core/base';
+import { isShortage, optionHeadline } from '#core/answers';
+import { type Language, render, withFields } from '#core/base';
 import { type CapacityHeadline, filesHeadline } from '#core/commands';
 import type { QuickSizeResult, Remedy, SizeResult } from '#core/model';
 import {
@@ -61,17 +61,27 @@ export function capacityHeadline(
   isOfMemory: boolean,
   language: Language,
 ): CapacityHeadline {
-  const summary = sizeSummary(size, { language });
-  const statements = summary.statements.filter(({ id }) => !drawnReasons.includes(id));
   const { status, headline } = filesHeadline({ size }, language);
   const { decidedBy, conditions } = size.outcome;
-  const memory = conditions.find((one) => one.what === 'memory' && one.status !== 'ok');
-  if (isOfMemory && memory?.reason && decidedBy !== 'memory' && memory.status !== 'unknown')
-    return { status: memory.status, headline: memory.reason, about: asSentence(headline, language) };
+  const memory = conditions.find((one) => one.what === 'memory' && isShortage(one.status));
+  if (isOfMemory && memory?.reason && decidedBy !== 'memory') {
+    const ofMemory = withFields(size, {
+      outcome: withFields(size.outcome, { decidedBy: 'memory' as const }),
+    });
+    // The headline that gives way stays in sight if it is trouble too.
+    const about = isShortage(status) ? asSentence(headline, language) : reasonFor(ofMemory, language);
+    return { status: memory.status, headline: memory.reason, about };
+  }
   const isOrder = option && size.leadingRemedy && option.kind !== size.leadingRemedy && decidedBy === 'nodes';
   return {
     status,
     headline: isOrder ? render(optionHeadline(option, size.needs, size.today), language) : headline,
-    about: reasonOf({ ...summary, statements }, language),
+    about: reasonFor(size, language),
   };
+}
+
+function reasonFor(size: SizeResult, language: Language): string {
+  const summary = sizeSummary(size, { language });
+  const statements = summary.statements.filter(({ id }) => !drawnReasons.includes(id));
+  return reasonOf({ ...summary, statements }, language);
 }

@@ -2,12 +2,11 @@
 
 import { formatIn, type Language, naturalByteFamily, printBytes, sum, tr } from '#core/base';
 import type { MachineMemory, MemoryRow } from '#core/model';
-import { html, type Markup, prose } from '../markup';
-import { statusSign } from '../screen/heading';
+import { html, type Markup } from '../markup';
 import { gauge } from './bars';
 
 const messages = {
-  today: tr('Today; the line is at {total}'),
+  today: tr('What the processes may take today, on {total} of memory'),
   advised: tr('What they may take with the advised settings'),
 };
 
@@ -15,14 +14,13 @@ const shadeOf = { tikv: 'main', tiflash: 'repair', tidb: 'rest' } as const;
 
 /** Returns the bars of one machine. */
 export function memoryBars(machine: MachineMemory, language: Language): Markup {
-  const { status, title, totalBytes, rows } = machine;
+  const { totalBytes, rows } = machine;
   const format = formatIn(language);
   const total = printBytes(totalBytes, naturalByteFamily(totalBytes));
-  const isExceeded = sum(rows.map((row) => row.mayTakeBytes)) > totalBytes;
   const hasAdvised = rows.some(({ advisedBytes }) => advisedBytes !== undefined);
-  const today = html`${isExceeded ? html`<small>${format(messages.today, { total })}</small>` : undefined}${bar(machine, (row) => row.mayTakeBytes, language)}`;
-  const advised = html`<small>${format(messages.advised)}</small>${bar(machine, (row) => row.advisedBytes ?? 0, language)}`;
-  return html`<div class="budget memory-rows"><h4>${status === 'ok' ? undefined : html`${statusSign(status)} `}${prose(title)}</h4>${today}${hasAdvised ? advised : undefined}</div>`;
+  const today = html`<h4>${format(messages.today, { total })}</h4>${bar(machine, (row) => row.mayTakeBytes, language)}`;
+  const advised = html`<h4>${format(messages.advised)}</h4>${bar(machine, (row) => row.advisedBytes ?? 0, language)}`;
+  return html`<div class="budget memory-rows">${today}${hasAdvised ? advised : undefined}</div>`;
 }
 
 /** Returns a bar with one segment for each row. Both bars have the scale of today's. */

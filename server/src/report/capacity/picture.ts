@@ -6,6 +6,7 @@ import type { SizeResult, UseChart } from '#core/model';
 import { isMainPartKnown, tightestBudgetOf } from '#core/present';
 import { html, type Markup } from '../markup';
 import { budgetBar } from './bars';
+import { roomBars } from './budgets';
 import { otherFilesBar } from './disk-contents';
 import { memoryBars } from './memory-rows';
 import { chartKey, chartName, chosenChart, diskSpaceLabel } from './plan/chart-words';
@@ -47,7 +48,9 @@ export function picturesOf(size: SizeResult, charts: readonly UseChart[], langua
   };
   const tiflash = size.needs.map(({ component }) => component).filter(isTiflash);
   return [
-    disks ? ofChart(disks) : { key: diskKey, label: format(diskSpaceLabel), draw: () => undefined },
+    disks
+      ? ofChart(disks)
+      : { key: diskKey, label: format(diskSpaceLabel), draw: () => roomBars(size, language) },
     ...ofBars('other-files', labels.otherFiles, otherFilesBar(size, language)),
     ...ofBars(
       memoryKey,

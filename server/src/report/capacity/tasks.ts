@@ -5,13 +5,14 @@ import type { ClusterReport, SizeResult } from '#core/model';
 import { asSentence, composeScreen, type Statement, type Summary, sizeSummary } from '#core/present';
 import { missingValueTasks } from '../acts/chips';
 import { fixButton } from '../findings';
-import type { View } from '../links';
+import { actionButton, type View } from '../links';
 import { html, type Markup, prose } from '../markup';
 import { assumptionsFold } from '../screen/answer';
 import { type Task, tasksOf } from '../screen/tasks';
 
 const messages = {
   write: tr('Write this into the file'),
+  describe: tr('Describe the queries…'),
   workload: tr('Enter your data and your load, to see how many nodes they need.'),
 };
 
@@ -52,7 +53,9 @@ function forTab(statement: Statement, { hrefOf }: View): Statement[] {
   const commands = step?.commands.filter((command) => hrefOf || !command.startsWith('regionwise size')) ?? [];
   const rank = foldedStatements.includes(id) ? 'detail' : statement.rank;
   const text = id === 'state-workload' && !hrefOf ? message(messages.workload) : statement.text;
-  return [{ ...statement, rank, text, step: step && { ...step, commands } }];
+  // The picture of the memory has this problem as its headline, so the style sheet must know the task.
+  const name = id === 'condition' && statement.topic === 'memory' ? 'lacks-memory' : id;
+  return [{ ...statement, id: name, rank, text, step: step && { ...step, commands } }];
 }
 
 /** Returns the tasks of the files, and the fold of their assumptions. */
@@ -71,9 +74,11 @@ export function tasksAndAssumptions(
     sections: () => [],
   });
   const screen = composeScreen(only('reason', 'todo', 'also', 'assumed'), language, 'page');
+  const analytics = { kind: 'ask', keys: ['workload.analytics'] } as const;
   const buttons = new Map([
     ['memory-advice', memoryFixButton(file, view)],
     ['order', view.button],
+    ['state-analytics', actionButton(analytics, translate(messages.describe, language), view)],
   ]);
   const stepKeys = screen.todo.flatMap(({ step }) => step?.keys ?? []);
   const tasks: Task[] = [

@@ -38,6 +38,7 @@ const messages = {
   write: tr('Write this option into the files'),
   alerts: tr('Alert rules…'),
   orders: tr('Orders and bill'),
+  option: tr('The option in full'),
   watching: tr('Alerts and history'),
   onlyAlerts: tr('Alerts'),
 };
@@ -82,7 +83,8 @@ function switchesOf(plan: PurchasePlan, picture: Picture | undefined, view: View
   const periods = [...new Set([...planPeriods, asked.ownMonths])]
     .sort((a, b) => a - b)
     .map((one) => [String(one), periodName(one, language)] as const);
-  const hasPeriod = changes || size.dataGrowth !== 1 || months !== asked.ownMonths;
+  const hasPeriod =
+    changes || (size.dataGrowth !== 1 && size.additions.length > 0) || months !== asked.ownMonths;
   return html`<div class="switches">${switchOf(view, 'chart', format(messages.resource), pictures, key)}${hasPeriod ? switchOf(view, 'months', format(messages.period), periods, String(months)) : undefined}</div>`;
 }
 
@@ -105,7 +107,12 @@ function ordersFold(plan: PurchasePlan, { id, language }: View): Markup | undefi
   const note = plan.remedy && remedyNote(plan.remedy, language);
   if (!table && !note) return undefined;
   const body = html`${table}${note && html`<p class="pending">${prose(note)}</p>`}`;
-  return collapsedSection(`${id}-order-list`, formatIn(language)(messages.orders), undefined, body);
+  return collapsedSection(
+    `${id}-order-list`,
+    formatIn(language)(table ? messages.orders : messages.option),
+    undefined,
+    body,
+  );
 }
 
 /** A cluster that does not exist yet has no past, and nothing to watch. */

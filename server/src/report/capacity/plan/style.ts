@@ -6,7 +6,7 @@ import { reviewStyle } from '../review';
  * `.pointed` shows the label of the point that has the focus or the pointer. `.request` is the purchase request.
  */
 export const planStyle = `${historyOfferStyle}${reviewStyle}
-.charted .purchase-plan:empty[aria-busy] { min-height: 258px; }
+.charted .purchase-plan:empty[aria-busy] { min-height: 268px; }
 .short .purchase-options:empty[aria-busy] { min-height: 140px; }
 .purchase-plan:has(.use, .budget, .preview) ~ .tried-bars, .charted .purchase-plan:empty[aria-busy] ~ .tried-bars { display: none; }
 .switches { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: center; gap: 6px; font-size: 13px; }
@@ -67,6 +67,9 @@ button.option:hover { border-color: var(--link); }
   .orders { font-size: 12.5px; }
   .request .orders { font-size: 11px; }
   .request .orders thead th { font-size: inherit; }
+}
+@container (max-width: 470px) {
+  .options { grid-template-columns: 1fr; gap: 6px; }
 }
 @container (max-width: 400px) { .use .chart :is(.nodes, .name, .day, .missing, .use-name) { font-size: 9.5px; } }
 @media (forced-colors: active) {

@@ -40,7 +40,7 @@ const messages = {
   noLimit: tr('The limit is unknown until the plan file has the size of TiKV’s disks.'),
 };
 
-const heightPx = 176;
+const heightPx = 190;
 const maxNameColumns = 26;
 
 type Line = readonly (readonly [day: number, value: number])[];
@@ -56,8 +56,8 @@ export function useChart(chart: UseChart, language: Language): Markup {
   const firstDay = Math.min(points[0]?.day ?? 0, measured[0]?.[0] ?? 0, -lastDay / 7);
   const xOf = (day: number) => Math.max(0, Math.min(1, (day - firstDay) / (lastDay - firstDay)));
   const percentOf = (day: number) => `${tenth(100 * xOf(day))}%`;
-  const gridValues = gridOf(chart);
-  const yOf = (value: number) => tenth(heightPx * (1 - Math.max(0, value) / (gridValues.at(-1) ?? 1)));
+  const { top, gridValues } = scaleOf(chart);
+  const yOf = (value: number) => tenth(heightPx * (1 - Math.max(0, value) / top));
   const pathOf = (line: Line) =>
     line.map(([day, value], index) => `${index ? 'L' : 'M'}${tenth(1000 * xOf(day))} ${yOf(value)}`).join('');
   const lineOf = (end: 'low' | 'mid' | 'high') => points.map((point) => [point.day, point[end]] as const);
@@ -85,13 +85,25 @@ export function useChart(chart: UseChart, language: Language): Markup {
     heightPx,
   );
   const moments = momentsOf(chart, language);
+  const gapLabel =
+    gap.length > 0
+      ? place(
+          [format(messages.missing)],
+          'missing',
+          [-5, linePx, 2 * linePx, 3 * linePx].map((dy) => ({
+            x: xOf(gapEnd),
+            y: yOf(limit) + dy,
+            anchor: 'end',
+          })),
+        )
+      : undefined;
   const due = moments.find(({ isDeadline }) => isDeadline);
   const dueLabel =
     due &&
     place(
       [due.cells[0]],
       'day',
-      [1.5, 2.5, -1].flatMap((row) =>
+      [1.4, 2.4, -1].flatMap((row) =>
         (['middle', 'start', 'end'] as const).map((anchor) => ({
           x: xOf(due.day),
           y: yOf(due.use) + row * linePx,
@@ -111,18 +123,6 @@ export function useChart(chart: UseChart, language: Language): Markup {
     );
     return place([...texts.map((text) => format(text, args)), args.nodes], 'nodes', places);
   });
-  const gapLabel =
-    gap.length > 0
-      ? place(
-          [format(messages.missing)],
-          'missing',
-          [-5, linePx, 2 * linePx, 3 * linePx].map((dy) => ({
-            x: xOf(gapEnd),
-            y: yOf(limit) + dy,
-            anchor: 'end',
-          })),
-        )
-      : undefined;
   /** Returns the places above and below some of the points of a line. */
   const beside = (line: Line, shares: readonly number[]): Place[] =>
     [-8, 18, -20, 30].flatMap((dy) =>
@@ -188,7 +188,7 @@ export function useChart(chart: UseChart, language: Language): Markup {
   const problems = [past?.note && render(past.note, language), !steps[0] && format(messages.noLimit)].flatMap(
     (text) => (text ? { id: 'chart', sign: 'unknown' as const, text: prose(text) } : []),
   );
-  return html`<figure class="use"><div class="chart"><svg width="100%" height="${heightPx}" role="group" aria-label="${chartTitle(chart, language)}"><g aria-hidden="true">${grid}<line class="today" x1="${percentOf(0)}" x2="${percentOf(0)}" y2="${heightPx}"/><svg class="cut" viewBox="0 0 1000 ${heightPx}" preserveAspectRatio="none">${paths}</svg>${jumpMarks}${eventMarks}${stepLabels}${dueLabel}${gapLabel}${lineLabels}${xAxisLabels(ticks, heightPx - 6)}</g>${circles}</svg></div><span class="pointed" aria-hidden="true"></span></figure>${taskList(problems, { id: 'chart', language })}`;
+  return html`<figure class="use"><div class="chart"><svg width="100%" height="${heightPx}" role="group" aria-label="${chartTitle(chart, language)}"><g aria-hidden="true">${grid}<line class="today" x1="${percentOf(0)}" x2="${percentOf(0)}" y1="${yOf(points.find(({ day }) => day === 0)?.mid ?? 0)}" y2="${heightPx}"/><svg class="cut" viewBox="0 0 1000 ${heightPx}" preserveAspectRatio="none">${paths}</svg>${jumpMarks}${eventMarks}${stepLabels}${dueLabel}${gapLabel}${lineLabels}${xAxisLabels(ticks, heightPx - 6)}</g>${circles}</svg></div><span class="pointed" aria-hidden="true"></span></figure>${taskList(problems, { id: 'chart', language })}`;
 }
 
 /** Returns the outline of what a line has above a limit, from where it first crosses it to where it last does. */
@@ -203,15 +203,17 @@ function partAbove(line: Line, limit: number): Line {
   });
 }
 
-/** Returns the values of the grid lines. A wide range is cut off, because it would flatten the line and the limit. */
-function gridOf(chart: UseChart): number[] {
+/** Returns the highest value, and those of the grid lines. A wide range is cut off, because it would flatten the line and the limit. */
+function scaleOf(chart: UseChart): { top: number; gridValues: number[] } {
   const { points, steps, family, past } = chart;
   const measured = past?.points.map(({ bytes }) => bytes) ?? [];
   const needed =
     1.08 * Math.max(...measured, ...points.map(({ mid }) => mid), ...steps.map(({ limit }) => limit));
   const highest = Math.max(needed, Math.min(1.25 * needed, Math.max(...points.map(({ high }) => high))));
   const unit = countsBytes(chart) ? byteUnitOf(highest, family).size : 1;
-  return roundTicks(highest / unit, 6).map((value) => value * unit);
+  const ticks = roundTicks(highest / unit, 6).map((value) => value * unit);
+  const top = highest || 1;
+  return { top, gridValues: ticks.filter((value) => value <= top) };
 }
 
 /** Returns the labels of the time axis, the most important first. Their `x` is a day. */
