@@ -29,10 +29,9 @@ export function measureSliders(): Promise<Figure[]> {
       ]);
       await report.getByRole('tab', { name: 'Capacity' }).click();
       const measure = async (what: string, control: Locator, key: string, barsAim?: number) => {
-        const fold = report.locator('details:not([open]) > summary', { hasText: 'Try other values' });
+        const fold = report.locator('details:not([open]) > summary', { hasText: 'What if…' });
         await control.or(fold).filter({ visible: true }).first().waitFor();
         if (await fold.isVisible()) await fold.click();
-        await report.locator('.fills').evaluate((bars) => bars.setAttribute('open', ''));
         const times = await pressTimes(report, control, key, waitMs);
         const pace = waitMs > 0 ? ' after a pause' : '';
         const add = (to: string, aim: number, values: number[]) =>

@@ -68,7 +68,8 @@ export async function bare(workbench: Workbench, editor: Editor, tally: Tally): 
     await workbench.lenses(/▲\sMemory.*of\s64\sGiB/);
     await workbench.runCommand('Notifications: Clear All Notifications');
     await workbench.showReport('Capacity');
-    const write = workbench.webview().locator('.memory-rows').getByRole('button');
+    await workbench.webview().locator('.capacity .memory-rows').waitFor();
+    const write = workbench.webview().locator('.capacity .main-acts').getByRole('button');
     await write.waitFor();
     await workbench.screenshot('bare-memory');
     await write.click();

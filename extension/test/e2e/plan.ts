@@ -99,6 +99,7 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
   };
 
   await tally.step('the values behind the capacity take a share of the disks, and an event', async () => {
+    await workbench.openCapacityFold('assumptions');
     await workbench.clickUntil(button(/90 TB before/), field('Data'));
     await field('Data').fill('55 %');
     await workbench

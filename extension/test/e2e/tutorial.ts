@@ -100,7 +100,7 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.showReport('Capacity');
     const add = button('Add 3 TiKV to the file');
     await panel()
-      .locator('.purchase-plan:not([aria-busy])', { hasText: /TiKV disk, from 2 TB to 3 TB/ })
+      .locator('.option[aria-pressed=true]', { hasText: /disks to 3\sTB/ })
       .waitFor();
     await workbench.screenshot('tutorial-remedies');
     await workbench.clickUntil(panel().getByRole('button', { name: /^Add nodes/ }), add);

@@ -107,11 +107,16 @@ export class Workbench {
   }
 
   /** Opens the fold of the tab *Capacity* that has the sliders. */
-  async openSliders(): Promise<void> {
-    await this.clickUntil(
-      this.webview().locator('.others:not([open]) > summary'),
-      this.webview().locator('.others[open]'),
-    );
+  openSliders(): Promise<void> {
+    return this.openCapacityFold('others');
+  }
+
+  /** Opens the fold of the tab *Capacity* whose id ends with `name`. */
+  async openCapacityFold(name: string): Promise<void> {
+    const fold = `.capacity .folds details[id$="-${name}"]`;
+    const opened = this.webview().locator(`${fold}[open] > summary`);
+    if (await opened.isVisible()) return;
+    await this.clickUntil(this.webview().locator(`${fold}:not([open]) > summary`), opened);
   }
 
   /** Returns the titles in the palette that contain `filter`. */

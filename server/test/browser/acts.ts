@@ -42,6 +42,9 @@ export async function acts(page: Page, tally: Tally, report: () => FrameLocator)
     async () => {
       await report().getByRole('tab', { name: 'Capacity' }).click();
       await report().locator('.panel.open .capacity').waitFor();
+      await report()
+        .locator('.panel.open summary', { hasText: /\d assumptions/ })
+        .click();
       await button('disks 60 % full').press('Enter');
       await field('Data').and(form.locator(':focus')).fill('2 TX');
       await form.getByRole('radio', { name: 'before compression' }).check();
@@ -52,7 +55,7 @@ export async function acts(page: Page, tally: Tally, report: () => FrameLocator)
       await field('Data').fill('2T');
       await field('TiKV’s shared machine: with a disk of').fill('1T');
       await form.getByRole('button', { name: 'Save plan file' }).click();
-      await report().locator('.purchase-plan .orders').waitFor();
+      await report().locator('.capacity .options').waitFor();
       await report().getByRole('tab', { name: 'Overview' }).click();
       await button('Add to topology').waitFor();
       const frame = await (await page.locator('#frames iframe').elementHandle())?.contentFrame();

@@ -17,7 +17,7 @@ export async function versions(page: Page, tally: Tally): Promise<void> {
     await page.locator('#samples').selectOption('six-stores');
     await page.locator('#samples').selectOption('three-zones');
     await tab('Capacity').click();
-    await panel.getByText('Try other values').click();
+    await panel.getByText('What if…').click();
     await button('Increase: Disk').click();
     await button('Replace them instead').waitFor();
     await screenshot('in-place');

@@ -18,11 +18,12 @@ export async function whatIf(page: Page, tally: Tally): Promise<void> {
   await tally.step('the keys move a slider and add stores, and the pictures follow', async () => {
     await page.locator('#samples').selectOption('three-zones');
     await report.getByRole('tab', { name: 'Capacity' }).click();
-    await report.getByText('Try other values').click();
-    await report.getByText('What fills the disks and the memory').click();
+    await report.getByText('Every role').click();
+    await answered(/RoleHave/);
+    await report.getByText('What if…').click();
     await data.press('ArrowRight');
     await button('Increase: TiKV').press('Enter');
-    await answered(/12 TiKV would last until.*The 9 in the files last until.*9 → 12.*and 11 more/s);
+    await answered(/12 TiKV would last until.*The 9 in the files last until.*9 → 12/s);
     assert.match((await data.getAttribute('aria-valuetext')) ?? '', /^[\d.]+ TB, was 2\.4 TB$/);
     assert.equal(await report.locator(':focus').getAttribute('aria-label'), 'Increase: TiKV');
     const frame = await (await page.locator('#frames iframe').elementHandle())?.contentFrame();
@@ -41,8 +42,11 @@ export async function whatIf(page: Page, tally: Tally): Promise<void> {
       const seen = await data.evaluate(drag);
       assert.ok(seen.length > 1, 'pictures before the end');
       const last = (await data.getAttribute('aria-valuetext'))?.split(',')[0];
-      await answered(new RegExp(`Storage: ${last} before`));
+      await answered(new RegExp(`→ ${last}`));
       assert.ok(Math.abs(((await data.boundingBox())?.y ?? 0) - (place?.y ?? 0)) <= 2);
+      await report.getByText('The arithmetic').click();
+      await answered(new RegExp(`Storage: ${last} before`));
+      await report.getByText('What if…').click();
     },
   );
   await tally.step('the values outlast a broken file and an edit, and Reset takes them back', async () => {
@@ -52,10 +56,13 @@ export async function whatIf(page: Page, tally: Tally): Promise<void> {
     await editor.fill(plan.replace('8000', '700'));
     await answered(/QPS700.*9 → 12/s);
     await button('Reset').click();
-    await answered(/9 TiKV last until.*Storage: 2\.4 TB/s);
+    await answered(/9 TiKV last until.*Disks1[78].%/s);
   });
   await tally.step('a foreseen step shows at once, and an edit discards what was foreseen', async () => {
-    assert.match(await data.evaluate(stepWhenForeseen), /QPS700.*Storage: 2\.[5-9] TB/s);
+    const barsBefore = (await report.locator('.tried-bars').textContent()) ?? '';
+    const foreseen = await data.evaluate(stepWhenForeseen);
+    assert.match(foreseen, /would last until.*QPS700/s);
+    assert.ok(!foreseen.includes(barsBefore));
     await editor.fill(plan.replace('8000', '900'));
     await answered(/QPS900/);
     const textAtOnce = await button('Reset').evaluate((reset: HTMLElement) => {
@@ -63,7 +70,7 @@ export async function whatIf(page: Page, tally: Tally): Promise<void> {
       return reset.closest('.what-if')?.textContent ?? '';
     });
     assert.match(textAtOnce, /QPS900/);
-    await answered(/QPS900.*Storage: 2\.4 TB/s);
+    await answered(/9 TiKV last until.*Disks1[78].%.*QPS900/s);
   });
   await tally.step(
     'Apply edits both files and opens the change plan, and one Undo takes it back',
@@ -75,7 +82,7 @@ export async function whatIf(page: Page, tally: Tally): Promise<void> {
       await page.getByRole('button', { name: 'Close' }).click();
       await answered(/12 TiKV last until.*TiKV−12\+/s);
       await page.getByRole('button', { name: 'Undo' }).click();
-      await answered(/TiKV−9\+.*Storage: 2\.4 TB/s);
+      await answered(/Disks1[78].%.*TiKV−9\+/s);
     },
   );
 }

@@ -290,7 +290,8 @@ const methodTests: Record<string, (method: string) => Promise<void>> = {
     assert.equal(name, 'z3-down.scenario.yaml');
   },
   async 'regionwise/whatIf'(method) {
-    const { html } = await client.request<{ html: string }>(method, { uri, wanted: { data: 2e12 } });
+    const params = { uri, wanted: { data: 2e12 }, stage: 'plan', shown: { fold: 'arithmetic' } };
+    const { html } = await client.request<{ html: string }>(method, params);
     assert.match(html, /Storage: .*2 TB/);
   },
   async 'regionwise/editForm'(method) {

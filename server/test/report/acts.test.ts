@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert';
+import { memorySizesBlock } from '#server/report/capacity/memory-sizes';
 import { reportPage } from '#server/report/page';
 import { reportData, textOf, topologyText } from './fixture';
 
@@ -31,7 +32,8 @@ describe('the chips and the buttons of a report', () => {
   });
 
   it('stand for the keys below the table of memory sizes', () => {
-    const text = textOf(reportPage(reportData(topologyText(3, 1), { plan })));
+    const size = reportData(topologyText(3, 1), { plan }).clusters[0]?.size ?? assert.fail();
+    const text = textOf(memorySizesBlock(size, { id: 'a', language: 'en' })?.text ?? '');
     assert.match(text, /128 GiB[^.]*The reads of the busiest store are estimated\. (?!observed)/);
   });
 

@@ -45,8 +45,8 @@ describe('the capacity in the report', () => {
   ] as const;
   for (const [workload, words, isOutgrown] of bars)
     it(`labels at most five parts on each bar with ${workload}, and has no legend`, () => {
-      const page = reportPage(reportData(topologyText(3, 2), { plan: planOf(workload) }));
-      const part = /class="tried-bars".*?data-of-files/s.exec(page)?.[0] ?? '';
+      const page = reportPage(reportData(topologyText(3, 2), { plan: planOf(workload) }), { hrefOf: String });
+      const part = /class="tried-bars".*?data-part="plan"/s.exec(page)?.[0] ?? '';
       const drawn = part.match(/<svg class="gauge.*?<\/svg>/g) ?? [];
       assert.equal(drawn.length, 2);
       for (const bar of drawn) {
@@ -67,9 +67,30 @@ describe('the capacity in the report', () => {
     });
     assert.match(
       textOf(page),
-      /3 TiKV cannot rebuild a lost store\. .*? Lower the caches .*? Role Have Need Machine’s memory today Disk today TiKV 3 3/,
+      /Lower the caches .*? 3 TiKV cannot rebuild a lost store\. .*? Role Have Need Machine’s memory today Disk today TiKV 3 3/,
     );
   });
+
+  const tabOf = (page: string) => /<div class="capacity">.*?<div class="folds">/s.exec(page)?.[0] ?? '';
+  const apart = topologyText(3, 2).replace(/(?<=(?:pd|tidb)_servers:\n)(?: {2}- host: .*\n)+/g, (hosts, at) =>
+    hosts.replaceAll('10.0.', `10.${at % 200}.`),
+  );
+  for (const [what, text, workload, picture] of [
+    ['growing data', apart, 'data: 1 TB, growth: 10 %/year', /class="use"/],
+    [
+      'data that does not grow',
+      apart,
+      'data: 1 TB',
+      /data-part="plan"><\/div><div class="tried-bars"[^>]*><div/,
+    ],
+    ['no workload', apart, '', /room for data/],
+    ['too little memory', topologyText(3, 2), 'data: 1 TB, growth: 10 %/year', /memory-rows/],
+  ] as const)
+    it(`has the picture for ${what}, and no request if nothing is to be bought`, () => {
+      const tab = tabOf(reportPage(reportData(text, { plan: planOf(workload) }), { hrefOf: String }));
+      assert.match(tab, picture);
+      assert.doesNotMatch(tab, /purchase request/);
+    });
 
   it('draws no disk while the amount of data is unknown', () => {
     assert.doesNotMatch(

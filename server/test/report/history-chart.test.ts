@@ -59,7 +59,7 @@ describe('the history in the chart of the disks', () => {
   it('shows half a period of a long history, and names its drop in the picture and in the table', () => {
     const chart = chartOf(usual, historyOf(500));
     assert.equal(chart.past?.points[0]?.day, -182);
-    assert.match(textOf(useChart(chart, 'en').text), /−600 GB, 3 December.*measured not counted as growth/);
+    assert.match(textOf(useChart(chart, 'en').text), /−600 GB, 3 December.*Expected use measured/);
     assert.deepEqual(chartTable(chart, 'en').rows[1]?.slice(0, 3), [
       '3 December 2026',
       'A drop of 600 GB, not counted as growth',
@@ -74,7 +74,7 @@ describe('the history in the chart of the disks', () => {
 
   const notes: readonly [what: string, plan: string, history: string, isDrawn: boolean, note: RegExp][] = [
     ['is damaged', usual, '<<<<<<< HEAD', false, /not drawn\. state\/history\.csv/],
-    ['has no limit', 'workload: { sizeOnDisk: 6 TB }', historyOf(9), true, /^The limit is unknown/],
+    ['has no limit', 'workload: { sizeOnDisk: 6 TB }', historyOf(9), true, /^\? The limit is unknown/],
     ['is too old', usual, historyOf(9, '2025-05-01'), false, /ends on 1 May 2025/],
     ['has another measure', 'observed: { storeUsed: 50 % }', historyOf(9), false, /size of the disks/],
     ['contradicts the plan', usual.replace('6 TB', '4 TB'), historyOf(9), true, /6 TB on 2 January.* 4 TB/],

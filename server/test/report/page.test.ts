@@ -103,7 +103,7 @@ describe('the report page', () => {
         'one zone ✓ stays up',
       ],
     ],
-    ['capacity', ['Role Have Need', 'Memory of', 'Used space on all TiKV disks']],
+    ['capacity', ['Fullest disk 7 % full', 'What the processes may take', 'Every role']],
   ] as const) {
     it(`has the answer in the tab ${tab}`, () => {
       for (const text of texts) assert.ok(tabOf(page, tab).includes(text), `${text}\n${tabOf(page, tab)}`);

@@ -13,6 +13,7 @@ const messages = {
     ...tr('Each TiKV disk needs {speed}, more than an ordinary SSD'),
     short: tr('Each TiKV disk needs {speed}'),
   },
+  fact: tr('Each TiKV disk needs {speed}.'),
   note: tr('Each TiKV disk needs {speed}. To check that, set their {keys} in the plan file.'),
 };
 
@@ -35,13 +36,12 @@ export function unknownSpeedCheck(cluster: Description, months: number): Check |
   };
 }
 
-/** Returns a note with the disk speed to buy, or no note if even the slowest SSD is fast enough. */
-export function speedNotes(cluster: Description, months: number): Message[] {
+/** Returns a note with the disk speed to buy, or no note if even the slowest SSD is fast enough. `fact` lacks its advice. */
+export function speedNotes(cluster: Description, months: number): { texts: Message[]; fact?: Message } {
   const needs = speedNeedsOf(cluster, months);
-  if (needs.every(({ key, needed }) => needed <= slowestSsd[key])) return [];
-  return [
-    message(messages.note, { speed: speedText(needs), keys: listOf(needs.map(({ key }) => `\`${key}\``)) }),
-  ];
+  if (needs.every(({ key, needed }) => needed <= slowestSsd[key])) return { texts: [] };
+  const args = { speed: speedText(needs), keys: listOf(needs.map(({ key }) => `\`${key}\``)) };
+  return { texts: [message(messages.note, args)], fact: message(messages.fact, args) };
 }
 
 function speedText(needs: readonly SpeedNeed[]): Message {

@@ -79,7 +79,8 @@ export function sizeRemarks(
     warning('little-memory', 'least-machines', 'main', littleMemoryNotes(cluster)),
     { ...warning('unknown-disks', 'disks', 'main', unknownDiskNotes(described, horizon)), status: 'unknown' },
     {
-      ...warning('disk-speed', 'disk-speed', 'main', speedNotes(described, diskSpeedMonths(orders, horizon))),
+      ...warning('disk-speed', 'disk-speed', 'main', []),
+      ...speedNotes(described, diskSpeedMonths(orders, horizon)),
       status: 'unknown',
     },
     warning(

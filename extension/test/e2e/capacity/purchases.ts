@@ -98,11 +98,11 @@ export async function purchases(workbench: Workbench, editor: Editor, tally: Tal
   const button = (name: string) => workbench.webview().getByRole('button', { name, exact: true });
   const settled = () =>
     workbench.webview().locator('main:not([data-stale]) .what-if[data-kept=""]:not(:has([aria-busy]))');
-  /** Presses a switch. The name of an option is followed by its price. */
+  /** Presses a switch, or the card of an option, whose name is followed by what it changes. */
   const choose = async (label: string) => {
-    const name = new RegExp(`^${label}(?: \\+|$)`);
+    const name = new RegExp(`^${label}(?: |$)`);
     await workbench.clickUntil(
-      workbench.webview().locator('.switch').getByRole('button', { name }),
+      workbench.webview().locator('.switch, .options').getByRole('button', { name }),
       settled().getByRole('button', { name, pressed: true }),
     );
   };
@@ -111,6 +111,8 @@ export async function purchases(workbench: Workbench, editor: Editor, tally: Tal
       settled().getByRole('button', { name: 'Purchase request…' }),
       button('Close the request'),
     );
+    if (await button('Go on without').isVisible())
+      await workbench.clickUntil(button('Go on without'), button('Copy as Markdown'));
     await workbench.clickUntil(button('Copy as Markdown'), button('Copied'));
     const text = await page.evaluate(() => navigator.clipboard.readText());
     await workbench.clickUntil(button('Close the request'), button('Purchase request…'));
@@ -144,7 +146,7 @@ export async function purchases(workbench: Workbench, editor: Editor, tally: Tal
     const saveForm = async () => {
       await counted(button('Save plan file').click());
       await workbench.tab(/^(?:Size|Event of) /).waitFor({ state: 'detached' });
-      await settled().locator('.purchase-plan .orders').waitFor();
+      await settled().locator('.options').waitFor();
     };
     await workbench.closeAll();
     await workbench.openFile('fresh/six.yaml');
@@ -155,8 +157,10 @@ export async function purchases(workbench: Workbench, editor: Editor, tally: Tal
     await workbench.screenshot('fresh-form');
     await counted(workbench.openMore());
     await counted(workbench.webview().getByRole('radio', { name: 'AWS list' }).check());
+    await field('Lead time').fill('2 weeks');
     await workbench.screenshot('fresh-more');
     await saveForm();
+    await counted(workbench.openCapacityFold('assumptions'));
     await click(button('Add an event…'), field('First day'));
     await field('Name').fill('Billing moves in');
     await field('First day').fill(inDays(87));
@@ -166,7 +170,7 @@ export async function purchases(workbench: Workbench, editor: Editor, tally: Tal
     await saveForm();
     await counted(choose('2 years'));
     await settled()
-      .getByRole('button', { name: /^Larger disks \+[\d,]+ USD a month$/, pressed: true })
+      .getByRole('button', { name: /^Larger disks .*\+[\d,]+ USD a month$/, pressed: true })
       .waitFor();
     await workbench.screenshot('fresh-plan');
     await click(button('Purchase request…'), button('Save as page…'));
@@ -195,12 +199,13 @@ export async function purchases(workbench: Workbench, editor: Editor, tally: Tal
       await choose('2 years');
       await choose('Add nodes');
       await workbench.screenshot('plan-two-years');
-      const orders = settled().locator('.purchase-plan .orders');
+      await workbench.openCapacityFold('order-list');
+      const orders = settled().locator('.orders');
       assert.match(await orders.innerText(), /3 TiKV.*3 TiDB\s+Sale.*3 TiKV.*in 2 years/s);
       assert.ok(
-        await orders.evaluate(
-          (table) => table.getBoundingClientRect().bottom <= innerHeight && scrollY === 0,
-        ),
+        await settled()
+          .locator('[id$=-order-list] > summary')
+          .evaluate((title) => title.getBoundingClientRect().bottom <= innerHeight && scrollY === 0),
       );
       const frame = await (await orders.elementHandle())?.ownerFrame();
       assert.deepEqual(frame && (await audit(frame, everyRule)), []);

@@ -54,6 +54,7 @@ export async function quarterly(workbench: Workbench, editor: Editor, tally: Tal
   await tally.step('Capacity reads an export, and checks the last forecast', async () => {
     await open('quarterly/topology.yaml');
     await workbench.showReport('Capacity');
+    await workbench.openCapacityFold('alerts');
     await choose('store-size.csv', 'quarterly-offer');
     await review().waitFor();
     await measuredLine().waitFor();
@@ -78,6 +79,7 @@ export async function quarterly(workbench: Workbench, editor: Editor, tally: Tal
   });
 
   await tally.step('the alert rules are saved beside the topology, and never over earlier ones', async () => {
+    await workbench.openCapacityFold('alerts');
     await button('Alert rules…').click();
     await page.locator('.tab.dirty', { hasText: 'regionwise.rules.yml' }).waitFor();
     await workbench.screenshot('quarterly-alerts');
@@ -116,6 +118,7 @@ export async function quarterly(workbench: Workbench, editor: Editor, tally: Tal
     async () => {
       await open('by-hand/noted.yaml');
       await workbench.showReport('Capacity');
+      await workbench.openCapacityFold('alerts');
       await choose('notes.csv', 'quarterly-bare');
       await workbench.pick('The day');
       await review().waitFor();

@@ -60,7 +60,7 @@ export async function whatIf(workbench: Workbench, editor: Editor, tally: Tally)
     const frame = await (await button('Undo').elementHandle())?.ownerFrame();
     assert.deepEqual(frame && (await audit(frame, everyRule)), []);
     await workbench.clickUntil(button('Undo'), page.locator('body:not(:has(.tab:has-text("Change plan")))'));
-    await answered(/TiKV−9\+.*Storage: 2\.4 TB/s).waitFor();
+    await answered(/Disks18.%.*TiKV−9\+/s).waitFor();
     await workbench.save();
     assert.doesNotMatch(editor.log(), /\[error\]/i);
   });
@@ -69,9 +69,11 @@ export async function whatIf(workbench: Workbench, editor: Editor, tally: Tally)
     await workbench.closeAll();
     await workbench.openFile('trial/short.yaml');
     await workbench.showReport('Capacity');
-    const remedy = workbench
+    const remedy = workbench.webview().locator('[data-remedy=nodes]');
+    await workbench
       .webview()
-      .locator('[data-remedy=nodes]', { hasText: /Add 3 TiKV.*USD a month/s });
+      .locator('.option', { hasText: /Add 3 TiKV.*USD a month/s })
+      .waitFor();
     await workbench.openSliders();
     await remedy.waitFor();
     await workbench.screenshot('remedies');

@@ -89,7 +89,6 @@ const serviceNames = new Map([
 const buyerDoubts = new Map([
   ['own-disks', tr('No TiKV has to be bought if each has a disk of its own.')],
   ['unknown-disks', tr('The size of some disks is unknown.')],
-  ['disk-speed', tr('The speed of TiKV’s disks was not checked.')],
 ]);
 
 /** These remarks state facts, so a buyer reads them as they are. */
@@ -232,9 +231,9 @@ function doubtSentences({ deployed: size, remedy }: Ordered, language: Language)
       const args = { count: before.high, name: componentName(component, language) };
       return estimated ? format(text, { estimated, ...args }) : [];
     });
-  const remarks = remarksOf(size).flatMap(({ id, text }) => {
+  const remarks = remarksOf(size).flatMap(({ id, text, fact }) => {
     const doubt = buyerDoubts.get(id);
-    return doubt ? format(doubt) : quotedRemarks.includes(id) ? text : [];
+    return doubt ? format(doubt) : quotedRemarks.includes(id) ? text : (fact ?? []);
   });
   return [...estimates, ...new Set(remarks)];
 }

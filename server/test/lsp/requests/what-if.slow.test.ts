@@ -42,15 +42,15 @@ describe('language server: What if', () => {
     // The disks are 55 % full, and pass the 65 % that a repair allows within the year.
     [
       {},
-      /^▲ Lower the caches .* add 3 TiKV (?:by \d+|before) \w+ \d{4}.*Data before compression 2 TB.*TiKV − 6 \+.*Role Have Need/,
+      /^▲ Lower the caches .* add 3 TiKV (?:by \d+|before) \w+ \d{4}.*Data before compression 2 TB.*TiKV − 6 \+.*Try an option/,
     ],
     [
       { tikv: 9 },
-      /^▲ 9 TiKV would last until .*The 6 in the files last until.*may take 205 GiB.*\+2,190 USD a month\..*TiKV 9 /,
+      /^▲ 9 TiKV would last until .*The 6 in the files last until.*may take 205 GiB.*\+2,190 USD a month\. Fullest disk 40 % full/,
     ],
     [
       { data: '8000000000000' },
-      /^✕ The data does not fit on the disks Add \d+ TiKV now.*too small.*Storage: 8 TB/,
+      /^✕ The data does not fit on the disks Add \d+ TiKV now.*too small data 1\.9 TB/,
     ],
     [
       { tiflash: 2 },
@@ -73,9 +73,23 @@ describe('language server: What if', () => {
       assert.ok(verdict.html.includes(bars.html) && whole.html.includes(bars.html));
     });
 
+  for (const [fold, expected] of [
+    [undefined, []],
+    ['roles', ['Role Have']],
+    ['arithmetic', ['Storage: 8 TB']],
+  ] as const)
+    it(`computes only the open fold, which is ${fold}`, async () => {
+      const params = { uri: open().uri, wanted: { data: 8e12 }, stage: 'plan', shown: { fold } };
+      const text = textOf((await client.request<{ html: string }>('regionwise/whatIf', params)).html);
+      assert.deepEqual(
+        ['Role Have', 'Storage: 8 TB'].filter((words) => text.includes(words)),
+        expected,
+      );
+    });
+
   it('follows an edit, and neither tries nor applies anything while a file is broken', async () => {
     const { uri, plan } = open();
-    assert.match(await shown(uri, { tikv: 9 }), /Storage: 2 TB/);
+    assert.match(await shown(uri, { tikv: 9 }), /Data before compression 2 TB.*data 273 GB/);
     client.edit(plan, '2 TB', '[3 TB');
     assert.match(await shown(uri, { tikv: 9 }), /^topology\.plan\.yaml has a syntax error/);
     assert.match(
@@ -83,13 +97,13 @@ describe('language server: What if', () => {
       /"message":"topology\.plan\.yaml has a syntax/,
     );
     client.edit(plan, '[3 TB', '3 TB');
-    assert.match(await shown(uri, { tikv: 9 }), /Storage: 3 TB/);
+    assert.match(await shown(uri, { tikv: 9 }), /Data before compression 3 TB.*data 4\d\d GB/);
   });
 
   it('saves the plan of the chosen period and values as a page', async () => {
     const { uri } = open();
     const [wanted, view] = [{ growth: '0.6' }, { months: '24' }];
-    const params = { uri, wanted, stage: 'plan', shown: { ...view, request: 'open' } };
+    const params = { uri, wanted, stage: 'plan', shown: { ...view, request: 'anyway' } };
     const { html } = await client.request<{ html: string }>('regionwise/whatIf', params);
     const action = JSON.parse(/data-act="(.*?)"/.exec(html)?.[1]?.replaceAll('&quot;', '"') ?? '');
     const saved = await client.request<ReportActionAnswer>('regionwise/reportAction', { uri, action });

@@ -109,7 +109,12 @@ export function designRemarks(
     ]),
     row('generic-machines', 'assumed', 'detail', [isGeneric(wish) && message(messages.generic)], []),
     row('traffic', 'assumed', 'detail', trafficNotes(wish, found, horizon)),
-    row('disk-speed', 'also', decidedBy === 'disk-speed' ? 'detail' : 'main', speedNotes(cluster, horizon)),
+    row(
+      'disk-speed',
+      'also',
+      decidedBy === 'disk-speed' ? 'detail' : 'main',
+      speedNotes(cluster, horizon).texts,
+    ),
     row('check-speed', 'todo', 'main', [decidedBy === 'disk-speed' && message(messages.checkSpeed)], []),
     ...notes.map(({ kind, text }) => row(kind, ...notePlaces[kind], [text])),
     row('leaders', design.leaders ? 'todo' : 'assumed', 'main', leaderNotes(design, cluster)),

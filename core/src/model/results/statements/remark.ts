@@ -57,6 +57,8 @@ export interface Remark {
   /** The default is `detail`, so a statement has to earn its place on a first screen. */
   readonly rank?: Rank | undefined;
   readonly text: Words;
+  /** The text without its advice, for a reader who cannot change the files. */
+  readonly fact?: Words | undefined;
   /** Set for a problem. It decides the mark and the order in the part `also`. */
   readonly status?: OutcomeStatus | undefined;
 }
@@ -88,7 +90,8 @@ export function warningsBesideRemarks({
 }
 
 /** One kind of remark, with the texts that apply. `keys` are the keys of the JSON that list them. */
-export type RemarkRow<Key extends string> = Omit<Remark, 'text'> & {
+export type RemarkRow<Key extends string> = Omit<Remark, 'text' | 'fact'> & {
+  readonly fact?: Wording | undefined;
   readonly keys: readonly Key[];
   readonly texts: readonly (Wording | false | undefined)[];
 };
