@@ -95,6 +95,8 @@ async function linkFigures(open: OpenReport, stores: number): Promise<Figure[]> 
 async function headlineMs(report: FrameLocator, part: string): Promise<number> {
   const button = (isPressed: boolean) =>
     report.locator(`.panel.open [data-fail="${part}"][aria-pressed=${isPressed}]`).first();
+  await button(false).waitFor({ state: 'attached' });
+  if (!(await button(false).isVisible())) await report.locator('.panel.open .links > summary').click();
   const { headline } = await timedClick(report, button(false));
   await timedClick(report, button(true));
   return headline;

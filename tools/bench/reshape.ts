@@ -43,6 +43,7 @@ export function measureReshape(): Promise<Figure[]> {
 }
 
 async function setRoundTrip(tab: Locator, ms: number): Promise<number> {
+  for (const fold of await tab.locator('details.links:not([open]) > summary').all()) await fold.click();
   await tab.locator('.wire button').first().click();
   const field = tab.getByLabel('Round trip', { exact: true });
   await field.fill(String(ms));

@@ -131,7 +131,7 @@ export async function ownMachines(workbench: Workbench, editor: Editor, tally: T
 
   await tally.step('fewer and larger machines, and TiFlash on S3, each take one form', async () => {
     await open('idle');
-    await workbench.clickUntil(button('15 TiKV'), form());
+    await choose(/^More/, 'Change the TiKV machines…');
     await field('Machines').fill('6');
     await field('Disk').fill('3 TB');
     await shoot('idle-role');

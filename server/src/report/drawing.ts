@@ -34,13 +34,12 @@ export function drawCluster(
     isClickable && !appearance.isSimulated
       ? html`<span class="scripted if-saved">${format(messages.clickToPreview)}</span><span class="if-live">${format(messages.clickToFail)}</span>`
       : undefined;
-  const content = drawPicture(
+  const [cards, caption] = drawPicture(
     picture,
     failureButtons,
     isClickable ? { ...appearance, buttonOf } : appearance,
     view,
     hint,
   );
-  // The popup has the texts of the buttons, so it is made after them.
-  return html`<figure class="topology"${isClickable ? html` data-cluster="${view.cluster}"` : undefined}${appearance.showsRealState && html` data-present=""`}>${failureButtons.popup(view.cluster)}${content}</figure>`;
+  return html`<figure class="topology"${isClickable ? html` data-cluster="${view.cluster}"` : undefined}${appearance.showsRealState && html` data-present=""`}>${cards}${failureButtons.popup(view.cluster)}${caption}</figure>`;
 }

@@ -11,11 +11,11 @@ const viewport = { width: 540, height: 808 };
 
 /** The loss of one of three zones: the step, the marks and the state of a Region that it led, and what z1 holds. */
 const expected = [
-  ['Before', '●●★', '3 of 3', '1 replica'],
-  ['z3 fails', '●●✕', '2 of 3, electing', '1 replica'],
-  ['New leaders', '●★✕', '2 of 3, online', '1 replica'],
-  ['Repair starts', '●★✕', '2 of 3, online', '1 replica'],
-  ['Repaired', '+●★', '3 of 3', 'about 1.5 replicas'],
+  ['Before', '●●★', '3 of 3', '1 replica of each Region'],
+  ['z3 fails', '●●✕', '2 of 3, electing', '1 replica of each Region'],
+  ['New leaders', '●★✕', '2 of 3, online', 'a share of the leaders'],
+  ['Repair starts', '●★✕', '2 of 3, online', 'a share of the leaders'],
+  ['Repaired', '+●★', '3 of 3', 'a share of the leaders'],
 ];
 
 async function shown(page: Page): Promise<(string | null)[]> {
@@ -30,7 +30,7 @@ async function shown(page: Page): Promise<(string | null)[]> {
     await text('.course [aria-current=true] b'),
     marks,
     await text('[data-up]'),
-    await text('.simulation .card .unit'),
+    (await text('.simulation [data-remark]'))?.replace(/^\d+ %/, 'a share') ?? null,
   ];
 }
 

@@ -141,11 +141,24 @@ export async function reports(browser: Browser, tally: Tally): Promise<void> {
     assert.deepEqual([at.width, Math.round(at.y - popup.y - popup.height)], [24, 6]);
     assert.ok(popup.y >= 0 && popup.x >= 0 && popup.x + popup.width <= 370);
   });
+  await tally.step('6 stores take 125 pixels beside a file, and 30 take 240', async () => {
+    const plan = 'hardware: { tikv: { disk: 2 TB } }\nobserved: { storeUsed: 1 TB }';
+    await page.setViewportSize({ width: 696, height: 800 });
+    for (const [hosts, heightMost] of [
+      [2, 125],
+      [10, 240],
+    ] as const) {
+      const text = topologyText(3, hosts).replace(/(10\.0\.\d)\.1\n(?! {4})/g, '$1.99\n');
+      await open(page, reportData(text, { plan }));
+      const cards = await page.locator('.cards:visible').boundingBox();
+      assert.ok(cards !== null && cards.height <= heightMost, `${cards?.height} px high`);
+    }
+  });
   await tally.step('150 stores in 15 racks fit one screen, also a narrow one', async () => {
     await open(page, reportData(rackedText()));
     for (const [width, heightMost] of [
-      [1400, 350],
-      [720, 500],
+      [1400, 240],
+      [720, 240],
       [370, 700],
     ] as const) {
       await page.setViewportSize({ width, height: 800 });
@@ -217,10 +230,11 @@ function clickParts(drawing: HTMLElement) {
   const drawn = nodes.map(
     ({ title }) =>
       title
-        .replace(/ ?[(（].*/, '')
+        .replace(/ ?[(（\n].*/s, '')
         .split(' ')
         .at(-1) ?? '',
   );
+  drawing.querySelector('details')?.setAttribute('open', '');
   const clicked = [...drawing.querySelectorAll<HTMLElement>('[data-fail]')].map((part) => {
     part.scrollIntoView({ block: 'center' });
     const { x, y, width, height } = part.getBoundingClientRect();

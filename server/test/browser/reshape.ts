@@ -111,11 +111,11 @@ export async function reshape(page: Page, tally: Tally): Promise<void> {
       await report.getByRole('tab', { name: 'Design' }).click();
       const zone = (name: string) => tab.locator(`[data-place="zone=${name}"]`);
       await button('PD pd1:2379').dragTo(zone('z1'), { steps: 5 });
-      await zone('z1').getByText('pd1').waitFor();
+      await zone('z1').getByTitle('PD pd1:2379').waitFor();
       await button('PD pd2:2379').press('Enter');
       await tab.locator('.edit-form input:focus').waitFor();
       await press('Tab', 'ArrowDown', 'ArrowDown', 'Enter', 'Enter');
-      await zone('z2').getByText('pd2').waitFor();
+      await zone('z2').getByTitle('PD pd2:2379').waitFor();
       assert.equal(await tab.locator('.shape :is(.unplaced, .new)').count(), 0);
       await button('Add a node in z3').press('Enter');
       await tab.getByRole('menuitem', { name: 'PD', exact: true }).press('Enter');

@@ -164,7 +164,8 @@ describe('the report page', () => {
   it('is in Chinese on request', () => {
     const chinese = reportPage(reportData(healthy, { language: 'zh-cn' }));
     assert.match(chinese, /<html lang="zh-Hans">/);
-    for (const text of ['概览', '故障范围', '集群拓扑', '模拟']) assert.ok(chinese.includes(text), text);
+    for (const text of ['概览', '故障范围', '每个 Region 1 副本', '模拟'])
+      assert.ok(chinese.includes(text), text);
   });
 
   it('links to the source, with markers for an editor and URLs for a browser', () => {

@@ -53,7 +53,7 @@ describe('the drawing', () => {
     [
       'sets apart what has no zone',
       three.replace('10.0.1.1', 'p.example.com'),
-      /z1.*z2.*z3.*Location unknown PD/,
+      /z1.*z2.*z3.*Location unknown PD(?! p\.)/,
     ],
     [
       'marks a guessed zone',
@@ -81,7 +81,7 @@ describe('the drawing', () => {
     [
       'says which city has the application',
       inCities,
-      /east is 20 ms away z1.*west has the application z3/,
+      /east (east – west )?is 20 ms away z1.*west has the application z3/,
       'workload: { zone: z3 }\nnetwork: { links: [{ between: [east, west], roundTrip: 20 ms }] }',
     ],
     [

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { Tally } from '../../../../tools/ci/tally';
 import type { Editor } from '../editor';
 import type { Workbench } from '../workbench';
+import { unfoldLinks } from './links';
 
 const zones = [1, 2, 3];
 const servers = (role: string, last: number, config = (_zone: number) => '') =>
@@ -24,7 +25,10 @@ const twoCities = guessedZones
 export async function cutsInDrawing(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const tab = () => workbench.webview().locator('main:not([data-stale]) .panel.open');
   const links = () => tab().locator('.wire button');
-  const link = (ends: string) => links().filter({ hasText: ends });
+  const link = async (ends: string) => {
+    await unfoldLinks(tab());
+    return links().filter({ hasText: ends });
+  };
   const shows = (selector: string, hasText: string | RegExp) =>
     tab().locator(selector, { hasText }).first().waitFor();
   const count = (selector: string) => tab().locator(selector).count();
@@ -37,9 +41,10 @@ export async function cutsInDrawing(workbench: Workbench, editor: Editor, tally:
 
   await tally.step('a click cuts a link, and each zone says what its TiDB can still do', async () => {
     await open('three-zones/topology.yaml');
-    await link('z1 – z2').waitFor();
+    await tab().locator('.cards').first().waitFor();
+    assert.equal(await count('.wire:visible, .waits'), 0, 'assumed links between zones are folded');
     await workbench.screenshot('cuts-0-whole');
-    await link('z1 – z2').click();
+    await (await link('z1 – z2')).click();
     await shows('.verdict', 'Queries from z1 and z2 fail until you act');
     assert.deepEqual(await tab().locator('.effects').allInnerTexts(), [
       '▲ a third or more fail',
@@ -61,14 +66,14 @@ export async function cutsInDrawing(workbench: Workbench, editor: Editor, tally:
   });
 
   await tally.step('a second link cuts a zone off, and Enter mends the links', async () => {
-    await link('z1 – z3').press('Enter');
+    await (await link('z1 – z3')).press('Enter');
     await shows('.card:first-of-type .effects', 'is cut off from the majority');
     await shows('.regions figcaption', 'cut off');
     assert.deepEqual([await count('.cards [data-state=failed]'), await count('.severed')], [0, 2]);
     await workbench.screenshot('cuts-3-cut-off');
     await workbench.page.keyboard.press('Enter');
     await shows('.verdict', 'Queries from z1 and z2');
-    await link('z1 – z2').press('Enter');
+    await (await link('z1 – z2')).press('Enter');
     await tab().locator('.survival').waitFor();
   });
 
@@ -81,7 +86,7 @@ export async function cutsInDrawing(workbench: Workbench, editor: Editor, tally:
     await workbench.screenshot('cuts-4-partition');
     await how().selectOption('Slow disk');
     await tab().locator('.cards [data-state=impaired]').first().waitFor();
-    await link('z1 – z2').click();
+    await (await link('z1 – z2')).click();
     await shows('.down', 'link z1–z2 is cut');
     await workbench.screenshot('cuts-5-slow-disk-and-link');
     await tab().getByRole('button', { name: 'Bring back zone z3' }).click();
@@ -108,8 +113,8 @@ export async function cutsInDrawing(workbench: Workbench, editor: Editor, tally:
     writeFileSync(join(editor.workspace, 'guessed/cities.yaml'), twoCities);
     writeFileSync(join(editor.workspace, 'guessed/cities.plan.yaml'), plan);
     await open('guessed/cities.yaml');
-    await link('east – west').click();
-    await shows('.region:has([title*=west]) .effects', 'is cut off');
+    await (await link('east – west')).click();
+    await shows('.region:has(> p > [title*=west]) .effects', 'is cut off');
     await workbench.screenshot('cuts-7-two-cities');
   });
 
@@ -120,6 +125,7 @@ export async function cutsInDrawing(workbench: Workbench, editor: Editor, tally:
   ])
     await tally.step(`a link of ${path} can be cut`, async () => {
       await open(path);
+      await unfoldLinks(tab());
       await tab().locator('[data-fail^=link]').last().click();
       await tab().locator('.if-cut').first().waitFor();
       await workbench.screenshot(`cuts-7-${path.split('/')[0]}`);

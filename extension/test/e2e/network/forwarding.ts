@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { Tally } from '../../../../tools/ci/tally';
 import type { Editor } from '../editor';
 import type { Workbench } from '../workbench';
+import { unfoldLinks } from './links';
 
 /** Cuts a link, tries `enable-forwarding` against the same cut, and writes the setting into the file. */
 export async function forwarding(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
@@ -40,6 +41,7 @@ export async function forwarding(workbench: Workbench, editor: Editor, tally: Ta
       await workbench.closeAll();
       await workbench.openFile(path);
       await workbench.showReport('Failures');
+      await unfoldLinks(tab());
       await tab().locator('.wire button', { hasText: link }).click();
       await shows('.cut-steps', `Send the application to the TiDB in ${spared}.`);
       await workbench.screenshot(`forwarding-${sample}-1-steps`);

@@ -30,6 +30,7 @@ button.tool:hover { border-color: var(--link); }
 .shape [data-movable] { cursor: grab; }
 .shape.dragging, .shape.dragging * { cursor: grabbing; }
 .shape .dragged { position: relative; z-index: 3; opacity: .75; pointer-events: none; }
+.shape.dragging .card:has(.dragged) { z-index: 3; }
 .shape .card.target { outline: 2px dashed var(--link); outline-offset: -2px; }
 .edits { display: flex; flex-wrap: wrap; gap: 6px; margin: 10px 0 0; }
 .design-edits .edits { margin: 0 0 10px; }

@@ -30,14 +30,14 @@ const messages = {
 /** The most zones of a city that stand side by side. */
 export const maxColumns = 4;
 
-/** Returns the contents of a picture's `figure`. `hint` stands at the right of its last line. */
+/** Returns the cards and the line below them, which has `hint` at its right. */
 export function drawPicture(
   picture: Picture,
   buttons: PartButtons,
   appearance: DrawingAppearance,
   view: View,
   hint?: Markup,
-): Markup {
+): readonly [cards: Markup, caption: Markup | undefined] {
   const { topology, cities, density, diskLimit } = picture;
   const instances = instancesIn(topology);
   const nodeNumbers = new Map(instances.map((one, index) => [one, index]));
@@ -49,7 +49,8 @@ export function drawPicture(
     ...legend(limit, context),
     hint && html`<span class="aside">${hint}</span>`,
   ];
-  return html`<div class="cards ${density}${zoneCount > maxColumns ? ' wrapped' : ''}"${limit === undefined ? undefined : html` data-limit="${levelOf(percentOf(limit))}"`}>${cities.map((city) => frame(city, context))}${bucket(context)}</div>${foot.some(Boolean) ? html`<figcaption>${foot}</figcaption>` : undefined}`;
+  const cards = html`<div class="cards ${density}${zoneCount > maxColumns ? ' wrapped' : ''}"${limit === undefined ? undefined : html` data-limit="${levelOf(percentOf(limit))}"`}>${cities.map((city) => frame(city, context))}${bucket(context)}</div>`;
+  return [cards, foot.some(Boolean) ? html`<figcaption>${foot}</figcaption>` : undefined];
 }
 
 /** Explains the marks that do not speak for themselves. */
@@ -98,7 +99,7 @@ function card(zone: PictureZone, context: Context): Markup {
       ? html`<p class="waits${hasApplication ? ' used' : ''}" title="${picture.waitsNote}">${waits.map((one) => html`<span>${one}</span> `)}</p>`
       : effects(zone, context);
   const isUnplaced = node.kind === 'unplaced' || (node.kind === 'unscheduled' && picture.cities.length > 1);
-  return html`<div class="card${isUnplaced ? ' unplaced' : ''}${isIgnored ? ' ignored' : ''}${isDown ? ' lost' : ''}"${attributes}><p>${label(node, name, context)} ${remark}${head}</p>${zoneNodes(group, context)}${foot}</div>`;
+  return html`<div class="card${isUnplaced ? ' unplaced' : ''}${isIgnored ? ' ignored' : ''}${isDown ? ' lost' : ''}"${attributes}><p>${label(node, name, context)} ${remark}${head}</p>${zoneNodes(group, node.kind === 'unplaced' ? { ...context, namesMachines: true } : context)}${foot}</div>`;
 }
 
 /** Returns what the zone's TiDB can do while the network is cut. A zone names its sites unless it is one. */

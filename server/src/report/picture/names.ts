@@ -10,7 +10,9 @@ export function nodeName(
   { role, tiflashMode }: TopologyInstance,
   { name, isNamed }: PictureMachine,
   isAlone: boolean,
+  withMachine = false,
 ): string {
   if (tiflashMode !== undefined) return modeNames[tiflashMode];
-  return role === 'tikv' && isAlone && isNamed ? name : roleName(role);
+  if (role === 'tikv' && isAlone && isNamed) return name;
+  return withMachine && isAlone && name ? `${roleName(role)} ${name}` : roleName(role);
 }

@@ -51,6 +51,8 @@ export interface Context extends DrawingAppearance, View {
   readonly buttons: PartButtons;
   /** The number that identifies each instance in the HTML, as its `data-node` attribute. */
   readonly nodeNumbers: ReadonlyMap<TopologyInstance, number>;
+  /** True among the machines without a zone, which the user must tell apart to place them. */
+  readonly namesMachines?: true;
 }
 
 /** An instance on its machine. One that `isAlone` there stands for the machine. */
@@ -101,7 +103,9 @@ function rows(all: readonly Placed[], context: Context, frames?: Markup): Markup
   const row = (roles: readonly string[]) => {
     const own = roles.flatMap((role) => byRole.get(role) ?? []);
     if (own.length === 0) return undefined;
-    const names = own.map(({ instance, machine, isAlone }) => nodeName(instance, machine, isAlone));
+    const names = own.map(({ instance, machine, isAlone }) =>
+      nodeName(instance, machine, isAlone, context.namesMachines),
+    );
     const widest = Math.max(...names.map(width));
     const size = widest > maxMediumName ? ' wide' : widest > maxShortName ? ' terse' : '';
     return html`<div class="rows${roles === serviceOrder ? ' services' : size}">${own.map((one, index) => box(one, names[index], context))}</div>`;
