@@ -34,10 +34,10 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
   });
 
   await tally.step(
-    'the headline, the steps and the table are visible without scrolling, and axe finds no violations',
+    'the headline, the figures and the steps are visible without scrolling, and axe finds no violations',
     async () => {
       const report = workbench.webview();
-      for (const part of ['.panel.open .verdict', '.course', '.regions']) {
+      for (const part of ['.panel.open .verdict', '.simulation .tiles', '.course']) {
         await report.locator(part).waitFor();
         const isSeen = await report.locator(part).evaluate((element) => {
           const { top, bottom } = element.getBoundingClientRect();
@@ -121,7 +121,7 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
   await tally.step('the simulated failure is saved as a scenario beside the topology', async () => {
     await workbench.save();
     const name = 'z3-down.scenario.yaml';
-    const save = workbench.webview().getByRole('button', { name: 'Save as scenario' });
+    const save = workbench.webview().getByRole('button', { name: 'Save', exact: true });
     await workbench.clickUntil(save, workbench.tab(name));
     const path = join(editor.workspace, 'three-zones', name);
     assert.match(readFileSync(path, 'utf8'), /fail: zone=z3/);

@@ -38,7 +38,7 @@ export async function scenarios(workbench: Workbench, editor: Editor, tally: Tal
     await workbench.clickUntil(lastStep, lastStep.and(workbench.webview().locator('[aria-current=true]')));
     await waitForLineMark(workbench, '10.30.1.12', /full disk for 30 min/);
     await workbench.clickUntil(
-      workbench.webview().getByRole('button', { name: 'Compare with…' }),
+      workbench.webview().getByRole('button', { name: 'Compare', exact: true }),
       page.locator('.quick-input-widget'),
     );
     await workbench.pick('Power cut…');
@@ -62,9 +62,11 @@ export async function scenarios(workbench: Workbench, editor: Editor, tally: Tal
       workbench.webview().getByRole('heading', { name: 'Scenario second-failure' }).first(),
     );
     await waitForLineMark(workbench, 'lost', /✓ met/);
-    const events = workbench.webview().locator('details:has([data-section=events])');
-    const link = events.locator('[data-section=events]').getByRole('button', { name: 'line 5' }).first();
-    await workbench.clickUntil(events.locator(':scope:not([open]) > summary'), link);
+    const [details, events] = ['-details', '-events-0'].map((id) => `.simulation details[id$="${id}"]`);
+    const closed = (fold = '') => workbench.webview().locator(`${fold}:not([open]) > summary`);
+    const link = workbench.webview().locator(`${events} button`, { hasText: 'line 5' }).first();
+    await workbench.clickUntil(closed(details), workbench.webview().locator(`${events} > summary`));
+    await workbench.clickUntil(closed(events), link);
     await workbench.followLink(link, 5);
   });
 

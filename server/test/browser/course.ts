@@ -39,6 +39,7 @@ export async function course(browser: Browser, tally: Tally): Promise<void> {
   const data = reportData(topologyText(3, 3), { fail: 'zone=z3' });
   await tally.step('the keys go through the steps, and all parts follow', async () => {
     await open(page, data);
+    for (const fold of ['Follow one Region', 'Charts']) await page.getByText(fold, { exact: true }).click();
     assert.deepEqual(await shown(page), expected[2]);
     await page.locator('.course [aria-current=true]').press('Home');
     assert.equal(await page.getByRole('slider').inputValue(), '0');
@@ -70,18 +71,24 @@ export async function course(browser: Browser, tally: Tally): Promise<void> {
       await page.keyboard.press('ArrowRight');
     }
   });
-  await tally.step('long names stay text, and leave the table on the first screen', async () => {
-    const long = `<img src=x>${'long'.repeat(20)}`;
-    const text = topologyText(3, 4, (zone) => long + zone).replace(/host: (h[12]-\d)/g, `host: "$1${long}"`);
-    await open(page, reportData(text, { fail: 'host=h3-1' }));
-    const box = await page.locator('.regions table').boundingBox();
-    assert.ok(
-      box && box.x + box.width <= viewport.width && box.y + box.height <= viewport.height,
-      JSON.stringify(box),
-    );
-    assert.equal(await page.locator('img').count(), 0);
-    assert.deepEqual(await problemsOf(page, false), []);
-  });
+  await tally.step(
+    'long names stay text, leave the steps on the first screen, and the table within the page',
+    async () => {
+      const long = `<img src=x>${'long'.repeat(20)}`;
+      const text = topologyText(3, 4, (zone) => long + zone).replace(
+        /host: (h[12]-\d)/g,
+        `host: "$1${long}"`,
+      );
+      await open(page, reportData(text, { fail: 'host=h3-1' }));
+      const steps = await page.locator('.course').boundingBox();
+      assert.ok(steps && steps.y + steps.height <= viewport.height, JSON.stringify(steps));
+      await page.getByText('Follow one Region').click();
+      const box = await page.locator('.regions table').boundingBox();
+      assert.ok(box && box.x + box.width <= viewport.width, JSON.stringify(box));
+      assert.equal(await page.locator('img').count(), 0);
+      assert.deepEqual(await problemsOf(page, false), []);
+    },
+  );
   await tally.step('Play starts before the failure, and announces each step to the editor', async () => {
     await page.clock.install();
     await open(page, data);

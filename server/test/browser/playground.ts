@@ -160,11 +160,11 @@ export async function clicks(page: Page, tally: Tally): Promise<void> {
   const downLines = page.locator('.editor:visible .cm-line[data-state=failed]');
   await tally.step('a click in the drawing adds to what is down, and the lines follow', async () => {
     await part('Fail zone z3').click();
-    await answered(/Simulated: zone z3.*The cluster survives the loss of zone z3/s);
+    await answered(/Failed zone z3.*The cluster survives the loss of zone z3/s);
     await page.locator('#failures option:checked', { hasText: 'Zone z3' }).waitFor({ state: 'attached' });
     await downLines.filter({ hasText: '10.1.3.1' }).first().waitFor();
     await part('Fail host h1').click();
-    await answered(/Simulated: zone z3 h1.*✕ A third of the data is offline.*33\.3 % of the requests fail/s);
+    await answered(/Failed zone z3 h1.*✕ A third of the data is offline.*33\.3 % of the requests fail/s);
     await page.locator('#failures option:checked', { hasText: 'z3 and h1' }).waitFor({ state: 'attached' });
     const frame = await (await page.locator('#frames iframe').elementHandle())?.contentFrame();
     assert.ok(frame);
@@ -172,20 +172,20 @@ export async function clicks(page: Page, tally: Tally): Promise<void> {
   });
   await tally.step('the keys bring parts back, the focus stays, and the last key wins', async () => {
     await page.keyboard.press('Enter');
-    await answered(/Simulated: zone z3(?! h1)/);
+    await answered(/Failed zone z3(?! h1)/);
     await part('Fail host h1').and(report(page).locator(':focus[aria-pressed=false]')).waitFor();
     for (const key of ['Space', 'Space', 'Space']) await page.keyboard.press(key);
-    await answered(/Simulated: zone z3 h1/);
+    await answered(/Failed zone z3 h1/);
     await part('Bring back zone z3').press('Enter');
-    await answered(/Simulated: h1/);
+    await answered(/Failed h1/);
     await page.keyboard.press('Enter');
-    await answered(/^(?!.*Simulated:)/s);
+    await answered(/^(?!.*Add a failure)/s);
     await part('Fail zone z1').and(report(page).locator(':focus')).waitFor();
     assert.equal(await downLines.count(), 0);
   });
   await tally.step('what is down is saved as a scenario', async () => {
     await part('Fail zone z3').click();
-    await part('Save as scenario').click();
+    await part('Save').click();
     await page.locator('.editor:visible', { hasText: 'fail: zone=z3' }).waitFor();
     await page
       .locator('#failures option', { hasText: 'z3-down.scenario.yaml' })
@@ -198,7 +198,7 @@ export async function clicks(page: Page, tally: Tally): Promise<void> {
     await page.locator('#failures option:checked', { hasText: 'Zone z3' }).waitFor({ state: 'attached' });
     await report(page).locator('.panel.open [data-fail="link=z1:z2"]').click();
     await part('Bring back zone z3').click();
-    await answered(/Simulated: link z1–z2 is cut.*Queries from z1 and z2 fail until you act/s);
+    await answered(/Failed link z1–z2 is cut.*Queries from z1 and z2 fail until you act/s);
     const frame = await (await page.locator('#frames iframe').elementHandle())?.contentFrame();
     assert.ok(frame);
     assert.deepEqual(await audit(frame, everyRule), []);

@@ -78,6 +78,7 @@ export async function reports(browser: Browser, tally: Tally): Promise<void> {
     async () => {
       await open(page, threeZones);
       const [result] = threeZones.clusters[0]?.simulations ?? [];
+      await page.getByText('Charts', { exact: true }).click();
       const slider = page.getByRole('slider');
       assert.match(
         (await slider.getAttribute('aria-valuetext')) ?? '',
@@ -98,6 +99,7 @@ export async function reports(browser: Browser, tally: Tally): Promise<void> {
   await tally.step(
     'a field fills the name of the cluster into all commands, which a button then copies',
     async () => {
+      await page.locator('.simulation').getByText('Show the commands').first().click();
       const field = page.getByRole('textbox', { name: 'Cluster name' }).first();
       const commands = async () => (await page.locator('.command code').allTextContents()).join('\n');
       const unfilled = await commands();
@@ -126,6 +128,7 @@ export async function reports(browser: Browser, tally: Tally): Promise<void> {
       assert.deepEqual([await one.getByRole('tabpanel').count(), await one.getByRole('tab').count()], [5, 0]);
       assert.equal(await one.locator('.cards .store[data-state=failed]').count(), 3);
     }
+    await plain.getByText('Follow one Region').click();
     await plain.getByText('lose a follower').click();
     assert.equal(await plain.locator('.story:visible').getAttribute('class'), 'story lost-follower');
     await page.emulateMedia({ media: 'screen' });

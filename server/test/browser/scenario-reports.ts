@@ -42,6 +42,7 @@ export async function scenarioReports(browser: Browser, tally: Tally): Promise<v
   for (const [name, state, counts] of walks) {
     await tally.step(`${name}: the drawing follows the slider`, async () => {
       await show('en', 'scenarios', name);
+      await page.getByText('Charts', { exact: true }).click();
       const slider = page.getByRole('slider');
       const last = Number(await slider.getAttribute('max'));
       const seen: number[] = [];

@@ -26,16 +26,17 @@ export async function swaps(page: Page, tally: Tally): Promise<void> {
     await part('host h2-1').waitFor();
     await report.locator('body').evaluate((body) => body.classList.add('first'));
     await part('zone z1').click();
-    await current(/Simulated:\s+zone z1/);
+    await current(/Failed\s+zone z1/);
     assert.equal(await report.locator('.course').evaluate(() => scrollY), 0);
-    for (const answer of [/Simulated:\s+zone z1\s+h2-2/, /Simulated:\s+zone z1(?!\s+h2-2)/]) {
+    await report.getByText('Follow one Region').click();
+    for (const answer of [/Failed\s+zone z1\s+h2-2/, /Failed\s+zone z1(?!\s+h2-2)/]) {
       await report.locator('.regions [aria-label="Fail h2-2"]').click();
       await current(answer);
     }
     await part('host h2-1').evaluate((one) => one.scrollIntoView({ block: 'center' }));
     for (const [title, answer] of [
-      ['host h2-1', /Simulated:\s+zone z1\s+h2-1/],
-      ['host h2-1', /Simulated:\s+zone z1(?!\s+h2-1)/],
+      ['host h2-1', /Failed\s+zone z1\s+h2-1/],
+      ['host h2-1', /Failed\s+zone z1(?!\s+h2-1)/],
     ] as const) {
       const before = await part(title).boundingBox();
       await part(title).click();
@@ -55,7 +56,7 @@ export async function swaps(page: Page, tally: Tally): Promise<void> {
       for (let click = 0; click < 100; click++) zone.click();
     });
     await part(`host ${markup}`).click();
-    await current(/Simulated:\s+zone z1\s+<img/);
+    await current(/Failed\s+zone z1\s+<img/);
     assert.equal(await report.locator('[data-part-down]').count(), 2);
     assert.equal(await report.locator('img').count(), 0);
   });
@@ -65,8 +66,9 @@ export async function swaps(page: Page, tally: Tally): Promise<void> {
     async () => {
       const [name, fold] = [
         report.locator('.panel.open [data-variable]'),
-        report.locator('.panel.open details'),
+        report.locator('.panel.open .folds > details'),
       ];
+      await report.getByText('Show the commands').first().click();
       await name.first().fill('orders');
       await fold.last().locator('summary').click();
       await append('x: "');
@@ -74,7 +76,7 @@ export async function swaps(page: Page, tally: Tally): Promise<void> {
       await notice.filter({ hasText: /topology\.yaml, line \d+/ }).waitFor();
       await part(`host ${markup}`).click();
       await append('"');
-      await current(/Simulated:\s+zone z1(?!\s+<img)/);
+      await current(/Failed\s+zone z1(?!\s+<img)/);
       assert.equal(await notice.textContent(), '');
       assert.equal(await name.first().inputValue(), 'orders');
       await report.locator('.panel.open .command', { hasText: 'orders' }).first().waitFor();

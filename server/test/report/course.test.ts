@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { reportPage } from '#server/report/page';
-import { reportData, topologyText } from './fixture';
+import { reportData, textOf, topologyText } from './fixture';
 
 describe('the course of a simulation in a page', () => {
   const text = topologyText(3, 1);
@@ -28,7 +28,10 @@ describe('the course of a simulation in a page', () => {
   it('links a misspelt key, and offers its fix, also in the overview', () => {
     const misspelt = topologyText(3, 2).replace('location-labels', 'location-label');
     const page = reportPage(reportData(misspelt, { fail: 'zone=z3' }));
-    assert.match(/<p class="mistake">.*?<\/p>/.exec(page)?.[0] ?? '', /data-line="2".*data-act=.*Rename/);
+    assert.match(
+      /<li data-task="mistake">.*?<\/li>/.exec(page)?.[0] ?? '',
+      /data-line="2".*data-act=.*Rename/,
+    );
     const lead = /<li data-task="mistake">.*?<\/li>/.exec(page)?.[0] ?? '';
     assert.match(lead, /Did you mean.*data-act=.*Rename/);
   });
@@ -39,6 +42,40 @@ describe('the course of a simulation in a page', () => {
     );
     assert.match(reportPage(reportData(apart, { fail: 'zone=z3' })), /– probably automatic/);
   });
+
+  // A zone has one replica of each Region, and leads a third of them. Without a fourth zone, nothing is repaired.
+  for (const [fail, bars] of [
+    [
+      'zone=z3',
+      ['100 % have all replicas', '67 % lack one, 33 % do not serve', '100 % lack one', '100 % lack one'],
+    ],
+    ['tidb=10.0.1.1:4000', ['100 % succeed', '67 % succeed, 33 % wait or fail', '100 % succeed']],
+    ['link=z1:z2', []],
+  ] as const)
+    it(`has a bar for each step after ${fail}`, () => {
+      const page = reportPage(reportData(text, { fail }));
+      const titles = [...page.matchAll(/<svg role="img"><title>([^<]*)/g)].map(([, title = '']) =>
+        textOf(title),
+      );
+      assert.deepEqual(titles, bars);
+      const hasCourse = bars.length > 0;
+      assert.deepEqual([page.includes('data-play'), page.includes('-run-1-charts')], [hasCourse, hasCourse]);
+    });
+
+  for (const [stores, fail, edits] of [
+    [2, 'zone=z3', ['isolation zone']],
+    [1, 'zone=z3', []],
+    [2, 'host=h3-1', []],
+    [1, 'link=z1:z2', ['forwarding']],
+    [1, 'link=z1:z2,zone=z2', []],
+  ] as const)
+    it(`offers to try [${edits}] after ${fail}, with ${stores} stores in each zone`, () => {
+      const page = reportPage(reportData(topologyText(3, stores), { fail }));
+      assert.deepEqual(
+        [...page.matchAll(/data-try-edit="([^"]*)"/g)].map(([, edit]) => edit),
+        edits,
+      );
+    });
 
   it('has steps but no table if no TiKV fails', () => {
     const page = reportPage(reportData(text, { fail: 'tidb=10.0.1.1:4000' }));

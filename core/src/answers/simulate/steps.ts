@@ -82,6 +82,7 @@ const messages = {
   repair: tr('PD starts to rebuild the missing replicas on other stores.'),
   repaired: tr('PD has rebuilt the replicas on {stores}.'),
   lacking: tr('{share} of the Regions still lack a replica.'),
+  noRoom: tr('The disks have no room for more.'),
   tiflashLacks: tr('The lost replicas of TiFlash stay missing. TiKV has all data.'),
   stillOffline: tr('{share} of the Regions stay offline, because PD cannot repair them without a majority.'),
   event: tr('{event}.'),
@@ -263,7 +264,9 @@ function repairSteps(ending: Ending): Candidate[] {
             ? message(messages.tiflashLacks)
             : message(messages.lacking, { share: printShare(missingShare) }),
           ...(stage.pd.hasMajority
-            ? obstacles.slice(0, 1).map(({ sentence }) => sentence)
+            ? obstacles
+                .slice(0, 1)
+                .map(({ reason, sentence }) => (reason === 'low-space' ? message(messages.noRoom) : sentence))
             : [message(plainReasons['no-pd'])]),
         ]);
   const downMs =

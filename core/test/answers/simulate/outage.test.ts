@@ -161,10 +161,7 @@ describe('the answer to a failure describes its worst lasting state', () => {
   it('has a figure for TiFlash if the cluster has TiFlash', () => {
     const text = `${topology}tiflash_servers: [{ host: f1 }, { host: f2 }]\n`;
     const figure = (parts: string) => simulated(fail(parts), '', 'en', text).figures[3]?.text;
-    assert.deepEqual(['machine=f1', 'machine=f1,machine=f2'].map(figure), [
-      '1 of 2 nodes left',
-      'queries fail',
-    ]);
+    assert.deepEqual(['machine=f1', 'machine=f1,machine=f2'].map(figure), ['queries go on', 'queries fail']);
   });
 });
 

@@ -62,7 +62,7 @@ export async function cutLink(workbench: Workbench, editor: Editor, tally: Tally
 
   await tally.step('Save as scenario writes the link', async () => {
     await workbench.clickUntil(
-      workbench.webview().getByRole('button', { name: 'Save as scenario' }),
+      workbench.webview().getByRole('button', { name: 'Save', exact: true }),
       workbench.tab('z1-z2-cut.scenario.yaml'),
     );
     await workbench.eventually(() =>

@@ -68,7 +68,7 @@ export async function cutsInDrawing(workbench: Workbench, editor: Editor, tally:
   await tally.step('a second link cuts a zone off, and Enter mends the links', async () => {
     await (await link('z1 – z3')).press('Enter');
     await shows('.card:first-of-type .effects', 'is cut off from the majority');
-    await shows('.regions figcaption', 'cut off');
+    await tab().locator('.regions figcaption', { hasText: 'cut off' }).waitFor({ state: 'attached' });
     assert.deepEqual([await count('.cards [data-state=failed]'), await count('.severed')], [0, 2]);
     await workbench.screenshot('cuts-3-cut-off');
     await workbench.page.keyboard.press('Enter');

@@ -43,21 +43,22 @@ export async function forwarding(workbench: Workbench, editor: Editor, tally: Ta
       await workbench.showReport('Failures');
       await unfoldLinks(tab());
       await tab().locator('.wire button', { hasText: link }).click();
-      await shows('.cut-steps', `Send the application to the TiDB in ${spared}.`);
+      await shows('.tasks', `Send the application to the TiDB in ${spared}.`);
       await workbench.screenshot(`forwarding-${sample}-1-steps`);
     });
 
-    await tally.step(`Simulate that shows the same cut in ${sample} with forwarding`, async () => {
-      await button('Simulate that').click();
+    await tally.step(`Try it shows the same cut in ${sample} with forwarding`, async () => {
+      await button('Try it').click();
       await shows('.proposed', 'TiDB with enable-forwarding');
       await shows('.verdict', 'Service returns by itself');
+      await shows('.proposed small', 'until you act');
       assert.equal(await tab().locator('.severed').count(), 1);
       assert.ok(!text().includes(setting), 'no file has changed yet');
       await workbench.screenshot(`forwarding-${sample}-2-proposal`);
     });
 
-    await tally.step(`Apply writes the setting into ${sample}, which then survives the cut`, async () => {
-      await button('Apply').click();
+    await tally.step(`A button writes the setting into ${sample}, which then survives the cut`, async () => {
+      await button('Write it into the file').click();
       await workbench.tab('Change plan').waitFor();
       assert.ok(text().includes(setting));
       await workbench.screenshot(`forwarding-${sample}-3-change`);
@@ -69,6 +70,24 @@ export async function forwarding(workbench: Workbench, editor: Editor, tally: Ta
       await workbench.clearSimulations();
     });
   }
+  await tally.step('a lost zone offers isolation-level, and Go back leaves the file as it was', async () => {
+    const path = join(editor.workspace, 'cured-three-zones/topology.yaml');
+    await workbench.closeAll();
+    writeFileSync(path, readFileSync(path, 'utf8').replace('    replication.isolation-level: zone\n', ''));
+    await workbench.openFile('cured-three-zones/topology.yaml');
+    await workbench.showReport('Failures');
+    await button('Fail zone z2').click();
+    await button('Try it').waitFor();
+    await workbench.screenshot('isolation-1-steps');
+    await button('Try it').click();
+    await shows('.proposed', 'PD with isolation-level: zone');
+    await shows('[data-figure=repair]', 'for zone z2');
+    await workbench.screenshot('isolation-2-proposal');
+    await button('Go back').click();
+    await button('Try it').waitFor();
+    assert.doesNotMatch(readFileSync(path, 'utf8'), /replication\.isolation-level/);
+    await workbench.clearSimulations();
+  });
   await workbench.closeAll();
   for (const [sample] of rows) rmSync(join(editor.workspace, `cured-${sample}`), { recursive: true });
 }

@@ -16,18 +16,21 @@ const mark = (kind: keyof typeof replicaMarks) => `[data-mark="${replicaMarks[ki
  * `.sentences` and the legend `.states`. A fold has the table `.regions`, and the `.story` of its selected row.
  */
 export const courseStyle = `
-.down { display: flex; flex-wrap: wrap; align-items: center; gap: 4px 8px; min-width: 0; }
-.down, .run { color: var(--faint); line-height: 26px; }
+.down { display: flex; flex-wrap: wrap; align-items: center; gap: 4px 8px; flex: 1 1 260px; min-width: 0; }
+.down, .question .run { margin: 0; color: var(--faint); font-weight: 400; line-height: 26px; }
 .down .real { color: var(--red); font-weight: 600; }
-.down :is(button, select) { padding: 0 10px; border: 1px solid var(--line); border-radius: 13px; background: var(--bg); color: var(--fg); font: inherit; line-height: 24px; }
-.down button { border-color: var(--red); color: color-mix(in srgb, var(--red) 82%, var(--fg)); overflow-wrap: anywhere; }
+.down :is([data-part-down], select) { padding: 0 10px; border: 1px solid var(--line); border-radius: 13px; background: var(--bg); color: var(--fg); font: inherit; line-height: 24px; }
+.down [data-part-down] { border-color: var(--red); color: color-mix(in srgb, var(--red) 82%, var(--fg)); overflow-wrap: anywhere; }
 .down select { max-width: 100%; height: 26px; min-width: 82px; padding: 0 4px 0 6px; field-sizing: content; }
-.down button:disabled { cursor: default; }
-.down button:enabled::after { content: " ×"; }
-.run-acts { display: flex; gap: 14px; margin-left: auto; }
+[data-part-down]:disabled { cursor: default; }
+[data-part-down]:enabled::after { content: " ×"; }
+.run-acts { display: flex; align-self: start; gap: 14px; margin-left: auto; }
 :is(.simulation, .survival) .question .again { padding: 3px 0; border: 0; font-size: 13px; }
 :is(.simulation, .survival) .question .again:hover { text-decoration: underline; }
 :is(.simulation, .survival) .about { min-height: 2.9em; }
+@media screen and (scripting: enabled) {
+  .simulation .verdict { position: sticky; top: var(--below-header, 48px); z-index: 1; background: var(--bg); box-shadow: 0 -4px 0 4px var(--bg); }
+}
 .course { display: flex; gap: 5px; margin-top: 12px; }
 .course > div { display: grid; flex: 1; grid-auto-flow: column; grid-auto-columns: minmax(0, 1fr); gap: 2px; min-width: 0; }
 .course [data-step] { display: flex; flex-direction: column; min-width: 0; padding: 5px 7px 7px; border: 1px solid transparent; border-radius: 8px; font-size: 12px; line-height: 17px; text-align: left; }

@@ -33,13 +33,15 @@ type Option = readonly [value: string, label: string, detail?: string];
 export function simulationControls(result: SimulateResult, cluster: ClusterReport, view: View): Markup {
   const { down, language } = view;
   const format = formatIn(language);
-  const what = down ? failedParts(down, result, cluster, language) : html`<p class="run">${titleOf(result, language)}</p>`;
+  const what = down
+    ? failedParts(down, result, cluster, language)
+    : html`<p class="run">${titleOf(result, language)}</p>`;
   const buttons = [
     editorRequestButton('compare', view),
     down && editorRequestButton('save', view),
     editorRequestButton('clear', view),
   ];
-  return html`${what}${editorRequestButton('another', view, down && format(messages.add))}<span class="run-acts">${buttons}</span>`;
+  return html`${title}${what}<span class="run-acts">${buttons}</span>`;
 }
 
 /** Names the scenario, or else the failure. Without either, it gives the duration of the writes, or the first event. */
@@ -47,7 +49,8 @@ function titleOf(result: SimulateResult, language: Language): string | undefined
   const format = formatIn(language);
   const { scenario, failure, failedNames, events, cut, writes, horizonMs } = result;
   if (scenario !== undefined) return format(messages.scenario, { name: scenario.replace(/.*\//, '') });
-  if (failure !== '') return cut?.title ?? format(messages.failure, { failure: joinList(failedNames, language) });
+  if (failure !== '')
+    return cut?.title ?? format(messages.failure, { failure: joinList(failedNames, language) });
   return writes ? format(messages.writes, { time: printDuration(horizonMs) }) : events[0]?.name;
 }
 
@@ -56,6 +59,7 @@ function failedParts(
   failure: ChosenFailure,
   result: SimulateResult,
   { topology, picture, survive }: ClusterReport,
+  addButton: Markup | undefined,
   language: Language,
 ): Markup {
   const format = formatIn(language);
@@ -90,7 +94,7 @@ function failedParts(
   const reallyDown =
     survive?.down &&
     html` <span class="real">${format(messages.real, { names: abbreviatedList(survive.down, 3) })}</span>`;
-  return html`<p class="down">${format(messages.failed)}${parts.map(partButton)}${howSwitch}${links.map(linkButton)}${pdLeaderSwitch(result, failure, language)}${reallyDown}</p>`;
+  return html`<p class="down">${format(messages.failed)}${parts.map(partButton)}${howSwitch}${links.map(linkButton)} ${addButton}${pdLeaderSwitch(result, failure, language)}${reallyDown}</p>`;
 }
 
 /** Returns the switch if the place of PD's leader matters. Its empty value leaves the place to the files. */

@@ -30,12 +30,17 @@ export function simulationTasks(
 ): Screens & { readonly tasks: Markup | undefined } {
   const isCure = ({ step }: Line) => step?.edit !== undefined;
   const isTask = ({ status, rank }: Line) => status !== undefined || rank === 'vital';
-  const todo = [...screen.todo, ...rest.todo.filter(isCure)];
+  const cures = rest.todo.filter(isCure);
+  // A cure takes the place of the line on replacing the nodes, whose steps are among the details.
+  const todo = [...screen.todo.filter(({ id }) => id !== 'replacement' || cures.length === 0), ...cures];
   const tasks = tasksOf({ ...screen, todo, also: screen.also.filter(isTask) }, view).map((task, index) => ({
     ...task,
     ...cureParts(todo[index]?.step, result, view),
   }));
-  const why = [...screen.why.filter(({ id }) => id !== 'mistake'), ...screen.also.filter((one) => !isTask(one))];
+  const why = [
+    ...screen.why.filter(({ id }) => id !== 'mistake'),
+    ...screen.also.filter((one) => !isTask(one)),
+  ];
   return {
     tasks: taskList([...mistakeTasks(result, cluster, view), ...tasks], view),
     screen: { ...screen, why },

@@ -24,7 +24,7 @@ describe('language server: several parts down, and saved as a scenario', () => {
     const simulate = (fail: unknown) => client.request<SimulateAnswer>('regionwise/simulate', { uri, fail });
     const [listed, joined] = [await simulate(['zone=z2', 'host=h7']), await simulate('zone=z2,host=h7')];
     assert.deepEqual([listed.ok, listed.sentence, listed.lines], [false, joined.sentence, joined.lines]);
-    assert.match(listed.html, /class="down">Simulated: <button[^>]*>zone z2<\/button> <button[^>]*>h7</);
+    assert.match(listed.html, /class="down">Failed <button[^>]*>zone z2<\/button> <button[^>]*>h7</);
     assert.match((await simulate([])).problem ?? '', /Say what fails/);
   });
 

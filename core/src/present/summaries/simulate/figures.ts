@@ -165,7 +165,11 @@ function downtimeOf(result: SimulateResult): Reading {
       text: message(messages.endless),
       status: cut?.status === 'unknown' && outcome.status !== 'failed' ? 'unknown' : 'failed',
       note,
-      large: { value: message(messages.endless), note, status: 'failed' },
+      large: {
+        value: message(messages.endless),
+        note: hasOnlySlowDisks(result) ? note : failingNote(result, true),
+        status: 'failed',
+      },
     };
   }
   const goal = verdict.objectives.find(({ name }) => name === 'rto');

@@ -13,6 +13,8 @@ const messages = {
   lasting: tr('{failure} for {time}'),
   failing: tr('{share} of the requests fail'),
   failingRange: tr('{low} to {high} of the requests fail'),
+  fewFailing: tr('{share} of queries fail'),
+  fewFailingRange: tr('{low} to {high} fail'),
   site: tr('TiDB in {sites} {cause}'),
   servers: tr('TiDB {sites} {cause}'),
   withError: tr('{what}, and returns error {error}.'),
@@ -33,7 +35,7 @@ export function cutTitle({ title }: CutResult, healsMs: number | undefined, lang
 }
 
 /** Returns the share of the requests that fail at the end. Behind a cut, it depends on where the leaders are. */
-export function failingNote({ cut, client, healsMs }: SimulateResult): Message {
+export function failingNote({ cut, client, healsMs }: SimulateResult, isShort = false): Message {
   const share = client.errors.at(-1)?.share ?? 1;
   const range =
     cut && healsMs === undefined && cut.failing.high > 0 && cut.failing.high >= share
@@ -41,8 +43,8 @@ export function failingNote({ cut, client, healsMs }: SimulateResult): Message {
       : undefined;
   const [low, high] = [printShare(range?.low ?? share), printShare(range?.high ?? share)];
   return low.text === high.text
-    ? message(messages.failing, { share: low })
-    : message(messages.failingRange, { low, high });
+    ? message(isShort ? messages.fewFailing : messages.failing, { share: low })
+    : message(isShort ? messages.fewFailingRange : messages.failingRange, { low, high });
 }
 
 /** Says why the cluster does or does not fail over, what each site cannot reach, and how much longer requests wait. */
