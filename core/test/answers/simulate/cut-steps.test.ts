@@ -56,7 +56,7 @@ describe('the next steps for a cut link', () => {
       forward,
     ],
     ['z3 is down too', threeZones(), `${cut},zone=z3`, repair, 'Bring back zone z3'],
-    ['one end is down anyway', threeZones(), `${cut},zone=z1`, 'Bring back zone z1', repair],
+    ['one end is down anyway', threeZones(), `${cut},zone=z1`, 'Bring back zone z1'],
     [
       'the application’s zone is cut off',
       threeZones({ plan: 'workload: { zone: z1 }' }),

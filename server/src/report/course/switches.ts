@@ -33,9 +33,9 @@ type Option = readonly [value: string, label: string, detail?: string];
 export function simulationControls(result: SimulateResult, cluster: ClusterReport, view: View): Markup {
   const { down, language } = view;
   const format = formatIn(language);
-  const what = down
-    ? failedParts(down, result, cluster, language)
-    : html`<p class="run">${titleOf(result, language)}</p>`;
+  const title = html`<h3 class="${down ? 'unseen' : 'run'}">${titleOf(result, language)}</h3>`;
+  const another = editorRequestButton('another', view, down && format(messages.add));
+  const what = down ? failedParts(down, result, cluster, another, language) : another;
   const buttons = [
     editorRequestButton('compare', view),
     down && editorRequestButton('save', view),
