@@ -7,6 +7,7 @@ import { formatIn, tr } from '../../base/messages/message';
 import { type DesignResult, shownDesigns } from '../../model/results/design-result';
 import { remarksOf } from '../../model/results/statements/remark';
 import type { Summary } from '../summary';
+import { designKeyFigures } from './design/key-figures';
 import { machineTable } from './design/machines';
 import { designSections } from './design/sections';
 import { designStatements } from './design/statements';
@@ -43,6 +44,7 @@ export function designSummary(answer: DesignResult, options: DesignSummaryOption
           (one) => one ?? [],
         )
       : [],
+    keyFigures: design && (() => designKeyFigures(design)),
     table: design && machineTable(design, language, isGeneric ? 'sizes' : 'types'),
     wholeTable: design && (() => machineTable(design, language, 'all')),
     statements: designStatements(result, remarks, options),

@@ -1,9 +1,9 @@
 /** This module describes a design in a few words, for the plot, the design's card and the list of choices. */
 
-import { formatIn, type Language, render, sum, tr } from '#core/base';
+import { formatIn, type Language, render, tr } from '#core/base';
 import { costMessage } from '#core/generate';
 import type { Design, DesignResult } from '#core/model';
-import { designComparisonFigures, designTitle } from '#core/present';
+import { designComparisonFigures, designTitle, machineCountOf } from '#core/present';
 
 const machineCountMessage = tr('{count} machines');
 
@@ -25,7 +25,7 @@ export function designWords(
       design.costUnit === 'USD'
         ? render(costMessage(design.costPerMonth, design.costUnit), language)
         : format(machineCountMessage, {
-            count: sum(design.nodes.map((group) => group.machines ?? group.count)),
+            count: machineCountOf(design),
           }),
     survives: `${survives.label} ${survives.text}`,
     holds: `${holds.label} ${holds.text}`,

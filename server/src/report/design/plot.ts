@@ -24,6 +24,10 @@ const survivalLevels = ['none', 'store', 'host', 'zone', 'region'];
  * `--design` is its colour.
  */
 export const plotStyle = `
+.plot .cheapest { --design: var(--purple); }
+.plot .leading { --design: var(--blue); }
+.plot :is(.fewer-stores, .shared) { --design: var(--faint); }
+.plot :is(.safer, .cpu-margin) { --design: var(--green); }
 .plot { display: grid; grid-template-columns: fit-content(42%) minmax(0, 1fr); column-gap: 14px; margin-right: 20px; font-size: 12.5px; }
 .plot p { align-self: center; text-align: right; line-height: 1.3; }
 .plot p small { display: block; font-size: 12px; }

@@ -9,6 +9,7 @@ import type { Table } from '../../summary';
 import { leftColumn, rightColumn, withoutEmptyColumns } from '../parts';
 import { componentName } from '../size/budgets';
 import { serviceCosts } from './bill';
+import { machineCountOf } from './key-figures';
 
 const messages = {
   role: tr('Role'),
@@ -58,7 +59,7 @@ export function machineTable(design: Design, language: Language, extent: 'sizes'
     ];
   };
   const cost = (amount: number) => (hasCosts ? printNumber(amount) : '');
-  const machineCount = sum(nodes.map(({ count, machines = count }) => machines));
+  const machineCount = machineCountOf(design);
   const total = [
     format(messages.total),
     ...countCells(nodes),

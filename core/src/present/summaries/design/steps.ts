@@ -1,7 +1,15 @@
 /** Lists the actions of `design`: write one design, with a cheaper and a safer one as alternatives, and deploy it. */
 
 import { shellWord } from '../../../answers/actions/shell';
-import { formatIn, message, type Template, tr, type Wording } from '../../../base/messages/message';
+import {
+  formatIn,
+  type Language,
+  type Message,
+  message,
+  type Template,
+  tr,
+  type Wording,
+} from '../../../base/messages/message';
 import { paragraph } from '../../../base/messages/punctuation';
 import { printMostShare, printShare } from '../../../base/units/print';
 import { costDifference, type Design, type DesignResult } from '../../../model/results/design-result';
@@ -130,12 +138,11 @@ function writingSteps(
       action('instead', paragraph([message(messages.removeRisk), instead.text])),
       asAlternative(action('write', message(messages.accept), ...command)),
     ];
-  const [fewer, cheapest, safer] = ['fewer-stores', 'cheapest', 'safer'].map((wanted) =>
-    designs.find((one) => one.name === wanted && one !== design),
-  );
-  // Shared machines and the design with fewer stores still carry the load. The cheapest one may not.
-  const text = fewer ? fewerStoresText(fewer, design) : cheapest && cheapestText(cheapest, design, options);
-  const cheaper = shared ?? (text && action('cheaper', text));
+  const safer = designs.find((one) => one.name === 'safer' && one !== design);
+  const offer = cheaperDesign({ designs }, design, options.language);
+  // Shared machines still carry the load. The cheapest design may not.
+  const cheaper =
+    shared ?? (offer && action('cheaper', paragraph([savingText(offer.design, design), offer.drawback])));
   return [
     action('write', message(messages.write), ...command),
     ...(cheaper ? [asAlternative(cheaper)] : []),
@@ -192,10 +199,28 @@ function writtenSteps(
 const savingText = (cheaper: Design, design: Design) =>
   message(messages.cheaper, { amount: costDifference(cheaper, design), name: cheaper.name });
 
-function fewerStoresText(fewer: Design, design: Design): Wording {
+export interface CheaperDesign {
+  readonly design: Design;
+  /** The sentences on what it has, and what it gives up. */
+  readonly drawback: Message;
+}
+
+/** Returns the one cheaper design that is offered beside `design`. That with fewer stores still carries the load. */
+export function cheaperDesign(
+  { designs }: Pick<DesignResult, 'designs'>,
+  design: Design,
+  language: Language,
+): CheaperDesign | undefined {
+  const [fewer, cheapest] = ['fewer-stores', 'cheapest'].map((wanted) =>
+    designs.find(({ name, costPerMonth }) => name === wanted && costPerMonth < design.costPerMonth),
+  );
+  if (fewer) return { design: fewer, drawback: fewerStoresText(fewer, design) };
+  return cheapest && { design: cheapest, drawback: cheapestText(cheapest, design, language) };
+}
+
+function fewerStoresText(fewer: Design, design: Design): Message {
   const maxFill = startsTooFull(fewer) ? undefined : fewer.repair?.maxFill;
   return paragraph([
-    savingText(fewer, design),
     message(maxFill ? messages.roomUpTo : messages.noRoom, {
       count: storeCountOf(fewer),
       own: storeCountOf(design),
@@ -206,8 +231,7 @@ function fewerStoresText(fewer: Design, design: Design): Wording {
   ]);
 }
 
-function cheapestText(cheapest: Design, design: Design, { language }: SummaryOptions): Wording | undefined {
-  if (cheapest.costPerMonth >= design.costPerMonth) return undefined;
+function cheapestText(cheapest: Design, design: Design, language: Language): Message {
   const nodes = differencesOf(cheapest, design, language);
   const [shortage] = cheapest.shortages;
   const drawback =
@@ -221,11 +245,7 @@ function cheapestText(cheapest: Design, design: Design, { language }: SummaryOpt
           })
         : message(messages.has, { nodes });
   const losesRepair = cheapest.repair?.machine === 'blocked' && design.repair?.machine !== 'blocked';
-  return paragraph([
-    savingText(cheapest, design),
-    drawback,
-    losesRepair ? message(messages.neverRebuilds) : '',
-  ]);
+  return paragraph([drawback, losesRepair ? message(messages.neverRebuilds) : '']);
 }
 
 function saferText(safer: Design, design: Design): Wording {
