@@ -6,6 +6,7 @@ import { linkForm } from './link';
 import { machineForm } from './machine';
 import { applicationForm, placeForm, unplacedForm } from './places';
 import { roleForm } from './role';
+import { tiflashForm } from './tiflash';
 import { tiflashS3Form } from './tiflash-s3';
 
 const forms = {
@@ -16,6 +17,7 @@ const forms = {
   link: linkForm,
   application: applicationForm,
   layout: layoutForm,
+  tiflash: tiflashForm,
   'tiflash-s3': tiflashS3Form,
   addresses: addressesForm,
 };

@@ -6,6 +6,7 @@ import type { Description } from '../../model/description/describe';
 import { domainOf, type Node } from '../../model/description/nodes';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { exampleRegions, layoutNames, type NamedLayout, namedLayouts } from '../new/named-layouts';
+import { writtenAt } from '../plan/field';
 import { zoneObjectiveEdits } from '../reshape/caveats';
 import { farByTimeouts } from '../reshape/layouts/settings';
 import { siteLevelsOf, storesHaveNoSite, valueCount } from '../reshape/layouts/site-levels';
@@ -34,6 +35,7 @@ const messages = {
   ),
   guessed: tr('These zones are guessed from the subnets. Correct any that is wrong.'),
   farSite: tr('{zone} (far)'),
+  application: tr('The application runs in'),
   propose: tr('Propose'),
 };
 
@@ -68,6 +70,7 @@ export function layoutForm(proposal: Proposal, key: string): EditForm | undefine
       ? zoneObjectiveEdits(proposal, level)
       : [];
   const unplaced = hasNoSite || cluster.isKubernetes ? [] : unplacedFields(cluster, level);
+  const application = layout.level === 'region' ? applicationField(proposal, level, hasNoSite) : undefined;
   const placeOf = (zones: readonly string[]) => {
     const regions = zones.map((zone) => exampleRegions[siteNames.indexOf(zone)]);
     return `${layout.level === 'region' ? `region=${regions} ` : ''}zone=${zones}`;
@@ -88,6 +91,7 @@ export function layoutForm(proposal: Proposal, key: string): EditForm | undefine
         return zone === '' ? [] : { field: id, edit: `place ${id} ${level}=${zone}` };
       }),
       ...(trip?.stepsOf(typed) ?? []),
+      ...stepFor(typed, 'application', (zone) => `set workload.zone=${zone}`),
       ...objective.map((edit) => ({ edit })),
       { field: far?.id, edit: farName ? `layout ${name} far=${farName}` : `layout ${name}` },
     ];
@@ -95,7 +99,9 @@ export function layoutForm(proposal: Proposal, key: string): EditForm | undefine
   return {
     title: message(layout.title),
     question: where ? message(messages.where, { count }) : far && message(messages.far),
-    fields: [where, ...sorting, far, trip?.field, ...unplaced].filter((field) => field !== undefined),
+    fields: [where, ...sorting, far, application, trip?.field, ...unplaced].filter(
+      (field) => field !== undefined,
+    ),
     submits: [{ id: 'set', label: message(messages.propose), stepsOf }],
     hint:
       unplaced.length > 0
@@ -114,6 +120,16 @@ function farField(proposal: Proposal, layout: NamedLayout): EditField {
   const options = optionsOn(level).length > 1 ? optionsOn(level) : [];
   const value = (options.length > 0 && farByTimeouts(proposal, level)) || '';
   return { id: 'far', value, options, takesNewName: true, isRequired: true, problemOf: nameProblem };
+}
+
+/** The best place for the leaders depends on this site. The layout may give today's zones to other regions, but keeps their names. */
+function applicationField(proposal: Proposal, level: string, hasNoSite: boolean): EditField {
+  const value = writtenAt(proposal.plan, 'workload.zone');
+  const zones = hasNoSite
+    ? siteNames
+    : described(proposal).nodes.flatMap((node) => domainOf(node, level) ?? []);
+  const options = nameOptions([value, ...zones].filter(Boolean));
+  return { id: 'application', label: message(messages.application), value, placeholder: notGiven, options };
 }
 
 /** Returns a field for the site of each machine. It starts with the site that `place all` gives that machine. */

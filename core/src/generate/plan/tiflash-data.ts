@@ -107,8 +107,7 @@ export function tiflashFields({ cluster, plan }: PlannedCluster, answers: Answer
   const defaultReplicas = Math.min(tiflashReplicas, stores.length);
   const { tables = [] } = plan?.workload ?? {};
   const [first] = tables;
-  const hasOnlyPlaceholder = tables.length < 2 && tables.every(isPlaceholder);
-  if (plan !== undefined && !hasOnlyPlaceholder) return [tableNamesField(plan, defaultReplicas)];
+  if (plan !== undefined && listsTables(tables)) return [tableNamesField(plan, defaultReplicas)];
   const amount = first?.rows ? printBytes(first.rows.value.mid * placeholderTable.rowBytes) : '';
   const replicas = `${first?.tiflash?.value ?? defaultReplicas}`;
   const entries = () => {
@@ -125,19 +124,26 @@ export function tiflashFields({ cluster, plan }: PlannedCluster, answers: Answer
   ];
 }
 
+/** Returns true if the plan has tables of its own, and not only the placeholder for an amount. */
+export function listsTables(tables: readonly Table[]): boolean {
+  return tables.length > 1 || !tables.every(isPlaceholder);
+}
+
+/** Returns the entries with which exactly the named tables have TiFlash replicas. */
+export function tableEntries(answer: string, tables: readonly Table[], defaultReplicas: number) {
+  const replicaCounts = replicasFor(answer, tables, defaultReplicas);
+  if (!replicaCounts.ok) return replicaCounts;
+  return acceptWithEntries(
+    ...replicaCounts.result.flatMap((count, index) =>
+      count === (tables[index]?.tiflash?.value ?? 0)
+        ? []
+        : { path: ['workload', 'tables', index, 'tiflash'], yaml: `${count}` },
+    ),
+  );
+}
+
 function tableNamesField(plan: Plan, defaultReplicas: number): FieldDefinition {
-  const { tables } = plan.workload;
-  const entries = (answer: string) => {
-    const replicaCounts = replicasFor(answer, tables, defaultReplicas);
-    if (!replicaCounts.ok) return replicaCounts;
-    return acceptWithEntries(
-      ...replicaCounts.result.flatMap((count, index) =>
-        count === (tables[index]?.tiflash?.value ?? 0)
-          ? []
-          : { path: ['workload', 'tables', index, 'tiflash'], yaml: `${count}` },
-      ),
-    );
-  };
+  const entries = (answer: string) => tableEntries(answer, plan.workload.tables, defaultReplicas);
   const { tables: title, names: hint } = tiflashWords;
   return { id: tiflashKey, title, hint, choices: [], suggested: copiedTables(plan), entries };
 }

@@ -1,9 +1,10 @@
 /** The edit `add [N] ROLE [zone=Z]`: N more machines like the present ones. */
 
-import { advisedShapes } from '../../base/facts/hardware';
+import { advisedShapes, type NodeShape } from '../../base/facts/hardware';
 import { tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import { setPath } from '../../base/text/edit/edit';
+import { volumeClassesOf } from '../../input/formats/operator/volume-kind';
 import type { Component } from '../../model/results/resource';
 import { componentNames, componentOf, instancesOf } from '../../model/sizing/components';
 import type { Proposal } from '../../workspace/proposal/proposal';
@@ -20,11 +21,13 @@ const messages = {
   firstPods: tr('The manifests have no {name} that new Pods could copy. Write its section first.'),
 };
 
+/** `shape` is the hardware of a component's first Pods. By default, they request the advised one. */
 export function add(
   proposal: Proposal,
   count: number,
   component: Component,
   placeText: string | undefined,
+  shape?: NodeShape,
 ): Result<Proposal> {
   const { cluster } = proposal;
   const name = componentNames[component];
@@ -38,7 +41,7 @@ export function add(
     return place.ok ? adding(chosenMachines(proposal, count, component, place.result))(proposal) : place;
   if (!place.ok) return podZoneRefusal;
   const after = isFirst
-    ? withFirstPods(proposal, count, component)
+    ? withFirstPods(proposal, count, component, shape)
     : adding(chosenMachines(proposal, count, component, place.result))(proposal);
   if (placeText === undefined) return after;
   // Pods go to a chosen zone only if a set of Pods is bound to it.
@@ -47,8 +50,13 @@ export function add(
   return !after.ok || countIn(after.result) >= countIn(proposal) + count ? after : podZoneRefusal;
 }
 
-/** Writes the section of a TidbCluster for a component that it lacks. Its Pods request the advised hardware. */
-function withFirstPods(proposal: Proposal, count: number, component: Component): Result<Proposal> {
+/** Writes the section of a TidbCluster for a component that it lacks. Its volumes get TiKV's storage class. */
+function withFirstPods(
+  proposal: Proposal,
+  count: number,
+  component: Component,
+  shape?: NodeShape,
+): Result<Proposal> {
   const { cluster } = proposal;
   const sets = cluster.kubernetes?.podSets ?? [];
   const emptySet = sets.find(({ role }) => role === component);
@@ -59,17 +67,24 @@ function withFirstPods(proposal: Proposal, count: number, component: Component):
   const spec = cluster.kind === 'tidbcluster' ? sets[0]?.spec : undefined;
   if (spec === undefined || (component !== 'tiflash' && component !== 'ticdc' && component !== 'tidb'))
     return refused(messages.firstPods, { name: componentNames[component] });
-  const { cpuCores, memoryBytes } = advisedShapes.physical[component];
+  const { cpuCores, memoryBytes } = shape ?? advisedShapes.physical[component];
   const resources = { cpu: String(cpuCores), memory: kubernetesSize(memoryBytes) };
   const { shapes } = described(proposal).demand.subject;
-  const storage = kubernetesSize(shapes.tikv.diskBytes ?? advisedShapes.physical.tiflash.diskBytes);
+  const storage = kubernetesSize(
+    shape?.diskBytes ?? shapes.tikv.diskBytes ?? advisedShapes.physical.tiflash.diskBytes,
+  );
+  const [storageClass] = sets.filter(({ role }) => role === 'tikv').flatMap(volumeClassesOf);
+  const claim = {
+    resources: { requests: { storage } },
+    ...(storageClass && { storageClassName: storageClass.text }),
+  };
   return changed(proposal, {
     edits: setPath(spec, [component], {
       baseImage: `pingcap/${component}`,
       replicas: count,
       requests: resources,
       limits: resources,
-      ...(component === 'tiflash' && { storageClaims: [{ resources: { requests: { storage } } }] }),
+      ...(component === 'tiflash' && { storageClaims: [claim] }),
       config: {},
     }),
   });

@@ -22,6 +22,7 @@ import {
 import { type PlaceEdit, parsePlace } from './place';
 import { parseRename, type RenameEdit } from './rename';
 import { parseReplace, type ReplaceEdit } from './replace';
+import { parseTiflash, type TiflashEdit, tiflashTitle } from './tiflash/first-nodes';
 import { parseTiflashS3, type TiflashS3Edit } from './tiflash-s3';
 
 /** `place` is a location such as `zone=z1`, and `domain` is a failure domain as `--fail` names it. */
@@ -36,6 +37,7 @@ export type ClusterEdit =
   | { readonly kind: 'move'; readonly domain: string; readonly place: string }
   | PlaceEdit
   | ReplaceEdit
+  | TiflashEdit
   | TiflashS3Edit
   | { readonly kind: 'replicas' | 'racks' | 'stores-per-machine'; readonly count: number }
   | { readonly kind: 'leaders'; readonly place: string }
@@ -54,6 +56,7 @@ const forms: Readonly<Record<ClusterEdit['kind'], readonly [form: string, exampl
   move: ['move DOMAIN zone=Z', 'move machine=10.0.1.1 zone=z3'],
   place: ['place MACHINES zone=Z[,Z…]', 'place all zone=a,b,c'],
   replace: ['replace MACHINES [count=N] [cpu=] [memory=] [disk=]', 'replace tikv count=6 disk=3TB'],
+  tiflash: ['tiflash data=SIZE|tables=NAMES [total=SIZE]', 'tiflash data=500GB'],
   'tiflash-s3': [
     'tiflash-s3 bucket=B endpoint=URL [write=N] [compute=N]',
     'tiflash-s3 bucket=orders-lake endpoint=https://s3.us-east-1.amazonaws.com',
@@ -156,6 +159,8 @@ function parseWords(text: string): Result<ClusterEdit> {
     }
     case 'replace':
       return parseReplace(words) ?? malformed;
+    case 'tiflash':
+      return parseTiflash(words) ?? malformed;
     case 'tiflash-s3':
       return parseTiflashS3(words) ?? malformed;
     case 'place':
@@ -241,6 +246,8 @@ export function editTitle(edit: ClusterEdit): Message {
         values: joined(values, 'comma'),
       });
     }
+    case 'tiflash':
+      return tiflashTitle(edit);
     case 'tiflash-s3':
     case 'forwarding':
       return message(titles[edit.kind]);

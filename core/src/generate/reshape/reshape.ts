@@ -35,6 +35,7 @@ import { withoutStaleComments } from './stale-comments';
 import { withoutStaleLinks } from './stale-links';
 import { changed, described, inTurn, type Step } from './steps';
 import { storesPerMachine } from './stores-per-machine';
+import { firstTiflash } from './tiflash/first-nodes';
 import { tiflashS3 } from './tiflash-s3';
 
 const messages = {
@@ -93,6 +94,7 @@ export function kindRefusal({ cluster }: Pick<Proposal, 'cluster'>, edit: Cluste
     return message(messages.noHost);
   const fitsManifest =
     edit.kind === 'add' ||
+    edit.kind === 'tiflash' ||
     edit.kind === 'remove-count' ||
     edit.kind === 'replicas' ||
     edit.kind === 'forwarding' ||
@@ -147,6 +149,8 @@ function made(proposal: Proposal, edit: ClusterEdit): Result<Proposal> {
       return place(proposal, edit);
     case 'replace':
       return replace(proposal, edit);
+    case 'tiflash':
+      return firstTiflash(proposal, edit);
     case 'tiflash-s3':
       return tiflashS3(proposal, edit);
     case 'replicas':

@@ -74,9 +74,9 @@ export function reshapeChoices(opened: OpenedCluster): ReshapeChoices {
     ...(zones.length > 1
       ? [{ edit: `add ${zones.length} tikv`, title: message(titles.addEvenly, { count: zones.length }) }]
       : []),
-    // TiDB's documentation asks for two of each in production.
+    // TiDB's documentation asks for two of each in production. TiFlash is sized from its data instead.
     ...components.flatMap((component) =>
-      has(component) || (cluster.kubernetes && component === 'tiproxy')
+      has(component) || component === 'tiflash' || (cluster.kubernetes && component === 'tiproxy')
         ? []
         : { edit: `add 2 ${component}`, title: message(titles.addPair, { name: componentNames[component] }) },
     ),

@@ -3,6 +3,7 @@
 import { type Arguments, type Message, message, type Template, tr } from '../../../base/messages/message';
 import { paragraph } from '../../../base/messages/punctuation';
 import type { Place } from '../../../base/text/tree/node';
+import { printBytes } from '../../../base/units/print';
 import type { Instance, Role } from '../../../input/cluster/cluster';
 import { isWithinZone } from '../../../input/cluster/level-names';
 import { domainNameOfProcess } from '../../../input/cluster/location';
@@ -15,6 +16,7 @@ import { namedLayouts } from '../../new/named-layouts';
 import { storesHaveNoSite } from '../layouts/site-levels';
 import { leaderPlacesOf } from '../leader-rules';
 import { columnLevelOf, locationOf, nodesIn, placeLevelsOf } from '../locations';
+import { tiflashQuestions } from '../tiflash/first-nodes';
 import { type EditChoice, type ReshapeChoices, reshapeChoices, takes } from './choices';
 
 const titles = {
@@ -39,6 +41,7 @@ const titles = {
   replaceRole: tr('Replace the {name} machines…'),
   address: tr('Enter this machine’s address…'),
   rename: tr('Rename {zone}…'),
+  tiflash: tr('Add TiFlash…'),
   s3: tr('Run TiFlash on S3…'),
 };
 
@@ -51,6 +54,7 @@ const prompts = {
   count: tr('Type how many.'),
   name: tr('Type the new name.'),
   far: tr('Type the name of the far site. It may be a new one.'),
+  tiflash: tr('The new nodes are sized from that.'),
   s3: tr('TiFlash keeps its data there.'),
 };
 
@@ -60,6 +64,9 @@ const pairPrompts: Readonly<Record<string, Template>> = {
   cpu: tr('How many cores does a new machine have?'),
   memory: tr('How much memory does a new machine have?'),
   disk: tr('How large is the disk of a new machine?'),
+  data: tr('How much of the data is in TiFlash?'),
+  tables: tr('Which tables are in TiFlash?'),
+  total: tr('How much data does the whole cluster have?'),
   bucket: tr('What is the name of the bucket?'),
   endpoint: tr('What is the endpoint of S3?'),
 };
@@ -194,6 +201,7 @@ function sectionEdits(context: Context, role: Role): LineChoice[] {
         ),
       ];
     }),
+    ...(role === 'tikv' && !hasTiflash ? [tiflashChoice(context)] : []),
     ...(fitsS3
       ? [
           asking(titles.s3, prompts.s3, [
@@ -203,6 +211,17 @@ function sectionEdits(context: Context, role: Role): LineChoice[] {
         ]
       : []),
   ];
+}
+
+function tiflashChoice({ opened }: Context): LineChoice {
+  const { tables = [], data } = opened.plan?.workload ?? {};
+  const examples = {
+    data: data ? printBytes(data.value.mid / 4).replace(/\s/, '') : '500GB',
+    total: '2TB',
+    tables: tables[0]?.name?.value ?? '#1',
+  };
+  const example = tiflashQuestions(opened).map((key) => `${key}=${examples[key]}`);
+  return asking(titles.tiflash, prompts.tiflash, ['tiflash ', example.join(' ')]);
 }
 
 /** Returns the edits of one machine or process. None of them is about the whole cluster. */
