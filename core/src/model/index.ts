@@ -22,6 +22,7 @@ export type {
 } from './results/check-result';
 export type { CollectResult } from './results/collect-result';
 export {
+  costDifference,
   type Design,
   type DesignResult,
   type NodePool,
@@ -57,8 +58,9 @@ export { instancesIn, type TopologyInstance, type TopologyNode } from './results
 export { addedCost, printAddedCost } from './results/proposal/added-cost';
 export type { ChangedLine, ChangeResult, ChangeStep } from './results/proposal/change-result';
 export type { ComparedOption, CompareResult } from './results/proposal/compare-result';
-export type { BalanceLine } from './results/proposal/option-brief';
+export type { BalanceLine, BriefPoint } from './results/proposal/option-brief';
 export type { OptionSheet } from './results/proposal/option-sheet';
+export { troubleKindOf } from './results/proposal/option-trouble';
 export type { Saving } from './results/proposal/saving';
 export {
   chosenRemedy,

@@ -28,10 +28,13 @@ export {
   type TitledPart,
 } from './screen';
 export { changeSummary } from './summaries/change';
-export { compareCost, compareReason } from './summaries/compare/lead';
+export { compareKeyFigures } from './summaries/compare/key-figures';
+export { compareReason } from './summaries/compare/lead';
 export { compareTroubles } from './summaries/compare/statements';
 export { compareSummary } from './summaries/compare/summary';
+export { fatalLoss, survivalHeadline, survivedLosses } from './summaries/compare/survival';
 export {
+  changeText,
   compareTable,
   equalRowsText,
   pendingFigure,
@@ -43,12 +46,14 @@ export {
   designComparisonFigures,
   designNames,
   designTitle,
+  differencesOf,
   waitFigures,
 } from './summaries/design/comparison';
 export { diskFigures, diskNotes, repairNotes } from './summaries/design/disks';
-export { machineSize } from './summaries/design/machines';
+export { machineCountOf } from './summaries/design/key-figures';
+export { machineSize, machineTable } from './summaries/design/machines';
 export { poolLines, poolList } from './summaries/design/pools';
-export type { DesignSummaryOptions } from './summaries/design/steps';
+export { cheaperDesign, type DesignSummaryOptions } from './summaries/design/steps';
 export { diskContentsText } from './summaries/disk-contents/account';
 export { repairCell, repairNote, serviceCell } from './summaries/failure-cells';
 export { importSummary } from './summaries/import';

@@ -42,7 +42,7 @@ const maxCommandLines = 6;
 export type Extent = 'first' | 'hover' | 'page' | 'rest' | 'all';
 
 /** A statement in words. */
-export interface Line extends Value, Pick<Statement, 'id' | 'topic' | 'rank' | 'isAlternative'> {
+export interface Line extends Value, Pick<Statement, 'id' | 'topic' | 'rank' | 'isAlternative' | 'edit'> {
   /** The name of a figure. Empty for the other parts. */
   readonly label: string;
   /** The commands of an action. Its caution is a part of `text`. */
@@ -149,7 +149,7 @@ function worded(text: Wording, language: Language): string {
 }
 
 function lineOf(statement: Statement, step: Statement['step'], language: Language, extent: Extent): Line {
-  const { id, topic, rank, isAlternative, status, source, label = '', note, table } = statement;
+  const { id, topic, rank, isAlternative, edit, status, source, label = '', note, table } = statement;
   const commands = step && extent === 'first' ? standaloneCommands(step) : undefined;
   const fits = commands !== undefined && commands.join('\n').split('\n').length <= maxCommandLines;
   const waits = extent === 'first' && !fits && Boolean(statement.isDigest || step?.commands.length);
@@ -166,6 +166,7 @@ function lineOf(statement: Statement, step: Statement['step'], language: Languag
     topic,
     rank,
     isAlternative,
+    edit,
     status,
     source,
     label: worded(label, language),

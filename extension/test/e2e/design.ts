@@ -11,12 +11,9 @@ import type { Workbench } from './workbench';
 export async function design(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const folder = emptyFolder(editor);
   const read = (path: string) => readFileSync(join(folder, path), 'utf8');
-  const button = (name: string) =>
-    workbench
-      .webview()
-      .getByRole('region', { name })
-      .first()
-      .getByRole('button', { name: 'Write this design' });
+  const shownButton = () => workbench.webview().locator('.main-acts .write');
+  const cardButton = (name: string) =>
+    workbench.webview().getByRole('region', { name }).getByRole('button', { name: 'Write this design' });
   const result = (hasText: string | RegExp) =>
     workbench.webview().locator('#result:not([inert]):has(.write:enabled)', { hasText });
   const field = (name: string) => workbench.webview().getByRole('textbox', { name });
@@ -47,7 +44,7 @@ export async function design(workbench: Workbench, editor: Editor, tally: Tally)
   });
 
   await tally.step('the chosen design is written, and opens in Design with a next step', async () => {
-    await workbench.clickUntil(button('Recommended'), workbench.tab('topology.yaml'));
+    await workbench.clickUntil(shownButton(), workbench.tab('topology.yaml'));
     await workbench.page.locator('.notification-toast', { hasText: 'Next: replace the example' }).waitFor();
     await workbench.webview().getByRole('tab', { name: 'Design', selected: true }).waitFor();
     await workbench.lenses('Survives any one zone');
@@ -79,7 +76,7 @@ export async function design(workbench: Workbench, editor: Editor, tally: Tally)
       assert.equal(await field('Data').first().inputValue(), '8 TB');
       await workbench.screenshot('design-8-kubernetes');
       await workbench.clickUntil(
-        button('5 replicas'),
+        cardButton('5 replicas'),
         workbench.page.locator('.view-lines', { hasText: 'TidbCluster' }),
       );
       await workbench.screenshot('design-9-folder');
@@ -125,7 +122,7 @@ export async function design(workbench: Workbench, editor: Editor, tally: Tally)
       'heavy',
     );
     await workbench.screenshot('design-12-pasted');
-    await workbench.clickUntil(button('Recommended'), workbench.tab('topology.yaml'));
+    await workbench.clickUntil(shownButton(), workbench.tab('topology.yaml'));
     await workbench.lenses('Survives any one zone');
     await workbench.screenshot('design-13-written');
     assert.match(

@@ -13,13 +13,16 @@ export async function keptWork(workbench: Workbench, editor: Editor, tally: Tall
   const stored = () => JSON.parse(read('topology.alternatives/list.json')).alternatives;
   const panel = () => workbench.webview().locator('.panel.open');
   const button = (name: string | RegExp) => panel().getByRole('button', { name, exact: true });
-  const column = (name: string) => panel().getByRole('columnheader', { name });
+  const column = (name: string) => panel().getByRole('columnheader', { name, includeHidden: true });
+  const kept = (name: string) => button(`Reopen: ${name}`);
   const version = () => workbench.webview().getByRole('combobox', { name: 'Showing:' });
   const chip = (role: string) => button(`Take back: Add 1 ${role} machine in z2`);
+  const showEdits = () => workbench.openFold('in full');
   const add = async (role: string) => {
     const entry = panel().getByRole('menuitem', { name: role, exact: true });
     await workbench.clickUntil(button('Add a node in z2'), entry);
     await entry.click();
+    await showEdits();
     await chip(role).waitFor();
   };
   const clearToasts = () => workbench.runCommand('Notifications: Clear All Notifications');
@@ -50,9 +53,11 @@ export async function keptWork(workbench: Workbench, editor: Editor, tally: Tall
       await workbench.openTab('Overview');
       assert.equal(await version().inputValue(), 'today');
       await workbench.openTab('Design');
+      await showEdits();
       await chip('TiKV').waitFor();
       await workbench.reload();
       await workbench.webview().getByRole('tab', { name: 'Design', selected: true }).waitFor();
+      await showEdits();
       await chip('TiKV').waitFor();
       await button('Undo').click();
       await chip('TiDB').waitFor();
@@ -72,21 +77,24 @@ export async function keptWork(workbench: Workbench, editor: Editor, tally: Tall
   });
 
   await tally.step('an alternative is named, reopened, deleted and applied', async () => {
-    await workbench.clickUntil(button('Keep as an alternative'), column('Alternative 1'));
+    await workbench.openFold('Alternatives');
+    await workbench.clickUntil(button('Keep as an alternative'), kept('Alternative 1'));
     await clearToasts();
     const field = panel().getByLabel('Name: Alternative 1');
     await field.fill('');
     await panel().getByText('needs a name of its own').waitFor();
     await field.fill('More in z2');
     await field.press('Enter');
-    await column('More in z2').waitFor();
+    await column('More in z2').waitFor({ state: 'attached' });
     await clearToasts();
-    await workbench.clickUntil(button('Reopen: More in z2'), chip('TiKV'));
+    await workbench.clickUntil(kept('More in z2'), button('Discard'));
     await add('PD');
+    await chip('TiKV').waitFor();
+    await workbench.openFold('Alternatives');
     await panel().locator('.verdict:not(.pending)').waitFor();
     await button('Delete: More in z2').scrollIntoViewIfNeeded();
     await workbench.screenshot('kept-3-alternative');
-    await workbench.clickUntil(button('Keep as an alternative'), column('Alternative 1'));
+    await workbench.clickUntil(button('Keep as an alternative'), kept('Alternative 1'));
     await clearToasts();
     await button('Delete: Alternative 1').click();
     await column('Alternative 1').waitFor({ state: 'detached' });

@@ -94,7 +94,7 @@ export async function ownMachines(workbench: Workbench, editor: Editor, tally: T
       await button('ams1 – fra1 8 ms').waitFor();
       assert.equal(await tab().getByText('Removed:').count(), 0);
       await shoot('racks-cities');
-      await tab().locator('.verdict', { hasText: 'any two machines' }).waitFor();
+      await tab().locator('[data-part=status]', { hasText: 'any two machines' }).waitFor();
       await tab().locator('.pd.new').first().click();
       await field('Address').fill('10.8.1.1');
       await page.keyboard.press('Enter');

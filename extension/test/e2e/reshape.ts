@@ -58,19 +58,19 @@ export async function reshape(workbench: Workbench, editor: Editor, tally: Tally
       await workbench.closeAll();
       await workbench.openFile('orders/orders.yaml');
       await workbench.runCommand('Design: Reshape and Compare');
-      await row('TiKV, TiDB, PD', /9, 3, 3/);
-      await settled();
+      await tab().getByText('survives the loss of any zone, but not of two machines').waitFor();
       await workbench.screenshot('reshape-1-today');
+      await workbench.openFold('in full');
+      await row('TiKV, TiDB, PD', /9, 3, 3/);
       await button('Increase: Replicas').click();
       await row('Replicas', /35/);
-      await workbench.clickUntil(
-        tab().locator('details:not([open]) > summary', { hasText: 'Notes on the edits' }),
-        tab().getByText('isolation-level is lowered to host'),
-      );
+      await tab().locator('.tasks', { hasText: 'isolation-level is lowered to host' }).waitFor();
       await button('Take back: Replicas: 5').click();
       await choose(button('More ▾'), 'Divide each zone into 3 racks');
       await row('One rack fails', /✓/);
-      await choose(button('More ▾'), 'Add 2 TiFlash');
+      await choose(button('More ▾'), 'Add TiFlash…');
+      await tab().getByLabel('Data in TiFlash').fill('500 GB');
+      await button('Propose').click();
       await row('TiFlash', /02/);
       await choose(button('More ▾'), 'Run 2 TiKV on each machine');
       await row('TiKV, TiDB, PD', /18, 3, 3/);
@@ -88,10 +88,10 @@ export async function reshape(workbench: Workbench, editor: Editor, tally: Tally
     await row('One zone fails', /✓.*✕/);
     await settled();
     await workbench.screenshot('reshape-3-moved');
-    await workbench.clickUntil(
-      button('Keep as an alternative'),
-      tab().getByRole('columnheader', { name: 'Alternative 1' }),
-    );
+    await workbench.openFold('Alternatives');
+    await workbench.clickUntil(button('Keep as an alternative'), button('Reopen: Alternative 1'));
+    await workbench.openFold('in full');
+    await tab().getByRole('columnheader', { name: 'Alternative 1' }).waitFor();
     assert.match(read('orders.alternatives/list.json'), /"move \S+ zone=z1"/);
     assert.equal(read('orders.yaml'), topology);
   });
@@ -99,7 +99,7 @@ export async function reshape(workbench: Workbench, editor: Editor, tally: Tally
   await tally.step(
     'two cities stand beside today and the alternative, and are saved as one page',
     async () => {
-      await choose(button('Layout: Three zones ▾'), 'Two cities');
+      await choose(button('Layout: Three zones'), 'Two cities');
       await tab().getByRole('radio', { name: 'z3' }).check();
       await button('Propose').click();
       await button(/^Take back: Two cities/).waitFor();
@@ -108,7 +108,10 @@ export async function reshape(workbench: Workbench, editor: Editor, tally: Tally
       await tab().getByText('★ leaders').waitFor();
       await choose(button('Add a node in z2'), 'TiDB');
       await row('One region fails', /✕ .*, if region east fails/);
-      await button(/steps, about/).waitFor();
+      await tab()
+        .getByText(/steps to get there/)
+        .waitFor();
+      await button('Try three regions').waitFor();
       await workbench.screenshot('reshape-4-cities');
       await button('Save as page…').click();
       await page

@@ -124,7 +124,9 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
     await twoCities.click();
     await radio('z3').check();
     await button('Propose').click();
-    await button(/steps, about/).waitFor();
+    await panel()
+      .getByText(/steps to get there/)
+      .waitFor();
     await workbench.screenshot('tutorial-design');
     await page.setViewportSize(size);
     await workbench.clickUntil(button('Discard'), panel().getByText('Reshape the cluster here'));

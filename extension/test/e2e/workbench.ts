@@ -119,6 +119,14 @@ export class Workbench {
     await this.clickUntil(this.webview().locator(`${fold}:not([open]) > summary`), opened);
   }
 
+  /** Opens a fold of the visible tab, unless it is open. */
+  async openFold(hasText: string | RegExp): Promise<void> {
+    const title = (state: string) =>
+      this.webview().locator(`.panel.open details${state} > summary`, { hasText });
+    await title('').waitFor();
+    if (!(await title('[open]').isVisible())) await this.clickUntil(title(':not([open])'), title('[open]'));
+  }
+
   /** Returns the titles in the palette that contain `filter`. */
   async offeredCommands(filter: string): Promise<string[]> {
     await this.typeInto('F1', `>${filter}`);

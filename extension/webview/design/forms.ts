@@ -109,7 +109,7 @@ export class EditForms {
       element.innerHTML = 'html' in answer ? answer.html : '';
       const part = current.opener.closest('[data-part]');
       if (part !== null) part.after(element);
-      else current.tab.querySelector(':scope > .acts')?.before(element);
+      else current.tab.querySelector('.main-acts')?.before(element);
       focusFirstField(element);
     }
     clearProblem(element);

@@ -250,13 +250,13 @@ export class Controls {
   }
 }
 
-/** Takes back one part of a proposal: `remedy`, the control with that name, or the edit with that index. */
+/** Takes back one part of a proposal: `remedy`, the control with that name, or the edits with those indexes. */
 function withoutPart({ chosen, remedy, edits }: Draft, key: string): Draft {
   const { [key]: _, ...others } = chosen;
   return {
     chosen: others,
     remedy: key === 'remedy' ? undefined : remedy,
-    edits: edits.filter((_, index) => String(index) !== key),
+    edits: edits.filter((_, index) => !key.split(',').includes(String(index))),
   };
 }
 

@@ -25,14 +25,18 @@ export async function designs(
     return found;
   };
 
-  await tally.step('a workload leads to designs, the recommended one first', async () => {
+  await tally.step('a workload leads to one design, and the others are folded', async () => {
     await page.getByRole('button', { name: 'New cluster…' }).click();
     await shown.getByRole('status').getByText('Fill in “Data”').waitFor();
     await shown.getByRole('textbox', { name: 'Peak QPS' }).fill('40k');
     await data.fill('2 TB');
     await result('5 replicas').waitFor();
     await screenshot('design-page');
-    assert.match((await shown.locator('.design h3').first().textContent()) ?? '', /^Recommended/);
+    assert.match((await shown.locator('.verdict').textContent()) ?? '', /Use \d+ TiKV/);
+    assert.ok((await shown.locator('.design').count()) <= 2);
+    assert.ok(await shown.locator('.plot').isHidden());
+    await shown.getByText(/^All \d designs/).press('Enter');
+    await shown.locator('.plot').waitFor();
     assert.equal(await data.inputValue(), '2 TB');
   });
   await tally.step('a bad answer gets a message, stays as typed, and leaves no design to write', async () => {
@@ -72,10 +76,7 @@ export async function designs(
     },
   );
   await tally.step('the chosen design opens with its report and a next step', async () => {
-    await shown
-      .getByRole('region', { name: 'Recommended' })
-      .getByRole('button', { name: 'Write' })
-      .press('Enter');
+    await shown.getByRole('button', { name: 'Write' }).first().press('Enter');
     const report = page.frameLocator('#frames iframe');
     await report.getByRole('button', { name: 'Layout: Three zones' }).waitFor();
     await report.getByRole('tab', { name: 'Overview' }).click();

@@ -11,7 +11,7 @@ export async function reshape(page: Page, tally: Tally): Promise<void> {
   const report = page.frameLocator('#frames iframe');
   const tab = report.locator('.reshape');
   const button = (name: string) => tab.getByRole('button', { name, exact: true });
-  const counts = (hasText: RegExp) => tab.locator('tr', { hasText }).waitFor();
+  const counts = (hasText: RegExp) => tab.locator('tr', { hasText }).waitFor({ state: 'attached' });
   const settled = () => tab.locator('.verdict:not(.pending)').waitFor();
   const screenshot = (name: string) =>
     page.screenshot({ path: `out/screenshots/playground-reshape-${name}.png` });
@@ -36,6 +36,7 @@ export async function reshape(page: Page, tally: Tally): Promise<void> {
     await tab.getByRole('button', { name: /^TiDB 10\.1\.1\./ }).press('Backspace');
     await counts(/9, 3, 310, 2, 3/);
     assert.equal(await tab.locator('.shape :focus').count(), 1, 'the focus stays in the drawing');
+    await tab.getByText('Today and the proposal in full').press('Enter');
     await button('Take back: Add 1 TiKV machine in z2').press('Enter');
     await counts(/9, 3, 39, 2, 3/);
     assert.equal(await tab.locator(':focus').count(), 1, 'the focus stays in the tab');
@@ -45,7 +46,7 @@ export async function reshape(page: Page, tally: Tally): Promise<void> {
   });
   await tally.step('Design keeps the rules of accessibility, and fits a narrow pane', async () => {
     await button('Discard').click();
-    await button('Layout: Three zones ▾').click();
+    await button('Layout: Three zones').click();
     await tab.getByRole('menuitem', { name: 'Two cities' }).click();
     await button('Propose').click();
     await tab.getByRole('radiogroup').getByRole('alert').waitFor();
@@ -53,7 +54,9 @@ export async function reshape(page: Page, tally: Tally): Promise<void> {
     await tab.getByRole('radio', { name: 'z3' }).check();
     await button('Propose').click();
     await counts(/One region fails/);
-    await tab.getByRole('button', { name: /steps?, about/ }).waitFor();
+    await tab.getByText(/steps to get there/).waitFor();
+    await tab.locator('.verdict', { hasText: 'of west, but not of east' }).waitFor();
+    await tab.locator('[data-figure=machines]', { hasText: /24.*today: 16/ }).waitFor();
     await screenshot('cities');
     const equalRow = tab.locator('tr', { hasText: 'One machine fails' });
     for (const state of ['visible', 'hidden'] as const) {

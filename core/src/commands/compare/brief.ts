@@ -6,15 +6,15 @@ import { priceFacts } from '../../answers/size/prices/bill';
 import { unpricedMachineCount } from '../../answers/size/prices/machines';
 import { workloadText } from '../../answers/size/workload-text';
 import { groupBy } from '../../base/collections/maps';
-import { formatIn, type Message, message, render, tr, withoutRepeats } from '../../base/messages/message';
-import { rendered, type Words } from '../../base/messages/rendered';
+import { type Message, message, render, tr, type Wording, withoutRepeats } from '../../base/messages/message';
+import { rendered } from '../../base/messages/rendered';
 import { toEnd } from '../../base/steps';
 import { printDuration } from '../../base/units/print';
 import { describeCluster } from '../../model/description/describe';
 import type { Network } from '../../model/network/network';
 import { levelWord } from '../../model/results/names';
 import { addedCost } from '../../model/results/proposal/added-cost';
-import type { BalanceLine, OptionBrief } from '../../model/results/proposal/option-brief';
+import type { BalanceLine, BriefPoint, OptionBrief } from '../../model/results/proposal/option-brief';
 import { assumptionTexts } from '../../model/sizing/assumptions';
 import type { Subject } from '../../model/sizing/subject';
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
@@ -59,29 +59,29 @@ export function briefOf(
     prospects.costPerMonth !== null &&
     hardwareDiffers(base.described.demand.subject, subject) &&
     keepsPrice(balance);
+  const points = (id: string, ...texts: readonly (Wording | false | undefined)[]): BriefPoint[] =>
+    texts.flatMap((text) => (text ? { id, text: render(text, language) } : []));
   return {
     workload: render(workloadText(described.demand), language),
     balance,
     caveats: [
-      ...(version?.caveats ?? []).map(({ template, args }) =>
-        formatIn(language)(template.short ?? template, args),
+      ...points(
+        'caveat',
+        ...(version?.caveats ?? []).map(({ template, args }) => message(template.short ?? template, args)),
       ),
-      ...(hasOldPrice ? [formatIn(language)(messages.oldPrice)] : []),
-      ...warnings,
+      ...points('old-price', hasOldPrice && message(messages.oldPrice)),
+      ...points('unread', ...warnings),
       // The notes of the edits are left out. They are about addresses, files and settings, for the one who makes the change.
-      ...withoutRepeats(limits[index - 1] ?? []).map((note) => render(note, language)),
+      ...points('limit', ...withoutRepeats(limits[index - 1] ?? [])),
     ],
-    assumptions: rendered<readonly Words[]>(
-      [
-        prospects.survival.assumes,
-        prospects.size.outcome.assumes,
-        prospects.mostQps !== null && !isCpuMeasured && message(messages.benchmarks),
-        ...(prospects.writeMs || distantSites ? roundTrips(described.network) : []),
-        priceFacts(described).priceSource,
-        unpriced > 0 && message(assumptionTexts.unpriced, { count: unpriced }),
-      ].flatMap((one) => one || []),
-      language,
-    ),
+    assumptions: [
+      ...points('survival', prospects.survival.assumes),
+      ...points('capacity', prospects.size.outcome.assumes),
+      ...points('benchmarks', prospects.mostQps !== null && !isCpuMeasured && message(messages.benchmarks)),
+      ...points('round-trip', ...(prospects.writeMs || distantSites ? roundTrips(described.network) : [])),
+      ...points('prices', priceFacts(described).priceSource),
+      ...points('unpriced', unpriced > 0 && message(assumptionTexts.unpriced, { count: unpriced })),
+    ],
   };
 }
 

@@ -28,6 +28,7 @@ export function optionRemarks(
     id: `${id}-${kind}`,
     topic: `option:${index}-${id}-${at}`,
     ...places[kind],
+    ...(typeof note.args?.edit === 'string' && { edit: note.args.edit }),
     keys,
     texts: [note],
   });

@@ -19,13 +19,17 @@ import type { TriedRemedy } from './remedy-search';
 
 const valueTitle = tr('{label}: {value}');
 
+const placesTitle = tr('Where the machines are');
+
+const minJoinedPlaces = 3;
+
 const failedPart = tr(
   'Nothing was changed, because “{title}” cannot be made. {problem} Take that edit out of the proposal first.',
 );
 
 /** One entry of the list. The user can take each back alone. */
 export interface ProposalPart {
-  /** The name of a control, `remedy`, or the index of an edit. */
+  /** The name of a control, `remedy`, the index of an edit, or several indexes with commas. */
   readonly key: string | number;
   readonly title: Message;
   /** Why an edit does not fit the files. The proposal is then shown without it, and cannot be applied. */
@@ -117,6 +121,14 @@ export class Proposer {
       yield;
     }
     this.lastSteps = steps;
-    return { ok: true, result: { proposal, parts } };
+    return { ok: true, result: { proposal, parts: withPlacesJoined(parts, edits) } };
   }
+}
+
+/** One form can state the places of many machines. Those edits are one part, so that they do not bury the others. */
+function withPlacesJoined(parts: readonly ProposalPart[], edits: readonly string[]): readonly ProposalPart[] {
+  const places = parts.filter(({ key, problem }) => !problem && edits[Number(key)]?.startsWith('place '));
+  if (places.length < minJoinedPlaces) return parts;
+  const joined = { key: places.map(({ key }) => key).join(), title: message(placesTitle) };
+  return parts.flatMap((part) => (part === places[0] ? joined : places.includes(part) ? [] : part));
 }

@@ -33,6 +33,7 @@ export async function sites(workbench: Workbench, editor: Editor, tally: Tally):
     await tab()
       .getByRole('radio', { name: /three sites already/ })
       .check();
+    await tab().getByLabel('The application runs in').selectOption('z1');
     await button('Propose').click();
     for (const [ends, ms] of [
       ['z1 – z3', 10],
@@ -44,20 +45,19 @@ export async function sites(workbench: Workbench, editor: Editor, tally: Tally):
       await keyboard.type(`${ms}\n`);
       await button(`${ends} ${ms} ms`).waitFor();
     }
-    await button('Application').click();
-    await tab().getByLabel('Site').selectOption('z1');
-    await button('Set').click();
     // From z1, the three sites are 0.2, 30 and 10 ms away. A read takes 2.5 trips of their mean, 13.4 ms.
     await tab()
       .locator('.waits.used', { hasText: /read 3[34] ms/ })
       .waitFor();
-    await button('Propose this').waitFor();
+    await tab()
+      .locator('.tasks > :first-child', { hasText: /leaders in z1, a write waits 11.ms/ })
+      .waitFor();
     await settled();
     await workbench.screenshot('sites-1-regions');
   });
 
   await tally.step('Follow one write shows the hops to the chosen leader', async () => {
-    await tab().getByText('Follow one write').press('Enter');
+    await tab().getByText('Waits at each site').press('Enter');
     await row('.hops', /Reach a majority.*z2 → a replica in z1.*30 ms/);
     await tab().getByLabel('Its row’s leader in').selectOption('z3');
     await row('.hops', /Reach a majority.*z3 → a replica in z1.*10 ms/);
@@ -75,13 +75,13 @@ export async function sites(workbench: Workbench, editor: Editor, tally: Tally):
     try {
       await workbench
         .webview()
-        .locator('.vscode-dark .advice', { hasText: /\p{Script=Han}/u })
+        .locator('.vscode-dark [data-task=leaders]', { hasText: /\p{Script=Han}/u })
         .waitFor();
       await workbench.screenshot('sites-3-dark-chinese');
     } finally {
       rmSync(settings);
     }
-    await workbench.webview().locator('.vscode-light .places', { hasText: 'Propose this' }).waitFor();
+    await workbench.webview().locator('.vscode-light .reshape .tasks', { hasText: 'Propose this' }).waitFor();
   });
 
   await tally.step('the advised leaders give the promised wait, and Apply writes all of it', async () => {

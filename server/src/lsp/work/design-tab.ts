@@ -57,6 +57,7 @@ export function* designTab(
   const tab = {
     ...{ parts, subtitles, result: comparison.result, sheet: sheetOf(shown, today, language) },
     ...{ network: networkSheetOf(shown, isQuick, language), followed: followed(), isQuick },
+    hasProposal: edited.length > 0,
     choices: reshapeChoices(edited.length > 0 ? proposal : today),
     alternatives: { rows: columns, problem: alternatives.problem },
     shortened: shorter && { from: wanted.edits ?? [], to: shorter },
@@ -64,7 +65,7 @@ export function* designTab(
     next: edited.length > 0 ? nextChoices(proposal) : [],
     todaysChoices: reshapeChoices(today),
   };
-  return { html: designParts(tab, view).text };
+  return { html: designParts(tab, view)?.text ?? '' };
 }
 
 export interface FittingEditsParams extends JobParams {

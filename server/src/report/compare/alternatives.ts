@@ -1,4 +1,4 @@
-/** Draws the alternatives below the table of the tab *Design*, each with its name and its buttons. */
+/** Draws the alternatives of the tab *Design*, each with its name and its buttons. */
 
 import { fnv1a, formatIn, type Language, render, tr, trAs } from '#core/base';
 import type { ProposalPart } from '#core/commands';
@@ -26,9 +26,7 @@ export const alternativesStyle = `
 .alternative { display: flex; flex-wrap: wrap; align-items: center; gap: 6px; margin: 8px 0 0; font-size: 13px; }
 .alternative input { width: 190px; max-width: 100%; padding: 3px 8px; border: 1px solid var(--line); border-radius: 6px; background: var(--bg); color: var(--fg); font: inherit; }
 .alternative [aria-disabled=true], .alternative input:valid ~ [role=alert] { display: none; }
-.alternative [role=alert] { flex-basis: 100%; }
-.reshape > .acts .history { display: flex; gap: 6px; margin-left: auto; }
-.reshape > .acts .history [aria-disabled=true] { display: block; border-color: var(--line); color: var(--faint); cursor: default; }`;
+.alternative [role=alert] { flex-basis: 100%; }`;
 
 export interface AlternativeRow {
   readonly name: string;

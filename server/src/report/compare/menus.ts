@@ -14,6 +14,8 @@ import { opensForm } from './edit-form';
 const messages = {
   layout: tr('Layout'),
   layoutIs: tr('Layout: {name}'),
+  count: tr('{count} replicas'),
+  one: tr('1 replica'),
   replicas: tr('Replicas'),
   less: tr('Decrease: {label}'),
   more: tr('Increase: {label}'),
@@ -22,6 +24,7 @@ const messages = {
   others: trAs('menu', 'More'),
   place: tr('Zones…'),
   hardware: tr('Change the {name} machines…'),
+  tiflash: tr('Add TiFlash…'),
   s3: tr('Run TiFlash on S3…'),
 };
 
@@ -43,8 +46,8 @@ export function toolbar(choices: ReshapeChoices, today: ReshapeChoices, view: Vi
     html`<button type="button" role="menuitem" tabindex="-1" data-edit="${edit}"${attributes}>${text}</button>`;
   const menu = (name: MenuName, items: readonly Markup[]) =>
     html`<div class="menu" id="${id}-${name}" role="menu" popover="auto">${items}</div>`;
-  const opener = (name: MenuName, text: string) =>
-    html`<button type="button" class="tool" id="${id}-${name}-button" ${opensMenu(name, '', view)}>${text} ▾</button>`;
+  const opener = (name: MenuName, text: string, label?: string) =>
+    html`<button type="button" class="tool" id="${id}-${name}-button" ${opensMenu(name, '', view)}${label && html` aria-label="${label}"`}>${text} ▾</button>`;
   const undoesIf = (isToday: boolean) => (isToday ? html` data-undoes` : undefined);
   const step = (direction: 'less' | 'more', count: number | undefined) =>
     html`<button type="button" id="${id}-replicas-${direction}" aria-label="${format(messages[direction], { label: format(messages.replicas) })}" ${count === undefined ? html`aria-disabled="true"` : html`data-edit="replicas ${count}"${undoesIf(count === today.replicas)}`}>${direction === 'less' ? '−' : '+'}</button>`;
@@ -64,6 +67,9 @@ export function toolbar(choices: ReshapeChoices, today: ReshapeChoices, view: Vi
       ),
     ),
     ...others.map(({ edit, title }) => item(edit, render(title, language))),
+    ...(components.some((one) => one.startsWith('tiflash'))
+      ? []
+      : [formItem(opensForm('tiflash'), format(messages.tiflash))]),
     ...(hasMachines && !components.includes('tiflash-write')
       ? [formItem(opensForm('tiflash-s3'), format(messages.s3))]
       : []),
@@ -77,11 +83,12 @@ export function toolbar(choices: ReshapeChoices, today: ReshapeChoices, view: Vi
       components.map((component) => item(`add 1 ${component} {}`, componentName(component, language))),
     ),
   ];
-  return html`<div class="tools">${opener('layouts', layout ? format(messages.layoutIs, { name: format(namedLayouts[layout].title) }) : format(messages.layout))}
-<span class="tool steps">${format(messages.replicas)} ${step(
+  const name = layout && format(namedLayouts[layout].title);
+  return html`<div class="tools">${opener('layouts', name ?? format(messages.layout), name && format(messages.layoutIs, { name }))}
+<span class="tool steps">${step(
     'less',
     replicaSteps.findLast((count) => count < replicas),
-  )}<b>${replicas}</b>${step(
+  )}<b>${format(replicas === 1 ? messages.one : messages.count, { count: replicas })}</b>${step(
     'more',
     replicaSteps.find((count) => count > replicas),
   )}</span>

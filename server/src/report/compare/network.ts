@@ -1,26 +1,13 @@
 /** Draws the parts of the tab *Design* that explain the waits: the places for the leaders, the hops and the traffic. */
 
-import {
-  fnv1a,
-  formatIn,
-  printBandwidth,
-  printShare,
-  printWait,
-  punctuation,
-  render,
-  tr,
-  trAs,
-} from '#core/base';
+import { fnv1a, formatIn, printBandwidth, printShare, printWait, punctuation, tr, trAs } from '#core/base';
 import type { NetworkSheet } from '#core/commands';
-import { busyLinkMessage, isBusyLink, type LinkTraffic } from '#core/model';
+import type { LinkTraffic } from '#core/model';
 import { type FollowedChoice, type FollowedRequest, pendingFigure } from '#core/present';
 import { commandBlocks, setupBlock } from '../command';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
-import { collapsedSection } from '../screen/folds';
 import { tableBlock } from '../screen/values';
-import { warningLine } from './alternatives';
-import { withEditsInWords } from './edit-words';
 
 const messages = {
   leaders: tr('From {sites}, with TiKV’s and PD’s leaders'),
@@ -32,7 +19,6 @@ const messages = {
   asDrawn: tr('as drawn'),
   inSite: trAs('leaders', 'in {site}'),
   stops: trAs('service', 'stops'),
-  propose: tr('Propose this'),
   followWrite: tr('Follow one write'),
   follow: tr('Follow one request'),
   kind: tr('Request'),
@@ -52,16 +38,12 @@ const messages = {
 
 /** `.places` is the table of the leaders' places, `.followed` chooses a request, and `.hops` has a bar for each of its hops. */
 export const networkStyle = `
-.places { margin-top: 8px; border-bottom: 1px solid var(--line); }
+.places { margin-bottom: 8px; border-bottom: 1px solid var(--line); }
 .places :is(th, td) { padding: 4px 10px 4px 0; }
 .places thead th { white-space: normal; vertical-align: bottom; }
 .places .advised > * { font-weight: 650; }
 .places small { display: inline-block; }
 :is(.places, .hops) :is(small, th:first-child) { overflow-wrap: anywhere; }
-.places .act { margin-block: -2px; margin-left: 8px; white-space: nowrap; }
-.advice { margin: 6px 0; font-size: 13px; }
-.reshape :is([data-part=hops], [data-part=traffic]) details { margin: 0; border: 0; }
-.reshape :is([data-part=hops], [data-part=traffic]) summary { padding: 4px 0; }
 .followed { display: flex; flex-wrap: wrap; align-items: center; gap: 4px 12px; margin: 2px 2px 6px; }
 .followed label { max-width: 100%; }
 .followed select { max-width: 100%; height: 24px; border: 1px solid var(--link); border-radius: 6px; background: var(--bg); color: var(--link); font: inherit; }
@@ -77,7 +59,7 @@ export const networkStyle = `
 
 const timeText = (ms: number) => prose(printWait(ms).text);
 
-/** Returns the table of the leaders' places with the advice. `isQuick` leaves the waits after a loss pending. */
+/** Returns the table of the leaders' places, unless they all give the same waits. `isQuick` leaves the waits after a loss pending. */
 export function leaderPlaces(
   { leaders, advice }: NetworkSheet,
   isQuick: boolean,
@@ -87,9 +69,9 @@ export function leaderPlaces(
   if (leaders === undefined || leaders.sites.length === 0) return undefined;
   const format = formatIn(language);
   const { today, sites } = leaders;
-  const button = advice?.edit
-    ? html`<button type="button" class="act" data-edit="${advice.edit}">${format(messages.propose)}</button>`
-    : undefined;
+  const waitsOf = ({ readMs, writeMs }: typeof today) =>
+    [readMs, writeMs].map((ms) => printWait(ms).text).join();
+  if (sites.every((one) => waitsOf(one) === waitsOf(today))) return undefined;
   const row = ({ readMs, writeMs, afterLoss }: typeof today, title: string, isAdvised: boolean) => {
     const loss = isQuick ? undefined : afterLoss();
     const lossCell = loss
@@ -97,7 +79,7 @@ export function leaderPlaces(
       : isQuick
         ? pendingFigure
         : format(messages.stops);
-    return html`<tr${isAdvised ? html` class="advised"` : undefined}><th scope="row">${title} ${isAdvised ? button : undefined}</th><td>${timeText(readMs)}</td><td>${timeText(writeMs)}</td><td>${lossCell}</td></tr>`;
+    return html`<tr${isAdvised ? html` class="advised"` : undefined}><th scope="row">${title}</th><td>${timeText(readMs)}</td><td>${timeText(writeMs)}</td><td>${lossCell}</td></tr>`;
   };
   // Advice may also move the application. It then promises another wait than the row of its site has.
   const isPromised = ({ site, writeMs }: (typeof sites)[number]) =>
@@ -112,14 +94,15 @@ export function leaderPlaces(
     format(standing === 'any' ? messages.leadersOfAll : messages.leaders, { sites: origins }),
     ...[messages.read, messages.write, messages.afterLoss].map((head) => format(head)),
   ];
-  const sentences = advice && [advice.sentence, ...advice.price, ...(advice.byHand ? [advice.byHand] : [])];
-  const adviceText = sentences
-    ?.map((one) => withEditsInWords(one, language))
-    .join(punctuation(language).sentence);
-  const commands =
-    advice?.commands &&
-    html`${setupBlock(advice.setup ?? [], view)}${commandBlocks(advice.commands, language)}`;
-  return html`<table class="places"><thead><tr>${heads.map((head) => html`<th scope="col">${head}</th>`)}</tr></thead><tbody>${rows}</tbody></table>${adviceText && html`<p class="advice">${prose(adviceText)} ${sites.some(isPromised) ? undefined : button}</p>`}${commands}`;
+  return html`<table class="places"><thead><tr>${heads.map((head) => html`<th scope="col">${head}</th>`)}</tr></thead><tbody>${rows}</tbody></table>`;
+}
+
+/** Returns the commands that follow the advice, if no edit can. */
+export function adviceCommands(
+  { setup = [], commands }: NonNullable<NetworkSheet['advice']>,
+  view: View,
+): Markup | undefined {
+  return commands && html`${setupBlock(setup, view)}${commandBlocks(commands, view.language)}`;
 }
 
 /** Returns *Follow one write*. Each bar begins where the one before it ends. */
@@ -145,18 +128,13 @@ export function followedHops(
     return html`<tr><th scope="row">${hop.title} <small>${hop.way}</small></th><td>${timeText(hop.ms)}</td><td>${bar}</td></tr>`;
   });
   const total = html`<tr><th scope="row">${format(messages.total)}</th><td>${timeText(ms)}</td><td></td></tr>`;
-  return collapsedSection(
-    `${id}-followed`,
-    format(choices.kind.chosen === 'write' ? messages.followWrite : messages.follow),
-    undefined,
-    html`<p class="followed">${switches}</p><table class="hops"><tbody>${rows}</tbody><tfoot>${total}</tfoot></table><p class="note">${assumptions.join(punctuation(language).sentence)}</p>`,
-  );
+  const title = format(choices.kind.chosen === 'write' ? messages.followWrite : messages.follow);
+  return html`<h4>${title}</h4><p class="followed">${switches}</p><table class="hops"><tbody>${rows}</tbody><tfoot>${total}</tfoot></table><p class="note">${assumptions.join(punctuation(language).sentence)}</p>`;
 }
 
-/** Returns the folded traffic. A busy link is named above it. */
+/** Returns the traffic on each link, with its title. */
 export function linkTraffic({ traffic }: NetworkSheet, view: View): Markup {
-  const { id, language } = view;
-  const format = formatIn(language);
+  const format = formatIn(view.language);
   const row = ({ link, bytesPerSecond, use }: LinkTraffic) =>
     bytesPerSecond && [
       link.between.join(' – '),
@@ -183,8 +161,5 @@ export function linkTraffic({ traffic }: NetworkSheet, view: View): Markup {
     rows.length > 0
       ? tableBlock({ columns, rows }, view)
       : html`<p>${traffic ? format(messages.noWorkload) : pendingFigure}</p>`;
-  const warnings = traffic
-    ?.filter(isBusyLink)
-    .map((one) => warningLine(render(busyLinkMessage(one), language) + punctuation(language).stop));
-  return html`${warnings}${collapsedSection(`${id}-link-traffic`, format(messages.traffic), undefined, body)}`;
+  return html`<h4>${format(messages.traffic)}</h4>${body}`;
 }

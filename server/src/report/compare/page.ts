@@ -1,23 +1,27 @@
 /**
  * Renders a comparison as one page that loads nothing, for the person who decides. Its first printed sheet has the
- * workload, the headline, the pictures and the table. What to buy and the assumptions follow.
+ * workload, the headline, the figures, the pictures and the table. What to buy and the assumptions follow.
  */
 
-import { formatIn, type Language, punctuation, tr, trAs } from '#core/base';
+import { formatIn, groupBy, type Language, punctuation, render, type Template, tr, trAs } from '#core/base';
 import { briefOf, type Comparison, optionVerdict, sheetOf } from '#core/commands';
-import type { OptionSheet } from '#core/model';
-import { compareCost, compareReason, compareTable, compareWaits } from '#core/present';
+import type { BriefPoint, OptionSheet } from '#core/model';
+import { compareTable, compareTroubles, compareWaits } from '#core/present';
 import { version } from '../../version';
-import { html, prose } from '../markup';
+import { html, type Markup, prose } from '../markup';
 import { wholePage } from '../page';
-import { statusSign, verdictHeading } from '../screen/heading';
+import { firstScreen } from '../screen/first-screen';
+import { collapsedSection } from '../screen/folds';
+import { statusSign } from '../screen/heading';
+import { type Task, taskList } from '../screen/tasks';
 import { withoutAdvice } from '../sentences';
 import { pageStyle } from '../style';
 import { balanceStyle, balanceTable } from './balance';
 import { titleOfEdit } from './edit-words';
-import { changeSentences, troubleLines } from './remarks';
+import { optionFigures, optionHeading } from './lead';
+import { changeSentences } from './remarks';
 import { clusterSvg } from './svg';
-import { optionsTable, withColouredMarks } from './table';
+import { optionsTable } from './table';
 
 const messages = {
   title: tr('Options for {cluster}'),
@@ -27,6 +31,10 @@ const messages = {
   buy: tr('What to buy: {name}'),
   assumptions: trAs('heading', 'Assumptions'),
   noWorkload: tr('The files state no workload, so capacity and latency are not compared.'),
+  problems: tr('Problems'),
+  full: tr('Today and the proposal in full'),
+  fullToday: tr('Today in full'),
+  orders: tr('What to buy'),
   only: tr('{names}: {text}'),
 };
 
@@ -41,7 +49,6 @@ h2 { font-size: 13px; margin: 20px 0 8px; }
 .drawings h2 { display: flex; gap: 12px; align-items: baseline; }
 .drawings a { font-weight: 400; }
 .assumes { color: var(--faint); font-size: 12px; }
-.notes li { margin: 3px 0; }
 @page { margin: 12mm; }
 @media print {
   .subject { margin: 0; font-size: 12px; }
@@ -55,7 +62,9 @@ h2 { font-size: 13px; margin: 20px 0 8px; }
   .drawings:has(> :nth-child(5)) { grid-template-columns: repeat(3, minmax(0, 1fr)); }
   .drawings a { display: none; }
   figure, table { break-inside: avoid; }
-  .options, .balance table, .notes, .assumes, .drawings figcaption { font-size: 11px; }
+  .first-screen .tiles > div { padding-block: 4px; }
+  .first-screen .tasks > li { min-height: 0; padding-block: 0; }
+  .options, .balance table, .tasks, .assumes, .drawings figcaption { font-size: 11px; }
   :is(.options, .balance) tbody :is(th, td) { padding-block: 1px; }
   .options, .drawings figcaption { line-height: 1.3; }
   .options tbody th { white-space: nowrap; }
@@ -107,45 +116,71 @@ export function comparePage(comparison: Comparison, options: ComparePageOptions)
       ? html`<h2>${format(messages.buy, { name: title })}</h2>${balanceTable(balance, currency, language)}`
       : undefined,
   );
-  // A text that not all options share names those that have it.
-  const merged = (textsOf: (column: (typeof columns)[number]) => readonly string[]) =>
-    [...new Set(columns.flatMap(textsOf))].map((text) => {
-      const names = columns.flatMap((column) => (textsOf(column).includes(text) ? column.title : []));
-      return names.length === columns.length
-        ? text
-        : format(messages.only, { names: names.join(punctuation(language).comma), text });
-    });
-  const workloads = merged(({ workload }) => [workload || format(messages.noWorkload)]).map(
-    (text) => html`<p>${prose(text)}</p>`,
-  );
-  const assumptions = merged((column) => column.assumptions.map(withoutAdvice)).map(
-    (text) => html`<li>${prose(text)}</li>`,
-  );
+  // The points of one kind stand together. If the options differ in one, each wording names those that it is about.
+  const merged = (pointsOf: (column: (typeof columns)[number]) => readonly BriefPoint[]) => {
+    const points = columns.flatMap((column) =>
+      pointsOf(column).map((point) => ({ ...point, name: column.title })),
+    );
+    return [...groupBy(points, ({ id }) => id).values()].flatMap((ofKind) =>
+      [...groupBy(ofKind, ({ text }) => withoutAdvice(text))].map(([text, alike]) =>
+        alike.length >= columns.length
+          ? text
+          : format(messages.only, {
+              names: alike.map(({ name }) => name).join(punctuation(language).comma),
+              text,
+            }),
+      ),
+    );
+  };
+  const workloads = merged(({ workload }) => [
+    { id: 'workload', text: workload || format(messages.noWorkload) },
+  ]).map((text) => html`<p>${prose(text)}</p>`);
+  const assumptions = [
+    ...merged((column) => column.assumptions),
+    ...compareWaits(result, language).slice(0, 1),
+  ].map((text) => html`<li>${prose(text)}</li>`);
   // One headline above several options would read as a recommendation, so each gets its own.
   const [first, ...others] = result.options;
   const verdicts =
     first && others.length > 1
       ? others.map((option, index) => optionVerdict(first, option, titles[index + 1] ?? '', language))
       : [];
-  const notes = [
-    ...troubleLines(result, language, verdicts.length > 0 ? others : undefined),
-    ...merged(({ caveats }) => caveats.map(withoutAdvice)),
-  ].map((text) => html`<li>${withColouredMarks(text)}</li>`);
+  const view = { id: 'compare', language, hrefOf: () => undefined };
+  const problems = [
+    ...compareTroubles(result, verdicts.length > 0 ? others : undefined).map(
+      ({ id, status = 'unknown', text }): Task => ({ id, sign: status, text: prose(render(text, language)) }),
+    ),
+    ...merged(({ caveats }) => caveats).map(
+      (text): Task => ({ id: 'caveat', sign: 'unknown', text: prose(text) }),
+    ),
+  ];
   const title = format(messages.title, {
     cluster: today.ok ? today.result.cluster.name : (result.options[0]?.name ?? ''),
   });
-  const about = [
-    ...compareReason(result),
-    ...compareWaits(result, language),
-    ...compareCost(result, language),
-  ].join(' ');
-  const lead =
-    verdicts.length > 0
-      ? html`<div class="subject"><h1>${title}</h1>${workloads}</div><ul class="verdicts">${verdicts.map(({ status, headline, reason }) => html`<li>${statusSign(status)}<span>${prose(headline)}<small>${prose(reason)}</small></span></li>`)}</ul>`
-      : html`<div class="subject"><b>${title}</b>${workloads}</div>${verdictHeading(result.outcome, about, 1)}`;
-  const body = html`<main>${lead}
-<div class="drawings">${drawings}</div>${optionsTable(result, language, { subtitles })}<ul class="notes">${notes}</ul>${orders}
-${assumptions.length > 0 ? html`<h2>${format(messages.assumptions)}</h2><ul class="items assumes">${assumptions}</ul>` : undefined}
+  const table = optionsTable(result, language, { subtitles });
+  const pictures = html`<div class="drawings">${drawings}</div>`;
+  const fold = (id: string, name: Template, body: Markup | false) =>
+    body ? collapsedSection(`compare-${id}`, format(name), undefined, body) : undefined;
+  const hasSeveral = verdicts.length > 0;
+  const screen = firstScreen({
+    heading: hasSeveral
+      ? html`<ul class="verdicts">${verdicts.map(({ status, headline, reason }) => html`<li>${statusSign(status)}<span>${prose(headline)}<small>${prose(reason)}</small></span></li>`)}</ul>`
+      : optionHeading(result, view, 1),
+    // Only the table can compare several options.
+    figures: hasSeveral ? table : first && optionFigures(first, others[0] ?? first, view),
+    picture: pictures,
+    tasks: taskList(problems, view, format(messages.problems)),
+    folds: [
+      fold('table', others.length > 0 ? messages.full : messages.fullToday, !hasSeveral && table),
+      fold('orders', messages.orders, orders.some(Boolean) && html`${orders}`),
+      fold(
+        'assumptions',
+        messages.assumptions,
+        assumptions.length > 0 && html`<ul class="items assumes">${assumptions}</ul>`,
+      ),
+    ],
+  });
+  const body = html`<main><div class="subject">${hasSeveral ? html`<h1>${title}</h1>` : html`<b>${title}</b>`}${workloads}</div>${screen}
 <footer>Regionwise ${version}${options.today && ` · ${options.today}`}</footer></main>`;
   return wholePage(title, language, style, body, true);
 }

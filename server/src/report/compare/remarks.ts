@@ -1,8 +1,7 @@
-/** Words what the tab and the saved page say around an option's drawing and table. */
+/** Words what the tab and the saved page say below an option's drawing. */
 
-import { formatIn, type Language, punctuation, render, tr } from '#core/base';
-import { type ComparedOption, type CompareResult, type OptionSheet, statusMarks } from '#core/model';
-import { compareTroubles } from '#core/present';
+import { formatIn, type Language, punctuation, tr } from '#core/base';
+import type { OptionSheet } from '#core/model';
 
 const messages = {
   added: tr('A dashed green frame is new.'),
@@ -19,15 +18,4 @@ export function removedSentence({ removed }: OptionSheet, language: Language): s
 export function changeSentences(sheet: OptionSheet, language: Language): string[] {
   const added = sheet.addedIds.size > 0 ? formatIn(language)(messages.added) : undefined;
   return [added ?? [], removedSentence(sheet, language) ?? []].flat();
-}
-
-/** Returns the problems of the options, each with its mark. Those of `told` stand elsewhere. */
-export function troubleLines(
-  result: CompareResult,
-  language: Language,
-  told?: readonly ComparedOption[],
-): string[] {
-  return compareTroubles(result, told).map(({ text, status }) =>
-    [...(status ? [statusMarks[status]] : []), render(text, language)].join(' '),
-  );
 }

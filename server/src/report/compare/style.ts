@@ -13,12 +13,20 @@ import { versionStyle } from './version';
  */
 export const designStyle = `${tableStyle}${alternativesStyle}${editFormStyle}${networkStyle}${versionStyle}
 .reshape { container-type: inline-size; overflow-anchor: none; }
-.reshape [data-part=status] { display: flow-root; min-height: 84px; }
-.reshape .pending { margin-left: 37px; color: var(--faint); font-weight: 400; }
-.tools { display: flex; flex-wrap: wrap; gap: 6px; margin: 8px 0 10px; font-size: 13px; }
-.tool { padding: 2px 10px; border: 1px solid var(--line); border-radius: 6px; line-height: 22px; white-space: nowrap; }
+.reshape .question { align-items: start; }
+.reshape [data-part=tools] { flex: 1; min-width: 0; }
+.reshape .question > .edit-form { order: 1; flex-basis: 100%; margin-bottom: 0; }
+.reshape .folds > .edit-form { display: grid; order: 2; flex-basis: 100%; }
+.history { display: flex; gap: 14px; color: var(--link); line-height: 26px; }
+.history button:hover { text-decoration: underline; }
+.reshape [data-part=status] { display: flow-root; min-height: 88px; }
+.reshape .pending { margin-left: 40px; color: var(--faint); font-weight: 400; }
+.reshape .tasks small { display: block; }
+.tools { display: flex; flex-wrap: wrap; gap: 6px; }
+.tool { padding: 1px 11px; border: 1px solid var(--line); border-radius: 14px; line-height: 22px; white-space: nowrap; }
 button.tool:hover { border-color: var(--link); }
-.tool.steps { display: inline-flex; align-items: center; gap: 2px; margin: 0; padding: 1px 2px 1px 10px; }
+.tool.steps { display: inline-flex; align-items: center; gap: 2px; margin: 0; padding: 0 2px; }
+.tool.steps b { font-weight: 400; }
 .tool.steps button { width: 24px; height: 24px; color: var(--link); font-size: 15px; }
 .tool.steps [aria-disabled=true] { color: var(--faint); cursor: default; }
 .menu { position: fixed; inset: auto; max-height: 70vh; margin: 0; padding: 4px; border: 1px solid var(--faint); border-radius: 8px; background: var(--raised); color: var(--fg); box-shadow: 0 6px 24px rgb(0 0 0 / .22); font-size: 13px; }
@@ -39,10 +47,9 @@ button.tool:hover { border-color: var(--link); }
 .edit:hover, :is(.vscode-high-contrast, .vscode-high-contrast-light) .edit { border-color: var(--link); }
 .edit.misfit { border: 1px dashed var(--yellow); background: none; text-decoration: line-through; }
 p.misfit { display: flex; gap: 8px; align-items: baseline; margin-top: 8px; font-size: 13px; }
-.reshape > .acts { position: sticky; bottom: 0; margin: 4px 0 0; padding: 8px 0; background: var(--bg); }
+.reshape .main-acts { position: sticky; bottom: 0; z-index: 1; margin: 6px 0 -8px; padding: 8px 0; background: var(--bg); }
 html:has(.panel.open .reshape) { scroll-padding-bottom: 72px; }
-.reshape > .acts [aria-disabled=true] { display: none; }
-.reshape .notes + details { margin-top: 4px; border: 0; color: var(--faint); }
-.reshape .notes { color: var(--faint); font-size: 12.5px; }
-@container (max-width: 600px) { .reshape [data-part=status] { min-height: 112px; } .options { font-size: 12.5px; } .options :is(th, td) { padding-right: 8px; } }
+.reshape :is(.acts, .history) > [aria-disabled=true], .reshape .acts:not(:has(> :not([aria-disabled=true]))) { display: none; }
+.reshape .folds .acts { align-items: center; gap: 6px 12px; margin-top: 10px; }
+@container (max-width: 600px) { .reshape [data-part=status] { min-height: 106px; } .options { font-size: 12.5px; } .options :is(th, td) { padding-right: 8px; } }
 @media (forced-colors: active) { .edit { border-color: CanvasText; } }`;

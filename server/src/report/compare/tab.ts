@@ -3,146 +3,146 @@
  * `regionwise/whatIf` draws the parts, and the editor swaps them into the page.
  */
 
-import { formatIn, type Language, render, tr } from '#core/base';
-import type { NetworkSheet, ProposalPart } from '#core/commands';
-import type { EditChoice, ReshapeChoices } from '#core/generate';
-import type { CompareResult, OptionSheet } from '#core/model';
-import { compareCost, compareReason, compareWaits, type FollowedRequest } from '#core/present';
+import { formatIn, type Language, punctuation, render, tr } from '#core/base';
+import type { ProposalPart } from '#core/commands';
+import { type ComparedOption, statusMarks } from '#core/model';
+import {
+  changeText,
+  compareSummary,
+  compareWaits,
+  composeScreen,
+  type FollowedRequest,
+  type Line,
+} from '#core/present';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
+import { statementList } from '../screen/answer';
+import { buttonRow, firstScreen } from '../screen/first-screen';
 import { collapsedSection } from '../screen/folds';
-import { verdictHeading } from '../screen/heading';
-import { type AlternativeRow, alternativeRows, misfitsOf, warningLine } from './alternatives';
+import { taskList } from '../screen/tasks';
+import { withoutAdvice } from '../sentences';
+import { alternativeRows, misfitsOf, warningLine } from './alternatives';
+import type { DesignTab } from './design-tab';
 import { opensForm } from './edit-form';
 import { withEditsInWords } from './edit-words';
 import { editablePicture } from './editable-picture';
+import { optionFigures, optionHeading, todaysHeading } from './lead';
 import { toolbar } from './menus';
 import { followedHops, leaderPlaces, linkTraffic } from './network';
-import { troubleLines } from './remarks';
 import { optionsTable, withColouredMarks } from './table';
+import { designTasks } from './tasks';
 
 const messages = {
   apply: tr('Apply'),
   keep: tr('Keep as an alternative'),
+  keepHint: tr('Keep a proposal as an alternative, to compare it with the next one.'),
   page: tr('Save as page…'),
   fail: tr('Try failures'),
   undo: tr('Undo'),
   redo: tr('Redo'),
   discard: tr('Discard'),
-  start: tr('Reshape the cluster here. No file changes until you apply the proposal.'),
-  unchanged: tr('No file has changed yet.'),
-  notes: tr('Notes on the edits'),
   takeBack: tr('Take back: {title}'),
+  full: tr('Today and the proposal in full'),
+  fullToday: tr('Today in full'),
+  waits: tr('Waits at each site'),
+  steps: tr('{count} steps to get there'),
+  oneStep: tr('1 step to get there'),
+  way: tr('How to get there'),
+  changePlan: tr('Open the change plan'),
+  alternatives: tr('Alternatives'),
 };
 
-const partNames = [
-  'status',
-  'tools',
-  'drawing',
-  'leaders',
-  'hops',
-  'traffic',
-  'edits',
-  'table',
-  'alternatives',
-  'notes',
-] as const;
+/** The parts that an answer replaces, with their kinds. One of the kind `result` or `status` fades while it waits. */
+const partKinds = {
+  tools: 'tools',
+  status: 'status',
+  figures: 'result',
+  drawing: 'drawing',
+  tasks: 'result',
+  table: 'table',
+  waits: 'waits',
+  hops: 'hops',
+  steps: 'steps',
+  alternatives: 'alternatives',
+};
 
-function part(name: (typeof partNames)[number], content: Markup | undefined, { id }: View): Markup {
-  // A part of the kind `result` or `status` fades while it waits for its answer.
-  const kind = name === 'status' ? name : ['leaders', 'table', 'notes'].includes(name) ? 'result' : name;
-  return html`<div id="${id}-${name}" data-part="${kind}"${name === 'status' ? html` role="status"` : undefined}>${content}</div>`;
+type PartName = keyof typeof partKinds;
+
+function part(name: PartName, content: Markup | undefined, { id }: View): Markup {
+  return html`<div id="${id}-${name}" data-part="${partKinds[name]}"${name === 'status' ? html` role="status"` : undefined}>${content}</div>`;
 }
 
-/** Returns the frame of the tab. The page's script gives its buttons their actions. */
+/** Returns a button that acts on the whole proposal. The page's script gives it its action, and enables it. */
+function proposalButton(
+  kind: string,
+  text: string,
+  { id, cluster }: View,
+  attributes = html`class="act"`,
+): Markup {
+  return html`<button type="button" ${attributes} id="${id}-${kind}-button" data-apply="${kind}" data-cluster="${cluster}" aria-disabled="true">${text}</button>`;
+}
+
+/** Returns the frame of the tab. */
 export function designFrame(clusterView: View): Markup {
   const view = { ...clusterView, id: `${clusterView.id}-form` };
   const format = formatIn(view.language);
-  const button = (kind: string, text: string, attributes = html`class="act"`) =>
-    html`<button type="button" ${attributes} id="${view.id}-${kind}" data-apply="${kind}" data-cluster="${view.cluster}" aria-disabled="true">${text}</button>`;
-  const fail = html`<button type="button" class="act" data-version="proposal" data-cluster="${view.cluster}" aria-disabled="true">${format(messages.fail)}</button>`;
+  const empty = (name: PartName) => part(name, undefined, view);
   const step = (direction: number, text: string) =>
-    html`<button type="button" class="again" data-history="${direction}" aria-disabled="true">${text}</button>`;
-  const history = html`<span class="history">${step(-1, format(messages.undo))}${step(1, format(messages.redo))}</span>`;
-  const buttons = html`<p class="acts">${button('what-if', format(messages.apply), html`class="act apply" ${opensForm('addresses')}`)}${fail}${button('keep', format(messages.keep))}${button('page', format(messages.page))}<button type="button" class="again" id="${view.id}-discard" data-reset aria-disabled="true">${format(messages.discard)}</button>${history}</p>`;
-  return html`<div class="what-if reshape" id="${view.id}" data-inputs data-tab="design" data-cluster="${view.cluster}">${partNames.map((name) => html`${name === 'notes' ? buttons : undefined}${part(name, undefined, view)}`)}</div>`;
+    html`<button type="button" data-history="${direction}" aria-disabled="true">${text}</button>`;
+  const screen = firstScreen({
+    controls: html`${empty('tools')}<span class="history">${step(1, format(messages.redo))}${step(-1, format(messages.undo))}</span>`,
+    heading: empty('status'),
+    figures: empty('figures'),
+    picture: empty('drawing'),
+    tasks: empty('tasks'),
+    buttons: buttonRow([
+      proposalButton(
+        'what-if',
+        format(messages.apply),
+        view,
+        html`class="act apply" ${opensForm('addresses')}`,
+      ),
+      html`<button type="button" class="act" data-version="proposal" data-cluster="${view.cluster}" aria-disabled="true">${format(messages.fail)}</button>`,
+      html`<button type="button" class="act" id="${view.id}-discard" data-reset aria-disabled="true">${format(messages.discard)}</button>`,
+    ]),
+    folds: (['table', 'waits', 'steps', 'alternatives'] as const).map(empty),
+  });
+  return html`<div class="what-if reshape" id="${view.id}" data-inputs data-tab="design" data-cluster="${view.cluster}">${screen}</div>`;
 }
 
-export interface DesignTab {
-  readonly result: CompareResult;
-  /** The drawing and the choices of the proposal, or of today's cluster while there is none. */
-  readonly sheet: OptionSheet;
-  readonly network: NetworkSheet | undefined;
-  readonly followed: FollowedRequest | undefined;
-  /** True if the figures of `network` that take time are still to come. */
-  readonly isQuick: boolean;
-  readonly choices: ReshapeChoices;
-  readonly todaysChoices: ReshapeChoices;
-  /** The addresses of the machines for which a drag only records the zone. */
-  readonly toPlace: ReadonlySet<string>;
-  /** The edits that the caveats recommend. */
-  readonly next: readonly EditChoice[];
-  readonly parts: readonly ProposalPart[];
-  readonly alternatives: { readonly rows: readonly AlternativeRow[]; readonly problem: string | undefined };
-  /** Set if some edits cancel each other. The page then takes the shorter list. */
-  readonly shortened: Readonly<Record<'from' | 'to', readonly string[]>> | undefined;
-  readonly subtitles: readonly (string | undefined)[];
-}
-
-export function designParts(
-  {
-    result,
-    sheet,
-    network,
-    followed,
-    isQuick,
-    choices,
-    todaysChoices,
-    toPlace,
-    next,
-    parts,
-    subtitles,
-    alternatives,
-    shortened,
-  }: DesignTab,
-  view: View,
-): Markup {
-  const { language } = view;
+export function designParts(tab: DesignTab, view: View): Markup | undefined {
+  const { result, hasProposal, sheet, choices, parts, subtitles, alternatives, shortened } = tab;
+  const { id, language } = view;
   const format = formatIn(language);
-  const hasProposal = result.options.at(-1)?.edits !== undefined;
-  const caveats = result.options.at(-1)?.caveats ?? [];
-  const about = hasProposal
-    ? [
-        ...compareReason(result),
-        ...compareWaits(result, language),
-        ...caveats.map((text) => withEditsInWords(text, language)),
-        ...compareCost(result, language),
-        format(messages.unchanged),
-      ]
-    : [format(messages.start)];
-  const isPending = result.options.some((option) => option.isPending);
-  const heading = isPending
-    ? html`<h3 class="verdict pending">${result.outcome.headline}</h3>`
-    : verdictHeading(result.outcome);
-  const stepsButton = (text: Markup) =>
-    html`<button type="button" class="link" data-apply="steps" data-cluster="${view.cluster}">${text} ›</button>`;
-  const nextButtons = next.map(
-    ({ edit, title }) =>
-      html` <button type="button" class="again" data-edit="${edit}">${render(title, language)}</button>`,
-  );
+  const [today] = result.options;
+  const shown = hasProposal ? result.options.at(-1) : today;
+  if (today === undefined || shown === undefined) return undefined;
+  const said = sortedStatements(tab, language);
+  const fold = (name: PartName, title: string, body: Markup, count?: number) =>
+    collapsedSection(`${id}-${name}-fold`, title, count, body);
+  const acts = (button: Markup) => html`<p class="acts">${button}</p>`;
+  const { rows, problem } = alternatives;
   const contents = {
-    status: html`${heading}<p class="about">${prose(about.filter(Boolean).join(' '))}${nextButtons}</p>`,
-    tools: toolbar(choices, todaysChoices, view),
-    drawing: editablePicture(sheet, choices, toPlace, view),
-    edits: html`${partChips(parts, language)}${shortened && html`<span hidden data-shortened="${JSON.stringify(shortened)}"></span>`}`,
-    leaders: network && leaderPlaces(network, isQuick, view),
-    hops: followed && followedHops(followed, view),
-    traffic: network && linkTraffic(network, view),
-    alternatives: alternativeRows(alternatives.rows, alternatives.problem, view),
-    table: optionsTable(result, language, { subtitles, stepsButton }),
-    notes: result.options.length === 1 ? undefined : noteLists(result, view),
+    tools: html`${toolbar(choices, tab.todaysChoices, view)}${shortened && html`<span hidden data-shortened="${JSON.stringify(shortened)}"></span>`}`,
+    status: hasProposal ? optionHeading(result, view) : todaysHeading(result, today, view),
+    figures: optionFigures(today, shown, view),
+    drawing: editablePicture(sheet, choices, tab.toPlace, view),
+    tasks: taskList(designTasks(tab, shown, said.problems, view), view),
+    table: fold(
+      'table',
+      format(hasProposal ? messages.full : messages.fullToday),
+      html`${editChips(parts, language)}${optionsTable(result, language, { subtitles })}${statementList(said.others, 'also', view)}${acts(proposalButton('page', format(messages.page), view))}`,
+    ),
+    waits: waitsFold(tab, view),
+    steps: hasProposal ? stepsFold(shown, said.steps, view) : undefined,
+    alternatives: fold(
+      'alternatives',
+      format(messages.alternatives),
+      html`<p>${format(messages.keepHint)}</p>${alternativeRows(rows, problem, view)}${acts(proposalButton('keep', format(messages.keep), view))}`,
+      rows.length || undefined,
+    ),
   };
-  return html`${partNames.map((name) => part(name, contents[name], view))}`;
+  return html`${Object.entries(contents).map(([name, content]) => part(name as PartName, content, view))}`;
 }
 
 /** Returns only the part that the switches of *Follow one write* change. */
@@ -150,26 +150,73 @@ export function hopsPart(followed: FollowedRequest | undefined, view: View): Mar
   return part('hops', followed && followedHops(followed, view), view);
 }
 
-/** Returns the notes below the table. The verdicts of the options stay in view, and the rest is folded. */
-function noteLists(result: CompareResult, { id, language }: View): Markup {
-  const listOf = (texts: readonly string[]) =>
-    html`<ul class="notes">${texts.map((text) => html`<li>${withColouredMarks(withEditsInWords(text, language))}</li>`)}</ul>`;
-  const { expected, options } = result;
-  const folded = [
-    ...[expected?.sentence ?? [], expected?.advice ?? []].flat(),
-    ...new Set(options.flatMap(({ notes = [] }) => notes)),
-  ];
-  const title = formatIn(language)(messages.notes);
-  return html`${listOf(troubleLines(result, language))}${folded.length > 0 ? collapsedSection(`${id}-folded-notes`, title, folded.length, listOf(folded)) : undefined}`;
+/** These statements lead to a command, or stand in the fold on the waits. */
+const replacedIds = ['write', 'plan', 'settle', 'hold-back', 'round-trip', 'waits'];
+
+/** Sorts the statements into the proposal's problems, what belongs to its steps, and the others. */
+function sortedStatements({ result, hasProposal, next }: DesignTab, language: Language) {
+  const summary = compareSummary(result, language);
+  const linesOf = (extent: 'page' | 'rest') => {
+    const { why, todo, also, assumed } = composeScreen(summary, language, extent);
+    return [...also, ...todo, ...why, ...assumed].filter(({ id }) => !replacedIds.includes(id));
+  };
+  const first = linesOf('page');
+  const isCured = ({ edit }: Line) => next.some((one) => one.edit === edit);
+  // The verdicts of today and of the alternatives belong to the table.
+  const isProblem = (line: Line) =>
+    isCured(line) ||
+    (line.id !== 'trouble' &&
+      line.id !== 'change-risk' &&
+      (line.status !== undefined || line.id.startsWith('caveat-')));
+  const problems = hasProposal ? first.filter(isProblem) : [];
+  const folded = [...first, ...linesOf('rest')]
+    .filter((line) => !problems.includes(line))
+    .map((line) => ({ ...line, text: withEditsInWords(line.text, language) }));
+  const isStep = ({ id }: Line) => hasProposal && /^(?:note-(?!assumption)|change-risk|no-change)/.test(id);
+  return { problems, steps: folded.filter(isStep), others: folded.filter((line) => !isStep(line)) };
 }
 
-/** Returns a chip for each part of the proposal, which takes it back. An edit that does not fit says why. */
-export function partChips(parts: readonly ProposalPart[], language: Language): Markup {
-  const format = formatIn(language);
+function waitsFold(
+  { result, hasProposal, network, followed, isQuick }: DesignTab,
+  view: View,
+): Markup | undefined {
+  if (network === undefined && followed === undefined) return undefined;
+  const { id, language } = view;
+  const notes = hasProposal ? compareWaits(result, language).map(withoutAdvice) : [];
+  return collapsedSection(
+    `${id}-waits-fold`,
+    formatIn(language)(messages.waits),
+    undefined,
+    html`${network && leaderPlaces(network, isQuick, view)}${notes.length > 0 ? html`<p>${prose(notes.join(punctuation(language).sentence))}</p>` : undefined}${hopsPart(followed, view)}${network && linkTraffic(network, view)}`,
+  );
+}
+
+function stepsFold({ change }: ComparedOption, notes: readonly Line[], view: View): Markup {
+  const format = formatIn(view.language);
+  const count = change?.ok ? change.steps : 0;
+  const title = format([messages.way, messages.oneStep][count] ?? messages.steps, { count });
+  const button = proposalButton('steps', format(messages.changePlan), view);
+  const plan = change
+    ? html`<p class="acts"><span>${withColouredMarks(`${statusMarks[change.outcome.status]} ${changeText(change, view.language)}`)}</span>${button}</p>`
+    : undefined;
+  return collapsedSection(
+    `${view.id}-steps-fold`,
+    title,
+    undefined,
+    html`${plan}${statementList(notes, 'also', view)}`,
+  );
+}
+
+/** Returns a chip for each part of the proposal, which takes it back. */
+function editChips(parts: readonly ProposalPart[], language: Language): Markup | undefined {
   const chips = parts.map(({ key, title, problem }) => {
     const text = render(title, language);
-    return html`<button type="button" class="edit${problem && ' misfit'}" data-drop="${key}" aria-label="${format(messages.takeBack, { title: text })}">${text}</button>`;
+    return html`<button type="button" class="edit${problem && ' misfit'}" data-drop="${key}" aria-label="${formatIn(language)(messages.takeBack, { title: text })}">${text}</button>`;
   });
-  const problems = misfitsOf(parts, language).map(warningLine);
-  return html`${chips.length > 0 ? html`<p class="edits">${chips}</p>` : undefined}${problems}`;
+  return chips.length > 0 ? html`<p class="edits">${chips}</p>` : undefined;
+}
+
+/** Returns the chips for another tab. An edit that does not fit says why. */
+export function partChips(parts: readonly ProposalPart[], language: Language): Markup {
+  return html`${editChips(parts, language)}${misfitsOf(parts, language).map(warningLine)}`;
 }

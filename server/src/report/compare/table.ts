@@ -12,7 +12,6 @@ export const tableStyle = `
 .options thead th { white-space: normal; }
 .options thead small { display: block; font-size: 11.5px; }
 .options .differs { font-weight: 650; }
-.options .link { min-height: 0; font-size: inherit; line-height: inherit; }
 .scrolls { overflow-x: auto; }
 .scrolls + details.equal-rows { margin: 0; border: 0; color: var(--faint); }
 @media screen { .scrolls:has(+ .equal-rows:not([open])) tr.equal { display: none; } }
@@ -21,27 +20,22 @@ export const tableStyle = `
 export interface TableExtras {
   /** A line below the title of each option. */
   readonly subtitles?: readonly (string | undefined)[];
-  /** Turns the cell with the change plan of the last option into a button. */
-  readonly stepsButton?: (text: Markup) => Markup;
 }
 
 export function optionsTable(
   result: CompareResult,
   language: Language,
-  { subtitles, stepsButton }: TableExtras = {},
+  { subtitles }: TableExtras = {},
 ): Markup {
   const table = compareTable(result, language);
   const { titles, rows } = table;
-  const last = result.options.at(-1);
   const body = rows.map(({ title, cells, isEqual }, rowIndex) => {
     const texts = cells.map((cell) => toValue(cell).text);
     const isChangeRow = rowIndex === rows.length - 1 && result.options.some(({ change }) => change);
-    const drawn = texts.map((text, index) => {
+    const drawn = texts.map((text) => {
       const differs =
         !isChangeRow && text !== texts[0] && text !== pendingFigure && texts[0] !== pendingFigure;
-      const isButton = isChangeRow && index === texts.length - 1 && last?.change && last.edits;
-      const content = withColouredMarks(text);
-      return html`<td${differs ? html` class="differs"` : undefined}>${(isButton && stepsButton?.(content)) || content}</td>`;
+      return html`<td${differs ? html` class="differs"` : undefined}>${withColouredMarks(text)}</td>`;
     });
     return html`<tr${isEqual ? html` class="equal"` : undefined}><th scope="row">${title}</th>${drawn}</tr>`;
   });

@@ -36,21 +36,21 @@ describe('language server: designs', () => {
     });
   });
 
-  it('shows each design with its drawing and button, has its files, and reports progress', async () => {
+  it('draws one design, gives each a button, has its files, and reports progress', async () => {
     const told: string[] = [];
     client.connection.onUnhandledProgress(({ value }) => told.push(Object(value).kind));
     const answer = await client.request<DesignAnswer>(designRequest, { plan, workDoneToken: 'search' });
     assert.ok('html' in answer && answer.designs.length > 1);
     assert.deepEqual([...new Set(told)], ['begin', 'report', 'end']);
-    const cards = answer.html.split('<section class="design ').slice(1);
+    const [firstScreen = '', ...listed] = answer.html.split('<div class="listed">');
     assert.doesNotMatch(answer.html, /<input|<select|data-design="\d">/, 'a browser can use no control');
-    assert.equal(cards.length, answer.designs.length);
-    assert.equal(answer.html.match(/<circle/g)?.length, cards.length);
+    assert.equal(listed.length, answer.designs.length);
+    assert.ok(firstScreen.split('<section class="design"').length - 1 <= 2, 'one cheaper and one safer card');
+    assert.equal(answer.html.match(/<circle/g)?.length, listed.length);
+    assert.match(firstScreen, new RegExp(`Use ${firstScreen.match(/class="store tikv/g)?.length} TiKV`));
     for (const [at, { label, files }] of answer.designs.entries()) {
-      const card = cards[at] ?? '';
-      assert.ok(card.includes(`<h3>${label}</h3>`) && card.includes(`data-design="${at}"`));
-      const stores = card.match(/class="store tikv"/g)?.length;
-      assert.match(card, new RegExp(`<th scope="row">${stores} TiKV<`));
+      assert.ok(listed[at]?.startsWith(`<h3>${label}</h3>`));
+      assert.equal(answer.html.split(`data-design="${at}"`).length, 2, 'one button writes it');
       const uris = files.map(({ name, text }) => client.openAt(`file:///designs/${at}/${name}`, text));
       assert.deepEqual(mistakes(await client.diagnostics(uris[0] ?? '')), []);
     }

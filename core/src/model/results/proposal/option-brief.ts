@@ -16,13 +16,19 @@ export interface BalanceLine {
   readonly costOnce: number;
 }
 
+/** One point of a brief. Options that make the same point give it the same id. */
+export interface BriefPoint {
+  readonly id: string;
+  readonly text: string;
+}
+
 export interface OptionBrief {
   /** Sentences on the data, the queries and the failure to survive. Empty if the files state none. */
   readonly workload: string;
   /** The lines add up to the difference between the option's cost and today's. */
   readonly balance: readonly BalanceLine[];
   /** What the edits had to assume or leave open, and what limits the comparison. */
-  readonly caveats: readonly string[];
+  readonly caveats: readonly BriefPoint[];
   /** What the verdicts, the latency and the cost rest on. */
-  readonly assumptions: readonly string[];
+  readonly assumptions: readonly BriefPoint[];
 }

@@ -61,6 +61,8 @@ export interface Remark {
   readonly fact?: Words | undefined;
   /** Set for a problem. It decides the mark and the order in the part `also`. */
   readonly status?: OutcomeStatus | undefined;
+  /** The edit of `compare --edit` that the text recommends. An editor offers it as a button. */
+  readonly edit?: string | undefined;
 }
 
 /** A result with remarks. Its JSON has their texts under the released keys, and not the list. */

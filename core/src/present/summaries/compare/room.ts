@@ -10,6 +10,7 @@ import {
   bothRooms,
   buysOnlyRepair,
   notableShare,
+  type RoomUnit,
   roomText,
   withoutRepair,
 } from '../../../model/results/proposal/room-text';
@@ -58,6 +59,18 @@ export function roomReason(options: readonly ComparedOption[]): Message | undefi
   ]);
 }
 
+/** Returns the measure in which the room of an option compares with that of the others. */
+export function roomUnitOf(option: ComparedOption, options: readonly ComparedOption[]): RoomUnit {
+  const [today = option] = options;
+  return {
+    family: today.byteFamily ?? 'decimal',
+    asData:
+      new Set(options.flatMap(({ replicas }) => replicas ?? [])).size > 1 ||
+      options.some((one) => differsInSpace(today, one)),
+    enlarged: unsizedRatio(today, option),
+  };
+}
+
 /** Returns an option's cell in the row on the room. With `explains`, less room on as many disks comes with its reason. */
 export function roomCell(
   option: ComparedOption,
@@ -68,13 +81,7 @@ export function roomCell(
   const { holds } = option;
   if (!holds?.data) return undefined;
   const [today = option] = options;
-  const unit = {
-    family: today.byteFamily ?? 'decimal',
-    asData:
-      new Set(options.flatMap(({ replicas }) => replicas ?? [])).size > 1 ||
-      options.some((one) => differsInSpace(today, one)),
-    enlarged: unsizedRatio(today, option),
-  };
+  const unit = roomUnitOf(option, options);
   const withRepair = roomText(holds, unit);
   const without =
     options.some((other) => buysOnlyRepair(option, other)) && roomText(withoutRepair(holds), unit);

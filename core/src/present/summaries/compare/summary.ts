@@ -5,6 +5,7 @@ import type { CompareResult } from '../../../model/results/proposal/compare-resu
 import { hasEqualTrouble, troubleKindOf } from '../../../model/results/proposal/option-trouble';
 import { remarksOf } from '../../../model/results/statements/remark';
 import type { Summary } from '../../summary';
+import { compareKeyFigures } from './key-figures';
 import { type CompareSummaryOptions, compareStatements } from './statements';
 import { compareTable, tableOf } from './table';
 
@@ -28,6 +29,7 @@ export function compareSummary(
   return {
     outcome,
     subject: [...options.flatMap(({ name, edits }) => edits ?? name), ...(data === undefined ? [] : [data])],
+    keyFigures: today && last && (() => compareKeyFigures(today, last)),
     table: rows.length > 0 ? tableOf({ ...table, rows }) : undefined,
     ...(!isWhole && { wholeTable: () => tableOf(table), more: [message(wholeTable)] }),
     statements: compareStatements(result, language, summaryOptions),

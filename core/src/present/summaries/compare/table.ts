@@ -345,7 +345,8 @@ export function equalRowsText({ rows }: ComparedTable, language: Language): stri
     : formatIn(language)(count === 1 ? messages.equalRow : messages.equalRows, { count });
 }
 
-function changeText(
+/** Returns the steps of a change plan with their time, or why there is none. */
+export function changeText(
   { ok, steps, minutes, timeAssumes, outcome }: NonNullable<ComparedOption['change']>,
   language: Language,
 ): string {

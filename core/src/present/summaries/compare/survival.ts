@@ -1,0 +1,63 @@
+/** Says what one version of a cluster survives and what it does not, for the tab *Design*. */
+
+import { type Message, message, tr } from '../../../base/messages/message';
+import { listOf } from '../../../base/messages/punctuation';
+import { levelWord } from '../../../model/results/names';
+import type { OutcomeStatus } from '../../../model/results/outcome';
+import type { ComparedOption } from '../../../model/results/proposal/compare-result';
+
+const messages = {
+  both: tr('The cluster survives the loss of {safe}, but not of {fatal}'),
+  probablyBoth: tr('The cluster probably survives the loss of {safe}, but not of {fatal}'),
+  only: tr('The cluster survives the loss of {safe}'),
+  probably: tr('The cluster probably survives the loss of {safe}'),
+  none: tr('The cluster does not survive the loss of {fatal}'),
+  any: tr('any {level}'),
+  anyTwo: tr('any two {level}s'),
+  some: tr('a {level}'),
+  two: tr('two {level}s'),
+};
+
+type Loss = ComparedOption['losses'][number];
+
+const isSurvived = ({ status, likely }: Loss) => status === 'ok' || status === 'warning' || likely === 'ok';
+
+/** Returns the widest single loss that an option survives, and the loss of two machines if it survives that. */
+export function survivedLosses({ losses }: ComparedOption): Record<'widest' | 'pair', Loss | undefined> {
+  const survived = (count: 1 | 2) => losses.findLast((loss) => loss.count === count && isSurvived(loss));
+  return { widest: survived(1), pair: survived(2) };
+}
+
+/** Returns the narrowest single loss that stops an option. */
+export function fatalLoss({ losses }: ComparedOption): Loss | undefined {
+  return losses.find(({ count, status, likely }) => count === 1 && [status, likely].includes('failed'));
+}
+
+/** Returns undefined if the files leave the answer open. The mark is that of the loss that the plan file must survive. */
+export function survivalHeadline(
+  option: ComparedOption,
+): { readonly status: OutcomeStatus; readonly headline: Message } | undefined {
+  const { losses } = option;
+  const { widest, pair } = survivedLosses(option);
+  const fatal = fatalLoss(option) ?? losses.find(({ count, status }) => count === 2 && status === 'failed');
+  const planned = losses.find(({ isPlanned }) => isPlanned) ?? widest ?? fatal;
+  if (planned === undefined || (planned.status === 'unknown' && !planned.likely)) return undefined;
+  const { status } = planned;
+  const worded = (template: typeof messages.any, { level }: Loss) =>
+    message(template, { level: levelWord(level) });
+  const namesOf = (isFatal: boolean) =>
+    (fatal?.domains ?? []).flatMap((one) => ((one.status === 'failed') === isFatal ? one.name : []));
+  // Of two cities, one may fail and the other may not.
+  const isUneven = widest && widest.level !== fatal?.level && namesOf(false).length === 1;
+  const fatalText = isUneven
+    ? listOf(namesOf(true))
+    : fatal && worded(fatal.count === 2 ? messages.two : messages.some, fatal);
+  if (widest === undefined)
+    return fatalText && { status, headline: message(messages.none, { fatal: fatalText }) };
+  const safeLoss = worded(pair?.level === widest.level ? messages.anyTwo : messages.any, widest);
+  const safe = isUneven ? listOf(namesOf(false)) : safeLoss;
+  const [both, only] = widest.likely
+    ? [messages.probablyBoth, messages.probably]
+    : [messages.both, messages.only];
+  return { status, headline: message(fatalText ? both : only, { safe, fatal: fatalText ?? '' }) };
+}
