@@ -60,7 +60,7 @@ export async function scenarioReports(browser: Browser, tally: Tally): Promise<v
     'two scenarios side by side can be read by everybody, and events lead to their lines',
     async () => {
       await show('en', 'scenarios', 'maintenance', 'host-fails');
-      const lines = await page.locator('[data-section=events] [data-line]').allTextContents();
+      const lines = await page.locator('[id$=-events-0] [data-line]').allTextContents();
       assert.equal(new Set(lines).size, 5);
       await unfold(page);
       assert.deepEqual(await problemsOf(page, true), []);

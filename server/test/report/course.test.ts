@@ -47,15 +47,15 @@ describe('the course of a simulation in a page', () => {
   for (const [fail, bars] of [
     [
       'zone=z3',
-      ['100 % have all replicas', '67 % lack one, 33 % do not serve', '100 % lack one', '100 % lack one'],
+      ['100 % have all replicas', '67 % lack one and 33 % do not serve', '100 % lack one', '100 % lack one'],
     ],
-    ['tidb=10.0.1.1:4000', ['100 % succeed', '67 % succeed, 33 % wait or fail', '100 % succeed']],
+    ['tidb=10.0.1.1:4000', ['100 % succeed', '67 % succeed and 33 % wait or fail', '100 % succeed']],
     ['link=z1:z2', []],
   ] as const)
     it(`has a bar for each step after ${fail}`, () => {
       const page = reportPage(reportData(text, { fail }));
-      const titles = [...page.matchAll(/<svg role="img"><title>([^<]*)/g)].map(([, title = '']) =>
-        textOf(title),
+      const titles = [...page.matchAll(/<svg class="state" role="img" aria-label="([^"]*)/g)].map(
+        ([, title = '']) => textOf(title),
       );
       assert.deepEqual(titles, bars);
       const hasCourse = bars.length > 0;

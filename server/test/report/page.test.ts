@@ -97,7 +97,7 @@ describe('the report page', () => {
       'failures',
       [
         '✓ The cluster survives the loss of zone z3',
-        'Data lost: none',
+        'Data lost none',
         'lose their leader 2 of 3, online',
         'Regions missing a replica 100 %',
         'one zone ✓ stays up',

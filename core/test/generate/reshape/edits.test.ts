@@ -60,6 +60,7 @@ describe('edits of a topology', () => {
     [{}, 'replicas 5', '5 by zone/host, host'],
     [{ levels: ['zone', 'rack', 'host'] }, 'replicas 5', '5 by zone/rack/host, rack'],
     [{ tikv: [1, 1, 1, 1, 1] }, 'replicas 5', '5 by zone/host, zone'],
+    [{}, 'isolation host', '3 by zone/host, host'],
     [{}, 'remove zone=z3', '3 by zone/host, host'],
     [{}, 'racks 2', '3 by zone/rack/host, zone'],
     [{ levels: ['zone'] }, 'stores-per-machine 2', '3 by zone/host, zone'],

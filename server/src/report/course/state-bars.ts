@@ -83,7 +83,7 @@ export function stateBars(
     const isUnknown = steps[index]?.tMs === beforeMs && stores.some(({ before }) => before.state !== 'Up');
     return isUnknown
       ? html`<svg aria-hidden="true"></svg>`
-      : html`<svg role="img"><title>${joinList(words, language)}</title>${rects}</svg>`;
+      : html`<svg class="state" role="img" aria-label="${joinList(words, language)}">${rects}</svg>`;
   };
   const keys = states.map(([state, name]) => html`<span><i class="${state}"></i>${format(name)}</span> `);
   return { bars: splits.map(bar), legend: html`<p class="states">${format(title)} ${keys}</p>` };

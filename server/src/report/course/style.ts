@@ -57,7 +57,7 @@ export const courseStyle = `
 @media (max-width: 500px) { .course > div { grid-auto-flow: row; grid-template-columns: repeat(3, minmax(0, 1fr)); } }
 .scrolls { position: relative; container-type: inline-size; overflow-x: auto; }
 .regions table { width: auto; min-width: min(100%, 620px); font-size: 12px; line-height: 1.25; }
-.regions :is(th, td) { padding: 0; text-align: center; vertical-align: middle; }
+.regions :is(th, td) { min-width: 0; padding: 0; text-align: center; vertical-align: middle; }
 .regions tr > :first-child { width: 180px; min-width: 104px; padding: 2px 6px; text-align: left; white-space: normal; }
 .regions tr > :last-child { width: 108px; min-width: 108px; padding-left: 6px; text-align: left; white-space: nowrap; }
 .regions thead tr > :is(:first-child, :last-child) { padding-bottom: 4px; }
