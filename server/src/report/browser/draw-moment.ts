@@ -32,7 +32,7 @@ export function drawMoment(timeline: Element, moment: Moment, isPlaying: boolean
 
 /** Writes only what changes, because a picture can have hundreds of nodes. */
 function drawPicture(timeline: Element, { remarks, states, fills, cpu }: Moment): void {
-  const write = (element: Element | null, text: string) => {
+  const write = (element: Element | null | undefined, text: string) => {
     if (element && element.textContent !== text) element.textContent = text;
   };
   for (const [index, card] of each(timeline, '.card')) {
@@ -47,7 +47,7 @@ function drawPicture(timeline: Element, { remarks, states, fills, cpu }: Moment)
     if ((dataset.state ?? '') !== state) dataset.state = state;
     if (typeof fill !== 'number') continue;
     if (dataset.fill !== levelOf(fill)) dataset.fill = levelOf(fill);
-    write(node.querySelector('[data-percent]'), String(fill));
+    if (node.firstChild) write(node.parentElement?.querySelector('[data-percent]'), String(fill));
   }
   for (const [, figure] of each(timeline, '[data-percent=cpu]')) {
     figure.parentElement?.toggleAttribute('hidden', cpu === undefined);

@@ -54,7 +54,7 @@ button.name:hover { color: var(--link); text-decoration: underline; }
 .cards .rows { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(var(--node), 100%), 1fr)); gap: 5px; }
 .cards .rows.services { display: flex; flex-wrap: wrap; }
 .services > * { flex: 1 1 0px; }
-.cards .services > .chip { min-width: max-content; }
+.cards .rows.services > * { min-width: max-content; }
 .cards .rows.terse:has([data-fill]) { --node: 82px; }
 .cards .rows.wide { --node: 140px; }
 .frames { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(var(--frame, 200px), 100%), 1fr)); gap: 5px; }
@@ -66,24 +66,24 @@ button.name:hover { color: var(--link); text-decoration: underline; }
 .compact .machine > .name { min-width: 32px; }
 .roomy .machine { padding: 0 4px 4px; border-radius: 8px; background: var(--card); }
 .roomy .machine > div, .rack:has(.frames) > div { flex-basis: 100%; }
-.rows > *, .bucket { position: relative; display: flex; flex-wrap: wrap; justify-content: space-between; align-items: baseline; align-content: start; gap: 0 3px; min-width: 0; }
-.cards :is(.store, .chip, .bucket), .key .store { border: 1px solid var(--edge); background: var(--tint); }
-.cards :is(.rows > *, .bucket) { flex-wrap: nowrap; min-height: 25px; padding: 0 5px; border-radius: 6px; font-size: 12px; line-height: 23px; white-space: nowrap; }
-.cards .rows > .store { container: node / inline-size; }
-.cards :is(.rows, .bucket) b { overflow: hidden; text-overflow: ellipsis; font-weight: 600; }
-.cards :is(.rows, .bucket) small { flex: none; color: var(--soft); font-size: 11px; letter-spacing: -.02em; word-spacing: -.06em; }
+.cards .rows > * { display: grid; grid-template-columns: minmax(0, 1fr) auto; min-width: 0; font-size: 12px; line-height: 23px; white-space: nowrap; }
+.cards .rows:not(.services) > * { container: node / inline-size; }
+.cards [data-node], .key .store { border: 1px solid var(--edge); background: var(--tint); }
+.rows [data-node] { position: relative; display: grid; grid-area: 1 / 1 / 2 / -1; grid-template-columns: subgrid; align-items: start; min-height: 25px; padding: 0 0 0 5px; border-radius: 6px; text-align: left; }
+.cards [data-node] b { overflow: hidden; padding-right: 3px; text-overflow: ellipsis; font-weight: 600; }
+.cards .rows small { position: relative; grid-area: 1 / 2; padding: 1px 6px 0 0; color: var(--soft); font-size: 11px; letter-spacing: -.02em; word-spacing: -.06em; pointer-events: none; }
 .cards .rows i { font-style: normal; }
-.cards .bucket { justify-content: center; gap: 8px; white-space: normal; }
-.cards .bucket :is(b, small) { flex: 0 1 auto; overflow: visible; font-size: 12px; letter-spacing: 0; word-spacing: 0; }
-@container node (max-width: 77px) { .store i { display: none; } }
-@container node (max-width: 104px) { .terse i { display: none; } }
-@container node (max-width: 150px) { .wide i { display: none; } }
-.cards .rows > [data-fill] { --bar: 4px; padding-bottom: 6px; line-height: 19px; }
-.roomy .rows > .tikv { min-height: 34px; padding-top: 2px; }
-.roomy .rows > [data-fill] { --bar: 11px; --below: 7px; min-height: 46px; padding-top: 4px; }
-.rows > [data-fill]::before, .rows > [data-fill]::after { content: ""; position: absolute; inset: auto 5px var(--below, 3px); height: var(--bar); }
-.rows > [data-fill]::before { border-radius: 4px; background: linear-gradient(to right, var(--blue) min(var(--was, 100%), var(--fill)), var(--amber) 0 var(--fill), var(--track) 0); }
-.rows > [data-fill]::after { background: linear-gradient(to right, transparent var(--limit, 100%), var(--fg) 0 calc(var(--limit, 100%) + 2px), transparent 0); }
+.cards .bucket { padding: 4px 8px; border-radius: 6px; font-size: 12px; text-align: center; }
+.bucket small { color: var(--soft); font-size: 12px; }
+@container node (max-width: 89px) { .rows i { display: none; } }
+@container node (max-width: 116px) { .terse i { display: none; } }
+@container node (max-width: 162px) { .wide i { display: none; } }
+.rows [data-fill] { --bar: 4px; padding-bottom: 6px; &, & + small { line-height: 19px; } }
+.roomy .rows .tikv { min-height: 34px; &, & + small { line-height: 27px; } }
+.roomy .rows [data-fill] { --bar: 11px; --below: 7px; min-height: 46px; &, & + small { line-height: 27px; } }
+.rows [data-fill]::before, .rows [data-fill]::after { content: ""; position: absolute; inset: auto 5px var(--below, 3px); height: var(--bar); }
+.rows [data-fill]::before { border-radius: 4px; background: linear-gradient(to right, var(--blue) min(var(--was, 100%), var(--fill)), var(--amber) 0 var(--fill), var(--track) 0); }
+.rows [data-fill]::after { background: linear-gradient(to right, transparent var(--limit, 100%), var(--fg) 0 calc(var(--limit, 100%) + 2px), transparent 0); }
 .cards button[data-node]:hover { border-color: var(--link); }
 
 .many .rows { gap: 3px; }
@@ -97,18 +97,18 @@ button.name:hover { color: var(--link); text-decoration: underline; }
 .joint { position: absolute; inset: auto 0 0; width: 100%; height: 5px; border-block: 1.5px solid transparent; background: var(--track) padding-box; }
 button.joint:hover { background-color: var(--link); }
 
-.cards [data-state=low] small { color: var(--warn); font-weight: 600; }
+.cards [data-state=low] + small { color: var(--warn); font-weight: 600; }
 .cards .cells [data-state=low], .key .store[data-state=low] { border-color: var(--yellow); background: var(--amber); color: #000; }
 :is(.cells, .key) [data-state=low]::after { content: "!"; font-weight: 700; }
-:is(.cards, .key) [data-state=impaired][data-state] { border: 1px dotted var(--yellow); outline-color: var(--focus); box-shadow: 0 0 0 .5px var(--yellow); background-color: color-mix(in srgb, var(--yellow) 12%, var(--bg)); }
+:is(.cards, .key) [data-state=impaired][data-state] { border: 1px dotted var(--yellow); box-shadow: 0 0 0 .5px var(--yellow); background-color: color-mix(in srgb, var(--yellow) 12%, var(--bg)); }
 :is(.cards, .key) [data-state=cutOff][data-state] { border: 1px dashed var(--yellow); background-color: color-mix(in srgb, var(--yellow) 12%, var(--bg)); }
 :is(.cards, .key) [data-state=outside][data-state] { border: 1px dashed var(--faint); background: none; }
-.chip[data-state=cutOff] small { visibility: hidden; }
+.chip[data-state=cutOff] + small, .dragged + small { visibility: hidden; }
 .cards .new[data-node] { border: 1px dashed var(--green); background-color: color-mix(in srgb, var(--green) 10%, var(--bg)); }
-.cards .rows .new small { color: color-mix(in srgb, var(--green) 75%, var(--fg)); font-weight: 500; }
+.cards .rows .new + small { color: color-mix(in srgb, var(--green) 75%, var(--fg)); font-weight: 500; }
 ${failedNode}[data-node] { border: 1px solid color-mix(in srgb, var(--red) 50%, var(--bg)); background: color-mix(in srgb, var(--red) 8%, var(--bg)); color: var(--bad); }
 ${failedNode} b { text-decoration: line-through; }
-:is(${failedNode}, .cards [data-state=outside]) { &::before, &::after, &:not(.bucket) small { visibility: hidden; } }
+:is(${failedNode}, .cards [data-state=outside]) { &::before, &::after, & + small { visibility: hidden; } }
 .cells ${failedNode}::after { content: "✕"; visibility: visible; }
 ${lostCard} { border-color: var(--red); background: color-mix(in srgb, var(--red) 8%, var(--bg)); & .machine { background: none; } }
 ${settled} .lost > p > small { color: var(--bad); font-weight: 500; }

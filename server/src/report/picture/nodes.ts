@@ -108,7 +108,7 @@ function rows(all: readonly Placed[], context: Context, frames?: Markup): Markup
     );
     const widest = Math.max(...names.map(width));
     const size = widest > maxMediumName ? ' wide' : widest > maxShortName ? ' terse' : '';
-    return html`<div class="rows${roles === serviceOrder ? ' services' : size}">${own.map((one, index) => box(one, names[index], context))}</div>`;
+    return html`<div class="rows${roles === serviceOrder ? ' services' : size}">${own.map((one, index) => html`<div>${box(one, names[index], context)}${figureOf(one.instance, context)}</div>`)}</div>`;
   };
   return html`${row(serviceOrder)}${frames}${row(['tikv'])}${row(['tiflash'])}`;
 }
@@ -153,33 +153,37 @@ function box({ instance, machine, isAlone }: Placed, name: string | undefined, c
   const { comma, remark } = punctuation(language);
   const tooltip = notes.length === 0 ? title : title + remark(notes.join(comma));
   const ownMachine = isAlone ? machine.node : undefined;
+  // Voice control finds a button by its visible text, so its label must contain that text.
+  const labelled = (text: string) => (name === undefined || text.includes(name) ? text : text + remark(name));
   // A store, and any node with a host label, stands for the machine that it has to itself.
   const machineButton =
     ownMachine && (isStore(instance) || ownMachine.kind === 'label') && picture.density !== 'many'
-      ? buttons.attributesFor(titleOf(ownMachine, language), ownMachine.domains, [instance])
+      ? buttons.attributesFor(labelled(titleOf(ownMachine, language)), ownMachine.domains, [instance])
       : undefined;
   const [fill, before] = [context.fillOf?.(instance), context.fillBeforeOf?.(instance)];
   const state = context.stateOf?.(instance);
   const isNew = context.isNew?.(instance);
-  const figure = isNew
-    ? html`<small>${translate(messages.isNew, language)}</small>`
-    : name && figureOf(instance, fill, context);
   return part(
     html`class="${isStore(instance) ? 'store' : 'chip'} ${classOf(instance)}${isNew ? ' new' : ''}" title="${tooltip}${machine.hardware && html`&#10;${machine.hardware}`}" data-node="${context.nodeNumbers.get(instance)}"${fill === undefined ? undefined : html` data-fill="${levelOf(percentOf(fill))}"`}${state && html` data-state="${state}"`}${before === undefined ? undefined : html` data-was="${levelOf(percentOf(before))}"`}`,
     machineButton ??
-      buttons.attributesFor(tooltip, [...instance.domains, ...(ownMachine?.domains ?? [])], [instance]),
-    name && html`<b>${name}</b> ${figure}`,
+      buttons.attributesFor(
+        labelled(tooltip),
+        [...instance.domains, ...(ownMachine?.domains ?? [])],
+        [instance],
+      ),
+    name && html`<b>${name}</b>`,
   );
 }
 
-/** Returns the fill of a store's disk, or the use of a TiDB's CPU. A narrow node hides the words in `i`. */
-function figureOf(
-  { role }: TopologyInstance,
-  fill: number | undefined,
-  { cpu, language }: Context,
-): Markup | undefined {
+/**
+ * Returns the fill of a store's disk, or the use of a TiDB's CPU. It stands beside the node's button, whose label would
+ * hide it from a screen reader. A narrow node hides the words in `i`.
+ */
+function figureOf(instance: TopologyInstance, { cpu, fillOf, isNew, language }: Context): Markup | undefined {
+  if (isNew?.(instance)) return html`<small>${translate(messages.isNew, language)}</small>`;
+  const fill = fillOf?.(instance);
   if (fill !== undefined && fill > 1) return html`<small>${overfull}</small>`;
-  const [kind, share] = role === 'tidb' ? (['cpu', cpu] as const) : (['full', fill] as const);
+  const [kind, share] = instance.role === 'tidb' ? (['cpu', cpu] as const) : (['full', fill] as const);
   if (share === undefined) return undefined;
   const [before, after] = wordsAround(messages[kind], language).map(
     (words) => words && html`<i>${words}</i>`,
