@@ -64,7 +64,7 @@ function styleOf(status: Status): DecorationRenderOptions {
   return {
     rangeBehavior: DecorationRangeBehavior.ClosedClosed,
     after: {
-      backgroundColor: `color-mix(in srgb, ${colour} 16%, transparent)`,
+      backgroundColor: `color-mix(in srgb, ${colour} ${status === 'unknown' ? 10 : 16}%, transparent)`,
       border: '1px solid var(--vscode-contrastBorder, transparent)',
       margin: '0 0 0 1.2em',
       fontStyle: 'normal',

@@ -387,6 +387,8 @@ export class ReportHost {
 
   /** Flags the page as stale. The reason `files` takes precedence over `run`. */
   private markStale(reason: 'run' | 'files'): void {
+    // A short run has no steps on its page, so nothing would lead on from the step before its failure.
+    if (reason === 'run' && this.step === 0) this.step = undefined;
     const { stale, notice } = this.status;
     if (stale === 'files' && notice === undefined) return;
     this.status = { stale: stale === 'files' ? stale : reason };

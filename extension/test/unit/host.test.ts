@@ -152,6 +152,7 @@ describe('the host of a report', () => {
     ['sight off, type, pause, sight on, last page', 'a1', 1],
     // The marks follow the step without a request, and never come from a stale page.
     ['fail z1, last steps, step 1', 'a0+z1, down', 1],
+    ['fail z1, last steps, step 0, fail z2, last steps', 'a0+z1+z2', 2],
     ['fail z1, last steps, step 9', 'a0+z1', 1],
     ['fail z1, last steps, type, step 1', 'a0+z1, stale', 1],
     ['fail z1, last steps, step 0, status, pause, last steps', 'a0+z1, up', 2],

@@ -11,6 +11,17 @@ import { animatedPng, type Frame } from './animated-png';
 /** The part of the window that the animation shows: the file, the report and the status bar. */
 const clip = { x: 0, y: 35, width: 1440, height: 865 };
 
+/** The first lens at each step of the report. */
+const stepLenses: Readonly<Record<string, RegExp>> = {
+  Before: /Before\s▶/,
+  'z1 fails': /z1\sfails\s▶/,
+  'New leaders': /\d\ss\slater\s▶/,
+  Repaired: /\d\sh\slater\s▶/,
+};
+
+/** Hides the items of the status bar that only the test's editor has. */
+const style = `.statusbar-item:is([id*=workspaceTrust], [id*=Ports], [id*=keyboardLayout]) { display: none !important }`;
+
 /**
  * Tests the way from a finding to its failure, and from its fix to the same failure survived. The marks on the lines
  * must follow the steps. The walk also records the animation of the README.
@@ -27,7 +38,7 @@ export async function whatFails(workbench: Workbench, editor: Editor, tally: Tal
   const frames: Frame[] = [];
   const record = async (ms: number) => {
     const path = `out/screenshots/what-fails-${frames.length}.png`;
-    frames.push({ ms, png: await page.screenshot({ path, clip }) });
+    frames.push({ ms, png: await page.screenshot({ path, clip, style }) });
   };
   const pick = async (title: string) => {
     await workbench.goTo(11, 6);
@@ -52,6 +63,8 @@ export async function whatFails(workbench: Workbench, editor: Editor, tally: Tal
     await workbench.clickUntil(button, button.and(report.locator('[aria-current=true]')));
     await waitForLineMark(workbench, lost, ofLost);
     await waitForLineMark(workbench, survivor, ofSurvivor);
+    // The editor draws lenses later than hints.
+    await workbench.lenses(stepLenses[name] ?? name);
     if (ms !== undefined) await record(ms);
   };
 
@@ -99,8 +112,6 @@ export async function whatFails(workbench: Workbench, editor: Editor, tally: Tal
     await lens(/Before\s▶/).click();
     await report.locator('.course [aria-current=true]', { hasText: 'z1 fails' }).waitFor();
     await waitForLineMark(workbench, lost, /^✕ down$/);
-    await showStep('New leaders', /^✕ down$/, /leaders/);
-    await lens(/18\ss\slater\s▶/).waitFor();
   });
 
   await tally.step('the marks return to the end of the run when the report closes', async () => {
