@@ -24,8 +24,14 @@ const applicationTexts = {
 };
 
 const roundTripTexts: Readonly<Record<DistanceLevel, Message['template']>> = {
-  region: tr('A round trip between regions is assumed to take {time}. Set network.region or network.links.'),
-  zone: tr('A round trip between zones is assumed to take {time}. Set network.zone or network.links.'),
+  region: {
+    ...tr('A round trip between regions is assumed to take {time}. Set network.region or network.links.'),
+    short: tr('A round trip between regions is assumed to take {time}.'),
+  },
+  zone: {
+    ...tr('A round trip between zones is assumed to take {time}. Set network.zone or network.links.'),
+    short: tr('A round trip between zones is assumed to take {time}.'),
+  },
   host: tr('A round trip between two machines is assumed to take {time}. Set network.host.'),
 };
 

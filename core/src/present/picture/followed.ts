@@ -77,7 +77,10 @@ export function followedRequestOf(
       origin: choiceAmong(servers, origin),
       leader: choiceAmong(leaders, followed.site),
     },
-    assumptions: networkAssumptionsOf(network).map((one) => render(one, language)),
+    // A click on a link states its round trip, so the short forms name no key.
+    assumptions: networkAssumptionsOf(network).map((one) =>
+      render({ ...one, template: one.template.short ?? one.template }, language),
+    ),
     ms: wait.ms.mid,
     hops: hopsOf(kind, facts.version).map(({ what, leg }, index) => ({
       title: render(hopTitle(what), language),

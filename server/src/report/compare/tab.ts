@@ -3,7 +3,7 @@
  * `regionwise/whatIf` draws the parts, and the editor swaps them into the page.
  */
 
-import { formatIn, type Language, punctuation, render, tr } from '#core/base';
+import { formatIn, type Language, render, tr } from '#core/base';
 import type { ProposalPart } from '#core/commands';
 import { type ComparedOption, statusMarks } from '#core/model';
 import {
@@ -20,7 +20,6 @@ import { statementList } from '../screen/answer';
 import { buttonRow, firstScreen } from '../screen/first-screen';
 import { collapsedSection } from '../screen/folds';
 import { taskList } from '../screen/tasks';
-import { withoutAdvice } from '../sentences';
 import { alternativeRows, misfitsOf, warningLine } from './alternatives';
 import type { DesignTab } from './design-tab';
 import { opensForm } from './edit-form';
@@ -182,12 +181,12 @@ function waitsFold(
 ): Markup | undefined {
   if (network === undefined && followed === undefined) return undefined;
   const { id, language } = view;
-  const notes = hasProposal ? compareWaits(result, language).map(withoutAdvice) : [];
+  const [measure] = hasProposal ? compareWaits(result, language) : [];
   return collapsedSection(
     `${id}-waits-fold`,
     formatIn(language)(messages.waits),
     undefined,
-    html`${network && leaderPlaces(network, isQuick, view)}${notes.length > 0 ? html`<p>${prose(notes.join(punctuation(language).sentence))}</p>` : undefined}${hopsPart(followed, view)}${network && linkTraffic(network, view)}`,
+    html`${network && leaderPlaces(network, isQuick, view)}${measure && html`<p>${prose(measure)}</p>`}${hopsPart(followed, view)}${network && linkTraffic(network, view)}`,
   );
 }
 

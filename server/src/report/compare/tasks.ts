@@ -58,9 +58,9 @@ export function designTasks(
     ...misfits,
     ...leaderTask(tab, view),
     ...problems.map((line) => problemTask(line, tab, view)),
-    ...layoutTask(tab, shown, view),
     ...busyLinks,
     ...verdictTask(tab, shown, view),
+    ...layoutTask(tab, shown, view),
   ];
 }
 
@@ -123,7 +123,8 @@ function verdictTask({ result }: DesignTab, shown: ComparedOption, view: View): 
   const kind = troubleKindOf(shown);
   const tab = kind === 'capacity' ? 'capacity' : 'overview';
   const isToday = shown === result.options[0];
-  const isDue = isToday ? kind !== 'survival' && survivalHeadline(shown) !== undefined : kind === 'capacity';
+  const isNews = kind !== 'survival' || status === 'failed';
+  const isDue = isToday ? isNews && survivalHeadline(shown) !== undefined : kind === 'capacity';
   if (status === 'ok' || shown.isPending || !isDue) return [];
   const text = isToday ? asSentence(headline, view.language) : format(messages.needs);
   return [

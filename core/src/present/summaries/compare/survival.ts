@@ -52,7 +52,8 @@ export function survivalHeadline(
   const fatalText = isUneven
     ? listOf(namesOf(true))
     : fatal && worded(fatal.count === 2 ? messages.two : messages.some, fatal);
-  if (widest === undefined)
+  // Bad news comes first, and one store says little beside it.
+  if (widest === undefined || (status === 'failed' && widest.level === 'store'))
     return fatalText && { status, headline: message(messages.none, { fatal: fatalText }) };
   const safeLoss = worded(pair?.level === widest.level ? messages.anyTwo : messages.any, widest);
   const safe = isUneven ? listOf(namesOf(false)) : safeLoss;
