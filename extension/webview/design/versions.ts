@@ -9,8 +9,8 @@ export function connectVersions(send: (message: PageMessage) => void): void {
   );
   on('click', '[data-try-edit]', (button) => {
     const { cluster, tryEdit = '' } = button.dataset;
-    const headline = button.closest('.simulation')?.querySelector('.verdict')?.textContent ?? '';
-    document.addEventListener(swapEvent, () => showReplaced(headline), { once: true });
+    const before = shownAnswer();
+    document.addEventListener(swapEvent, () => showReplaced(before), { once: true });
     send({ type: 'version', cluster, tab: 'failures', edit: tryEdit });
   });
   on('change', '.version select', (chooser) => {
@@ -48,11 +48,21 @@ export function connectVersions(send: (message: PageMessage) => void): void {
   });
 }
 
-/** Names the headline that a tried cure has replaced. The next update removes it, so it is never outdated. */
-function showReplaced(headline: string): void {
+/** Returns the headline and the large figures of the open tab. */
+function shownAnswer(): string[] {
   const panel = document.querySelector('.cluster.open .panel.open');
-  const line = panel?.querySelector<HTMLElement>('.proposed small');
-  if (!line?.lastElementChild || panel?.querySelector('.verdict')?.textContent === headline) return;
-  line.lastElementChild.textContent = headline;
+  const figures = [...(panel?.querySelectorAll('[data-figure]') ?? [])].map((figure) =>
+    ['dt', '.value'].map((part) => figure.querySelector(part)?.textContent).join(' '),
+  );
+  return [panel?.querySelector('.verdict')?.textContent ?? '', ...figures];
+}
+
+/** Names the headline that a tried cure has replaced, or else the figures. The next update removes that line. */
+function showReplaced([headline = '', ...figures]: readonly string[]): void {
+  const line = document.querySelector<HTMLElement>('.cluster.open .panel.open .proposed small');
+  const now = shownAnswer();
+  const replaced = now.includes(headline) ? figures.filter((one) => !now.includes(one)) : [headline];
+  if (!line?.lastElementChild || replaced.length === 0) return;
+  line.lastElementChild.textContent = replaced.join(' · ');
   line.hidden = false;
 }

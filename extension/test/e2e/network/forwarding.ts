@@ -81,6 +81,7 @@ export async function forwarding(workbench: Workbench, editor: Editor, tally: Ta
     await workbench.screenshot('isolation-1-steps');
     await button('Try it').click();
     await shows('.proposed', 'PD with isolation-level: zone');
+    await shows('.proposed small', 'Without it: Repair');
     await shows('[data-figure=repair]', 'for zone z2');
     await workbench.screenshot('isolation-2-proposal');
     await button('Go back').click();

@@ -37,7 +37,7 @@ export const versionStyle = `
 .versioned [role=tablist] { order: 2; }
 .cluster > .versioned h2 { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 .proposed { display: flex; flex-wrap: wrap; align-items: center; gap: 6px 8px; margin: 10px 0 0; padding: 7px 10px 7px 12px; border: 1px solid var(--link); border-radius: 8px; background: color-mix(in srgb, var(--link) 8%, var(--bg)); font-size: 13px; overflow-wrap: anywhere; }
-.proposed > span { flex: 1 1 16em; }
+.proposed > span { flex: 1 1 20em; }
 .proposed small { display: block; }
 @media (width > 740px) { .cluster > .versioned { flex-wrap: nowrap; gap: 16px; } }
 @media (width <= 740px) {
@@ -69,7 +69,7 @@ export function proposalLine(proposed: ProposedReport, view: View): Markup {
   const sentence = proposed.cluster
     ? format(messages.isProposal, { edits: proposed.titles.join(' · ') })
     : prose(format(messages.refused, { problem: proposed.problem }));
-  // The page's script fills in the headline that a tried cure has replaced.
+  // The page's script fills in what a tried cure has replaced.
   const before = html`<small hidden>${format(messages.before)} <span></span></small>`;
   return html`<p class="proposed"><span>${sentence}${before}</span>${proposed.cluster && cureButtons(proposed.wanted, view)}</p>`;
 }

@@ -50,10 +50,11 @@ export const courseStyle = `
 .play:hover { border-color: var(--link); }
 .play::before { content: ""; width: 11px; height: 12px; background: var(--link); clip-path: polygon(10% 0, 100% 50%, 10% 100%); }
 .play.playing::before { border-inline: 4px solid var(--link); box-sizing: border-box; background: none; clip-path: none; }
-.told { display: flex; flex-wrap: wrap; gap: 2px 16px; margin-top: 6px; }
+.told { display: flex; flex-wrap: wrap-reverse; align-items: flex-end; gap: 2px 16px; margin-top: 6px; }
 .sentences { display: grid; flex: 1 1 230px; min-width: 0; font-size: 12.5px; line-height: 18px; }
 .sentences p { display: -webkit-box; grid-area: 1 / 1; min-width: 0; overflow: hidden; -webkit-box-orient: vertical; -webkit-line-clamp: 2; }
 [data-told=false] { visibility: hidden; }
+@media (max-width: 660px) { .course [data-step] { padding-inline: 4px; font-size: 11.5px; } }
 @media (max-width: 500px) { .course > div { grid-auto-flow: row; grid-template-columns: repeat(3, minmax(0, 1fr)); } }
 .scrolls { position: relative; container-type: inline-size; overflow-x: auto; }
 .regions table { width: auto; min-width: min(100%, 620px); font-size: 12px; line-height: 1.25; }

@@ -57,7 +57,7 @@ const few = {
   repaired: tr('Regions repaired'),
   stuck: tr('stuck'),
   noRoom: tr('the disks have no room'),
-  doneAfter: tr('until all replicas are back'),
+  doneAfter: tr('to restore all replicas'),
   pending: tr('failover Pods stay Pending'),
   displaced: tr('if all Pods return to their zones'),
   assuming: tr('assuming {bytes}'),
