@@ -47,7 +47,12 @@ export function roomBars(
       bytes: usedBytes,
       text: printMostBytes(usedBytes, family),
     },
-    { shade: 'kept', label: format(messages.kept), bytes: keptBytes, text: printBytes(keptBytes, family) },
+    {
+      shade: 'kept',
+      label: format(messages.kept),
+      bytes: keptBytes,
+      text: printBytes(Number(keptBytes.toPrecision(2)), family),
+    },
   ] as const;
   return html`<div class="budget"><h4>${format(messages.disks)}<small> · ${printBytes(diskBytes, family)}</small></h4>${gauge(segments, diskBytes, diskBytes, language)}</div>${mainBars(budgetsToday, language)}`;
 }

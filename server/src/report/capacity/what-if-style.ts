@@ -1,8 +1,17 @@
 import { planStyle } from './plan/style';
 
 /** An editor's report has its tasks before the options are known, which then take the place of these. */
-const optionTasks = ':is([data-task=order], [data-task=memory], [data-task=memory-advice])';
+const optionTasks = '[data-task=order], [data-task=memory], [data-task=memory-advice]';
 const withOptions = ':is(.what-if:has([data-choice=option]), .short:has(.purchase-options:empty[aria-busy]))';
+
+/** Above the picture of the memory, the headline has this problem. */
+const memoryTask = '[data-task=lacks-memory]';
+const withMemory = ':is(.capacity, .what-if):has(.memory-rows)';
+
+/** Hides some tasks of the files within `scope`, and their list if no other is left. */
+const hiddenTasks = (scope: string, tasks: string) =>
+  `${scope} .files-tasks :is(${tasks}, ol:not(:has(> li:not(${tasks})))) { display: none; }
+${scope} .files-tasks li:not(li:not(${tasks}) ~ li) { border-top: 0; }`;
 
 /**
  * The styles of *What if*.
@@ -11,7 +20,6 @@ const withOptions = ':is(.what-if:has([data-choice=option]), .short:has(.purchas
  * - `.moved`: a control that the user has changed. `.unset`: a control with no single value in the files.
  * - `.tried-…`: the parts of the result.
  * - `data-origin=tried`: present while a value differs from the files. It hides their tasks.
- * - `.files-tasks` have a shadow for a border, which leaves no trace if all of them are hidden.
  * - `.charted`, `.short`: a form that keeps room for its chart and its options until they come.
  * - `data-part`: an element that is replaced on each change. It is `inert` if it could not be updated.
  * - `data-kept=outdated`: a form with an outdated result. `data-stale=files`: a page whose files have changed.
@@ -68,9 +76,9 @@ export const whatIfStyle = `
 [data-fold] > .answer { border-bottom: 0; font-size: 13px; }
 @container (min-width: 441px) { [data-fold] > .answer :is(thead, tbody) :is(th, td) { padding: 5px 10px 5px 0; } }
 .capacity:has([data-origin=tried]) :is(.files-tasks, .of-today) { display: none; }
-${withOptions} ${optionTasks}, .capacity:has(.memory-rows) [data-task=lacks-memory] { display: none; }
-.files-tasks > .tasks { border: 0; box-shadow: inset 0 0 0 1px var(--line); }
-.files-tasks > .tasks > li + li { margin-inline: 6px; padding-inline: 6px 4px; }
+${hiddenTasks(withOptions, optionTasks)}
+${hiddenTasks(withMemory, memoryTask)}
+${hiddenTasks(withOptions + withMemory, `${optionTasks}, ${memoryTask}`)}
 .what-if [data-part][inert] { opacity: .3; filter: grayscale(1); }
 main:not([data-stale=files]) [data-kept=outdated] :is([data-part=result], [data-part=plan], [role=status]) { opacity: .35; }
 .what-if [aria-busy=true] { animation: late .15s .15s forwards; }

@@ -1,6 +1,6 @@
 /** Draws the purchase request in the tab *Capacity*. Before that, it asks for the prices and the lead time that it lacks. */
 
-import { formatIn, type Language, tr } from '#core/base';
+import { formatIn, type Language, punctuation, tr } from '#core/base';
 import type { PurchasePlan, UseChart } from '#core/model';
 import type { PlanView, WantedValues } from '../../protocol/what-if';
 import { choiceButton } from '../capacity/plan/switches';
@@ -10,7 +10,6 @@ import { html, type Markup } from '../markup';
 import { purchaseRequest } from '../purchase-request';
 import { buttonRow, firstScreen } from '../screen/first-screen';
 import { verdictHeading } from '../screen/heading';
-import { taskList } from '../screen/tasks';
 import { assumesDeliveryAtOnce } from './content';
 import { requestSheet } from './sheet';
 
@@ -64,10 +63,9 @@ export function requestPreview(
   const [first, second] = keys;
   if (first && shown.request === 'open') {
     const headline = format(second ? messages.lacksBoth : gaps[first].headline);
-    const tasks = keys.map((key) => ({ id: key, text: html`${format(gaps[key].effect)}` }));
+    const effects = keys.map((key) => format(gaps[key].effect)).join(punctuation(language).sentence);
     return html`<div class="preview">${firstScreen({
-      heading: verdictHeading({ status: 'unknown', headline }),
-      tasks: taskList(tasks, view),
+      heading: verdictHeading({ status: 'unknown', headline }, effects),
       buttons: buttonRow([
         actionButton({ kind: 'ask', keys }, format(messages.enter), view),
         choiceButton(`${id}-anyway`, 'request', 'anyway', format(messages.goOn), html`class="act"`),

@@ -9,7 +9,7 @@ import {
   type SizeResult,
   shownRemedies,
 } from '#core/model';
-import { arePriced, remedyCost } from '#core/present';
+import { arePriced, remedyCost, remedyNote } from '#core/present';
 import type { View } from '../../links';
 import { html, type Markup, prose } from '../../markup';
 import { choiceButton } from './switches';
@@ -48,7 +48,11 @@ export function optionCards({ size, option }: PurchasePlan, view: View): Markup 
       ? html` <span class="price">${remedyCost(remedy, size.currency ?? 'USD', language)}</span>`
       : undefined;
     const lasts = until && untilMonth ? html` <span>${format(messages.lasts, { until })}</span>` : undefined;
-    const cells = html`<b>${optionName(remedy, language)}</b> <span class="change">${prose(title)}</span>${lasts}${price}`;
+    // An only card has room for all that there is to say.
+    const isAlone = size.remedies.length === 1;
+    const name = isAlone ? title : optionName(remedy, language);
+    const change = isAlone ? remedyNote(remedy, language) : title;
+    const cells = html`<b>${name}</b> <span class="change">${prose(change)}</span>${lasts}${price}`;
     const isChosen = kind === option;
     return hrefOf
       ? html`<div class="option${isChosen ? ' chosen' : ''}">${cells}</div>`

@@ -92,7 +92,7 @@ function switchesOf(plan: PurchasePlan, picture: Picture | undefined, view: View
 function optionsBlock(plan: PurchasePlan, view: View): Markup {
   const { language } = view;
   const { size, deployed, remedy } = plan;
-  const isRisky = remedy && (remedy.givesUpSafety || remedy.remains.length > 0);
+  const isRisky = remedy && size.remedies.length > 1 && (remedy.givesUpSafety || remedy.remains.length > 0);
   const risk =
     isRisky && taskList([{ id: 'risk', sign: 'warning', text: prose(remedyNote(remedy, language)) }], view);
   const pending =
@@ -104,7 +104,7 @@ function optionsBlock(plan: PurchasePlan, view: View): Markup {
 
 function ordersFold(plan: PurchasePlan, { id, language }: View): Markup | undefined {
   const table = plan.deployed === plan.size ? ordersBlock(plan, language) : undefined;
-  const note = plan.remedy && remedyNote(plan.remedy, language);
+  const note = plan.remedy && plan.size.remedies.length > 1 ? remedyNote(plan.remedy, language) : '';
   if (!table && !note) return undefined;
   const body = html`${table}${note && html`<p class="pending">${prose(note)}</p>`}`;
   return collapsedSection(
