@@ -12,6 +12,7 @@ export const barStyle = `
 .budget h4 { margin: 12px 0 4px; }
 .budget h4 small { font-size: 13px; }
 .budget .sign { display: inline-block; font-size: 11px; }
+.memory-rows .note { margin-top: 4px; }
 .gauge { display: block; width: 100%; height: 24px; overflow: visible; }
 .gauge div { display: flex; flex-wrap: wrap; height: 100%; overflow: hidden; box-shadow: -1px 0 var(--bg) inset; font-size: 11.5px; line-height: 24px; white-space: nowrap; }
 .gauge div::before { content: ""; width: 1px; height: 24px; }

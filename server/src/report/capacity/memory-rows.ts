@@ -2,11 +2,12 @@
 
 import { formatIn, type Language, naturalByteFamily, printBytes, sum, tr } from '#core/base';
 import type { MachineMemory, MemoryRow } from '#core/model';
-import { html, type Markup } from '../markup';
+import { html, type Markup, prose } from '../markup';
 import { gauge } from './bars';
 
 const messages = {
   today: tr('What the processes may take today, on {total} of memory'),
+  tidb: tr('TiDB takes only a part of a `memory_limit`, so its bar may show less than its setting.'),
   advised: tr('What they may take with the advised settings'),
 };
 
@@ -20,7 +21,9 @@ export function memoryBars(machine: MachineMemory, language: Language): Markup {
   const hasAdvised = rows.some(({ advisedBytes }) => advisedBytes !== undefined);
   const today = html`<h4>${format(messages.today, { total })}</h4>${bar(machine, (row) => row.mayTakeBytes, language)}`;
   const advised = html`<h4>${format(messages.advised)}</h4>${bar(machine, (row) => row.advisedBytes ?? 0, language)}`;
-  return html`<div class="budget memory-rows">${today}${hasAdvised ? advised : undefined}</div>`;
+  const limitsTidb = rows.some(({ role, advised }) => role === 'tidb' && advised);
+  const note = limitsTidb ? html`<p class="note">${prose(format(messages.tidb))}</p>` : undefined;
+  return html`<div class="budget memory-rows">${today}${hasAdvised ? advised : undefined}${note}</div>`;
 }
 
 /** Returns a bar with one segment for each row. Both bars have the scale of today's. */

@@ -71,7 +71,7 @@ export function optionCards({ size, option }: PurchasePlan, view: View): Markup 
 
 /** Returns the part with a button for each option of the files. A click makes it the proposal, which all tabs can show. */
 export function remediesPart(
-  size: SizeResult | undefined,
+  size: Pick<SizeResult, 'remedies' | 'recommended'> | undefined,
   { id, language }: View,
   chosen?: RemedyKind,
 ): Markup {
