@@ -72,7 +72,8 @@ export async function bare(workbench: Workbench, editor: Editor, tally: Tally): 
     const write = workbench.webview().locator('.capacity .main-acts').getByRole('button');
     await write.waitFor();
     await workbench.screenshot('bare-memory');
-    await write.click();
+    await workbench.clickUntil(write, workbench.tab('Change plan'));
+    await workbench.tab('Change plan').click({ button: 'middle' });
     await page
       .locator('.view-line', { hasText: /block-cache\.capacity/ })
       .first()

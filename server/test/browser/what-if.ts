@@ -85,6 +85,21 @@ export async function whatIf(page: Page, tally: Tally): Promise<void> {
       await answered(/Disks1[78].%.*TiKV−9\+/s);
     },
   );
+  await tally.step('a topic shows its picture, although the plan comes later', async () => {
+    await report.getByRole('tab', { name: 'Overview' }).click();
+    // The next update of the report is repeated with the place that a lens would give it.
+    await report.locator('main').evaluate(() =>
+      addEventListener('message', ({ data }) => {
+        if (data?.type !== 'report' || data.html === undefined || data.tab || document.body.dataset.told)
+          return;
+        document.body.dataset.told = 'yes';
+        postMessage({ ...data, tab: 'memory' }, '*');
+      }),
+    );
+    await editor.fill(plan.replace('8000', '7000'));
+    await report.getByRole('button', { name: 'Memory', exact: true, pressed: true }).waitFor();
+    await report.locator('.purchase-plan .gauge').first().waitFor();
+  });
 }
 
 /**

@@ -199,14 +199,16 @@ export async function purchases(workbench: Workbench, editor: Editor, tally: Tal
       await choose('2 years');
       await choose('Add nodes');
       await workbench.screenshot('plan-two-years');
+      const firstFold = settled().locator('[id$=-order-list] > summary');
+      assert.ok(
+        await firstFold.evaluate(
+          (title) => title.getBoundingClientRect().bottom <= innerHeight && scrollY === 0,
+        ),
+      );
       await workbench.openCapacityFold('order-list');
       const orders = settled().locator('.orders');
       assert.match(await orders.innerText(), /3 TiKV.*3 TiDB\s+Sale.*3 TiKV.*in 2 years/s);
-      assert.ok(
-        await settled()
-          .locator('[id$=-order-list] > summary')
-          .evaluate((title) => title.getBoundingClientRect().bottom <= innerHeight && scrollY === 0),
-      );
+      await orders.evaluate(() => scrollTo(0, 0));
       const frame = await (await orders.elementHandle())?.ownerFrame();
       assert.deepEqual(frame && (await audit(frame, everyRule)), []);
       await settled().locator('.point').first().focus();

@@ -34,7 +34,7 @@ button.option:hover { border-color: var(--link); }
 .use .chart .old-limit { stroke: var(--yellow); stroke-width: 1.2; stroke-dasharray: 4 3; }
 .use .chart :is(.nodes, .name, .day, .use-name) { fill: var(--fg); stroke: var(--bg); stroke-width: 3; paint-order: stroke; }
 .use .chart .name { fill: color-mix(in srgb, var(--purple) 80%, var(--fg)); }
-.use .chart :is(.day, .missing) { fill: color-mix(in srgb, var(--yellow) 75%, var(--fg)); }
+.use .chart :is(.day, .missing) { fill: color-mix(in srgb, var(--yellow) 55%, var(--fg)); }
 .use .chart .day { font-weight: 650; }
 .use .chart .use-name { fill: color-mix(in srgb, var(--blue) 88%, var(--fg)); }
 .use .chart .happening line { stroke: var(--purple); opacity: .6; }
@@ -64,6 +64,8 @@ button.option:hover { border-color: var(--link); }
 .request .reason :is(th, td) { padding: 2px 10px 2px 0; white-space: normal; }
 .request .reason .right { width: auto; }
 @container (max-width: 600px) {
+  .switch { font-size: 12px; }
+  .switch button { padding-inline: 6px; }
   .orders { font-size: 12.5px; }
   .request .orders { font-size: 11px; }
   .request .orders thead th { font-size: inherit; }

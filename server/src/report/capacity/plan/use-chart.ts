@@ -166,10 +166,12 @@ export function useChart(chart: UseChart, language: Language): Markup {
     (value) =>
       html`<line class="grid" x2="100%" y1="${yOf(value)}" y2="${yOf(value)}"/><text class="end" x="-6" y="${yOf(value) + 4}">${value === 0 ? 0 : printAmount(chart, value, language)}</text>`,
   );
+  // A new limit begins on the day after a deadline, so its point covers that of the deadline.
+  const isDue = (day: number) => moments.some((one) => one.isDeadline && Math.abs(day - one.day) <= 1);
   // The points are one tab stop, and the arrow keys move among them. The page's script shows a point's label below.
   const circles = moments.map(
     ({ day, use, isDeadline, jump, sentence }, index) =>
-      html`<circle class="point${isDeadline ? ' due' : jump ? ' jump' : ''}" cx="${percentOf(day)}" cy="${yOf(use)}" r="${isDeadline ? 4.5 : 3}" role="img" aria-label="${sentence}" tabindex="${index === 0 ? 0 : -1}"/>`,
+      html`<circle class="point${isDue(day) ? ' due' : jump ? ' jump' : ''}" cx="${percentOf(day)}" cy="${yOf(use)}" r="${isDeadline ? 4.5 : 3}" role="img" aria-label="${sentence}" tabindex="${index === 0 ? 0 : -1}"/>`,
   );
   const band = hasRange
     ? html`<path class="band" d="${pathOf([...lineOf('low'), ...lineOf('high').reverse()])}Z"/>`
