@@ -2,6 +2,7 @@
  * Handles clicks in the drawing of a cluster, inside the report's page. Clicking a *part* (a zone, a machine or an
  * instance) takes it down or brings it back. The extension then answers with a new report.
  */
+import { markFallingNodes } from '../../../server/src/protocol/page/falling-nodes';
 import { on, prepare } from '../../../server/src/protocol/page-events';
 import type { DownMessage } from '../messages';
 import { openReportTab } from '../swap/open-tab';
@@ -63,15 +64,15 @@ function pathsOnlyIn(parts: readonly Part[], others: readonly Part[]): string[] 
 /** Shows the failed parts in a drawing at once, before the new report arrives. */
 function previewFailure(drawing: HTMLElement, down: readonly Part[]): void {
   drawing.classList.add('choosing');
-  const failedNodes = new Set(down.flatMap(({ nodes }) => nodes));
-  for (const node of queryAll(drawing, '[data-node]'))
-    node.classList.toggle('falls', failedNodes.has(node.dataset.node ?? ''));
+  markFallingNodes(drawing, new Set(down.flatMap(({ nodes }) => nodes)));
   setPressedButtons(drawing, down);
 }
 
 function setPressedButtons(drawing: HTMLElement, down: readonly Part[]): void {
-  for (const button of queryAll(drawing, '[data-fail]'))
-    button.ariaPressed = String(isDown(partOf(button), down));
+  for (const button of queryAll(drawing, '[data-fail]')) {
+    const isPressed = String(isDown(partOf(button), down));
+    if (button.ariaPressed !== isPressed) button.ariaPressed = isPressed;
+  }
 }
 
 function partOf({ dataset }: HTMLElement): Part {

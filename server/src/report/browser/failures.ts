@@ -5,6 +5,7 @@
  */
 
 import { connectArrowKeys } from '../../protocol/arrow-keys';
+import { markFallingNodes } from '../../protocol/page/falling-nodes';
 import { on, prepare } from '../../protocol/page-events';
 
 /** The distance between a part and its popup. */
@@ -45,9 +46,7 @@ function setChosen(part: HTMLElement, isChosen: boolean): void {
   const title = popup?.querySelector('b');
   if (!drawing || !popup || !title) return;
   const { nodes, answer: answerIndex, fail: domain = '' } = part.dataset;
-  const failingNodes = new Set(isChosen ? nodes?.split(' ') : []);
-  for (const node of drawing.querySelectorAll<HTMLElement>('[data-node]'))
-    node.classList.toggle('falls', failingNodes.has(node.dataset.node ?? ''));
+  markFallingNodes(drawing, new Set(isChosen ? nodes?.split(' ') : []));
   drawing.classList.toggle('choosing', isChosen);
   popup.hidden = !isChosen;
   part.ariaExpanded = isChosen ? 'true' : null;

@@ -9,8 +9,8 @@ const spanRules = Array.from(
 /** The pictures whose failed nodes are marked. A simulation's marks give way to the preview of a click (`.choosing`). */
 const settled = '.topology:is([data-present], :not(.choosing))';
 
-const failedNode = `:is(${settled} [data-state=failed], .cards .falls)`;
-const lostCard = `:is(${settled} .card.lost, .choosing .card:has(> p > :is([aria-expanded=true], [aria-pressed=true])))`;
+const failedNode = `[data-node]:is(${settled} [data-state=failed], .cards .falls)`;
+const lostCard = `.card:is(${settled} .lost, .falls)`;
 
 /**
  * The picture of a cluster, `.cards`, which has its density as a class.
@@ -18,8 +18,9 @@ const lostCard = `:is(${settled} .card.lost, .choosing .card:has(> p > :is([aria
  * - `.store` is a node with data, and `.chip` any other. `.joint` joins the cells of one machine.
  * - A bar is filled to `--fill`, is amber beyond `--was`, and has a mark at `--limit`.
  * - A zone's remark that does not fit wraps out of sight. Its short form then grows from one pixel to the whole line.
- * - `.falls` marks the nodes of a previewed failure, and `.lost` a zone that is down.
+ * - `.falls` marks the nodes and zones of a previewed failure, and `.lost` a zone that is down.
  * - `.wire` is a link. `.severed` is one that is cut, and `.effects` says what a zone's TiDB can then do. Both show in `[data-cut]`.
+ * - No rule uses `:has`, which would make each click restyle the whole tab.
  * - `.key` is an entry of the legend. `.if-live` is shown in an editor, and `.if-saved` in a saved page.
  */
 export const gridStyle = `
@@ -55,7 +56,7 @@ button.name:hover { color: var(--link); text-decoration: underline; }
 .cards .rows.services { display: flex; flex-wrap: wrap; }
 .services > * { flex: 1 1 0px; }
 .cards .rows.services > * { min-width: max-content; }
-.cards .rows.terse:has([data-fill]) { --node: 82px; }
+.cards .rows.terse { --node: 82px; }
 .cards .rows.wide { --node: 140px; }
 .frames { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(var(--frame, 200px), 100%), 1fr)); gap: 5px; }
 .rack, .machine { display: flex; flex-wrap: wrap; align-content: start; gap: 0 3px; min-width: 0; }
@@ -65,7 +66,7 @@ button.name:hover { color: var(--link); text-decoration: underline; }
 .roomy { --frame: 156px; }
 .compact .machine > .name { min-width: 32px; }
 .roomy .machine { padding: 0 4px 4px; border-radius: 8px; background: var(--card); }
-.roomy .machine > div, .rack:has(.frames) > div { flex-basis: 100%; }
+.roomy .machine > div, .rack.nested > div { flex-basis: 100%; }
 .cards .rows > * { display: grid; grid-template-columns: minmax(0, 1fr) auto; min-width: 0; font-size: 12px; line-height: 23px; white-space: nowrap; }
 .cards .rows:not(.services) > * { container: node / inline-size; }
 .cards [data-node], .key .store { border: 1px solid var(--edge); background: var(--tint); }
@@ -106,9 +107,9 @@ button.joint:hover { background-color: var(--link); }
 .chip[data-state=cutOff] + small, .dragged + small { visibility: hidden; }
 .cards .new[data-node] { border: 1px dashed var(--green); background-color: color-mix(in srgb, var(--green) 10%, var(--bg)); }
 .cards .rows .new + small { color: color-mix(in srgb, var(--green) 75%, var(--fg)); font-weight: 500; }
-${failedNode}[data-node] { border: 1px solid color-mix(in srgb, var(--red) 50%, var(--bg)); background: color-mix(in srgb, var(--red) 8%, var(--bg)); color: var(--bad); }
+${failedNode} { border: 1px solid color-mix(in srgb, var(--red) 50%, var(--bg)); background: color-mix(in srgb, var(--red) 8%, var(--bg)); color: var(--bad); }
 ${failedNode} b { text-decoration: line-through; }
-:is(${failedNode}, .cards [data-state=outside]) { &::before, &::after, & + small { visibility: hidden; } }
+${failedNode}, .cards [data-state=outside] { &::before, &::after, & + small { visibility: hidden; } }
 .cells ${failedNode}::after { content: "✕"; visibility: visible; }
 ${lostCard} { border-color: var(--red); background: color-mix(in srgb, var(--red) 8%, var(--bg)); & .machine { background: none; } }
 ${settled} .lost > p > small { color: var(--bad); font-weight: 500; }

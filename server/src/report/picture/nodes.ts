@@ -81,11 +81,18 @@ function placedOn(machine: PictureMachine): Placed[] {
   }));
 }
 
+/** Returns true if a group has no frames inside. */
+function isFlat({ racks, machines }: MachineGroup): boolean {
+  return racks.length === 0 && machines.every(({ instances }) => instances.length === 1);
+}
+
 function group({ racks, machines }: MachineGroup, context: Context): Markup {
   const frame = (kind: string, node: TopologyNode, name: string, content: Markup) =>
     html`<div class="${kind}">${label(node, name, context)}<div>${content}</div></div>`;
   const frames = [
-    ...racks.map((rack) => frame('rack', rack.node, rack.node.name, group(rack, context))),
+    ...racks.map((rack) =>
+      frame(isFlat(rack) ? 'rack' : 'rack nested', rack.node, rack.node.name, group(rack, context)),
+    ),
     ...machines
       .filter(({ instances }) => instances.length > 1)
       .map((machine) => frame('machine', machine.node, machine.name, rows(placedOn(machine), context))),
@@ -107,7 +114,8 @@ function rows(all: readonly Placed[], context: Context, frames?: Markup): Markup
       nodeName(instance, machine, isAlone, context.namesMachines),
     );
     const widest = Math.max(...names.map(width));
-    const size = widest > maxMediumName ? ' wide' : widest > maxShortName ? ' terse' : '';
+    const hasFigures = own.some(({ instance }) => context.fillOf?.(instance) !== undefined);
+    const size = widest > maxMediumName ? ' wide' : widest > maxShortName && hasFigures ? ' terse' : '';
     return html`<div class="rows${roles === serviceOrder ? ' services' : size}">${own.map((one, index) => html`<div>${box(one, names[index], context)}${figureOf(one.instance, context)}</div>`)}</div>`;
   };
   return html`${row(serviceOrder)}${frames}${row(['tikv'])}${row(['tiflash'])}`;
