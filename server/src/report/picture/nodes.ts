@@ -162,7 +162,7 @@ function box({ instance, machine, isAlone }: Placed, name: string | undefined, c
   const tooltip = notes.length === 0 ? title : title + remark(notes.join(comma));
   const ownMachine = isAlone ? machine.node : undefined;
   // Voice control finds a button by its visible text, so its label must contain that text.
-  const labelled = (text: string) => (name === undefined || text.includes(name) ? text : text + remark(name));
+  const labelled = (text: string) => (name === undefined || text.includes(name) ? text : `${text} · ${name}`);
   // A store, and any node with a host label, stands for the machine that it has to itself.
   const machineButton =
     ownMachine && (isStore(instance) || ownMachine.kind === 'label') && picture.density !== 'many'
