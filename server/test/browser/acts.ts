@@ -27,7 +27,7 @@ export async function acts(page: Page, tally: Tally, report: () => FrameLocator)
   });
   await tally.step('a task confirms the zones by subnet in a new plan, which can be undone', async () => {
     const zones = async () => {
-      await button('Confirm the zones').press('Enter');
+      await button('Yes, they are').press('Enter');
       await shown(/Survives the loss of any one zone/);
     };
     await zones();

@@ -16,6 +16,8 @@ const messages = {
   capacity: tr('See the capacity'),
   stores: tr('Compare the stores'),
   size: tr('Size this cluster…'),
+  zones: tr('Are the nodes in the zones that the picture shows?'),
+  confirm: tr('Yes, they are'),
   line: tr('Line {line}'),
 };
 
@@ -27,7 +29,7 @@ export function overviewTasks(screen: Screen, cluster: ClusterReport, view: View
   const own = tasksOf(screen, view).map((task) => ({
     ...task,
     sign: typeof task.sign === 'string' ? task.sign : screen.outcome.status,
-    ...buttonsOf(task, cluster, view),
+    ...buttonsOf(task, screen, cluster, view),
   }));
   const findings = findingTasks(cluster, view);
   // A fix that prevents the outage replaces the advice for it.
@@ -41,6 +43,7 @@ type MarkedTask = Task & { readonly sign: OutcomeStatus };
 
 function buttonsOf(
   { id, button, commands }: Task,
+  screen: Screen,
   cluster: ClusterReport,
   view: View,
 ): Partial<Omit<Task, 'sign'>> {
@@ -60,10 +63,25 @@ function buttonsOf(
       };
     }
     case 'failures':
+      if (
+        screen.todo[0]?.id === id &&
+        isGuessed(screen, cluster) &&
+        view.hrefOf === undefined &&
+        !view.isProposal
+      )
+        return {
+          text: prose(label('zones')),
+          button: actionButton({ kind: 'zones' }, label('confirm'), view),
+        };
       return { button: button ?? (commands ? undefined : tabLink('failures', label('failures'), view)) };
     default:
       return survive?.now ? { button: tabLink('failures', label('recover'), view) } : {};
   }
+}
+
+/** Returns true if the action for the headline only asks for zones that the subnets suggest. */
+function isGuessed({ todo: [action] }: Screen, { chips = [] }: ClusterReport): boolean {
+  return chips.some(({ isGuess, key }) => isGuess && action?.step?.keys?.includes(key));
 }
 
 /** Returns the errors and warnings. The one whose fix prevents an outage comes first. */

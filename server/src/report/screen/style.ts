@@ -20,8 +20,10 @@ export const screenStyle = `
 .tiles > :is(.warning, .failed) { background: color-mix(in srgb, var(--tone) 11%, var(--bg)); }
 .tiles :is(dt, dd) { color: color-mix(in srgb, var(--faint) 80%, var(--fg)); font-size: 12px; line-height: 1.35; }
 .tiles dt b { font-size: 10px; }
-.tiles .value { margin: 3px 0; color: var(--fg); font-size: 22px; font-weight: 650; line-height: 26px; letter-spacing: -.02em; }
-.tiles :is(.ok, .warning, .failed) :is(.value, dt b) { color: color-mix(in srgb, var(--tone) 55%, var(--fg)); }
+.tiles .value { margin: 3px 0; color: var(--fg); font-size: 22px; font-weight: 700; line-height: 26px; letter-spacing: -.02em; }
+/* Large bold type needs less contrast, so it keeps more of its colour. */
+.tiles :is(.ok, .warning, .failed) .value { color: color-mix(in srgb, var(--tone) 80%, var(--fg)); }
+.tiles :is(.ok, .warning, .failed) :is(.value.long, .value small, dt b) { color: color-mix(in srgb, var(--tone) 55%, var(--fg)); }
 .tiles .value.long { padding-block: 3px; font-size: 16px; line-height: 20px; letter-spacing: -.01em; }
 .tiles .value small { color: inherit; font-size: 13px; font-weight: 500; line-height: 1; letter-spacing: 0; }
 .tiles .value::first-letter { text-transform: uppercase; }

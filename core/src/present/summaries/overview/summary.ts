@@ -70,7 +70,9 @@ function leadOf(cluster: ClusterReport, overall: OverallVerdict, language: Langu
   const { survive, size, objectives = [], input } = cluster;
   const leadFrom = (id: string, summary: Summary): Lead => {
     const shown = [...chooseStatements(summary).shown];
-    const step = shown.find((one) => one.part === 'todo' && !idleSteps.includes(one.id));
+    const steps = shown.filter((one) => one.part === 'todo' && !idleSteps.includes(one.id));
+    // The recommended option answers the headline, even if a check comes before it.
+    const step = steps.find((one) => one.id === 'option') ?? steps[0];
     const action = step && overall.status !== 'ok' ? [{ ...step, id, table: undefined }] : [];
     return { outcome: overall, statements: [...shown.filter(({ part }) => part === 'reason'), ...action] };
   };
