@@ -107,7 +107,6 @@ export {
 export { ordersTable } from './summaries/size/orders';
 export { roomSection } from './summaries/size/room';
 export { printNodeHardware } from './summaries/size/sections';
-export { roleTable } from './summaries/size/table';
 export { surviveSummary } from './summaries/survive';
 export { showsDiskParts, whySummary } from './summaries/why';
 export { namedAccount } from './summaries/why/figures';

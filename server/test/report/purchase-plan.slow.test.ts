@@ -141,7 +141,7 @@ describe('the purchase plan in the tab Capacity', () => {
 
   it('agrees with the bill of the overview, although the traffic grows', () => {
     const text = textOf(reportPage(reportData(topology, { plan: planText }), { hrefOf: String }));
-    const overview = /Cost ([\d,]+) USD a month\. In 1 year, with [^:]*: ([\d,]+)/.exec(text);
+    const overview = /([\d,]+) USD a month\. In 1 year, with [^:]*: ([\d,]+)/.exec(text);
     assert.ok(overview, text);
     assert.ok(text.includes(`today and in 1 year ${overview[1]} → ${overview[2]}`), text);
     assert.match(text, /More traffic and backups as the load grows \+\d/);

@@ -7,11 +7,11 @@ import type { View } from '../links';
 import { html, type Markup } from '../markup';
 import { detailsBody, statementList } from '../screen/answer';
 import { collapsedSection, reasonBlocks } from '../screen/folds';
+import { tableBlock } from '../screen/values';
 import { allBars, calculationList } from './budgets';
 import { memorySizesBlock } from './memory-sizes';
 import { chartTable, chartTitle } from './plan/chart-words';
 import { planTable } from './plan/table';
-import { rolesTable } from './roles';
 import { tabSummary } from './tasks';
 
 const messages = {
@@ -55,12 +55,14 @@ function foldPart(name: FoldName, explained: Explained | undefined, view: View):
   return html`<div id="${view.id}-${name}-content" data-part="plan" data-fold="${name}">${content}</div>`;
 }
 
-function rolesBlock({ plan: { size } }: Explained, view: View): Markup {
+function rolesBlock({ plan: { size }, input }: Explained, view: View): Markup {
   const { language } = view;
+  const summary = tabSummary(size, input, view);
+  const table = summary.wholeTable?.() ?? summary.table;
   const machines = size.memoryByProcess
     .slice(0, 1)
     .map((machine) => ({ ...memoryRowsSection(machine, language), items: [] }));
-  return html`${rolesTable(size, view)}${allBars(size.budgetsToday, language)}${reasonBlocks(machines, view)}${memorySizesBlock(size, view)}`;
+  return html`${table && tableBlock(table, view, 'answer')}${allBars(size.budgetsToday, language)}${reasonBlocks(machines, view)}${memorySizesBlock(size, view)}`;
 }
 
 function arithmeticBlock({ plan: { size, deployed, remedy }, chart, input }: Explained, view: View): Markup {
@@ -73,7 +75,7 @@ function arithmeticBlock({ plan: { size, deployed, remedy }, chart, input }: Exp
     body && collapsedSection(`${id}-${name}`, format(messages[name]), undefined, body);
   const table = chart && html`<p>${chartTitle(chart, language)}</p>${planTable(chartTable(chart, language))}`;
   const reasons = [...shortageSections(deployed.needs, language, remedy), ...roomSection(size, language)];
-  return html`${reasonBlocks(reasons, view)}${statementList([...screen.why, ...rest.why], 'why', view)}${fold('calculation', calculationList(size, language))}${fold('table', table)}${fold('details', detailsBody(screen, { ...rest, sections }, view))}`;
+  return html`${reasonBlocks(reasons, view)}${statementList([...screen.why, ...rest.why], 'why', view)}${fold('calculation', calculationList(size, language))}${fold('table', table)}${fold('details', detailsBody(screen, { ...rest, table: undefined, sections }, view))}`;
 }
 
 /** The tab's own tables and folds show these sections. */

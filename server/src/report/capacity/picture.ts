@@ -41,22 +41,26 @@ export function picturesOf(size: SizeResult, charts: readonly UseChart[], langua
   const ofBars = (key: string, label: Template | string, bars: Markup | undefined): Picture[] =>
     bars?.text ? [{ key, label: typeof label === 'string' ? label : format(label), draw: () => bars }] : [];
   const disks = charts.find((chart) => chartKey(chart) === diskKey);
-  const [machine] = size.memoryByProcess;
   const barsOf = (resource: 'disk' | 'memory', ...components: Parameters<typeof tightestBudgetOf>[2][]) => {
     const budgets = components.flatMap((one) => tightestBudgetOf(size.budgetsToday, resource, one) ?? []);
     return html`${[...new Set(budgets)].filter(isMainPartKnown).map((one) => budgetBar(one, language))}`;
   };
   const tiflash = size.needs.map(({ component }) => component).filter(isTiflash);
+  const hasMemory = size.budgetsToday.some(
+    (one) => one.resource === 'memory' && (one.totalBytes ?? one.requestedBytes),
+  );
+  // Dividing the memory is slow, so it waits until this picture is chosen.
+  const drawMemory = () => {
+    const [machine] = size.memoryByProcess;
+    const bars = machine ? memoryBars(machine, language) : barsOf('memory', 'tikv', 'tidb', ...tiflash);
+    return bars.text ? bars : undefined;
+  };
   return [
     disks
       ? ofChart(disks)
       : { key: diskKey, label: format(diskSpaceLabel), draw: () => roomBars(size, language) },
     ...ofBars('other-files', labels.otherFiles, otherFilesBar(size, language)),
-    ...ofBars(
-      memoryKey,
-      labels.memory,
-      machine ? memoryBars(machine, language) : barsOf('memory', 'tikv', 'tidb', ...tiflash),
-    ),
+    ...(hasMemory ? [{ key: memoryKey, label: format(labels.memory), draw: drawMemory }] : []),
     ...charts.filter((chart) => chart !== disks).map(ofChart),
     ...ofBars('tiflash', 'TiFlash', html`${barsOf('disk', ...tiflash)}${barsOf('memory', ...tiflash)}`),
   ];

@@ -98,7 +98,7 @@ describe('language server: the quarterly review', () => {
   it('checks the last forecast, and draws the history once its file appears', async () => {
     const answer = await read();
     assert.ok('files' in answer, JSON.stringify(answer));
-    assert.match(textOf(answer.page.html), /Expected Found.*5\.7 TB 6 TB.*2 GB 12 GB.*contradicts your/);
+    assert.match(textOf(answer.page.html), /contradicts your.*Expected Found.*5\.7 TB 6 TB.*2 GB 12 GB/);
     assert.match(
       textOf(answer.review ?? ''),
       /grew faster than expected.*contradicts your.*Expected Found.*5\.7 TB 6 TB.*2 GB 12 GB/,
