@@ -55,7 +55,7 @@ export async function acts(page: Page, tally: Tally, report: () => FrameLocator)
       await field('Data').fill('2T');
       await field('TiKV’s shared machine: with a disk of').fill('1T');
       await form.getByRole('button', { name: 'Save plan file' }).click();
-      await report().locator('.capacity .options').waitFor();
+      await report().locator('.capacity .option-cards').waitFor();
       await report().getByRole('tab', { name: 'Overview' }).click();
       await button('Add to topology').waitFor();
       const frame = await (await page.locator('#frames iframe').elementHandle())?.contentFrame();

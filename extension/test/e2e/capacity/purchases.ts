@@ -102,7 +102,7 @@ export async function purchases(workbench: Workbench, editor: Editor, tally: Tal
   const choose = async (label: string) => {
     const name = new RegExp(`^${label}(?: |$)`);
     await workbench.clickUntil(
-      workbench.webview().locator('.switch, .options').getByRole('button', { name }),
+      workbench.webview().locator('.switch, .option-cards').getByRole('button', { name }),
       settled().getByRole('button', { name, pressed: true }),
     );
   };
@@ -146,7 +146,7 @@ export async function purchases(workbench: Workbench, editor: Editor, tally: Tal
     const saveForm = async () => {
       await counted(button('Save plan file').click());
       await workbench.tab(/^(?:Size|Event of) /).waitFor({ state: 'detached' });
-      await settled().locator('.options').waitFor();
+      await settled().locator('.option-cards').waitFor();
     };
     await workbench.closeAll();
     await workbench.openFile('fresh/six.yaml');

@@ -66,7 +66,7 @@ export function optionCards({ size, option }: PurchasePlan, view: View): Markup 
   });
   return cards.length === 0
     ? undefined
-    : html`<div class="options" role="group" aria-label="${format(messages.options)}">${cards}</div>`;
+    : html`<div class="option-cards" role="group" aria-label="${format(messages.options)}">${cards}</div>`;
 }
 
 /** Returns the part with a button for each option of the files. A click makes it the proposal, which all tabs can show. */
@@ -94,5 +94,5 @@ function savingCard({ edits, sentence, measureFirst }: Saving, { id, hrefOf }: V
     hrefOf === undefined
       ? html`<button type="button" class="option" id="${id}-saving" data-saving="${edits.join(';')}" aria-pressed="false">${cells}</button>`
       : html`<div class="option">${cells}</div>`;
-  return html`<div class="options">${card}</div>`;
+  return html`<div class="option-cards">${card}</div>`;
 }

@@ -98,7 +98,7 @@ function optionsBlock(plan: PurchasePlan, view: View): Markup {
   const pending =
     deployed === size
       ? undefined
-      : html`<p class="pending">${formatIn(language)(messages.pending)}</p>${ordersBlock(plan, language)}`;
+      : html`<p class="option-note">${formatIn(language)(messages.pending)}</p>${ordersBlock(plan, language)}`;
   return html`${optionCards(plan, view)}${risk || undefined}${pending}`;
 }
 
@@ -106,7 +106,7 @@ function ordersFold(plan: PurchasePlan, { id, language }: View): Markup | undefi
   const table = plan.deployed === plan.size ? ordersBlock(plan, language) : undefined;
   const note = plan.remedy && plan.size.remedies.length > 1 ? remedyNote(plan.remedy, language) : '';
   if (!table && !note) return undefined;
-  const body = html`${table}${note && html`<p class="pending">${prose(note)}</p>`}`;
+  const body = html`${table}${note && html`<p class="option-note">${prose(note)}</p>`}`;
   return collapsedSection(
     `${id}-order-list`,
     formatIn(language)(table ? messages.orders : messages.option),

@@ -14,14 +14,14 @@ export const planStyle = `${historyOfferStyle}${reviewStyle}
 .switch button { padding: 1px 10px; border: 1px solid transparent; border-radius: 12px; line-height: 20px; }
 .switch button:hover { color: var(--link); }
 .switch [aria-pressed=true] { border-color: var(--faint); background: var(--bg); text-shadow: 0 0 .6px; }
-.options { display: grid; grid-template-columns: repeat(auto-fit, minmax(150px, 1fr)); gap: 8px; margin-top: 12px; }
+.option-cards { display: grid; grid-template-columns: repeat(auto-fit, minmax(150px, 1fr)); gap: 8px; margin-top: 12px; }
 .option { display: flex; flex-direction: column; padding: 8px 11px; border: 1px solid var(--line); border-radius: 10px; color: var(--faint); font-size: 12px; line-height: 1.4; text-align: left; }
 .option b { margin-bottom: 1px; color: var(--fg); font-size: 14px; font-weight: 600; }
 .option .change { flex: 1; }
 .option .price { margin-top: 2px; color: var(--fg); font-size: 13px; font-weight: 500; }
 button.option:hover { border-color: var(--link); }
 .option.chosen, .option[aria-pressed=true], .remedies [aria-pressed=true] { border-color: var(--link); box-shadow: 0 0 0 1px var(--link); }
-.pending { margin-top: 12px; font-size: 13px; }
+.option-note { margin-top: 12px; font-size: 13px; }
 .use { position: relative; display: flow-root; --tone: var(--blue); }
 .use .chart { margin: 20px 2px 22px 56px; }
 .use .chart line { stroke: var(--line); }
@@ -71,7 +71,7 @@ button.option:hover { border-color: var(--link); }
   .request .orders thead th { font-size: inherit; }
 }
 @container (max-width: 470px) {
-  .options { grid-template-columns: 1fr; gap: 6px; }
+  .option-cards { grid-template-columns: 1fr; gap: 6px; }
 }
 @container (max-width: 400px) { .use .chart :is(.nodes, .name, .day, .missing, .use-name) { font-size: 9.5px; } }
 @media (forced-colors: active) {
