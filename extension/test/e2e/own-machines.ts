@@ -91,7 +91,10 @@ export async function ownMachines(workbench: Workbench, editor: Editor, tally: T
       await field('Round trip').fill('8');
       await shoot('racks-question');
       await button('Propose').click();
-      await button('ams1 – fra1 8 ms').waitFor();
+      await tab()
+        .locator('.shape')
+        .getByText(/is 8.ms away/)
+        .waitFor();
       assert.equal(await tab().getByText('Removed:').count(), 0);
       await shoot('racks-cities');
       await tab().locator('[data-part=status]', { hasText: 'any two machines' }).waitFor();

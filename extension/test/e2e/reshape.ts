@@ -105,7 +105,7 @@ export async function reshape(workbench: Workbench, editor: Editor, tally: Tally
       await button(/^Take back: Two cities/).waitFor();
       await workbench.clickUntil(button('zone z1'), button('Keep the leaders here'));
       await button('Keep the leaders here').click();
-      await tab().getByText('★ leaders').waitFor();
+      await tab().locator('[data-place="zone=z1"]').getByText('all leaders').waitFor();
       await choose(button('Add a node in z2'), 'TiDB');
       await row('One region fails', /✕ .*, if region east fails/);
       await tab()

@@ -43,13 +43,12 @@ const messages = {
 
 const style = `${cardStyle}
 main:has(.live) { max-width: 1160px; }
-.bought { display: flex; flex-wrap: wrap; align-items: center; gap: 12px 32px; }
-.bought > div { flex: 3 1 auto; max-width: 100%; }
 .bought table { font-size: 14px; }
 .bought :is(th, td) { padding-right: clamp(8px, 2vw, 20px); }
 .bought tbody th { font-weight: 600; }
 .bought .right { width: auto; }
-.bought .notes { flex: 2 1 300px; margin: 0; padding-left: 18px; list-style: disc; font-size: 14px; }`;
+.bought td { white-space: nowrap; }
+.bought .notes { padding-left: 18px; list-style: disc; font-size: 14px; }`;
 
 type Options = Pick<DesignSummaryOptions, 'language'> & Partial<DesignSummaryOptions>;
 

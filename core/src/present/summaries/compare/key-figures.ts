@@ -13,15 +13,14 @@ import { pendingFigure } from './table';
 
 const messages = {
   today: tr('today: {value}'),
-  same: tr('the same as today'),
-  survives: tr('Survives the loss of'),
+  same: tr('same as today'),
   any: tr('any {level}'),
   nothing: trAs('survives the loss of', 'nothing'),
   unknown: trAs('figure', 'unknown'),
-  mayFail: tr('Machines that may fail'),
-  podsMayFail: tr('Pods that may fail'),
+  mayFail: tr('What may fail'),
+  unit: trAs('after the number 1', '{level}'),
+  units: trAs('after a number', '{level}s'),
   anyCount: tr('any {count}'),
-  none: trAs('machines that may fail', 'none'),
   replicas: tr('with {count} replicas'),
   waits: tr('A write waits'),
   network: tr('on the network'),
@@ -65,10 +64,11 @@ export function compareKeyFigures(today: ComparedOption, option: ComparedOption)
     {
       ...figure(
         'survives',
-        survival.label,
+        message(messages.mayFail),
         survival.textOf,
         message(messages.replicas, { count: option.replicas ?? 0 }),
       ),
+      suffix: survival.suffix,
       status: survival.status,
     },
     figure(
@@ -98,7 +98,7 @@ function survivalFigure(today: ComparedOption, option: ComparedOption, hasPods: 
   const textOf: TextOf = (one) => {
     const { widest, pair } = survivedLosses(one);
     if (widest === undefined && one.losses.every(({ status }) => status !== 'failed')) return undefined;
-    if (widest === undefined) return message(differsInPairs ? messages.none : messages.nothing);
+    if (widest === undefined) return message(messages.nothing);
     return differsInPairs
       ? message(messages.anyCount, { count: pair ? 2 : 1 })
       : message(messages.any, { level: levelWord(widest.level) });
@@ -115,8 +115,10 @@ function survivalFigure(today: ComparedOption, option: ComparedOption, hasPods: 
       : shown?.status === 'ok'
         ? 'ok'
         : undefined;
-  const label = differsInPairs ? (hasPods ? messages.podsMayFail : messages.mayFail) : messages.survives;
-  return { label: message(label), textOf, status };
+  const suffix = differsInPairs
+    ? message(after.pair ? messages.units : messages.unit, { level: hasPods ? 'Pod' : 'machine' })
+    : undefined;
+  return { textOf, suffix, status };
 }
 
 function costFigure(today: ComparedOption, option: ComparedOption): KeyFigure | undefined {
