@@ -90,7 +90,7 @@ function timeNextKey(tab: Element, count: number): { times: Promise<number[]> } 
           'keydown',
           ({ timeStamp: fromMs }) =>
             new MutationObserver((_, observer) => {
-              const counts = tab.querySelector('.options tbody tr:nth-child(2) td:last-child')?.textContent;
+              const counts = tab.querySelector('.compared tbody tr:nth-child(2) td:last-child')?.textContent;
               if (!counts?.startsWith(`${count},`) || tab.querySelector(wanted) === null) return;
               observer.disconnect();
               requestAnimationFrame(() => setTimeout(() => resolve(performance.now() - fromMs)));

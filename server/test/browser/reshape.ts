@@ -95,7 +95,7 @@ export async function reshape(page: Page, tally: Tally): Promise<void> {
     const sheet = { width: 703, height: 1031 };
     await saved.setViewportSize(sheet);
     await saved.emulateMedia({ media: 'print' });
-    const table = await saved.locator('.options').boundingBox();
+    const table = await saved.locator('.compared').boundingBox();
     assert.ok(table && table.y + table.height <= sheet.height, 'the table ends on the first sheet');
     await saved.emulateMedia({ media: 'screen' });
     const picture = saved.waitForEvent('download');

@@ -64,10 +64,10 @@ h2 { font-size: 13px; margin: 20px 0 8px; }
   figure, table { break-inside: avoid; }
   .first-screen .tiles > div { padding-block: 4px; }
   .first-screen .tasks > li { min-height: 0; padding-block: 0; }
-  .options, .balance table, .tasks, .assumes, .drawings figcaption { font-size: 11px; }
-  :is(.options, .balance) tbody :is(th, td) { padding-block: 1px; }
-  .options, .drawings figcaption { line-height: 1.3; }
-  .options tbody th { white-space: nowrap; }
+  .compared, .balance table, .tasks, .assumes, .drawings figcaption { font-size: 11px; }
+  :is(.compared, .balance) tbody :is(th, td) { padding-block: 1px; }
+  .compared, .drawings figcaption { line-height: 1.3; }
+  .compared tbody th { white-space: nowrap; }
   .scrolls { overflow: visible; }
 }`;
 

@@ -20,7 +20,7 @@ export const designStyle = `${tableStyle}${alternativesStyle}${editFormStyle}${n
 .history { display: flex; gap: 14px; color: var(--link); line-height: 26px; }
 .history button:hover { text-decoration: underline; }
 .reshape [data-part=status] { display: flow-root; min-height: 88px; }
-.reshape .pending { margin-left: 40px; color: var(--faint); font-weight: 400; }
+.reshape .pending { margin: 18px 0 0 40px; font-size: 20px; color: var(--faint); font-weight: 400; }
 .reshape .tasks small { display: block; }
 .tools { display: flex; flex-wrap: wrap; gap: 6px; }
 .tool { padding: 1px 11px; border: 1px solid var(--line); border-radius: 14px; line-height: 22px; white-space: nowrap; }
@@ -51,5 +51,5 @@ p.misfit { display: flex; gap: 8px; align-items: baseline; margin-top: 8px; font
 html:has(.panel.open .reshape) { scroll-padding-bottom: 72px; }
 .reshape :is(.acts, .history) > [aria-disabled=true], .reshape .acts:not(:has(> :not([aria-disabled=true]))) { display: none; }
 .reshape .folds .acts { align-items: center; gap: 6px 12px; margin-top: 10px; }
-@container (max-width: 600px) { .reshape [data-part=status] { min-height: 106px; } .options { font-size: 12.5px; } .options :is(th, td) { padding-right: 8px; } }
+@container (max-width: 600px) { .reshape [data-part=status] { min-height: 106px; } .compared { font-size: 12.5px; } .compared :is(th, td) { padding-right: 8px; } }
 @media (forced-colors: active) { .edit { border-color: CanvasText; } }`;

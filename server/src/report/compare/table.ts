@@ -6,12 +6,12 @@ import { compareTable, equalRowsText, pendingFigure, toValue } from '#core/prese
 import { html, type Markup, prose } from '../markup';
 
 export const tableStyle = `
-.options { margin-top: 10px; border-bottom: 1px solid var(--line); font-size: 13.5px; }
-.options tbody :is(th, td) { padding-block: 6px; }
-.options tbody th { color: var(--faint); }
-.options thead th { white-space: normal; }
-.options thead small { display: block; font-size: 11.5px; }
-.options .differs { font-weight: 650; }
+.compared { margin-top: 10px; border-bottom: 1px solid var(--line); font-size: 13.5px; }
+.compared tbody :is(th, td) { padding-block: 6px; }
+.compared tbody th { color: var(--faint); }
+.compared thead th { white-space: normal; }
+.compared thead small { display: block; font-size: 11.5px; }
+.compared .differs { font-weight: 650; }
 .scrolls { overflow-x: auto; }
 .scrolls + details.equal-rows { margin: 0; border: 0; color: var(--faint); }
 @media screen { .scrolls:has(+ .equal-rows:not([open])) tr.equal { display: none; } }
@@ -44,7 +44,7 @@ export function optionsTable(
     return html`<th scope="col">${title}${subtitle && html`<small>${subtitle}</small>`}</th>`;
   });
   const folded = equalRowsText(table, language);
-  return html`<div class="scrolls"><table class="options"><thead><tr><td></td>${heads}</tr></thead><tbody>${body}</tbody></table></div>${folded && html`<details class="equal-rows"><summary>${folded}</summary></details>`}`;
+  return html`<div class="scrolls"><table class="compared"><thead><tr><td></td>${heads}</tr></thead><tbody>${body}</tbody></table></div>${folded && html`<details class="equal-rows"><summary>${folded}</summary></details>`}`;
 }
 
 /** Colours each mark of a text, and leaves its words in the colour of the page. */
