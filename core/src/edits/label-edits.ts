@@ -48,6 +48,20 @@ export function addLabels(store: Instance, labels: Readonly<Record<string, strin
   return addToConfig(config, labels);
 }
 
+/** Returns edits that give a store these labels. Its own labels are changed, and those of `server_configs` overridden. */
+export function setLabels(store: Instance, labels: Readonly<Record<string, string>>): readonly Edit[] {
+  const ownLabel = (key: string) =>
+    store.labels.find((label) => label.key === key && ['config', 'learner-config'].includes(label.where));
+  const added = Object.entries(labels).filter(([key]) => ownLabel(key) === undefined);
+  return [
+    ...Object.entries(labels).flatMap(([key, value]) => {
+      const label = ownLabel(key);
+      return label === undefined || label.value === value ? [] : setLabelValue(label, value);
+    }),
+    ...(added.length === 0 ? [] : addLabels(store, Object.fromEntries(added))),
+  ];
+}
+
 /**
  * Returns edits that add labels to `server.labels`. They follow the configuration's style: dotted keys or nested maps.
  */
@@ -78,7 +92,7 @@ function addToMap(
   }
   return map === undefined
     ? []
-    : Object.entries(labels).flatMap(([key, value]) => insertKey(map, key, value));
+    : Object.entries(labels).flatMap(([key, value]) => setPath(map, [key], value));
 }
 
 /** Returns edits that set `replication.location-labels` in TiUP's `server_configs.pd`, creating that if necessary. */

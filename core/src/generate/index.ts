@@ -45,7 +45,7 @@ export {
   type ReshapeChoices,
   reshapeChoices,
 } from './reshape/menu/choices';
-export { editsAt } from './reshape/menu/line-choices';
+export { editsAt, type LineChoice, placeQuestion } from './reshape/menu/line-choices';
 export {
   nodeKeys,
   type Wanted,

@@ -2,12 +2,14 @@
  * Builds the related places and the fixes of a violation. A related place is another position that the finding points
  * to, with a short message. Most functions for fixes return a list of zero or one fix.
  */
+
 import type { Edit, Fix, Related } from '../base/findings/finding';
 import { type Arguments, message, type Template, tr } from '../base/messages/message';
 import { setPath } from '../base/text/edit/edit';
 import { removeBranch } from '../base/text/edit/remove-branch';
 import type { MapNode, Place } from '../base/text/tree/node';
 import { find } from '../base/text/tree/walk';
+import type { RuleContext } from './context';
 
 /** Returns a related place. Returns undefined if `at` is undefined, and the finding then leaves it out. */
 export function related(
@@ -55,6 +57,24 @@ export function deferredFix(template: Template, makeEdits: () => readonly Edit[]
     },
   };
 }
+
+/** Returns a `deferredFix` that is not offered if it adds an error. It suits a guess, which the rest of the file may contradict. */
+export function triedFix(
+  { tryEdits }: RuleContext,
+  template: Template,
+  args: Arguments,
+  edits: readonly Edit[] | (() => readonly Edit[]),
+): Fix[] {
+  if (typeof edits !== 'function' && edits.length === 0) return [];
+  const tried = () => {
+    const made = typeof edits === 'function' ? edits() : edits;
+    return tryEdits === undefined || tryEdits(made) ? made : [];
+  };
+  return [deferredFix(template, tried, args)];
+}
+
+/** The most values that are offered as fixes of one finding. */
+export const maxChoices = 5;
 
 /**
  * Returns a fix that replaces the text at `at`. Pass `safeFix` as `makeFix` if `value` is the only possible correction.

@@ -12,7 +12,7 @@ import type { Cluster } from '../input/cluster/cluster';
 import type { ConstraintPlaces, PlacedWord, WrittenRule } from '../input/cluster/placement';
 import { spellingPoints } from '../input/cluster/slips/spelling';
 import type { RuleContext } from './context';
-import { choiceFix, listed } from './messages';
+import { choiceFix, listed, maxChoices } from './messages';
 import { ruleSets, type SetKind } from './placement-sets';
 import type { RuleStore } from './placement-stores';
 import type { Violation } from './rule';
@@ -92,7 +92,7 @@ function* checkConstraint(
   const label = storeLabels.get(key.toLowerCase());
   if (label === undefined) {
     const shouldReport = isKeyWritten(key, places) || !reportedKeys.has(key);
-    if (shouldReport) yield unknownKey(key, places, storeLabels, op === 'notIn');
+    if (shouldReport) yield unknownKey({ key, values }, places, storeLabels, op === 'notIn');
     reportedKeys.add(key);
     return;
   }
@@ -108,13 +108,16 @@ function* checkConstraint(
 }
 
 function unknownKey(
-  key: string,
+  { key, values }: Pick<LabelConstraint, 'key' | 'values'>,
   places: ConstraintPlaces,
   storeLabels: KnownLabels,
   isExclusion: boolean,
 ): Violation {
   const names = [...storeLabels.values()].map((label) => label.key);
   const suggestion = isKeyWritten(key, places) ? nearest(key, names) : undefined;
+  const keysWithValues = (isKeyWritten(key, places) ? [...storeLabels.values()] : []).flatMap((label) =>
+    values.every((value) => label.values.has(value)) ? label.key : [],
+  );
   return {
     at: places.key,
     template: messages.keyNowhere,
@@ -123,7 +126,9 @@ function unknownKey(
       effect: message(isExclusion ? messages.excludesNothing : messages.placedNowhere),
       known: names.length === 0 ? message(messages.none) : listed(names),
     },
-    fixes: suggestion === undefined ? [] : suggestionFix(places.key, suggestion),
+    fixes: (suggestion === undefined ? keysWithValues : [suggestion]).flatMap((name) =>
+      suggestionFix(places.key, name),
+    ),
     severity: isExclusion ? 'warning' : 'error',
   };
 }
@@ -164,7 +169,9 @@ function unknownValue(
     at,
     template: sameButForCase === undefined ? messages.valueNowhere : messages.valueCase,
     args: { key, value, near: suggestions[0] ?? '', effect: message(effect), known: listed(values) },
-    fixes: suggestions.flatMap((suggestion) => suggestionFix(at, suggestion)),
+    fixes: (suggestions.length > 0 || values.length > maxChoices ? suggestions : values).flatMap(
+      (suggestion) => suggestionFix(at, suggestion),
+    ),
     severity: matchesNoStore ? 'error' : 'warning',
   };
 }
@@ -183,6 +190,7 @@ export function* unknownLevels(
       .map((label) => label.key)
       .filter((name) => !name.startsWith('engine'));
     const suggestion = nearest(key, names);
+    const unlisted = names.filter((name) => levels.every(({ text }) => text !== name)).slice(0, maxChoices);
     yield {
       at,
       severity: 'warning',
@@ -192,7 +200,7 @@ export function* unknownLevels(
         effect: message(messages.notKeptApart),
         known: names.length === 0 ? message(messages.none) : listed(names),
       },
-      fixes: suggestion === undefined ? [] : suggestionFix(at, suggestion),
+      fixes: (suggestion === undefined ? unlisted : [suggestion]).flatMap((name) => suggestionFix(at, name)),
     };
   }
 }

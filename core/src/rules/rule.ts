@@ -54,6 +54,7 @@ export interface Violation {
   /** Other places that the finding points to. Undefined items are dropped. */
   readonly related?: readonly (Related | undefined)[];
   readonly fixes?: readonly Fix[];
+  readonly unknownPlace?: Finding['unknownPlace'];
   /**
    * Overrides the rule's severity. Use it only in cases that the rule's page in `docs/rules` describes. A higher
    * severity needs `raisesToError`.

@@ -113,6 +113,7 @@ export function toFinding(
     at: violation.at,
     related: violation.related?.filter((entry) => entry !== undefined) ?? [],
     fixes: violation.fixes ?? [],
+    ...(violation.unknownPlace === undefined ? {} : { unknownPlace: violation.unknownPlace }),
     ...(violation.upstreamPath === undefined ? {} : { upstreamPath: violation.upstreamPath }),
     ...(rule.varyingArgs === undefined ? {} : { varyingArgs: rule.varyingArgs }),
     ...(violation.topic === undefined ? {} : { topic: violation.topic }),

@@ -27,6 +27,8 @@ export interface Client {
   /** True if the client itself runs the commands of lenses and quick fixes. */
   readonly runsCommands: boolean;
   readonly showsHovers: boolean;
+  /** True if the client prefers plain text to Markdown in a hover. */
+  readonly hasPlainHovers: boolean;
   /** True if a link in a hover can run a command. */
   readonly followsCommandLinks: boolean;
   /** True if such a link can also apply a fix. */
@@ -70,6 +72,8 @@ export interface Client {
 /** The client's completion capabilities. */
 export interface CompletionClient {
   readonly hasSnippets: boolean;
+  /** True if the client prefers plain text to Markdown in an item's documentation. */
+  readonly hasPlainText: boolean;
   /** True if an item can have separate ranges for inserting and for replacing the rest of a word. */
   readonly replacesWords: boolean;
   /** True if the list can give one default range for all items. */
@@ -103,6 +107,7 @@ export function readClient(params: InitializeParams): Client {
     showsVerdict: options.showsVerdict === true,
     readsHistories: options.readsHistories === true,
     showsHovers: textDocument?.hover !== undefined,
+    hasPlainHovers: textDocument?.hover?.contentFormat?.[0] === 'plaintext',
     followsCommandLinks: options.followsCommandLinks ?? options.runsCommands === true,
     appliesFixLinks: options.followsCommandLinks === true,
     asksEdits: options.asksEdits === true,
@@ -133,6 +138,7 @@ function readCompletion(completion: CompletionClientCapabilities | undefined): C
   const item = completion?.completionItem;
   return {
     hasSnippets: item?.snippetSupport === true,
+    hasPlainText: item?.documentationFormat?.[0] === 'plaintext',
     replacesWords: item?.insertReplaceSupport === true,
     sharesRange: completion?.completionList?.itemDefaults?.includes('editRange') === true,
     sharesData: completion?.completionList?.itemDefaults?.includes('data') === true,

@@ -34,6 +34,16 @@ export interface Fix {
   readonly alsoAt?: readonly Place[];
 }
 
+/** A location that only the user knows, and that an editor asks for. */
+export interface UnknownPlace {
+  /** The location label, such as `zone`. */
+  readonly level: string;
+  /** The address of the one machine to ask about. */
+  readonly machine?: string | undefined;
+  /** The role whose machines to ask about. Without this and `machine`, the question is about all machines. */
+  readonly role?: 'pd' | 'tidb';
+}
+
 export interface Finding {
   readonly code: string;
   readonly severity: Severity;
@@ -42,6 +52,8 @@ export interface Finding {
   readonly at: Place;
   readonly related: readonly Related[];
   readonly fixes: readonly Fix[];
+  /** Set if the user can end the finding by saying where machines are. */
+  readonly unknownPlace?: UnknownPlace;
   /** The path of the faulty value, as TiDB Operator or the Kubernetes API server spells it in its own errors. */
   readonly upstreamPath?: string;
   /**

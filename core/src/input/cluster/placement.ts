@@ -3,7 +3,7 @@
  * parts.
  */
 
-import type { Place } from '../../base/text/tree/node';
+import type { MapNode, Place } from '../../base/text/tree/node';
 import type { Rule, RuleGroup, RuleRole } from '../../engines/placement/model/rule';
 
 /** A word with its place in a file. */
@@ -40,6 +40,8 @@ export interface WrittenRule {
   /** The token that names the rule: its id, or the option of a policy. */
   readonly at: Place;
   readonly countAt: Place;
+  /** The rule's object in a JSON file. A policy's rule has none. */
+  readonly map?: MapNode;
   /** The places of the constraints, in the order of `rule.labelConstraints`. */
   readonly constraints: readonly ConstraintPlaces[];
   /** The places of the location labels, in the order of `rule.locationLabels`. */

@@ -96,3 +96,9 @@ function collectEntries(map: MapNode, parentPath: string, depth: number, collect
     if (value?.kind === 'map' && depth < maxDepth) collectEntries(value, key, depth + 1, collected);
   }
 }
+
+/** Returns the map, at any depth of `map`, that has this pair itself. */
+export function holderOf(map: MapNode | undefined, pair: Pair): MapNode | undefined {
+  if (map === undefined || map.pairs.includes(pair)) return map;
+  return map.pairs.flatMap(({ value }) => holderOf(asMap(value), pair) ?? [])[0];
+}

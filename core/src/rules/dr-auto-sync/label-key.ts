@@ -1,9 +1,10 @@
 import { tr } from '../../base/messages/message';
+import { replaceWord } from '../../edits/label-edits';
 import { labelOf } from '../locations';
-import { related, relatedForFirstFew } from '../messages';
+import { choiceFix, related, relatedForFirstFew } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
-import { drAutoSyncOf } from './mode';
+import { drAutoSyncOf, storesOfSite } from './mode';
 
 /**
  * Reports that `label-key` is unset, or that some stores lack the label it names. DR auto-sync uses this label to
@@ -29,6 +30,9 @@ export const labelKey: Rule = {
       severity: areAllUnlabelled ? 'error' : 'warning',
       template: areAllUnlabelled ? messages.noStoreHasLabel : messages.someLackLabel,
       args: { key: key.text, count: unlabelledStores.length, first: unlabelledStores[0]?.id ?? '' },
+      fixes: (areAllUnlabelled ? cluster.replication.locationLabels.value : [])
+        .filter((level) => storesOfSite(context.tikv, level, mode.primary?.text ?? '').length > 0)
+        .flatMap((value) => choiceFix(messages.rename, { value }, [replaceWord(key.at, key.text, value)])),
       related: areAllUnlabelled
         ? [related(mode.at, messages.mode)]
         : relatedForFirstFew(unlabelledStores, ({ head, id }) =>
@@ -50,4 +54,5 @@ const messages = {
   ),
   storeLacksLabel: tr('{store} has no {key}.'),
   mode: tr('The mode.'),
+  rename: tr('Write {value}'),
 };

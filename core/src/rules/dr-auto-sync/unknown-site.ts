@@ -2,7 +2,7 @@ import { tr } from '../../base/messages/message';
 import { replaceWord } from '../../edits/label-edits';
 import type { Instance } from '../../input/cluster/cluster';
 import { labelOf } from '../locations';
-import { listed, related, safeFix } from '../messages';
+import { choiceFix, listed, maxChoices, related, safeFix } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { isTiUP } from '../settings';
 import { type DrSetting, drAutoSyncOf, storesOfSite } from './mode';
@@ -26,7 +26,7 @@ export const unknownSite: Rule = {
       const site = mode[name];
       if (site === undefined) yield { at: mode.at, template: messages.unset, args: { name, key: key.text } };
       else if (storesOfSite(labelledStores, key.text, site.text).length === 0)
-        yield siteWithoutStores(name, site, key, labelledStores);
+        yield siteWithoutStores(name, site, key, labelledStores, mode[name === 'dr' ? 'primary' : 'dr']);
     }
     if (mode.primary !== undefined && mode.primary.text === mode.dr?.text) {
       const args = { site: mode.dr.text };
@@ -56,6 +56,7 @@ function siteWithoutStores(
   site: DrSetting,
   key: DrSetting,
   stores: readonly Instance[],
+  otherSite: DrSetting | undefined,
 ): Violation {
   const labels = stores.flatMap((store) => labelOf(store, key.text) ?? []);
   const values = [...new Set(labels.map(({ value }) => value))];
@@ -70,7 +71,12 @@ function siteWithoutStores(
       example === undefined ? [] : [related(example.valueAt, messages.value, { value: example.value })],
     fixes:
       meant === undefined
-        ? []
+        ? values
+            .filter((value) => value !== otherSite?.text)
+            .slice(0, maxChoices)
+            .flatMap((value) =>
+              choiceFix(messages.rename, { value }, [replaceWord(site.at, site.text, value)]),
+            )
         : safeFix(messages.rename, { value: meant }, [replaceWord(site.at, site.text, meant)]),
   };
 }

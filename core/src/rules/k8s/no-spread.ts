@@ -1,6 +1,7 @@
 import { tr } from '../../base/messages/message';
-import { setPath } from '../../base/text/edit/edit';
+import { insertItem, setPath } from '../../base/text/edit/edit';
 import type { Place } from '../../base/text/tree/node';
+import { asSequence, find } from '../../base/text/tree/walk';
 import { selects } from '../../engines/scheduler/selectors';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { PodSet, Zones } from '../../input/cluster/pod-set';
@@ -57,11 +58,7 @@ export const noSpread: Rule = {
 function spreadFix(cluster: Cluster): Fix[] {
   if (cluster.kind !== 'tidbcluster') return [];
   const zoneLevel = cluster.replication.locationLabels.value.find(isZoneKey);
-  // A constraint needs the real Node label. TiDB Operator translates the short name `zone` only in PD's location
-  // labels.
-  const zoneKeys =
-    zoneLevel === undefined ? [] : [zoneLevel === 'zone' ? 'topology.kubernetes.io/zone' : zoneLevel];
-  const keys = [...zoneKeys, 'kubernetes.io/hostname'];
+  const keys = [...(zoneLevel === undefined ? [] : [nodeLabelOf(zoneLevel)]), 'kubernetes.io/hostname'];
   const hasSeveralTiKVSets = podSetsOf(cluster, 'tikv').length > 1;
   const sets = podSetsOf(cluster, 'pd', 'tikv', 'tidb').filter(
     ({ role, instances, scheduling: { spread, apart: isKeptApart, zones } }) =>
@@ -73,7 +70,23 @@ function spreadFix(cluster: Cluster): Fix[] {
   const constraints = keys.map((topologyKey) => ({ topologyKey }));
   const edits = sets.flatMap(({ pods }) => setPath(pods, ['topologySpreadConstraints'], constraints));
   const name = listed(sets.map((set) => set.name));
-  return choiceFix(tr('Spread {name} by {keys}'), { name, keys: listed(keys) }, edits);
+  return choiceFix(spreadTitle, { name, keys: listed(keys) }, edits);
+}
+
+const spreadTitle = tr('Spread {name} by {keys}');
+
+/** A constraint needs the real Node label. TiDB Operator translates the short name `zone` only in PD's location labels. */
+function nodeLabelOf(zoneLevel: string): string {
+  return zoneLevel === 'zone' ? 'topology.kubernetes.io/zone' : zoneLevel;
+}
+
+/** Returns a fix that adds the zones to the spread constraints that apply to a set: its own, or else the cluster's. */
+export function zoneSpreadFix(cluster: Cluster, { name, pods, spec }: PodSet, zoneLevel: string): Fix[] {
+  if (cluster.kind !== 'tidbcluster') return [];
+  const [key, topologyKey] = ['topologySpreadConstraints', nodeLabelOf(zoneLevel)];
+  const list = [pods, spec].map((map) => asSequence(find(map, key)?.value)).find((one) => one?.items.length);
+  const edits = list ? insertItem(list, { topologyKey }) : setPath(pods, [key], [{ topologyKey }]);
+  return choiceFix(spreadTitle, { name, keys: topologyKey }, edits);
 }
 
 /**

@@ -2,6 +2,7 @@ import { tr } from '../../base/messages/message';
 import { isZoneKey } from '../../input/formats/operator/scheduling';
 import { related } from '../messages';
 import type { Rule } from '../rule';
+import { zoneSpreadFix } from './no-spread';
 import { podSetsOf } from './pod-sets';
 
 export const zoneNotSpread: Rule = {
@@ -32,6 +33,7 @@ export const zoneNotSpread: Rule = {
       ),
       args: { level: zoneLevel, count: set.instances.length },
       related: [related(firstConstraint?.at, tr('The constraint.'))],
+      fixes: zoneSpreadFix(cluster, set, zoneLevel),
     };
   },
 };

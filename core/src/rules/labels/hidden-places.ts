@@ -1,7 +1,5 @@
 import { spareMembers } from '../../base/facts/majority';
 import { tr } from '../../base/messages/message';
-import { asScalar } from '../../base/text/tree/walk';
-import { replaceWord } from '../../edits/label-edits';
 import type { KubernetesNode } from '../../engines/scheduler/model';
 import type { Cluster } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
@@ -16,6 +14,7 @@ import {
 } from '../../input/formats/operator/places/store-labels';
 import { choiceFix } from '../messages';
 import type { Rule } from '../rule';
+import { levelsFix, renameLevel } from './level-fixes';
 
 const messages = {
   own: tr(
@@ -48,21 +47,21 @@ export const hiddenPlaces: Rule = {
     // Some zone must have enough stores for a majority. With two zones, no label would help.
     const isExposed =
       !zones.includes('') && zones.length > 2 && spare > 0 && context.tikv.length > spare * zones.length;
-    if (first && isExposed && hasOnlyHosts)
+    if (first && isExposed && hasOnlyHosts) {
+      const standard = commonKey(nodes, 'zone') ?? 'zone';
       yield {
         at: first.at,
         template: messages.unlisted,
-        args: { count: zones.length, level: first.name, standard: commonKey(nodes, 'zone') ?? 'zone' },
+        args: { count: zones.length, level: first.name, standard },
+        fixes: levelsFix(cluster, context, [standard, ...levels.map(({ name }) => name)]),
       };
+    }
     for (const { name: level, at } of levels) {
       const keys = standardKeys.get(level);
       const node = keys && misleadingNode(cluster, nodes, level);
       if (!node) continue;
       const value = node.labels.get(level);
       const meant = commonKey(nodes, level);
-      const { isolationLevel, isolationLevelNode } = cluster.replication;
-      const isolation = isolationLevel.value === level ? asScalar(isolationLevelNode) : undefined;
-      const places = isolation ? [at, isolation] : [at];
       const template = value === undefined ? messages.deprecated : messages.own;
       yield {
         at,
@@ -75,11 +74,7 @@ export const hiddenPlaces: Rule = {
           old: keys[1] ?? '',
         },
         fixes: meant
-          ? choiceFix(
-              tr('Change it to {meant}'),
-              { meant },
-              places.map((one) => replaceWord(one, level, meant)),
-            )
+          ? choiceFix(tr('Change it to {meant}'), { meant }, renameLevel(cluster, { name: level, at }, meant))
           : [],
         topic: 'labels/unknown-to-nodes',
       };

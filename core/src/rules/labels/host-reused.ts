@@ -1,9 +1,12 @@
 import { tr } from '../../base/messages/message';
+import { setLabels } from '../../edits/label-edits';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
-import { byMachine, domainsOf, type Level, type LocatedStore } from '../locations';
-import { listed, related, relatedForFirstFew } from '../messages';
-import type { Rule, Violation } from '../rule';
+import type { RuleContext } from '../context';
+import { byMachine, domainsOf, type Level, type LocatedStore, labelOf } from '../locations';
+import { deferredFix, listed, related, relatedForFirstFew } from '../messages';
+import type { Fix, Rule, Violation } from '../rule';
+import { addressLabelOf } from './store-fixes';
 
 /**
  * Reports different machines that have the same labels on all levels. It applies only if the finest level is a machine
@@ -20,7 +23,7 @@ export const hostReused: Rule = {
     if (finest === undefined || !isMachineLevel(finest.name)) return;
     for (const role of ['tikv', 'tiflash'] as const) {
       for (const machines of machinesWithSameLabels(context.locatedStores(role), levels.length - 1))
-        yield* violationFor(finest, machines);
+        yield* violationFor(finest, machines, context);
     }
   },
 };
@@ -59,9 +62,15 @@ const messages = {
     '{count} addresses ({machines}) have {key}: {value} in one location, so PD treats them as one machine. That is right if they are addresses or virtual machines of one physical machine. Otherwise give each its own value.',
   ),
   other: tr('{machine} has it too.'),
+  own: tr('Label {machines} with its own address as {key}'),
+  owns: tr('Label {machines} with their own addresses as {key}'),
 };
 
-function* violationFor(finest: Level, machines: readonly StoreLabel[]): Generator<Violation> {
+function* violationFor(
+  finest: Level,
+  machines: readonly StoreLabel[],
+  context: RuleContext,
+): Generator<Violation> {
   const [first, second, ...rest] = machines;
   if (first === undefined || second === undefined) return;
   const address = ({ store }: StoreLabel) => store.host?.value ?? store.id;
@@ -80,5 +89,24 @@ function* violationFor(finest: Level, machines: readonly StoreLabel[]): Generato
     related: relatedForFirstFew(otherPlaces, (each) =>
       related(each.label.valueAt, messages.other, { machine: address(each) }),
     ),
+    // A value for all stores names none of them, so the first machine does not keep it.
+    fixes: ownNamesFix(first.label.where === 'server-configs' ? machines : [second, ...rest], context),
   };
+}
+
+/** Returns the fix that names these machines by their addresses, in the labels of all their stores. */
+function ownNamesFix(machines: readonly StoreLabel[], context: RuleContext): Fix[] {
+  const key = machines[0]?.label.key ?? '';
+  const addresses = machines.map(({ store }) => store.host?.value ?? '');
+  const edits = () =>
+    [...context.tikv, ...context.ofRole('tiflash')]
+      .filter((store) => addresses.includes(store.host?.value ?? '') && labelOf(store, key))
+      .flatMap((store) => setLabels(store, { [key]: addressLabelOf(store) }));
+  if (addresses.includes('')) return [];
+  return [
+    deferredFix(machines.length > 1 ? messages.owns : messages.own, edits, {
+      machines: listed(addresses),
+      key,
+    }),
+  ];
 }

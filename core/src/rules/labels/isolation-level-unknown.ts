@@ -2,14 +2,16 @@ import { nearest } from '../../base/findings/nearest';
 import { tr } from '../../base/messages/message';
 import { asScalar } from '../../base/text/tree/walk';
 import { replaceWord } from '../../edits/label-edits';
+import { fullLevelName } from '../../input/cluster/level-names';
 import { listed, related, safeFix } from '../messages';
 import type { Rule } from '../rule';
+import { isolationFixes, levelsFix, likelyLevels } from './level-fixes';
 
 export const isolationLevelUnknown: Rule = {
   code: 'labels/isolation-level-unknown',
   severity: 'error',
   title: tr('isolation-level is not one of the location-labels'),
-  check: function* (cluster) {
+  check: function* (cluster, context) {
     const { isolationLevel, isolationLevelNode, locationLabels } = cluster.replication;
     const scalar = asScalar(isolationLevelNode);
     const level = isolationLevel.value;
@@ -17,12 +19,21 @@ export const isolationLevelUnknown: Rule = {
     const meant = nearest(level, locationLabels.value);
     const args = { level, levels: listed(locationLabels.value), meant: meant ?? '' };
     const hasNoLevels = locationLabels.value.length === 0;
+    const likely = hasNoLevels
+      ? likelyLevels(cluster, context).map((key) => (fullLevelName(level, [key]) === key ? level : key))
+      : [];
     yield {
       at: scalar,
       template: hasNoLevels ? messages.noLevels : meant === undefined ? messages.unknown : messages.misspelt,
       args,
       related: [related(locationLabels.at, messages.levels)],
-      fixes: meant === undefined ? [] : safeFix(messages.rename, args, [replaceWord(scalar, level, meant)]),
+      fixes:
+        meant === undefined
+          ? [
+              ...(likely.includes(level) ? levelsFix(cluster, context, likely) : []),
+              ...isolationFixes(cluster, context),
+            ]
+          : safeFix(messages.rename, args, [replaceWord(scalar, level, meant)]),
     };
   },
 };

@@ -2,11 +2,14 @@ import { append } from '../../base/collections/maps';
 import { rememberedEach } from '../../base/collections/remembered';
 import { tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
+import { asScalar } from '../../base/text/tree/walk';
 import { isTemplate } from '../../base/text/yaml/templates';
 import { keyPlace, replaceWord } from '../../edits/label-edits';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
-import { related, relatedForFirstFew, safeFix } from '../messages';
+import { labelOf } from '../locations';
+import { maxChoices, related, relatedForFirstFew, safeFix, triedFix } from '../messages';
 import type { Rule } from '../rule';
+import { labelKeysOf } from './level-fixes';
 import { renameToLevels } from './other-names';
 
 /** Returns true if a label key matches TiKV's pattern. PD uses the same pattern for location labels and store labels. */
@@ -52,7 +55,12 @@ export const keyPattern: Rule = {
       const [at, ...others] = places;
       if (at === undefined) continue;
       const meant = intendedKey(key, validKeys);
-      const edits = places.map((place) => replaceWord(place, key, meant ?? ''));
+      const isolation = asScalar(cluster.replication.isolationLevelNode);
+      const renamed = (name: string) =>
+        (isolation?.text === key ? [...places, isolation] : places).map((place) =>
+          replaceWord(place, key, name),
+        );
+      const together = meant === undefined ? renameToLevels(context.locations) : [];
       yield {
         at,
         template: meant === undefined ? messages.refused : messages.meant,
@@ -60,8 +68,12 @@ export const keyPattern: Rule = {
         related: relatedForFirstFew(others, (place) => related(place, tr('Here too.'))),
         fixes:
           meant === undefined
-            ? renameToLevels(context.locations)
-            : safeFix(messages.replace, { key, meant }, edits),
+            ? together.length > 0
+              ? together
+              : possibleKeys(key, locationLabels.value, stores).flatMap((name) =>
+                  triedFix(context, messages.replace, { key, meant: name }, renamed(name)),
+                )
+            : safeFix(messages.replace, { key, meant }, renamed(meant)),
       };
     }
   },
@@ -83,6 +95,23 @@ function intendedKey(key: string, used: ReadonlySet<string>): string | undefined
     (other) => isLabelKey(other) && lettersAndDigits(other) === lettersAndDigits(key),
   );
   return similarKey ?? (isLabelKey(key.trim()) ? key.trim() : undefined);
+}
+
+/**
+ * Returns the keys that an invalid one may stand for: the levels that its stores lack, or the stores' keys that are no
+ * levels. Without any, it is the key with dashes for its other characters.
+ */
+function possibleKeys(key: string, levels: readonly string[], stores: readonly Instance[]): string[] {
+  const owners = stores.filter((store) => labelOf(store, key));
+  const unmatched = (
+    levels.includes(key)
+      ? labelKeysOf(stores).filter((other) => !levels.includes(other))
+      : levels.filter((level) => owners.every((store) => !labelOf(store, level)))
+  ).filter(isLabelKey);
+  if (unmatched.length > 0) return unmatched.slice(0, maxChoices);
+  const dashed = key.replace(/[^A-Za-z0-9]+/g, '-').replace(/^-|-$/g, '');
+  // A key in another script leaves no letters.
+  return dashed === '' ? ['zone', 'rack', 'host'].filter((name) => !levels.includes(name)) : [dashed];
 }
 
 const refusal = tr('“{key}” cannot be a label key: TiKV and PD do not start with it.');

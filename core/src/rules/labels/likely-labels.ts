@@ -1,15 +1,13 @@
 /** Builds fixes for a store that lacks location labels and has no other store on its machine to copy them from. */
+import type { UnknownPlace } from '../../base/findings/finding';
 import { tr } from '../../base/messages/message';
-import { addLabels } from '../../edits/label-edits';
+import { setLabels } from '../../edits/label-edits';
 import type { Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { subnetOf } from '../../input/cluster/subnets';
 import { type Level, labelOf } from '../locations';
-import { choiceFix } from '../messages';
+import { choiceFix, maxChoices } from '../messages';
 import type { Fix } from '../rule';
-
-/** With more candidates than this, no fix is offered. */
-const maxChoices = 5;
 
 const title = tr('Add the labels {labels}');
 
@@ -26,15 +24,15 @@ export function likelyLabelFixes(
   const host = store.host?.value ?? '';
   const missingKeys = missingLevels.map(({ name }) => name);
   const others = stores.filter((other) => other !== store);
-  // No fix is offered if the store has a label with an empty value, or with a key that no other store has. That label
-  // is probably the missing one, and must be corrected instead.
-  const hasSuspectLabel = store.labels.some(
-    ({ key, value }) => value === '' || others.every((other) => !labelOf(other, key)),
-  );
+  // No fix is offered if the store has a key that no other store has. That label is probably the missing one, and must
+  // be corrected instead.
+  const hasSuspectLabel = store.labels.some(({ key }) => others.every((other) => !labelOf(other, key)));
   const isHostValidAsLabel = /^\w[\w.-]*$/.test(host);
   if (hasSuspectLabel || !isHostValidAsLabel || others.some((other) => other.host?.value === host)) return [];
   const agreeingStores = others.filter((other) =>
-    store.labels.every(({ key, value }) => isMachineLevel(key) || labelOf(other, key)?.value === value),
+    store.labels.every(
+      ({ key, value }) => value === '' || isMachineLevel(key) || labelOf(other, key)?.value === value,
+    ),
   );
   const subnet = subnetOf(store);
   const agreeingInSubnet = agreeingStores.filter(
@@ -54,6 +52,11 @@ export function likelyLabelFixes(
     if (labelsByText.size > maxChoices) return [];
   }
   return [...labelsByText].flatMap(([text, labels]) =>
-    choiceFix(title, { labels: text }, addLabels(store, labels)),
+    choiceFix(title, { labels: text }, setLabels(store, labels)),
   );
+}
+
+/** Returns the question for the coarsest level that a store lacks. */
+export function unknownPlaceOf({ host }: Instance, [level]: readonly Level[]): UnknownPlace | undefined {
+  return level && host && { level: level.name, machine: host.value };
 }

@@ -2,14 +2,14 @@ import type { Fix } from '../../base/findings/finding';
 import { tr } from '../../base/messages/message';
 import { removeBranch } from '../../base/text/edit/remove-branch';
 import type { Pair } from '../../base/text/tree/node';
-import { asMap } from '../../base/text/tree/walk';
+import { asMap, asScalar, asSequence } from '../../base/text/tree/walk';
 import { setLocationLabels } from '../../edits/label-edits';
-import type { Cluster, Instance } from '../../input/cluster/cluster';
-import { findAll } from '../../input/formats/keys';
+import type { Cluster } from '../../input/cluster/cluster';
+import { findAll, holderOf } from '../../input/formats/keys';
 import type { RuleContext } from '../context';
 import { choiceFix } from '../messages';
 import type { Rule } from '../rule';
-import { findSetting, isTiUP } from '../settings';
+import { isTiUP } from '../settings';
 
 export const locationLabelsOnInstance: Rule = {
   code: 'labels/location-labels-on-instance',
@@ -25,22 +25,25 @@ export const locationLabelsOnInstance: Rule = {
           template: tr(
             'TiUP refuses location-labels in the config of a single PD. Move them to `server_configs.pd`.',
           ),
-          fixes: moveToSharedFix(cluster, context, pd, pair),
+          fixes: moveToSharedFix(cluster, context, pair),
         };
       }
     }
   },
 };
 
-/**
- * Returns a fix that moves the setting to `server_configs.pd`. The setting must occur only once, and be written as one
- * dotted key directly under the instance's `config`. Otherwise there is no fix.
- */
-function moveToSharedFix(cluster: Cluster, context: RuleContext, pd: Instance, pair: Pair): Fix[] {
-  const config = pd.config;
-  const levels = cluster.replication.locationLabels.value;
-  if (config?.kind !== 'map' || !config.pairs.includes(pair) || levels.length === 0) return [];
-  if (findSetting(cluster, context, 'pd', 'replication.location-labels').length > 1) return [];
-  const edits = [...removeBranch(config, pair), ...setLocationLabels(cluster, levels)];
-  return choiceFix(tr('Move them to server_configs.pd'), {}, edits);
+/** Returns a fix that removes the setting from every PD, and writes the levels of `pair` into `server_configs.pd`. */
+function moveToSharedFix(cluster: Cluster, context: RuleContext, pair: Pair): Fix[] {
+  const levels = asSequence(pair.value)?.items.flatMap((item) => asScalar(item)?.text ?? []) ?? [];
+  const removals = context.ofRole('pd').flatMap(({ config }) =>
+    findAll(asMap(config), 'replication.location-labels').flatMap((found) => {
+      const holder = holderOf(asMap(config), found.pair);
+      return holder ? removeBranch(holder, found.pair) : [];
+    }),
+  );
+  if (levels.length === 0 || removals.length === 0) return [];
+  return choiceFix(tr('Move them to server_configs.pd'), {}, [
+    ...removals,
+    ...setLocationLabels(cluster, levels),
+  ]);
 }

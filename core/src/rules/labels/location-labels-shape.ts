@@ -5,10 +5,12 @@ import type { ScalarNode, YamlNode } from '../../base/text/tree/node';
 import { asScalar, resolve } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isString } from '../../input/formats/tiup/decode';
+import type { RuleContext } from '../context';
 import { safeFix } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { findSetting, isTiUP } from '../settings';
 import { isLabelKey } from './key-pattern';
+import { levelsFix, likelyLevels } from './level-fixes';
 
 export const locationLabelsShape: Rule = {
   code: 'labels/location-labels-shape',
@@ -19,8 +21,16 @@ export const locationLabelsShape: Rule = {
     for (const { pair } of findSetting(cluster, context, 'pd', 'replication.location-labels')) {
       const node = resolve(pair.value);
       if (node === undefined) continue;
-      if (node.kind === 'sequence') yield* checkItems(cluster, node.items);
-      else if (node.kind === 'map' || node.text !== '') yield notAList(cluster, node, context.tikv);
+      const found =
+        node.kind === 'sequence'
+          ? checkItems(cluster, node.items)
+          : node.kind === 'map' || node.text !== ''
+            ? [notAList(cluster, node, context.tikv)]
+            : [];
+      for (const one of found)
+        yield one.fixes?.length
+          ? one
+          : { ...one, fixes: levelsFix(cluster, context, meantLevels(node, cluster, context)) };
     }
   },
 };
@@ -34,6 +44,17 @@ const messages = {
   write: tr('Write it as a list: {levels}'),
   quote: tr('Put {value} in quotes'),
 };
+
+/** Returns the names in a value of any shape, or the likely levels if it has no valid ones. */
+function meantLevels(node: YamlNode, cluster: Cluster, context: RuleContext): readonly string[] {
+  const namesIn = (one: YamlNode | undefined): readonly string[] => {
+    if (one?.kind === 'scalar') return levelNamesIn(one.text, context.tikv);
+    if (one?.kind === 'map') return one.pairs.map(({ key }) => key.text);
+    return one?.kind === 'sequence' ? one.items.flatMap((item) => namesIn(resolve(item))) : [];
+  };
+  const names = namesIn(node);
+  return names.length > 0 && names.every(isLabelKey) ? names : likelyLevels(cluster, context);
+}
 
 function notAList(cluster: Cluster, node: YamlNode, tikv: readonly Instance[]): Violation {
   const scalar = asScalar(node);

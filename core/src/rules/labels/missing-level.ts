@@ -10,7 +10,7 @@ import { listed, related, safeFix } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { onKubernetes } from '../settings';
 import { isLabelKey } from './key-pattern';
-import { likelyLabelFixes } from './likely-labels';
+import { likelyLabelFixes, unknownPlaceOf } from './likely-labels';
 import { misspeltKey } from './misspelt';
 
 export const missingLevel: Rule = {
@@ -82,6 +82,7 @@ function violation(store: Instance, missingLevels: readonly Level[], stores: rea
       ...copyFromMachineFix(store, missingLevels, stores),
       ...likelyLabelFixes(store, missingLevels, stores),
     ],
+    unknownPlace: unknownPlaceOf(store, missingLevels),
   };
 }
 

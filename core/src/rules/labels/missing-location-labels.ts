@@ -1,14 +1,12 @@
 import { tr } from '../../base/messages/message';
 import { keyPlace, setLocationLabels } from '../../edits/label-edits';
-import type { Cluster, Instance, Label } from '../../input/cluster/cluster';
-import { rankOf } from '../../input/cluster/level-names';
+import type { Cluster, Label } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
-import { labelOf } from '../locations';
 import { choiceFix, listed, related, relatedForFirstFew } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { findMisspelt, findSetting, isTiUP, onKubernetes, sectionKey } from '../settings';
 import { missingOnKubernetes } from './kubernetes-levels';
-import { coarseToFine } from './nesting';
+import { labelKeysOf, levelsFix, likelyLevels, suggestedLevels } from './level-fixes';
 
 export const missingLocationLabels: Rule = {
   code: 'labels/missing-location-labels',
@@ -17,7 +15,8 @@ export const missingLocationLabels: Rule = {
   facts: ['locationLabels'],
   check: function* (cluster, context) {
     const kubernetesViolation = onKubernetes(cluster) ? missingOnKubernetes(cluster, context) : undefined;
-    if (kubernetesViolation !== undefined) yield kubernetesViolation;
+    if (kubernetesViolation !== undefined)
+      yield { ...kubernetesViolation, fixes: levelsFix(cluster, context, likelyLevels(cluster, context)) };
     if (!isTiUP(cluster) || cluster.replication.locationLabels.value.length > 0) return;
     if (findSetting(cluster, context, 'pd', 'replication.location-labels').length > 0) return;
     const firstLabelOfEachStore = context.tikv.flatMap((store) => store.labels.slice(0, 1));
@@ -52,8 +51,8 @@ function violation(
   first: Label,
   others: readonly Label[],
 ): Violation {
-  const keys = [...new Set(context.tikv.flatMap((store) => store.labels.map((label) => label.key)))];
-  const levels = suggestedLevels(keys, context.tikv);
+  const keys = labelKeysOf(context.tikv);
+  const levels = suggestedLevels(context.tikv);
   // With no more stores than replicas, each store holds a copy, so labels do not affect placement.
   const labelsAffectPlacement = context.tikv.length > cluster.replication.maxReplicas.value;
   const suggestion = labelsAffectPlacement ? messages.suggest : messages.suggestForFewStores;
@@ -69,22 +68,10 @@ function violation(
           related(sectionKey(cluster, 'pd'), messages.pd),
           ...relatedForFirstFew(others, (label) => related(keyPlace(label), messages.alsoIgnored)),
         ],
-    fixes:
-      levels.length > 0 && typo === undefined
+    fixes: typo
+      ? []
+      : levels.length > 0
         ? choiceFix(messages.set, { levels: `[${levels.join(', ')}]` }, setLocationLabels(cluster, levels))
-        : [],
+        : levelsFix(cluster, context, likelyLevels(cluster, context)),
   };
-}
-
-/**
- * Returns the keys to suggest as levels, coarse to fine. A key must be a well-known location name, such as `zone`, and
- * more than half of the stores must have it. Other keys, such as `disk`, are for placement rules.
- */
-function suggestedLevels(keys: readonly string[], stores: readonly Instance[]): string[] {
-  const locationKeys = keys.filter(
-    (key) =>
-      rankOf(key) !== undefined &&
-      stores.filter((store) => labelOf(store, key) !== undefined).length > stores.length / 2,
-  );
-  return coarseToFine(locationKeys, stores);
 }

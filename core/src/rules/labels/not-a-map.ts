@@ -3,12 +3,12 @@ import { rememberedEach } from '../../base/collections/remembered';
 import { message, tr } from '../../base/messages/message';
 import { flowText } from '../../base/text/edit/render';
 import type { MapNode, YamlNode } from '../../base/text/tree/node';
-import { resolve } from '../../base/text/tree/walk';
+import { asMap, asScalar, resolve } from '../../base/text/tree/walk';
 import type { Role } from '../../input/cluster/cluster';
 import { configEntries } from '../../input/formats/keys';
 import { textLabels } from '../../input/formats/tiup/text-labels';
-import { related, relatedForFirstFew, safeFix } from '../messages';
-import type { Rule } from '../rule';
+import { choiceFix, related, relatedForFirstFew, safeFix } from '../messages';
+import type { Fix, Rule } from '../rule';
 import { configMaps, isTiUP } from '../settings';
 
 /** The key that holds the labels of each role. */
@@ -47,7 +47,12 @@ export const labelsNotAMap: Rule = {
         },
         related: relatedForFirstFew(others, (at) => related(at, messages.more)),
         fixes:
-          edits.length < nonMapValues.length ? [] : safeFix(messages.write, { count: edits.length }, edits),
+          edits.length < nonMapValues.length
+            ? guessedMapsFix(
+                nonMapValues,
+                role === 'tidb' ? ['zone'] : cluster.replication.locationLabels.value,
+              )
+            : safeFix(messages.write, { count: edits.length }, edits),
       };
     }
   },
@@ -69,6 +74,29 @@ function asYamlMap(text: YamlNode): string | undefined {
   const labels = textLabels(text);
   if (labels === undefined) return undefined;
   return flowText(Object.fromEntries(labels.map(({ key, value }) => [key, value])));
+}
+
+/** Returns a fix that joins a list of maps into one map, and takes bare values for those of the levels in their order. */
+function guessedMapsFix(values: readonly YamlNode[], levels: readonly string[]): Fix[] {
+  const edits = values.flatMap((at) => {
+    const items = at.kind === 'sequence' ? at.items : [at];
+    const words = items.flatMap(
+      (item) =>
+        asScalar(item)
+          ?.text.trim()
+          .split(/[\s,]+/) ?? [],
+    );
+    const labels = [
+      ...words.map((word, index) => [levels[index], word]),
+      ...items
+        .flatMap((item) => asMap(item)?.pairs ?? [])
+        .map(({ key, value }) => [key.text, asScalar(value)?.text]),
+    ];
+    const isReadable = labels.length > 0 && labels.flat().every((text) => /^[\w./-]+$/.test(text ?? ''));
+    const newText = asYamlMap(at) ?? (isReadable ? flowText(Object.fromEntries(labels)) : undefined);
+    return newText === undefined ? [] : { at, newText };
+  });
+  return edits.length < values.length ? [] : choiceFix(messages.write, { count: edits.length }, edits);
 }
 
 const messages = {

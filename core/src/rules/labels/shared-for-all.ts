@@ -5,6 +5,7 @@ import type { LocatedStore } from '../locations';
 import { listed, related } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
+import { labellingOf } from './store-fixes';
 
 export const sharedForAll: Rule = {
   code: 'labels/shared-for-all',
@@ -29,6 +30,11 @@ export const sharedForAll: Rule = {
         values: listed([...new Set(labels.map(({ key, value }) => `${key}=${value}`))]),
       },
       related: [related(finest.at, tr('PD expects this label.'))],
+      ...labellingOf(
+        cluster,
+        context,
+        levels.map(({ name }) => name),
+      ),
     };
   },
 };

@@ -9,6 +9,7 @@ import { byMachine, type Domain, labelOf } from '../locations';
 import { choiceFix, related, relatedForFirstFew } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { findSetting, isTiUP } from '../settings';
+import { labellingOf } from './store-fixes';
 
 /** Reports stores that share a machine without a label that tells PD so. PD may then put two copies of a Region there. */
 export const sharedMachine: Rule = {
@@ -56,7 +57,8 @@ function checkFragment(cluster: Cluster, context: RuleContext): Violation | unde
   const groups = storesOfSharedMachines(context.tikv).filter((group) =>
     group.some(({ labels }) => labels.length === 0),
   );
-  return violation(groups, messages.noLabels, {});
+  const found = violation(groups, messages.noLabels, {});
+  return found && { ...found, ...labellingOf(cluster, context, [newLevel]) };
 }
 
 /**

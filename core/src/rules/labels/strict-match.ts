@@ -1,9 +1,12 @@
 import { tr } from '../../base/messages/message';
+import { setReplication } from '../../edits/set-replication';
 import { engineKey, engineRoleKey } from '../../engines/placement/store/label';
 import { refusedLabelKeys } from '../../model/description/stores';
-import { listed, related } from '../messages';
+import { labelOf } from '../locations';
+import { choiceFix, listed, related } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
+import { likelyLabelFixes, unknownPlaceOf } from './likely-labels';
 
 const messages = {
   differ: tr(
@@ -12,6 +15,7 @@ const messages = {
   automaticLabels: tr(
     'PD refuses {store}: its labels differ from location-labels in {keys}, and this version also counts those that TiFlash gives itself. Switch strictly-match-label off.',
   ),
+  switchOff: tr('Switch strictly-match-label off'),
 };
 
 export const strictMatch: Rule = {
@@ -20,7 +24,7 @@ export const strictMatch: Rule = {
   title: tr('PD refuses a store because of strictly-match-label'),
   facts: ['locationLabels', 'storeLabels'],
   varyingArgs: ['store'],
-  check: function* (cluster) {
+  check: function* (cluster, context) {
     const { strictlyMatchLabel, locationLabels } = cluster.replication;
     if (!strictlyMatchLabel.value || !isTiUP(cluster)) return;
     for (const instance of cluster.instances) {
@@ -31,11 +35,19 @@ export const strictMatch: Rule = {
       // TiFlash gives itself the engine labels, so the user cannot remove them.
       const hasAutomaticLabel =
         role === 'tiflash' && refusedKeys.some((key) => key === engineKey || key === engineRoleKey);
+      const missing = context.locations.levels.filter(({ name }) => !labelOf(instance, name));
+      // Labels end the finding only if they are all that is wrong.
+      const lacksOnly = missing.length === refusedKeys.length;
       yield {
         at: head,
         template: hasAutomaticLabel ? messages.automaticLabels : messages.differ,
         args: { store: id, keys: listed(refusedKeys) },
         related: [related(strictlyMatchLabel.at, tr('It is switched on here.'))],
+        fixes: [
+          ...(lacksOnly ? likelyLabelFixes(instance, missing, [...context.tikv, instance]) : []),
+          ...choiceFix(messages.switchOff, {}, setReplication(cluster, 'strictly-match-label', false)),
+        ],
+        unknownPlace: lacksOnly ? unknownPlaceOf(instance, missing) : undefined,
       };
     }
   },

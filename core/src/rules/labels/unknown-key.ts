@@ -3,14 +3,20 @@ import { rememberedEach } from '../../base/collections/remembered';
 import type { Group } from '../../base/collections/remembered-groups';
 import type { Fix } from '../../base/findings/finding';
 import { tr } from '../../base/messages/message';
+import { removeBranch } from '../../base/text/edit/remove-branch';
+import { asMap } from '../../base/text/tree/walk';
 import { keyPlace, renameLabelKey } from '../../edits/label-edits';
-import type { Instance, Label } from '../../input/cluster/cluster';
+import type { Cluster, Instance, Label } from '../../input/cluster/cluster';
 import { rankOf } from '../../input/cluster/level-names';
+import { findBelow, holderOf } from '../../input/formats/keys';
+import type { RuleContext } from '../context';
 import { type Level, type Locations, labelOf } from '../locations';
-import { choiceFix, listed, related, relatedForFirstFew, safeFix } from '../messages';
+import { choiceFix, listed, related, relatedForFirstFew, safeFix, triedFix } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { isLabelKey } from './key-pattern';
+import { levelsFix } from './level-fixes';
 import { keyInPlaceOfLevel, misspeltKey } from './misspelt';
+import { coarseToFine } from './nesting';
 import { renameToLevels } from './other-names';
 
 export const unknownKey: Rule = {
@@ -23,7 +29,11 @@ export const unknownKey: Rule = {
     if (locations.levels.length === 0) return;
     for (const labels of unknownByKey(tikv, locations)) {
       // A `tiup-meta` file is TiUP's record of a deployed cluster. An imported cluster, which is `shown`, runs too.
-      yield violation(labels, locations, cluster.kind === 'tiup-meta' || cluster.shown !== undefined);
+      const isDeployed = cluster.kind === 'tiup-meta' || cluster.shown !== undefined;
+      const found = violation(labels, locations, isDeployed);
+      yield found.fixes?.length || isDeployed
+        ? found
+        : { ...found, fixes: otherFixes(labels, cluster, context) };
     }
   },
 };
@@ -66,6 +76,7 @@ const messages = {
   alsoOnStore: tr('{store} has it too.'),
   levels: tr('The location labels.'),
   rename: tr('Rename {key} to {meant}'),
+  remove: tr('Remove the label {key} from the stores'),
 };
 
 function violation(storeLabels: Group<StoreLabel>, locations: Locations, isDeployed: boolean): Violation {
@@ -119,4 +130,23 @@ function synonymFixes(storeLabels: readonly StoreLabel[], levels: readonly Level
 function renameKeys(storeLabels: readonly StoreLabel[], meant: string, makeFix: typeof safeFix): Fix[] {
   const edits = storeLabels.map(({ label }) => renameLabelKey(label, meant));
   return makeFix(messages.rename, { key: storeLabels[0]?.label.key ?? '', meant }, edits);
+}
+
+/** Returns the fixes for a key that resembles no level: it stands for a level that its stores lack, is a new one, or goes. */
+function otherFixes(storeLabels: Group<StoreLabel>, cluster: Cluster, context: RuleContext): Fix[] {
+  const { key } = storeLabels[0].label;
+  const levels = cluster.replication.locationLabels.value;
+  const lacking = levels.filter((level) => storeLabels.every(({ store }) => !labelOf(store, level)));
+  const removals = storeLabels.flatMap(({ store }) => {
+    const config = asMap(store.config);
+    const pair = findBelow(config, 'server.labels').find(({ rest }) => rest === key)?.pair;
+    const holder = pair && holderOf(config, pair);
+    return pair && holder ? removeBranch(holder, pair) : [];
+  });
+  const isOnAll = storeLabels.length === context.tikv.length;
+  return [
+    ...lacking.flatMap((level) => renameKeys(storeLabels, level, (...fix) => triedFix(context, ...fix))),
+    ...(isOnAll ? levelsFix(cluster, context, coarseToFine([...levels, key], context.tikv)) : []),
+    ...triedFix(context, messages.remove, { key }, removals),
+  ];
 }

@@ -1,11 +1,12 @@
 import { editDistance } from '../../base/collections/nearest-words';
 import { tr } from '../../base/messages/message';
-import { replaceWord } from '../../edits/label-edits';
+import { levelNamed, rankOf } from '../../input/cluster/level-names';
 import { isOnNoNode } from '../../input/formats/operator/places/store-labels';
 import { standardLabels } from '../k8s/node-labels';
 import { choiceFix } from '../messages';
 import type { Rule } from '../rule';
 import { onKubernetes } from '../settings';
+import { removeLevelFix, renameLevel } from './level-fixes';
 
 /** The labels that Kubernetes or the cloud puts on every Node, and the short names that TiDB Operator translates. */
 const knownNodeLabels = ['region', 'zone', 'host', ...standardLabels];
@@ -23,12 +24,22 @@ export const unknownToNodes: Rule = {
       const meant = knownNodeLabels.find(
         (label) => label !== name && editDistance(name.toLowerCase(), label) <= 1,
       );
+      const changeTo = (key: string) =>
+        choiceFix(tr('Change it to {meant}'), { meant: key }, renameLevel(cluster, { name, at }, key));
+      // Kubernetes may have its own label for the same level, as it has for `az` or `dc`.
+      const synonym = levelNamed(standardLabels, name);
+      const isSynonymFree =
+        synonym !== undefined &&
+        !(areListed && isOnNoNode(cluster, synonym)) &&
+        context.locations.levels.every(
+          (other) => other.name === name || rankOf(other.name) !== rankOf(synonym),
+        );
       yield meant !== undefined
         ? {
             at,
             template: tr('Nodes have no label {level}, so PD isolates nothing by it. Did you mean {meant}?'),
             args: { level: name, meant },
-            fixes: choiceFix(tr('Change it to {meant}'), { meant }, [replaceWord(at, name, meant)]),
+            fixes: changeTo(meant),
             topic: 'labels/unknown-to-nodes',
           }
         : {
@@ -42,6 +53,7 @@ export const unknownToNodes: Rule = {
                   'Nodes have no label {level} unless you set it: a store on a Node without it gets none, and PD isolates nothing by it. Label every Node that may run TiKV.',
                 ),
             args: { level: name },
+            fixes: [...(isSynonymFree ? changeTo(synonym) : []), ...removeLevelFix(cluster, context, name)],
             topic: 'labels/unknown-to-nodes',
           };
     }

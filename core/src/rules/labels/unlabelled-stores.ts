@@ -5,6 +5,7 @@ import type { Cluster } from '../../input/cluster/cluster';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { findSetting, isTiUP, sectionKey } from '../settings';
+import { labellingOf } from './store-fixes';
 
 export const unlabelledStores: Rule = {
   code: 'labels/unlabelled-stores',
@@ -31,6 +32,7 @@ export const unlabelledStores: Rule = {
         : {
             template: hasIsolationLevel ? messages.withIsolationLevel : messages.unlabelled,
             related: [related(sectionKey(cluster, 'tikv'), messages.stores)],
+            ...labellingOf(cluster, context, cluster.replication.locationLabels.value),
           }),
     };
   },

@@ -1,13 +1,15 @@
 import { tr } from '../../base/messages/message';
-import { replaceWord } from '../../edits/label-edits';
-import type { Instance } from '../../input/cluster/cluster';
-import type { Level, Locations } from '../locations';
+import type { Cluster } from '../../input/cluster/cluster';
+import type { RuleContext } from '../context';
+import type { Level } from '../locations';
 import { related, safeFix } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { isTiUP } from '../settings';
 import { isLabelKey } from './key-pattern';
+import { removeLevelFix, renameLevel } from './level-fixes';
 import { keyInPlaceOfLevel, unusedLevels } from './misspelt';
 import { renameToLevels } from './other-names';
+import { labellingOf } from './store-fixes';
 
 export const unusedLevel: Rule = {
   code: 'labels/unused-level',
@@ -20,7 +22,7 @@ export const unusedLevel: Rule = {
     for (const level of unusedLevels(locations)) {
       // Skip an invalid name. PD rejects it, and the rule `labels/key-pattern` reports that.
       if (!isLabelKey(level.name)) continue;
-      const found = violation(level, locations, tikv);
+      const found = violation(level, cluster, context);
       // PD merely skips an unused level, so lower the severity to a warning, except in two cases:
       // - The stores use another key in its place, which TiUP refuses.
       // - It is the isolation level.
@@ -42,16 +44,20 @@ const messages = {
   rename: tr('Replace {level} by {key}'),
 };
 
-function violation(level: Level, locations: Locations, tikv: readonly Instance[]): Violation {
+function violation(level: Level, cluster: Cluster, context: RuleContext): Violation {
+  const { locations, tikv } = context;
   const replacementKey = keyInPlaceOfLevel(locations);
   const owner = tikv.find((store) => store.labels.some((label) => label.key === replacementKey));
   const label = owner?.labels.find((candidate) => candidate.key === replacementKey);
   if (replacementKey === undefined || owner === undefined || label === undefined) {
+    const renaming = renameToLevels(locations);
+    const { fixes = [], unknownPlace } = labellingOf(cluster, context, [level.name]);
     return {
       at: level.at,
       template: messages.unused,
       args: { level: level.name },
-      fixes: renameToLevels(locations),
+      fixes: renaming.length > 0 ? renaming : [...fixes, ...removeLevelFix(cluster, context, level.name)],
+      unknownPlace,
     };
   }
   return {
@@ -59,8 +65,10 @@ function violation(level: Level, locations: Locations, tikv: readonly Instance[]
     template: messages.renamed,
     args: { level: level.name, key: replacementKey },
     related: [related(label.keyAt, messages.storeHasKey, { store: owner.id, key: replacementKey })],
-    fixes: safeFix(messages.rename, { level: level.name, key: replacementKey }, [
-      replaceWord(level.at, level.name, replacementKey),
-    ]),
+    fixes: safeFix(
+      messages.rename,
+      { level: level.name, key: replacementKey },
+      renameLevel(cluster, level, replacementKey),
+    ),
   };
 }

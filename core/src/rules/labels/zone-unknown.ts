@@ -47,6 +47,10 @@ export const zoneUnknown: Rule = {
         instances: listed(unlocated.map(({ id }) => id)),
       },
       fixes: subnetFix(cluster, context, level.name, unlocated),
+      // The question about a role places all its machines anew, so it must not be asked if some have a location.
+      unknownPlace: context.ofRole(first.role).some(domainOf)
+        ? { level: level.name, machine: first.host?.value }
+        : { level: level.name, role: first.role === 'pd' ? 'pd' : 'tidb' },
       related: relatedForFirstFew(unlocated, ({ head, id }) =>
         related(head, messages.instance, { instance: id }),
       ),

@@ -1,4 +1,5 @@
 import { tr } from '../../base/messages/message';
+import { locationLabelsFix } from '../../input/formats/pd/rules/messages';
 import { related } from '../messages';
 import { lostLevel } from '../placement-isolation';
 import { rulesOfRuleFiles } from '../placement-sets';
@@ -10,7 +11,7 @@ export const ruleIsolationLost: Rule = {
   title: tr('A rule that does not keep peers apart'),
   check: function* (cluster, context) {
     const { locationLabels } = cluster.replication;
-    for (const { rule, at, locationLabels: ruleLabelPlaces } of rulesOfRuleFiles(cluster)) {
+    for (const { rule, at, map, locationLabels: ruleLabelPlaces } of rulesOfRuleFiles(cluster)) {
       // Find the coarsest location label that PD's settings have and the rule omits. A label counts only if the rule's
       // stores are in several of its domains. The result has the label (`level`) and the number of those domains
       // (`places`).
@@ -26,6 +27,9 @@ export const ruleIsolationLost: Rule = {
           labels: locationLabels.value.map((label) => JSON.stringify(label)).join(', '),
         },
         related: [related(locationLabels.at, messages.labels)],
+        fixes: map
+          ? locationLabelsFix(map, [...new Set([...locationLabels.value, ...rule.locationLabels])])
+          : [],
       };
     }
   },

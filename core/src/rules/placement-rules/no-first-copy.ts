@@ -8,6 +8,7 @@ import { sum } from '../../base/collections/sum';
 import { tr } from '../../base/messages/message';
 import { matchesConstraints } from '../../engines/placement/label-constraint';
 import type { Rule as PlacementRule } from '../../engines/placement/model/rule';
+import { removalFix } from '../messages';
 import { rulesOfRuleFiles } from '../placement-sets';
 import { ruleStoresOf } from '../placement-stores';
 import type { Rule } from '../rule';
@@ -28,13 +29,14 @@ export const ruleNoFirstCopy: Rule = {
     if (isolated.length === 0) return;
     const stores = ruleStoresOf(cluster).map(({ store }) => store);
     const boundsOn = defaultCopyBounds(cluster, stores);
-    for (const { rule, at } of isolated) {
+    for (const { rule, at, map } of isolated) {
       if (!stores.some((store) => matchesConstraints(store, rule.labelConstraints))) continue;
       // PD fills the rules in their order, so an earlier rule takes any peer that suits both.
       const taken = written
         .filter((other) => comesBefore(other.rule, rule))
         .map((other) => Math.min(other.rule.count, boundsOn(rule, other.rule).most));
-      if (boundsOn(rule).least <= sum(taken)) yield { at, template, args: {} };
+      if (boundsOn(rule).least <= sum(taken))
+        yield { at, template, args: {}, fixes: map ? removalFix(map, 'isolation_level') : [] };
     }
   },
 };

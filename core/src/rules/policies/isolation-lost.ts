@@ -42,10 +42,7 @@ export const policyIsolationLost: Rule = {
           since: survivalPreferencesSince,
         },
         related: [related(locationLabels.at, messages.labels)],
-        fixes:
-          preferences.length === 0 && supportsPreferences
-            ? addPreferencesFix(policy, locationLabels.value)
-            : [],
+        fixes: supportsPreferences ? preferencesFix(policy, locationLabels.value) : [],
       };
     }
   },
@@ -71,7 +68,12 @@ export function preferencesClause({ end }: PlacementPolicy, labels: readonly str
   return { text, edit: { at: end, newText: ` ${text}` } };
 }
 
-function addPreferencesFix(policy: PlacementPolicy, labels: readonly string[]) {
-  const { text, edit } = preferencesClause(policy, labels);
-  return choiceFix(messages.add, { text }, [edit]);
+function preferencesFix(policy: PlacementPolicy, labels: readonly string[]) {
+  const written = policy.survivalPreferences;
+  const levels = [...new Set([...labels, ...written.map(({ text }) => text)])];
+  const { text, edit } = preferencesClause(policy, levels);
+  const [first, last] = [written[0]?.at, written.at(-1)?.at];
+  if (first === undefined || last === undefined) return choiceFix(messages.add, { text }, [edit]);
+  const at = { block: first.block, from: first.from, to: last.to };
+  return choiceFix(tr('Write {field}'), { field: text }, [{ at, newText: levels.join(', ') }]);
 }

@@ -1,10 +1,11 @@
 /** Reports a store whose location labels in PD's dump differ from those in the file. */
 
 import { tr } from '../../base/messages/message';
+import { setLabels } from '../../edits/label-edits';
 import type { Label } from '../../input/cluster/label';
 import { locationLabelsOfStore, sameLabels } from '../../input/formats/pd/apply';
 import { standingsOf } from '../../model/description/facts';
-import { related } from '../messages';
+import { choiceFix, related } from '../messages';
 import type { Rule } from '../rule';
 
 export const driftLabels: Rule = {
@@ -35,6 +36,14 @@ export const driftLabels: Rule = {
           now: labelsText(labelsInPd),
           written: labelsText(instanceInFile.labels),
         },
+        // An edit that only sets labels cannot end the finding if the file has a key that PD lacks.
+        fixes: instanceInFile.labels.every(({ key }) => labelsInPd.some((other) => other.key === key))
+          ? choiceFix(
+              tr('Write the labels that PD has: {now}'),
+              { now: labelsText(labelsInPd) },
+              setLabels(instanceInFile, Object.fromEntries(labelsInPd.map(({ key, value }) => [key, value]))),
+            )
+          : [],
         related: [
           related(
             labelsInPd.find((label) => !instanceInFile.labels.some((other) => isSameLabel(label, other)))

@@ -4,11 +4,15 @@
  */
 
 import { tr } from '../../base/messages/message';
+import { setPath } from '../../base/text/edit/edit';
+import { asMap, find } from '../../base/text/tree/walk';
 import type { Cluster, Instance, Label } from '../../input/cluster/cluster';
+import { locationsBySubnet } from '../../input/cluster/subnets';
 import type { RuleContext } from '../context';
 import { labelOf } from '../locations';
-import { related } from '../messages';
-import type { Rule, Violation } from '../rule';
+import { choiceFix, maxChoices, related } from '../messages';
+import type { Fix, Rule, Violation } from '../rule';
+import { isTiUP } from '../settings';
 
 export const zoneLabel: Rule = {
   code: 'tidb/zone-label',
@@ -41,7 +45,10 @@ export const zoneLabel: Rule = {
     if (firstZoneLabel === undefined && (closestRead === undefined || !spansZones(context))) return;
     for (const server of servers) {
       if (configuredZoneLabel(server) === undefined)
-        yield missingLabelViolation(server, firstZoneLabel, closestRead);
+        yield {
+          ...missingLabelViolation(server, firstZoneLabel, closestRead),
+          fixes: zoneFixes(server, cluster, context),
+        };
     }
   },
 };
@@ -77,6 +84,7 @@ const messages = {
   levels: tr('The location labels.'),
   plan: tr('Set here in the plan file.'),
   other: tr('Another TiDB has it.'),
+  add: tr('Add the labels {labels}'),
 };
 
 /** Reports a server without a `zone` label. `otherServerLabel` is the label of a server that has one. */
@@ -102,4 +110,22 @@ function missingLabelViolation(
     args: { server: server.id, read: closestRead.value },
     related: [...relatedPlan, ...relatedServer],
   };
+}
+
+/** Returns a fix for the zone of the server's machine or subnet, or else one for each zone of the stores. */
+function zoneFixes(server: Instance, cluster: Cluster, context: RuleContext): Fix[] {
+  const { node, host, config } = server;
+  if (!isTiUP(cluster) || node?.kind !== 'map') return [];
+  const known =
+    context.locationOf(server).value('zone') ??
+    locationsBySubnet(cluster)
+      .get(host?.value ?? '')
+      ?.get('zone');
+  const zones = known
+    ? [known]
+    : new Set(context.tikv.flatMap((store) => labelOf(store, 'zone')?.value ?? []));
+  const path = find(asMap(config), 'labels') ? ['config', 'labels', 'zone'] : ['config', 'labels.zone'];
+  return [...zones]
+    .slice(0, maxChoices)
+    .flatMap((zone) => choiceFix(messages.add, { labels: `zone: ${zone}` }, setPath(node, path, zone)));
 }

@@ -1,15 +1,26 @@
 import type { MessageActionItem } from 'vscode-languageserver';
-import { translate } from '#core/base';
+import { formatIn, tr, translate } from '#core/base';
 import type { TopologyQuestion } from '../../protocol/requests';
 import { messages } from '../messages';
+import { ResponseError } from '../protocol-values';
 import { type Session, sessionLanguage } from '../session';
 
 /** The number of choices that fit a terminal's screen. Further choices are shown after *More…*. */
 export const maxChoicesPerPage = 15;
 
+/** The client has no `window/showMessageRequest`, as Helix. The message says what the user can do instead. */
+export class CannotAsk extends Error {}
+
+/** JSON-RPC's code for a request that the other side does not know. */
+const methodNotFound = -32601;
+
+const cannotAsk = tr(
+  'This editor cannot ask “{question}” Type `regionwise --help` in a terminal, where the same commands take flags.',
+);
+
 /**
  * Asks the user to choose a title, and returns undefined if the user cancels. A single title is returned without
- * asking. Rejects if the client cannot show questions.
+ * asking. Rejects with `CannotAsk` if the client cannot show questions.
  */
 export async function chooseTitle(
   session: Session,
@@ -24,7 +35,12 @@ export async function chooseTitle(
     const items: MessageActionItem[] = [...pageTitles, ...(isLastPage ? [] : [moreTitle])].map((title) => ({
       title,
     }));
-    const picked = await session.connection.window.showInformationMessage(question, ...items);
+    const picked = await session.connection.window
+      .showInformationMessage(question, ...items)
+      .catch((error: unknown) => {
+        if (!(error instanceof ResponseError) || error.code !== methodNotFound) throw error;
+        throw new CannotAsk(formatIn(sessionLanguage(session))(cannotAsk, { question }));
+      });
     if (picked?.title !== moreTitle) return picked?.title;
   }
   return undefined;

@@ -11,33 +11,41 @@ export interface Page {
   readonly text: string;
   /** True to open the page in the browser, and false to open it in the editor. */
   readonly external: boolean;
+  /** The page's verdict. It shares one message with the path, because some editors show only the last message. */
+  readonly verdict?: { readonly type: 'information' | 'warning'; readonly text: string } | undefined;
 }
 
 /** Writes a page to a temporary file and asks the client to open it. Shows the path if the client cannot. */
-export async function showPage(session: Session, { name, text, external }: Page): Promise<void> {
+export async function showPage(session: Session, { name, text, ...page }: Page): Promise<void> {
   const { host } = session;
   if (host.writePage === undefined) {
-    showMessage(session, 'error', translate(messages.noFiles, sessionLanguage(session)));
-    return;
+    const problem = translate(messages.noFiles, sessionLanguage(session));
+    return showAfter(session, page.verdict, 'error', problem);
   }
-  await openFile(session, { ...(await host.writePage(name, text)), external });
+  await openFile(session, { ...(await host.writePage(name, text)), ...page });
 }
 
 /** Asks the client to open a file. Shows the path if the client cannot. */
 export async function openFile(
   session: Session,
-  { uri, path, external }: WrittenPage & Pick<Page, 'external'>,
+  { uri, path, external, verdict }: WrittenPage & Pick<Page, 'external' | 'verdict'>,
 ): Promise<void> {
-  if (session.client.showsDocuments) {
-    const params = { uri, external, takeFocus: true };
-    const response = await session.connection.window.showDocument(params).catch(() => undefined);
-    if (response?.success) return;
-  }
-  showMessage(
-    session,
-    'information',
-    render({ template: messages.pageWritten, args: { path } }, sessionLanguage(session)),
-  );
+  const params = { uri, external, takeFocus: true };
+  const response = session.client.showsDocuments
+    ? await session.connection.window.showDocument(params).catch(() => undefined)
+    : undefined;
+  if (response?.success) return verdict && showMessage(session, verdict.type, verdict.text);
+  const pointer = render({ template: messages.pageWritten, args: { path } }, sessionLanguage(session));
+  showAfter(session, verdict, 'information', pointer);
+}
+
+function showAfter(
+  session: Session,
+  verdict: Page['verdict'],
+  type: 'information' | 'error',
+  text: string,
+): void {
+  showMessage(session, verdict?.type ?? type, verdict ? `${verdict.text} · ${text}` : text);
 }
 
 /** Returns a safe file name for a path. It includes the folder's name, because many files are called `topology.yaml`. */

@@ -5,7 +5,7 @@ import type { OpenDocument } from '../documents/document';
 import { report } from '../requests/report';
 import type { Session } from '../session';
 import { showNoResult } from './show-message';
-import { fileStem, showPage } from './show-page';
+import { fileStem, type Page, showPage } from './show-page';
 import { topologyForCommand } from './topology';
 
 /** Runs `regionwise.showReport [uri, tab]`, which opens the report of a cluster in the browser. */
@@ -22,7 +22,12 @@ export async function showReport(
 }
 
 /** Opens a finished report in the browser. */
-export async function showReportPage(session: Session, { path }: OpenDocument, html: string): Promise<void> {
+export async function showReportPage(
+  session: Session,
+  { path }: OpenDocument,
+  html: string,
+  verdict?: Page['verdict'],
+): Promise<void> {
   const text = withNonce(html, crypto.randomUUID());
-  await showPage(session, { name: `${fileStem(path)}.html`, text, external: true });
+  await showPage(session, { name: `${fileStem(path)}.html`, text, external: true, verdict });
 }

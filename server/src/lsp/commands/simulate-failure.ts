@@ -1,19 +1,23 @@
 import type { CancellationToken } from 'vscode-languageserver';
-import { formatIn, translate } from '#core/base';
+import { formatIn, tr, translate } from '#core/base';
 import { completeRun } from '../../protocol/complete-run';
 import { parseSimulationArguments } from '../../protocol/read-failure';
-import type { Run } from '../../protocol/requests';
+import { commands, type Run } from '../../protocol/requests';
 import type { OpenDocument } from '../documents/document';
 import { messages } from '../messages';
 import { failureChoices } from '../requests/failure-choices';
 import { scenarioChoices } from '../requests/scenario-choices';
 import { answerSimulate as runSimulation } from '../requests/simulate';
 import { languageOf, type Session } from '../session';
-import { chooseItem, chooseTitle } from './choose';
+import { CannotAsk, chooseItem, chooseTitle } from './choose';
 import { chooseFailure } from './choose-failure';
 import { showMessage, showNoResult } from './show-message';
 import { showReportPage } from './show-report';
 import { topologyForCommand } from './topology';
+
+const withoutList = tr(
+  'This editor cannot show a list. Use a code action on a machine’s line, or run the command with arguments: {command}',
+);
 
 /**
  * Runs `regionwise.simulateFailure [uri, fail, cluster]`, which shows the verdict on a failure and opens its report.
@@ -44,8 +48,8 @@ export async function simulateAndShow(
     showMessage(session, 'error', answer.problem);
     return;
   }
-  showMessage(session, answer.ok ? 'information' : 'warning', answer.summary ?? answer.sentence);
-  await showReportPage(session, document, answer.html);
+  const type = answer.ok ? 'information' : 'warning';
+  await showReportPage(session, document, answer.html, { type, text: answer.summary ?? answer.sentence });
 }
 
 /** Asks the user for a scenario, then for its variant, such as the zone that fails, and then for any further parameters. */
@@ -69,7 +73,15 @@ export async function chooseScenario(session: Session, document: OpenDocument): 
 async function chooseRun(session: Session, document: OpenDocument): Promise<Run | undefined> {
   const { menu, problem } = failureChoices(session, document);
   if (menu === undefined) return warnCannotSimulate(session, document, problem);
-  const chosen = await chooseFailure(session, menu);
+  const chosen = await chooseFailure(session, menu).catch((error: unknown) => {
+    if (!(error instanceof CannotAsk)) throw error;
+    const example = [commands.simulateFailure, document.uri, menu.parts[0]?.path].map((word, index) =>
+      index === 0 ? word : JSON.stringify(word),
+    );
+    throw new CannotAsk(
+      formatIn(languageOf(session, document.uri))(withoutList, { command: example.join(' ') }),
+    );
+  });
   return chosen === 'scenarios' ? chooseScenario(session, document) : chosen;
 }
 

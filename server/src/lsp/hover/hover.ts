@@ -29,7 +29,7 @@ import { messages } from '../messages';
 import { languageOf, type Session } from '../session';
 import { clustersWithSectionsIn } from '../work/document-clusters';
 import { findingHover, findingsAt, isNote, messagesHeightPx, sharesHover } from './finding';
-import { asLiteralMarkdown } from './markdown';
+import { asLiteralMarkdown, markupOf } from './markdown';
 import { planOrScenarioHover } from './own-file';
 import { settingHover } from './setting';
 import { takeDownHover } from './take-down';
@@ -95,7 +95,7 @@ export async function hover(
   // Only our VS Code extension sets `runsCommands`. Its users may not have the CLI installed, so remove advice about
   // the CLI. Other editors start the server as `regionwise lsp`, so their users do have it.
   const markdown = session.client.runsCommands ? withoutCommandLineAdvice(fullMarkdown) : fullMarkdown;
-  return markdown === '' ? null : { contents: { kind: 'markdown', value: markdown } };
+  return markdown === '' ? null : { contents: markupOf(markdown, session.client.hasPlainHovers) };
 }
 
 function asPassage(part: Passage | string): Passage {

@@ -5,6 +5,7 @@ import { type Language, sanitizeLine } from '#core/base';
 import { type Completion, withoutTabStops } from '#core/editor';
 import type { CompletionClient } from '../client';
 import type { OpenDocument } from '../documents/document';
+import { markupOf } from '../hover/markdown';
 import { CompletionItemKind, CompletionItemTag, InsertTextFormat, InsertTextMode } from '../protocol-values';
 import { type EditRange, editRangeOf } from './completion-range';
 import { completionDataOf } from './completion-resolve';
@@ -57,7 +58,7 @@ export function toCompletionItem(
     label.length + detail.length <= maxLabelAndDetailLength
       ? { labelDetails: { description: detail } }
       : {}),
-    ...(documentation === '' ? {} : { documentation: { kind: 'markdown', value: documentation } }),
+    ...(documentation === '' ? {} : { documentation: markupOf(documentation, client.hasPlainText) }),
     ...(deprecated === true && client.hasTags ? { tags: [CompletionItemTag.Deprecated] } : {}),
     ...(data === undefined ? {} : { data }),
   };

@@ -2,6 +2,7 @@ import type { CompletionItem } from 'vscode-languageserver';
 import type { Language } from '#core/base';
 import { type Completion, configParagraphs } from '#core/editor';
 import { type ConfigComponent, configHelp } from '#core/input';
+import { markupOf } from '../hover/markdown';
 import type { Session } from '../session';
 
 /**
@@ -26,12 +27,12 @@ export function completionDataOf(
 }
 
 /** Answers `completionItem/resolve` by adding the documentation of a configuration key. */
-export function resolveCompletion(_: Session, item: CompletionItem): CompletionItem {
+export function resolveCompletion({ client }: Session, item: CompletionItem): CompletionItem {
   const data = readData(item.data);
   const help = data && configHelp(data.component, `${data.prefix}${item.label}`, data.version);
   if (data === undefined || help === undefined) return item;
   const markdown = configParagraphs(help, data.version, data.language).join('\n\n');
-  return { ...item, documentation: { kind: 'markdown', value: markdown } };
+  return { ...item, documentation: markupOf(markdown, client.completion.hasPlainText) };
 }
 
 /** Casts the data that the client sent back, if it has the expected shape. */

@@ -1,6 +1,7 @@
 import type { CancellationToken, ExecuteCommandParams } from 'vscode-languageserver';
 import { translate } from '#core/base';
 import { commands } from '../../protocol/requests';
+import { CannotAsk } from '../commands/choose';
 import { compareDeployed } from '../commands/compare-deployed';
 import { createPlan } from '../commands/create-plan';
 import { explainRule } from '../commands/explain-rule';
@@ -42,6 +43,10 @@ export async function executeCommand(
     if (isKnownCommand(command)) await commandHandlers[command](session, args, token);
     else if (command === applyEditCommand) await applyActionEdit(session, args);
   } catch (error) {
+    if (error instanceof CannotAsk) {
+      showMessage(session, 'warning', error.message);
+      return null;
+    }
     showMessage(session, 'error', translate(messages.commandFailed, sessionLanguage(session)));
     throw error;
   }

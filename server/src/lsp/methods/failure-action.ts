@@ -1,13 +1,17 @@
-/** Offers *Show what fails*, which simulates the failure that a finding makes fatal. */
+/** Offers simulations as code actions: of the failure that a finding makes fatal, and of the machine on a line. */
 
 import type { CodeAction, CodeActionParams } from 'vscode-languageserver';
-import { absolute, tr, translate } from '#core/base';
+import { absolute, formatIn, type Language, type Place, tr, translate } from '#core/base';
 import { mayCostQuorum } from '#core/editor';
+import { type Cluster, clusterId, isIn } from '#core/input';
+import { unanswerable } from '#core/workspace';
+import type { FailurePart } from '../../protocol/failure-menu';
 import { commands } from '../../protocol/requests';
-import { toRange, touches } from '../convert';
+import { coversLine, isInvoked, toRange, touches } from '../convert';
 import type { OpenDocument } from '../documents/document';
 import { askOnce } from '../idle-answer';
 import { CodeActionKind } from '../protocol-values';
+import { failureParts } from '../requests/failure-parts';
 import { languageOf, type Session } from '../session';
 
 export const showWhatFails = tr('Show what fails');
@@ -42,6 +46,40 @@ export async function failureAction(
     return [{ title, kind: CodeActionKind.QuickFix, diagnostics, command }];
   }
   return [];
+}
+
+const simulateLoss = tr('Simulate a failure: {part}');
+
+/**
+ * Returns the actions that fail the machine on a line, and each location around it. They are offered only if the user asks,
+ * because every line would otherwise get a light bulb.
+ */
+export function machineFailures(
+  session: Session,
+  document: OpenDocument,
+  { range, context }: CodeActionParams,
+): CodeAction[] {
+  const { analysis, clusters, lines, hasSyntaxError } = session.documents.read(document);
+  if (!isInvoked(context) || hasSyntaxError) return [];
+  const language = languageOf(session, document.uri);
+  const isHere = (at: Place) => isIn(at, document.path) && coversLine(toRange(at, lines), range.start.line);
+  return clusters.flatMap((cluster) => {
+    // All Pods of a component share their lines, and the first stands for them.
+    const instance = cluster.instances.find(({ place }) => isHere(place));
+    if (instance === undefined || cluster.fragment || unanswerable(cluster, analysis)) return [];
+    return partsAround(cluster, instance.id, language).map(({ path, label }) => {
+      const title = formatIn(language)(simulateLoss, { part: label });
+      const args = failureArguments(document.uri, path, clusterId(cluster));
+      // It is neither a fix nor a refactoring, so it has no kind.
+      return { title, command: { title, command: commands.simulateFailure, arguments: args } };
+    });
+  });
+}
+
+/** Returns the parts that fail with a node, the smallest first. */
+function partsAround(cluster: Cluster, id: string, language: Language): FailurePart[] {
+  const parts = failureParts([cluster], language).filter(({ nodes }) => nodes.includes(id));
+  return parts.reverse().sort((a, b) => a.nodes.length - b.nodes.length);
 }
 
 /** Returns the arguments of the command that simulates only this failure. */

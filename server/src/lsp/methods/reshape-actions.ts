@@ -1,19 +1,18 @@
 /** Offers the edits of a cluster that fit a line of its topology, as refactorings. */
 
-import type { CodeActionParams, Command } from 'vscode-languageserver';
-import { formatIn, type Place, render, tr } from '#core/base';
-import { editsAt } from '#core/generate';
-import { clusterId, isIn } from '#core/input';
+import type { CodeAction, CodeActionParams, Command, Diagnostic } from 'vscode-languageserver';
+import { type Finding, formatIn, type Place, render, tr } from '#core/base';
+import type { Analysis } from '#core/check';
+import { editsAt, type LineChoice, placeQuestion } from '#core/generate';
+import { type Cluster, clusterId, isIn } from '#core/input';
 import { unanswerable } from '#core/workspace';
 import { askEditCommand, type EditQuestion } from '../../protocol/report-action';
 import { withEditsInWords } from '../../report/compare/edit-words';
-import { toRange } from '../convert';
+import { coversLine, isInvoked, toRange } from '../convert';
 import type { OpenDocument } from '../documents/document';
 import { fileHasSyntaxError } from '../documents/syntax-error';
+import { CodeActionKind } from '../protocol-values';
 import { languageOf, type Session } from '../session';
-
-/** LSP's `CodeActionTriggerKind.Invoked`: the user has asked for the actions, and has not only moved the cursor. */
-const invoked = 1;
 
 /** Names one edit of one cluster. */
 export interface EditReference {
@@ -37,28 +36,16 @@ export async function editsAtLine(
   { range, context }: CodeActionParams,
 ): Promise<OfferedEdit[]> {
   const { analysis, clusters, lines } = session.documents.read(document);
-  // `triggerKind` is optional, and a client that never sends it must get the edits too.
-  const isAsked = (context.triggerKind ?? invoked) === invoked;
-  if (!isAsked || analysis.files.some((file) => file.path === document.path && fileHasSyntaxError(file)))
+  if (
+    !isInvoked(context) ||
+    analysis.files.some((file) => file.path === document.path && fileHasSyntaxError(file))
+  )
     return [];
   const language = languageOf(session, document.uri);
-  const { line } = range.start;
-  const isHere = (place: Place) => {
-    const { start, end } = toRange(place, lines);
-    return (
-      isIn(place, document.path) &&
-      start.line <= line &&
-      (line < end.line || (line === end.line && end.character > 0))
-    );
-  };
+  const isHere = (place: Place) =>
+    isIn(place, document.path) && coversLine(toRange(place, lines), range.start.line);
   for (const cluster of clusters) {
-    if (
-      cluster.fragment ||
-      cluster.kind === 'tiup-scale-out' ||
-      cluster.kind === 'tiup-meta' ||
-      unanswerable(cluster, analysis)
-    )
-      continue;
+    if (!isEditable(cluster, analysis)) continue;
     const choices = editsAt({ workspace: analysis, cluster, plan: analysis.plans.get(cluster) }, isHere);
     if (choices.length === 0) continue;
     const params = {
@@ -82,18 +69,58 @@ export async function editsAtLine(
         .join(' ');
       if (!session.client.asksEdits)
         return [{ ...offered, problem: formatIn(language)(cannotAsk, { flags }) }];
-      const question: EditQuestion = {
-        ...asks,
-        uri: document.uri,
-        cluster: params.cluster,
-        title,
-        prompt: render(asks.prompt, language),
-        pairs: asks.pairs.map((pair) => ({ ...pair, prompt: render(pair.prompt, language) })),
-      };
       return [
-        { ...offered, problem: null, command: { title, command: askEditCommand, arguments: [question] } },
+        { ...offered, problem: null, command: askCommand(session, document, params.cluster, title, asks) },
       ];
     });
   }
   return [];
+}
+
+/** Returns the quick fix that asks for the location which a finding lacks. It is offered only if the client can ask. */
+export function placeAction(
+  session: Session,
+  document: OpenDocument,
+  { unknownPlace, at }: Finding,
+  diagnostics: Diagnostic[],
+): CodeAction[] {
+  if (unknownPlace === undefined || !session.client.asksEdits) return [];
+  const { analysis, clusters } = session.documents.read(document);
+  const cluster = clusters.find((one) => isIn(at, one.path) && isEditable(one, analysis));
+  const choice =
+    cluster &&
+    placeQuestion({ workspace: analysis, cluster, plan: analysis.plans.get(cluster) }, unknownPlace);
+  if (cluster === undefined || choice?.asks === undefined) return [];
+  const title = render(choice.title, languageOf(session, document.uri));
+  const command = askCommand(session, document, clusterId(cluster), title, choice.asks);
+  return [{ title, kind: CodeActionKind.QuickFix, diagnostics, command }];
+}
+
+function isEditable(cluster: Cluster, analysis: Analysis): boolean {
+  return (
+    !cluster.fragment &&
+    cluster.kind !== 'tiup-scale-out' &&
+    cluster.kind !== 'tiup-meta' &&
+    !unanswerable(cluster, analysis)
+  );
+}
+
+/** Returns the command that asks for the values of an edit, and then makes it. */
+function askCommand(
+  session: Session,
+  { uri }: OpenDocument,
+  cluster: string,
+  title: string,
+  asks: NonNullable<LineChoice['asks']>,
+): Command {
+  const language = languageOf(session, uri);
+  const question: EditQuestion = {
+    ...asks,
+    uri,
+    cluster,
+    title,
+    prompt: render(asks.prompt, language),
+    pairs: asks.pairs.map((pair) => ({ ...pair, prompt: render(pair.prompt, language) })),
+  };
+  return { title, command: askEditCommand, arguments: [question] };
 }

@@ -1,5 +1,6 @@
 /** Lists the edits that *Refactor* offers at a line of a topology. */
 
+import type { UnknownPlace } from '../../../base/findings/finding';
 import { type Arguments, type Message, message, type Template, tr } from '../../../base/messages/message';
 import { paragraph } from '../../../base/messages/punctuation';
 import type { Place } from '../../../base/text/tree/node';
@@ -137,6 +138,33 @@ export function editsAt(opened: OpenedCluster, isHere: (place: Place) => boolean
     ...context.others.filter(({ edit }) => role === 'tikv' || (isAtLevels && edit.startsWith('racks'))),
     ...(isAtLevels ? levelEdits(context) : []),
   ].filter(({ edit }) => edit.split('\n').every((line) => takes(opened, line)));
+}
+
+/** Returns the question for a location that a finding lacks, or undefined if no edit can write the answer. */
+export function placeQuestion(
+  opened: OpenedCluster,
+  { level, machine, role }: UnknownPlace,
+): LineChoice | undefined {
+  const stores = describeCluster(opened.cluster, opened.plan).nodes.filter((node) => node.role === 'tikv');
+  const names = [...new Set(stores.flatMap((node) => domainOf(node, level) ?? []))].slice(0, maxPlaces);
+  const [several, args] = [names.length > 1 ? names.join(',') : 'a,b,c', { level }];
+  const choice = machine
+    ? asking(
+        titles.placeMachine,
+        prompts.place,
+        [`place machine=${machine} ${level}=`, names[0] ?? 'a'],
+        args,
+      )
+    : asking(
+        role ? titles.placeRole : titles.placeAll,
+        prompts.places,
+        [`place ${role ?? 'all'} ${level}=`, several],
+        {
+          ...args,
+          name: role ? componentNames[role] : '',
+        },
+      );
+  return takes(opened, choice.edit) ? choice : undefined;
 }
 
 function exampleZones({ zones }: Context): string {

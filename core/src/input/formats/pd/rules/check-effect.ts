@@ -5,7 +5,7 @@ import { message } from '../../../../base/messages/message';
 import { asSequence } from '../../../../base/text/tree/walk';
 import { headOf } from './decode';
 import { findRuleField } from './fields';
-import { messages, replaceWithWordFix, ruleFinding } from './messages';
+import { locationLabelsFix, messages, replaceWithWordFix, ruleFinding } from './messages';
 import type { RawConstraint, RawRule } from './raw-rule';
 
 export function checkEffect(raw: RawRule): Finding[] {
@@ -45,7 +45,7 @@ function checkConstraint({ map, key, op, values, valuesAt }: RawConstraint): Fin
 }
 
 /** Reports an `isolation_level` that is not among the rule's `location_labels`. */
-function checkIsolation({ isolationLevel, locationLabels }: RawRule): Finding[] {
+function checkIsolation({ map, isolationLevel, locationLabels }: RawRule): Finding[] {
   if (isolationLevel === undefined || isolationLevel.text === '') return [];
   const level = isolationLevel.text;
   const labels = locationLabels.map(({ text }) => text);
@@ -54,10 +54,17 @@ function checkIsolation({ isolationLevel, locationLabels }: RawRule): Finding[] 
   const codeAndSeverity = ['isolation-level', 'warning'] as const;
   if (firstLabel === undefined) {
     const args = { labels: JSON.stringify(level) };
-    return [ruleFinding(codeAndSeverity, isolationLevel, messages.isolationAlone, { args })];
+    return [
+      ruleFinding(codeAndSeverity, isolationLevel, messages.isolationAlone, {
+        args,
+        fixes: locationLabelsFix(map, [level]),
+      }),
+    ];
   }
   const suggestion = nearest(level, labels);
-  const fixes = suggestion === undefined ? [] : [replaceWithWordFix(isolationLevel, suggestion)];
+  const fixes = (suggestion === undefined ? labels : [suggestion]).map((label) =>
+    replaceWithWordFix(isolationLevel, label),
+  );
   const args = { level, labels: labels.join(', '), first: firstLabel };
   return [ruleFinding(codeAndSeverity, isolationLevel, messages.isolation, { args, fixes })];
 }

@@ -3,7 +3,8 @@
 import type { Finding, Fix, Severity } from '../../../../base/findings/finding';
 import { type Details, newFinding, replacement } from '../../../../base/findings/finding';
 import { message, type Template, tr } from '../../../../base/messages/message';
-import type { Place } from '../../../../base/text/tree/node';
+import type { MapNode, Place } from '../../../../base/text/tree/node';
+import { findRuleField } from './fields';
 
 export const messages = {
   unknownKey: tr('“{key}” is not a key of {where}: PD silently ignores it. The keys are {known}.'),
@@ -98,4 +99,17 @@ export function ruleFinding(
 /** Returns a fix that replaces the text at a place with `word` in double quotes. */
 export function replaceWithWordFix(at: Place, word: string): Fix {
   return replacement(message(messages.rename, { near: word }), false, at, JSON.stringify(word));
+}
+
+/** Returns a fix that gives a rule these `location_labels`. */
+export function locationLabelsFix(rule: MapNode, labels: readonly string[]): Fix[] {
+  const list = `[${labels.map((label) => JSON.stringify(label)).join(', ')}]`;
+  const field = `"location_labels": ${list}`;
+  const title = message(tr('Write {field}'), { field });
+  const [old, last] = [findRuleField(rule, 'location_labels')?.value, rule.pairs.at(-1)];
+  if (old !== undefined) return [replacement(title, false, old, list)];
+  if (last === undefined) return [];
+  // The new field gets a line of its own if the last field has one.
+  const gap = /\r?\n[ \t]*$/.exec(last.block.text.slice(Math.max(0, last.from - 80), last.from))?.[0] ?? ' ';
+  return [replacement(title, false, { block: last.block, from: last.to, to: last.to }, `,${gap}${field}`)];
 }

@@ -176,6 +176,7 @@ function writtenRule(raw: RawRule, rule: Rule): WrittenRule {
   return {
     rule,
     at: raw.head,
+    map: raw.map,
     countAt: raw.count?.at ?? raw.head,
     constraints: raw.constraints.map(
       ({ map, key, values }): ConstraintPlaces => ({ at: headOf(map), key: key ?? headOf(map), values }),
