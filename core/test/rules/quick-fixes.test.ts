@@ -86,12 +86,6 @@ const rows: readonly [name: string, text: string, codes: readonly string[], fixe
     ['zone: z3, host: h33'],
   ],
   [
-    'a synonym beside another unknown key',
-    seventh('10.1.3.3', 'az: z3, shelf: s1, host: h33'),
-    ['labels/unknown-key', 'labels/unknown-key', 'labels/missing-level'],
-    [],
-  ],
-  [
     'other names for two levels',
     seventh('10.1.3.3', 'zone: z3, host: h33')
       .replace('[zone,', '[dc, zone,')

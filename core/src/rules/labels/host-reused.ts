@@ -1,10 +1,10 @@
 import { tr } from '../../base/messages/message';
 import { setLabels } from '../../edits/label-edits';
-import type { Instance, Label } from '../../input/cluster/cluster';
+import { type Instance, isStore, type Label } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { RuleContext } from '../context';
 import { byMachine, domainsOf, type Level, type LocatedStore, labelOf } from '../locations';
-import { deferredFix, listed, related, relatedForFirstFew } from '../messages';
+import { choiceFix, listed, related, relatedForFirstFew } from '../messages';
 import type { Fix, Rule, Violation } from '../rule';
 import { addressLabelOf } from './store-fixes';
 
@@ -62,8 +62,7 @@ const messages = {
     '{count} addresses ({machines}) have {key}: {value} in one location, so PD treats them as one machine. That is right if they are addresses or virtual machines of one physical machine. Otherwise give each its own value.',
   ),
   other: tr('{machine} has it too.'),
-  own: tr('Label {machines} with its own address as {key}'),
-  owns: tr('Label {machines} with their own addresses as {key}'),
+  own: tr('Use the address as {key} for {machines}'),
 };
 
 function* violationFor(
@@ -98,15 +97,9 @@ function* violationFor(
 function ownNamesFix(machines: readonly StoreLabel[], context: RuleContext): Fix[] {
   const key = machines[0]?.label.key ?? '';
   const addresses = machines.map(({ store }) => store.host?.value ?? '');
-  const edits = () =>
-    [...context.tikv, ...context.ofRole('tiflash')]
-      .filter((store) => addresses.includes(store.host?.value ?? '') && labelOf(store, key))
-      .flatMap((store) => setLabels(store, { [key]: addressLabelOf(store) }));
-  if (addresses.includes('')) return [];
-  return [
-    deferredFix(machines.length > 1 ? messages.owns : messages.own, edits, {
-      machines: listed(addresses),
-      key,
-    }),
-  ];
+  const edits = addresses
+    .flatMap((address) => context.byHost.get(address) ?? [])
+    .filter((instance) => isStore(instance) && labelOf(instance, key))
+    .flatMap((store) => setLabels(store, { [key]: addressLabelOf(store) }));
+  return choiceFix(messages.own, { machines: listed(addresses), key }, edits);
 }

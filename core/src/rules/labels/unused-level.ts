@@ -1,12 +1,13 @@
 import { tr } from '../../base/messages/message';
 import type { Cluster } from '../../input/cluster/cluster';
+import { levelNamed } from '../../input/cluster/level-names';
 import type { RuleContext } from '../context';
 import type { Level } from '../locations';
-import { related, safeFix } from '../messages';
+import { related, safeFix, triedFix } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { isTiUP } from '../settings';
 import { isLabelKey } from './key-pattern';
-import { removeLevelFix, renameLevel } from './level-fixes';
+import { labelKeysOf, removeLevelFix, renameLevel } from './level-fixes';
 import { keyInPlaceOfLevel, unusedLevels } from './misspelt';
 import { renameToLevels } from './other-names';
 import { labellingOf } from './store-fixes';
@@ -51,7 +52,21 @@ function violation(level: Level, cluster: Cluster, context: RuleContext): Violat
   const label = owner?.labels.find((candidate) => candidate.key === replacementKey);
   if (replacementKey === undefined || owner === undefined || label === undefined) {
     const renaming = renameToLevels(locations);
-    const { fixes = [], unknownPlace } = labellingOf(cluster, context, [level.name]);
+    // If the stores have the level under another name, such as `az` for `dc`, their values need no guess.
+    const synonym = levelNamed(
+      labelKeysOf(tikv).filter((key) => locations.levels.every(({ name }) => name !== key)),
+      level.name,
+    );
+    const { fixes = [], unknownPlace } = synonym
+      ? {
+          fixes: triedFix(
+            context,
+            messages.rename,
+            { level: level.name, key: synonym },
+            renameLevel(cluster, level, synonym),
+          ),
+        }
+      : labellingOf(cluster, context, [level.name]);
     return {
       at: level.at,
       template: messages.unused,

@@ -11,8 +11,16 @@ export interface Page {
   readonly text: string;
   /** True to open the page in the browser, and false to open it in the editor. */
   readonly external: boolean;
-  /** The page's verdict. It shares one message with the path, because some editors show only the last message. */
-  readonly verdict?: { readonly type: 'information' | 'warning'; readonly text: string } | undefined;
+  readonly verdict?: Verdict | undefined;
+}
+
+/** What a page says. It shares one message with the page's path, because some editors show only the last message. */
+export interface Verdict {
+  readonly type: 'information' | 'warning';
+  /** The headline with its figures. */
+  readonly text: string;
+  /** The headline alone, which leaves room for a path on the one line that Helix shows. */
+  readonly headline: string;
 }
 
 /** Writes a page to a temporary file and asks the client to open it. Shows the path if the client cannot. */
@@ -41,11 +49,11 @@ export async function openFile(
 
 function showAfter(
   session: Session,
-  verdict: Page['verdict'],
+  verdict: Verdict | undefined,
   type: 'information' | 'error',
   text: string,
 ): void {
-  showMessage(session, verdict?.type ?? type, verdict ? `${verdict.text} · ${text}` : text);
+  showMessage(session, verdict?.type ?? type, verdict ? `${verdict.headline} · ${text}` : text);
 }
 
 /** Returns a safe file name for a path. It includes the folder's name, because many files are called `topology.yaml`. */

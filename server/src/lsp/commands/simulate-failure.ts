@@ -15,8 +15,9 @@ import { showMessage, showNoResult } from './show-message';
 import { showReportPage } from './show-report';
 import { topologyForCommand } from './topology';
 
+/** The command comes first, because Helix cuts a message at the end of its one line. */
 const withoutList = tr(
-  'This editor cannot show a list. Use a code action on a machine’s line, or run the command with arguments: {command}',
+  'Type `{command}`, or use a code action on a machine’s line. This editor cannot show the list of failures.',
 );
 
 /**
@@ -49,7 +50,12 @@ export async function simulateAndShow(
     return;
   }
   const type = answer.ok ? 'information' : 'warning';
-  await showReportPage(session, document, answer.html, { type, text: answer.summary ?? answer.sentence });
+  const text = answer.summary ?? answer.sentence;
+  await showReportPage(session, document, answer.html, {
+    type,
+    text,
+    headline: answer.story?.headline ?? text,
+  });
 }
 
 /** Asks the user for a scenario, then for its variant, such as the zone that fails, and then for any further parameters. */
@@ -75,12 +81,8 @@ async function chooseRun(session: Session, document: OpenDocument): Promise<Run 
   if (menu === undefined) return warnCannotSimulate(session, document, problem);
   const chosen = await chooseFailure(session, menu).catch((error: unknown) => {
     if (!(error instanceof CannotAsk)) throw error;
-    const example = [commands.simulateFailure, document.uri, menu.parts[0]?.path].map((word, index) =>
-      index === 0 ? word : JSON.stringify(word),
-    );
-    throw new CannotAsk(
-      formatIn(languageOf(session, document.uri))(withoutList, { command: example.join(' ') }),
-    );
+    const command = `${commands.simulateFailure} null ${JSON.stringify(menu.parts[0]?.path)}`;
+    throw new CannotAsk(formatIn(languageOf(session, document.uri))(withoutList, { command }));
   });
   return chosen === 'scenarios' ? chooseScenario(session, document) : chosen;
 }

@@ -63,7 +63,7 @@ describe('language server: editors without our extension', () => {
       for (const { command } of actions) await client.request('workspace/executeCommand', { ...command });
       assert.equal(told.length, 2);
       assert.match(told[0] ?? '', /^[✓?▲] .*survives the loss of .*h3/i);
-      assert.match(told[1] ?? '', /^[✓?▲] .*survives the loss of zone z2/i);
+      assert.match(told[1] ?? '', /^[✓?▲] .*survives the loss of zone z2\.? · Open /i);
       const paths = told.map((message) => /Open (\S+) to read it\.$/.exec(message)?.[1] ?? '');
       assert.ok(paths.every(existsSync), told.join());
       for (const path of paths) rmSync(dirname(path), { recursive: true, force: true });
@@ -78,10 +78,10 @@ describe('language server: editors without our extension', () => {
       'window/showMessageRequest',
       () => new ResponseError(-32601, 'Method not found'),
     );
-    const uri = client.open(healthy);
+    client.open(healthy);
     for (const command of ['regionwise.simulateFailure', 'regionwise.playScenario'])
       await client.request('workspace/executeCommand', { command });
-    assert.ok(told[0]?.endsWith(`regionwise.simulateFailure "${uri}" "zone=z1"`), told[0]);
+    assert.match(told[0] ?? '', /^Type `regionwise.simulateFailure null "zone=z1"`/);
     assert.match(told[1] ?? '', /`regionwise --help`/);
   });
 

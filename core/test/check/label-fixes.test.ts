@@ -128,7 +128,7 @@ const topologies: readonly [name: string, code: string, file: object, titles: re
     'two machines',
     'host-reused',
     topology({}, (zone, host) => usual(zone, zone === 1 ? 1 : host)),
-    ['Label 10.0.1.2 with its own address as host'],
+    ['Use the address as host for 10.0.1.2'],
   ],
   [
     'one value for all',
@@ -136,7 +136,7 @@ const topologies: readonly [name: string, code: string, file: object, titles: re
     topology({}, (zone) => ({ zone: `z${zone}` }), {
       server_configs: { pd: levels(['zone', 'host']), tikv: { 'server.labels': { host: 'h1' } } },
     }),
-    ['Label 10.0.1.1, 10.0.1.2 with their own addresses as host'],
+    ['Use the address as host for 10.0.1.1, 10.0.1.2'],
   ],
   [
     'zones and hosts',
@@ -167,6 +167,14 @@ const topologies: readonly [name: string, code: string, file: object, titles: re
     'unknown-key',
     topology({}, (zone, host) => ({ ...usual(zone, host), rack: `r${zone}${host}` })),
     ['Set replication.location-labels: [zone, rack, host]', 'Remove the label rack from the stores'],
+  ],
+  [
+    'a synonym beside another unknown key',
+    'unknown-key',
+    topology({}, (zone, host) =>
+      zone + host === 2 ? { az: 'z1', shelf: 's1', host: 'h11' } : usual(zone, host),
+    ),
+    ['Rename az to zone', 'Remove the label az from the stores'],
   ],
   [
     'an empty value',
@@ -265,8 +273,8 @@ describe('the ways out of a mistake in labels', () => {
   for (const [name, code, file, titles] of topologies)
     for (const style of [blockStyle, flowStyle])
       it(`${code}, ${name}, ${style.name}`, () => check(style(file), code, titles));
+  // TiDB Operator drops `isolation-level` from a map, which `operator/config-dropped` reports.
   for (const [code, replication, titles] of manifests)
-    // TiDB Operator drops `isolation-level` from a map, which `operator/config-dropped` reports.
     for (const [name, style] of Object.entries(configStyles))
       if (name === 'TOML' || !code.startsWith('isolation'))
         it(`${code} in a manifest, ${name}`, () => {
