@@ -52,7 +52,7 @@ button.option:hover { border-color: var(--link); }
 .orders thead .right { vertical-align: bottom; }
 .orders .total { display: flex; justify-content: space-between; gap: 12px; }
 .purchase-buttons > .acts { margin: 14px 0 0; }
-.what-if:has(.preview) > .first-screen > :not(.picture), .picture:has(.preview) > :not(.purchase-plan) { display: none; }
+.what-if:has(.preview) > .first-screen > :is(header, .folds, [data-part], [data-of-files]), .picture:has(.preview) > :is([data-part], [data-of-files]):not(.purchase-plan) { display: none; }
 .preview > .request { margin-top: 12px; padding: 12px 16px; border: 1px solid var(--line); border-radius: 8px; overflow-x: auto; }
 .request { font-size: 13px; }
 .request .subject { margin: 0; color: var(--faint); font-size: 13px; }
