@@ -23,7 +23,10 @@ export function connectClicks(send: (message: DownMessage, clicked: HTMLElement)
     for (const drawing of queryAll(cluster, '.topology[data-cluster]')) {
       // A simulation without a `.down` list shows a scenario or an operation. Its drawing does not become clickable,
       // and keeps its popups for single failures.
-      if (drawing.closest('.simulation')?.querySelector('.down') === null) continue;
+      if (drawing.closest('.simulation')?.querySelector('.down') === null) {
+        for (const part of queryAll(drawing, '[aria-pressed]')) part.ariaPressed = null;
+        continue;
+      }
       drawing.classList.add('live');
       setPressedButtons(drawing, showsSimulation(drawing) ? down : []);
     }
@@ -63,7 +66,6 @@ function pathsOnlyIn(parts: readonly Part[], others: readonly Part[]): string[] 
 
 /** Shows the failed parts in a drawing at once, before the new report arrives. */
 function previewFailure(drawing: HTMLElement, down: readonly Part[]): void {
-  drawing.classList.add('choosing');
   markFallingNodes(drawing, new Set(down.flatMap(({ nodes }) => nodes)));
   setPressedButtons(drawing, down);
 }

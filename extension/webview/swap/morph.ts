@@ -17,10 +17,15 @@ export function morph(old: Element, fresh: Element): void {
   }
   if (old.isEqualNode(fresh)) return;
   for (const name of old.getAttributeNames())
-    if (name !== 'open' && !fresh.hasAttribute(name)) old.removeAttribute(name);
+    if (!fresh.hasAttribute(name) && !isSetInPage(old, name)) old.removeAttribute(name);
   for (const { name, value } of fresh.attributes)
     if (name !== 'open' && old.getAttribute(name) !== value) old.setAttribute(name, value);
   morphChildren(old, fresh);
+}
+
+/** Returns true for an attribute that the user sets, or that the script of a picture sets again after each update. */
+function isSetInPage(element: Element, name: string): boolean {
+  return name === 'open' || (name === 'aria-pressed' && element.hasAttribute('data-fail'));
 }
 
 /**

@@ -64,7 +64,9 @@ function swap(html: string, clicked: HTMLElement | undefined): void {
   const hadFocus = document.hasFocus() && main.contains(document.activeElement);
   const restorePosition = clicked && holdScrollPosition(clicked);
   morph(main, fresh);
-  document.documentElement.lang = /<html lang="([\w-]+)"/.exec(html)?.[1] ?? '';
+  const language = /<html lang="([\w-]+)"/.exec(html)?.[1] ?? '';
+  // Setting even the same language makes the browser restyle the whole page.
+  if (document.documentElement.lang !== language) document.documentElement.lang = language;
   document.dispatchEvent(new Event(swapEvent));
   // If the click has produced a simulation in a tab that is not open, switch to that tab.
   if (clicked && main.querySelector('.panel:not(.open) .simulation')) openReportTab('failures');

@@ -46,8 +46,7 @@ function setChosen(part: HTMLElement, isChosen: boolean): void {
   const title = popup?.querySelector('b');
   if (!drawing || !popup || !title) return;
   const { nodes, answer: answerIndex, fail: domain = '' } = part.dataset;
-  markFallingNodes(drawing, new Set(isChosen ? nodes?.split(' ') : []));
-  drawing.classList.toggle('choosing', isChosen);
+  markFallingNodes(drawing, isChosen ? new Set(nodes?.split(' ')) : undefined);
   popup.hidden = !isChosen;
   part.ariaExpanded = isChosen ? 'true' : null;
   if (!isChosen) return;

@@ -6,11 +6,7 @@ const spanRules = Array.from(
   (_, index) => `[data-zones="${index + 1}"]{--span:${index + 1}}`,
 );
 
-/** The pictures whose failed nodes are marked. A simulation's marks give way to the preview of a click (`.choosing`). */
-const settled = '.topology:is([data-present], :not(.choosing))';
-
-const failedNode = `[data-node]:is(${settled} [data-state=failed], .cards .falls)`;
-const lostCard = `.card:is(${settled} .lost, .falls)`;
+const failedNode = '[data-node]:is([data-state=failed]:not(.rises), .falls)';
 
 /**
  * The picture of a cluster, `.cards`, which has its density as a class.
@@ -18,8 +14,9 @@ const lostCard = `.card:is(${settled} .lost, .falls)`;
  * - `.store` is a node with data, and `.chip` any other. `.joint` joins the cells of one machine.
  * - A bar is filled to `--fill`, is amber beyond `--was`, and has a mark at `--limit`.
  * - A zone's remark that does not fit wraps out of sight. Its short form then grows from one pixel to the whole line.
- * - `.falls` marks the nodes and zones of a previewed failure, and `.lost` a zone that is down.
+ * - `.falls` marks the nodes and zones of a previewed failure, `.rises` those that it brings back, and `.lost` a zone that is down.
  * - `.wire` is a link. `.severed` is one that is cut, and `.effects` says what a zone's TiDB can then do. Both show in `[data-cut]`.
+ * - Many cells float, because nested flex boxes take the browser several passes.
  * - No rule uses `:has`, which would make each click restyle the whole tab.
  * - `.key` is an entry of the legend. `.if-live` is shown in an editor, and `.if-saved` in a saved page.
  */
@@ -88,14 +85,19 @@ button.name:hover { color: var(--link); text-decoration: underline; }
 .cards button[data-node]:hover { border-color: var(--link); }
 
 .many .rows { gap: 3px; }
-.many .frames { gap: 2px 12px; }
-.many .rack > div { flex-basis: 100px; }
-.cells { --cell: clamp(10px, (100cqw - 46px) / 10, 24px); display: flex; flex-wrap: wrap; gap: 2px 3px; }
-.cells > div { position: relative; display: flex; gap: 1px; padding-bottom: 5px; }
+.many .card, .many .rack, .many .rack > div, .cells { display: flow-root; }
+.many .card > * + * { margin-top: 5px; }
+.many .frames { gap: 0 12px; }
+.many .rack > .name { float: left; margin-right: 3px; }
+.many .rack > div { min-width: 100px; }
+.cells { --cell: clamp(9px, (100cqw - 48px) / 10, 24px); }
+.cells > * { position: relative; float: left; margin: 0 3px 2px 0; }
+.cells > div { margin-right: 2px; padding-bottom: 4px; }
+.cells > div > .store { float: left; margin-right: 1px; }
 .cells .store { width: var(--cell); height: 20px; border-radius: 3px; font-size: 10px; line-height: 18px; text-align: center; }
 .cells [data-fill] { background: linear-gradient(to top, transparent var(--limit), color-mix(in srgb, var(--fg) 45%, transparent) 0 calc(var(--limit) + 1px), transparent 0),
   linear-gradient(to top, color-mix(in srgb, var(--blue) 70%, var(--bg)) min(var(--was, 100%), var(--fill)), var(--amber) 0 var(--fill), var(--tint) 0); }
-.joint { position: absolute; inset: auto 0 0; width: 100%; height: 5px; border-block: 1.5px solid transparent; background: var(--track) padding-box; }
+.joint { position: absolute; inset: auto 0 0; width: calc(100% - 1px); height: 4px; border-block: 1px solid transparent; background: var(--track) padding-box; }
 button.joint:hover { background-color: var(--link); }
 
 .cards [data-state=low] + small { color: var(--warn); font-weight: 600; }
@@ -107,12 +109,12 @@ button.joint:hover { background-color: var(--link); }
 .chip[data-state=cutOff] + small, .dragged + small { visibility: hidden; }
 .cards .new[data-node] { border: 1px dashed var(--green); background-color: color-mix(in srgb, var(--green) 10%, var(--bg)); }
 .cards .rows .new + small { color: color-mix(in srgb, var(--green) 75%, var(--fg)); font-weight: 500; }
-${failedNode} { border: 1px solid color-mix(in srgb, var(--red) 50%, var(--bg)); background: color-mix(in srgb, var(--red) 8%, var(--bg)); color: var(--bad); }
+.cards ${failedNode} { border: 1px solid color-mix(in srgb, var(--red) 50%, var(--bg)); background: color-mix(in srgb, var(--red) 8%, var(--bg)); color: var(--bad); }
 ${failedNode} b { text-decoration: line-through; }
 ${failedNode}, .cards [data-state=outside] { &::before, &::after, & + small { visibility: hidden; } }
 .cells ${failedNode}::after { content: "✕"; visibility: visible; }
-${lostCard} { border-color: var(--red); background: color-mix(in srgb, var(--red) 8%, var(--bg)); & .machine { background: none; } }
-${settled} .lost > p > small { color: var(--bad); font-weight: 500; }
+.card:is(.lost:not(.rises), .falls) { border-color: var(--red); background: color-mix(in srgb, var(--red) 8%, var(--bg)); & .machine { background: none; } }
+.lost:not(.rises) > p > small { color: var(--bad); font-weight: 500; }
 
 .waits { display: flex; flex-wrap: wrap; gap: 0 10px; margin: auto 2px -2px; color: var(--faint); font-size: 11.5px; }
 .waits.used { color: var(--fg); }
@@ -129,7 +131,7 @@ figcaption > .aside { margin-left: auto; padding-left: 6px; text-align: right; }
 .wire button.remark:hover { border-color: var(--link); }
 .region .wire .remark { display: block; max-width: 100%; padding: 0; overflow: hidden; border: 0; text-overflow: ellipsis; line-height: 24px; }
 .region .wire button.remark { color: var(--link); &:hover { text-decoration: underline; } }
-[data-cut] .topology:not(.choosing) .severed .remark, .choosing .wire [aria-pressed=true] { border: 1px dashed var(--red); padding: 0 8px; line-height: 22px; }
+[data-cut] .topology:not(.choosing) .severed .remark, .choosing .wire .remark[aria-pressed=true] { border: 1px dashed var(--red); padding: 0 8px; line-height: 22px; }
 details.links { margin: 0; border: 0; }
 .links > summary { margin-right: 4px; padding: 0 2px; font-size: 12px; line-height: 24px; }
 .links > summary:hover { color: var(--fg); }
