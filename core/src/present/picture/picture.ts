@@ -83,7 +83,7 @@ export function pictureOf(
   });
   /** Returns the city that alone has such a zone. */
   const onlyCityWith = (isWanted: (zone: TopologyNode) => boolean | undefined) => {
-    const [first, second] = frames.filter(({ columns }) => columns.some(isWanted));
+    const [first, second] = frames.filter(({ node, columns }) => node && columns.some(isWanted));
     return second || cityNames.length < 2 ? undefined : first?.node;
   };
   const served = onlyCityWith((zone) => network?.columns.get(zone)?.hasApplication);

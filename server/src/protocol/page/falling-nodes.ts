@@ -7,12 +7,14 @@
 export function markFallingNodes(drawing: Element, numbers: ReadonlySet<string> | undefined): void {
   const hidesFailures = numbers !== undefined && !drawing.hasAttribute('data-present');
   const mark = (part: Element, falls: boolean, isFailed: boolean) => {
-    part.classList.toggle('falls', falls);
+    // A part that looks right already gets no class, which spares the browser from restyling it.
+    part.classList.toggle('falls', falls && !(hidesFailures && isFailed));
     part.classList.toggle('rises', hidesFailures && isFailed && !falls);
   };
   drawing.classList.toggle('choosing', numbers !== undefined);
-  for (const node of drawing.querySelectorAll<HTMLElement>('[data-node]'))
-    mark(node, numbers?.has(node.dataset.node ?? '') ?? false, node.dataset.state === 'failed');
+  const nodesIn = (scope: Element) => [...scope.querySelectorAll<HTMLElement>('[data-node]')];
+  const isChosen = ({ dataset }: HTMLElement) => numbers?.has(dataset.node ?? '') ?? false;
+  for (const node of nodesIn(drawing)) mark(node, isChosen(node), node.dataset.state === 'failed');
   for (const card of drawing.querySelectorAll('.card'))
-    mark(card, card.querySelector('[data-node]:not(.falls)') === null, card.matches('.lost'));
+    mark(card, nodesIn(card).every(isChosen), card.matches('.lost'));
 }

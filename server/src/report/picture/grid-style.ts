@@ -129,7 +129,7 @@ figcaption > .aside { margin-left: auto; padding-left: 6px; text-align: right; }
 .wire b { color: var(--fg); font-weight: 600; }
 .wire small { font-size: 11px; }
 .wire button.remark:hover { border-color: var(--link); }
-.region .wire .remark { display: block; max-width: 100%; padding: 0; overflow: hidden; border: 0; text-overflow: ellipsis; line-height: 24px; }
+.region .wire .remark { display: block; outline-offset: -1px; border-radius: 4px; max-width: 100%; padding: 0; overflow: hidden; border: 0; text-overflow: ellipsis; line-height: 24px; }
 .region .wire button.remark { color: var(--link); &:hover { text-decoration: underline; } }
 [data-cut] .topology:not(.choosing) .severed .remark, .choosing .wire .remark[aria-pressed=true] { border: 1px dashed var(--red); padding: 0 8px; line-height: 22px; }
 details.links { margin: 0; border: 0; }
