@@ -114,8 +114,8 @@ describe('translations', () => {
 
   it('call a zone 可用区 in Chinese, except as the key of a label', () => {
     const format = formatIn('zh-cn');
-    assert.equal(format(tr('Survives any one {level}'), { level: 'zone' }), '可承受任一可用区故障');
-    assert.equal(format(tr('Survives any one {level}'), { level: 'shelf' }), '可承受任一 shelf 故障');
+    assert.equal(format(tr('Survives a {level}'), { level: 'zone' }), '可承受任一可用区故障');
+    assert.equal(format(tr('Survives a {level}'), { level: 'shelf' }), '可承受任一 shelf 故障');
     assert.equal(format(tr('Bring back {domains}.'), { domains: 'zone z3' }), '恢复可用区 z3。');
     assert.equal(format(tr('Bring back {domains}.'), { domains: 'zone-a' }), '恢复 zone-a。');
     assert.equal(format(tr('location-labels lists {level}'), { level: 'zone' }), 'location-labels 包含 zone');

@@ -23,6 +23,7 @@ export { type Derivation, derivationOf } from './hover/survival-derivation';
 export { answerEffect } from './lenses/answer-effect';
 export { heldDataTitle } from './lenses/holds';
 export { type SizeRow, sizeLenses } from './lenses/size';
+export { scarceTopicOf } from './lenses/topic';
 export { whyNoTopology } from './look-alike';
 export { findingLossOf, mayCostQuorum } from './outcomes/finding-loss';
 export { outcomeLines } from './outcomes/outcome-lines';

@@ -18,13 +18,13 @@ const planOf = (workload: string, objectives = '') =>
 
 describe('the overall verdict', () => {
   const rows = [
-    ['no plan', shared, '', '✓ Survives any one zone', 'failures'],
-    ['hardware without a workload', zones, hardware, '✓ Survives any one zone', 'failures'],
+    ['no plan', shared, '', '✓ Survives a zone', 'failures'],
+    ['hardware without a workload', zones, hardware, '✓ Survives a zone', 'failures'],
     [
       'all is well',
       zones,
       planOf('data: 1 TB', 'survive: zone, rto: 2 min'),
-      '✓ Survives any one zone',
+      '✓ Survives a zone',
       'failures',
     ],
     [

@@ -19,15 +19,16 @@ export async function bare(workbench: Workbench, editor: Editor, tally: Tally): 
     writeFileSync(join(folder, 'mine.yaml'), topology);
     await workbench.closeAll();
     await workbench.openFile('bare/mine.yaml');
-    await workbench.lenses(/Serves.*QPS,\sif\seach\shas\s16\scores/);
-    await workbench.lenses(/Fits\s3.5\sTB\son\sdisk.*if\seach\sdisk\shas\s1.5\sTB.*Memory:\s64\sGB/);
+    await workbench.lenses(/Serves\sabout\s9,000\sQPS\s\(assumed\)/);
+    await workbench.lenses(/Room\sfor\s3.5\sTB\son\sdisk\s\(assumed\).*64\sGB\sof\smemory\sadvised/);
+    await page.locator('.codelens-decoration a[title*="if each disk has 1.5 TB"]').first().waitFor();
   });
 
   await tally.step('a click asks for the disk, shows its effect, and writes the plan', async () => {
     const box = page.locator('.quick-input-widget', { hasText: 'How large is the data disk' });
-    await workbench.clickUntil(page.locator('.codelens-decoration a', { hasText: 'Fits' }), box);
+    await workbench.clickUntil(page.locator('.codelens-decoration a', { hasText: 'Room' }), box);
     await box.locator('input[type=text]').fill('3.84 TB');
-    await box.getByText(/Fits 9.1 TB on disk/).waitFor();
+    await box.getByText(/Room for 9.1 TB on disk/).waitFor();
     await workbench.screenshot('bare-question');
     await page.keyboard.press('Enter');
     // Each of the three stores has a whole replica: 3 × 3.84 TB × 79 %.
@@ -38,7 +39,7 @@ export async function bare(workbench: Workbench, editor: Editor, tally: Tally): 
 
   await tally.step('a click on the space on disk opens the form with that measure', async () => {
     await workbench.clickUntil(
-      page.locator('.codelens-decoration a', { hasText: 'Fits' }),
+      page.locator('.codelens-decoration a', { hasText: 'Room' }),
       workbench.webview().getByRole('radio', { name: 'on disk', checked: true }),
     );
     await workbench.closeAll();
@@ -65,7 +66,7 @@ export async function bare(workbench: Workbench, editor: Editor, tally: Tally): 
     await workbench.clickUntil(page.locator('.codelens-decoration a', { hasText: /memory/i }).first(), box);
     await box.locator('input[type=text]').fill('64 GiB');
     await page.keyboard.press('Enter');
-    await workbench.lenses(/▲\sMemory.*of\s64\sGiB/);
+    await workbench.lenses(/▲\sMay\stake.*memory,\shas\s64\sGiB|▲\sMemory\smay\speak/);
     await workbench.runCommand('Notifications: Clear All Notifications');
     await workbench.showReport('Capacity');
     await workbench.webview().locator('.capacity .memory-rows').waitFor();
@@ -78,7 +79,7 @@ export async function bare(workbench: Workbench, editor: Editor, tally: Tally): 
       .locator('.view-line', { hasText: /block-cache\.capacity/ })
       .first()
       .waitFor();
-    await workbench.lenses(/Memory:\s64\sGiB\sshared|Memory\s\d+\s%/);
+    await workbench.lenses(/64\sGiB\sof\s(?:shared\s)?memory|Memory\s\d+\s%/);
     await workbench.screenshot('bare-memory-divided');
     await workbench.runCommand('Notifications: Clear All Notifications');
     await workbench.save();

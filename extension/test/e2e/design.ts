@@ -47,7 +47,7 @@ export async function design(workbench: Workbench, editor: Editor, tally: Tally)
     await workbench.clickUntil(shownButton(), workbench.tab('topology.yaml'));
     await workbench.page.locator('.notification-toast', { hasText: 'Next: replace the example' }).waitFor();
     await workbench.webview().getByRole('tab', { name: 'Design', selected: true }).waitFor();
-    await workbench.lenses('Survives any one zone');
+    await workbench.lenses('Survives a zone');
     await workbench.screenshot('design-6-written');
     assert.match(
       read('topology.plan.yaml'),
@@ -123,7 +123,7 @@ export async function design(workbench: Workbench, editor: Editor, tally: Tally)
     );
     await workbench.screenshot('design-12-pasted');
     await workbench.clickUntil(shownButton(), workbench.tab('topology.yaml'));
-    await workbench.lenses('Survives any one zone');
+    await workbench.lenses('Survives a zone');
     await workbench.screenshot('design-13-written');
     assert.match(
       read('topology.plan.yaml'),

@@ -21,7 +21,7 @@ export async function testFirstHour(workbench: Workbench, editor: Editor, tally:
     await workbench.screenshot('begin-completion');
     await workbench.accept('topology: three zones, three machines');
     await workbench.leaveSnippet();
-    await workbench.lenses('Survives any one zone');
+    await workbench.lenses('Survives a zone');
     await workbench.screenshot('begin-completed');
     await workbench.save();
     await workbench.closeAll();
@@ -38,7 +38,7 @@ export async function testFirstHour(workbench: Workbench, editor: Editor, tally:
       .locator('.editor-instance .view-lines')
       .first()
       .click({ position: { x: 300, y: 60 } });
-    await workbench.lenses('Survives any one zone');
+    await workbench.lenses('Survives a zone');
     await workbench.screenshot('begin-made');
     assert.ok(existsSync(createdTopologyPath.replace('.yaml', '.plan.yaml')));
     assert.match(readFileSync(createdTopologyPath, 'utf8'), /location-labels: \[zone, host\]/);

@@ -47,7 +47,7 @@ export async function hovers(workbench: Workbench, editor: Editor, tally: Tally)
     writeFileSync(`${path}.plan.yaml`, 'hardware: { default: { memory: 64 GiB } }\n');
     writeFileSync(`${path}.yaml`, text);
     await workbench.openFile('hovered/cache.yaml');
-    await workbench.lenses(/Memory/);
+    await workbench.lenses(/memory/i);
     await workbench.goTo(text.split('\n').findIndex((line) => line.includes('60GiB')) + 1, 37);
     await workbench.hover('About');
     await assertHoverFits(workbench, 'hover-figures');

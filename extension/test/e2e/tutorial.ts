@@ -41,8 +41,8 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.openFile('tutorial/shop.yaml');
     await workbench.setSideBar('hidden');
     await workbench.lenses(quoted('✕ Zone loss destroys data'));
-    await workbench.lenses(quoted('Serves 9k to 57k QPS, if each has 16 cores'));
-    await workbench.lenses(quoted('Fits 9.4 TB on disk if each disk has 1.5 TB'));
+    await workbench.lenses(quoted('Serves about 18,000 QPS (assumed)'));
+    await workbench.lenses(quoted('Room for 9.4 TB on disk (assumed)'));
     await workbench.clickUntil(lens('Report'), verdict(/✕/));
     await workbench.screenshot('tutorial-overview');
   });
@@ -53,7 +53,7 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.save();
     await workbench.lenses(quoted('? Probably survives a zone'));
     await verdict(/Probably/).waitFor();
-    await workbench.lenses(quoted('Memory: 64 GB advised'));
+    await workbench.lenses(quoted('64 GB of memory advised'));
     await drawnHint(workbench, '✓ data now survives a lost zone');
     await workbench.goTo(topology.split('\n').indexOf('tikv_servers:') + 1, 3);
     await workbench.hover(/7.1\sTB.*9.4\sTB.*10.6\sTB/s);
@@ -61,7 +61,7 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
     await page.keyboard.press('Escape');
     assert.equal(existsSync(planPath), false);
     await workbench.clickUntil(button(/^zones by subnet/).first(), verdict(/Survives/));
-    await workbench.lenses(quoted('✓ Survives any one zone'));
+    await workbench.lenses(quoted('✓ Survives a zone'));
     assert.ok(existsSync(planPath));
     await workbench.runCommand('Notifications: Clear All Notifications');
   });
@@ -89,11 +89,11 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
     // The form offers a zone twice: first to survive, and then to rebuild.
     for (const index of [0, 1]) await radio('a zone').nth(index).check();
     await radio('AWS list').check();
-    await workbench.lenses(/Disk\s45\s%.*Memory\s58\s%/);
+    await workbench.lenses(/Disks\s45\s%.*Memory\s58\s%/);
     await button('Save plan file').click();
     await workbench.tab(/^Size /).waitFor({ state: 'detached' });
     await workbench.lenses(quoted('Needs larger disks before'));
-    await workbench.lenses(quoted('| Disk 45 % | Memory 58 %'));
+    await workbench.lenses(quoted('| Disks 45 % full | Memory 58 % used'));
   });
 
   await tally.step('three more TiKV are planned, added and taken back', async () => {

@@ -1,4 +1,4 @@
-import { type Template, tr, trAs } from '#core/base';
+import { type Template, tr } from '#core/base';
 import type { Origin } from '#core/input';
 
 /** The messages of the language server itself. All other messages come from the core. */
@@ -25,16 +25,9 @@ export const messages = {
   lineElsewhere: tr('line {line} of {file}'),
   notFilledIn: tr('? Template is not filled in'),
   capacityAtRisk: tr('Capacity is at risk'),
-  lowReserve: tr('Low reserve'),
-  tooSmall: tr('Too small'),
-  notSized: tr('Not sized'),
   capacityEnough: tr('Enough capacity'),
-  enough: tr('Enough'),
   failureIsRisk: tr('A failure is a risk'),
-  atRisk: tr('At risk'),
   survivalUnknown: tr('Survival is unknown'),
-  riskUnknown: tr('Risk unknown'),
-  survives: trAs('verdict', 'Survives'),
   capacityShort: tr('Capacity falls short'),
   capacityUnknown: tr('Capacity is unknown'),
   locationsUnknown: tr('Locations unconfirmed'),

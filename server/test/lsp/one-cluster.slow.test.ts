@@ -75,7 +75,7 @@ describe('language server: one cluster in several files', () => {
     files.set(at('pd.yaml'), base);
     const firstLine = async (uri: string) => (await titles(uri)).filter((title) => title.startsWith('0 '));
     const ofStores = await firstLine(client.openAt(at('stores.yaml'), group('TiKVGroup', 'kv', 3, '1Ti')));
-    assert.match(ofStores.join(), /^0 ✓ Survives any one Pod,0 Simulate…,0 Size…,0 Report$/);
+    assert.match(ofStores.join(), /^0 ✓ Survives a Pod,0 Simulate…,0 Size…,0 Report$/);
     const [verdict] = await firstLine(client.openAt(at('pd.yaml'), base));
     assert.equal(verdict, ofStores[0]);
   });
@@ -169,7 +169,7 @@ ${spec}`;
       ),
     );
     const [survives] = await titles(uri);
-    assert.match(survives ?? '', /^0 ✓ Survives any one Pod/);
+    assert.match(survives ?? '', /^0 ✓ Survives a Pod/);
   });
 });
 

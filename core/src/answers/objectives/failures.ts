@@ -15,7 +15,7 @@ import type { SafetyJudgement } from '../survive/safety';
 import type { Judgement } from './judgement';
 
 const messages = {
-  survives: { ...tr('Survives the loss of any one {level}'), short: tr('Survives any one {level}') },
+  survives: { ...tr('Survives the loss of any one {level}'), short: tr('Survives a {level}') },
   fails: { ...tr('If {failure} fails, {why}'), short: tr('One failure can stop the service') },
   already: { ...tr('Even without a failure, {why}'), short: tr('Missed even without a failure') },
   unknown: {

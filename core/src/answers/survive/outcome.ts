@@ -32,7 +32,7 @@ import { harmHeadlines } from './harm-headlines';
 import { findingLargestLevel, repairHeadlines } from './largest-level';
 
 const messages = {
-  survives: { ...tr('Survives the loss of any one {level}'), short: tr('Survives any one {level}') },
+  survives: { ...tr('Survives the loss of any one {level}'), short: tr('Survives a {level}') },
   aDomain: tr('Survives the loss of a {level}'),
   isDown: tr('1 {role} is down'),
   areDown: tr('{count} {role} are down'),

@@ -94,14 +94,17 @@ export function printMostBytes(bytes: number, family: ByteFamily): string {
   return printBytes((size * Math.floor((steps * bytes) / size + 1e-3)) / steps, family);
 }
 
+/** Prints an estimate with two digits: `3.8 TB`, `890 GB`. */
+export function printEstimatedBytes(bytes: number, family: ByteFamily): string {
+  const { size } = byteUnitOf(bytes, family);
+  return printBytes(size * Number((bytes / size).toPrecision(2)), family);
+}
+
 const bytesRange = tr('{low} to {high}');
 
 /** Prints the ends of an estimate with two digits each: `3.8 to 12 TB`, or `630 GB to 1.9 TB`. Equal ends give one size. */
 export function printBytesRange(range: Pick<Interval, 'low' | 'high'>, family: ByteFamily): Message | string {
-  const [low = '', high = ''] = [range.low, range.high].map((bytes) => {
-    const { size } = byteUnitOf(bytes, family);
-    return printBytes(size * Number((bytes / size).toPrecision(2)), family);
-  });
+  const [low = '', high = ''] = [range.low, range.high].map((bytes) => printEstimatedBytes(bytes, family));
   const unit = high.slice(high.indexOf(' '));
   return low === high
     ? high

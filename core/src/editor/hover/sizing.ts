@@ -15,7 +15,7 @@ import { inlineMarkdown, reasonMarkdown } from '../../present/summary-markdown';
 import { containsOffset, pathAt } from '../context/path-at';
 import { type SizedSetting, sizedSettings } from '../hints/sized-settings';
 import { memoryFigures } from '../lenses/budgets';
-import { isFailedOrWarning, type LensFigure } from '../lenses/figure';
+import { isFailedOrWarning, type LensFigure, withMark } from '../lenses/figure';
 import { nodesIn } from '../lenses/size';
 import type { HoverContext } from './context';
 import { growing, type Passage, passage } from './fit';
@@ -32,7 +32,7 @@ export function figurePassages(figures: readonly LensFigure[], language: Languag
     const isRoom = figure.about === 'data' && sections.length > 0;
     const sentences = isRoom ? [] : (figure.explain?.() ?? []);
     const advice = isRoom && sections[0]?.table && figures.find(({ about }) => about === 'fill')?.titles[0];
-    const title = [figure.titles[0], advice].filter(Boolean).join(' · ');
+    const title = [figure.heading ?? figure.titles[0], advice].filter(Boolean).join(' · ');
     const heading = title && `**${inlineMarkdown(title)}**`;
     const forms = growing(sentences, punctuation(language).sentence).map((text) =>
       [heading, inlineMarkdown(text)].filter(Boolean).join(' — '),
@@ -82,10 +82,7 @@ export function memoryHover(
     holdings: [],
   };
   const figures = memoryFigures(context, affectedInstances(cluster, path, offset, keys)).map(
-    ({ status, titles, ...figure }) => ({
-      ...figure,
-      titles: titles.map((title) => `${statusMarks[status ?? 'unknown']} ${title}`),
-    }),
+    ({ status, ...figure }) => withMark(figure, statusMarks[status ?? 'unknown']),
   );
   return figurePassages(figures, language);
 }

@@ -10,7 +10,7 @@ import { observedTrouble } from '../../answers/size/memory-check';
 import { plannedMonths } from '../../answers/size/schedule/period';
 import { remembered } from '../../base/collections/remembered';
 import type { Role } from '../../base/facts/roles';
-import { type Message, render, type Template, tr } from '../../base/messages/message';
+import { type Message, render, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
 import { rendered } from '../../base/messages/rendered';
 import {
@@ -22,6 +22,7 @@ import {
   roundUpToPrintedBytes,
 } from '../../base/units/print';
 import type { ByteFamily } from '../../base/units/unit';
+import { hardwareKeyOf } from '../../generate/plan/hardware';
 import type { Instance } from '../../input/cluster/cluster';
 import { budgetsOf } from '../../model/budgets/budgets';
 import type { SpaceBudget } from '../../model/budgets/disk/space';
@@ -43,25 +44,27 @@ import {
   tidbMemoryText,
   unknownMemoryText,
   usedBytesOf,
-  withoutUnitOf,
 } from '../../present/summaries/size/budgets';
 import { cacheComparison, storageComparison } from '../../present/summaries/size/lines';
 import type { Section } from '../../present/summary';
 import type { LensContext, LensFigure } from './figure';
 import { roomSections } from './holds';
 import { withMemoryAdvice } from './memory-advice';
+import { memorySizeTitles } from './memory-size';
 
 const titles = {
-  disk: tr('Disk {share}'),
-  diskNeeded: tr('Needs a disk of {bytes}'),
-  memory: tr('Memory {share}'),
-  mayTake: tr('Memory: may take {bytes} of {total}'),
-  mayTakeShort: tr('Memory {bytes} of {total}'),
+  disks: tr('Disks {share} full'),
+  fullest: tr('Disks up to {share} full'),
+  diskNeeded: tr('Needs {bytes} per disk'),
+  memory: tr('Memory {share} used'),
+  tooMuch: tr('Memory {share} needed'),
+  measured: tr('{bytes} of memory used'),
+  mayTake: tr('May take {bytes} of memory, has {total}'),
+  peak: tr('Memory may peak at {bytes}'),
   pools: tr('Connections may not fit'),
-  memoryNeeded: tr('Needs {bytes} of memory'),
-  memoryNeededShort: tr('Memory ≥ {bytes}'),
-  unknownMemory: tr('Memory: {bytes}'),
 };
+
+const headings = { disk: tr('Disk {share}'), memory: tr('Memory {share}') };
 
 const notes = {
   disk: tr('needs a disk of {bytes}'),
@@ -94,13 +97,21 @@ export function worstBudget<Resource extends keyof Budgets>(
   nodes: readonly Instance[],
   month = 0,
 ): Budgets[Resource] | undefined {
+  return fullestBudget(budgetsOfNodes(described, resource, nodes, month));
+}
+
+function budgetsOfNodes<Resource extends keyof Budgets>(
+  described: Description,
+  resource: Resource,
+  nodes: readonly Instance[],
+  month: number,
+): Budgets[Resource][] {
   const ids = new Set(nodes.map(({ id }) => id));
   // Without growth, every month has the budgets of month 0.
-  const budgetsOfNodes = budgetsOf(described, hasGrowth(described.demand) ? month : 0).filter(
+  return budgetsOf(described, hasGrowth(described.demand) ? month : 0).filter(
     (one): one is Budgets[Resource] =>
       one.resource === resource && one.instances.some(({ id }) => ids.has(id)),
   );
-  return fullestBudget(budgetsOfNodes);
 }
 
 /**
@@ -137,16 +148,28 @@ export function diskFigures(context: LensContext, nodes: readonly Instance[]): L
         )
       : []),
   ];
-  if (totalBytes === null)
-    return [{ status, titles: [format(titles.diskNeeded, { bytes })], tooltip, explain }];
-  const { statedFill } = today;
-  const usedBytes = statedFill === undefined ? usedBytesOf(today) : statedFill * totalBytes;
-  const lensTitles = [
-    ...(statedFill === undefined ? [] : [format(titles.disk, { share: printBudgetUse(today, totalBytes) })]),
-    ...shareTitles(context, titles.disk, usedBytes, totalBytes),
+  const figure = { status, topic: 'disks', tooltip, explain } as const;
+  if (totalBytes === null) {
+    const asks = hardwareKeyOf(described.source.cluster, today.instances[0]?.id ?? '', 'disk');
+    return [{ ...figure, titles: [format(titles.diskNeeded, { bytes })], asks }];
+  }
+  const share = printShare(fillOf(today), 'rough');
+  const isEven = budgetsOfNodes(described, 'disk', nodes, 0).every(
+    (one) => printShare(fillOf(one), 'rough').text === share.text,
+  );
+  return [
+    {
+      ...figure,
+      titles: [...(isEven ? [] : [titles.fullest]), titles.disks].map((title) => format(title, { share })),
+      heading: format(headings.disk, { share: printBudgetUse(today, totalBytes) }),
+      note: format(notes.disk, { bytes }),
+      reasons: () => (nodes[0]?.role === 'tikv' ? roomSections(context) : []),
+    },
   ];
-  const reasons = () => (nodes[0]?.role === 'tikv' ? roomSections(context) : []);
-  return [{ status, titles: lensTitles, note: format(notes.disk, { bytes }), tooltip, explain, reasons }];
+}
+
+function fillOf(disk: SpaceBudget): number {
+  return disk.statedFill ?? usedBytesOf(disk) / (disk.totalBytes ?? Number.POSITIVE_INFINITY);
 }
 
 /** The roles in the order in which their sections speak for a shared machine. */
@@ -175,7 +198,7 @@ const tidbTroubleOf = remembered(
  * than there is, the lens shows what they may take.
  */
 export function memoryFigures(context: LensContext, nodes: readonly Instance[]): LensFigure[] {
-  return memoryUseFigures(context, nodes).map((figure) => withMemoryAdvice(figure, context, nodes));
+  return memoryUseFigures(context, nodes).flatMap((figure) => withMemoryAdvice(figure, context, nodes));
 }
 
 function memoryUseFigures(context: LensContext, nodes: readonly Instance[]): LensFigure[] {
@@ -209,50 +232,61 @@ function memoryUseFigures(context: LensContext, nodes: readonly Instance[]): Len
       : [format(sentences.later, { months: plannedMonths(described), bytes })]),
     ...(nodes[0]?.role === 'tikv' && excess === undefined ? cacheComparison(today, language) : []),
   ];
-  const ofTidb = isTidb && tidbMemoryText(today, observedMemory(described), language);
-  if (ownTrouble) {
+  const ofTidb = isTidb ? tidbMemoryText(today, observedMemory(described), language) : undefined;
+  const sizeBytes =
+    totalBytes ?? (atHorizon.advisedBytes === undefined ? atHorizon.requestedBytes : undefined);
+  const figure = { status: totalBytes === null ? undefined : status, explain, reasons };
+  if (ownTrouble || (ofTidb && status !== 'warning')) {
+    const measuredBytes = observedMemory(described).find(({ role }) => role === 'tidb')?.observedBytes;
+    const own = {
+      titles:
+        measuredBytes === undefined
+          ? memorySizeTitles(context, atHorizon, nodes).titles
+          : [
+              sizeBytes
+                ? useTitle(context, measuredBytes, sizeBytes)
+                : format(titles.measured, { bytes: printHardwareBytes(measuredBytes) }),
+            ],
+      heading: ofTidb && format(headings.memory, { share: ofTidb }),
+    };
+    if (!ownTrouble) return [{ ...figure, ...own }];
     const [headline = ''] = inWords(...ownTrouble.headlines);
-    const title =
-      ofTidb && observedTrouble(described, 'tidb')
-        ? format(titles.memory, { share: ofTidb })
-        : format(titles.pools);
     return [
-      { status: 'warning', titles: [title], note: ownTrouble.guess ? headline : undefined, explain, reasons },
+      {
+        ...figure,
+        ...(ofTidb && observedTrouble(described, 'tidb') ? own : { titles: [format(titles.pools)] }),
+        status: 'warning',
+        note: ownTrouble.guess ? headline : undefined,
+      },
     ];
   }
-  if (ofTidb && status !== 'warning')
-    return [
-      {
-        status: totalBytes === null ? undefined : status,
-        titles: [format(titles.memory, { share: ofTidb }), ''],
-        explain,
-        reasons,
-      },
-    ];
-  if (totalBytes === null) return [{ titles: unknownMemoryTitles(context, today, atHorizon), explain }];
+  if (!sizeBytes) return [{ ...memorySizeTitles(context, atHorizon, nodes), explain }];
   if (excess?.status === 'warning') {
-    const total = printHardwareBytes(totalBytes);
-    const allowed = printBytes(memoryTitleOf(described, today)?.bytes ?? excess.bytes, unitFamily);
-    const args = { bytes: withoutUnitOf(total, allowed), total };
+    const args = {
+      bytes: printBytes(memoryTitleOf(described, today)?.bytes ?? excess.bytes, unitFamily),
+      total: printHardwareBytes(sizeBytes),
+    };
     // A finding already underlines the setting, so the section gets no note.
-    return [
-      {
-        status,
-        titles: [titles.mayTake, titles.mayTakeShort].map((one) => format(one, args)),
-        note: '',
-        explain,
-        reasons,
-      },
-    ];
+    return [{ ...figure, titles: [titles.mayTake, titles.peak].map((one) => format(one, args)), note: '' }];
   }
   const takenBytes = excess?.bytes ?? today.neededBytes.mid;
-  const note =
-    status === today.status
-      ? format(notes.memory, { bytes: printRoughly(takenBytes) })
-      : format(notes.memoryLater, { bytes, months: plannedMonths(described) });
+  const use = totalBytes === null ? unknownMemoryText(today, atHorizon, language) : undefined;
   return [
-    { status, titles: shareTitles(context, titles.memory, takenBytes, totalBytes), note, explain, reasons },
+    {
+      ...figure,
+      titles: [useTitle(context, takenBytes, sizeBytes)],
+      heading: format(headings.memory, { share: use ?? printUse(takenBytes, sizeBytes) }),
+      note:
+        status === today.status
+          ? format(notes.memory, { bytes: printRoughly(takenBytes) })
+          : format(notes.memoryLater, { bytes, months: plannedMonths(described) }),
+    },
   ];
+}
+
+function useTitle({ format }: LensContext, bytes: number, totalBytes: number): string {
+  const share = printShare(bytes / totalBytes, 'rough');
+  return format(bytes > totalBytes ? titles.tooMuch : titles.memory, { share });
 }
 
 /** Returns the table of a machine's processes, for a hover. */
@@ -262,21 +296,6 @@ export function memoryRowSections({ described, language }: LensContext, budget: 
   return machine
     ? [memoryRowsSection({ ...rendered<MachineMemory>(machine, language), status: 'ok' }, language)]
     : [];
-}
-
-/** Returns the titles for memory whose size no file gives: what the Pod requests, and the size to buy. */
-function unknownMemoryTitles(context: LensContext, today: MemoryBudget, atHorizon: MemoryBudget): string[] {
-  const { format, language } = context;
-  const { advisedBytes, isAdvisedByNeed, requestedBytes } = atHorizon;
-  const text = unknownMemoryText(today, atHorizon, language);
-  if (text === undefined) return [''];
-  if (advisedBytes === undefined) {
-    const [, ...shorter] = shareTitles(context, titles.memory, today.neededBytes.mid, requestedBytes ?? 1);
-    return [format(titles.memory, { share: text }), ...shorter];
-  }
-  if (!isAdvisedByNeed || requestedBytes) return [format(titles.unknownMemory, { bytes: text }), ''];
-  const bytes = printHardwareBytes(advisedBytes);
-  return [titles.memoryNeeded, titles.memoryNeededShort].map((title) => format(title, { bytes }));
 }
 
 /**
@@ -302,18 +321,6 @@ function memorySentence({ format }: LensContext, budget: MemoryBudget): string {
 /** Returns today's status, or a warning if a budget that holds today fails within the horizon. */
 function statusOf(today: SingleBudget, atHorizon: SingleBudget): OutcomeStatus {
   return today.status === 'ok' && atHorizon.status === 'failed' ? 'warning' : budgetMark(today);
-}
-
-/** Returns the long title, such as `Disk 53 % of 3 TB`, and the short one for a crowded line, `Disk 53 %`. */
-function shareTitles(
-  { format }: LensContext,
-  template: Template,
-  bytes: number,
-  totalBytes: number,
-): string[] {
-  return [printUse(bytes, totalBytes), printShare(bytes / totalBytes, 'rough')].map((share) =>
-    format(template, { share }),
-  );
 }
 
 function partsText({ format, language }: LensContext, budget: SingleBudget, unitFamily: ByteFamily): string {

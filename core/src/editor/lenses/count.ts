@@ -24,13 +24,13 @@ import { ordersOf } from '../../answers/size/verdict/accepted-orders';
 import { basisOf } from '../../answers/size/verdict/basis';
 import { markedIfGuessed } from '../../answers/size/verdict/guessed-orders';
 import { optionTitles } from '../../answers/size/verdict/option-headline';
-import { orderText } from '../../answers/size/verdict/order-headline';
 import { dueReplacement, serviceStatus } from '../../answers/size/verdict/out-of-service';
 import { queryDoubtOf } from '../../answers/size/verdict/query-cost';
-import { message, render, tr, verbatim } from '../../base/messages/message';
+import { message, render, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
 import { rendered } from '../../base/messages/rendered';
 import { printShare } from '../../base/units/print';
+import { hardwareKeyOf } from '../../generate/plan/hardware';
 import { hasGrowth } from '../../model/capacity/limit/deciding';
 import { uncheckedLoad } from '../../model/capacity/load-assumptions';
 import type { Description } from '../../model/description/describe';
@@ -39,29 +39,41 @@ import { countAfter } from '../../model/results/proposal/saving';
 import { resourceNames } from '../../model/results/resource';
 import type { Basis, Component, OutOfService } from '../../model/results/size-result';
 import { isWorse } from '../../model/results/verdict';
-import { countedName, roleOf } from '../../model/sizing/components';
+import { countedName, instancesOf, roleOf } from '../../model/sizing/components';
 import { knowsTiflashCpu } from '../../model/sizing/tiflash/queries';
 import { basisSection, shortageSections } from '../../present/summaries/size/basis';
 import type { LensContext, LensFigure } from './figure';
+import { topicOf } from './topic';
 
 const titles = {
-  one: tr('1 is enough'),
-  enough: tr('{present} are enough'),
-  noSpare: tr('{present} are enough but cannot rebuild a store'),
-  fewer: tr('{count} of {present} would be enough'),
+  one: tr('1 {name} is enough'),
+  enough: tr('{present} {name} are enough'),
+  noSpare: tr('{present} {name} are enough, no spare'),
+  fewer: tr('{count} of {present} {name} would be enough'),
   noLoad: tr('Load unknown'),
-  needs: tr('Needs {count}, has {present}'),
-  nodes: tr('{more} {name}'),
-  guessed: tr('May need {count}, has {present}'),
-  outOfService: tr('{needs} (+{count} out)'),
+  needs: tr('Needs {count} {name}, has {present}'),
+  needsLater: tr('Needs {count} {name} in {months} months'),
+  guessed: tr('May need {count} {name}, has {present}'),
+  guessedEnough: tr('{present} {name} may be enough'),
+  outOfService: tr('Needs {count} {name}, has {present} in service'),
+  out: tr('{count} {name} out of service'),
   total: tr('{needs} in all'),
-  cores: tr('Needs {cores} cores'),
+  cores: tr('Needs {cores} cores each'),
+  disk: tr('Needs {bytes} per disk'),
+  memory: tr('Needs {bytes} of memory'),
   noCountIsEnough: tr('More nodes do not help'),
   limited: tr('Limited by {resource}'),
-  cpu: tr('CPU {share}'),
+  cpu: tr('CPU {share} used'),
+  cpuShort: tr('CPU {share} needed'),
   checking: tr('Counting…'),
   rulesFirst: tr('Needs other placement rules'),
 };
+
+/** The two kinds of nodes of a TiFlash on S3, in the singular and the plural. */
+export const kindNames = {
+  'tiflash-write': [tr('Write Node'), tr('Write Nodes')],
+  'tiflash-compute': [tr('Compute Node'), tr('Compute Nodes')],
+} as const;
 
 const notes = {
   guessed: tr('{reason}, by a guess'),
@@ -109,12 +121,19 @@ export function countFigures(
   const hasNeededCount = because !== null || short !== null;
   // The nodes are enough in number, but each needs more cores.
   if (hasNeededCount && short === null && larger !== null)
-    return [{ status: 'failed', titles: [format(titles.cores, larger)] }];
+    return [{ status: 'failed', topic: 'cpu', titles: [format(titles.cores, larger)] }];
   const figureOfAllNodes = hasNeededCount ? orderFigure(context, order) : undefined;
   if (figureOfAllNodes === undefined)
     return outOfService === undefined
       ? []
-      : [{ status: serviceStatus(outOfService), titles: [format(notes.out, { count: outOfService.count })] }];
+      : [
+          {
+            status: serviceStatus(outOfService),
+            titles: [titles.out, notes.out].map((title) =>
+              format(title, counted(component, outOfService.count)),
+            ),
+          },
+        ];
   const figure =
     outOfService === undefined
       ? figureOfAllNodes
@@ -123,6 +142,17 @@ export function countFigures(
   // The component's nodes are in several sections, so the title says that the count is a total.
   const totalTitles = figure.titles.map((needs) => format(titles.total, { needs }));
   return [{ ...figure, titles: [...totalTitles, ...figure.titles.slice(-1)] }];
+}
+
+/** Returns a count with the name of what is counted. The section already says that Write Nodes belong to TiFlash. */
+function counted(component: Component, count: number) {
+  const kind =
+    component === 'tiflash-write' || component === 'tiflash-compute' ? kindNames[component] : undefined;
+  return { count, name: kind ? message(kind[count === 1 ? 0 : 1]) : countedName(component, count) };
+}
+
+function coresKeyOf({ source: { cluster } }: Description, component: Component): string | undefined {
+  return hardwareKeyOf(cluster, instancesOf(cluster, component)[0]?.id ?? '', 'cpu');
 }
 
 /** The most stores whose losses are judged for the quick lenses. */
@@ -151,7 +181,7 @@ function orderFigure(context: LensContext, order: Order): LensFigure | undefined
   const { described, format, language, today } = context;
   const { component, present, because, short } = order;
   const { guesses, uses } = sizingForLenses(described);
-  const args = { count: shownCount(order), present };
+  const args = { ...counted(component, shownCount(order)), present };
   const explain = () => [render(needSentence(order, today), language)];
   // The count is uncertain if it rests on a guessed value. If the nodes are too few, only a guess about the scarce
   // resource matters. Otherwise any guess matters.
@@ -160,7 +190,15 @@ function orderFigure(context: LensContext, order: Order): LensFigure | undefined
   if (guess !== undefined)
     return {
       status: 'unknown',
-      titles: [format(titles.guessed, args)],
+      titles: [
+        args.count > present
+          ? format(titles.guessed, args)
+          : format(titles.guessedEnough, { ...counted(component, present), present }),
+      ],
+      asks:
+        guess.missing === 'hardware' && guess.resource === 'cpu'
+          ? coresKeyOf(described, component)
+          : undefined,
       explain: () => [...explain(), format(sentences.assumed)],
     };
   if (short !== null) {
@@ -180,6 +218,8 @@ function orderFigure(context: LensContext, order: Order): LensFigure | undefined
     };
     return {
       status: shortageMark(short),
+      namesNodes: context.option === undefined || context.option.kind === 'nodes',
+      topic: topicOf(firstReasonOf(order)),
       titles: order.costsQuorum ? [format(titles.rulesFirst)] : shortageTitles(context, order),
       note,
       explain: () => {
@@ -229,15 +269,16 @@ function enoughFigure(
         ...explain(),
       ],
     };
+  const args = { ...counted(component, present), present };
   const count = countAfter(saving, component);
   // The saving may be that of an earlier text, so it must still fit the counts.
   if (saving && count !== undefined && count >= mid && count < present)
     return {
       status: 'ok',
-      titles: [titles.fewer, titles.needs].map((title) => format(title, { count, present })),
+      titles: [titles.fewer, titles.needs].map((title) => format(title, { ...args, count })),
       explain: () => [saving.sentence, ...(saving.measureFirst ? [saving.measureFirst.sentence] : [])],
     };
-  const enough = format(present === 1 ? titles.one : titles.enough, { present });
+  const enough = format(present === 1 ? titles.one : titles.enough, args);
   const noSpareSentence = component === 'tikv' ? noSpareStore(described) : undefined;
   if (noSpareSentence === undefined)
     return {
@@ -247,7 +288,7 @@ function enoughFigure(
     };
   return {
     status: 'ok',
-    titles: [format(titles.noSpare, { present }), enough],
+    titles: [format(titles.noSpare, args), enough],
     explain: () => [format(sentences.waits, { sentence: noSpareSentence }), ...explain()],
   };
 }
@@ -263,11 +304,12 @@ function inServiceFigure(
   const [inServiceStatus, allNodesStatus = 'ok'] = [serviceStatus(outOfService), figureOfAllNodes.status];
   const status = isWorse(allNodesStatus, inServiceStatus) ? allNodesStatus : inServiceStatus;
   if (status === 'unknown') return figureOfAllNodes;
-  const needs = format(titles.needs, { count: shownCount(order), present: order.present - count });
+  const args = { ...counted(order.component, shownCount(order)), present: order.present - count };
   const neededReplacement = dueReplacement([order], today);
   return {
     status,
-    titles: [format(titles.outOfService, { needs, count }), needs],
+    namesNodes: true,
+    titles: [titles.outOfService, titles.needs].map((title) => format(title, args)),
     // The title and a finding already name the nodes that are out of service.
     note: status === inServiceStatus ? undefined : figureOfAllNodes.note,
     explain: () => [
@@ -277,23 +319,30 @@ function inServiceFigure(
   };
 }
 
-/** Returns the titles of a shortage. If the load changes, they give the first order with its date, as the headline does. */
+/** Returns what these nodes must become. The first lens of the file has the order and its date. */
 function shortageTitles({ described, format, language, today, option }: LensContext, order: Order): string[] {
-  // An option that adds just these nodes reads like their order.
-  if (
-    option &&
-    !option.changes.some(({ key, value }) => key === order.component && value === order.count.mid)
-  )
-    return optionTitles(option, [order], today).map((title) => render(title, language));
-  const [first] = hasGrowth(described.demand)
-    ? firstStepsOf(described, [order], plannedMonths(described))
-    : [];
-  if (first === undefined)
-    return [format(titles.needs, { count: shownCount(order), present: order.present })];
-  const args = { more: first.more, name: countedName(order.component, first.more) };
-  return [message(titles.nodes, args), message(verbatim('{more}'), args)].map((nodes) =>
-    render(orderText(nodes, first, today), language),
-  );
+  const { component, present } = order;
+  const needs = (count: number) => format(titles.needs, { ...counted(component, count), present });
+  const changeOf = (name: string) => option?.changes.find(({ key }) => key === name)?.value;
+  // Unless the recommended option adds just the nodes of the order, the lens follows that option.
+  if (option && changeOf(component) !== order.count.mid) {
+    const count = changeOf(component);
+    if (typeof count === 'number' && count > present) return [needs(count)];
+    for (const resource of ['disk', 'cpu', 'memory'] as const) {
+      const size = changeOf(`hardware.${roleOf(component)}.${resource}`);
+      if (size !== undefined)
+        return [format(resource === 'cpu' ? titles.cores : titles[resource], { bytes: size, cores: size })];
+    }
+    return optionTitles(option, [order], today)
+      .slice(-1)
+      .map((title) => render(title, language));
+  }
+  const [count, months] = [shownCount(order), plannedMonths(described)];
+  const [first] = hasGrowth(described.demand) ? firstStepsOf(described, [order], months) : [];
+  // If the first order is a part of the whole, the count says when it is due.
+  const isInSteps = first !== undefined && first.count < count && months > 1;
+  const later = format(titles.needsLater, { ...counted(component, count), months });
+  return [...(isInSteps ? [later] : []), needs(count)];
 }
 
 /** Returns why the nodes are too few. Returns undefined if a formula in the plan sets the count. */
@@ -319,5 +368,7 @@ export function cpuFigures({ described, format }: LensContext, component: Compon
     one.component === component && one.resource === 'cpu';
   const cpuShares = guesses.some(isCpu) ? [] : uses.filter(isCpu).map(({ use }) => use);
   if (cpuShares.length === 0) return [];
-  return [{ titles: [format(titles.cpu, { share: printShare(Math.max(...cpuShares), 'rough') })] }];
+  const use = Math.max(...cpuShares);
+  const title = format(use > 1 ? titles.cpuShort : titles.cpu, { share: printShare(use, 'rough') });
+  return [{ topic: 'cpu', titles: [title] }];
 }

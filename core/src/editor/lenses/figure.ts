@@ -27,6 +27,12 @@ export interface LensFigure {
   readonly status?: OutcomeStatus | undefined;
   /** Alternative titles, from the longest to the shortest. */
   readonly titles: readonly string[];
+  /** What a hover says in place of the first title, because it has room for more. */
+  readonly heading?: string | undefined;
+  /** The topic of the report that a click opens first. */
+  readonly topic?: 'disks' | 'memory' | 'cpu' | undefined;
+  /** True if the titles say which kind of node they count. */
+  readonly namesNodes?: boolean;
   /** What a figure shows, if it needs no workload. */
   readonly about?: Holding['of'] | 'fill' | 'memory';
   /** The id of the question for the value that the figure assumes or lacks. A click on the lens asks it. */
@@ -46,4 +52,15 @@ export interface LensFigure {
 /** Returns true if a figure has the status `failed` or `warning`. An unknown status does not count. */
 export function isFailedOrWarning({ status }: LensFigure): boolean {
   return status === 'failed' || status === 'warning';
+}
+
+/** Puts a mark before each title of a figure, and before its heading. */
+export function withMark(figure: LensFigure, mark: string): LensFigure {
+  const marked = (title: string) => title && `${mark} ${title}`;
+  return { ...figure, titles: figure.titles.map(marked), heading: figure.heading && marked(figure.heading) };
+}
+
+/** Adds an empty title to a figure, so that the editor can hide it if its line has no room. */
+export function optional(figure: LensFigure): LensFigure {
+  return figure.titles.includes('') ? figure : { ...figure, titles: [...figure.titles, ''] };
 }

@@ -52,11 +52,17 @@ export function holdingFigures(
   return holdings
     .filter((holding) => holding.component === component)
     .flatMap(({ of, titles, advice, tooltip, unknown, arithmetic }): LensFigure[] => {
+      const [heading, title = ''] = [titles[0], titles.at(-1)].map((figure = '') =>
+        nodesInSection < count ? format(inAll, { count, figure }) : figure,
+      );
       const figure = {
         about: of,
-        titles: nodesInSection < count ? titles.map((figure) => format(inAll, { count, figure })) : titles,
+        topic: of === 'data' ? ('disks' as const) : ('cpu' as const),
+        titles: [title],
+        heading,
         asks: unknown && hardwareKeyOf(described.source.cluster, unknown.node, unknown.resource),
-        tooltip,
+        // The title only says that something is assumed.
+        tooltip: [unknown || !tooltip ? heading : '', tooltip].filter(Boolean).join('\n'),
         explain: () => [...arithmetic],
       };
       if (advice === undefined) return [figure];
@@ -71,7 +77,7 @@ export function holdingFigures(
             { title: format(measureRows) },
           ],
         },
-        { about: 'fill', titles: [advice], tooltip, asks: 'workload.data' },
+        { about: 'fill', titles: [advice, ''], tooltip, asks: 'workload.data' },
       ];
     });
 }

@@ -5,26 +5,19 @@ import { render, tr } from '../../base/messages/message';
 import type { Instance } from '../../input/cluster/cluster';
 import type { LensContext, LensFigure } from './figure';
 
-const messages = {
-  little: tr('{title}, below the {test} recommended for tests'),
-};
+const advice = tr('At least {test} advised');
 
-/** Returns the figure with that advice. Its mark stays. */
+/** Returns the figure, and then that advice if it applies. The advice has no mark, and needs room on the line. */
 export function withMemoryAdvice(
   figure: LensFigure,
-  context: LensContext,
+  { format, language }: LensContext,
   nodes: readonly Instance[],
-): LensFigure {
-  const { format, language } = context;
-  const [little, [title = '']] = [littleMemoryOf(nodes), figure.titles];
-  return {
-    ...figure,
-    ...(little && {
-      titles: [format(messages.little, { title, test: little.test }), ...figure.titles],
-      explain: () => [
-        ...littleMemoryNotes({ instances: nodes }).map((note) => render(note, language)),
-        ...(figure.explain?.() ?? []),
-      ],
-    }),
-  };
+): LensFigure[] {
+  const [little, memory] = [littleMemoryOf(nodes), { ...figure, topic: 'memory' } as const];
+  if (little === undefined) return [memory];
+  const notes = littleMemoryNotes({ instances: nodes }).map((note) => render(note, language));
+  return [
+    { ...memory, explain: () => [...notes, ...(figure.explain?.() ?? [])] },
+    { topic: 'memory', titles: [format(advice, little), ''], tooltip: notes[0] },
+  ];
 }

@@ -4,7 +4,7 @@
  */
 
 import { tr } from '../../base/messages/message';
-import { printBytes, printShare } from '../../base/units/print';
+import { printEstimatedBytes, printShare } from '../../base/units/print';
 import type { Instance } from '../../input/cluster/cluster';
 import { hotDataInputs } from '../../model/capacity/hot-data';
 import { familiesOf } from '../../model/sizing/families';
@@ -12,12 +12,11 @@ import { worstBudget } from './budgets';
 import type { LensContext, LensFigure } from './figure';
 
 const messages = {
-  bytes: tr('S3 {bytes}'),
+  bytes: tr('{bytes} in S3'),
   bucket: tr('The bucket {bucket} holds each replica of the tables, with their old versions.'),
   noCache: tr('No cache'),
-  ofHot: tr('Caches hold {share} of the hot data'),
-  ofAll: tr('Caches hold {share} of the data'),
-  share: tr('Caches {share}'),
+  ofHot: tr('Hot data {share} cached'),
+  ofAll: tr('Data {share} cached'),
   uncachedReads: tr('Queries read from S3 what no cache holds.'),
 };
 
@@ -26,9 +25,9 @@ export function bucketFigures({ described, format }: LensContext, nodes: readonl
   const budget = worstBudget(described, 's3', nodes);
   if (!budget?.neededBytes.mid) return [];
   const { cluster, plan } = described.demand.subject;
-  const bytes = printBytes(budget.neededBytes.mid, familiesOf(cluster, plan).data, 'rough');
+  const bytes = printEstimatedBytes(budget.neededBytes.mid, familiesOf(cluster, plan).data);
   const explain = () => [format(messages.bucket, { bucket: budget.scope })];
-  return [{ titles: [format(messages.bytes, { bytes })], explain }];
+  return [{ topic: 'disks', titles: [format(messages.bytes, { bytes })], explain }];
 }
 
 /**
@@ -43,12 +42,8 @@ export function cacheFigures({ described, format }: LensContext): LensFigure[] {
   if (cachedShare === undefined) return [];
   // Rounding down keeps caches that hold almost everything from showing 100 %.
   const share = printShare(Math.floor(100 * cachedShare) / 100);
-  const titleTemplates =
-    cachedShare === 0 ? [messages.noCache] : [hotShare ? messages.ofHot : messages.ofAll, messages.share];
+  const title = cachedShare === 0 ? messages.noCache : hotShare ? messages.ofHot : messages.ofAll;
   return [
-    {
-      titles: titleTemplates.map((template) => format(template, { share })),
-      explain: () => [format(messages.uncachedReads)],
-    },
+    { topic: 'disks', titles: [format(title, { share })], explain: () => [format(messages.uncachedReads)] },
   ];
 }

@@ -8,7 +8,6 @@ import { sizingForLenses } from '../../answers/size/listed';
 import { periodOf } from '../../answers/size/schedule/period';
 import type { Role } from '../../base/facts/roles';
 import { formatIn, type Language, render, tr } from '../../base/messages/message';
-import { punctuation } from '../../base/messages/punctuation';
 import { absolute } from '../../base/text/tree/place';
 import type { Cluster, Instance, Section } from '../../input/cluster/cluster';
 import { withMonitorPods } from '../../input/formats/operator/monitors';
@@ -18,8 +17,8 @@ import { headlineOf, statusMarks } from '../../model/results/outcome';
 import { componentOf } from '../../model/sizing/components';
 import { knowsLoad } from '../../model/sizing/demand';
 import { diskFigures, memoryFigures, nodesWithOwnMemory } from './budgets';
-import { countFigures, cpuFigures } from './count';
-import { isFailedOrWarning, type LensContext, type LensFigure } from './figure';
+import { countFigures, cpuFigures, kindNames } from './count';
+import { isFailedOrWarning, type LensContext, type LensFigure, optional, withMark } from './figure';
 import { hasSlowHoldings, holdingFigures, lensHoldings } from './holds';
 import { idleMemoryFigures } from './idle-memory';
 import { bucketFigures, cacheFigures } from './s3';
@@ -34,13 +33,9 @@ export interface SizeRow {
 }
 
 const messages = {
-  kind: tr('{count} {name}'),
   named: tr('{name}: {text}'),
-  enough: tr('{present} are enough'),
+  enough: tr('{present} {name} are enough'),
 };
-
-/** The two kinds of nodes of a TiFlash on S3. The names are from TiFlash's documentation and are not translated. */
-const kindNames = { write: 'Write', compute: 'Compute' } as const;
 
 const rolesWithLenses: readonly Role[] = ['pd', 'tidb', 'tikv', 'tiflash', 'ticdc', 'tiproxy', 'monitoring'];
 
@@ -147,61 +142,66 @@ function figuresOf(context: LensContext, role: Role, nodes: readonly Instance[])
         : disk,
     );
   const memoryNodes = nodesWithOwnMemory(context.described, nodes);
-  const memoryLenses = memoryFigures(context, memoryNodes);
+  // Only TiKV's memory always stays on its line.
+  const spared = (figure: LensFigure) =>
+    role === 'tikv' || isFailedOrWarning(figure) ? figure : optional(figure);
+  const idleMemory = () => idleMemoryFigures(context, memoryNodes);
+  const loaded = memoryFigures(context, memoryNodes);
+  const memoryLenses = (loaded.length === 0 && role === 'tikv' ? idleMemory() : loaded).map(spared);
   const budgetLenses = [...diskLenses, ...memoryLenses];
+  // TiKV's line always has its storage, too.
+  const unlessStorage = (figure: LensFigure) =>
+    role === 'tikv' && figure.about === 'data' && diskLenses.length === 0 ? figure : optional(figure);
   const holdings =
     component === undefined || nodes.length === 0 ? [] : holdingFigures(context, component, nodes.length);
   if (component !== undefined && knowsLoad(context.described.demand, component)) {
     const cpuLenses = role === 'tidb' ? cpuFigures(context, component) : [];
-    return [...countLenses, ...cpuLenses, ...holdings.map(optional), ...budgetLenses];
+    return [...countLenses, ...cpuLenses, ...holdings.map(unlessStorage), ...budgetLenses];
   }
   const problems = [...countLenses, ...budgetLenses].filter(isFailedOrWarning);
   const showsMemory = rolesWithHoldings.includes(role) && !memoryLenses.some(isFailedOrWarning);
   return [
     ...problems,
-    ...(problems.length === 0 ? holdings : holdings.map(optional)),
-    ...(showsMemory ? idleMemoryFigures(context, memoryNodes) : []),
+    ...holdings.map((figure, index) =>
+      index === 0 && (problems.length === 0 || (role === 'tikv' && !diskLenses.some(isFailedOrWarning)))
+        ? figure
+        : optional(figure),
+    ),
+    ...(showsMemory ? idleMemory().map(spared) : []),
   ];
-}
-
-/** Adds an empty title to a figure, so that the editor can hide it if its line has no room. */
-function optional(figure: LensFigure): LensFigure {
-  return { ...figure, titles: [...figure.titles, ''] };
 }
 
 /** Returns one row of figures for Write Nodes and Compute Nodes. Each problem names the kind of node that has it. */
 function s3Figures(context: LensContext, nodes: readonly Instance[]): LensFigure[] {
-  const { format, language } = context;
+  const { format } = context;
   const kinds = (['write', 'compute'] as const).flatMap((kind) => {
     const nodesOfKind = nodes.filter(({ tiflashMode }) => tiflashMode === kind);
-    return nodesOfKind.length === 0 ? [] : [{ kind, name: kindNames[kind], nodesOfKind }];
+    return nodesOfKind.length === 0
+      ? []
+      : [{ kind, nodesOfKind, counts: countFigures(context, `tiflash-${kind}`, nodesOfKind.length) }];
   });
-  const problems = kinds.flatMap(({ name, nodesOfKind }) => {
+  const problems = kinds.flatMap(({ kind, nodesOfKind }) => {
+    const name = format(kindNames[`tiflash-${kind}`][1]);
     const withKindName = (text: string) => format(messages.named, { name, text });
     return figuresOf(context, 'tiflash', nodesOfKind)
       .filter(isFailedOrWarning)
       .map((figure) => ({
         ...figure,
-        titles: figure.titles.map(withKindName),
-        note: figure.note && withKindName(figure.note),
+        titles: kinds.length === 1 || figure.namesNodes ? figure.titles : figure.titles.map(withKindName),
+        note: figure.note && kinds.length > 1 ? withKindName(figure.note) : figure.note,
       }));
   });
-  const sufficientCounts = kinds
-    .filter(
-      ({ kind, nodesOfKind }) =>
-        countFigures(context, `tiflash-${kind}`, nodesOfKind.length)[0]?.status === 'ok',
-    )
-    .map(({ name, nodesOfKind }) => format(messages.kind, { count: nodesOfKind.length, name }));
-  const title = format(messages.enough, { present: sufficientCounts.join(punctuation(language).comma) });
+  const sufficient = kinds.flatMap(({ counts }) => counts.filter(({ status }) => status === 'ok'));
+  const enough: LensFigure[] =
+    sufficient.length > 1
+      ? [{ status: 'ok', titles: [format(messages.enough, { present: nodes.length, name: 'TiFlash' })] }]
+      : sufficient;
   const storageFigures = kinds.flatMap(({ kind, nodesOfKind }) => [
     ...(kind === 'write' ? bucketFigures(context, nodesOfKind) : cacheFigures(context)),
     ...holdingFigures(context, `tiflash-${kind}`, nodesOfKind.length),
   ]);
   const memory = storageFigures.some(({ about }) => about) ? idleMemoryFigures(context, nodes) : [];
-  if (problems.length === 0)
-    return sufficientCounts.length === 0
-      ? [...storageFigures, ...memory]
-      : [{ status: 'ok', titles: [title] }, ...storageFigures];
+  if (problems.length === 0) return [...enough, ...storageFigures, ...memory.map(optional)];
   // Keep the two worst problems, because a line has no room for more.
   const worst = problems
     .sort((a, b) => Number(b.status === 'failed') - Number(a.status === 'failed'))
@@ -215,9 +215,7 @@ function s3Figures(context: LensContext, nodes: readonly Instance[]): LensFigure
 function withMarks(figures: readonly LensFigure[]): LensFigure[] {
   const notOk = figures.filter(({ status }) => status !== undefined && status !== 'ok');
   const figuresToMark = notOk.length > 0 ? notOk : [figures.find(({ status }) => status === 'ok')];
-  return figures.map((figure) => {
-    if (!figuresToMark.includes(figure)) return figure;
-    const mark = statusMarks[figure.status ?? 'unknown'];
-    return { ...figure, titles: figure.titles.map((title) => `${mark} ${title}`) };
-  });
+  return figures.map((figure) =>
+    figuresToMark.includes(figure) ? withMark(figure, statusMarks[figure.status ?? 'unknown']) : figure,
+  );
 }

@@ -6,7 +6,8 @@ import { printWait } from '../../base/units/print';
 import { networkAssumptionsOf } from '../../model/network/assumptions';
 import type { LensContext, LensFigure } from './figure';
 
-const titles = [tr('Network: read {read}, write {write}'), tr('A write waits {write}')];
+const title = tr('A write waits {write}');
+const heading = tr('Network: read {read}, write {write}');
 
 /** Returns the lens, or none if all links are short. */
 export function waitFigures({ described: { network }, format, language }: LensContext): LensFigure[] {
@@ -16,7 +17,8 @@ export function waitFigures({ described: { network }, format, language }: LensCo
   const tooltip = render(waits.sentence, language);
   return [
     {
-      titles: titles.map((title) => format(title, args)),
+      titles: [format(title, args)],
+      heading: format(heading, args),
       tooltip,
       explain: () => [tooltip, ...networkAssumptionsOf(network).map((one) => render(one, language))],
     },

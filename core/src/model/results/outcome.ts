@@ -184,7 +184,7 @@ export function formatOutcome({ status, headline }: Headline): string {
   return `${statusMarks[status]} ${headline}`;
 }
 
-/** Formats the short form, if there is one, with its mark: `✓ Survives any one zone`. */
+/** Formats the short form, if there is one, with its mark: `✓ Survives a zone`. */
 export function formatShortOutcome({ status, headline, short = headline }: Headline): string {
   return `${statusMarks[status]} ${short}`;
 }

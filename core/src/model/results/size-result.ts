@@ -374,7 +374,7 @@ export interface Holding {
   readonly advice?: Words;
   /** A short explanation of the figure and of that advice. */
   readonly tooltip?: Words;
-  /** Alternative sentences with the figure and its assumption, from the longest to the shortest. */
+  /** The figure with its assumption. The first is a whole sentence, and the last has the few words of a lens. */
   readonly titles: readonly Words[];
   /** The hardware that is assumed for each node of the component, such as `16 cores` and `1.5 TB`. */
   readonly assumed: readonly Words[];

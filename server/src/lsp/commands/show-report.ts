@@ -1,5 +1,5 @@
 import type { CancellationToken } from 'vscode-languageserver';
-import { readTab } from '../../protocol/requests';
+import { readPlace, tabOf } from '../../protocol/report-place';
 import { withNonce } from '../../report/page';
 import type { OpenDocument } from '../documents/document';
 import { report } from '../requests/report';
@@ -8,15 +8,16 @@ import { showNoResult } from './show-message';
 import { fileStem, showPage, type Verdict } from './show-page';
 import { topologyForCommand } from './topology';
 
-/** Runs `regionwise.showReport [uri, tab]`, which opens the report of a cluster in the browser. */
+/** Runs `regionwise.showReport [uri, place]`, which opens the report of a cluster in the browser, on that place's tab. */
 export async function showReport(
   session: Session,
-  [uri, tab]: readonly unknown[],
+  [uri, wanted]: readonly unknown[],
   token: CancellationToken,
 ): Promise<void> {
   const document = await topologyForCommand(session, uri);
   if (document === undefined) return;
-  const answer = await report(session, { uri: document.uri, tab: readTab(tab) }, token);
+  const place = readPlace(wanted);
+  const answer = await report(session, { uri: document.uri, tab: place && tabOf(place) }, token);
   if (answer === null) return showNoResult(session, token);
   await showReportPage(session, document, answer.html);
 }

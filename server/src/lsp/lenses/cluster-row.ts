@@ -15,13 +15,12 @@ import type { LensText } from './lens-line';
 import type { LensRow } from './lens-rows';
 import type { VerdictSlot } from './verdict-lens';
 
-/** The width reserved for each verdict lens, in columns. It depends on whether the cluster has one such lens or two. */
-const verdictColumns = { alone: 37, paired: 22 };
+/** The columns that are reserved for the verdicts, however many lenses they have. */
+const verdictColumns = 37;
 
 /**
  * Returns the top row of lenses for each cluster. A cluster with a workload has two verdict lenses, for survival and
- * for capacity, with the worse verdict first. `codeLens/resolve` fills in their titles later. Each verdict opens the
- * report, so two of them take the place of the lens *Report*.
+ * for capacity, with the worse verdict first. `codeLens/resolve` fills in their titles later.
  */
 export function clusterRows(session: Session, document: OpenDocument, reading: Reading): LensRow[] {
   const { uri, path } = document;
@@ -42,17 +41,14 @@ export function clusterRows(session: Session, document: OpenDocument, reading: R
     const workload = canBeModelled ? describeCluster(cluster, plan).demand.subject.workload : undefined;
     const verdictSlots: readonly VerdictSlot[] =
       workload?.knowsData || workload?.knowsQueries ? ['worst', 'other'] : ['alone'];
-    const isAlone = verdictSlots.length === 1;
-    const columns = isAlone ? verdictColumns.alone : verdictColumns.paired;
+    const columns = verdictColumns / verdictSlots.length;
     const verdicts = verdictSlots.map((slot) => ({ data: { uri, cluster: index, half: slot }, columns }));
     const others = [
       commandLens([translate(messages.simulate, language)], commands.simulateFailure),
       ...(index === 0 && missingPlanKeys(session, document, reading).length > 0
         ? [commandLens(sizeTitles, commands.sizeCluster)]
         : []),
-      ...(isAlone
-        ? [commandLens([translate(messages.openReport, language)], commands.showReport, 'overview')]
-        : []),
+      commandLens([translate(messages.openReport, language)], commands.showReport, 'overview'),
     ];
     return { lines: { first: line, last: line }, lenses: [...verdicts, ...others] };
   });

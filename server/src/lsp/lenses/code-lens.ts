@@ -97,8 +97,8 @@ async function verdictCommand(
   const { uri, cluster, half: slot = 'alone', room: maxColumns } = data;
   const verdict = await lensVerdict(session, document, cluster, token);
   if (verdict === undefined) return undefined;
-  const { title, tab } = fitVerdict(verdict, slot, maxColumns);
-  return { title, command: commands.showReport, arguments: [uri, tab] };
+  const { title, place } = fitVerdict(verdict, slot, maxColumns);
+  return { title, command: commands.showReport, arguments: [uri, place] };
 }
 
 /** Returns a command lens above the first line, for a scenario or an empty file. */

@@ -22,8 +22,6 @@ export type LensText =
       readonly titles: readonly string[];
       readonly command: Omit<Command, 'title'>;
       readonly note?: LensNote;
-      /** True if the lens is left out where even the shortest titles of its line do not fit. */
-      readonly isSpare?: true;
     }
   /**
    * An unresolved lens, whose title is computed later. It reserves `columns`. Its final width, which adds a share of
@@ -59,8 +57,6 @@ function fitLine(drafts: readonly LensDraft[]): CodeLens[] {
     (remaining, draft) => remaining - minColumns(draft),
     maxLensLineColumns + separatorColumns,
   );
-  const spare = titledDrafts.findLast(({ isSpare }) => isSpare);
-  if (freeColumns < 0 && spare) return fitLine(drafts.filter((draft) => draft !== spare));
   for (
     let indexFromEnd = 2;
     titledDrafts.some((draft) => draft.titles.length >= indexFromEnd);

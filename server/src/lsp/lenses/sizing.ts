@@ -46,13 +46,12 @@ async function completeRows(session: Session, document: OpenDocument, reading: R
 }
 
 /**
- * Returns the row of each section. A click asks for the value that a lens assumes, or else opens the report's tab
- * *Capacity*. The first lens of a row also carries the section's warning (`note`), which the client draws after the
+ * Returns the row of each section. A click asks for the value that a lens assumes, or else opens the report on its
+ * topic. The first lens of a row also carries the section's warning (`note`), which the client draws after the
  * section's key.
  */
 export function sizingLensRows(_: Session, { uri }: OpenDocument, reading: Reading): LensRow[] {
   const { analysis } = reading;
-  const command = { command: commands.showReport, arguments: [uri, 'capacity'] };
   return (rowsByReading.get(reading) ?? []).flatMap(({ key, place, figures, note, ...row }) => {
     const cluster = analysis.clusters[row.cluster];
     if (cluster === undefined) return [];
@@ -60,18 +59,14 @@ export function sizingLensRows(_: Session, { uri }: OpenDocument, reading: Readi
     const mark = statusMarks[unreadFiles(cluster, analysis).length === 0 ? 'ok' : 'unknown'];
     return {
       lines: linesBetween(key, place),
-      lenses: figures.map(({ titles, about, asks, tooltip }, index) => ({
+      lenses: figures.map(({ titles, topic = 'capacity', asks, tooltip }, index) => ({
         titles: titles.map((title) => title.replace(statusMarks.ok, mark)),
         command: {
           ...(asks === undefined
-            ? command
+            ? { command: commands.showReport, arguments: [uri, topic] }
             : { command: commands.sizeCluster, arguments: askArguments(uri, asks, cluster) }),
           ...(tooltip && { tooltip }),
         },
-        // TiKV's row always has room for its memory, because the hover repeats how full the disks may get.
-        ...((about === 'fill' || (about === 'memory' && !figures.some((one) => one.about === 'fill'))) && {
-          isSpare: true as const,
-        }),
         ...(index === 0 && note && { note: { ...note, linesAbove: 0 } }),
       })),
     };

@@ -1,6 +1,6 @@
 import type { CancellationToken } from 'vscode-languageserver';
 import { width } from '#core/model';
-import type { ReportTab } from '../../protocol/requests';
+import type { ReportPlace } from '../../protocol/report-place';
 import { sendStatus } from '../diagnostics/status';
 import type { OpenDocument } from '../documents/document';
 import { answerWhenIdle } from '../idle-answer';
@@ -49,20 +49,26 @@ export async function lensVerdict(
 }
 
 /**
- * Returns the title of one lens, and the tab of the report that the lens opens. Each verdict has several titles, from
- * long to short. If there are two lenses, they share their width, and the worse verdict chooses first: it takes its
- * longest title that still leaves room for a title of the other verdict.
+ * The columns of the worse of two verdicts, and of both together. The commands after them may be cut off beside the
+ * report, which offers the same.
+ */
+const pairColumns = { worst: 43, both: 55 };
+
+/**
+ * Returns the title of one lens, and the place of the report that the lens opens. Each verdict has several titles, from
+ * long to short. If there are two lenses, the worse verdict chooses first. `room` is the width of a lens that is alone.
  */
 export function fitVerdict(
   verdict: Verdict,
   slot: VerdictSlot,
-  columnsPerLens: number,
-): { title: string; tab: ReportTab } {
+  room: number,
+): { title: string; place: ReportPlace } {
   // `other` may be missing, because the user may have removed the workload since the lens was created.
-  const { titles, tab, other = { titles: ['…'], tab } } = verdict;
-  if (slot === 'alone') return { title: fitTitle(titles, columnsPerLens), tab };
-  const title = fitTitle(titles, 2 * columnsPerLens - width(other.titles.at(-1) ?? ''));
-  return slot === 'worst'
-    ? { title, tab }
-    : { title: fitTitle(other.titles, 2 * columnsPerLens - width(title)), tab: other.tab };
+  const { titles, tab, topic = tab, other } = verdict;
+  const title = fitTitle(titles, slot === 'alone' ? room : pairColumns.worst);
+  if (slot !== 'other') return { title, place: topic };
+  return {
+    title: fitTitle(other?.titles ?? ['…'], pairColumns.both - width(title)),
+    place: other?.topic ?? other?.tab ?? tab,
+  };
 }

@@ -35,8 +35,8 @@ describe('a line of lenses', () => {
       'Needs 9, has 6 | Disk 1.6 of 3 TB | Memory 47 of 64 GiB',
     ],
     [
-      'lets a spare lens go if the line is full',
-      [later(50), simulate, { ...lens(['Memory: 64 GiB']), isSpare: true }],
+      'lets a lens with an empty title go if the line is full',
+      [later(50), simulate, lens(['64 GiB of memory', ''])],
       '(58) | Simulate…',
     ],
     ['shares the room among titles that come later', [later(0), later(0), later(0)], '(21) | (21) | (21)'],

@@ -42,7 +42,7 @@ describe('language server: the overall verdict', () => {
   });
 
   for (const [what, tidbHosts, wanted] of [
-    ['guessed zones', '{ host: 10.0.1.8 }, { host: 10.0.2.8 }', [['ok', 'Survives any one host']]],
+    ['guessed zones', '{ host: 10.0.1.8 }, { host: 10.0.2.8 }', [['ok', 'Survives a host']]],
     ['only one TiDB', '{ host: 10.0.1.8 }', []],
   ] as const)
     it(`shows in the side bar what is certain with ${what}`, async () => {
@@ -85,13 +85,13 @@ tikv_servers: [${each('{ host: 10.0.#.1, config: { server.labels: { zone: z#, ho
     });
 
   const rows = [
-    ['2 min', /^✓ Survives any one zone$/],
+    ['2 min', /^✓ Survives a zone$/],
     // This is more than an election and its retries take, so only a simulation shows that it is missed.
     ['33 s', /^✕ Recovery takes up to \d+ s$/],
   ] as const;
   const pairs = [
-    ['data: 1 TB', /^✓ Survives any one zone$/, /^Enough capacity$/, 'capacity'],
-    ['data: 6 TB', /^▲ Add \d+ TiKV (?:by|before) /, /^Survives any one zone$/, 'failures'],
+    ['data: 1 TB', /^✓ Survives a zone$/, /^Enough capacity$/, 'capacity'],
+    ['data: 6 TB', /^▲ Add \d+ TiKV (?:by|before) /, /^Survives a zone$/, 'failures'],
   ] as const;
   for (const [data, worst, other, tab] of pairs)
     it(`${data}: the second lens and the side bar show survival or capacity, whichever the verdict does not`, async () => {
@@ -139,7 +139,7 @@ tikv_servers: [${each('{ host: 10.0.#.1, config: { server.labels: { zone: z#, ho
       const refreshed = new Promise<void>((resolve) =>
         client.connection.onRequest('workspace/codeLens/refresh', () => resolve()),
       );
-      assert.equal(await title(), '… Survives any one zone');
+      assert.equal(await title(), '… Survives a zone');
       await refreshed;
       await client.until(() => client.status.find(({ headline }) => headline));
       assert.match(await title(), wanted);

@@ -47,7 +47,9 @@ const messages = {
   range: tr('about {mid} QPS ({low} to {high})'),
   limitedBy: tr('{amount}, limited by {name}'),
   serves: tr('Serves {range}'),
-  servesRange: tr('Serves {low} to {high} QPS'),
+  room: tr('Room for {bytes} on disk'),
+  servesAbout: tr('Serves about {qps} QPS'),
+  allows: tr('{name} allows about {qps} QPS'),
   cores: tr('{cores} cores'),
   ifEach: tr('{figure}, if each has {cores} cores'),
   ifEachOf: tr('{figure}, if each {name} has {cores} cores'),
@@ -170,14 +172,15 @@ function dataWords(cluster: Description): HoldingWords | undefined {
     ],
     arithmetic: dataArithmetic(equipped, room, family),
   };
-  if (store === undefined) return { ...words, titles: [fits] };
+  const brief = message(messages.room, { bytes: printMostData(cluster) });
+  if (store === undefined) return { ...words, titles: [fits, brief] };
   const condition =
     lacking.length === subject.shapes.tikv.count ? messages.ifEachHas : sharedWords.ifOtherDisks;
   return {
     ...words,
     titles: [
       message(condition, { figure: fits, size: assumedDiskText }),
-      message(sharedWords.assumed, { headline: fits }),
+      message(sharedWords.assumed, { headline: brief }),
     ],
     unknown: { resource: 'disk', node: store.id },
     arithmetic: [message(sharedWords.recommended), ...words.arithmetic],
@@ -209,9 +212,13 @@ function qpsWords(cluster: Description, server: 'tikv' | 'tidb'): HoldingWords |
     }),
   ];
   const [cores, otherCores] = new Set(node && assumedOf(cluster, 'cpu', node.role).map(({ value }) => value));
-  if (node === undefined || cores === undefined) return { amount, titles: [figure], why, arithmetic };
+  const brief = message(limit.component === server ? messages.servesAbout : messages.allows, {
+    qps: printWholeQps(limit.most.mid),
+    name: componentNames[limit.component],
+  });
+  if (node === undefined || cores === undefined) return { amount, titles: [figure, brief], why, arithmetic };
   const name = componentNames[node.role === 'tikv' ? 'tikv' : 'tidb'];
-  const assuming = (figure: Message) =>
+  const assuming =
     cores !== assumedCores && otherCores === undefined
       ? message(messages.ifMachines, { figure, cores })
       : message(node.role === server ? messages.ifEach : messages.ifEachOf, {
@@ -219,13 +226,10 @@ function qpsWords(cluster: Description, server: 'tikv' | 'tidb'): HoldingWords |
           name,
           cores: assumedCores,
         });
-  // Beside the lens for memory, the range alone leaves room for the assumption.
-  const ranges =
-    limit.component === server && low !== high ? [message(messages.servesRange, { low, high })] : [];
   return {
     why,
     amount,
-    titles: [...[figure, ...ranges].map(assuming), message(sharedWords.assumed, { headline: amount })],
+    titles: [assuming, message(sharedWords.assumed, { headline: brief })],
     unknown: { resource: 'cpu', node: node.id },
     arithmetic: [message(messages.assumedCores, { cores: assumedCores }), ...arithmetic],
   };

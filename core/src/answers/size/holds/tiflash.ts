@@ -7,7 +7,7 @@ import { sum } from '../../../base/collections/sum';
 import { advisedShapes } from '../../../base/facts/hardware';
 import { message, tr } from '../../../base/messages/message';
 import type { Unrendered } from '../../../base/messages/rendered';
-import { printBytes, printHardwareBytes, printNumber } from '../../../base/units/print';
+import { printBytes, printEstimatedBytes, printHardwareBytes, printNumber } from '../../../base/units/print';
 import { spaceBudgetsOf } from '../../../model/budgets/disk/space';
 import type { Description } from '../../../model/description/describe';
 import type { Holding } from '../../../model/results/size-result';
@@ -22,6 +22,9 @@ const messages = {
   holds: tr('Holds about {bytes}'),
   holdsTables: tr('Holds about {bytes} of tables'),
   tables: tr('about {bytes} of tables'),
+  room: tr('Room for {bytes} of tables'),
+  perTerabyte: tr('{bytes} in S3 per TB of tables'),
+  cache: tr('{bytes} of cache'),
   replicas: tr('The number of TiFlash replicas is assumed to be {count} for each table.'),
   bucket: tr('S3: {bytes} for each TB of tables'),
   bucketShort: tr('S3: {bytes} a TB'),
@@ -83,14 +86,15 @@ function diskWords(
     message(messages.replicas, { count: copies }),
     tiflashSum(trial, { bytes, copies, factor }, family),
   ];
+  const brief = message(messages.room, args);
   if (store === undefined)
-    return { amount, titles: [message(messages.holdsTables, args), figure], arithmetic };
+    return { amount, titles: [message(messages.holdsTables, args), brief], arithmetic };
   const size = printBytes(advisedShapes.physical.tiflash.diskBytes);
   const condition =
     lacking.length === subject.shapes.tiflash.count ? sharedWords.ifDisk : sharedWords.ifOtherDisks;
   return {
     amount,
-    titles: [message(condition, { figure, size }), message(sharedWords.assumed, { headline: figure })],
+    titles: [message(condition, { figure, size }), message(sharedWords.assumed, { headline: brief })],
     assumed: [size],
     unknown: { resource: 'disk', node: store.id },
     arithmetic: [message(sharedWords.recommended), ...arithmetic],
@@ -100,10 +104,14 @@ function diskWords(
 /** A bucket has no limit, so its holding is the space that a table takes in it. */
 function bucketWords(cluster: Description, count: number): HoldingWords {
   const { factor } = withTrialTable(cluster, count);
-  const bytes = printBytes(trialBytes * count * factor, 'decimal', 'rough');
+  const stored = trialBytes * count * factor;
+  const bytes = printBytes(stored, 'decimal', 'rough');
   return {
     amount: message(messages.bucketShort, { bytes }),
-    titles: [messages.bucket, messages.bucketShort].map((title) => message(title, { bytes })),
+    titles: [
+      message(messages.bucket, { bytes }),
+      message(messages.perTerabyte, { bytes: printEstimatedBytes(stored, 'decimal') }),
+    ],
     arithmetic: [
       message(messages.replicas, { count }),
       message(messages.bucketSum, { count, factor: printNumber(factor), bytes }),
@@ -117,5 +125,6 @@ function cacheWords({ demand: { subject } }: Description): HoldingWords {
   const amount = message(bytes === 0 ? messages.noCache : messages.caches, {
     bytes: printHardwareBytes(bytes),
   });
-  return { amount, titles: [amount], arithmetic: [message(messages.cacheSum)] };
+  const brief = bytes === 0 ? [] : [message(messages.cache, { bytes: printHardwareBytes(bytes) })];
+  return { amount, titles: [amount, ...brief], arithmetic: [message(messages.cacheSum)] };
 }

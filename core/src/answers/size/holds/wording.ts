@@ -24,14 +24,17 @@ const messages = {
   smallDisks: tr('The disks of {name} are too small to hold data'),
   lacks: tr('{name} has too little {resource} for any load'),
   raftLog: tr('Under load, the Raft log and the other files alone can fill such a disk to its limit.'),
-  tooSmall: tr('Too small'),
+  noRoom: tr('No room for data'),
+  noLoad: tr('No room for queries'),
   nothing: tr('nothing: too small'),
 };
+
+const asks = { disk: tr('Enter the disk size…'), cpu: tr('Enter the cores…') };
 
 /** Returns the words that ask for hardware which is neither stated nor assumed. */
 export function askingWords(resource: 'cpu' | 'disk', { id }: Instance): HoldingWords {
   return {
-    titles: [message(messages[resource])],
+    titles: [messages[resource], asks[resource]].map((title) => message(title)),
     unknown: { resource, node: id },
     arithmetic: [message(messages.notAssumed)],
   };
@@ -46,7 +49,10 @@ export function exhaustedText(limit: Pick<HeadroomLimit, 'component' | 'resource
 export function exhaustedWords(limit: Pick<HeadroomLimit, 'component' | 'resource'>): HoldingWords {
   return {
     amount: message(messages.nothing),
-    titles: [exhaustedText(limit), message(messages.tooSmall)],
+    titles: [
+      exhaustedText(limit),
+      message(limit.resource === 'disk-space' ? messages.noRoom : messages.noLoad),
+    ],
     arithmetic: limit.resource === 'disk-space' ? [message(messages.raftLog)] : [],
   };
 }
