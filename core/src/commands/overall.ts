@@ -7,7 +7,7 @@ import { unreadForCounts } from '../answers/conditions/unread';
 import { judgedOutcome } from '../answers/objectives/judgement';
 import { judgingObjectives, type NamedObjectiveJudgement } from '../answers/objectives/objectives';
 import { lacksCapacity } from '../answers/size/outcome';
-import { quickSizing } from '../answers/size/quick-size';
+import { sizingVerdict } from '../answers/size/quick-size';
 import { asStated, provenOf } from '../answers/size/schedule/expected';
 import { survivalOutcome } from '../answers/survive/survive';
 import { type Language, message, tr } from '../base/messages/message';
@@ -111,7 +111,7 @@ export function* judgingParts(
   // An expected amount proves no failure, so only the verdict on capacity uses it.
   const stated = provenOf(cluster);
   const survival = yield* survivalOutcome(stated, language);
-  const { outcome } = size ?? (yield* quickSizing(cluster, options));
+  const { outcome } = size ?? (yield* sizingVerdict(cluster, options));
   const currentMonth = 0;
   const judgements = yield* judgingObjectives(stated, currentMonth, { depth });
   return {

@@ -28,6 +28,15 @@ export async function lenses(workbench: Workbench, editor: Editor, tally: Tally)
     await workbench.screenshot('lenses');
   });
 
+  await tally.step('TiKV’s lens has its own count, and its memory opens that topic', async () => {
+    await workbench.lenses(/▲\sNeeds\s\d+\sTiKV.*Disks\s\d+\s%\sfull.*Memory\s\d+\s%\sused/);
+    await workbench.clickUntil(
+      page.locator('.codelens-decoration a', { hasText: /^Memory/ }),
+      workbench.webview().getByRole('tab', { name: 'Capacity', selected: true }),
+    );
+    await workbench.screenshot('lenses-memory');
+  });
+
   await tally.step('the price in the report opens its bill', async () => {
     await workbench.showReport('Overview');
     await workbench.clickUntil(

@@ -61,12 +61,12 @@ export async function fullCluster(workbench: Workbench, editor: Editor, tally: T
   await tally.step('a typo in a nearly full cluster is found beside its shortage', async () => {
     await workbench.closeAll();
     await workbench.openFile('full/topology.yaml');
-    await workbench.lenses(/Add \d+ TiKV now.*Disk/);
+    await workbench.lenses(/Needs\s\d+\sTiKV.*Disks/);
     await workbench.goTo(3, 9);
     await workbench.type('x');
     await workbench.problems(/xslow-threshold/);
     await workbench.problems(/no-room-after-loss/);
-    await workbench.lenses(/Add \d+ TiKV now.*Disk/);
+    await workbench.lenses(/Needs\s\d+\sTiKV.*Disks/);
     await workbench.screenshot('full-cluster');
     await workbench.closePanel();
     await workbench.save();

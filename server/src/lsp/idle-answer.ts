@@ -40,17 +40,23 @@ export async function answerWhenIdle<W extends AutomaticJob>(
   token: CancellationToken,
 ): Promise<JobAnswerOf<W> | undefined> {
   for (;;) {
+    if (!document.currentReading?.hasSyntaxError) await typingPause(session);
+    if (token.isCancellationRequested) return undefined;
     const reading = session.documents.read(document);
     if (reading.hasSyntaxError) return lastAnswer(document, job, params);
-    const waitMs = document.editedAtMs + pauseMs - session.host.nowMs();
-    if (waitMs > 0) {
-      await new Promise<void>((resume) => session.host.after(waitMs, resume));
-    } else {
-      const answer = await askOnce(session, document, job, params);
-      // There is no answer if a request for a newer text has replaced this job. So try again if the text has changed.
-      if (answer !== undefined || session.documents.read(document) === reading) return answer;
-    }
-    if (token.isCancellationRequested) return undefined;
+    const answer = await askOnce(session, document, job, params);
+    // There is no answer if a request for a newer text has replaced this job. So try again if the text has changed.
+    if (answer !== undefined || session.documents.read(document) === reading) return answer;
+  }
+}
+
+/** Waits until no open file, such as a topology's plan, has been edited for a while. It reads no text meanwhile. */
+async function typingPause({ documents, host }: Session): Promise<void> {
+  const lastEditMs = () => Math.max(...documents.all().map((one) => one.editedAtMs));
+  for (let editedAtMs = Number.NEGATIVE_INFINITY; editedAtMs < lastEditMs(); ) {
+    editedAtMs = lastEditMs();
+    const waitMs = editedAtMs + pauseMs - host.nowMs();
+    if (waitMs > 0) await new Promise<void>((resume) => host.after(waitMs, resume));
   }
 }
 

@@ -24,6 +24,7 @@ import { ordersOf } from '../../answers/size/verdict/accepted-orders';
 import { basisOf } from '../../answers/size/verdict/basis';
 import { markedIfGuessed } from '../../answers/size/verdict/guessed-orders';
 import { optionTitles } from '../../answers/size/verdict/option-headline';
+import { orderText } from '../../answers/size/verdict/order-headline';
 import { dueReplacement, serviceStatus } from '../../answers/size/verdict/out-of-service';
 import { queryDoubtOf } from '../../answers/size/verdict/query-cost';
 import { message, render, tr } from '../../base/messages/message';
@@ -53,17 +54,18 @@ const titles = {
   noLoad: tr('Load unknown'),
   needs: tr('Needs {count} {name}, has {present}'),
   needsLater: tr('Needs {count} {name} in {months} months'),
+  nodes: tr('{more} {name}'),
   guessed: tr('May need {count} {name}, has {present}'),
   guessedEnough: tr('{present} {name} may be enough'),
   outOfService: tr('Needs {count} {name}, has {present} in service'),
   out: tr('{count} {name} out of service'),
   total: tr('{needs} in all'),
-  cores: tr('Needs {cores} cores each'),
+  cpu: tr('Needs {cores} cores each'),
   disk: tr('Needs {bytes} per disk'),
   memory: tr('Needs {bytes} of memory'),
   noCountIsEnough: tr('More nodes do not help'),
   limited: tr('Limited by {resource}'),
-  cpu: tr('CPU {share} used'),
+  cpuUsed: tr('CPU {share} used'),
   cpuShort: tr('CPU {share} needed'),
   checking: tr('Counting…'),
   rulesFirst: tr('Needs other placement rules'),
@@ -121,7 +123,7 @@ export function countFigures(
   const hasNeededCount = because !== null || short !== null;
   // The nodes are enough in number, but each needs more cores.
   if (hasNeededCount && short === null && larger !== null)
-    return [{ status: 'failed', topic: 'cpu', titles: [format(titles.cores, larger)] }];
+    return [{ status: 'failed', topic: 'cpu', titles: [format(titles.cpu, larger)] }];
   const figureOfAllNodes = hasNeededCount ? orderFigure(context, order) : undefined;
   if (figureOfAllNodes === undefined)
     return outOfService === undefined
@@ -220,7 +222,7 @@ function orderFigure(context: LensContext, order: Order): LensFigure | undefined
       status: shortageMark(short),
       namesNodes: context.option === undefined || context.option.kind === 'nodes',
       topic: topicOf(firstReasonOf(order)),
-      titles: order.costsQuorum ? [format(titles.rulesFirst)] : shortageTitles(context, order),
+      ...(order.costsQuorum ? { titles: [format(titles.rulesFirst)] } : shortageWords(context, order)),
       note,
       explain: () => {
         const found = queryDoubtOf(described, [order], plannedMonths(described));
@@ -319,30 +321,32 @@ function inServiceFigure(
   };
 }
 
-/** Returns what these nodes must become. The first lens of the file has the order and its date. */
-function shortageTitles({ described, format, language, today, option }: LensContext, order: Order): string[] {
+/** The titles say what these nodes must become. The order and its date stand in the first lens, and in the hover. */
+function shortageWords(
+  { described, format, language, today, option }: LensContext,
+  order: Order,
+): Pick<LensFigure, 'titles' | 'heading'> {
   const { component, present } = order;
   const needs = (count: number) => format(titles.needs, { ...counted(component, count), present });
   const changeOf = (name: string) => option?.changes.find(({ key }) => key === name)?.value;
   // Unless the recommended option adds just the nodes of the order, the lens follows that option.
   if (option && changeOf(component) !== order.count.mid) {
+    const [heading, summary = ''] = optionTitles(option, [order], today).map((one) => render(one, language));
     const count = changeOf(component);
-    if (typeof count === 'number' && count > present) return [needs(count)];
-    for (const resource of ['disk', 'cpu', 'memory'] as const) {
+    const [larger = summary] = (['disk', 'cpu', 'memory'] as const).flatMap((resource) => {
       const size = changeOf(`hardware.${roleOf(component)}.${resource}`);
-      if (size !== undefined)
-        return [format(resource === 'cpu' ? titles.cores : titles[resource], { bytes: size, cores: size })];
-    }
-    return optionTitles(option, [order], today)
-      .slice(-1)
-      .map((title) => render(title, language));
+      return size === undefined ? [] : format(titles[resource], { bytes: size, cores: size });
+    });
+    return { heading, titles: [typeof count === 'number' && count > present ? needs(count) : larger] };
   }
   const [count, months] = [shownCount(order), plannedMonths(described)];
   const [first] = hasGrowth(described.demand) ? firstStepsOf(described, [order], months) : [];
+  if (first === undefined) return { titles: [needs(count)] };
+  const nodes = message(titles.nodes, { more: first.more, name: countedName(component, first.more) });
   // If the first order is a part of the whole, the count says when it is due.
-  const isInSteps = first !== undefined && first.count < count && months > 1;
-  const later = format(titles.needsLater, { ...counted(component, count), months });
-  return [...(isInSteps ? [later] : []), needs(count)];
+  const later =
+    first.count < count ? [format(titles.needsLater, { ...counted(component, count), months })] : [];
+  return { heading: render(orderText(nodes, first, today), language), titles: [...later, needs(count)] };
 }
 
 /** Returns why the nodes are too few. Returns undefined if a formula in the plan sets the count. */
@@ -369,6 +373,6 @@ export function cpuFigures({ described, format }: LensContext, component: Compon
   const cpuShares = guesses.some(isCpu) ? [] : uses.filter(isCpu).map(({ use }) => use);
   if (cpuShares.length === 0) return [];
   const use = Math.max(...cpuShares);
-  const title = format(use > 1 ? titles.cpuShort : titles.cpu, { share: printShare(use, 'rough') });
+  const title = format(use > 1 ? titles.cpuShort : titles.cpuUsed, { share: printShare(use, 'rough') });
   return [{ topic: 'cpu', titles: [title] }];
 }

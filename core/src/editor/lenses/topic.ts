@@ -1,7 +1,8 @@
 /** Decides which topic of the report a lens opens first. */
 
+import type { Order } from '../../answers/size/order';
+import type { Headline } from '../../model/results/outcome';
 import type { Resource } from '../../model/results/resource';
-import type { QuickSizeResult } from '../../model/results/size-result';
 import type { LensFigure } from './figure';
 
 /** Returns the topic that explains the lack of a resource. */
@@ -14,7 +15,10 @@ export function topicOf(resource: Resource | 'failures' | null | undefined): Len
 export function scarceTopicOf({
   outcome: { decidedBy },
   needs,
-}: Pick<QuickSizeResult, 'outcome' | 'needs'>): LensFigure['topic'] {
+}: {
+  readonly outcome: Headline;
+  readonly needs: readonly Pick<Order, 'short' | 'because'>[];
+}): LensFigure['topic'] {
   if (decidedBy === 'memory' || decidedBy === 'disks') return decidedBy;
   const [first] = needs
     .flatMap(({ short, because }) => (short ? { ...short, resource: short.resource ?? because } : []))

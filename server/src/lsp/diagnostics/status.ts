@@ -54,15 +54,18 @@ export function sendStatus(session: Session, document: OpenDocument): void {
   void session.connection.sendNotification(statusNotification, status);
 }
 
-/** The readings whose verdict has been requested for the status. */
-const renewedReadings = new WeakSet<object>();
+/** The reading whose verdict was last requested for a document's status, and the means to withdraw that request. */
+const renewals = new WeakMap<OpenDocument, { readonly reading: object; readonly cancel: () => void }>();
 
 /** Sends the status again with the verdict of the present text. The lenses ask for it too, but they may be switched off. */
 function renewVerdict(session: Session, document: OpenDocument): void {
   const reading = session.documents.read(document);
-  if (renewedReadings.has(reading)) return;
-  renewedReadings.add(reading);
-  answerWhenIdle(session, document, 'survival', { cluster: 0 }, new CancellationTokenSource().token)
+  const earlier = renewals.get(document);
+  if (earlier?.reading === reading) return;
+  earlier?.cancel();
+  const source = new CancellationTokenSource();
+  renewals.set(document, { reading, cancel: () => source.cancel() });
+  answerWhenIdle(session, document, 'survival', { cluster: 0 }, source.token)
     .then((verdict) => verdict && session.documents.has(document) && sendStatus(session, document))
     .catch((error: unknown) => session.log.report('survival', error));
 }

@@ -18,6 +18,6 @@ objectives: { survive: zone }`).map(({ path, text }) => ({ path, text: text.repl
       const answer = toEnd(
         verdict(analyse(files, { language }), { path: 'topology.yaml', language, cluster: 0 }),
       );
-      assert.equal(answer?.other?.titles.at(-2), title);
+      assert.equal(answer?.other?.titles.at(-1), title);
     });
 });
