@@ -17,7 +17,7 @@ export { simulatingScript } from './simulate/simulate';
 export { isEnough, orderReasons } from './size/order';
 export { capacityConditions, isShortage, lacksCapacity } from './size/outcome';
 export { priceAfterOrder } from './size/prices/bill';
-export { quickSizing, sizingVerdict } from './size/quick-size';
+export { sizingVerdict } from './size/quick-size';
 export { provenOf } from './size/schedule/expected';
 export { sizeFigures } from './size/size';
 export { optionHeadline } from './size/verdict/option-headline';

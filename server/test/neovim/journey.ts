@@ -94,7 +94,7 @@ export async function journey(neovim: Neovim, folder: string, tally: Tally): Pro
         for _, lens in ipairs(vim.lsp.codelens.get(0)) do if not lens.command then return end end
         return true`),
     );
-    await answer('any one zone');
+    await answer('Survives a zone');
     await neovim.lua('vim.lsp.codelens.run()');
     const [, page = ''] = await told(/Open (\S+\.html)/);
     assert.match(readFileSync(page, 'utf8'), /<h1.*topology\.yaml/);

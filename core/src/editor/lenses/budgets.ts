@@ -284,7 +284,8 @@ function memoryUseFigures(context: LensContext, nodes: readonly Instance[]): Len
   ];
 }
 
-function useTitle({ format }: LensContext, bytes: number, totalBytes: number): string {
+/** Returns the title for a use of memory, such as `Memory 57 % used`. */
+export function useTitle({ format }: LensContext, bytes: number, totalBytes: number): string {
   const share = printShare(bytes / totalBytes, 'rough');
   return format(bytes > totalBytes ? titles.tooMuch : titles.memory, { share });
 }

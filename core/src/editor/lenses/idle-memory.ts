@@ -5,7 +5,8 @@ import { naturalByteFamily, printBytes, printHardwareBytes, printShare } from '.
 import type { Instance } from '../../input/cluster/cluster';
 import { sources } from '../../model/sizing/assumptions';
 import { givenValue } from '../../model/sizing/given';
-import { memoryRowSections, worstBudget } from './budgets';
+import { isMainPartKnown, usedBytesOf } from '../../present/summaries/size/budgets';
+import { memoryRowSections, useTitle, worstBudget } from './budgets';
 import type { LensContext, LensFigure } from './figure';
 import { withMemoryAdvice } from './memory-advice';
 import { memorySizeOf, memorySizeTitles } from './memory-size';
@@ -29,7 +30,7 @@ export function idleMemoryFigures(context: LensContext, nodes: readonly Instance
   const budget = worstBudget(described, 'memory', nodes);
   if (budget === undefined) return [];
   const { source, bytes: totalBytes, isShared, mustBeAsked, process } = memorySizeOf(context, budget, nodes);
-  const figure = { about: 'memory', ...memorySizeTitles(context, budget, nodes) } as const;
+  const figure = { about: 'memory', topic: 'memory', ...memorySizeTitles(context, budget, nodes) } as const;
   const unknown = format(sentences.unknown, { scope: budget.scope });
   if (mustBeAsked) return [{ ...figure, explain: () => [unknown, format(sentences.shared)] }];
   if (!totalBytes || process === undefined) return [];
@@ -58,5 +59,12 @@ export function idleMemoryFigures(context: LensContext, nodes: readonly Instance
     ...(limitBytes ? [format(sentences.limit, productOf(limitBytes))] : []),
   ];
   const reasons = () => memoryRowSections(context, budget);
-  return withMemoryAdvice({ ...figure, explain, reasons }, context, nodes);
+  // TiKV fills its caches under any load, so its use is known, and the report shows it too.
+  const use = instance.role === 'tikv' &&
+    source !== 'advised' &&
+    isMainPartKnown({ ...budget, count: 1 }) && {
+      titles: [useTitle(context, usedBytesOf(budget), budget.totalBytes ?? totalBytes)],
+      heading: figure.titles[0],
+    };
+  return withMemoryAdvice({ ...figure, ...use, explain, reasons }, context, nodes);
 }

@@ -14,7 +14,7 @@ const titles = {
   requested: tr('{bytes} of memory requested'),
   needed: tr('Needs {bytes} of memory'),
   advised: tr('{bytes} of memory advised'),
-  ask: tr('Enter the memory…'),
+  ask: tr('Enter memory…'),
 };
 
 /** The memory of one process, and where its size comes from. */

@@ -32,7 +32,7 @@ formulas: { compression_ratio: 0.5, space_amplification: 1 }\n`;
   const lenses = sizeLenses(cluster, plans.get(cluster), 'en').map(
     ({ figures }) => figures[0]?.titles[0] ?? '',
   );
-  return { result: answer.result, lens: lenses.find((title) => title.includes(' out)')) };
+  return { result: answer.result, lens: lenses.find((title) => title.includes(' in service')) };
 }
 
 describe('size with nodes that are out of service', () => {
@@ -64,7 +64,9 @@ describe('size with nodes that are out of service', () => {
       if (count === 0) return assert.equal(lens, undefined);
       assert.match(
         lens ?? '',
-        new RegExp(`^${statusMarks[status]} Needs \\d+, has \\d+ \\(\\+${count} out\\)$`),
+        new RegExp(
+          `^${statusMarks[status]} Needs \\d+ \\w+, has ${(need?.present ?? 0) - count} in service$`,
+        ),
       );
       const cells = sizeSummary(result, { language: 'en' }).table?.rows.flat() ?? [];
       const marks = cells.flatMap((cell) =>

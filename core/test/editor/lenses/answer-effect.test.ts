@@ -16,13 +16,13 @@ describe('the effect of an answer to a lens', () => {
       'the data and the advised fill for a disk',
       'tikv.disk',
       'tikv: { disk: 1 TB }',
-      /^Fits [^|]+\|Keep disks below [^|]+$/,
+      /^Room for [^|]+\|Keep disks below [^|]+$/,
     ],
     [
       'only the memory of its own section',
       'tikv.memory',
       'tikv: { memory: 256 GiB, disk: 1 TB }',
-      /^Memory: 256 GiB[^|]*$/,
+      /^Memory \d+ % used$/,
     ],
     [
       'a problem if the cache exceeds the memory',

@@ -23,13 +23,13 @@ function lensOf(component: 'pd' | 'tikv', plan: string, nodesInSection = 3): str
 describe('the count lens', () => {
   // PD's leader does all the work, so it needs all the cores on one machine.
   for (const [formulas, lens] of [
-    ['pd_cores_needed: 10', 'ok: 3 are enough'],
-    ['pd_cores_needed: 10.5', 'failed: Needs 11 cores'],
-    ['pd_cores_needed: 10.5, pd_count: 5', 'failed: Needs 5, has 3'],
-    ['pd_tso_use: 90 %', 'ok: 3 are enough'],
+    ['pd_cores_needed: 10', 'ok: 3 PD are enough'],
+    ['pd_cores_needed: 10.5', 'failed: Needs 11 cores each'],
+    ['pd_cores_needed: 10.5, pd_count: 5', 'failed: Needs 5 PD, has 3'],
+    ['pd_tso_use: 90 %', 'ok: 3 PD are enough'],
     ['pd_tso_use: 110 %', 'warning: Limited by timestamps'],
     // The memory has its own lens.
-    ['pd_caches: 1 TB', 'ok: 3 are enough'],
+    ['pd_caches: 1 TB', 'ok: 3 PD are enough'],
   ] as const)
     it(`of PD is “${lens}” with ${formulas}`, () =>
       assert.equal(lensOf('pd', `workload: { data: 10 GB, qps: 100 }\nformulas: { ${formulas} }`), lens));
@@ -37,13 +37,13 @@ describe('the count lens', () => {
   it('of TiKV ignores a limit of PD', () =>
     assert.match(
       lensOf('tikv', 'workload: { data: 10 GB, qps: 100 }\nformulas: { pd_tso_use: 110 % }'),
-      /^ok: 3 are enough/,
+      /^ok: 3 TiKV are enough/,
     ));
 
   // Each zone holds 900 GB, which is more than 80 % of one disk.
   for (const [nodesInSection, lens] of [
-    [3, 'failed: Needs 6, has 3'],
-    [2, 'failed: Needs 6, has 3 in all'],
+    [3, 'failed: Needs 6 TiKV, has 3'],
+    [2, 'failed: Needs 6 TiKV, has 3 in all'],
   ] as const)
     it(`is “${lens}” above ${nodesInSection} stores`, () =>
       assert.equal(

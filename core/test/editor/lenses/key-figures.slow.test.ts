@@ -24,7 +24,8 @@ describe('the lenses show the large figures of the report', () => {
     for (const hasPlan of new Set([false, filesOf(sample, true).length > filesOf(sample, false).length]))
       it(`samples/${sample}${hasPlan ? '' : ', without a plan file'}`, () => {
         const { clusters, plans } = analyse(filesOf(sample, hasPlan), { language, withoutRules: true });
-        const cluster = clusters.find(({ fragment }) => !fragment) ?? assert.fail();
+        const cluster =
+          clusters.find(({ fragment, kind }) => !fragment && kind !== 'tiup-scale-out') ?? assert.fail();
         const plan = plans.get(cluster);
         const rows = sizeLenses(cluster, plan, language);
         const figures = sizeKeyFigures(sizeCluster(describeCluster(cluster, plan), { language }));

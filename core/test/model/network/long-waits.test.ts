@@ -24,10 +24,7 @@ describe('the waits in `size` and in the lens of TiDB', () => {
       const row = sizeLenses(clusters[0], plans.get(clusters[0]), 'en').find(
         ({ section }) => section.role === 'tidb',
       );
-      assert.equal(
-        row?.figures.map(({ titles }) => titles[0]).find((one) => one?.startsWith('Network')),
-        lens,
-      );
+      assert.equal(row?.figures.find(({ titles }) => titles[0]?.startsWith('A write waits'))?.heading, lens);
       const answer = size(sitedFiles(sited), { language: 'en' });
       assert.ok(answer.ok);
       assert.match(answer.result.waits?.sentence ?? '', sentence);

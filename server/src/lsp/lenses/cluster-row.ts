@@ -43,12 +43,14 @@ export function clusterRows(session: Session, document: OpenDocument, reading: R
       workload?.knowsData || workload?.knowsQueries ? ['worst', 'other'] : ['alone'];
     const columns = verdictColumns / verdictSlots.length;
     const verdicts = verdictSlots.map((slot) => ({ data: { uri, cluster: index, half: slot }, columns }));
+    const lacksFacts = index === 0 && missingPlanKeys(session, document, reading).length > 0;
     const others = [
       commandLens([translate(messages.simulate, language)], commands.simulateFailure),
-      ...(index === 0 && missingPlanKeys(session, document, reading).length > 0
-        ? [commandLens(sizeTitles, commands.sizeCluster)]
-        : []),
-      commandLens([translate(messages.openReport, language)], commands.showReport, 'overview'),
+      ...(lacksFacts ? [commandLens(sizeTitles, commands.sizeCluster)] : []),
+      // Each verdict opens the report too, so the line gets no fifth lens.
+      ...(lacksFacts && verdicts.length > 1
+        ? []
+        : [commandLens([translate(messages.openReport, language)], commands.showReport, 'overview')]),
     ];
     return { lines: { first: line, last: line }, lenses: [...verdicts, ...others] };
   });

@@ -34,13 +34,13 @@ describe('language server: the lenses of a cluster without a plan', () => {
   const counts = { ...usualBare.counts, tiflash: 1 };
 
   for (const [changes, title, answer, effect] of [
-    [{}, /each disk has 1.5 TB/, '3T', /^Fits 7.1 TB on disk \| Keep disks below 79\s%$/],
-    [{}, /each has 16 cores/, '32', /^Serves .*, if each TiKV has 16 cores$/],
-    [{ counts }, /each disk has 2 TB/, '1 TB', /^Holds about 1.8 TB of tables$/],
-    [{ machines: 'shared' }, /^Serves .*, if /, '64', /^Serves about \S+ QPS \(\S+ to \S+\)$/],
+    [{}, /each disk has 1.5 TB/, '3T', /^Room for 7.1 TB on disk \| Keep disks below 79\s%$/],
+    [{}, /each has 16 cores/, '32', /^Serves about [\d,]+ QPS \(assumed\)$/],
+    [{ counts }, /each disk has 2 TB/, '1 TB', /^Room for 1.8 TB of tables$/],
+    [{ machines: 'shared' }, /^Serves .*, if /, '64', /^Serves about [\d,]+ QPS$/],
   ] as const)
     it(`asks one question for ${title}, and shows the effect of ${answer}`, async () => {
-      const lens = (await commandsOf(open(changes))).find((command) => title.test(command.title));
+      const lens = (await commandsOf(open(changes))).find((command) => title.test(Object(command).tooltip));
       const [uri, key, cluster] = lens?.arguments ?? [];
       const ask = (text: string) =>
         client.request<ReportActionAnswer>('regionwise/reportAction', {
@@ -55,10 +55,7 @@ describe('language server: the lenses of a cluster without a plan', () => {
     });
 
   it('shows no sizes for a file that opens with a syntax error', async () => {
-    assert.doesNotMatch(
-      (await titlesOf(open({}, { end: '  - host: [\n' }))).join(),
-      /Fits|Holds|Serves|Memory/,
-    );
+    assert.doesNotMatch((await titlesOf(open({}, { end: '  - host: [\n' }))).join(), /Room|Serves|memory/i);
   });
 
   it('first gets the quick lenses of a very large cluster, and what it holds after a refresh', async () => {
@@ -72,10 +69,10 @@ describe('language server: the lenses of a cluster without a plan', () => {
       bareFilesOf({ ...usualBare, counts: { ...counts, tikv: 210, tiflash: 0 } })[0]?.text ?? '',
     );
     const lenses = async () => JSON.stringify(await editor.ask('textDocument/codeLens', uri));
-    assert.doesNotMatch(await lenses(), /Fits/);
+    assert.doesNotMatch(await lenses(), /Room for/);
     await refreshed;
     // 209 stores × 1.5 TB × 79 %.
-    assert.match(await lenses(), /Fits.*247 TB on disk/);
+    assert.match(await lenses(), /Room for.*247 TB on disk/);
     await editor.stop();
   });
 
@@ -83,7 +80,7 @@ describe('language server: the lenses of a cluster without a plan', () => {
     const titles = await titlesOf(
       open({ platform: 'kubernetes' }, { plan: 'workload: { data: 2 TB, qps: 5000 }' }),
     );
-    assert.ok(titles.includes('✕ Needs larger disks now'), titles.join());
+    assert.match(titles.join(), /^✕ Needs larger disks now,.*,✕ Needs [\d.]+ \w+ per disk,/);
   });
 
   it('names the loss of TiFlash once', async () => {

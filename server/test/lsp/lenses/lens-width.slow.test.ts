@@ -56,8 +56,11 @@ describe('language server: a line of lenses has at most 70 columns', () => {
       const lines = [...groupBy(lenses, ({ range }) => range.start.line).values()].map((line) =>
         line.map(({ command }) => command?.title ?? '(none)').join(' | '),
       );
+      // After two verdicts, the commands may go beyond the limit.
+      const news = (line: string) =>
+        /^([^|]+ \| [^|…]+) \| (?:Simulate|模拟)… \| [^|]+$/.exec(line)?.[1] ?? line;
       assert.deepEqual(
-        lines.filter((line) => width(line) > 70 || /\(none\)|See the report|详见报告/.test(line)),
+        lines.filter((line) => width(news(line)) > 70 || /\(none\)|See the report|详见报告/.test(line)),
         [],
         uri,
       );

@@ -39,7 +39,7 @@ describe('language server: sizing', () => {
     );
     const spec = 'clusters: [{ name: shop }]\n  persistent: true\n  storage: 1Gi\n  prometheus: {}';
     const monitor = client.openAt('file:///k/monitor.yaml', object('TidbMonitor', spec));
-    assert.match((await lenses(monitor)).join('\n'), /prometheus: \{\} ▲ Disk [\d,]+ % of 1 GiB/);
+    assert.match((await lenses(monitor)).join('\n'), /prometheus: \{\} ▲ Disks [\d,]+ % full/);
   });
 
   it('gives the count under a policy once the verdict has accepted it', async () => {
@@ -55,7 +55,7 @@ describe('language server: sizing', () => {
     const short = client.openAt('file:///d/topology.yaml', healthy);
     const tikv = async () => (await lenses(short)).find((lens) => lens.startsWith('tikv_servers')) ?? '';
     while ((await tikv()).includes('Counting')) await new Promise((resume) => setTimeout(resume, 20));
-    assert.equal(await tikv(), 'tikv_servers: ? May need 9, has 6');
+    assert.equal(await tikv(), 'tikv_servers: ? May need 9 TiKV, has 6');
   });
 
   it('appears above each section, below the verdict on the first line', async () => {
@@ -64,26 +64,33 @@ describe('language server: sizing', () => {
       '# regionwise: version=v8.5.0 ?',
       '# regionwise: version=v8.5.0 ?',
       '# regionwise: version=v8.5.0 Simulate…',
-      'tidb_servers: ✓ 3 are enough',
-      'tidb_servers: CPU 44 %',
-      'tidb_servers: Memory limit 25.6 of 32 GB',
-      'tikv_servers: ✓ 3 are enough but cannot rebuild a store',
-      'tikv_servers: Disk 60 %',
-      'tikv_servers: Memory N %',
+      '# regionwise: version=v8.5.0 Report',
+      'tidb_servers: ✓ 3 TiDB are enough',
+      'tidb_servers: CPU 44 % used',
+      'tidb_servers: 32 GB of memory',
+      'tikv_servers: ✓ 3 TiKV are enough, no spare',
+      'tikv_servers: Disks 60 % full',
+      'tikv_servers: Memory N % used',
     ]);
     const found = await client.ask<CodeLens[]>('textDocument/codeLens', uri);
     assert.deepEqual(
-      found.slice(2, 4).map(({ command }) => [command?.command, command?.arguments]),
+      found.slice(2).map(({ command }) => [command?.command, command?.arguments]),
       [
         ['regionwise.simulateFailure', [uri]],
-        ['regionwise.showReport', [uri, 'capacity']],
+        ...['overview', 'capacity', 'cpu', 'memory', 'capacity', 'disks', 'memory'].map((place) => [
+          'regionwise.showReport',
+          [uri, place],
+        ]),
       ],
     );
   });
 
   it('follows the plan while the user types', async () => {
     client.edit(plan, 'qps: 10000', 'qps: 90000');
-    assert.match((await lenses(uri)).join('\n'), /tidb_servers: ✕ Needs 16, has 3\ntidb_servers: CPU 400 %/);
+    assert.match(
+      (await lenses(uri)).join('\n'),
+      /tidb_servers: ✕ Needs 16 TiDB, has 3\ntidb_servers: CPU 400 %/,
+    );
   });
 
   for (const [where, above, linesAbove] of [
@@ -119,10 +126,10 @@ describe('language server: sizing', () => {
       'server_configs: Simulate…',
       'server_configs: Size…',
       'server_configs: Report',
-      'tidb_servers: Serves 4.5k to 29k QPS, if each has 16 cores',
-      'tidb_servers: Memory: 48 GB advised',
-      'tikv_servers: Fits 3.5 TB on disk if each disk has 1.5 TB',
-      'tikv_servers: Memory: 64 GB advised',
+      'tidb_servers: Serves about 9,000 QPS (assumed)',
+      'tidb_servers: 48 GB of memory advised',
+      'tikv_servers: Room for 3.5 TB on disk (assumed)',
+      'tikv_servers: 64 GB of memory advised',
     ]);
   });
 
@@ -166,6 +173,6 @@ describe('language server: sizing', () => {
       all = await lenses(manifest);
     }
     const ofStores = all.filter((lens) => lens.startsWith('  tikv:')).join('\n');
-    assert.match(ofStores, /^.*✓ 6 are enough\n.*Disk .* of 1 TiB\n.*Memory .*GiB$/);
+    assert.match(ofStores, /^.*✓ 6 TiKV are enough\n.*Disks .* full\n.*Memory .* used$/);
   });
 });

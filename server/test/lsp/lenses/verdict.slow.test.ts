@@ -90,10 +90,10 @@ tikv_servers: [${each('{ host: 10.0.#.1, config: { server.labels: { zone: z#, ho
     ['33 s', /^✕ Recovery takes up to \d+ s$/],
   ] as const;
   const pairs = [
-    ['data: 1 TB', /^✓ Survives a zone$/, /^Enough capacity$/, 'capacity'],
-    ['data: 6 TB', /^▲ Add \d+ TiKV (?:by|before) /, /^Survives a zone$/, 'failures'],
+    ['data: 1 TB', /^✓ Survives a zone$/, /^Enough capacity$/, 'capacity', 'failures'],
+    ['data: 6 TB', /^▲ Add \d+ TiKV (?:by|before) /, /^Survives a zone$/, 'failures', 'disks'],
   ] as const;
-  for (const [data, worst, other, tab] of pairs)
+  for (const [data, worst, other, tab, place] of pairs)
     it(`${data}: the second lens and the side bar show survival or capacity, whichever the verdict does not`, async () => {
       const plan = sample('topology.plan.yaml').replace(/\bdata: [^,}\n]*/, data);
       const client = await LanguageClient.ready({
@@ -108,6 +108,7 @@ tikv_servers: [${each('{ host: 10.0.#.1, config: { server.labels: { zone: z#, ho
       );
       assert.match(first?.title ?? '', worst);
       assert.match(second?.title ?? '', other);
+      assert.deepEqual(first?.arguments, [uri, place]);
       assert.deepEqual(second?.arguments, [uri, tab]);
       const { clusters } = await client.request<ClustersAnswer>('regionwise/clusters', {
         uri,

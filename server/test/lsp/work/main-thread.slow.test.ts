@@ -78,7 +78,7 @@ describe('a nearly full cluster in the editor', () => {
       const key = client.position(uri, 'tikv_servers');
       assert.deepEqual(missed?.relatedInformation?.at(-1)?.location.range.start, key);
       assert.equal(
-        lenses.find(({ command }) => command?.title.includes('Disk '))?.range.start.line,
+        lenses.find(({ command }) => command?.title.includes('Disks '))?.range.start.line,
         key.line,
       );
     });
