@@ -62,6 +62,7 @@ describe('size with nodes that are out of service', () => {
       const status = expected === atRisk ? 'warning' : outcome.status;
       const count = Object.keys(states).length;
       if (count === 0) return assert.equal(lens, undefined);
+      const need = result.needs.find(({ outOfService }) => outOfService);
       assert.match(
         lens ?? '',
         new RegExp(

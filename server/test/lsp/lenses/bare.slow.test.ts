@@ -80,7 +80,7 @@ describe('language server: the lenses of a cluster without a plan', () => {
     const titles = await titlesOf(
       open({ platform: 'kubernetes' }, { plan: 'workload: { data: 2 TB, qps: 5000 }' }),
     );
-    assert.match(titles.join(), /^✕ Needs larger disks now,.*,✕ Needs [\d.]+ \w+ per disk,/);
+    assert.match(titles.join(), /,✕ Needs larger disks now,.*,✕ Needs [\d.]+ \w+ per disk,/);
   });
 
   it('names the loss of TiFlash once', async () => {
