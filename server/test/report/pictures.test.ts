@@ -38,18 +38,10 @@ describe('the drawing', () => {
     .replace(/zone: "z(\d)"/g, (label, zone) => `region: ${zone < 3 ? 'east' : 'west'}, ${label}`);
   // Tooltips count as text, because the SVG prints what the page keeps in them.
   const rows: readonly (readonly [name: string, text: string, wanted: RegExp, plan?: string])[] = [
-    [
-      'has the roles inside a shared machine',
-      three,
-      /z1 1 replica of each Region h1-1 (PD TiDB|TiDB PD) TiKV z2/,
-    ],
-    ['groups machines by rack', withRacks, /r1 h1-1 (PD TiDB|TiDB PD) TiKV r2 h1-2 z2/],
+    ['has the roles inside a shared machine', three, /z1 1 replica of each Region h1-1 TiDB PD TiKV z2/],
+    ['groups machines by rack', withRacks, /r1 h1-1 TiDB PD TiKV r2 h1-2 z2/],
     ['has one card without labels', withoutLabels, /^Machines (PD b TiKV TiKV|b TiKV TiKV PD) TiKV/],
-    [
-      'names no machine of a large cluster',
-      topologyText(3, 20),
-      /z1 1 replica of each Region (PD TiDB|TiDB PD) z2/,
-    ],
+    ['names no machine of a large cluster', topologyText(3, 20), /z1 1 replica of each Region TiDB PD z2/],
     [
       'sets apart what has no zone',
       three.replace('10.0.1.1', 'p.example.com'),
@@ -133,7 +125,7 @@ describe('the drawing', () => {
     [
       'gives the fill of the stores only',
       three,
-      /h1-1 (PD TiDB|TiDB PD) TiKV 38 %/,
+      /h1-1 TiDB PD TiKV 38 %/,
       'hardware: { tikv: { disk: 2 TB } }\nobserved: { storeUsed: 760 GB }',
     ],
     [
@@ -201,6 +193,12 @@ describe('the drawing', () => {
       }
     });
   }
+
+  it('counts the shared machines, whose hardware stands in the line of each role', () => {
+    const roles = (text: string) => reportData(text).clusters[0]?.picture.roles;
+    assert.deepEqual(roles(three), ['3 shared machines', '3 TiDB', '3 PD', '3 TiKV']);
+    assert.deepEqual(roles(withoutLabels), ['1 shared machine', '1 PD', '3 TiKV']);
+  });
 
   it('marks the limit that PD has', () => {
     const plan = 'hardware: { tikv: { disk: 2 TB } }\nobserved: { storeUsed: 760 GB }';

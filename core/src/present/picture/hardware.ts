@@ -11,6 +11,8 @@ import { componentKeyOf } from './machines';
 
 const messages = {
   count: tr('{count} {role}'),
+  shared: tr('{count} shared machines'),
+  oneShared: tr('1 shared machine'),
   cores: tr('{cores} cores'),
   disk: tr('{size} per store'),
 };
@@ -29,19 +31,26 @@ const roleNames = Object.entries({
   'tiflash-write': 'TiFlash Write',
 });
 
-/** Returns a line for each role, such as `6 TiKV · 16 cores · 64 GiB · 2 TB per store`. */
+/** Returns a line for each role, such as `6 TiKV · 16 cores · 64 GiB`, after one that counts the shared machines. */
 export function roleLines(
   instances: readonly TopologyInstance[],
   described: Description | undefined,
   language: Language,
 ): string[] {
   const byComponent = groupBy(instances, componentKeyOf);
-  return roleNames.flatMap(([key, role]) => {
+  const lines = roleNames.flatMap(([key, role]) => {
     const own = byComponent.get(key);
     if (own === undefined) return [];
     const count = formatIn(language)(messages.count, { count: own.length, role });
     return [count, hardwareText(own, described, language)].filter(Boolean).join(' · ');
   });
+  const hosts = instances.flatMap(
+    ({ id }) => (described && instancesById(described).get(id)?.host?.value) ?? [],
+  );
+  const count = [...groupBy(hosts, (host) => host).values()].filter(({ length }) => length > 1).length;
+  return count === 0
+    ? lines
+    : [formatIn(language)(count === 1 ? messages.oneShared : messages.shared, { count }), ...lines];
 }
 
 const instancesById = remembered(

@@ -13,7 +13,7 @@ import { machinesIn } from '#core/present';
 import { html, type Markup } from '../markup';
 import { overfull, percentOf } from '../picture/appearance';
 import { at, type Box, flowed, framed, stacked, textBox } from '../picture/boxes';
-import { nodeName } from '../picture/names';
+import { nodeName, serviceOrder } from '../picture/names';
 import { instanceRoleName } from '../role-names';
 
 const colours = {
@@ -131,8 +131,8 @@ function rows(machines: readonly PictureMachine[], width: number, sheet: OptionS
       name: nodeName(instance, machine, machine.instances.length === 1),
     })),
   );
-  const byRow = groupBy(nodes, ({ instance }) => ['tikv', 'tiflash'].indexOf(instance.role));
-  const row = (own: typeof nodes = []) => {
+  const byRole = groupBy(nodes, ({ instance }) => String(instance.role));
+  const row = (own: typeof nodes) => {
     const minWidth = own.some(({ name }) => name.length > 7) ? 2 * px.minNode : px.minNode;
     const nodeWidth = widthOfOne(width, Math.max(1, Math.min(own.length, Math.floor(width / minWidth))));
     return flowed(
@@ -142,7 +142,9 @@ function rows(machines: readonly PictureMachine[], width: number, sheet: OptionS
     );
   };
   return stacked(
-    [-1, 0, 1].map((key) => row(byRow.get(key))),
+    [serviceOrder, ['tikv'], ['tiflash']].map((roles) =>
+      row(roles.flatMap((role) => byRole.get(role) ?? [])),
+    ),
     px.gap,
   );
 }

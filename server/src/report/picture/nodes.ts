@@ -35,7 +35,7 @@ import {
   percentOf,
 } from './appearance';
 import { levelOf } from './levels';
-import { nodeName } from './names';
+import { nodeName, serviceOrder } from './names';
 
 const messages = {
   full: tr('{share} full'),
@@ -100,9 +100,6 @@ function group({ racks, machines }: MachineGroup, context: Context): Markup {
   const alone = machines.flatMap(placedOn).filter(({ isAlone }) => isAlone);
   return rows(alone, context, frames.length > 0 ? html`<div class="frames">${frames}</div>` : undefined);
 }
-
-/** The roles of the first row, in the order in which a query passes through them. */
-const serviceOrder = ['tiproxy', 'tidb', 'pd', 'tso', 'scheduling', 'ticdc'];
 
 /** Returns a row for the roles without data, then `frames`, a row for TiKV, and one for TiFlash. */
 function rows(all: readonly Placed[], context: Context, frames?: Markup): Markup {
