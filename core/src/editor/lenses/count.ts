@@ -266,6 +266,7 @@ function enoughFigure(
     return {
       status: 'unknown',
       titles: [format(titles.noLoad)],
+      asks: lacksLoad ? 'workload.qps' : undefined,
       explain: () => [
         ...uncheckedLoad(described).map((sentence) => render(sentence, language)),
         ...explain(),

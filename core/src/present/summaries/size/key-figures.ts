@@ -150,7 +150,7 @@ function memoryFigure(result: Sized): KeyFigure | undefined {
     label: message(messages.advisedMemory),
     value: printHardwareBytes(advisedBytes),
     note:
-      budget.components.length > 1 || budget.parts.filter(({ name }) => name === 'block-cache').length > 1
+      budget.components.length > 1 || new Set(budget.parts.flatMap(({ of }) => of ?? [])).size > 1
         ? message(messages.forMachine)
         : message(messages.forEach, { name: ownerOf(budget) }),
     assumedKeys: ['hardware.tikv.memory'],
