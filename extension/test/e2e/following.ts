@@ -19,7 +19,10 @@ export async function following(workbench: Workbench, editor: Editor, tally: Tal
     await workbench.runCommand('Regionwise: Show Report');
     await waitForReportText(/Recovers within/);
     writeFileSync(path, plan.replace('  rto: 2 min\n', ''));
-    await waitForReportText('crash pauses queries').finally(() => writeFileSync(path, plan));
+    await report
+      .locator('main:not([data-stale]) .panel.open', { hasNotText: /Recovers within/ })
+      .waitFor()
+      .finally(() => writeFileSync(path, plan));
   });
 
   await tally.step('the report switches to the active file’s cluster, with all its findings', async () => {

@@ -4,6 +4,7 @@ import { type Format, tr } from '../../base/messages/message';
 import { type Absence, absenceKinds, idsIn } from '../../model/results/absences';
 import type { CutResult, SiteReach } from '../../model/results/network/cut-result';
 import { statusMarks } from '../../model/results/outcome';
+import { likelySites } from '../../model/results/simulation/likely';
 import { width } from '../../model/results/width';
 import type { MarkedRun } from './until-step';
 
@@ -37,14 +38,15 @@ export function idsCutOff(absences: readonly Absence[]): Set<string> {
 }
 
 /** Returns the outcomes by id. They include each TiDB that serves all queries while a link is cut. */
-export function cutOutcomes({ absences, cut, likely }: MarkedRun, format: Format): Map<string, CutOutcome> {
+export function cutOutcomes(run: MarkedRun, format: Format): Map<string, CutOutcome> {
+  const { absences, cut } = run;
   const outcomes = new Map<string, CutOutcome>();
   const lasts = (wanted: Absence['why']) => absences.some(({ why, toMs }) => why === wanted && toMs === null);
   const silent = idsIn(absences, 'failed', Number.POSITIVE_INFINITY);
   // Beside a partition, even a TiDB that lacks nothing waits for the elections.
   const isShown = ({ lacks }: SiteReach) => lacks !== 'everything' && (lacks !== 'nothing' || lasts('cut'));
   // The guess is named once for the whole file, so a line has the mark that holds if the guess is right.
-  const sites = cut?.sites.map((site, at) => ({ ...site, status: likely?.sites[at] ?? site.status })) ?? [];
+  const sites = likelySites(run);
   if (cut !== undefined && (lasts('cut') || lasts('partition')))
     // A TiDB without a location is at several sites, and the worst of them counts.
     for (const site of sites.filter(isShown).sort((a, b) => a.failing.mid - b.failing.mid))

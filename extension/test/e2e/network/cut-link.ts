@@ -46,6 +46,7 @@ export async function cutLink(workbench: Workbench, editor: Editor, tally: Tally
       .webview()
       .locator('.panel.open .verdict', { hasText: /probably fail/ })
       .waitFor();
+    await workbench.webview().locator('.simulation .effects', { hasText: '✓ serves all queries' }).waitFor();
     await workbench.screenshot('cut-2-link');
   });
 

@@ -16,6 +16,7 @@ import {
   componentNames,
   hasKnownDisks,
   idsIn,
+  likelySites,
   type SimulateResult,
 } from '#core/model';
 import { cutLinksIn, reachesByZone } from '#core/present';
@@ -200,11 +201,12 @@ function curveChart(
 
 function drawing(
   { id, picture, survive }: ClusterReport,
-  { cut, absences }: SimulateResult,
+  result: SimulateResult,
   moments: readonly Moment[],
   opening: Moment,
   view: View,
 ): Markup {
+  const { cut, absences } = result;
   const appearance: DrawingAppearance = {
     ...momentAppearance(picture, opening, moments),
     cutLinks:
@@ -218,7 +220,7 @@ function drawing(
           cut.fromMs,
         ),
       ),
-    reaches: cut && reachesByZone(picture, cut),
+    reaches: cut && reachesByZone(picture, { ...cut, sites: likelySites(result) }),
   };
   // `survive.alone` holds the effect of losing each single failure domain or process.
   return drawCluster(picture, survive?.alone ?? [], appearance, {

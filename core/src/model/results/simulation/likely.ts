@@ -1,5 +1,6 @@
 /** Defines the verdict of a simulation if the guessed zones are right. */
 
+import type { SiteReach, WithCut } from '../network/cut-result';
 import type { AnswerOutcome, Condition, OutcomeStatus } from '../outcome';
 
 export interface WithLikely {
@@ -33,4 +34,9 @@ export function likelyVerdict({
   likely,
 }: WithLikely & { readonly outcome: AnswerOutcome }): AnswerOutcome {
   return outcome.status === 'unknown' && likely?.replaces === troublesOf(outcome) ? likely.outcome : outcome;
+}
+
+/** Returns the sites behind a cut, with the marks that hold if the guess is right. */
+export function likelySites({ cut, likely }: WithCut & WithLikely): SiteReach[] {
+  return cut?.sites.map((site, index) => ({ ...site, status: likely?.sites[index] ?? site.status })) ?? [];
 }
