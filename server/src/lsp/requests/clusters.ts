@@ -4,7 +4,7 @@
  */
 
 import type { CancellationToken } from 'vscode-languageserver';
-import { type Language, sanitizeLine, tr, translate } from '#core/base';
+import { type Language, remembered, sanitizeLine, sum, tr, translate } from '#core/base';
 import { type Cluster, clusterId, isDescribedIn } from '#core/input';
 import type { SimulateResult } from '#core/model';
 import { resolvePath } from '#core/workspace';
@@ -19,6 +19,8 @@ import type {
 import type { OpenDocument } from '../documents/document';
 import { languageOf, type Session } from '../session';
 import { matchesIdOrName } from '../work/failure';
+import type { TakeDownsJobParams } from '../work/take-downs';
+import type { TreeJobParams } from '../work/tree';
 import { fileUrisByPath } from './report';
 import { scenarioFileChoices } from './scenario-choices';
 
@@ -49,7 +51,7 @@ async function clustersOf(
   { withTrees = false, simulated = [], judged: earlierVerdicts, judgesScenarios = false }: ClustersParams,
   token: CancellationToken,
 ): Promise<ClustersAnswer> {
-  const { documents, jobRunner } = session;
+  const { documents } = session;
   const { uri, path } = document;
   const reading = documents.read(document);
   const language = languageOf(session, uri);
@@ -76,22 +78,16 @@ async function clustersOf(
       scenarios.push({ path: scenarioPath, detail, ...verdict });
     }
     const displayedRuns = simulationsOfCluster(session, cluster, simulated);
-    const downIds = displayedRuns.flatMap((run) => run.down);
     if (token.isCancellationRequested) return undefined;
-    const commonParams = { path, language, cluster: index };
-    const failedPaths = displayedRuns.flatMap((run) => run.fail ?? []);
-    // Find out which machines can be taken down now, given the simulated failures.
-    const takeDowns = await jobRunner.run({
-      job: 'takeDowns',
-      params: { ...commonParams, fail: failedPaths },
-      document,
-      purpose: 'tree',
-      token,
+    const row = await clusterRow(session, document, token, {
+      path,
+      language,
+      cluster: index,
+      scenarios,
+      down: displayedRuns.flatMap((run) => run.down),
+      cutOff: displayedRuns.flatMap((run) => run.cutOff ?? []),
+      fail: displayedRuns.flatMap((run) => run.fail ?? []),
     });
-    if (token.isCancellationRequested) return undefined;
-    const cutOff = displayedRuns.flatMap((run) => run.cutOff ?? []);
-    const jobParams = { ...commonParams, down: downIds, cutOff, scenarios, takeDowns };
-    const row = await jobRunner.run({ job: 'tree', params: jobParams, document, token });
     const caption = displayedRuns[0]?.caption;
     return row && caption
       ? { ...row, status: caption.status, detail: caption.text, verdict: caption.lens, isSimulated: true }
@@ -116,6 +112,44 @@ async function clustersOf(
     files: urisByPath,
     ...(withTrees && { judged: scenarioVerdicts, hasUnjudged }),
   };
+}
+
+/** The last row of each cluster, with all that it was computed from. */
+const lastRows = remembered((_: Session) => new Map<string, { inputs: string; row: TreeRow }>());
+
+/** Longer files, such as a list of all Regions, are not kept in memory for that. */
+const maxKeptCharacters = 200_000;
+
+/** Returns the row of a cluster. The side bar asks for all rows whenever it is shown, and most are unchanged. */
+async function clusterRow(
+  session: Session,
+  document: OpenDocument,
+  token: CancellationToken,
+  { fail, ...params }: Omit<TreeJobParams, 'takeDowns'> & TakeDownsJobParams,
+): Promise<TreeRow | undefined> {
+  const { jobRunner } = session;
+  const { path, language, cluster } = params;
+  const inputsNow = () => {
+    const { inputFiles, today } = document;
+    const length = sum(inputFiles.map(({ text, whole }) => (whole ? Number.POSITIVE_INFINITY : text.length)));
+    return length <= maxKeptCharacters && JSON.stringify([inputFiles, today, params, fail]);
+  };
+  const [key, inputs] = [`${cluster} ${document.uri}`, inputsNow()];
+  const last = lastRows(session).get(key);
+  if (last?.inputs === inputs) return last.row;
+  // Find out which machines can be taken down now, given the simulated failures.
+  const takeDowns = await jobRunner.run({
+    job: 'takeDowns',
+    params: { path, language, cluster, fail },
+    document,
+    purpose: 'tree',
+    token,
+  });
+  if (token.isCancellationRequested) return undefined;
+  const row = await jobRunner.run({ job: 'tree', params: { ...params, takeDowns }, document, token });
+  // A file may have changed between the two jobs.
+  if (inputs && row && takeDowns && inputs === inputsNow()) lastRows(session).set(key, { inputs, row });
+  return row;
 }
 
 /** Filters the simulations shown in the editor down to those of this cluster. */
