@@ -15,6 +15,7 @@ import type { GuessedOverload, Overload } from './overload';
 import type { Resource } from './resource';
 import type { Safety } from './safety';
 import type { Service } from './service';
+import type { ClientResult, TimeRange } from './simulation/client-result';
 import type { CrowdedRegion, ExampleRegion, SimulatedStep } from './simulation/course';
 import type { SimulatedEvent } from './simulation/event';
 import type { LastingOutages } from './simulation/lasting';
@@ -328,35 +329,7 @@ export interface LoadResult {
   readonly guess?: GuessedOverload;
 }
 
-/** What an application sees. */
-export interface ClientResult {
-  /** The time at which requests succeed again as before. Null if they never do. */
-  readonly recoveredMs: TimeRange | null;
-  /**
-   * The high estimate of the longest interruption, which `objectives.rto` limits. With only one failure, it equals
-   * `recoveredMs.high`.
-   */
-  readonly longestMs: number | null;
-  /**
-   * The fraction of the requests that fail or wait over a second. It has one entry for the failure and one per later
-   * change.
-   */
-  readonly errors: readonly { readonly tMs: number; readonly share: number }[];
-  /** True if the requests in `errors` only wait: by the middle estimate, service returns before TiDB stops retrying. */
-  readonly isWaiting?: true;
-  /**
-   * True if PD members fail and the leader is unknown. `errors` and the middle estimate then assume that the leader
-   * fails.
-   */
-  readonly isPdLeaderAssumed?: true;
-}
-
-/** Milliseconds from the failure; 80 % of comparable clusters lie between `low` and `high`. */
-export interface TimeRange {
-  readonly low: number;
-  readonly mid: number;
-  readonly high: number;
-}
+export type { ClientResult, TimeRange };
 
 export interface SimulateVerdict {
   /** The part of `sentence` that names a restart as the cause of an outage. Absent if no restart causes an outage. */

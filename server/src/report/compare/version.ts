@@ -33,21 +33,21 @@ export const versionStyle = `
 .version select:has([value=proposal]:checked) { border-color: var(--link); color: var(--link); }
 .version b { padding: 0 8px; border-color: transparent; background: color-mix(in srgb, var(--link) 11%, var(--bg)); }
 .cluster:has(> .open[data-edits]) .version select, .cluster:not(:has(> .open[data-edits])) .version b { display: none; }
-.versioned:has(option:checked:not([selected])) ~ .panel:not([data-edits]), [data-stale=run] .proposed ~ .findings, [data-stale=run] .proposed ~ * .answer-rows { opacity: .35; }
+.versioned:has(option:checked:not([selected])) ~ .panel:not([data-edits]) { opacity: .35; }
 .versioned [role=tablist] { order: 2; }
 .cluster > .versioned h2 { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 .proposed { display: flex; flex-wrap: wrap; align-items: center; gap: 6px 8px; margin: 10px 0 0; padding: 7px 10px 7px 12px; border: 1px solid var(--link); border-radius: 8px; background: color-mix(in srgb, var(--link) 8%, var(--bg)); font-size: 13px; overflow-wrap: anywhere; }
 .proposed > span { flex: 1 1 20em; }
 .proposed small { display: block; }
-@media (width > 740px) { .cluster > .versioned { flex-wrap: nowrap; gap: 16px; } }
-@media (width <= 740px) {
+@media (width > 520px) { .cluster > .versioned { flex-wrap: nowrap; gap: 16px; } }
+@media (width <= 520px) {
   .versioned ~ .panel { --below-header: 74px; }
   .cluster > .versioned h2 { flex: 1 1 100%; margin-bottom: -4px; }
   [data-proposes] > .versioned h2 { padding-right: 165px; }
   .version { position: absolute; top: 6px; right: 0; }
 }`;
 
-/** The proposal that *Overview*, *Failures* and *Findings* show in the place of the cluster with this id, or why they cannot. */
+/** The proposal that *Overview* and *Failures* show in the place of the cluster with this id, or why they cannot. */
 export type ProposedReport = { readonly id: string } & (
   | { readonly cluster: ClusterReport; readonly titles: readonly string[]; readonly wanted: Wanted }
   | { readonly cluster?: undefined; readonly problem: string }
