@@ -101,9 +101,10 @@ function* checkConstraint(
   for (const [index, value] of values.entries()) {
     const at = places.values[index];
     if (at === undefined || label.values.has(value)) continue;
-    yield unknownValue({ key: label.key, value, at, matchesNoStore, isExclusion: op === 'notIn' }, [
-      ...label.values,
-    ]);
+    yield unknownValue(
+      { key: label.key, value, at, matchesNoStore, isExclusion: op === 'notIn', named: values },
+      [...label.values],
+    );
   }
 }
 
@@ -149,10 +150,12 @@ interface UnknownValue {
   readonly matchesNoStore: boolean;
   /** True for a `notIn` constraint. */
   readonly isExclusion: boolean;
+  /** All values of the constraint. */
+  readonly named: readonly string[];
 }
 
 function unknownValue(
-  { key, value, at, matchesNoStore, isExclusion }: UnknownValue,
+  { key, value, at, matchesNoStore, isExclusion, named }: UnknownValue,
   values: readonly string[],
 ): Violation {
   const sameButForCase = values.find((other) => other.toLowerCase() === value.toLowerCase());
@@ -160,6 +163,7 @@ function unknownValue(
   const suggestions = [
     sameButForCase ?? (misspelt.length > 0 ? misspelt : nearest(value, values)) ?? [],
   ].flat();
+  const others = values.filter((other) => !named.includes(other));
   const effect = isExclusion
     ? messages.excludesNothing
     : matchesNoStore
@@ -169,7 +173,7 @@ function unknownValue(
     at,
     template: sameButForCase === undefined ? messages.valueNowhere : messages.valueCase,
     args: { key, value, near: suggestions[0] ?? '', effect: message(effect), known: listed(values) },
-    fixes: (suggestions.length > 0 || values.length > maxChoices ? suggestions : values).flatMap(
+    fixes: (suggestions.length > 0 || others.length > maxChoices ? suggestions : others).flatMap(
       (suggestion) => suggestionFix(at, suggestion),
     ),
     severity: matchesNoStore ? 'error' : 'warning',
