@@ -44,7 +44,7 @@ const style = `${pageStyle}${balanceStyle}
 .verdicts li { display: flex; gap: 10px; align-items: baseline; margin-top: 6px; font-size: 16px; font-weight: 600; }
 .verdicts small { display: block; font-size: 0.85em; font-weight: 400; }
 h2 { font-size: 13px; margin: 20px 0 8px; }
-.drawings { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(500px, 100%), 1fr)); gap: 4px 24px; }
+.drawings { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(420px, 100%), 1fr)); gap: 4px 24px; }
 .drawings svg { display: block; max-width: 100%; height: auto; margin-bottom: 6px; }
 .drawings h2 { display: flex; gap: 12px; align-items: baseline; }
 .drawings a { font-weight: 400; }

@@ -34,6 +34,7 @@ export const designsTitle = tr('Designs');
 
 const messages = {
   drawing: tr('Where the machines run'),
+  machines: tr('Machines'),
   answers: tr('Your answers'),
   searching: tr('Searching for designs…'),
   searchingMore: tr('Searching for other designs…'),
@@ -133,7 +134,7 @@ function designsBlock(designed: Designed, options: Options, isLive: boolean): Ma
   return html`${heading}${firstScreen({
     heading: screenHeading(screen, view),
     figures: figureRow(screen.keyFigures, view),
-    picture: html`<div class="bought"><div class="scrolls">${screen.table && tableBlock(screen.table, view)}</div>${statementList(screen.why, 'why', view)}</div>`,
+    picture: html`<div class="bought"><div class="scrolls" role="group" aria-label="${translate(messages.machines, language)}" tabindex="0">${screen.table && tableBlock(screen.table, view)}</div>${statementList(screen.why, 'why', view)}</div>`,
     tasks: taskList(tasksOf(screen, view), view),
     buttons: html`${buttonRow(designButtons(design, 0, view))}${cards}`,
     folds: [
