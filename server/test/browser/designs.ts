@@ -80,7 +80,7 @@ export async function designs(
     const report = page.frameLocator('#frames iframe');
     await report.getByRole('button', { name: 'Layout: Three zones' }).waitFor();
     await report.getByRole('tab', { name: 'Overview' }).click();
-    await verdict(/Survives the loss of any one zone.* USD a month Bill/);
+    await verdict(/Survives the loss of any one zone.* Cost [\d,]+ USD a month/);
     await page.locator('#import', { hasText: 'Next: replace the example addresses' }).waitFor();
     await screenshot('design-written');
     await page.getByRole('tab', { name: 'topology.plan.yaml' }).click();

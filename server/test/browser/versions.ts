@@ -9,6 +9,7 @@ export async function versions(page: Page, tally: Tally): Promise<void> {
   const chooser = report.getByRole('combobox', { name: 'Showing:' });
   const tab = (name: string) => report.getByRole('tab', { name });
   const button = (name: string) => panel.getByRole('button', { name, exact: true });
+  const disks = (hasText: RegExp) => panel.locator('[data-figure=disks]', { hasText }).waitFor();
   const screenshot = (name: string) =>
     page.locator('#frames').screenshot({ path: `out/screenshots/playground-versions-${name}.png` });
   const wide = page.viewportSize();
@@ -29,10 +30,10 @@ export async function versions(page: Page, tally: Tally): Promise<void> {
   });
   await tally.step('the keyboard chooses the proposal, and nothing in it acts on today’s files', async () => {
     await tab('Overview').click();
-    await panel.getByText(/2.TB, 18.% full/).waitFor();
+    await disks(/18.%.*of 2.TB/);
     await page.keyboard.press('Tab');
     await page.keyboard.press('ArrowDown');
-    await panel.getByText(/3.TB, 12.% full/).waitFor();
+    await disks(/12.%.*of 3.TB/);
     assert.equal(await report.locator(':focus').inputValue(), 'proposal');
     await screenshot('overview');
     for (const name of ['Failures', 'Overview']) {
@@ -60,7 +61,7 @@ export async function versions(page: Page, tally: Tally): Promise<void> {
     await tab('Capacity').click();
     await button('Reset').click();
     await tab('Overview').click();
-    await panel.getByText(/2.TB, 18.% full/).waitFor();
+    await disks(/18.%.*of 2.TB/);
     assert.ok(await chooser.isHidden());
     assert.equal(await report.locator('.version select').inputValue(), 'today');
   });

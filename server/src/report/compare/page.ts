@@ -56,11 +56,11 @@ h2 { font-size: 13px; margin: 20px 0 8px; }
   .verdicts li { margin-top: 4px; font-size: 13px; }
   h2 { margin: 8px 0 2px; }
   .drawings { grid-template-columns: repeat(2, minmax(0, 1fr)); }
-  .drawings:not(:has(> :nth-child(3))) figure { grid-column: 1 / -1; display: grid; grid-template: auto 1fr / 36mm minmax(0, 1fr); column-gap: 4mm; }
-  .drawings svg { grid-area: 1 / 2 / 3; width: 100%; max-height: 54mm; }
+  .drawings svg { width: 100%; max-height: 54mm; }
   .drawings:has(> :nth-child(3)) svg { max-height: 42mm; }
   .drawings:has(> :nth-child(5)) { grid-template-columns: repeat(3, minmax(0, 1fr)); }
-  .drawings a { display: none; }
+  .drawings a, :is(#compare-table, #compare-orders) > summary { display: none; }
+  :is(#compare-table, #compare-orders) > div { margin: 0; padding: 0; border: 0; }
   figure, table { break-inside: avoid; }
   .first-screen .tiles > div { padding-block: 4px; }
   .first-screen .tasks > li { min-height: 0; padding-block: 0; }
