@@ -66,7 +66,7 @@ export async function reports(browser: Browser, tally: Tally): Promise<void> {
     await page.getByRole('tab', { selected: true }).focus();
     for (const [key, id] of [
       ['ArrowRight', 'capacity'],
-      ['End', 'findings'],
+      ['End', 'design'],
       ['ArrowRight', 'overview'],
     ] as const) {
       await page.keyboard.press(key);
@@ -125,7 +125,7 @@ export async function reports(browser: Browser, tally: Tally): Promise<void> {
     await open(plain, threeZones);
     await page.emulateMedia({ media: 'print' });
     for (const one of [plain, page]) {
-      assert.deepEqual([await one.getByRole('tabpanel').count(), await one.getByRole('tab').count()], [5, 0]);
+      assert.deepEqual([await one.getByRole('tabpanel').count(), await one.getByRole('tab').count()], [4, 0]);
       assert.equal(await one.locator('.cards .store[data-state=failed]').count(), 3);
     }
     await plain.getByText('Follow one Region').click();
