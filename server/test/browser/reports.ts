@@ -151,7 +151,9 @@ export async function reports(browser: Browser, tally: Tally): Promise<void> {
       [2, 125],
       [10, 240],
     ] as const) {
-      const text = topologyText(3, hosts).replace(/(10\.0\.\d)\.1\n(?! {4})/g, '$1.99\n');
+      // Each PD and each TiDB gets a machine of its own.
+      let last = 100;
+      const text = topologyText(3, hosts).replace(/\.1\n(?! {4})/g, () => `.${last++}\n`);
       await open(page, reportData(text, { plan }));
       const cards = await page.locator('.cards:visible').boundingBox();
       assert.ok(cards !== null && cards.height <= heightMost, `${cards?.height} px high`);
