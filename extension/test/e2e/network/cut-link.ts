@@ -28,6 +28,9 @@ export async function cutLink(workbench: Workbench, editor: Editor, tally: Tally
   const find = async (words: string, placeholder = 'What fails?') => {
     await workbench.runCommand('Regionwise: Simulate Failure…');
     await page.getByPlaceholder(placeholder).fill(words);
+    // The rows move once more when the extension has ranked them, which removes their headings.
+    const headings = page.locator('.quick-input-list-separator:visible');
+    await workbench.eventually(async () => assert.equal(await headings.count(), 0));
   };
 
   await tally.step('"network" finds a link, and the lines say what each TiDB cannot reach', async () => {
