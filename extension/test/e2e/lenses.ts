@@ -34,13 +34,14 @@ export async function lenses(workbench: Workbench, editor: Editor, tally: Tally)
       page.locator('.codelens-decoration a', { hasText: /^Memory/ }),
       workbench.webview().getByRole('tab', { name: 'Capacity', selected: true }),
     );
+    await workbench.webview().locator('.panel.open .capacity svg').first().waitFor({ state: 'attached' });
     await workbench.screenshot('lenses-memory');
   });
 
-  await tally.step('the price in the report opens its bill', async () => {
+  await tally.step('a fold of the report has the bill', async () => {
     await workbench.showReport('Overview');
     await workbench.clickUntil(
-      workbench.webview().getByText('Bill ›'),
+      workbench.webview().locator('details[id$="-bill"] > summary'),
       workbench.webview().locator('details[id$="-bill"][open]'),
     );
     await workbench.screenshot('lenses-bill');
