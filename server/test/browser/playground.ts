@@ -196,6 +196,7 @@ export async function clicks(page: Page, tally: Tally): Promise<void> {
     await report(page).getByLabel('How it fails').selectOption({ label: 'Network partition' });
     await answered(/is cut off from the majority/);
     await page.locator('#failures option:checked', { hasText: 'Zone z3' }).waitFor({ state: 'attached' });
+    await report(page).locator('.panel.open details.links:not([open]) > summary').click();
     await report(page).locator('.panel.open [data-fail="link=z1:z2"]').click();
     await part('Bring back zone z3').click();
     await answered(/Failed link z1–z2 is cut.*Queries from z1 and z2 fail until you act/s);
