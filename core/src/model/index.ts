@@ -92,7 +92,7 @@ export { hasKnownDisks, isInS3 } from './results/simulation/disk-fill';
 export { hasOnlySlowDisks } from './results/simulation/downtime';
 export { eventSentence, type SimulatedEvent } from './results/simulation/event';
 export { lastingErrors, type OutageMistake } from './results/simulation/lasting';
-export { likelySites, likelyVerdict } from './results/simulation/likely';
+export { colourOf, likelySites } from './results/simulation/likely';
 export { dateAfter, deadlineName, dueText, monthName } from './results/size/dates';
 export { figureDaysText } from './results/size/figure-days';
 export type { MachineMemory, MemoryRow } from './results/size/memory-rows';

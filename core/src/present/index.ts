@@ -41,7 +41,7 @@ export {
 } from './summaries/compare/table';
 export { compareWaits } from './summaries/compare/waits';
 export { designSummary } from './summaries/design';
-export { priceSourceText, purchaseNotes, serviceCosts } from './summaries/design/bill';
+export { priceSourceText, purchaseNotes } from './summaries/design/bill';
 export {
   designComparisonFigures,
   designNames,
@@ -69,6 +69,7 @@ export {
   type SummaryOptions,
 } from './summaries/parts';
 export { arePriced, remedyCost, remedyFigure, remedyNote } from './summaries/remedies';
+export { serviceCosts } from './summaries/service-costs';
 export { simulateSummary } from './summaries/simulate';
 export { headlineClause, simulateBrief } from './summaries/simulate/brief';
 export { simulateKeyFigures } from './summaries/simulate/key-figures';

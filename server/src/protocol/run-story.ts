@@ -4,7 +4,7 @@ import type { OutcomeLine } from './outcome-line';
 import type { RunCaption } from './run-caption';
 
 export interface RunStory {
-  /** The mark of the verdict. Zones that are guessed from the subnets count as known, because a hint names that guess. */
+  /** The colour of the verdict. Guessed zones leave its mark unknown, but a trouble that they show keeps its colour. */
   readonly status: RunCaption['status'];
   /** The whole headline, with its mark. */
   readonly headline: string;

@@ -1,6 +1,6 @@
 /** Draws one simulation in the *Failures* tab. */
 
-import type { ClusterReport, SimulateResult } from '#core/model';
+import { type ClusterReport, colourOf, type SimulateResult } from '#core/model';
 import { composeScreen, simulateSummary } from '#core/present';
 import { simulationControls } from './course/switches';
 import { simulationTasks } from './course/tasks';
@@ -36,5 +36,5 @@ export function simulationSection(
     tasks,
     folds: [why, ...folds, otherFailures, ...lastFolds],
   });
-  return html`<div class="simulation" data-failure="${result.failure}" data-cluster="${cluster.id}"><div ${attributes}>${body}</div></div>`;
+  return html`<div class="simulation" data-failure="${result.failure}" data-cluster="${cluster.id}" data-colour="${colourOf(result)}"><div ${attributes}>${body}</div></div>`;
 }

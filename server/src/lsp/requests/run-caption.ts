@@ -1,5 +1,5 @@
 import { formatIn, joinList, type Language, punctuation, sanitizeLine, tr } from '#core/base';
-import { formatOutcome, likelyVerdict, partName, type SimulateResult, statusMarks, width } from '#core/model';
+import { colourOf, formatOutcome, partName, type SimulateResult, statusMarks, width } from '#core/model';
 import { headlineClause, simulateBrief } from '#core/present';
 import type { Run } from '../../protocol/requests';
 import type { RunCaption } from '../../protocol/run-caption';
@@ -58,8 +58,7 @@ export function storyVerdictOf(
     (takesDown(run)
       ? format(count > 1 ? messages.areDown : messages.isDown, { name })
       : (failure?.name ?? name));
-  const verdict = likelyVerdict(result);
-  const mark = statusMarks[verdict.status];
+  const mark = statusMarks[result.outcome.status];
   const { colon, comma } = punctuation(language);
   const clauses = simulateBrief(result, language);
   /** Drops clauses from the end until the line fits, and the good news before the bad. `least` of them stay. */
@@ -76,8 +75,8 @@ export function storyVerdictOf(
   };
   const troubles = clauses.filter(({ isTrouble }) => isTrouble).length;
   return {
-    status: verdict.status,
-    headline: formatOutcome(verdict),
+    status: colourOf(result),
+    headline: formatOutcome(result.outcome),
     statusLine: fitted(statusColumns, Math.max(1, troubles), (texts) =>
       format(messages.simulated, { what: [what, ...texts].join(' · ') }),
     ),

@@ -13,6 +13,8 @@ export const screenStyle = `
 .question { display: flex; flex-wrap: wrap; align-items: center; gap: 6px 8px; margin: 14px 0 -4px; font-size: 13px; }
 .verdict { display: flex; gap: 12px; margin: 18px 0 0; font-size: 20px; font-weight: 650; line-height: 28px; letter-spacing: -.012em; text-wrap: pretty; }
 .verdict .sign { width: 28px; height: 28px; font-size: 14px; line-height: 28px; }
+[data-colour=warning] .verdict .unknown { --tone: var(--yellow); }
+[data-colour=failed] .verdict .unknown { --tone: var(--red); }
 .about { margin: 1px 0 0 40px; color: var(--faint); font-size: 14px; line-height: 1.45; }
 
 .tiles { display: grid; grid-auto-flow: column; grid-auto-columns: minmax(0, 1fr); gap: 8px; margin-top: 14px; }

@@ -133,7 +133,7 @@ describe('language server: the file alone tells a failure', () => {
     assert.deepEqual(
       hintsAt(answer).map(({ line, state, text }) => `${line} ${state} ${text}`),
       [
-        '0 full ✕ Queries from az1 and az2 fail until you act',
+        '0 full ? Queries from az1 and az2 probably fail',
         '3 same ? Zones are guessed from subnets',
         '8 filling ▲ cannot reach 33 % of the leaders',
         '9 full ✕ cannot reach PD’s leader',

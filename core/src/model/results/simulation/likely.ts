@@ -26,14 +26,23 @@ export function troublesOf({
 }
 
 /**
- * Returns the verdict for a view that names the guess by itself, so that the guess does not erase the mark. The
- * result's own verdict stays if it is known, or if the files have added a trouble, such as a value that cannot be read.
+ * Returns the verdict that holds if the guessed zones are right. The result's
+ * own verdict stays if it is known, or if the files have added a trouble, such as a value that cannot be read.
  */
 export function likelyVerdict({
   outcome,
   likely,
 }: WithLikely & { readonly outcome: AnswerOutcome }): AnswerOutcome {
   return outcome.status === 'unknown' && likely?.replaces === troublesOf(outcome) ? likely.outcome : outcome;
+}
+
+/**
+ * Returns the colour of a verdict. A guess proves nothing, so the mark stays that of the command line, but a trouble
+ * that the guess shows keeps its colour.
+ */
+export function colourOf(result: Parameters<typeof likelyVerdict>[0]): OutcomeStatus {
+  const { status } = likelyVerdict(result);
+  return status === 'ok' ? result.outcome.status : status;
 }
 
 /** Returns the sites behind a cut, with the marks that hold if the guess is right. */

@@ -3,25 +3,17 @@
  * caches.
  */
 
-import { type Format, formatIn, type Language, type Template, tr } from '../../../base/messages/message';
+import { formatIn, type Language, tr } from '../../../base/messages/message';
 import { joinList, punctuation } from '../../../base/messages/punctuation';
-import { printNumber, printShare } from '../../../base/units/print';
+import { printShare } from '../../../base/units/print';
 import type { Design, Purchase } from '../../../model/results/design-result';
-import type { BillLine } from '../../../model/results/size-result';
 import { countedName } from '../../../model/sizing/components';
-
-const serviceNames = {
-  traffic: tr('Traffic'),
-  s3: tr('S3'),
-  backups: tr('Backups'),
-  other: tr('Other'),
-} satisfies Partial<Record<BillLine['what'], Template>>;
+import { serviceCosts } from '../service-costs';
 
 /** The sentence that says where the prices come from. */
 export const priceSourceText = tr('{what} prices: {terms}, {date}, from {source}');
 
 const messages = {
-  range: tr('{name} may cost between {low} and {high} USD a month. The table has the middle estimate.'),
   nodes: tr('{count} {name}'),
   now: tr('Buy {nodes} now.'),
   nothingNow: tr('Buy nothing now.'),
@@ -34,23 +26,6 @@ const messages = {
   hotCache: tr('The Compute Nodes can cache {share} of TiFlash’s data, and {hot} of the hot data.'),
   allCached: tr('The Compute Nodes can cache all of TiFlash’s data.'),
 };
-
-/** The formatted monthly cost of one item of the bill that is not a machine. `range` is a sentence, or empty if the cost is certain. */
-export interface ServiceCost {
-  readonly name: string;
-  readonly range: string;
-  readonly cost: string;
-}
-
-/** Returns the bill's items for traffic, S3, backups and other services. */
-export function serviceCosts({ bill }: Pick<Design, 'bill'>, format: Format): ServiceCost[] {
-  return bill.flatMap(({ what, costPerMonth }) => {
-    if (what !== 'traffic' && what !== 's3' && what !== 'backups' && what !== 'other') return [];
-    const [low, high] = [printNumber(costPerMonth.low), printNumber(costPerMonth.high)];
-    const range = low === high ? '' : format(messages.range, { name: format(serviceNames[what]), low, high });
-    return [{ name: format(serviceNames[what]), range, cost: printNumber(costPerMonth.mid) }];
-  });
-}
 
 /** Returns a sentence for each item of the bill whose cost is uncertain. */
 export function costRangeNotes(design: Design, language: Language): string[] {

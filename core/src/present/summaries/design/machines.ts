@@ -7,8 +7,8 @@ import type { Design, DesignNodes } from '../../../model/results/design-result';
 import { componentNames } from '../../../model/sizing/components';
 import type { Table } from '../../summary';
 import { leftColumn, rightColumn, withoutEmptyColumns } from '../parts';
+import { serviceCosts } from '../service-costs';
 import { componentName } from '../size/budgets';
-import { serviceCosts } from './bill';
 import { machineCountOf } from './key-figures';
 
 const messages = {

@@ -36,5 +36,5 @@ export function simulateBrief(result: SimulateResult, language: Language): Brief
         clauses.some(({ isTrouble }) => isTrouble);
   return isTold
     ? clauses
-    : [{ text: headlineClause(verdict), isTrouble: verdict.status !== 'ok' }, ...clauses];
+    : [{ text: headlineClause(result.outcome), isTrouble: verdict.status !== 'ok' }, ...clauses];
 }

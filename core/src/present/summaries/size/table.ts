@@ -17,8 +17,8 @@ import { dateAfter, monthName } from '../../../model/results/size/dates';
 import type { Need, QuickSizeResult, SizeResult } from '../../../model/results/size-result';
 import { roleOf } from '../../../model/sizing/components';
 import { type Cell, type Table, toValue } from '../../summary';
-import { serviceCosts } from '../design/bill';
 import { leftColumn, rightColumn, withoutEmptyColumns } from '../parts';
+import { serviceCosts } from '../service-costs';
 import {
   budgetUseCell,
   componentName,

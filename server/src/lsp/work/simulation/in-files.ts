@@ -5,9 +5,9 @@ import type { Analysis } from '#core/check';
 import { outcomeLines, sectionOutcomes } from '#core/editor';
 import type { Cluster } from '#core/input';
 import {
+  colourOf,
   formatOutcome,
   formatShortOutcome,
-  likelyVerdict,
   nodesOf,
   type SimulateResult,
   width,
@@ -24,7 +24,7 @@ const messages = {
   atOnce: tr('At once'),
   step: tr('{name}: {sentence}'),
   pods: tr('The Pods’ zones are guessed'),
-  listPods: tr('No file says in which zone each Pod runs, so the Pods are assumed to be spread evenly.'),
+  listPods: tr('The zone of each Pod is unknown, so the Pods are assumed to be spread evenly.'),
   subnets: tr('Zones are guessed from subnets'),
   confirm: tr(
     'The files do not give the zone of every machine. To confirm the guess, set `hosts` in the plan file.',
@@ -95,10 +95,9 @@ export function runInFiles(
       spans(section.key, section.place).map((span) => ({ ...span, titles })),
     ),
   }));
-  const verdict = likelyVerdict(result);
-  const whole = formatOutcome(verdict);
-  const text = sanitizeLine(width(whole) > maxVerdictColumns ? formatShortOutcome(verdict) : whole);
-  const hint = verdictHint(fileAt(path)?.parsed.text ?? '', verdict.status, text, whole);
+  const whole = formatOutcome(result.outcome);
+  const text = sanitizeLine(width(whole) > maxVerdictColumns ? formatShortOutcome(result.outcome) : whole);
+  const hint = verdictHint(fileAt(path)?.parsed.text ?? '', colourOf(result), text, whole);
   // The guess stands at the first section that it is about, unless the verdict has that line.
   const guessed = (result.likely ? guessedSections(cluster) : [])
     .flatMap(({ key }) => spans(key))

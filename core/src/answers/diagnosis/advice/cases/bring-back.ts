@@ -29,9 +29,7 @@ const messages = {
 
 /** The step for an unknown majority, by PD's state in the guessed zones. */
 const lookAtPd = {
-  quorum: tr(
-    'Confirm that PD still has its majority. Its zones are unknown, so they are guessed from the subnets.',
-  ),
+  quorum: tr('Confirm that PD still has its majority, because its zones are unknown.'),
   lost: tr('Check which PD members are up. Their zones are unknown. By their subnets, PD has no majority.'),
   unknown: tr('Check which PD members are up. It is unknown whether PD still has a majority.'),
 };
