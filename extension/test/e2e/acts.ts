@@ -17,7 +17,7 @@ tikv_servers:
 ${[1, 2, 3].map(store).join('\n')}
 `;
 
-/** Tests that the buttons and the chips of the report change the files. */
+/** Tests that the buttons of the report change the files. */
 export async function acts(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
   const folder = join(editor.workspace, 'pasted');
@@ -39,11 +39,11 @@ export async function acts(workbench: Workbench, editor: Editor, tally: Tally): 
     const certainVerdict = workbench
       .webview()
       .locator('.panel.open', { hasText: /Survives the loss of any one zone/ });
-    await workbench.repeatUntil(() => button('zones by subnet').press('Enter'), certainVerdict);
+    await workbench.repeatUntil(() => button('Yes, they are').press('Enter'), certainVerdict);
     assert.match(readFileSync(plan, 'utf8'), /10\.9\.3\.8:\s+labels:\s+zone: z3/);
     await workbench.screenshot('chips');
     await workbench.undoInNotification('pasted.plan.yaml');
-    await button('zones by subnet').waitFor();
+    await button('Yes, they are').waitFor();
     assert.equal(existsSync(plan), false);
     await workbench.save();
     await workbench.closeAll();

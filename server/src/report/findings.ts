@@ -125,13 +125,13 @@ export function mistakeButton(
   return finding && fix && shortFixButton(path, finding, fix, view);
 }
 
-/** Returns the button of a quick fix for a list of tasks. Its tooltip says what it does. */
+/** Returns the button of a quick fix for a list of tasks. Its tooltip and a screen reader say what it does. */
 export function shortFixButton(
   path: string,
   finding: FindingResult,
   fix: FixResult,
   view: View,
 ): Markup | undefined {
-  const label = html`<span title="${fix.title}">${translate(messages.fixIt, view.language)}</span>`;
+  const label = html`<span title="${fix.title}">${translate(messages.fixIt, view.language)}</span><span class="unseen"> ${fix.title}</span>`;
   return fixButton(path, finding, fix, view, label);
 }

@@ -54,8 +54,9 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
   });
   await tally.step('an edit changes the verdict, and the tab and its folds stay open', async () => {
     await page.locator('#samples').selectOption('three-zones');
-    await verdict(page, /Survives the loss of any one zone .* 9 TiKV and 3 TiDB are enough/);
+    await verdict(page, /Survives the loss of any one zone .* Disks 18 % full of 2 TB/);
     await report(page).getByRole('tab', { name: 'Failures' }).click();
+    await report(page).locator('.panel.open summary:visible', { hasText: 'Details' }).click();
     await report(page).locator('summary:visible', { hasText: 'Terms' }).click();
     await verdict(page, /one zone ✓ stays up – waits for the zone/i);
     await page.locator('.editor:visible').getByText('replication.isolation-level').click();
@@ -95,7 +96,7 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     await report(page).locator('.verdict:visible').first().waitFor();
     const other = await newPage(browser, { locale: 'zh-CN' });
     await other.goto(page.url());
-    await verdict(other, /可用区.* z3 .* h7 h8 h9 /);
+    await verdict(other, /可用区.* z3 .* h7 .* h8 .* h9 /);
     assert.doesNotMatch(
       (await other.locator('.editor:visible').textContent()) ?? '',
       /isolation-level: zone/,
@@ -110,9 +111,9 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     await page.locator('#import', { hasText: 'Next: replace the example addresses' }).waitFor();
     await report(page).locator('.reshape .verdict:not(.pending)').waitFor();
     await report(page).getByRole('tab', { name: 'Overview' }).click();
-    await verdict(page, /any one zone/);
+    await verdict(page, /Survives the loss of Any zone/);
     await page.goBack();
-    await verdict(page, /z3 .* h7 h8 h9 /);
+    await verdict(page, /z3 .* h7 .* h8 .* h9 /);
   });
   await designs(page, tally, (expected) => verdict(page, expected));
   await acts(page, tally, () => report(page));
@@ -131,7 +132,7 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     page.on('dialog', answer);
     await page.locator('#samples').selectOption('writes');
     await page.locator('#failures').selectOption({ label: 'orders_random · table' });
-    await verdict(page, /10 min of writes.*6 GB, at up to 10 MB\/s/s);
+    await verdict(page, /10 min of writes.* All at up to 10 MB\/s/s);
     page.off('dialog', answer);
   });
   await swaps(page, tally);

@@ -118,7 +118,10 @@ describe('zones by subnet', () => {
         const { outcome, verdict } = simulate(more);
         assert.deepEqual([outcome.status, verdict.ok], ['unknown', true]);
         // Starting a server does no harm if the guess is wrong. No other command may rest on the guess.
-        const steps = JSON.stringify(verdict.next).replaceAll(/"tiup cluster start [^"]*"/g, '');
+        const steps = JSON.stringify(verdict.next.map(({ nodes: _, ...step }) => step)).replaceAll(
+          /"tiup cluster start [^"]*"/g,
+          '',
+        );
         assert.doesNotMatch(steps, /10\.1\.2\.1\d|pd-recover/);
       }
     });
@@ -138,7 +141,7 @@ describe('zones by subnet', () => {
   }
 
   for (const [pd, index, step] of [
-    [[1, 2, 3], 1, /PD still has its majority\. Its zones are unknown/],
+    [[1, 2, 3], 1, /PD still has its majority, because its zones are unknown/],
     [[2, 2, 3], 0, /zones are unknown\. By their subnets, PD has no majority/],
   ] as const)
     it(`word the next step for PD in the subnets ${pd}`, () =>

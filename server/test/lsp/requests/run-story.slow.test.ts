@@ -53,14 +53,14 @@ describe('language server: the file alone tells a failure', () => {
       'a zone',
       undefined,
       { fail: 'zone=az2' },
-      /^✓ Simulated: az2 is down · \d\d s of downtime · no data lost$/,
+      /^\? Simulated: az2 is down · probably survives[^·]* · \d\d s of downtime · no data lost$/,
       /^2 of 3 PD are up, which is a majority\n2 of 3 TiDB are up\n4 of 6 TiKV are up$/,
     ],
     [
       'a zone whose replicas do not fit elsewhere',
       plan,
       { fail: 'zone=az2' },
-      /^▲ Simulated: az2 is down · \d\d s of downtime · no data lost · the repair stops at 9[0-2] %$/,
+      /^\? Simulated: az2 is down · \d\d s of downtime · no data lost · the repair stops at 9[0-2] %$/,
       /\| CPU 36 % → 5[34] %\n▲ 4 of 6 TiKV are up \| Disks 55 % → 80 % full \| Memory \d\d %$/,
     ],
     [
@@ -81,14 +81,14 @@ describe('language server: the file alone tells a failure', () => {
       'a link',
       undefined,
       { fail: 'link=az1:az2' },
-      /^✕ Simulated: the link az1–az2 is cut · queries fail until you act/,
+      /^\? Simulated: the link az1–az2 is cut · queries probably fail/,
       /^3 of 3 PD are up\n✕ 3 of 3 TiDB are up \| 2 cannot serve all queries\n/,
     ],
     [
       'a partition',
       undefined,
       { fail: 'zone=az3', how: 'partition' },
-      /^✓ Simulated: az3 is cut off · /,
+      /^\? Simulated: az3 is cut off · probably/,
       /^2 of 3 PD can be reached, which is a majority\n/,
     ],
     [
@@ -104,6 +104,17 @@ describe('language server: the file alone tells a failure', () => {
       const { story, rowsAt } = await told(open(six, planText), run);
       assert.match(story.statusLine, status);
       assert.match(rowsAt(-1).join('\n'), rows);
+    });
+
+  for (const [what, planText, run, colour] of [
+    ['no trouble', undefined, { fail: 'zone=az2' }, 'unknown'],
+    ['a repair that stops', plan, { fail: 'zone=az2' }, 'warning'],
+    ['failing queries', undefined, { fail: 'link=az1:az2' }, 'failed'],
+  ] as const)
+    it(`keeps the mark of the report for guessed zones, in the colour of ${what}`, async () => {
+      const { answer, story } = await told(open(six, planText), run);
+      assert.deepEqual([answer.caption?.status, story.statusLine[0], story.status], ['unknown', '?', colour]);
+      assert.ok(answer.html?.includes(`data-colour="${colour}"`));
     });
 
   it('has a title and lenses for each step, and replaces whole sections', async () => {
@@ -133,7 +144,7 @@ describe('language server: the file alone tells a failure', () => {
     assert.deepEqual(
       hintsAt(answer).map(({ line, state, text }) => `${line} ${state} ${text}`),
       [
-        '0 full ? Queries from az1 and az2 probably fail',
+        '0 full ? Queries probably fail',
         '3 same ? Zones are guessed from subnets',
         '8 filling ▲ cannot reach 33 % of the leaders',
         '9 full ✕ cannot reach PD’s leader',

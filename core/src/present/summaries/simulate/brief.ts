@@ -19,7 +19,7 @@ export interface BriefClause {
   readonly isTrouble: boolean;
 }
 
-/** Returns the clauses in the order of the key figures. The headline leads unless those tell the trouble. */
+/** Returns the clauses in the order of the key figures. The headline leads unless those tell the trouble, or a ✓ says all. */
 export function simulateBrief(result: SimulateResult, language: Language): BriefClause[] {
   const verdict = likelyVerdict(result);
   const worded = (text: Wording) => (typeof text === 'string' ? text : render(text, language));
@@ -30,7 +30,7 @@ export function simulateBrief(result: SimulateResult, language: Language): Brief
   );
   const isTold =
     verdict.status === 'ok'
-      ? clauses.length > 0 && result.writes === undefined
+      ? result.outcome.status === 'ok' && clauses.length > 0 && result.writes === undefined
       : verdict.status === 'warning' &&
         verdict.decidedBy === 'repair' &&
         clauses.some(({ isTrouble }) => isTrouble);
