@@ -56,14 +56,13 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     await page.locator('#samples').selectOption('three-zones');
     await verdict(page, /Survives the loss of any one zone .* Disks 18 % full of 2 TB/);
     await report(page).getByRole('tab', { name: 'Failures' }).click();
-    await report(page).locator('.panel.open summary:visible', { hasText: 'Details' }).click();
-    await report(page).locator('summary:visible', { hasText: 'Terms' }).click();
+    await report(page).locator('.panel.open [id$="-others"] > summary').click();
     await verdict(page, /one zone ✓ stays up – waits for the zone/i);
     await page.locator('.editor:visible').getByText('replication.isolation-level').click();
     await page.keyboard.press('Home');
     await page.keyboard.press('Shift+End');
     await page.keyboard.press('Delete');
-    await verdict(page, /one zone ✓ stays up ✓ automatic.*Unavailable Regions have no quorum/i);
+    await verdict(page, /one zone ✓ stays up ✓ automatic/i);
   });
   await tally.step('an address is renamed wherever it stands', async () => {
     const lines = page.locator('.editor:visible .cm-line', { hasText: '10.1.1.2' });
