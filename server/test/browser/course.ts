@@ -54,6 +54,7 @@ export async function course(browser: Browser, tally: Tally): Promise<void> {
     await page.getByRole('slider').press('End');
     assert.deepEqual(await shown(page), expected[4]);
     assert.equal(await page.locator('[data-later]').count(), 0);
+    await page.getByText('Follow one Region', { exact: true }).click();
     await page.getByRole('radio', { checked: true }).press('ArrowDown');
     assert.equal(await page.locator('.story:visible').getAttribute('class'), 'story lost-follower');
   });
