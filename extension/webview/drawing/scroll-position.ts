@@ -5,8 +5,7 @@
 
 /**
  * Records the screen position of a clicked part. Call the returned function after the report is replaced. It scrolls
- * the same part back under the pointer, and focuses it. At the top of the page, the controls and the headline stay in view
- * instead, and the click that starts a simulation leads there.
+ * the same part back under the pointer, and focuses it. The click that starts a simulation leads to the top of the page instead.
  */
 export function holdScrollPosition(clicked: HTMLElement): () => void {
   // Each drawn part has its name in the attribute `data-fail`. Without it, the click was on a button that restores a
@@ -21,7 +20,6 @@ export function holdScrollPosition(clicked: HTMLElement): () => void {
   // A machine whose stores have different labels is drawn several times, so record which occurrence was clicked.
   const index = Math.max(0, occurrencesIn(drawing).indexOf(clicked));
   const wasSimulated = clicked.closest('.cluster:has(.simulation)') !== null;
-  const wasAtTop = scrollY === 0;
   const sameKind = clicked.closest('.regions') ? '.regions' : '.topology:not(.regions)';
   return () => {
     const panel = document.querySelector('.cluster.open .panel.open');
@@ -34,7 +32,7 @@ export function holdScrollPosition(clicked: HTMLElement): () => void {
     if (samePart) part.closest('details.links')?.setAttribute('open', '');
     // Never take the focus away from the text editor.
     if (document.hasFocus()) part.focus({ preventScroll: true });
-    if (samePart && !isStart && !wasAtTop)
+    if (samePart && !isStart)
       scrollBy({ top: samePart.getBoundingClientRect().top - top, behavior: 'instant' });
   };
 }
