@@ -105,6 +105,6 @@ export type { DiskAccount } from './results/symptom';
 export { assumesId, isWorse, trouble, verdictOf, verdictSentence } from './results/verdict';
 export type { WhyResult } from './results/why-result';
 export { padEnd, padStart, shortened, width, wrapped } from './results/width';
-export { componentNames, scopeName } from './sizing/components';
+export { componentNames, countedName, scopeName } from './sizing/components';
 export { dataAmount } from './sizing/data-unit';
 export { busyLinkMessage, isBusyLink, type LinkTraffic } from './sizing/link-traffic';

@@ -347,7 +347,10 @@ function shortageWords(
   // If the first order is a part of the whole, the count says when it is due.
   const later =
     first.count < count ? [format(titles.needsLater, { ...counted(component, count), months })] : [];
-  return { heading: render(orderText(nodes, first, today), language), titles: [...later, needs(count)] };
+  const heading = render(orderText(nodes, first, today), language);
+  // The first lens gives the date only if the data or the queries are stated, and not for a fill of the disks alone.
+  const { knowsData, knowsQueries } = described.demand.subject.workload;
+  return { heading, titles: [...(knowsData || knowsQueries ? later : [heading]), needs(count)] };
 }
 
 /** Returns why the nodes are too few. Returns undefined if a formula in the plan sets the count. */

@@ -62,7 +62,7 @@ describe('the large figures of survive', () => {
     ['six-stores', /If a machine fails \| 20 % \| offline .* failed/],
     [
       'three-zones',
-      /^If a (host|machine) fails \| Stays up \| PD rebuilds the replicas \| ok\nIf a zone fails \| Stays up/,
+      /^If a (host|machine) fails \| Stays up \| PD repairs the loss \| ok\nIf a zone fails \| Stays up/,
     ],
   ] as const)
     it(`say what one loss does to ${sample}`, () => {

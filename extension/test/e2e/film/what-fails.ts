@@ -35,10 +35,12 @@ export async function whatFails(workbench: Workbench, editor: Editor, tally: Tal
     report.locator('main:not([data-stale]) .panel.open .verdict', { hasText: words });
   const [lost, survivor] = ['10.1.1.11', '10.1.2.11'];
 
+  // The style of a screenshot would also go into the report, whose policy refuses it.
+  await page.addStyleTag({ content: style });
   const frames: Frame[] = [];
   const record = async (ms: number) => {
     const path = `out/screenshots/what-fails-${frames.length}.png`;
-    frames.push({ ms, png: await page.screenshot({ path, clip, style }) });
+    frames.push({ ms, png: await page.screenshot({ path, clip }) });
   };
   const pick = async (title: string) => {
     await workbench.goTo(11, 6);

@@ -80,7 +80,7 @@ export async function cutLink(workbench: Workbench, editor: Editor, tally: Tally
     await find('z2', 'What else fails?');
     await workbench.screenshot('cut-4-zone');
     await page.keyboard.press('Enter');
-    await workbench.lenses(/✓\sz2\sis\sdown:/);
+    await workbench.lenses(/\?\sz2\sis\sdown:\sprobably/);
   });
 
   await tally.step('"partition" cuts a zone off, and its nodes are not down', async () => {

@@ -18,31 +18,33 @@ const messages = {
   two: tr('two {level}s'),
 };
 
+type WithLosses = Pick<ComparedOption, 'losses'>;
 type Loss = ComparedOption['losses'][number];
 
 const isSurvived = ({ status, likely }: Loss) => status === 'ok' || status === 'warning' || likely === 'ok';
 
 /** Returns the widest single loss that an option survives, and the loss of two machines if it survives that. */
-export function survivedLosses({ losses }: ComparedOption): Record<'widest' | 'pair', Loss | undefined> {
+export function survivedLosses({ losses }: WithLosses): Record<'widest' | 'pair', Loss | undefined> {
   const survived = (count: 1 | 2) => losses.findLast((loss) => loss.count === count && isSurvived(loss));
   return { widest: survived(1), pair: survived(2) };
 }
 
 /** Returns the narrowest single loss that stops an option. */
-export function fatalLoss({ losses }: ComparedOption): Loss | undefined {
+export function fatalLoss({ losses }: WithLosses): Loss | undefined {
   return losses.find(({ count, status, likely }) => count === 1 && [status, likely].includes('failed'));
 }
 
 /** Returns undefined if the files leave the answer open. The mark is that of the loss that the plan file must survive. */
 export function survivalHeadline(
-  option: ComparedOption,
+  option: WithLosses,
 ): { readonly status: OutcomeStatus; readonly headline: Message } | undefined {
   const { losses } = option;
   const { widest, pair } = survivedLosses(option);
   const fatal = fatalLoss(option) ?? losses.find(({ count, status }) => count === 2 && status === 'failed');
   const planned = losses.find(({ isPlanned }) => isPlanned) ?? widest ?? fatal;
   if (planned === undefined || (planned.status === 'unknown' && !planned.likely)) return undefined;
-  const { status } = planned;
+  // A ✓ would vouch for the widest loss too, which is only guessed.
+  const status = planned.status === 'ok' && widest?.likely ? 'unknown' : planned.status;
   const worded = (template: typeof messages.any, { level }: Loss) =>
     message(template, { level: levelWord(level) });
   const namesOf = (isFatal: boolean) =>

@@ -29,7 +29,7 @@ const messages = {
   offline: tr('offline'),
   lost: tr('lost'),
   ofData: tr('of the data, at worst'),
-  rebuilt: tr('PD rebuilds the replicas'),
+  rebuilt: tr('PD repairs the loss'),
   missing: tr('replicas stay missing'),
 };
 
@@ -112,8 +112,8 @@ export function survivalFigure(
     };
   if (survived.one?.state === 'unknown') return { ...figure, value, note: message(messages.guessed) };
   const note = downtime && message(messages.withDowntime, { time: printDuration(downtime.ms) });
-  // An error that stops the deployment, or an outage, leaves nothing to praise.
-  return { ...figure, value, note, status: result.outcome.status === 'failed' ? undefined : 'ok' };
+  // Only a ✓ is green.
+  return { ...figure, value, note, status: result.outcome.status === 'ok' ? 'ok' : undefined };
 }
 
 /** Returns the coarsest level up to which every single loss is survived, if need be by the zones of the subnets. */

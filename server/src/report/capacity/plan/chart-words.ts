@@ -13,7 +13,7 @@ import {
   tr,
   trAs,
 } from '#core/base';
-import { deadlineName, type LimitStep, resourceNames, type UseChart } from '#core/model';
+import { countedName, deadlineName, type LimitStep, resourceNames, type UseChart } from '#core/model';
 import { componentName, leftColumn, rightColumn, type Table } from '#core/present';
 
 const messages = {
@@ -93,7 +93,7 @@ export function printAmount(chart: UseChart, amount: number, language: Language)
 export function stepName(chart: UseChart, { nodes: count, each }: LimitStep, language: Language): string {
   const size = each === undefined ? '' : printAmount({ ...chart, isShare: false }, each, language);
   return formatIn(language)(size ? messages.sized : messages.nodes, {
-    ...namesOf(chart, language),
+    name: countedName(chart.component, count),
     count,
     size,
   });

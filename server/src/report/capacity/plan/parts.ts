@@ -4,8 +4,8 @@
  */
 
 import { formatIn, joinList, type Language, printNumber, tr, trAs } from '#core/base';
-import { type PurchasePlan, printAddedCost, type RemedyKind } from '#core/model';
-import { componentName, ordersTable, remedyNote } from '#core/present';
+import { countedName, type PurchasePlan, printAddedCost, type RemedyKind } from '#core/model';
+import { ordersTable, remedyNote } from '#core/present';
 import { planPeriods } from '../../../protocol/what-if';
 import { historyOffer } from '../../acts/history';
 import { copyButton } from '../../command';
@@ -188,9 +188,7 @@ function writeButton({ size, option, months }: PurchasePlan, view: View): Markup
     [Math.min(months, ...others), lastMonth].find((month) => month !== undefined && isWhole(month)) ?? months;
   const nodes = size.needs.flatMap(({ component, present, byMonth, short }) => {
     const count = (byMonth[horizon]?.count ?? 0) - present;
-    return short && count > 0
-      ? format(messages.nodes, { count, name: componentName(component, language) })
-      : [];
+    return short && count > 0 ? format(messages.nodes, { count, name: countedName(component, count) }) : [];
   });
   return write(option, horizon, format(messages.add, { nodes: joinList(nodes, language) }));
 }
