@@ -95,7 +95,7 @@ export async function bare(workbench: Workbench, editor: Editor, tally: Tally): 
         await workbench.closeAll();
         await verdict.waitFor({ state: 'hidden' });
         await workbench.openFile(`bare/${file}`);
-        await verdict.getByText(/mine . Survives.*machine.* · Holds 9.1 TB on disk/).waitFor();
+        await verdict.getByText(/mine . Survives.*machine.* · Room for 9.1 TB on disk/).waitFor();
       }
       await workbench.clickUntil(verdict, workbench.webview().locator('.panel.open[id$="-overview"] .tiles'));
       await workbench.screenshot('bare-status');

@@ -29,7 +29,10 @@ export async function oddStore(workbench: Workbench, editor: Editor, tally: Tall
     await page.evaluate((text) => navigator.clipboard.writeText(text), stores);
     await workbench.runCommand('Regionwise: Import from Clipboard');
     await workbench.pick('Explain the stores');
-    await workbench.webview().getByText('regionwise why --pd').waitFor();
+    await workbench.clickUntil(
+      workbench.webview().locator('.tasks details:not([open]) > summary', { hasText: 'commands' }).first(),
+      workbench.webview().getByText('regionwise why --pd'),
+    );
     await workbench.screenshot('odd-clipboard');
   });
 

@@ -60,7 +60,7 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.screenshot('tutorial-limits');
     await page.keyboard.press('Escape');
     assert.equal(existsSync(planPath), false);
-    await workbench.clickUntil(button(/^zones by subnet/).first(), verdict(/Survives/));
+    await workbench.clickUntil(button('Yes, they are').first(), verdict(/Survives/));
     await workbench.lenses(quoted('✓ Survives a zone'));
     assert.ok(existsSync(planPath));
     await workbench.runCommand('Notifications: Clear All Notifications');

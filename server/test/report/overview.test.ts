@@ -100,6 +100,14 @@ describe('the overview', () => {
     assert.doesNotMatch(textOf(overview('')), /plan lacks|no queries|disk not checked|[:✎] ✎/);
   });
 
+  it('says how to settle the guessed zones of a manifest', () => {
+    const manifest = readFileSync('samples/kubernetes/tidb-cluster.yaml', 'utf8');
+    assert.match(
+      firstScreenOf(overview('', 'en', manifest)).tasks[0] ?? '',
+      /^\? The Nodes are assumed .*sites/,
+    );
+  });
+
   it('shows a one-time price apart', () =>
     assert.match(
       firstScreenOf(overview(planOf(small, 'prices: { tikv: 9000 EUR, node: 100 EUR/month }'))).figures[3] ??

@@ -39,7 +39,7 @@ describe('the large figures of a simulation', () => {
   for (const [files, fail, index, wanted] of [
     // Half of the Regions have their replica of z1 on h11.
     [[six], 'zone=z2,host=h11', 0, /^offline \| 50 % \| it has no quorum \| failed$/],
-    [[six], 'zone=z2', 1, /^lost-data \| none \| a majority remains \| ok$/],
+    [[six], 'zone=z2', 1, /^lost-data \| none \| TiKV keeps a majority \| ok$/],
     [[six], 'zone=z2', 2, /^repair \| [\d.]+ h \| assuming [\d.]+ TB \| workload\.sizeOnDisk$/],
     // Four disks take 20 GB each, up to PD's limit of 80 %. That is two thirds of the 120 GB that were lost.
     [[six, filled], 'zone=z2', 2, /^repair \| 6[6-9] % \| after /],

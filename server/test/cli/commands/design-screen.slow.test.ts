@@ -3,8 +3,8 @@ import { runInProcess } from '../in-process';
 
 /** Each wish has more notes than fit, and an offer that must be shown to its end. */
 const rows = [
-  ['--innodb-size 120GB --qps 300 --growth 100MB/day', /--machines 3`/],
-  ['--innodb-size 100GB --qps 2k --survive zone --catalogue aws', /--zones\s+3`/],
+  ['--innodb-size 120GB --qps 300 --growth 100MB/day', /`--choose shared`/],
+  ['--innodb-size 100GB --qps 2k --survive zone --catalogue aws', /`--choose shared`/],
   [
     '--innodb-size 5TB --qps 30k --survive zone --growth 30%/year --catalogue aws',
     /`--choose fewer-stores`.*(?:can\s+stop\s+service|中\s*断\s*服\s*务)/s,

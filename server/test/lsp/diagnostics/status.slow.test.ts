@@ -25,7 +25,9 @@ describe('language server: status', () => {
       const client = await LanguageClient.ready({ files, initializationOptions: { showsVerdict: true } });
       client.openAt(folder + name, files.get(folder + name) ?? '');
       await client.until(() =>
-        client.status.find(({ summary = '' }) => /^shop [✓▲?] .* · Holds [\d.]+ TB on disk$/.test(summary)),
+        client.status.find(({ summary = '' }) =>
+          /^shop [✓▲?] .* · Room for [\d.]+ TB on disk$/.test(summary),
+        ),
       );
       await client.stop();
     });

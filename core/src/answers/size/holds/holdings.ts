@@ -40,7 +40,7 @@ const messages = {
   ),
   setsExactQps: tr('{name}’s {resource} sets the QPS.'),
   onDisk: tr('{bytes} on disk'),
-  holds: tr('Holds {amount}'),
+  holds: tr('Room for {amount}'),
   fits: tr('Fits {amount}'),
   ifEachHas: tr('{figure} if each disk has {size}'),
   mysql: tr('{range} in MySQL'),

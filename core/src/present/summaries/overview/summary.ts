@@ -17,7 +17,7 @@ const messages = {
   fragment: tr('This file is only a part of a cluster'),
   objective: tr('The plan file sets this goal in `objectives.{key}`.'),
   errors: tr('The other answers may be wrong until the files are corrected.'),
-  workload: tr('Enter your data and hardware, to see how long they are enough.'),
+  workload: tr('Enter your data size and hardware, to see how long the cluster lasts.'),
 };
 
 /** The actions of an answer that only lead to another answer, or that the findings replace. */
@@ -72,7 +72,7 @@ function leadOf(cluster: ClusterReport, overall: OverallVerdict, language: Langu
     const shown = [...chooseStatements(summary).shown];
     const steps = shown.filter((one) => one.part === 'todo' && !idleSteps.includes(one.id));
     // The recommended option answers the headline, even if a check comes before it.
-    const step = steps.find((one) => one.id === 'option') ?? steps[0];
+    const step = steps.find((one) => one.id === 'option') ?? steps[0] ?? settlingStep(shown, summary.outcome);
     const action = step && overall.status !== 'ok' ? [{ ...step, id, table: undefined }] : [];
     return { outcome: overall, statements: [...shown.filter(({ part }) => part === 'reason'), ...action] };
   };
@@ -96,6 +96,12 @@ function leadOf(cluster: ClusterReport, overall: OverallVerdict, language: Langu
     outcome: { ...overall, headline: overall.short ?? overall.headline },
     statements: statementsOf(reason, asSentence(whyOf(objective), language)),
   };
+}
+
+/** Returns the main assumption as an action, if the answer is unknown. Its text says how to settle it. */
+function settlingStep(shown: readonly Statement[], { status }: Headline): Statement | undefined {
+  const assumption = shown.find(({ part }) => part === 'assumed');
+  return assumption && status === 'unknown' ? { ...assumption, part: 'todo' } : undefined;
 }
 
 function whyOf({ conditions, sentence }: ObjectiveVerdict): string {

@@ -44,7 +44,7 @@ const few = {
   direct: tr('through TiProxy'),
   setLoad: tr('give QPS and cores'),
   ofRegions: tr('of the Regions'),
-  majority: tr('a majority remains'),
+  majority: tr('TiKV keeps a majority'),
   ifBack: tr('if the stores come back'),
   lastWrites: tr('last writes'),
   possibly: tr('may be lost'),

@@ -30,7 +30,7 @@ const messages = {
   lost: tr('lost'),
   ofData: tr('of the data, at worst'),
   rebuilt: tr('PD repairs the loss'),
-  missing: tr('replicas stay missing'),
+  missing: tr('no complete repair'),
 };
 
 const stateWords: Readonly<Record<FailureState, Template>> = {
