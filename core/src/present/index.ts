@@ -54,7 +54,6 @@ export { machineCountOf } from './summaries/design/key-figures';
 export { machineSize, machineTable } from './summaries/design/machines';
 export { poolLines, poolList } from './summaries/design/pools';
 export { cheaperDesign, type DesignSummaryOptions } from './summaries/design/steps';
-export { diskContentsText } from './summaries/disk-contents/account';
 export { repairCell, repairNote, serviceCell } from './summaries/failure-cells';
 export { importSummary } from './summaries/import';
 export { memoryRowsSection } from './summaries/memory/rows';
@@ -120,7 +119,6 @@ export {
   type Section,
   type Statement,
   type Summary,
-  type SummaryFigure,
   type Table,
   toValue,
   type Value,

@@ -46,10 +46,9 @@ export async function firstMinute(workbench: Workbench, editor: Editor, tally: T
       const frame = await (await report.locator('main').elementHandle())?.ownerFrame();
       assert.ok(frame);
       assert.deepEqual(await audit(frame, everyRule), []);
-      await workbench.clickUntil(
-        report.getByRole('button', { name: 'Copy the purchase request' }),
-        report.getByRole('button', { name: 'Copied' }),
-      );
+      const copy = report.getByRole('button', { name: 'Copy the purchase request' });
+      await workbench.clickUntil(report.locator('[id$="-overview-details"]:not([open]) > summary'), copy);
+      await workbench.clickUntil(copy, report.getByRole('button', { name: 'Copied' }));
       assert.match(
         await page.evaluate(() => navigator.clipboard.readText()),
         /^# Purchase request: sample\n\n/,

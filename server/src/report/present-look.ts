@@ -28,7 +28,7 @@ export function realStateAppearance(cluster: ClusterReport, language: Language):
   const format = formatIn(language);
   const byId = new Map(observedNodes.map((node) => [node.id, node]));
   const isMeasured = observedNodes.some(({ fill }) => fill !== undefined);
-  const diskUseOf = ({ id }: TopologyInstance) => (isMeasured ? byId.get(id)?.fill : picture.fills.get(id));
+  const diskUseOf = ({ id }: TopologyInstance) => (isMeasured ? byId.get(id)?.fill : picture.fills[id]);
   // A second use is that of a TiDB that is busier than the others, which then have no common figure.
   const [cpu, uneven] =
     size?.uses.filter(({ resource, component }) => resource === 'cpu' && component === 'tidb') ?? [];

@@ -114,9 +114,7 @@ main:has(> .notice > *) { padding-bottom: 96px; }
 
 .answer tbody th::first-letter { text-transform: uppercase; }
 .notes { margin-top: 12px; font-size: 13px; }
-.notes li + li { margin-top: 2px; }
 .notes .link { margin-left: 4px; }
-.next { margin: 20px 0; padding: 12px 16px; border: 1px solid var(--vscode-contrastBorder, transparent); border-radius: 8px; background: var(--raised); }
 .names label { display: inline-flex; gap: 8px; align-items: center; margin: 8px 16px 0 0; font-size: 13px; }
 .names input { width: 18ch; height: 26px; padding: 0 7px; font: inherit; border: 1px solid var(--faint); border-radius: 4px; background: var(--bg); color: var(--fg); }
 .names [aria-invalid=true] { border-color: var(--red); outline-color: var(--red); }
@@ -145,7 +143,7 @@ tbody tr { border-top: 1px solid var(--line); }
 .clusters tr > :is(:first-child, :last-child) a { white-space: nowrap; }
 .clusters a:hover > :last-child, .clusters th a:hover { text-decoration: underline; }
 details { border-top: 1px solid var(--line); }
-:not(details, .next) + details { margin-top: 20px; }
+:not(details) + details { margin-top: 20px; }
 summary { padding: 9px 0; cursor: pointer; font-size: 13px; }
 summary::marker { color: var(--faint); font-size: 11px; }
 summary small { margin-left: 4px; }

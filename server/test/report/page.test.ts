@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert';
+import { withOrigins } from '#core/commands/library/origins';
 import type { ReportData } from '#core/model/results/report';
 import { reportPage, withNonce } from '#server/report/page';
 import { reportData, textOf, topologyText } from './fixture';
@@ -109,6 +110,13 @@ describe('the report page', () => {
       for (const text of texts) assert.ok(tabOf(page, tab).includes(text), `${text}\n${tabOf(page, tab)}`);
     });
   }
+
+  it('draws the same cluster from the copy that pasted output gets', () => {
+    const sized = reportData(healthy, {
+      plan: 'workload: { data: 1 TB }\nhardware: { default: { disk: 2 TB } }',
+    });
+    assert.equal(reportPage(withOrigins(sized, [])), reportPage(sized));
+  });
 
   it('says in the header where the version is assumed', () => {
     const header = (markup: string) => textOf(/<h2>.*?<\/h2>/.exec(markup)?.[0] ?? '');

@@ -175,7 +175,7 @@ describe('the drawing', () => {
       assert.ok(cluster);
       const described = describeCluster(cluster, plans.get(cluster));
       const picture = pictureOf(topologyOf(cluster, lines, described), described, 'en');
-      const look = { fillOf: ({ id }: { id: string }) => picture.fills.get(id) };
+      const look = { fillOf: ({ id }: { id: string }) => picture.fills[id] };
       for (const { text: markup } of [
         drawCluster(picture, [], look, { language: 'en', id: 'd', cluster: '' }),
         clusterSvg({ picture, addedIds: new Set(), removed: [] }, ''),

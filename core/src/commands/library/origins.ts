@@ -43,6 +43,8 @@ export function withOrigins<Data>(data: Data, origins: readonly Origin[]): Data 
     'g',
   );
   const locators = new Map(origins.map((origin) => [origin, locator(origin)]));
+  // A picture finds its nodes by their identity, so an object that stands in two places gets one copy.
+  const copies = new Map<object, { readonly origin: Origin | undefined; readonly copied: unknown }>();
   // Copies a value recursively. An object without a `path` refers to the same file as its parent. `enclosingOrigin` is
   // set if the parent's file exists only in memory.
   const copy = (value: unknown, enclosingOrigin: Origin | undefined): unknown => {
@@ -55,6 +57,8 @@ export function withOrigins<Data>(data: Data, origins: readonly Origin[]): Data 
     if (typeof value !== 'object' || value === null) return value;
     const origin =
       'path' in value && typeof value.path === 'string' ? byPath.get(value.path) : enclosingOrigin;
+    const earlier = copies.get(value);
+    if (earlier !== undefined && earlier.origin === origin) return earlier.copied;
     const locate = origin && locators.get(origin);
     const entries = Object.entries(value).map(([key, item]): [PropertyKey, unknown] => {
       if (key === 'fixes' && (origin !== undefined || editsAnyPath(item, byPath))) return [key, []];
@@ -65,7 +69,9 @@ export function withOrigins<Data>(data: Data, origins: readonly Origin[]): Data 
       return [key, copy(item, origin)];
     });
     if (unpublished in value) entries.push([unpublished, copy(value[unpublished], origin)]);
-    return Object.fromEntries(entries);
+    const copied = Object.fromEntries(entries);
+    copies.set(value, { origin, copied });
+    return copied;
   };
   return copy(data, undefined) as Data;
 }

@@ -350,7 +350,7 @@ function shortageWords(
   const heading = render(orderText(nodes, first, today), language);
   // The first lens gives the date only if the data or the queries are stated, and not for a fill of the disks alone.
   const { knowsData, knowsQueries } = described.demand.subject.workload;
-  return { heading, titles: [...(knowsData || knowsQueries ? later : [heading]), needs(count)] };
+  return { heading, titles: knowsData || knowsQueries ? [...later, needs(count)] : [heading] };
 }
 
 /** Returns why the nodes are too few. Returns undefined if a formula in the plan sets the count. */

@@ -111,7 +111,7 @@ export function pictureOf(
     cities,
     density: isDense ? 'many' : storeCount > maxRoomyStores ? 'compact' : 'roomy',
     roles: roleLines(instances, described, language),
-    fills: described ? fillsOf(described) : new Map(),
+    fills: described ? Object.fromEntries(fillsOf(described)) : {},
     diskLimit: described && diskLimitsOf(described).lowSpace,
     application:
       described && hasTidb && network?.links.length ? applicationText(described, language) : undefined,

@@ -80,12 +80,12 @@ export function editablePicture(
       extrasOf,
       buttonOf,
       isNew: ({ id }) => addedIds.has(id),
-      fillOf: ({ id }) => fills.get(id),
-      stateOf: ({ id }) => stateOfFill(fills.get(id), picture),
+      fillOf: ({ id }) => fills[id],
+      stateOf: ({ id }) => stateOfFill(fills[id], picture),
       notesOf: ({ id, role }) => [
         ...(addedIds.has(id) ? [format(messages.isNew)] : []),
-        ...(fills.has(id) && role === 'tikv'
-          ? [format(messages.fill, { share: printShare(fills.get(id) ?? 0) })]
+        ...(fills[id] !== undefined && role === 'tikv'
+          ? [format(messages.fill, { share: printShare(fills[id] ?? 0) })]
           : []),
       ],
     },

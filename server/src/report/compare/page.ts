@@ -189,6 +189,6 @@ export function comparePage(comparison: Comparison, options: ComparePageOptions)
 function legendOf({ picture }: OptionSheet) {
   return [
     ...(picture.density === 'many' ? [messages.squares] : []),
-    ...(picture.fills.size > 0 ? [messages.bars] : []),
+    ...(Object.keys(picture.fills).length > 0 ? [messages.bars] : []),
   ];
 }

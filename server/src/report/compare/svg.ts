@@ -177,7 +177,7 @@ function box(
   width: number,
   { picture, addedIds }: OptionSheet,
 ): Box {
-  const fill = picture.fills.get(instance.id);
+  const fill = picture.fills[instance.id];
   const height = name === '' ? 16 : px.line + (fill === undefined ? 0 : px.bar + 3);
   const share = Math.min(1, fill ?? 0);
   const figure = fill === undefined ? '' : fill > 1 ? overfull : `${percentOf(fill)} %`;

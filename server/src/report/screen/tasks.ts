@@ -1,7 +1,7 @@
 /** Draws the things to do: one row each, with a number or a mark, a sentence and a button. */
 
 import { tr, translate } from '#core/base';
-import { type NextStep, type OutcomeStatus, statusMarks } from '#core/model';
+import { type OutcomeStatus, statusMarks } from '#core/model';
 import { type Line, type Screen, stepNumbers } from '#core/present';
 import { askStepButton } from '../acts/chips';
 import { commandBlocks, commandButton, setupBlock } from '../command';
@@ -59,15 +59,6 @@ export function tasksOf({ todo, also, assumed }: Screen, view: View): Task[] {
 export function stepTasks(todo: readonly Line[], view: View): Task[] {
   const numbers = stepNumbers(todo);
   return todo.map((line, index) => lineTask(line, numbers[index], view));
-}
-
-/** Returns the task of a step that belongs to no screen. */
-export function nextStepTask(id: string, { title, unless, ...step }: NextStep, view: View): Task {
-  return {
-    id,
-    text: html`${valueMarkup(title, view)} ${unless && valueMarkup(unless, view)}`,
-    ...stepParts(step, view),
-  };
 }
 
 function lineTask(line: Line, sign: Task['sign'], view: View): Task {

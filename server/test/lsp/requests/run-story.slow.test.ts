@@ -53,7 +53,7 @@ describe('language server: the file alone tells a failure', () => {
       'a zone',
       undefined,
       { fail: 'zone=az2' },
-      /^\? Simulated: az2 is down · probably survives[^·]* · \d\d s of downtime · no data lost$/,
+      /^\? Simulated: az2 is down · probably survives · \d\d s of downtime · no data lost$/,
       /^2 of 3 PD are up, which is a majority\n2 of 3 TiDB are up\n4 of 6 TiKV are up$/,
     ],
     [

@@ -13,7 +13,7 @@ export interface Picture {
   /** A line for each role, with its count and its hardware. */
   readonly roles: readonly string[];
   /** The used share of each store's disk today, by the store's id. A store is missing if that is unknown. */
-  readonly fills: ReadonlyMap<string, number>;
+  readonly fills: Readonly<Partial<Record<string, number>>>;
   /** The used share of a disk at which PD stops adding replicas. */
   readonly diskLimit: number | undefined;
   /** Says where the application runs. Undefined if the cluster has no TiDB or no links. */

@@ -1,7 +1,6 @@
 /** Words the account of what fills TiKV's disks, for `why`, `size` and the report. */
 
 import { formatIn, type Language, tr } from '../../../base/messages/message';
-import { punctuation } from '../../../base/messages/punctuation';
 import { naturalByteFamily, printBytes } from '../../../base/units/print';
 import { partTitle } from '../../../model/budgets/part-names';
 import type { DiskContents } from '../../../model/results/size/disk-contents';
@@ -34,22 +33,4 @@ export function diskContentsTable(contents: DiskContents, language: Language): T
       name === 'other' && otherFiles === 'large' ? format(messages.other) : '',
     ]),
   };
-}
-
-/** Returns the account as one paragraph. Empty if there is nothing to say. */
-export function diskContentsText(
-  { seen, withoutOtherFiles, settings, unseen }: DiskContents,
-  language: Language,
-): string {
-  const { stop, sentence } = punctuation(language);
-  return [
-    // The headline of `size` says how full the disks are if only the other files make them short.
-    seen !== undefined && !withoutOtherFiles?.isEnoughToday && seen + stop,
-    withoutOtherFiles?.sentence,
-    ...settings.map((setting) => setting.sentence),
-    // If removing the other files is enough, nothing else has to be looked for.
-    !withoutOtherFiles?.isEnough && unseen,
-  ]
-    .filter(Boolean)
-    .join(sentence);
 }

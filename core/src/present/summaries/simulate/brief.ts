@@ -1,10 +1,12 @@
 /** Tells a simulation in a few clauses, for a status bar or a lens. They come from the key figures. */
 
-import { type Language, render, type Wording } from '../../../base/messages/message';
+import { type Language, message, render, tr, type Wording } from '../../../base/messages/message';
 import type { Headline } from '../../../model/results/outcome';
 import type { SimulateResult } from '../../../model/results/results';
 import { likelyVerdict } from '../../../model/results/simulation/likely';
 import { simulateKeyFigures } from './key-figures';
+
+const probablySurvives = tr('probably survives');
 
 /** A first letter that is a capital only because it starts the sentence, unlike that of `PD`, `TiKV` or `Regions`. */
 const firstCapital = /^(?!Region)[A-Z](?=[a-z]*\b)/;
@@ -19,7 +21,7 @@ export interface BriefClause {
   readonly isTrouble: boolean;
 }
 
-/** Returns the clauses in the order of the key figures. The headline leads unless those tell the trouble, or a ✓ says all. */
+/** Returns the clauses in the order of the key figures. The headline leads unless those tell the trouble. */
 export function simulateBrief(result: SimulateResult, language: Language): BriefClause[] {
   const verdict = likelyVerdict(result);
   const worded = (text: Wording) => (typeof text === 'string' ? text : render(text, language));
@@ -30,11 +32,13 @@ export function simulateBrief(result: SimulateResult, language: Language): Brief
   );
   const isTold =
     verdict.status === 'ok'
-      ? result.outcome.status === 'ok' && clauses.length > 0 && result.writes === undefined
+      ? clauses.length > 0 && result.writes === undefined
       : verdict.status === 'warning' &&
         verdict.decidedBy === 'repair' &&
         clauses.some(({ isTrouble }) => isTrouble);
-  return isTold
-    ? clauses
-    : [{ text: headlineClause(result.outcome), isTrouble: verdict.status !== 'ok' }, ...clauses];
+  if (!isTold)
+    return [{ text: headlineClause(result.outcome), isTrouble: verdict.status !== 'ok' }, ...clauses];
+  // Without this clause, the mark of a guess would stand before nothing but good news.
+  const isGuessed = verdict.status === 'ok' && result.outcome.status !== 'ok';
+  return isGuessed ? [{ text: worded(message(probablySurvives)), isTrouble: false }, ...clauses] : clauses;
 }
