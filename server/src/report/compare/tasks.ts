@@ -15,6 +15,7 @@ import { adviceCommands } from './network';
 
 const messages = {
   takeBack: tr('Take it back'),
+  move: tr('To shorten the waits, move the leaders.'),
   propose: tr('Propose this'),
   thirdCity: tr('To survive the loss of either city, you need a third one.'),
   threeRegions: tr('Try three regions'),
@@ -74,7 +75,7 @@ function leaderTask({ network }: DesignTab, view: View): Task[] {
     {
       id: 'leaders',
       sign: 'warning',
-      text: html`${prose(sentence)} <small>${prose(rest.join(punctuation(language).sentence))}</small>`,
+      text: html`${formatIn(language)(messages.move)} ${prose(sentence)} <small>${prose(rest.join(punctuation(language).sentence))}</small>`,
       button:
         edit === null ? undefined : button(html`data-edit="${edit}"`, formatIn(language)(messages.propose)),
       commands: adviceCommands(network.advice, view),

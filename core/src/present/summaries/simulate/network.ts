@@ -14,7 +14,7 @@ const messages = {
   failing: tr('{share} of the requests fail'),
   failingRange: tr('{low} to {high} of the requests fail'),
   fewFailing: tr('{share} of queries fail'),
-  fewFailingRange: tr('{low} to {high} fail'),
+  fewFailingRange: tr('{low} to {high} of queries fail'),
   site: tr('TiDB in {sites} {cause}'),
   servers: tr('TiDB {sites} {cause}'),
   withError: tr('{what}, and returns error {error}.'),
