@@ -42,7 +42,9 @@ export function shortageOf(
   return {
     component,
     text: render(
-      resource && !isOfDisks ? message(messages.because, { order, resource: message(resourceNames[resource]) }) : order,
+      resource && !isOfDisks
+        ? message(messages.because, { order, resource: message(resourceNames[resource]) })
+        : order,
       language,
     ),
     short: render(order, language),

@@ -28,7 +28,10 @@ describe('language server: a report', () => {
 
   /** The files that the fold of the findings leads to. */
   const filesIn = (html: string) => {
-    const tab = html.slice(html.indexOf('id="cluster-1-overview-findings"'), html.indexOf('id="cluster-1-failures"'));
+    const tab = html.slice(
+      html.indexOf('id="cluster-1-overview-findings"'),
+      html.indexOf('id="cluster-1-failures"'),
+    );
     return [...new Set([...tab.matchAll(/data-path="([^"]+)"/g)].map(([, path]) => path))].sort();
   };
   const all = ['policies.sql', 'state/store.json', 'topology.plan.yaml', 'topology.yaml'];
