@@ -107,7 +107,7 @@ export async function journey(neovim: Neovim, folder: string, tally: Tally): Pro
       end`);
     await answer('Simulate', 'Zones', 'Zone z3');
     await neovim.lua('vim.lsp.codelens.run()');
-    await told(/zone z3.* · Downtime: /);
+    await told(/✓ z3 is down: \d+ s of downtime.* · Open /);
   });
 
   await tally.step('leads from a finding to its rule', async () => {

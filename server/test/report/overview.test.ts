@@ -108,6 +108,16 @@ describe('the overview', () => {
     );
   });
 
+  it('lists a warning before a question', () => {
+    const misspelt = topology.replace('  pd:\n', '$&    schedule.max-store-downtime: 1h\n');
+    assert.match(
+      firstScreenOf(overview(hardware, 'en', misspelt))
+        .tasks.map(([mark]) => mark)
+        .join(''),
+      /^▲+\?$/,
+    );
+  });
+
   it('shows a one-time price apart', () =>
     assert.match(
       firstScreenOf(overview(planOf(small, 'prices: { tikv: 9000 EUR, node: 100 EUR/month }'))).figures[3] ??

@@ -19,8 +19,8 @@ export interface Verdict {
   readonly type: 'information' | 'warning';
   /** The headline with its figures. */
   readonly text: string;
-  /** The headline alone, which leaves room for a path on the one line that Helix shows. */
-  readonly headline: string;
+  /** The same in few words, which leaves room for a path on the one line that Helix shows. */
+  readonly brief: string;
 }
 
 /** Writes a page to a temporary file and asks the client to open it. Shows the path if the client cannot. */
@@ -53,7 +53,7 @@ function showAfter(
   type: 'information' | 'error',
   text: string,
 ): void {
-  showMessage(session, verdict?.type ?? type, verdict ? `${verdict.headline} · ${text}` : text);
+  showMessage(session, verdict?.type ?? type, verdict ? `${verdict.brief} · ${text}` : text);
 }
 
 /** Returns a safe file name for a path. It includes the folder's name, because many files are called `topology.yaml`. */

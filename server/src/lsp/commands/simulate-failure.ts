@@ -54,7 +54,7 @@ export async function simulateAndShow(
   await showReportPage(session, document, answer.html, {
     type,
     text,
-    headline: answer.story?.headline ?? text,
+    brief: answer.story?.lens ?? text,
   });
 }
 

@@ -5,7 +5,7 @@ import { busyLinkMessage, type ComparedOption, isBusyLink, troubleKindOf } from 
 import { asSentence, fatalLoss, type Line, survivalHeadline, survivedLosses } from '#core/present';
 import { tabLink, type View } from '../links';
 import { html, type Markup, prose } from '../markup';
-import type { Task } from '../screen/tasks';
+import { type Task, worstTasksFirst } from '../screen/tasks';
 import { withoutAdvice } from '../sentences';
 import { misfitsOf } from './alternatives';
 import type { DesignTab } from './design-tab';
@@ -55,14 +55,14 @@ export function designTasks(
       text: prose(asSentence(render(busyLinkMessage(one), language), language)),
     }),
   );
-  return [
+  return worstTasksFirst([
     ...misfits,
     ...leaderTask(tab, view),
     ...problems.map((line) => problemTask(line, tab, view)),
     ...busyLinks,
     ...verdictTask(tab, shown, view),
     ...layoutTask(tab, shown, view),
-  ];
+  ]);
 }
 
 /** Says where the leaders should be. What that costs besides stands in the same row, because the button takes it on. */

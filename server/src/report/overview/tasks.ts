@@ -1,13 +1,13 @@
 /** Lists the things to do in *Overview*: the action for its headline, the other problems and the findings. */
 
 import { formatIn, tr, translate } from '#core/base';
-import { type ClusterReport, isWorse, type OutcomeStatus } from '#core/model';
+import type { ClusterReport } from '#core/model';
 import type { Screen } from '#core/present';
 import { capacityView } from '../acts/views';
 import { mistakeButton, shortFixButton, worstFirst } from '../findings';
 import { actionButton, placeLink, tabLink, type View } from '../links';
 import { html, prose } from '../markup';
-import { type Task, tasksOf } from '../screen/tasks';
+import { type Task, tasksOf, worstTasksFirst } from '../screen/tasks';
 
 const messages = {
   failures: tr('See the failures'),
@@ -34,12 +34,8 @@ export function overviewTasks(screen: Screen, cluster: ClusterReport, view: View
   const findings = findingTasks(cluster, view);
   // A fix that prevents the outage replaces the advice for it.
   const tasks = cluster.mistake && findings.length > 0 ? own.filter(({ id }) => id !== 'failures') : own;
-  const bySeverity = (a: MarkedTask, b: MarkedTask) =>
-    Number(isWorse(b.sign, a.sign)) - Number(isWorse(a.sign, b.sign));
-  return [...tasks, ...findings.slice(0, Math.max(1, maxTasks - tasks.length))].sort(bySeverity);
+  return worstTasksFirst([...tasks, ...findings.slice(0, Math.max(1, maxTasks - tasks.length))]);
 }
-
-type MarkedTask = Task & { readonly sign: OutcomeStatus };
 
 function buttonsOf(
   { id, button, commands }: Task,
@@ -85,7 +81,7 @@ function isGuessed({ todo: [action] }: Screen, { chips = [] }: ClusterReport): b
 }
 
 /** Returns the errors and warnings. The one whose fix prevents an outage comes first. */
-function findingTasks(cluster: ClusterReport, view: View): MarkedTask[] {
+function findingTasks(cluster: ClusterReport, view: View): Task[] {
   const { file, otherFiles, mistake } = cluster;
   const tasks = worstFirst([file, ...otherFiles]).flatMap(({ path, finding }) => {
     const { severity, code, range, message, fixes } = finding;
@@ -94,7 +90,7 @@ function findingTasks(cluster: ClusterReport, view: View): MarkedTask[] {
     const line = formatIn(view.language)(messages.line, { line: range.start.line + 1 });
     const place = placeLink(path, range.start, view, path === file.path ? line : undefined);
     const [fix] = fixes;
-    const task: MarkedTask = {
+    const task: Task = {
       id: isMistake ? 'mistake' : 'finding',
       sign: isMistake || severity === 'error' ? 'failed' : 'warning',
       text: html`${prose(message)} ${place}`,

@@ -45,6 +45,12 @@ export function taskList(tasks: readonly Task[], view: View, title?: string): Ma
     : html`<ol class="tasks" aria-label="${title ?? translate(messages.title, language)}">${tasks.map(row)}</ol>`;
 }
 
+/** Returns the problems in the order of a screen: faults, then risks, then what is unknown. */
+export function worstTasksFirst(tasks: readonly Task[]): Task[] {
+  const order: readonly Task['sign'][] = ['failed', 'warning', 'unknown', undefined, 'ok'];
+  return tasks.toSorted((a, b) => order.indexOf(a.sign) - order.indexOf(b.sign));
+}
+
 /** Returns the actions of a screen in their order, then its other problems, then the guesses that decide its mark. */
 export function tasksOf({ todo, also, assumed }: Screen, view: View): Task[] {
   const guesses = assumed.filter(({ rank }) => rank === 'vital');

@@ -62,8 +62,8 @@ describe('language server: editors without our extension', () => {
       );
       for (const { command } of actions) await client.request('workspace/executeCommand', { ...command });
       assert.equal(told.length, 2);
-      assert.match(told[0] ?? '', /^[✓?▲] .*survives the loss of .*h3/i);
-      assert.match(told[1] ?? '', /^[✓?▲] .*survives the loss of zone z2\.? · Open /i);
+      assert.match(told[0] ?? '', /^✓ h3 is down: \d+ s of downtime, no data lost/);
+      assert.match(told[1] ?? '', /^[✓?▲] z2 is down: .*(downtime|survives).* · Open /);
       const paths = told.map((message) => /Open (\S+) to read it\.$/.exec(message)?.[1] ?? '');
       assert.ok(paths.every(existsSync), told.join());
       for (const path of paths) rmSync(dirname(path), { recursive: true, force: true });
