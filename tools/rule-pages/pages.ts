@@ -1,5 +1,5 @@
 /** The index of the pages in `docs/rules`. Findings link to it in editors that cannot show a rule's page themselves. */
-import { type Language, translate } from '#core/base/messages/message';
+import { type BaseLanguage, translate } from '#core/base';
 import { severityName } from '#core/check/print-page';
 import { documentedRules } from '#core/rules/documented';
 import { rulePageOf } from '#server/rule-pages/page-of';
@@ -16,11 +16,11 @@ export function rulePages(): ReadonlyMap<string, string> {
 }
 
 /** Returns the path of a code's page below `docs/rules`. */
-export function pageFile(code: string, language: Language): string {
+export function pageFile(code: string, language: BaseLanguage): string {
   return language === 'en' ? `${code}.md` : `${code}.${language}.md`;
 }
 
-function page(language: Language): string {
+function page(language: BaseLanguage): string {
   const sections = [...documentedRules]
     .sort((a, b) => (a.code < b.code ? -1 : 1))
     .map((rule) => rulePageOf(rule, language))

@@ -32,6 +32,18 @@ const readersOfChinese = [
   'server/src/report/markup.ts',
 ];
 
+/** In these files, the texts that name a command are scripts or comments, or an editor has a button in their place. */
+const forTerminals = [
+  'core/src/answers/actions/setup.ts',
+  'core/src/answers/alerts/rule-file.ts',
+  'core/src/generate/design/small-layouts.ts',
+  'core/src/generate/import/missing.ts',
+  'core/src/generate/new/leader-files.ts',
+  'core/src/present/summaries/design/steps.ts',
+  'core/src/present/summaries/size/topics/budgets.ts',
+  'core/src/present/summaries/size/topics/figures.ts',
+];
+
 /** Names that are the same in both languages, alone or in a list; a Region is the same in any number. */
 const names =
   /^(?:(?:Region|store|leader|peer|bundle|down|pending|LTS|TiDB|TiKV|PD|TiFlash|TiUP|TiSpark|worker|TidbCluster|Kubernetes|Operator|Regionwise|Write|Compute|Node|block|cache|memtable|Raft|S3|Prometheus|Grafana|Alertmanager|CPU|QPS|v\d|\S*[.-]\S*)\s*)*$/;
@@ -102,6 +114,28 @@ describe('translations', () => {
       );
     });
     assert.deepEqual(odd, []);
+  });
+
+  it('mark the advice that needs the command line, unless only a terminal shows it', () => {
+    const namesCli =
+      /\bregionwise [a-z]+\b|--(?:catalogue|choose|cluster-\w+|column|explain|pd-leader|qps)\b/;
+    const unmarked = texts.filter(
+      ({ path, en = '' }) => path.startsWith('core/') && namesCli.test(en.replace(/<cli>.*?<\/cli>/g, '')),
+    );
+    assert.deepEqual([...new Set(unmarked.map(({ path }) => path))].sort(), forTerminals);
+  });
+
+  it('leave that advice out in an editor', () => {
+    const empty = tr('{path} is empty. Write a topology into it.<cli> `regionwise new` can make one.</cli>');
+    const inEach = (['en', 'en-x-editor', 'zh-cn', 'zh-cn-x-editor'] as const).map((language) =>
+      formatIn(language)(empty, { path: 'a.yaml' }),
+    );
+    assert.deepEqual(inEach, [
+      'a.yaml is empty. Write a topology into it. `regionwise new` can make one.',
+      'a.yaml is empty. Write a topology into it.',
+      'a.yaml 是空文件。请写入拓扑。也可以运行 `regionwise new` 生成。',
+      'a.yaml 是空文件。请写入拓扑。',
+    ]);
   });
 
   it('have one Chinese term for each concept, and no space before a percent sign', () => {

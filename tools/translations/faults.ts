@@ -31,7 +31,7 @@ const otherHoles = new Set([
 ]);
 
 function holesOf(text: string): string {
-  return [...new Set(text.replaceAll(':term}', '}').match(/\{\w+\}/g))].sort().join();
+  return [...new Set(text.replaceAll(':term}', '}').match(/\{\w+\}|<\/?cli>/g))].sort().join();
 }
 
 /** Returns a line for each translation that is missing, unused or ambiguous, or that has other holes than its English text. */

@@ -16,12 +16,19 @@ export type { Described } from './findings/described';
 export type { Edit, Finding, Fix, Severity } from './findings/finding';
 export { fnv1a } from './findings/fingerprint';
 export { nearest } from './findings/nearest';
-export { languageOfTag, languages } from './messages/catalogues';
+export {
+  type BaseLanguage,
+  baseLanguageOf,
+  editorVariantOf,
+  languageOfTag,
+  languages,
+} from './messages/catalogues';
 export { codeSpan, escapeMarkdown } from './messages/markdown';
 export {
   type Arguments,
   composed,
   formatIn,
+  isEnglish,
   type Language,
   type Message,
   message,

@@ -51,10 +51,10 @@ const messages = {
     'Two namespaces have a Pod {pod} in only one of {from} and {to}. Regionwise cannot plan how TidbClusters of one name gain or lose such Pods. Scale them by hand, then plan the rest.',
   ),
   noVersion: tr(
-    '{to} is for {version}, and nothing says which version runs today. Give it with a comment `# regionwise: version=…` in {from}. You can also use --cluster-version.',
+    '{to} is for {version}, and nothing says which version runs today. Give it with a comment `# regionwise: version=…` in {from}.<cli> You can also use --cluster-version.</cli>',
   ),
   sameVersion: tr(
-    '`show-config` prints no version, so {from} is assumed to run {version}, and no upgrade is planned. Give today’s version with --cluster-version.',
+    '`show-config` prints no version, so {from} is assumed to run {version}, and no upgrade is planned.<cli> Give today’s version with --cluster-version.</cli>',
   ),
   unknownVersion: tr(
     'The version {version} is not known, so an upgrade cannot be planned. Regionwise knows releases up to {newest}.',
@@ -73,7 +73,7 @@ const messages = {
 
 const invalidWantedFile: RefusalKind = {
   reason: tr('{problem}'),
-  instead: tr('Correct the new file first. `regionwise check` shows the line.'),
+  instead: tr('Correct the new file first.<cli> `regionwise check` shows the line.</cli>'),
 };
 
 /**

@@ -17,7 +17,7 @@ import { type AnswerOptions, openCluster } from './answer';
 const messages = {
   syntaxError: tr('{path}, line {line}: {problem} Fix the file to get an answer.'),
   differentClusters: tr(
-    '{from} and {to} describe different clusters: they share no node, or differ in name, namespace or deployer. Compare two versions of one cluster. If every machine is replaced, give its name with --cluster-name.',
+    '{from} and {to} describe different clusters: they share no node, or differ in name, namespace or deployer. Compare two versions of one cluster.<cli> If every machine is replaced, give its name with --cluster-name.</cli>',
   ),
 };
 

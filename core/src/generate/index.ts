@@ -37,7 +37,7 @@ export { eventIndexOf, eventKey } from './plan/event-form';
 export type { AnswerField } from './plan/field';
 export type { PlanFlags } from './plan/flags';
 export { answerForm } from './plan/form';
-export { editTitle, parseEdit, startsLikeEdit } from './reshape/cluster-edit';
+export { editTitle, parseEdit } from './reshape/cluster-edit';
 export {
   type EditChoice,
   machinesToPlace,

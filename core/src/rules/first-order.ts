@@ -9,7 +9,7 @@ import { tr } from '../base/messages/message';
 import type { Description } from '../model/description/describe';
 import type { Violation } from './rule';
 
-const template = tr('{order}. `regionwise size` shows the figures and the other options.');
+const template = tr('{order}.<cli> `regionwise size` shows the figures and the other options.</cli>');
 
 /** Returns the words of the finding, or undefined if no node is missing within the plan's period. */
 export function firstOrderOf(cluster: Description): Pick<Violation, 'template' | 'args'> | undefined {

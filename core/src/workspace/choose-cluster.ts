@@ -19,14 +19,14 @@ import type { Workspace } from './workspace';
 
 const messages = {
   serverConfig: tr(
-    '{path} has the settings of one server, and lists no nodes. Only `regionwise check` reads such a file. Give the topology or the manifests here.',
+    '{path} has the settings of one server, and lists no nodes.<cli> Only `regionwise check` reads such a file.</cli> Give the topology or the manifests here.',
   ),
   none: tr('None of the files describes a TiDB cluster.'),
   fragment: tr(
     '{path} describes only a part of a cluster ({missing} is missing). Add the file of the whole cluster.',
   ),
   patch: tr(
-    '{path} is a Kustomize patch. Pipe in the merged manifest, as in `kubectl kustomize . | regionwise survive -`.',
+    '{path} is a Kustomize patch. Pipe in the merged manifest, as in `kubectl kustomize .<cli> | regionwise survive -`.</cli>',
   ),
   scaleOut: tr(
     '{path} is named as a scale-out file. Put its topology beside it, or rename it if it is the whole cluster.',

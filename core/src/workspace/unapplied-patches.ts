@@ -18,16 +18,16 @@ import type { AnalysedFile, Workspace } from './workspace';
 
 const messages = {
   patch: tr(
-    '{path} is a patch of {name}, and this answer leaves it out. To include it, pipe in the merged manifest, as in `kubectl kustomize . | regionwise survive -`.',
+    '{path} is a patch of {name}, and this answer leaves it out. To include it, pipe in the merged manifest, as in `kubectl kustomize .<cli> | regionwise survive -`.</cli>',
   ),
   overlay: tr(
-    'This answer describes the base of {name}, without the patches in {places}. To include them, pipe in the rendered manifests, as in `kubectl kustomize {folder} | regionwise survive -`.',
+    'This answer describes the base of {name}, without the patches in {places}.<cli> To include them, pipe in the rendered manifests, as in `kubectl kustomize {folder} | regionwise survive -`.</cli>',
   ),
   base: tr(
-    'This answer describes the base of {name}. For one of its overlays, pipe in the rendered manifests, as in `kubectl kustomize OVERLAY | regionwise survive -`.',
+    'This answer describes the base of {name}.<cli> For one of its overlays, pipe in the rendered manifests, as in `kubectl kustomize OVERLAY | regionwise survive -`.</cli>',
   ),
   onlyOverlay: tr(
-    '{path} lists files for Kustomize, which Regionwise does not run. Pipe in the rendered manifests, as in `kubectl kustomize {folder} | regionwise survive -`.',
+    '{path} lists files for Kustomize, which Regionwise does not run.<cli> Pipe in the rendered manifests, as in `kubectl kustomize {folder} | regionwise survive -`.</cli>',
   ),
 };
 

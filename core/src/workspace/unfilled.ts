@@ -29,7 +29,7 @@ const irrelevantKeys = new Set([
 ]);
 
 const templateProblem = tr(
-  '{path} is a template, and `{found}` has no value yet. Use the rendered file instead. You can pipe it in, as in `helm template . | regionwise survive -`.',
+  '{path} is a template, and `{found}` has no value yet. Use the rendered file instead. You can pipe it in, as in `helm template .<cli> | regionwise survive -`.</cli>',
 );
 
 /**

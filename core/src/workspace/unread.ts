@@ -18,14 +18,14 @@ import type { AnalysedFile, Workspace } from './workspace';
 const messages = {
   unread: tr('{path} cannot be read. {reason}'),
   oneError: tr(
-    '{path} has an error on line {line}, and this answer uses only the rest. `regionwise check` shows the error.',
+    '{path} has an error on line {line}, and this answer uses only the rest.<cli> `regionwise check` shows the error.</cli>',
   ),
   oneSyntaxError: tr('{path} has an error on line {line}, and this answer uses only the rest. {problem}'),
   severalWithSyntaxError: tr(
     '{path} has {count} errors that keep parts from being read, the first on line {line}, and this answer uses only the rest. {problem}',
   ),
   severalErrors: tr(
-    '{path} has {count} errors that keep parts from being read, the first on line {line}, and this answer uses only the rest. `regionwise check` shows the errors.',
+    '{path} has {count} errors that keep parts from being read, the first on line {line}, and this answer uses only the rest.<cli> `regionwise check` shows the errors.</cli>',
   ),
   refused: tr('{written} is not a value of {key}. PD’s default, {counted}, is used instead.'),
 };

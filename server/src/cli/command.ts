@@ -3,7 +3,7 @@
  * input.
  */
 
-import type { Language, Message, Template } from '#core/base';
+import type { BaseLanguage, Message, Template } from '#core/base';
 import type { ExitCode } from './exit';
 import type { Style } from './style';
 import type { Terminal } from './terminal';
@@ -36,7 +36,7 @@ export interface Call {
   /** The operands. For most commands, they are paths. */
   readonly paths: readonly string[];
   readonly flags: FlagValues;
-  readonly language: Language;
+  readonly language: BaseLanguage;
   /** The functions that colour the output. */
   readonly style: Style;
   readonly terminal: Terminal;

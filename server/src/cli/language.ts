@@ -1,4 +1,4 @@
-import { type Language, languageOfTag, languages } from '#core/base';
+import { type BaseLanguage, languageOfTag, languages } from '#core/base';
 
 /**
  * Returns the language of `--lang` or of the locale. Scans the raw arguments, so that argument errors are translated
@@ -7,7 +7,7 @@ import { type Language, languageOfTag, languages } from '#core/base';
 export function languageOf(
   argv: readonly string[],
   env: Readonly<Record<string, string | undefined>>,
-): Language {
+): BaseLanguage {
   const flagIndex = argv.findLastIndex((word) => word === '--lang' || word.startsWith('--lang='));
   const flag = argv[flagIndex] ?? '';
   const flagValue = flag === '--lang' ? argv[flagIndex + 1] : flag.slice('--lang='.length);

@@ -1,5 +1,5 @@
 import type { CompletionClientCapabilities, InitializeParams } from 'vscode-languageserver';
-import { type Language, languageOfTag } from '#core/base';
+import { type BaseLanguage, languageOfTag } from '#core/base';
 import type { InitializationOptions } from '../protocol/initialization';
 import { CompletionItemTag, InsertTextMode } from './protocol-values';
 
@@ -66,7 +66,7 @@ export interface Client {
   readonly rulePages: string | undefined;
   /** True if the client reports added and removed workspace folders. */
   readonly sendsFolders: boolean;
-  readonly language: Language;
+  readonly language: BaseLanguage;
 }
 
 /** The client's completion capabilities. */

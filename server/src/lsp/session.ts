@@ -1,5 +1,5 @@
 import type { Connection } from 'vscode-languageserver';
-import { type Language, languages } from '#core/base';
+import { type BaseLanguage, editorVariantOf, type Language, languages } from '#core/base';
 import type { Client } from './client';
 import type { Documents } from './documents/documents';
 import type { FolderListingCache } from './documents/folders';
@@ -41,11 +41,16 @@ export interface Session {
 /** Returns the language for a document: its setting, or else the editor's language. */
 export function languageOf(session: Session, uri: string): Language {
   const { language } = session.settings.of(uri);
-  return languages.find((known) => known === language) ?? session.client.language;
+  return variantFor(session, languages.find((known) => known === language) ?? session.client.language);
 }
 
 /** Returns the language for a request without a document: that of the first open document, or else the editor's. */
 export function sessionLanguage(session: Session): Language {
   const [first] = session.documents.all();
-  return first === undefined ? session.client.language : languageOf(session, first.uri);
+  return first === undefined ? variantFor(session, session.client.language) : languageOf(session, first.uri);
+}
+
+/** Our extension does not install the command line. Other editors start the server as `regionwise lsp`, so they have it. */
+function variantFor({ client }: Session, language: BaseLanguage): Language {
+  return client.runsCommands ? editorVariantOf(language) : language;
 }

@@ -10,7 +10,6 @@ import { html, type Markup, prose } from './markup';
 import { wholePage } from './page';
 import { answerScreen, screenHeading } from './screen/answer';
 import { statusSign } from './screen/heading';
-import { withoutCommandLineAdvice } from './sentences';
 import { pageStyle } from './style';
 
 export const importTitle = tr('Import');
@@ -72,7 +71,7 @@ ${missingItems.length === 0 ? undefined : html`<h3>${translate(messages.missing,
 /** Returns the screen that the command line prints for a history. */
 function historyBlock(result: ImportResult, summary: Summary, written: string, view: View): Markup {
   const statements = summary.statements.filter(({ part }) => part !== 'todo');
-  const picture = html`${writtenBlock(written, summary)}${warningList(result.warnings.map(withoutCommandLineAdvice))}`;
+  const picture = html`${writtenBlock(written, summary)}${warningList(result.warnings)}`;
   return answerScreen({ ...summary, statements }, view, { picture });
 }
 

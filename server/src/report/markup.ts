@@ -1,7 +1,6 @@
 /** This module builds HTML with escaping, and formats the sentences that a page shows. */
 
 import { sanitize } from '#core/base';
-import { mentionsCommandLine, sentencesOf } from './sentences';
 
 /** Text that is safe to insert as markup. Create it only with `html` or `trusted`, so that all other text is escaped. */
 export class Markup {
@@ -28,27 +27,9 @@ export function trusted(text: string): Markup {
 const amountPattern =
   /(month \d+|\d[\d,.]* (?:%|ms|s|min|h|days|months|cores|[kKMGTP]?i?B|秒|分钟|小时|天|核|个月)(?![A-Za-z]))/;
 
-/**
- * Formats a text. Text between backticks becomes code, and a number is kept on one line with its unit. Sentences that
- * name a `regionwise` command are marked with `<!--shell-->` comments, so that they can be dropped later.
- */
+/** Formats a text. Text between backticks becomes code, and a number is kept on one line with its unit. */
 export function prose(text: string): Markup {
-  if (!mentionsCommandLine(text)) return typeset(text);
-  return html`${sentencesOf(text).map((sentence) => (mentionsCommandLine(sentence) ? html`<!--shell-->${typeset(sentence)}<!--/shell-->` : typeset(sentence)))}`;
-}
-
-/**
- * Keeps or drops the sentences that `prose` marked because they name `regionwise` commands. A page that is saved as a
- * file keeps them. An editor's page drops them, along with list items and paragraphs that have no other sentence.
- */
-export function resolveShellSentences(page: Markup, isSaved: boolean): Markup {
-  const markedSentences =
-    /<(li|p)>(?:<!--shell-->(?:(?!<!--).)*<!--\/shell-->)+<\/\1>|<!--shell-->.*?<!--\/shell-->/gs;
-  return new Markup(page.text.replace(isSaved ? /<!--\/?shell-->/g : markedSentences, ''));
-}
-
-/** Formats code and amounts. `split` puts the captured matches at the odd indexes. */
-function typeset(text: string): Markup {
+  // `split` puts the captured matches at the odd indexes.
   const withUnbrokenAmounts = (part: string) =>
     part
       .split(amountPattern)

@@ -9,7 +9,7 @@ import { clusterSection, tabHeadlinesOf, tabNames } from './cluster';
 import type { ProposedReport } from './compare/version';
 import { findingList } from './findings';
 import type { Links, View } from './links';
-import { html, type Markup, prose, resolveShellSentences, trusted } from './markup';
+import { html, type Markup, prose, trusted } from './markup';
 import { statusSign } from './screen/heading';
 import { pageScript } from './script';
 import { pageStyle } from './style';
@@ -81,21 +81,11 @@ ${hasOneCluster ? sections : html`${listSection}${sections}`}
 <p class="notice" role="status"></p>
 <footer>Regionwise ${madeBy.version}${madeBy.command && html` · <code>${madeBy.command}</code>`}</footer>
 </main>`;
-  const isSaved = links.hrefOf !== undefined;
-  return wholePage(data.title, language, pageStyle, body, isSaved);
+  return wholePage(data.title, language, pageStyle, body);
 }
 
-/**
- * Wraps a body in a complete HTML document. `isSaved` is true for a page that is written to a file. Otherwise the page
- * is for an editor, and sentences that mention `regionwise` shell commands are removed.
- */
-export function wholePage(
-  title: string,
-  language: Language,
-  style: string,
-  body: Markup,
-  isSaved = false,
-): string {
+/** Wraps a body in a complete HTML document. */
+export function wholePage(title: string, language: Language, style: string, body: Markup): string {
   const page = html`<!doctype html>
 <html lang="${translate(trAs('language tag of HTML', 'en'), language)}">
 <head>
@@ -107,7 +97,7 @@ export function wholePage(
 <style nonce="${trusted(noncePlaceholder)}">${trusted(style)}</style>
 </head>
 <body>
-${resolveShellSentences(body, isSaved)}
+${body}
 <script nonce="${trusted(noncePlaceholder)}">${trusted(pageScript())}</script>
 </body>
 </html>

@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert';
+import type { Language } from '#core/base';
 import { reportPage } from '#server/report/page';
 import { reportData, textOf, topologyText } from './fixture';
 
@@ -53,9 +54,9 @@ describe('a cut in the drawing', () => {
     it(`shows ${name}`, () => assert.deepEqual(drawn(text, fail), [links, marks, states]));
 
   it('names the flag for PD’s leader only in a saved page, and has buttons for links only in an editor', () => {
-    const data = reportData(threeZones, { fail: 'link=z1:z2' });
+    const data = (language: Language) => reportData(threeZones, { fail: 'link=z1:z2', language });
     const has = (page: string) => ['--pd-leader', 'data-fail="link='].map((text) => page.includes(text));
-    assert.deepEqual(has(reportPage(data, { hrefOf: () => undefined })), [true, false]);
-    assert.deepEqual(has(reportPage(data)), [false, true]);
+    assert.deepEqual(has(reportPage(data('en'), { hrefOf: () => undefined })), [true, false]);
+    assert.deepEqual(has(reportPage(data('en-x-editor'))), [false, true]);
   });
 });

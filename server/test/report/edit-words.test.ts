@@ -1,6 +1,5 @@
 import { strict as assert } from 'node:assert';
 import { titleOfEdit, withEditsInWords } from '#server/report/compare/edit-words';
-import { withoutKeyRemarks } from '#server/report/sentences';
 
 describe('the words of a page', () => {
   for (const [edit, title] of [
@@ -18,15 +17,7 @@ describe('the words of a page', () => {
 
   for (const [text, wanted] of [
     ['They stay. Use `place pd dc=a,b`.', 'They stay. Use “Place PD in a, b”.'],
-    ['It is corrected. To get new machines, use `move`.', 'It is corrected.'],
-    ['PD stays. Use `remove N pd`.', 'PD stays.'],
     ['It is wrong. Write `orders-lake`.', 'It is wrong. Write `orders-lake`.'],
   ] as const)
     it(`have no edit to type in: ${text}`, () => assert.equal(withEditsInWords(text, 'en'), wanted));
-
-  for (const [text, wanted] of [
-    ['Assumes zones (`hosts`); disks (2 TB).', 'Assumes zones; disks (2 TB).'],
-    ['假定可用区（`hosts`）。', '假定可用区。'],
-  ] as const)
-    it(`have no key in: ${text}`, () => assert.equal(withoutKeyRemarks(text), wanted));
 });

@@ -8,7 +8,6 @@ import { change } from '#core/index';
 import { changePage } from '#server/report/change-page';
 import { importPage } from '#server/report/import-page';
 import { reportPage } from '#server/report/page';
-import { withoutCommandLineAdvice } from '#server/report/sentences';
 import { eachValueOnce } from '../../../tools/mocha/combinations';
 import { display } from '../pasted';
 import { reportData, textOf, topologyText } from './fixture';
@@ -24,7 +23,7 @@ const read = (path: string) => ({ path, text: readFileSync(path, 'utf8') });
 describe('the editor names no command of Regionwise', () => {
   const folders = readdirSync('samples', { withFileTypes: true }).filter((entry) => entry.isDirectory());
   const samples = folders.map(({ name }) => name).filter((name) => name !== 'changes');
-  for (const [name, language] of eachValueOnce(samples, ['en', 'zh-cn'] as const)) {
+  for (const [name, language] of eachValueOnce(samples, ['en-x-editor', 'zh-cn-x-editor'] as const)) {
     it(`in the report and the diagnostics of ${name}, in ${language}`, () => {
       const files = readdirSync(`samples/${name}`, { recursive: true, encoding: 'utf8' })
         .filter((path) => /\.(?:yaml|json|sql)$/.test(path) && !/scenario|scale-out/.test(path))
@@ -43,17 +42,17 @@ describe('the editor names no command of Regionwise', () => {
       for (const { message } of data.clusters
         .flatMap(({ file, otherFiles }) => [file, ...otherFiles])
         .flatMap(({ findings }) => findings))
-        assert.doesNotMatch(withoutCommandLineAdvice(message), /regionwise [a-z]/);
+        assert.doesNotMatch(message, /regionwise [a-z]/);
     });
   }
 
   it('in the page of an import or of a change', () => {
-    const imported = importFiles([{ path: 'pasted', text: display }], { language: 'en' });
+    const imported = importFiles([{ path: 'pasted', text: display }], { language: 'en-x-editor' });
     const planned = change([read('samples/changes/today.yaml')], [read('samples/changes/add-stores.yaml')], {
       language: 'en',
     });
     assert.ok(imported.ok && planned.ok);
-    const page = importPage(imported.result.result, false, 'en');
+    const page = importPage(imported.result.result, false, 'en-x-editor');
     assert.match(page, /tiup ctl:v8\.5\.0 pd -u http:\/\/10\.8\.1\.1:2379 store.*data-ask="size"/s);
     assert.deepEqual([...deadEnds(page), ...deadEnds(changePage(planned.result, 'en'))], []);
   });
@@ -63,15 +62,4 @@ describe('the editor names no command of Regionwise', () => {
     assert.match(reportPage(data), /class="act" data-simulate="zone=z\d/);
     assert.match(textOf(reportPage(data, { hrefOf: () => undefined })), /regionwise \w+ \S+ --fail zone=z\d/);
   });
-
-  for (const [text, wanted] of [
-    ['Add 3 TiKV now. `regionwise size` shows the figures.', 'Add 3 TiKV now.'],
-    ['请先修正新文件。`regionwise check` 会指出位置。', '请先修正新文件。'],
-    ['One. Give it with --qps. Three.\n\n- Four', 'One. Three.\n\n- Four'],
-    [
-      'regionwise size/a.yaml is empty. Do not use --force.',
-      'regionwise size/a.yaml is empty. Do not use --force.',
-    ],
-  ] as const)
-    it(`in ${JSON.stringify(text)}`, () => assert.equal(withoutCommandLineAdvice(text), wanted));
 });

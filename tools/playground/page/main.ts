@@ -1,6 +1,6 @@
 import { hoverTooltips, LSPClient, renameKeymap, serverCompletion } from '@codemirror/lsp-client';
 import { keymap } from '@codemirror/view';
-import type { Language } from '#core/base/messages/message';
+import type { BaseLanguage } from '#core/base';
 import { Actions } from '../../../extension/webview/acts/actions';
 import { type DesignAnswer, newClusterWish } from '../../../server/src/protocol/design';
 import { type ImportAnswer, type ImportParams, importRequest } from '../../../server/src/protocol/import';
@@ -30,7 +30,7 @@ import { startServer } from './server';
 /** A question may take as long as it needs: a newer one gives it up. */
 const timeout = 600_000;
 
-let language: Language = /^zh/i.test(navigator.language) ? 'zh-cn' : 'en';
+let language: BaseLanguage = /^zh/i.test(navigator.language) ? 'zh-cn' : 'en';
 const say = (word: Word): string => words[word][language];
 let samples: readonly Sample[] = [];
 const menu = byId<HTMLSelectElement>('samples');

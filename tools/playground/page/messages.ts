@@ -1,4 +1,4 @@
-import type { Language } from '#core/base/messages/message';
+import type { BaseLanguage } from '#core/base';
 
 /** What the page itself says. Elements of the document name theirs in `data-word`. */
 export const words = {
@@ -43,12 +43,12 @@ export const words = {
     en: 'Your text stays in this page',
     'zh-cn': '文本只留在本页面',
   },
-} as const satisfies Readonly<Record<string, Readonly<Record<Language, string>>>>;
+} as const satisfies Readonly<Record<string, Readonly<Record<BaseLanguage, string>>>>;
 
 export type Word = keyof typeof words;
 
 /** Puts all words of the document into a language. */
-export function translate(language: Language): void {
+export function translate(language: BaseLanguage): void {
   document.documentElement.lang = language === 'zh-cn' ? 'zh-Hans' : 'en';
   for (const element of document.querySelectorAll<HTMLElement>('[data-word]')) {
     element.textContent = words[element.dataset.word as Word][language];

@@ -1,4 +1,4 @@
-import type { Language } from '#core/base/messages/message';
+import type { BaseLanguage } from '#core/base';
 
 /** A file in the editor. */
 export interface TextFile {
@@ -10,7 +10,7 @@ export interface TextFile {
 /** A cluster to try: a folder of `samples`. */
 export interface Sample {
   readonly name: string;
-  readonly about: Readonly<Record<Language, string>>;
+  readonly about: Readonly<Record<BaseLanguage, string>>;
   /** The first describes the cluster. */
   readonly files: readonly TextFile[];
 }

@@ -32,7 +32,7 @@ const reasons = {
   disks: tr('The limit depends on the size of the disks. State hardware.tikv.disk in the plan file.'),
   cores: tr('The limit depends on the cores. State hardware.{role}.cpu in the plan file.'),
   textbook: tr('The profile textbook does not size TiKV’s CPU. Run this with --set profile=physical.'),
-  noRoom: tr('These nodes have no capacity to watch. `regionwise size` says why.'),
+  noRoom: tr('These nodes have no capacity to watch.<cli> `regionwise size` says why.</cli>'),
 };
 
 const risks = {

@@ -72,7 +72,7 @@ const refusals = {
   outage: {
     reason: tr('{cause} No change is safe before the service is back.'),
     instead: tr(
-      'Bring back the nodes that can still start. Do not scale in any node. For nodes that can never start again, follow the recovery that `regionwise why` prints. Then save the pd-ctl output again.',
+      'Bring back the nodes that can still start. Do not scale in any node.<cli> For nodes that can never start again, follow the recovery that `regionwise why` prints.</cli> Then save the pd-ctl output again.',
     ),
   },
 } satisfies Record<string, RefusalKind>;

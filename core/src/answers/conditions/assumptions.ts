@@ -4,7 +4,7 @@
  */
 
 import { type Role, roleName } from '../../base/facts/roles';
-import { type Arguments, message, type Template, tr } from '../../base/messages/message';
+import { type Arguments, type Template, tr } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
 import { find } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
@@ -17,47 +17,68 @@ import { guessedMachines } from '../../model/description/nodes';
 import { mustPodsBeApart } from '../../model/description/pods-apart';
 import type { Service } from '../../model/results/service';
 import type { Topic } from '../../model/results/statements/remark';
-import type { Assumption } from '../../model/results/verdict';
+import { type Assumption, shownAssumption } from '../../model/results/verdict';
 import { scopeName } from '../../model/sizing/components';
 import { statedFillOf } from '../../model/sizing/measured/stated-fill';
 
 const messages = {
-  noTidb: tr('The files list no TiDB server, so one is assumed to stay up.'),
-  ownNodes: tr('Each Pod is assumed to have a Node of its own. Check with `{source}`.'),
-  guessedNodes: tr('The Node on which each Pod runs is guessed. Check with `{source}`.'),
-  bySubnet: tr(
-    'The zones of some machines are guessed from their subnets. To confirm them, set `hosts` in the plan file.',
-  ),
-  threeZones: tr('The Nodes are assumed to be in three zones. To name them, set `sites` in the plan file.'),
-  anySite: tr(
-    'No file gives the site of {roles}, so any site is assumed possible. To state it, set `{source}` in the plan file.',
-  ),
-  leaving: tr('The stores with `offline: true` are assumed to be leaving. Check with `{source}`.'),
-  roundRobinZones: tr('The Pods are assumed to be spread over the zones round-robin. Check with `{source}`.'),
-  equalDisks: tr('All TiKV disks are assumed to have the same size. To state it, set `hardware.tikv.disk`.'),
-  room: tr('The TiKV disks are assumed to have room for the data. To check that, set `hardware.tikv.disk`.'),
-  load: tr('The remaining {scopes} are assumed to carry the load. To check that, set `{source}`.'),
+  noTidb: [tr('The files list no TiDB server, so one is assumed to stay up.')],
+  ownNodes: [tr('Each Pod is assumed to have a Node of its own.'), tr('Check with `{source}`.')],
+  guessedNodes: [tr('The Node on which each Pod runs is guessed.'), tr('Check with `{source}`.')],
+  bySubnet: [
+    tr('The zones of some machines are guessed from their subnets.'),
+    tr('To confirm them, set `hosts` in the plan file.'),
+  ],
+  threeZones: [
+    tr('The Nodes are assumed to be in three zones.'),
+    tr('To name them, set `sites` in the plan file.'),
+  ],
+  anySite: [
+    tr('No file gives the site of {roles}, so any site is assumed possible.'),
+    tr('To state it, set `{source}` in the plan file.'),
+  ],
+  leaving: [tr('The stores with `offline: true` are assumed to be leaving.'), tr('Check with `{source}`.')],
+  roundRobinZones: [
+    tr('The Pods are assumed to be spread over the zones round-robin.'),
+    tr('Check with `{source}`.'),
+  ],
+  equalDisks: [
+    tr('All TiKV disks are assumed to have the same size.'),
+    tr('To state it, set `hardware.tikv.disk`.'),
+  ],
+  room: [
+    tr('The TiKV disks are assumed to have room for the data.'),
+    tr('To check that, set `hardware.tikv.disk`.'),
+  ],
+  load: [tr('The remaining {scopes} are assumed to carry the load.'), tr('To check that, set `{source}`.')],
 };
 
 /** The command that shows the states of Pods and their Nodes. */
 const podsSource = 'kubectl get pods -o wide';
 
 /** The sentences for facts of `unknown` standing. Each states the default that is assumed. */
-const defaults: Partial<Record<Fact, Template>> = {
-  replicas: tr('PD is assumed to keep 3 replicas. Check with `{source}`.'),
-  policies: tr(
-    'The tables’ placement policies are assumed to keep the default rules. Check with `{source}`.',
-  ),
-  storeStates: tr('All stores are assumed to be up. Check with `{source}`.'),
-  memberStates: tr('All PD members are assumed to be up. Check with `{source}`.'),
-  storeLabels: tr(
-    'The stores’ labels are unknown, so it is assumed that no two machines fail together. Check with `{source}`.',
-  ),
+const defaults: Partial<Record<Fact, Template[]>> = {
+  replicas: [tr('PD is assumed to keep 3 replicas.'), tr('Check with `{source}`.')],
+  policies: [
+    tr('The tables’ placement policies are assumed to keep the default rules.'),
+    tr('Check with `{source}`.'),
+  ],
+  storeStates: [tr('All stores are assumed to be up.'), tr('Check with `{source}`.')],
+  memberStates: [tr('All PD members are assumed to be up.'), tr('Check with `{source}`.')],
+  storeLabels: [
+    tr('The stores’ labels are unknown, so it is assumed that no two machines fail together.'),
+    tr('Check with `{source}`.'),
+  ],
 };
 
 /** Returns an assumption that the verdict shows. Its sentences may name the first source. */
-function shown(topic: Topic, template: Template, sources: readonly string[], args?: Arguments): Assumption {
-  return { sources, shown: { topic, text: message(template, { source: sources[0] ?? '', ...args }) } };
+function shown(
+  topic: Topic,
+  sentences: Template[],
+  sources: readonly string[],
+  args?: Arguments,
+): Assumption {
+  return { sources, shown: shownAssumption(topic, sentences, { source: sources[0] ?? '', ...args }) };
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Decides whether TiFlash still answers queries after a loss. */
 
-import { message, tr } from '../../base/messages/message';
+import { tr } from '../../base/messages/message';
 import type { Rule } from '../../engines/placement/model/rule';
 import { isForTiflash } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
@@ -9,16 +9,17 @@ import { domainOf, type Node } from '../../model/description/nodes';
 import { holdsRegions } from '../../model/description/stores';
 import { defaultTiflashReplicas } from '../../model/description/tiflash/spread';
 import { isBucket } from '../../model/results/bucket';
-import type { Assumption } from '../../model/results/verdict';
+import { type Assumption, shownAssumption } from '../../model/results/verdict';
 import { assumedFacts } from './assumptions';
 import type { AfterLoss } from './breaches';
 
 /** The number of TiFlash replicas that a table has, and the location labels that keep the replicas apart. */
 type Replicas = Pick<Rule, 'count' | 'locationLabels'>;
 
-const keptApart = tr(
-  'The TiFlash replicas are assumed to be set with LOCATION LABELS. Check in `information_schema.tiflash_replica`.',
-);
+const keptApart = [
+  tr('The TiFlash replicas are assumed to be set with LOCATION LABELS.'),
+  tr('Check in `information_schema.tiflash_replica`.'),
+];
 
 /**
  * Returns TiFlash's state after a loss. `nodes` are all TiFlash nodes. The nodes in `possiblyLost` have no known
@@ -65,7 +66,7 @@ export function tiflashAssumptions(
       ? [
           {
             sources: [factSources.rules],
-            shown: { topic: 'tiflash:labels' as const, text: message(keptApart) },
+            shown: shownAssumption('tiflash:labels', keptApart),
           },
         ]
       : []),

@@ -210,7 +210,7 @@ export function withOutageFirst<Result extends Unrendered<Warned>>(
 }
 
 const listAgain = tr(
-  'Some stores have not reported to this PD leader, so PD may just have restarted. List them again in a minute. If they are gone for good, `regionwise simulate` on the topology shows the recovery.',
+  'Some stores have not reported to this PD leader, so PD may just have restarted. List them again in a minute.<cli> If they are gone for good, `regionwise simulate` on the topology shows the recovery.</cli>',
 );
 
 /** A new PD leader shows a healthy store as Disconnected until its first heartbeat, which is no reason for a recovery. */

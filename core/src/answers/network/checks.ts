@@ -7,7 +7,13 @@ import type { FailedDomain } from '../../model/description/failures/failed-domai
 import { unknownEnds } from '../../model/network/link-names';
 import type { Network } from '../../model/network/network';
 import { isNamed } from '../../model/network/sites';
-import { type Assumption, type Check, type Trouble, trouble } from '../../model/results/verdict';
+import {
+  type Assumption,
+  type Check,
+  shownAssumption,
+  type Trouble,
+  trouble,
+} from '../../model/results/verdict';
 import { busyLinkCheck } from '../conditions/busy-link';
 import { serviceChecks } from '../simulate/outcome';
 
@@ -17,15 +23,18 @@ const messages = {
   unknownSite: tr('network.links names the unknown site “{name}”, so that entry is ignored'),
   unknownZone: tr('workload.zone names the unknown site “{name}”, so it is ignored'),
   ignored: tr('An entry of network.links is ignored'),
-  region: tr(
-    'A round trip between regions is assumed to take {time}. Measure it with ping, and set `network.links`.',
-  ),
-  zone: tr(
-    'A round trip between zones is assumed to take {time}. Measure it with ping, and set `network.links`.',
-  ),
-  host: tr(
-    'A round trip between two machines is assumed to take {time}. Measure it with ping, and set `network.host`.',
-  ),
+  region: [
+    tr('A round trip between regions is assumed to take {time}.'),
+    tr('Measure it with ping, and set `network.links`.'),
+  ],
+  zone: [
+    tr('A round trip between zones is assumed to take {time}.'),
+    tr('Measure it with ping, and set `network.links`.'),
+  ],
+  host: [
+    tr('A round trip between two machines is assumed to take {time}.'),
+    tr('Measure it with ping, and set `network.host`.'),
+  ],
 };
 
 /** Returns the judge's conditions on whether service continues without the domains `down`. */
@@ -75,9 +84,6 @@ function assumedRoundTrip({ sites, links }: Network): Assumption[] {
     .slice(0, 1)
     .map(({ level, roundTripMs }) => ({
       sources: [`network.${level}`],
-      shown: {
-        topic: 'links:round-trip',
-        text: message(messages[level], { time: printWait(roundTripMs.mid) }),
-      },
+      shown: shownAssumption('links:round-trip', messages[level], { time: printWait(roundTripMs.mid) }),
     }));
 }

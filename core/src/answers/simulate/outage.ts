@@ -5,7 +5,7 @@
 
 import { sum } from '../../base/collections/sum';
 import { majority } from '../../base/facts/majority';
-import { localized, type Message, message, type Template, tr } from '../../base/messages/message';
+import { isEnglish, localized, type Message, message, type Template, tr } from '../../base/messages/message';
 import { abbreviatedList } from '../../base/messages/name-lists';
 import { paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
@@ -287,5 +287,5 @@ function namesIn(parts: readonly DownPart[]): Message {
 }
 
 function numberName(count: number): Message {
-  return localized((language) => (language === 'en' ? englishNumbers[count] : undefined) ?? String(count));
+  return localized((language) => (isEnglish(language) ? englishNumbers[count] : undefined) ?? String(count));
 }

@@ -20,6 +20,7 @@ import type { SizeResult } from '../../model/results/size-result';
 import {
   type Assumption,
   type Check,
+  shownAssumption,
   type Trouble,
   trouble,
   verdictOf,
@@ -61,7 +62,7 @@ const messages = {
     short: tr('Misses {goal}'),
   },
   noServers: tr('Cannot tell whether the nodes are enough, because the files list no TiDB'),
-  empty: tr('It is assumed that the database starts empty. If it has data, set `workload.data`.'),
+  empty: [tr('It is assumed that the database starts empty.'), tr('If it has data, set `workload.data`.')],
   hardware: {
     ...tr('Cannot tell whether the nodes are enough, because disks or cores are unknown'),
     short: tr('Disks or cores are unknown'),
@@ -243,7 +244,7 @@ export function sizeChecks(
           ? [
               {
                 sources: ['workload.data'],
-                shown: { topic: 'data:empty' as const, text: message(messages.empty) },
+                shown: shownAssumption('data:empty', messages.empty),
               },
             ]
           : []),

@@ -20,7 +20,9 @@ const messages = {
   spread: tr(
     'Spread the TiKV Pods evenly over the zones with `{key}` in the manifest, or save the output of `pd-ctl store` as state/store.json.',
   ),
-  idle: tr('Make the spread over the zones select the TiKV Pods. `regionwise check` shows why it does not.'),
+  idle: tr(
+    'Make the spread over the zones select the TiKV Pods.<cli> `regionwise check` shows why it does not.</cli>',
+  ),
   dump: tr(
     'Save the output of `pd-ctl store` as state/store.json beside the manifest. It has the labels of the stores.',
   ),

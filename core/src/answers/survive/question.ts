@@ -37,7 +37,7 @@ export interface SafetyQuestion {
 }
 
 const s3IsNoNode = tr(
-  '`--down` takes nodes. To see what the loss of S3 does, run `regionwise simulate --fail s3`.',
+  '`--down` takes nodes.<cli> To see what the loss of S3 does, run `regionwise simulate --fail s3`.</cli>',
 );
 
 const noLevel = tr('This cluster has no level “{level}”. Available: {known}.');

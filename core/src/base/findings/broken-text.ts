@@ -17,7 +17,7 @@ interface InputFile {
 
 const messages = {
   syntax: tr('{path}, line {line}: {problem} Correct this first.'),
-  empty: tr('{path} is empty. Write a topology into it. `regionwise new` can make one.'),
+  empty: tr('{path} is empty. Write a topology into it.<cli> `regionwise new` can make one.</cli>'),
   emptyInput: tr('Standard input is empty. Check that the command before the pipe prints something.'),
 };
 

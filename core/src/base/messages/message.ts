@@ -4,7 +4,7 @@
  */
 
 import { coverAddresses } from '../secrets/patterns/addresses';
-import { catalogueKey, type Language, translationOf } from './catalogues';
+import { baseLanguageOf, catalogueKey, type Language, translationOf } from './catalogues';
 import { filledInChinese } from './chinese';
 import { sanitizeLine } from './sanitize';
 import { withSingulars } from './singular';
@@ -44,10 +44,21 @@ type Parts = Readonly<Record<string, string | number | Template>>;
 /**
  * Marks an English text for translation. It must be a string literal, so that the translations can be checked against
  * the code. `parts` fills some holes immediately, with constants or other templates. Text from a user's file belongs
- * in a message's arguments instead.
+ * in a message's arguments instead. Advice that only helps on the command line stands between `<cli>` and `</cli>`.
  */
 export function tr(en: string, parts?: Parts): Template {
-  return parts === undefined ? { en } : withParts({ en }, parts);
+  const template = en.includes('<cli>') ? withCliAdvice({ en }) : { en };
+  return parts === undefined ? template : withParts(template, parts);
+}
+
+/** Returns a template that has its advice for the command line in every language but an editor's. */
+function withCliAdvice(tagged: Template): Template {
+  return composed((language) =>
+    translate(tagged, language).replace(
+      /<cli>(.*?)<\/cli>/g,
+      baseLanguageOf(language) === language ? '$1' : '',
+    ),
+  );
 }
 
 /** Works like `tr`, for an English text with several translations. `context` says what the text means here. */
@@ -82,7 +93,13 @@ export function translate(template: Template | undefined, language: Language): s
   if (template === undefined) return undefined;
   if (language === 'en') return template.en;
   if (template.compose !== undefined) return template.compose(language);
-  return translationOf(catalogueKey(template.en, template.context), language) ?? template.en;
+  const base = baseLanguageOf(language);
+  if (base === 'en') return template.en;
+  return translationOf(catalogueKey(template.en, template.context), base) ?? template.en;
+}
+
+export function isEnglish(language: Language): boolean {
+  return language === 'en' || baseLanguageOf(language) === 'en';
 }
 
 /** The values for a template's holes. A nested message is rendered in the reader's language. */
@@ -118,8 +135,9 @@ export function render(wording: Wording, language: Language): string {
     const valueText = typeof value === 'number' ? String(value) : render(value, language);
     return hole.endsWith(termHoleEnding) ? withTerms(valueText, language) : valueText;
   };
-  if (language !== 'en') return filledInChinese(translate(template, language), holePattern, textOf);
-  const text = withSingulars(template.en, args);
+  const unfilled = translate(template, language);
+  if (!isEnglish(language)) return filledInChinese(unfilled, holePattern, textOf);
+  const text = withSingulars(unfilled, args);
   return text.replace(holePattern, (hole, name: string, at: number) => {
     const valueText = textOf(hole, name) ?? hole;
     // An `s` after a hole makes an English plural, as in `two {level}s`. So `city` must become `citie`.

@@ -15,6 +15,7 @@ import type { Network } from '../../model/network/network';
 import { levelWord } from '../../model/results/names';
 import { addedCost } from '../../model/results/proposal/added-cost';
 import type { BalanceLine, BriefPoint, OptionBrief } from '../../model/results/proposal/option-brief';
+import { assumedFacts } from '../../model/results/verdict';
 import { assumptionTexts } from '../../model/sizing/assumptions';
 import type { Subject } from '../../model/sizing/subject';
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
@@ -75,8 +76,8 @@ export function briefOf(
       ...points('limit', ...withoutRepeats(limits[index - 1] ?? [])),
     ],
     assumptions: [
-      ...points('survival', prospects.survival.assumes),
-      ...points('capacity', prospects.size.outcome.assumes),
+      ...points('survival', ...assumedFacts(prospects.survival)),
+      ...points('capacity', ...assumedFacts(prospects.size.outcome)),
       ...points('benchmarks', prospects.mostQps !== null && !isCpuMeasured && message(messages.benchmarks)),
       ...points('round-trip', ...(prospects.writeMs || distantSites ? roundTrips(described.network) : [])),
       ...points('prices', priceFacts(described).priceSource),

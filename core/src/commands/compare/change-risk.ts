@@ -6,7 +6,7 @@ import type { ChangeResult } from '../../model/results/proposal/change-result';
 /** `change` words these conditions with figures that a comparison has in another measure, or not at all. */
 const ownWords = {
   room: tr('It works only if the data fits, so check the disk usage first.'),
-  files: tr('The files have problems, which `regionwise check` lists.'),
+  files: tr('The files have problems<cli>, which `regionwise check` lists</cli>.'),
 };
 
 /** Returns the first risk or doubt of a change plan, or undefined if it has none or is refused. */

@@ -38,11 +38,11 @@ import { columnGaps, gapsBesideTopology } from './paste-gaps';
 const messages = {
   missing: tr('The input lacks {what}. {how}'),
   noNodes: tr(
-    '{paths} names no TiKV or PD. Add the output of `tiup cluster display`, or run `regionwise import` and then `regionwise design` for a new cluster.',
+    '{paths} names no TiKV or PD. Add the output of `tiup cluster display`<cli>, or run `regionwise import` and then `regionwise design` for a new cluster</cli>.',
   ),
   severalPlans: tr('Saved output can be used with only one plan file. Choose one of {paths}.'),
   sectionNotMerged: tr(
-    '`{key}` is taken from {path} alone. To combine it with the saved output, run `regionwise import` and edit the plan file that it writes.',
+    '`{key}` is taken from {path} alone.<cli> To combine it with the saved output, run `regionwise import` and edit the plan file that it writes.</cli>',
   ),
 };
 

@@ -13,7 +13,7 @@ import { type AnswerOutcome, markOf } from '../../model/results/outcome';
 import { catalogue } from '../../rules/catalogue';
 import type { Proposal } from '../../workspace/proposal/proposal';
 
-const cure = tr('Fix {paths} first: {fixes}. `regionwise check` gives the line and the reason.');
+const cure = tr('Fix {paths} first: {fixes}.<cli> `regionwise check` gives the line and the reason.</cli>');
 
 /** The families of the rules about where the replicas go. */
 const placingCodes = /^(policies|placement-rules|replicas|labels)\//;

@@ -13,7 +13,7 @@ import type { Proposal } from '../../workspace/proposal/proposal';
 const messages = {
   standIns: tr('Replace the placeholder addresses ({addresses}) with those of your new machines.'),
   guessed: tr(
-    'The locations of {addresses} are guessed from the subnets of stores that leave, so the new files will not show them. State them with the edit `place`.',
+    'The locations of {addresses} are guessed from the subnets of stores that leave, so the new files will not show them.<cli> State them with the edit `place`.</cli>',
   ),
   removed: tr('These {name} are removed: {addresses}.'),
 };

@@ -53,7 +53,7 @@ const messages = {
   noDisks: tr('{drawback} Faster disks were not found to help.'),
   openQuorum: tr('This remains open afterwards: {reason}.'),
   untried: tr(
-    'The new nodes could not be tried in these files. `regionwise design --from` plans a larger cluster.',
+    'The new nodes could not be tried in these files.<cli> `regionwise design --from` plans a larger cluster.</cli>',
   ),
 };
 

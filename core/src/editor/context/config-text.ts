@@ -2,7 +2,14 @@
 
 import { roleName } from '../../base/facts/roles';
 import { codeSpan, escapeMarkdown } from '../../base/messages/markdown';
-import { formatIn, type Language, type Template, tr, translate } from '../../base/messages/message';
+import {
+  formatIn,
+  isEnglish,
+  type Language,
+  type Template,
+  tr,
+  translate,
+} from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import type { ConfigHelp } from '../../input/config/help';
 import { hazardOf } from '../../input/schemas/changes/hazards';
@@ -109,7 +116,7 @@ function printDefault(defaultValue: ConfigDefault): string | undefined {
 
 function meaningSentence(meaning: Template, language: Language): string {
   const text = translate(meaning, language);
-  return language === 'en' ? asEnglishSentence(text) : text + punctuation(language).stop;
+  return isEnglish(language) ? asEnglishSentence(text) : text + punctuation(language).stop;
 }
 
 function asEnglishSentence(text: string): string {

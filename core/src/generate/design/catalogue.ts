@@ -15,7 +15,7 @@ export type Hardware = Pick<
 >;
 
 export const relativeCostsNote = tr(
-  'Costs are relative, not prices. For prices, use --catalogue aws or list machines in a plan file.',
+  'Costs are relative, not prices.<cli> For prices, use --catalogue aws or list machines in a plan file.</cli>',
 );
 
 export const costPoints = tr('A core, 8 GiB of memory and 250 GB of disk count 1 point each.');

@@ -24,10 +24,14 @@ import { readWish } from './wish';
 
 const messages = {
   machines: tr(
-    'The QPS decides the number of machines. Leave out --machines, or add workload.qps to the plan file and run `regionwise size`.',
+    'The QPS decides the number of machines.<cli> Leave out --machines, or add workload.qps to the plan file and run `regionwise size`.</cli>',
   ),
-  zones: tr('On Kubernetes, the QPS decides the number of Pods only in three zones or more. Add --zones 3.'),
-  cheapest: tr('This is the cheapest cluster. `regionwise design` compares it with a recommended one.'),
+  zones: tr(
+    'On Kubernetes, the QPS decides the number of Pods only in three zones or more.<cli> Add --zones 3.</cli>',
+  ),
+  cheapest: tr(
+    'This is the cheapest cluster.<cli> `regionwise design` compares it with a recommended one.</cli>',
+  ),
   nothing: tr('No cluster is enough. {what}: {reason}'),
 };
 

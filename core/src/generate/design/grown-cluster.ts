@@ -52,7 +52,7 @@ import { hasPrices, readWish, rebuildChanges, survivedLevelOf, type Wish, withPl
 
 const messages = {
   what: tr('More nodes for {path}'),
-  errors: tr('{path} has errors. Fix them first: regionwise check {path}'),
+  errors: tr('{path} has errors. Fix them first<cli>: regionwise check {path}</cli>'),
   cannotAdd: tr('These files cannot take more nodes'),
   stock: tr('It needs {count} machines of type {machine} in total, but only {available} are available'),
   site: tr('It needs nodes in {zone}, which is not among `sites`'),

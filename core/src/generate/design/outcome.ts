@@ -51,8 +51,12 @@ const messages = {
     'The design is only {share} likely to be enough for {horizon} months. The main risk is {name} {resource}.',
   ),
   undecidedStart: tr('{reason}, because there are too many placements to try.'),
-  noQps: tr('The QPS is unknown, so only the data decides the counts. Give it with --qps or workload.qps.'),
-  earlierWarnings: tr('The topology had warnings before, and still has them. `regionwise check` lists them.'),
+  noQps: tr(
+    'The QPS is unknown, so only the data decides the counts. Give it with <cli>--qps or </cli>workload.qps.',
+  ),
+  earlierWarnings: tr(
+    'The topology had warnings before, and still has them.<cli> `regionwise check` lists them.</cli>',
+  ),
 };
 
 /** Returns true for a finding about PD's limit on Regions. Adding nodes does not raise that limit. */

@@ -27,7 +27,7 @@ const messages = {
   compete: tr(
     'TiKV, TiDB and PD share the machines, and compete for their cores and disks. The topology limits the memory of each node.',
   ),
-  tests: tr('For tests, `--environment test` gives a cluster for {cost}.'),
+  tests: tr('A cluster for tests costs {cost}.<cli> To get it, add `--environment test`.</cli>'),
   tooFew: tr(
     'Too few machines are available to give each node its own, so the nodes share them and compete for their cores and disks. The topology limits the memory of each node.',
   ),

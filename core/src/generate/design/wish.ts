@@ -112,7 +112,7 @@ export interface Wish {
 const messages = {
   located: tr('{where}: {problem}'),
   topology: tr(
-    '{path} is not a plan file. To add nodes to this cluster: regionwise design PLAN --from {path}',
+    '{path} is not a plan file.<cli> To add nodes to this cluster: regionwise design PLAN --from {path}</cli>',
   ),
   rto: tr(
     'A cluster that survives no failure cannot recover in time. Remove objectives.rto, or set objectives.survive to host.',

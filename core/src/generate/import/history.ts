@@ -40,7 +40,7 @@ const messages = {
   scaled: tr('{what}, scaled from {replicas} replicas to 3'),
   leftOut: tr('Not counted as used space: {names}.'),
   otherFiles: tr('the size of the disks − available − used'),
-  force: tr('If the history is right, add --force.'),
+  force: tr('{refusal}<cli> If the history is right, add --force.</cli>'),
   future: tr('The history ends on {day}, which is after today. Check its dates.'),
   outdated: tr('The history ends on {day}. The amount in the plan file is newer, and stays.'),
 };
@@ -96,7 +96,7 @@ export function importHistory(
   if (refusal?.wayOut && !force)
     return {
       ok: false,
-      problem: paragraph([refusal.problem, refusal.wayOut, message(messages.force)]),
+      problem: message(messages.force, { refusal: paragraph([refusal.problem, refusal.wayOut]) }),
       asks: 'force',
     };
   const daysAhead = today && newest.file ? daysBetween(today, lastDate) : 0;

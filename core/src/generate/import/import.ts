@@ -70,10 +70,10 @@ const messages = {
   nodes: tr('Imported {count} nodes'),
   measured: tr('Imported {count} measured values'),
   topology: tr(
-    '{path} describes a cluster already, and needs no import. Run `regionwise check {path}` or `regionwise survive {path}`.',
+    '{path} describes a cluster already, and needs no import.<cli> Run `regionwise check {path}` or `regionwise survive {path}`.</cli>',
   ),
   plan: tr(
-    '{path} is a plan file, and needs no import. Put it beside its topology, or run `regionwise design {path}`.',
+    '{path} is a plan file, and needs no import. Put it beside its topology<cli>, or run `regionwise design {path}`</cli>.',
   ),
 };
 

@@ -28,7 +28,9 @@ import {
 import { amountKeys, type PlanUpdate, planOf, withMeasurementDay } from './measurement-day';
 
 const messages = {
-  notYaml: tr('{path} is not a plan file in valid YAML, so it was not updated. Run regionwise check on it.'),
+  notYaml: tr(
+    '{path} is not a plan file in valid YAML, so it was not updated.<cli> Run regionwise check on it.</cli>',
+  ),
   kept: tr(
     '{key} was not set to {value}, because the plan file has its own {own}. Delete that to use the measured value.',
   ),

@@ -16,7 +16,7 @@ import { alreadyOnS3 } from './tiflash-s3';
 
 const messages = {
   needsBucket: tr(
-    'The first {name} needs the settings of an S3 bucket. The edit `tiflash-s3` writes them, and further nodes can then be added.',
+    'The first {name} needs the settings of an S3 bucket.<cli> The edit `tiflash-s3` writes them, and further nodes can then be added.</cli>',
   ),
   firstPods: tr('The manifests have no {name} that new Pods could copy. Write its section first.'),
 };

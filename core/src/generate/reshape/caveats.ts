@@ -20,7 +20,7 @@ const messages = {
   // The saved page takes the short form, which has no addresses.
   unplaced: {
     ...tr(
-      'The proposal does not move these machines, because their location is unknown: {addresses}. To state it, put an edit such as `{edit}` before the edit `layout`.',
+      'The proposal does not move these machines, because their location is unknown: {addresses}.<cli> To state it, put an edit such as `{edit}` before the edit `layout`.</cli>',
     ),
     short: tr('The location of some machines is unknown, so they stay.'),
   },

@@ -80,7 +80,7 @@ const messages = {
   unknown: tr('There is no such edit. Use one of: {forms}. For any other change, compare a second topology.'),
   form: tr('Write it as `{form}`, such as `{example}`.'),
   noEdit: tr(
-    'DR auto-sync, learners and tiers of disks have no edit. Write them into a second topology, and compare the two: `regionwise compare today/ wanted/`.',
+    'DR auto-sync, learners and tiers of disks have no edit.<cli> Write them into a second topology, and compare the two: `regionwise compare today/ wanted/`.</cli>',
   ),
   role: tr('“{role}” is not a component. Use one of: {roles}.'),
 };
@@ -118,11 +118,6 @@ const otherWishes =
 export function parseEdit(text: string): Result<ClusterEdit> {
   const edit = parseWords(text);
   return !edit.ok && otherWishes.test(text) ? refused(messages.noEdit) : edit;
-}
-
-/** Returns true if a text begins with the verb of an edit. */
-export function startsLikeEdit(text: string): boolean {
-  return Object.keys(forms).includes(text.split(' ', 1).join());
 }
 
 function parseWords(text: string): Result<ClusterEdit> {

@@ -22,7 +22,7 @@ export type Location = Readonly<Record<string, string>>;
 
 const messages = {
   noLevels: tr(
-    'The stores have no location labels. Say where they are with `place all zone=a,b,c`, or use `layout three-zones`.',
+    'The stores have no location labels.<cli> Say where they are with `place all zone=a,b,c`, or use `layout three-zones`.</cli>',
   ),
   twice: tr('One location has only one {level}, but the edit names two.'),
   noLevel: tr(

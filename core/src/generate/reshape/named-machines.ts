@@ -9,7 +9,7 @@ import { nodesOfDomain, nodesOfList } from './machines';
 import { described } from './steps';
 
 const messages = {
-  noRole: tr('The cluster has no {role}. Add one first, with the edit `add {role}`.'),
+  noRole: tr('The cluster has no {role}.<cli> Add one first, with the edit `add {role}`.</cli>'),
   noNodes: tr('“{domain}” has no nodes.'),
   unknown: tr('{problem} A role such as `tikv`, or `all`, also names machines.'),
 };

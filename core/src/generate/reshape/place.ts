@@ -33,10 +33,10 @@ const messages = {
   twice: tr('The edit names {level} twice. Write its values with commas, as in `{level}=a,b`.'),
   placed: tr('These machines are in {place}: {addresses}.'),
   waiting: tr(
-    'Only the plan file has {level} so far. The stores and PD get it once you also `place` {addresses}.',
+    'Only the plan file has {level} so far.<cli> The stores and PD get it once you also `place` {addresses}.</cli>',
   ),
   corrected: tr(
-    'The files gave another location for {addresses}, which is corrected. To get new machines there, use `move`.',
+    'The files gave another location for {addresses}, which is corrected.<cli> To get new machines there, use `move`.</cli>',
   ),
 };
 

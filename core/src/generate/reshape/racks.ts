@@ -13,7 +13,7 @@ import { described, inTurn, withNotes } from './steps';
 
 const messages = {
   exists: tr(
-    'The cluster has the level {level} already. Use `place` to correct a machine’s rack, or `move` for a new machine in another one.',
+    'The cluster has the level {level} already.<cli> Use `place` to correct a machine’s rack, or `move` for a new machine in another one.</cli>',
   ),
   dealt: tr(
     'The machines are assigned to the racks in turn, in the order of the file. Correct any that is in another rack.',

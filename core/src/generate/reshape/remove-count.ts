@@ -17,7 +17,9 @@ import { described } from './steps';
 
 const messages = {
   none: tr('The cluster has no {name}.'),
-  noneIn: tr('No {name} is known to be in {place}. Leave out the zone, or state it with the edit `place`.'),
+  noneIn: tr(
+    'No {name} is known to be in {place}.<cli> Leave out the zone, or state it with the edit `place`.</cli>',
+  ),
   tooMany: tr('There are not that many {name} to spare. The most is `{edit}`.'),
   copies: tr('Each replica of the data needs a {name} of its own. The most is `{edit}`.'),
   noSpare: tr(

@@ -18,7 +18,9 @@ export interface RenameEdit {
 
 const messages = {
   unknown: tr('“{name}” is neither a placeholder nor the value of a label. Use one of: {names}.'),
-  noNames: tr('The cluster has no placeholders and no labels. Give it zones with the edit `place`.'),
+  noNames: tr(
+    'The cluster has no placeholders and no labels.<cli> Give it zones with the edit `place`.</cli>',
+  ),
   realMachine: tr(
     '{name} is not a placeholder, and a node cannot change its address. Use `replace machine={name}`, and rename the new machine.',
   ),

@@ -24,9 +24,11 @@ export interface ReplaceEdit extends NewHardware {
 }
 
 const messages = {
-  members: tr('`count` leaves the number of PD alone. Leave it out, and use `add N pd` or `remove N pd`.'),
+  members: tr(
+    '`count` leaves the number of PD alone.<cli> Leave it out, and use `add N pd` or `remove N pd`.</cli>',
+  ),
   fewStores: tr(
-    '{copies} replicas need as many TiKV machines. Use `count={count}`, or lower their number first with `replicas N`.',
+    '{copies} replicas need as many TiKV machines.<cli> Use `count={count}`, or lower their number first with `replicas N`.</cli>',
   ),
   stay: tr('No new machine in the same location can take {nodes}, so they stay on their machines.'),
 };

@@ -41,9 +41,9 @@ import { tiflashS3 } from './tiflash-s3';
 const messages = {
   part: tr('This file describes only a part of a cluster. Edit its whole topology.'),
   manifest: tr(
-    'A manifest has no single machines, so it takes only `add`, `remove N`, `replicas`, `link`, `forwarding`, `isolation`, `set` and `layout three-zones`. For any other change, edit a copy and run `regionwise compare today/ wanted/`.',
+    'A manifest has no single machines, so it cannot take this edit.<cli> It takes only `add`, `remove N`, `replicas`, `link`, `forwarding`, `isolation`, `set` and `layout three-zones`. For any other change, edit a copy and run `regionwise compare today/ wanted/`.</cli>',
   ),
-  noHost: tr('An instance has no `host`. Correct that first: `regionwise check` shows the line.'),
+  noHost: tr('An instance has no `host`. Correct that first<cli>: `regionwise check` shows the line</cli>.'),
   error: tr('{path} would get an error: {error}'),
   lowered: tr(
     'isolation-level is lowered to {value}, because there are fewer {level}s than replicas. Two replicas can then share one {level}.',

@@ -14,7 +14,7 @@ import { changed, described, type Step } from './steps';
 const messages = {
   removed: tr('The cluster no longer has these links, so they are removed from the plan file: {links}.'),
   farther: tr(
-    'The link {link} now joins two regions, but the plan file still gives it a round trip of {time}. If that is no longer true, add the edit `link {link} roundTrip=…`.',
+    'The link {link} now joins two regions, but the plan file still gives it a round trip of {time}.<cli> If that is no longer true, add the edit `link {link} roundTrip=…`.</cli>',
   ),
 };
 

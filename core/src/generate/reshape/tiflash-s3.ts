@@ -47,7 +47,7 @@ const messages = {
 };
 
 export const alreadyOnS3 = tr(
-  'TiFlash is on S3 already. Use `add tiflash-write` or `add tiflash-compute` for more nodes.',
+  'TiFlash is on S3 already.<cli> Use `add tiflash-write` or `add tiflash-compute` for more nodes.</cli>',
 );
 
 export const tiflashS3Keys = ['bucket', 'endpoint', 'write', 'compute'] as const;

@@ -7,7 +7,7 @@ import { isPrompt, linesOf } from './terminal/lines';
 
 const messages = {
   helmValues: tr(
-    '{path} has the values of the Helm chart tidb-cluster, which leave out the chart’s defaults. Give the rendered chart: `helm get manifest RELEASE | regionwise check -`, or `helm template` in its place.',
+    '{path} has the values of the Helm chart tidb-cluster, which leave out the chart’s defaults.<cli> Give the rendered chart: `helm get manifest RELEASE | regionwise check -`, or `helm template` in its place.</cli>',
   ),
   tikvCluster: tr(
     '{path} has a TikvCluster of the archived TiKV Operator, which Regionwise does not read. Describe the cluster as a TidbCluster without `spec.tidb`.',
@@ -16,10 +16,10 @@ const messages = {
     '{path} is {form}, which Regionwise does not read. Save the output of `pd-ctl store`, which works for any deployment, and give that file instead.',
   ),
   status: tr(
-    '{path} has the load of a MySQL. `regionwise import` writes it into a plan file, which `design` reads.',
+    '{path} has the load of a MySQL.<cli> `regionwise import` writes it into a plan file, which `design` reads.</cli>',
   ),
   history: tr(
-    '{path} looks like a history of the used space. `regionwise import FILE --output DIR --update` writes its growth into the plan file.',
+    '{path} looks like a history of the used space.<cli> `regionwise import FILE --output DIR --update` writes its growth into the plan file.</cli>',
   ),
   hot: tr(
     '{path} has the output of `pd-ctl hot`, which is not used. Leave it out. The stores are read from `pd-ctl store`.',

@@ -1,6 +1,6 @@
 /** Names the parts of the budgets for display. */
 
-import { composed, type Template, tr, trAs, translate } from '../../base/messages/message';
+import { composed, isEnglish, type Template, tr, trAs, translate } from '../../base/messages/message';
 import type { BudgetPart } from '../results/budget';
 
 /** The names of the parts, in display order. */
@@ -29,6 +29,6 @@ export const partNames: Readonly<Record<BudgetPart['name'], Template>> = {
 export function partTitle(name: BudgetPart['name']): Template {
   return composed((language) => {
     const text = translate(partNames[name], language);
-    return language === 'en' ? text.charAt(0).toUpperCase() + text.slice(1) : text;
+    return isEnglish(language) ? text.charAt(0).toUpperCase() + text.slice(1) : text;
   });
 }

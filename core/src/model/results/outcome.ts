@@ -4,7 +4,7 @@
  */
 
 import type { GuessedLoad } from '../../base/facts/guessed-loads';
-import { localized, type Message, render } from '../../base/messages/message';
+import { isEnglish, localized, type Message, render } from '../../base/messages/message';
 import type { Unrendered, Words } from '../../base/messages/rendered';
 import { withAcronym } from './names';
 import type { NextStep } from './next-step';
@@ -163,7 +163,7 @@ export function headlineOf(status: OutcomeStatus, ...choices: readonly Message[]
     const text = render(shortMessage(last), language);
     // An English short form may begin with a level's name in lower case, such as `zone`, so it is capitalised.
     // A name from the files, such as `z1` or `us-east`, keeps its spelling.
-    return language === 'en'
+    return isEnglish(language)
       ? withAcronym(text).replace(/^[a-z](?![a-z]*(?:\d|[-._]\w))/, (first) => first.toUpperCase())
       : text;
   });

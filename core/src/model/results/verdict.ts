@@ -3,7 +3,16 @@
  * not yet in the user's language.
  */
 
-import { localized, type Message, render, withoutRepeats } from '../../base/messages/message';
+import {
+  type Arguments,
+  localized,
+  type Message,
+  message,
+  render,
+  type Template,
+  type Wording,
+  withoutRepeats,
+} from '../../base/messages/message';
 import { paragraph, punctuation } from '../../base/messages/punctuation';
 import { type Unrendered, unpublished } from '../../base/messages/rendered';
 import {
@@ -21,7 +30,14 @@ export interface Assumption {
   /** The keys in the plan, or the dump, that would give the fact. */
   readonly sources: readonly string[];
   /** Set if it is shown with the verdict: what is assumed, and how to settle it, in whole sentences. */
-  readonly shown?: { readonly topic: Topic; readonly text: Message };
+  readonly shown?: { readonly topic: Topic; readonly text: Message; readonly fact?: Message };
+}
+
+/** Returns what a verdict shows of an assumption. The first sentence says what is assumed, and the second how to settle it. */
+export function shownAssumption(topic: Topic, sentences: readonly Template[], args?: Arguments): Shown {
+  const messages = sentences.map((sentence) => message(sentence, args));
+  const [fact] = messages;
+  return { topic, text: paragraph(messages), ...(fact && { fact }) };
 }
 
 /** The reason why a condition is not `ok`. */
@@ -109,16 +125,26 @@ export function verdictOf(
 type Shown = NonNullable<Assumption['shown']>;
 
 /** Returns the fields of a verdict that name its assumptions. Each topic stands once. */
-function assumedFields(all: readonly Pick<Unrendered<Remark>, 'topic' | 'text'>[]) {
+function assumedFields(all: readonly Pick<Unrendered<Remark>, 'topic' | 'text' | 'fact'>[]) {
   const remarks = all
     .filter(({ topic }, index) => all.findIndex((one) => one.topic === topic) === index)
-    .map(({ topic, text }) => ({ id: assumesId, topic, part: 'assumed', rank: 'main', text }) as const);
+    .map(
+      ({ topic, text, fact }) =>
+        ({ id: assumesId, topic, part: 'assumed', rank: 'main', text, fact }) as const,
+    );
   const texts = remarks.slice(0, maxShownAssumptions).map(({ text }) => text);
   return remarks.length > 0 && { assumes: paragraph(texts), [unpublished]: remarks };
 }
 
 function assumptionsOf(outcome: Unrendered<AnswerOutcome>) {
   return (outcome[unpublished] ?? []).filter(({ id }) => id === assumesId);
+}
+
+/** Returns what a verdict assumes without the advice, for a reader who cannot change the files. */
+export function assumedFacts(outcome: Unrendered<AnswerOutcome>): Wording[] {
+  return assumptionsOf(outcome)
+    .slice(0, maxShownAssumptions)
+    .map(({ text, fact }) => fact ?? text);
 }
 
 /** Returns the verdict with one more assumption, which comes first. */

@@ -3,7 +3,7 @@
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { type SizedRole, sizedRoles } from '../../base/facts/hardware';
-import { localized, type Wording } from '../../base/messages/message';
+import { isEnglish, localized, type Wording } from '../../base/messages/message';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { partName } from '../results/names';
 import type { Component } from '../results/size-result';
@@ -24,7 +24,7 @@ export const componentNames: Readonly<Record<Component, string>> = {
 export function countedName(component: Component, count: number): Wording {
   const name = componentNames[component];
   return count !== 1 && name.endsWith(' Node')
-    ? localized((language) => (language === 'en' ? `${name}s` : name))
+    ? localized((language) => (isEnglish(language) ? `${name}s` : name))
     : name;
 }
 

@@ -30,8 +30,10 @@ const messages = {
   details: tr('In detail'),
   fixError: tr('Fix the 1 error in the files first.'),
   fixErrors: tr('Fix the {count} errors in the files first.'),
-  error: tr('The files have 1 error, so this answer may be wrong. `regionwise check` shows it.'),
-  errors: tr('The files have {count} errors, so this answer may be wrong. `regionwise check` lists them.'),
+  error: tr('The files have 1 error, so this answer may be wrong.<cli> `regionwise check` shows it.</cli>'),
+  errors: tr(
+    'The files have {count} errors, so this answer may be wrong.<cli> `regionwise check` lists them.</cli>',
+  ),
 };
 
 const procedures: Readonly<Record<Procedure, Template>> = {

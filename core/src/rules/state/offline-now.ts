@@ -15,7 +15,7 @@ const messages = {
   offline: tr('Data is offline now. {cause} {advice}'),
   possible: tr('Data may be offline now. {cause} {advice}'),
   advice: tr(
-    'Start the failed nodes if you can, and do not scale in any node. `regionwise why` prints the recovery steps.',
+    'Start the failed nodes if you can, and do not scale in any node.<cli> `regionwise why` prints the recovery steps.</cli>',
   ),
   down: tr('{id} does not answer either.'),
 };

@@ -27,7 +27,7 @@ const messages = {
     '{one} and {other} set the same placement rules differently, and this answer uses {other}. Name only the file that PD has loaded.',
   ),
   error: tr(
-    '{path} has an error on line {line}, and this answer uses only the rest. `regionwise check` shows the error.',
+    '{path} has an error on line {line}, and this answer uses only the rest.<cli> `regionwise check` shows the error.</cli>',
   ),
 };
 

@@ -5,7 +5,9 @@ import { message, tr } from '../../base/messages/message';
 import type { AnalysedFile } from '../workspace';
 import { type FileEntry, notUnderstood } from './entry';
 
-const noPlan = tr('{path} is not used: it cannot be read as a plan file. `regionwise check` shows why.');
+const noPlan = tr(
+  '{path} is not used: it cannot be read as a plan file.<cli> `regionwise check` shows why.</cli>',
+);
 
 /** Returns the entry of a plan that cannot be used, or none. A plan that is empty, or has only comments, is valid. */
 export function unreadPlan(file: AnalysedFile): FileEntry[] {

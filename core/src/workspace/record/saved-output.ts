@@ -23,7 +23,7 @@ export const messages = {
   unusable: tr('{path} cannot be used. {reason}'),
   incomplete: tr('{path} leaves a part of the cluster’s state unknown. {reason}'),
   unusedLoad: tr(
-    'The load in {path} is not used. Give the outputs of SHOW GLOBAL STATUS to `regionwise import`, and copy the workload that it writes into the plan file.',
+    'The load in {path} is not used.<cli> Give the outputs of SHOW GLOBAL STATUS to `regionwise import`, and copy the workload that it writes into the plan file.</cli>',
   ),
   outranked: tr('{path} is not used, because {other} counts instead.'),
 };

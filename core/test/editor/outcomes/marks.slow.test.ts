@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
-import type { Language } from '#core/base/messages/message';
+import type { BaseLanguage } from '#core/base';
 import { runnableScenario } from '#core/check/scenarios';
 import { outcomeLines } from '#core/editor/outcomes/outcome-lines';
 import { scenarioAnnotations } from '#core/editor/outcomes/scenario-marks';
@@ -30,7 +30,7 @@ function clusterOf(files: readonly InputFile[]) {
 function assertMarksFit(
   files: readonly InputFile[],
   run: { fail: string } | { scenario: string },
-  language: Language,
+  language: BaseLanguage,
 ) {
   const answer = simulate(files, { ...run, language });
   assert.ok(answer.ok, answer.ok ? '' : answer.problem);
@@ -47,7 +47,7 @@ function assertMarksFit(
 }
 
 describe('a mark on a line has at most 40 columns', () => {
-  const languages: readonly Language[] = ['en', 'zh-cn'];
+  const languages: readonly BaseLanguage[] = ['en', 'zh-cn'];
   const samples = readdirSync('samples').filter((name) => !/^(?:README\.md|changes|scenarios)$/.test(name));
 
   // Every draft must be runnable. A simulation is costly, so each sample runs one, and each kind runs in both languages.

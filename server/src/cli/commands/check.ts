@@ -1,4 +1,13 @@
-import { isEmptyYaml, type Language, type Message, message, render, type Severity, tr } from '#core/base';
+import {
+  type BaseLanguage,
+  isEmptyYaml,
+  type Language,
+  type Message,
+  message,
+  render,
+  type Severity,
+  tr,
+} from '#core/base';
 import { check as checkFiles } from '#core/index';
 import { adviceForUnreadableFile, isKubectlOutput, isNamedAfterServer } from '#core/input';
 import { atLeast, type CheckResult, type FindingResult } from '#core/model';
@@ -186,7 +195,10 @@ function reachesFailThreshold(
 }
 
 /** Returns the first output language that is configured for any of the files. A run uses only one language. */
-function languageFromSettings(files: readonly InputFile[], settings: SettingsByPath): Language | undefined {
+function languageFromSettings(
+  files: readonly InputFile[],
+  settings: SettingsByPath,
+): BaseLanguage | undefined {
   for (const { governed: applicableSettings = [] } of files) {
     const configuredLanguage = nearestSetting(applicableSettings, settings, ({ language }) => language);
     if (configuredLanguage !== undefined) return configuredLanguage;

@@ -1,6 +1,5 @@
 import type { Diagnostic, DiagnosticRelatedInformation } from 'vscode-languageserver';
 import { type Finding, type Language, render, type Severity } from '#core/base';
-import { withoutCommandLineAdvice } from '../../report/sentences';
 import type { Client } from '../client';
 import { toRange } from '../convert';
 import type { Reading } from '../documents/document';
@@ -38,7 +37,7 @@ export function toDiagnostic(finding: Finding, context: DiagnosticContext): Diag
     code: finding.code,
     ...(rulePageUrl === undefined ? {} : { codeDescription: { href: rulePageUrl } }),
     source: 'regionwise',
-    message: withoutCommandLineAdvice(render(finding.message, language)),
+    message: render(finding.message, language),
     ...(finding.tags === undefined ? {} : { tags: finding.tags.map((tag) => tags[tag]) }),
     ...(related.length === 0 ? {} : { relatedInformation: related }),
     ...(fixes.length === 0 ? {} : { data: { fixes } }),

@@ -19,7 +19,6 @@ import { type Cluster, type Instance, isIn, type Section } from '#core/input';
 import { unanswerable } from '#core/workspace';
 import type { ClustersParams, SimulatedDown } from '../../protocol/clusters';
 import { commands } from '../../protocol/requests';
-import { withoutCommandLineAdvice } from '../../report/sentences';
 import { commandUri } from '../command-links';
 import { toRange } from '../convert';
 import type { OpenDocument } from '../documents/document';
@@ -91,10 +90,7 @@ export async function hover(
       ? [...ofFindings, ...ofCluster.map(asOptional)]
       : [...ofFindings, passage('background', ...(isAlone ? [] : ['']), ...growing(meaning)), ...ofCluster];
   const roomPx = hoverHeightPx - messagesHeightPx(session, document, findings);
-  const fullMarkdown = sanitize(fitted(passages, isBrief ? Math.min(roomPx, fourLinesPx) : roomPx));
-  // Only our VS Code extension sets `runsCommands`. Its users may not have the CLI installed, so remove advice about
-  // the CLI. Other editors start the server as `regionwise lsp`, so their users do have it.
-  const markdown = session.client.runsCommands ? withoutCommandLineAdvice(fullMarkdown) : fullMarkdown;
+  const markdown = sanitize(fitted(passages, isBrief ? Math.min(roomPx, fourLinesPx) : roomPx));
   return markdown === '' ? null : { contents: markupOf(markdown, session.client.hasPlainHovers) };
 }
 

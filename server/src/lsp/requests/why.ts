@@ -1,17 +1,17 @@
 import { render, translate } from '#core/base';
-import { why } from '#core/index';
+import { why, withPasted } from '#core/commands';
 import type { WhyAnswer, WhyParams } from '../../protocol/why';
 import { whyPage } from '../../report/odd-stores/page';
 import { whyTitle } from '../../report/odd-stores/section';
-import { withoutCommandLineAdvice } from '../../report/sentences';
 import { type Session, sessionLanguage } from '../session';
 import { pastedTextName } from './import';
 
 /** Answers `regionwise/why` with a page that compares the stores of a pasted text. */
 export function explainText(session: Session, { text }: WhyParams): WhyAnswer {
   const language = sessionLanguage(session);
-  const answer = why([{ path: translate(pastedTextName, language), text }], { language });
-  if (!answer.ok) return { problem: withoutCommandLineAdvice(render(answer.problem, language)) };
+  const pasted = { path: translate(pastedTextName, language), text };
+  const answer = withPasted([pasted], { language, isWhy: true }, (files) => why(files, { language }));
+  if (!answer.ok) return { problem: render(answer.problem, language) };
   const { symptoms, overall } = answer.result;
   return {
     title: translate(whyTitle, language),

@@ -13,7 +13,6 @@ import { type Description, describeCluster, type SimulateResult, toRemarkedJson 
 import { failureScript, failureWords, operationScript, type Script, scenarioScript } from '#core/simulator';
 import { analyseFile, unanswerable, withStatedFigures } from '#core/workspace';
 import type { Run } from '../../protocol/requests';
-import { withoutCommandLineAdvice } from '../../report/sentences';
 import { messages } from '../messages';
 import { checkedCacheKey } from './cache-key';
 import { clustersOfDocument } from './document-clusters';
@@ -62,7 +61,7 @@ export function* failure(
   for (const cluster of clusters.filter(({ fragment }) => !fragment)) {
     const whyUnanswerable = unanswerable(cluster, analysis);
     if (whyUnanswerable !== undefined) {
-      firstProblem ??= { problem: withoutCommandLineAdvice(render(whyUnanswerable, language)) };
+      firstProblem ??= { problem: render(whyUnanswerable, language) };
       continue;
     }
     const plan = analysis.plans.get(cluster);

@@ -8,7 +8,6 @@ import { type InputFile, planPath, proposalOf, relativePath } from '#core/worksp
 import type { ImportAnswer } from '../../protocol/import';
 import { historyReview } from '../../report/capacity/review';
 import { importPage, importTitle } from '../../report/import-page';
-import { withoutCommandLineAdvice, withoutLaterSentences } from '../../report/sentences';
 
 interface ImportJobParams {
   readonly file: InputFile;
@@ -46,11 +45,9 @@ export function importAnswer(
   const isAddition = addition !== undefined && (addition.ok || isChosen || addition.isUnrelated !== true);
   const answer = isAddition ? addition : importFiles([file], options);
   if (!answer.ok) {
-    const problem = withoutCommandLineAdvice(render(answer.problem, language));
+    const problem = render(answer.problem, language);
     const { asks, columns } = answer;
-    // The client asks in place of these flags.
-    const ownWords = withoutLaterSentences(problem, (sentence) => /--(?:column|force)\b/.test(sentence));
-    return { problem: ownWords, ...(asks && { asks }), ...(columns && { columns }) };
+    return { problem, ...(asks && { asks }), ...(columns && { columns }) };
   }
   const { result } = answer.result;
   const review = isAddition && hasReport ? historyReview(result, language) : undefined;

@@ -5,7 +5,6 @@ import { statusMarks } from '#core/model';
 import { inlineMarkdown } from '#core/present';
 import { blockingUnreadFile, templateRefusal, unanswerable, unreadHeadlines } from '#core/workspace';
 import type { ReportTab } from '../../protocol/requests';
-import { withoutCommandLineAdvice } from '../../report/sentences';
 import { messages } from '../messages';
 
 /** An answer in the form that a lens and its hover show. */
@@ -28,7 +27,7 @@ export function refusalLensAnswer(
 ): (LensAnswer & { readonly sentence: string }) | undefined {
   const problem = unanswerable(cluster, analysis);
   if (problem === undefined) return undefined;
-  const sentence = withoutCommandLineAdvice(render(problem, language));
+  const sentence = render(problem, language);
   const unreadableFile = blockingUnreadFile(cluster, analysis);
   const title =
     unreadableFile === undefined

@@ -70,7 +70,9 @@ function arithmeticBlock({ plan: { size, deployed, remedy }, chart, input }: Exp
   const format = formatIn(language);
   const summary = tabSummary(size, input, view);
   const [screen, rest] = [composeScreen(summary, language, 'page'), composeScreen(summary, language, 'rest')];
-  const sections = rest.sections.filter((section) => !drawnSections.includes(section.id));
+  const sections = rest.sections.filter(
+    ({ id }) => !drawnSections.includes(id) && (id !== 'explain' || view.hrefOf),
+  );
   const fold = (name: 'calculation' | 'table' | 'details', body: Markup | undefined) =>
     body && collapsedSection(`${id}-${name}`, format(messages[name]), undefined, body);
   const table = chart && html`<p>${chartTitle(chart, language)}</p>${planTable(chartTable(chart, language))}`;

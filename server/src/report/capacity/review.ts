@@ -7,7 +7,6 @@ import { composeScreen, importSummary } from '#core/present';
 import { html, prose } from '../markup';
 import { statusSign } from '../screen/heading';
 import { tableBlock } from '../screen/values';
-import { withoutCommandLineAdvice } from '../sentences';
 
 const messages = {
   read: tr('The history was read'),
@@ -22,9 +21,7 @@ export function historyReview(result: ImportResult, language: Language): string 
   if (result.history === undefined) return undefined;
   const { figures, table } = composeScreen(importSummary(result, language, true), language, 'page');
   const { colon } = punctuation(language);
-  const warnings = result.warnings.map(
-    (text) => html`<p>${statusSign('warning')} ${prose(withoutCommandLineAdvice(text))}</p>`,
-  );
+  const warnings = result.warnings.map((text) => html`<p>${statusSign('warning')} ${prose(text)}</p>`);
   const found = table
     ? tableBlock(table, { id: 'review', language })
     : figures.map(({ label, text }) => html`<p>${label}${colon}${text}</p>`);

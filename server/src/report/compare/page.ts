@@ -14,7 +14,6 @@ import { firstScreen } from '../screen/first-screen';
 import { collapsedSection } from '../screen/folds';
 import { statusSign } from '../screen/heading';
 import { type Task, taskList } from '../screen/tasks';
-import { withoutAdvice } from '../sentences';
 import { pageStyle } from '../style';
 import { balanceStyle, balanceTable } from './balance';
 import { titleOfEdit } from './edit-words';
@@ -122,7 +121,7 @@ export function comparePage(comparison: Comparison, options: ComparePageOptions)
       pointsOf(column).map((point) => ({ ...point, name: column.title })),
     );
     return [...groupBy(points, ({ id }) => id).values()].flatMap((ofKind) =>
-      [...groupBy(ofKind, ({ text }) => withoutAdvice(text))].map(([text, alike]) =>
+      [...groupBy(ofKind, ({ text }) => text)].map(([text, alike]) =>
         alike.length >= columns.length
           ? text
           : format(messages.only, {
@@ -182,7 +181,7 @@ export function comparePage(comparison: Comparison, options: ComparePageOptions)
   });
   const body = html`<main><div class="subject">${hasSeveral ? html`<h1>${title}</h1>` : html`<b>${title}</b>`}${workloads}</div>${screen}
 <footer>Regionwise ${version}${options.today && ` · ${options.today}`}</footer></main>`;
-  return wholePage(title, language, style, body, true);
+  return wholePage(title, language, style, body);
 }
 
 /** Explains only what a picture has. */

@@ -1,6 +1,6 @@
 /** Words what the tab and the saved page say below an option's drawing. */
 
-import { formatIn, type Language, punctuation, tr } from '#core/base';
+import { formatIn, isEnglish, type Language, punctuation, tr } from '#core/base';
 import type { OptionSheet } from '#core/model';
 
 const messages = {
@@ -10,7 +10,7 @@ const messages = {
 
 /** Returns the sentence on what a drawing lacks, because the option removes it. */
 export function removedSentence({ removed }: OptionSheet, language: Language): string | undefined {
-  const parts = removed.join(language === 'en' ? '; ' : punctuation(language).comma);
+  const parts = removed.join(isEnglish(language) ? '; ' : punctuation(language).comma);
   return parts ? formatIn(language)(messages.removed, { parts }) : undefined;
 }
 

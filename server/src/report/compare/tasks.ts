@@ -6,7 +6,6 @@ import { asSentence, fatalLoss, type Line, survivalHeadline, survivedLosses } fr
 import { tabLink, type View } from '../links';
 import { html, type Markup, prose } from '../markup';
 import { type Task, worstTasksFirst } from '../screen/tasks';
-import { withoutAdvice } from '../sentences';
 import { misfitsOf } from './alternatives';
 import type { DesignTab } from './design-tab';
 import { opensForm } from './edit-form';
@@ -88,7 +87,7 @@ function problemTask({ id, text, status, edit }: Line, { next }: DesignTab, { la
   return {
     id,
     sign: status ?? (cure ? 'warning' : 'unknown'),
-    text: prose(cure ? withoutAdvice(text) : withEditsInWords(text, language)),
+    text: prose(withEditsInWords(text, language)),
     button: cure && button(html`data-edit="${cure.edit}"`, render(cure.title, language)),
   };
 }

@@ -58,7 +58,7 @@ type Options = Pick<DesignSummaryOptions, 'language'> & Partial<DesignSummaryOpt
  * of the command line. Without it, as in an editor, the page shows no commands.
  */
 export function designPage(designed: Designed, options: Options): string {
-  return pageOf(designsBlock(designed, options, false), style, options.language, options.input !== undefined);
+  return pageOf(designsBlock(designed, options, false), style, options.language);
 }
 
 /**
@@ -98,14 +98,13 @@ export function liveDesignPage(
   return pageOf(parts, style + formStyle, language);
 }
 
-function pageOf(content: Markup, extraStyle: string, language: Language, isSaved = false): string {
+function pageOf(content: Markup, extraStyle: string, language: Language): string {
   const title = translate(designsTitle, language);
   return wholePage(
     title,
     language,
     pageStyle + extraStyle,
     html`<main><h1 class="unseen">${title}</h1>${content}</main>`,
-    isSaved,
   );
 }
 
@@ -117,8 +116,13 @@ function designsBlock(designed: Designed, options: Options, isLive: boolean): Ma
   const [design, ...others] = shownDesigns(result);
   const whole = designSummary(result, { ...options, input: input ?? [] });
   // The cards replace the alternatives. In an editor, their buttons replace the commands, and a switch replaces the
-  // note on relative costs.
-  const replaced = ['cheaper', 'safer', ...(isLive ? ['relative-costs'] : [])];
+  // note on relative costs. Only a flag chooses shared machines.
+  const replaced = [
+    'cheaper',
+    'safer',
+    ...(isLive ? ['relative-costs'] : []),
+    ...(input ? [] : ['shared-layout']),
+  ];
   const isShown = ({ id, step }: Statement) =>
     !replaced.includes(id) && (input !== undefined || !step?.commands.length);
   const summary = { ...whole, statements: whole.statements.filter(isShown) };

@@ -26,5 +26,5 @@ main { max-width: 820px; padding-top: 24px; }
 export function requestPage(plan: PurchasePlan, chart: UseChart | undefined, language: Language): string {
   const { today } = plan.deployed;
   const body = html`<main>${requestSheet(plan, chart, language, 1)}<footer>Regionwise ${version}${today && ` · ${today}`}</footer></main>`;
-  return wholePage(requestOf(plan, language).title, language, pageStyle + printStyle, body, true);
+  return wholePage(requestOf(plan, language).title, language, pageStyle + printStyle, body);
 }

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
-import type { Language } from '#core/base/messages/message';
+import type { BaseLanguage } from '#core/base';
 import { type InputFile, type Outcome, simulate, size, survive, why } from '#core/index';
 import { simulateSummary } from '#core/present/summaries/simulate';
 import { sizeSummary } from '#core/present/summaries/size';
@@ -14,7 +14,7 @@ import { runs } from '../../../../tools/mocha/runs';
 import { assertFits } from './one-screen';
 
 /** Asks all four commands. `fail`: by default the worst failure of the coarsest level. */
-function assertAnswersFit(files: readonly InputFile[], language: Language, fail?: string): void {
+function assertAnswersFit(files: readonly InputFile[], language: BaseLanguage, fail?: string): void {
   const options = { language };
   const check = <Result>(
     answer: Outcome<Result>,

@@ -18,6 +18,7 @@ describe('a verdict during a burst of 200 edits', () => {
           after: (ms: number, task: () => void) => timers.push({ atMs: nowMs + ms, task }),
         },
         documents: { all: () => Object.values(open), read: () => read.add(version) && {} },
+        client: {},
         settings: { of: () => ({ language: 'en' }) },
         jobRunner: { run: async () => judged.push(version) },
       } as unknown as Session;

@@ -18,7 +18,7 @@ const messages = {
   lacksMany: tr('Cannot tell, because the list of stores lacks some figures'),
   notCompared: tr('The stores were not compared by {fields}.'),
   noSettings: tr(
-    'PD’s settings and schedulers were not seen. To check them too, run `regionwise why --pd URL`.',
+    'PD’s settings and schedulers were not seen.<cli> To check them too, run `regionwise why --pd URL`.</cli>',
   ),
 };
 

@@ -51,7 +51,7 @@ const messages = {
     'The list of stores lacks {fields}, so PD’s scores are estimates. A missing weight counts as 1.',
   ),
   askPd: tr(
-    'Let Regionwise check PD’s settings, schedulers and rules. If you cannot reach PD from here, save them with `regionwise collect` instead.',
+    'Let Regionwise check PD’s settings, schedulers and rules.<cli> If you cannot reach PD from here, save them with `regionwise collect` instead.</cli>',
   ),
 };
 

@@ -169,7 +169,7 @@ export const physicalStorageFormulas: readonly Formula[] = [
     },
     title: tr('Size after compression'),
     explanation: tr(
-      'The compression of the last level, Zstandard by default. It depends on the data. To measure it, give a sample of rows to regionwise import. On a running cluster, give the used space as workload.sizeOnDisk instead. Do not divide used_size by region_size: the disks would be a third too small.',
+      'The compression of the last level, Zstandard by default. It depends on the data.<cli> To measure it, give a sample of rows to regionwise import.</cli> On a running cluster, give the used space as workload.sizeOnDisk instead. Do not divide used_size by region_size: the disks would be a third too small.',
     ),
     source: 'TiDB Cloud, size-your-cluster (0.40); tikv/pd#5417 (0.25 on disk); pingcap/tidb#58800 (0.74)',
   },

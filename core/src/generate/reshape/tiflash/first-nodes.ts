@@ -30,7 +30,7 @@ export interface TiflashEdit {
 
 const messages = {
   title: tr('TiFlash for {data}'),
-  exists: tr('The cluster has TiFlash already. Add more nodes with `add N tiflash`.'),
+  exists: tr('The cluster has TiFlash already.<cli> Add more nodes with `add N tiflash`.</cli>'),
   listed: tr('The plan file lists its tables. Name those for TiFlash, as in `tiflash tables={name}`.'),
   noTotal: tr('The files do not say how much data the cluster has. Add that, as in `total=2TB`.'),
   sized: tr(

@@ -24,7 +24,7 @@ import type { PlannedFormula } from './plan';
 
 const messages = {
   unknown: {
-    plain: tr('There is no formula “{name}”. `regionwise size` lists the names'),
+    plain: tr('There is no formula “{name}”.<cli> `regionwise size` lists the names</cli>'),
     near: tr('There is no formula “{name}”; did you mean “{near}”?'),
     input: tr('“{name}” comes from the plan file or the topology and is not a formula; change it there'),
   },

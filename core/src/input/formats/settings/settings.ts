@@ -1,5 +1,5 @@
 import type { Severity } from '../../../base/findings/finding';
-import type { Language } from '../../../base/messages/message';
+import type { BaseLanguage } from '../../../base/messages/catalogues';
 import type { Place } from '../../../base/text/tree/node';
 
 /** What a `.regionwise.yaml` sets for the files of its folder and below. */
@@ -9,7 +9,7 @@ export interface Settings {
   readonly failOn?: Severity | 'never';
   /** The version to assume if no file states one, such as `v8.5.0` or `nightly`. */
   readonly clusterVersion?: string;
-  readonly language?: Language;
+  readonly language?: BaseLanguage;
 }
 
 /** An entry that silences known findings. */

@@ -46,7 +46,7 @@ export const messages = {
     'Some machines have several stores, and the metrics do not show whether they share a disk. So {key} was not measured.',
   ),
   unevenFiles: tr(
-    'Other files take {most} on the disk of {instance}, but the plan file has only their mean, {mean}. `regionwise why --pd URL` shows each disk.',
+    'Other files take {most} on the disk of {instance}, but the plan file has only their mean, {mean}.<cli> `regionwise why --pd URL` shows each disk.</cli>',
   ),
   partial: tr(
     'Prometheus answered with only a part of its data ({reason}). The measured values may be too low. Import again when all its sources are up.',

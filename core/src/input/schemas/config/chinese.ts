@@ -1,5 +1,5 @@
 /** Translates the texts of the catalogue of configuration keys into Chinese. The table is decoded on first use. */
-import { composed, type Template } from '../../../base/messages/message';
+import { composed, isEnglish, type Template } from '../../../base/messages/message';
 import { configSentences } from './catalogue';
 import { chineseText } from './generated/config-chinese';
 import type { PackedChinese } from './packed';
@@ -9,7 +9,7 @@ import type { PackedChinese } from './packed';
  * language. A text without a translation, such as a formula, stays as it is.
  */
 export function catalogueText(english: string): Template {
-  return composed((language) => (language === 'zh-cn' ? chineseOf(english) : undefined) ?? english);
+  return composed((language) => (isEnglish(language) ? undefined : chineseOf(english)) ?? english);
 }
 
 export function chineseOf(english: string): string | undefined {

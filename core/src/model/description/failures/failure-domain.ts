@@ -42,7 +42,7 @@ const messages = {
   ),
   empty: tr('Say what fails: a failure domain, such as {example}.'),
   noKind: tr('“{kind}” is not a kind of failure domain in this cluster. Available: {known}.'),
-  link: tr('Only a simulation can cut a link, as in `regionwise simulate --fail {path}`.'),
+  link: tr('Only a simulation can cut a link<cli>, as in `regionwise simulate --fail {path}`</cli>.'),
   noValue: tr('Say which {kind}, as in {kind}={example}. Available: {known}.'),
   noDomain: tr('This cluster has no {kind} “{value}”. Available: {known}.'),
 } as const;

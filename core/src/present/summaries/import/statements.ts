@@ -22,7 +22,9 @@ const messages = {
   missing: tr('The input lacks {what}. {how}'),
   write: tr('Nothing was written. To write the files, add --output DIR.'),
   survive: tr('Ask what the cluster survives.'),
-  design: tr('Find a cluster for this workload. Without a measured load, give your QPS with --qps.'),
+  design: tr(
+    'Find a cluster for this workload.<cli> Without a measured load, give your QPS with --qps.</cli>',
+  ),
   designForLoad: tr('Find a cluster for this workload.'),
   order: tr('See what to buy, and when.'),
   period: tr('Measured over'),

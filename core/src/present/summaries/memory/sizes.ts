@@ -28,11 +28,12 @@ const messages = {
   requested: tr('{bytes} requested'),
   recommended: tr('{bytes} recommended'),
   range: tr('{reads} ({low} to {high})'),
-  estimated: tr(
-    'The reads of the busiest store are estimated. `observed.cacheHitRate` replaces the estimate.',
-  ),
+  estimated: [
+    tr('The reads of the busiest store are estimated.'),
+    tr('`observed.cacheHitRate` replaces the estimate.'),
+  ],
   measured: tr('The reads of the busiest store follow from the measured hit rate of {share}.'),
-  fits: tr('The hot data is assumed to fit. `workload.hotData` gives its size.'),
+  fits: [tr('The hot data is assumed to fit.'), tr('`workload.hotData` gives its size.')],
   onlyHot: tr('The cache needs to hold only the hot data, which is the part that is read often.'),
   blocks: tr('Hot data counts in whole blocks of 32 KiB, so scattered hot rows make all data hot.'),
 };
@@ -43,7 +44,7 @@ export const hitRateKey = 'observed.cacheHitRate';
 type Sizes = Pick<SizeResult, 'memorySizes' | 'memoryBasis'>;
 
 /** Returns the section, or none if there are no sizes. They are computed only if its table or its items are read. */
-export function memorySizesSections(result: Sizes, language: Language): Section[] {
+export function memorySizesSections(result: Sizes, language: Language, namesKeys = true): Section[] {
   const basis = result.memoryBasis;
   if (basis === undefined) return [];
   const format = formatIn(language);
@@ -51,7 +52,9 @@ export function memorySizesSections(result: Sizes, language: Language): Section[
     const { hitRate, hasHotData } = basis;
     if (!result.memorySizes[0]?.diskReads) return [];
     if (hitRate !== null) return [format(messages.measured, { share: printShare(hitRate, 'exact') })];
-    const sentences = [messages.estimated, ...(hasHotData ? [] : [messages.fits])];
+    const sentences = [messages.estimated, ...(hasHotData ? [] : [messages.fits])].flatMap((factAndKey) =>
+      factAndKey.slice(0, namesKeys ? 2 : 1),
+    );
     return [sentences.map((one) => format(one)).join(punctuation(language).sentence)];
   };
   const table = () => sizesTable(result.memorySizes, basis, language);

@@ -20,7 +20,7 @@ const messages = {
   withError: tr('{what}, and returns error {error}.'),
   plain: tr('{what}.'),
   worst: tr(
-    'PD’s leader is assumed to be in {site}, which is the worst case. To choose another site, add --pd-leader.',
+    'PD’s leader is assumed to be in {site}, which is the worst case.<cli> To choose another site, add --pd-leader.</cli>',
   ),
   known: tr('The answer holds while PD’s leader is in {site}.'),
   schema: tr('A TiDB that cannot reach the schema’s Region refuses all writes with error 8027.'),

@@ -29,7 +29,9 @@ const messages = {
   ),
   seeFailures: tr('See which failures do that, and what prevents it:'),
   stateWorkload: tr('Give your workload, to see how many nodes it needs:'),
-  stateQps: tr('To check the CPU, give the peak QPS with --qps, or set workload.qps in the plan file.'),
+  stateQps: tr(
+    'To check the CPU,<cli> give the peak QPS with --qps, or</cli> set workload.qps in the plan file.',
+  ),
   orMore: tr('Add {count} {name}, or {all} if those out of service do not return.'),
   add: tr('Add {count} {name}.'),
   addAt: tr('Add {count} {name}, with {places}.'),

@@ -15,7 +15,7 @@ import {
 } from '../../../base/messages/message';
 import { paragraph, punctuation } from '../../../base/messages/punctuation';
 import { byteUnitOf, printBytes, printNumber, printShare } from '../../../base/units/print';
-import type { Derivation } from '../../../engines/formula/derivation';
+import { type Derivation, printFigure } from '../../../engines/formula/derivation';
 import type { Budget } from '../../../model/results/budget';
 import { dateAfter, monthName } from '../../../model/results/size/dates';
 import type { Figure, QuickSizeResult, SizeResult } from '../../../model/results/size-result';
@@ -315,8 +315,8 @@ function figureNamed(result: Pick<QuickSizeResult, 'figures'>, name: string): Fi
 }
 
 /** Returns a figure's text without its range, in the units that the plan uses. */
-function textWithoutRange({ text }: Figure): string {
-  return text.replace(/ \(.*/, '');
+function textWithoutRange({ value, unit, family }: Figure): string {
+  return printFigure(value, unit, family);
 }
 
 /** Returns the step with this name in the tree of a figure's calculation. */

@@ -3,7 +3,6 @@
 import { changeBetween, render, tr, translate } from '#core/base';
 import { sampledPlan } from '#core/generate';
 import type { ReportActionAnswer, SampleAction } from '../../../protocol/report-action';
-import { withoutCommandLineAdvice } from '../../../report/sentences';
 import { planFileOf } from '../new-plan';
 import { writablePlan } from '../plan-questions';
 import { type ActionTarget, editAnswer, pageOutdatedText } from './target';
@@ -25,7 +24,7 @@ export function sampleAction(target: ActionTarget, { files }: SampleAction): Rep
   if ('message' in plan) return plan;
   const { file, before = '', text } = plan;
   const sampled = sampledPlan(file, { path: file.path, text }, files, language);
-  if (!sampled.ok) return { message: withoutCommandLineAdvice(render(sampled.problem, language)) };
+  if (!sampled.ok) return { message: render(sampled.problem, language) };
   const note = render(sampled.result.note, language);
   if (sampled.result.text === before) return { message: note };
   const answer = editAnswer(target, [changeBetween(file.path, before, sampled.result.text)], texts);

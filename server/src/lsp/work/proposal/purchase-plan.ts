@@ -12,7 +12,7 @@ import { capacityHeadline, figuresPart, planFigures, statusPart } from '../../..
 import { chosenPicture, memoryKey, type Picture, picturesOf } from '../../../report/capacity/picture';
 import { chosenChart } from '../../../report/capacity/plan/chart-words';
 import { planParts } from '../../../report/capacity/plan/parts';
-import { html, resolveShellSentences } from '../../../report/markup';
+import { html } from '../../../report/markup';
 import { requestPage } from '../../../report/request/page';
 import { type DeployedFiles, deployedVersionOf } from '../change';
 import type { JobParams } from '../job-params';
@@ -75,7 +75,7 @@ export function* purchasePlan(
     Object.values(planParts(plan, picture, view, asked)),
     foldParts(explained, shown.fold, view),
   ];
-  return resolveShellSentences(html`${parts}`, false).text;
+  return html`${parts}`.text;
 }
 
 function* headlineOf(trial: WhatIf, { size, option }: PurchasePlan, picture: Picture | undefined) {

@@ -123,7 +123,7 @@ export const missingLabel = causeOf({
           evidence.step(
             message(
               tr(
-                'Add {level} to the `server.labels` of this store. `regionwise change` then gives the steps.',
+                'Add {level} to the `server.labels` of this store.<cli> `regionwise change` then gives the steps.</cli>',
               ),
               { level },
             ),

@@ -31,7 +31,7 @@ const messages = {
     'PD’s panel {panel} includes TiFlash. If the cluster has one, export Store size of TiKV-Details.',
   ),
   whichColumn: tr(
-    'It is not clear which of these columns has the used space of all TiKV: {names}. Add --column NAME, once for each column to add up.',
+    'It is not clear which of these columns has the used space of all TiKV: {names}.<cli> Add --column NAME, once for each column to add up.</cli>',
   ),
   noColumn: tr('{chosen} does not name one column with sizes. The file has {names}.'),
   noSizes: tr(
