@@ -100,6 +100,8 @@ export class ReportHost {
   /** The tab to open with the next answer. */
   private tab: ReportPlace | undefined;
   private review: string | undefined;
+  /** The costly folds that are open in the page. */
+  private folds: readonly string[] = [];
   /** The HTML that the frame was loaded with. */
   private loadedHtml = '';
   /**
@@ -187,6 +189,7 @@ export class ReportHost {
     this.cancel();
     this.markStale('files');
     [this.page, this.frame, this.step, this.review] = [undefined, undefined, undefined, undefined];
+    this.folds = [];
   }
 
   /** Cancels the running request and the scheduled refresh. */
@@ -239,6 +242,10 @@ export class ReportHost {
         this.markStale('files');
         return this.refresh();
       });
+    } else if (message.type === 'folds') {
+      this.folds = message.folds;
+      this.isRefreshDue ||= message.lacksContent;
+      this.refreshIfDue();
     } else if (message.type === 'inputs') this.whatIfRequests.handleInputs(message);
     else if (message.type === 'edit-form') void answerEditForm(this.editor, this.uri, message);
     else if (message.type === 'foreseen') void this.whatIfRequests.foresee(message);
@@ -341,9 +348,9 @@ export class ReportHost {
 
   /** Requests the report with its simulation, or else without one. */
   private async requestAnswer(signal: AbortSignal): Promise<Answer | null> {
-    const { editor, uri, shown, tab } = this;
+    const { editor, uri, shown, tab, folds } = this;
     const { tried } = this.proposals;
-    const target = { uri, ...(tried && { proposal: tried }) };
+    const target = { uri, folds, ...(tried && { proposal: tried }) };
     const simulation =
       shown && (await editor.request<SimulateAnswer>(simulateRequest, { ...target, ...shown }, signal));
     if (simulation?.html) return simulation;

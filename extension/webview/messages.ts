@@ -47,6 +47,13 @@ export interface SwitchMessage {
   readonly value: string;
 }
 
+/** The costly folds that are open. `lacksContent` is true if one of them is empty. */
+export interface FoldsMessage {
+  readonly type: 'folds';
+  readonly folds: readonly string[];
+  readonly lacksContent: boolean;
+}
+
 /** A click on a button without parameters. */
 export interface PlainButtonMessage {
   readonly type: (typeof plainButtonTypes)[number];
@@ -199,6 +206,7 @@ export type PageMessage =
   | RevealMessage
   | SimulateMessage
   | DownMessage
+  | FoldsMessage
   | SwitchMessage
   | PlainButtonMessage;
 
@@ -246,6 +254,8 @@ export function readMessage(value: unknown): PageMessage | undefined {
     typeof value.value === 'string'
   )
     return { type: 'switch', key: value.key, value: value.value };
+  if (value.type === 'folds' && isStringList(value.folds))
+    return { type: 'folds', folds: value.folds, lacksContent: value.lacksContent === true };
   if (value.type === 'ticks' && Array.isArray(value.ticks))
     return { type: 'ticks', ticks: value.ticks.map((tick) => tick === true) };
   if ((value.type === 'design' || value.type === 'step') && isNonNegativeInteger(value.index))

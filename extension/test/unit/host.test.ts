@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert';
 import { mock } from 'node:test';
 import { reviewSlot } from '../../../server/src/protocol/import';
 import { lossVerdictRequest } from '../../../server/src/protocol/loss-verdict';
+import type { FoldParams } from '../../../server/src/protocol/report-page';
 import type { Shown } from '../../../server/src/protocol/requests';
 import { failedParts } from '../../../server/src/protocol/run-name';
 import { type Answer, ReportHost } from '../../webview/host';
@@ -39,9 +40,9 @@ async function run(steps: string): Promise<{ page: string; requests: number }> {
   let [html, marks] = ['', ['']];
   const host = new ReportHost(
     {
-      request: <Reply>(method: string, params: { readonly uri: string } & Shown) =>
+      request: <Reply>(method: string, params: { readonly uri: string } & Shown & FoldParams) =>
         new Promise<Reply>((resolve) => {
-          const name = [params.uri + edits, ...failedParts(params)].join('+');
+          const name = [params.uri + edits, ...failedParts(params), ...(params.folds ?? [])].join('+');
           if (method === lossVerdictRequest)
             return void pendingVerdicts.push(() => resolve({ headline: name } as Reply));
           requests += 1;
@@ -85,6 +86,9 @@ async function run(steps: string): Promise<{ page: string; requests: number }> {
     fail: (part) => click([part], []),
     back: (part) => click([], [part]),
     step: (index) => host.handleMessage({ type: 'step', index: Number(index) }),
+    empty: (fold) => host.handleMessage({ type: 'folds', folds: [fold], lacksContent: true }),
+    filled: (fold) => host.handleMessage({ type: 'folds', folds: [fold], lacksContent: false }),
+    close: () => host.handleMessage({ type: 'folds', folds: [], lacksContent: false }),
     fix: () => host.handleMessage({ type: 'act', action: { kind: 'ask' } }),
     type: () => ++edits && host.edited(),
     retry: () => host.handleMessage({ type: 'retry' }),
@@ -156,6 +160,13 @@ describe('the host of a report', () => {
     ['fail z1, last steps, step 9', 'a0+z1', 1],
     ['fail z1, last steps, type, step 1', 'a0+z1, stale', 1],
     ['fail z1, last steps, step 0, status, pause, last steps', 'a0+z1, up', 2],
+    // Opening an empty fold asks for it, and later pages have it until it is closed.
+    ['empty stores, last page', 'a0+stores', 1],
+    ['filled stores', 'a0', 0],
+    ['filled stores, fail z1, last page', 'a0+z1+stores', 1],
+    ['empty stores, last page, close, fail z1, last page', 'a0+z1', 2],
+    ['fail z1, empty stores, last page, last page', 'a0+z1+stores', 2],
+    ['filled stores, open b, last page, ready b', 'b0', 1],
     // What a history says stays until a file changes.
     ['history $&held, last slot', 'a0:$&held, capacity', 1],
     ['history held, last slot, status, pause, last slot', 'a0:held', 2],

@@ -10,15 +10,13 @@
 import { on } from '../../../server/src/protocol/page-events';
 import { isSameProposal, type PlanView } from '../../../server/src/protocol/what-if';
 import type { PageMessage, PageUpdate, ProposalUpdate, ReportUpdate } from '../messages';
+import { onFoldToggle, openFolds } from '../swap/folds';
 import { topicEvent } from '../swap/open-tab';
 import { Controls, type Target, targetOf } from './controls';
 import { keepControlsInPlace, markBusy, replacePart, showStatus } from './parts';
 
 /** The debounce delay of a text field in a slow form. */
 const debounceMs = 500;
-
-/** The content of an open fold that is computed only on request. */
-const openFold = 'details[open] [data-fold]';
 
 type Field = HTMLInputElement | HTMLSelectElement | HTMLTextAreaElement;
 
@@ -92,15 +90,9 @@ export class LiveInputs {
       this.planViews.set(cluster, { ...this.planViews.get(cluster), request: '' });
       choose(event.target, event.detail, 'chart');
     });
-    // The event `toggle` does not bubble.
-    document.addEventListener(
-      'toggle',
-      ({ target }) => {
-        const isEmptyFold = target instanceof HTMLElement && target.querySelector(`${openFold}:empty`);
-        if (isEmptyFold && this.form?.contains(target)) this.request(this.form, 0, this.isSettled);
-      },
-      { capture: true },
-    );
+    onFoldToggle((form) => {
+      if (form === this.form && openFolds(form).lacksContent) this.request(this.form, 0, this.isSettled);
+    });
     on('keydown', '[data-inputs]', (form, { key, isComposing, target }) => {
       if (key === 'Enter' && !isComposing && isField(target)) this.request(form, 0);
     });
@@ -169,7 +161,7 @@ export class LiveInputs {
     }
     const inputs = { ...this.typed, ...this.controls.valuesOf(form) };
     const html = isPlanOnly ? undefined : this.foreseenHtml.get(JSON.stringify(inputs));
-    const fold = form.querySelector<HTMLElement>(openFold)?.dataset.fold;
+    const [fold] = openFolds(form).folds;
     const shown = fold ? { ...this.planViews.get(cluster), fold } : this.planViews.get(cluster);
     const send = () =>
       this.send({

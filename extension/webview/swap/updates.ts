@@ -7,6 +7,7 @@ import { swapEvent } from '../../../server/src/protocol/page-events';
 import { connectClicks } from '../drawing/clicks';
 import { holdScrollPosition } from '../drawing/scroll-position';
 import type { PageMessage, ReportUpdate, StepMessage } from '../messages';
+import { connectFolds } from './folds';
 import { mainOf, morph } from './morph';
 import { openReportTab } from './open-tab';
 
@@ -41,6 +42,7 @@ export function connectUpdates(uri: string, send: (message: PageMessage) => void
     if (data?.type === 'step')
       document.querySelector<HTMLElement>(`.course [data-step="${Number(data.index)}"]`)?.click();
   });
+  connectFolds((open) => send({ type: 'folds', ...open }));
   send({ type: 'ready', uri });
 }
 

@@ -1,5 +1,16 @@
 import type { ReportAnswer } from './requests';
 
+/** What `regionwise/report` and `regionwise/simulate` take from a client that asks again when a fold is opened. */
+export interface FoldParams {
+  /** The `data-fold` of each open fold. The other such folds stay empty. Without this parameter, the page is whole. */
+  readonly folds?: readonly string[] | undefined;
+}
+
+/** Returns the parameter `folds`, or undefined if it is no list. */
+export function readFolds(value: unknown): string[] | undefined {
+  return Array.isArray(value) ? value.map(String) : undefined;
+}
+
 /** The fields that `regionwise/report` and `regionwise/simulate` add for a client that keeps the page up to date. */
 export interface ReportPage extends ReportAnswer {
   /** The URIs of the files of the page's clusters. */

@@ -71,12 +71,15 @@ export function clusterSection(
 ): Markup {
   const { id, language } = view;
   const { size } = cluster;
-  // *Capacity* and *Design* start from today's files, and ask for the proposal themselves.
+  // *Capacity* and *Design* start from today's files, and ask for the proposal and their folds themselves.
   const editsProposal = (tab: ReportTab) => tab === 'capacity' || tab === 'design';
   const shown = proposed?.cluster ?? cluster;
   const shownView = { ...view, isProposal: shown !== cluster };
   const outcomes = tabHeadlinesOf(shown, language);
-  const viewOf = (tab: ReportTab) => ({ ...(editsProposal(tab) ? view : shownView), id: `${id}-${tab}` });
+  const viewOf = (tab: ReportTab) => ({
+    ...(editsProposal(tab) ? { ...view, folds: undefined } : shownView),
+    id: `${id}-${tab}`,
+  });
   const panels: Readonly<Record<Panel, Markup>> = {
     overview: overviewSection(
       shown,

@@ -48,6 +48,8 @@ export interface View extends Links {
   readonly chips?: RankedChips | undefined;
   /** A button to show beside the section's headline. */
   readonly button?: Markup | undefined;
+  /** The names of the open folds. Other costly folds stay empty. Without it, all are filled. */
+  readonly folds?: readonly string[] | undefined;
   /** The section's id, which is unique in the page. It is the prefix of the ids inside the section. */
   readonly id: string;
 }

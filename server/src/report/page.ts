@@ -34,7 +34,7 @@ const messages = {
   otherFiles: tr('Other files'),
 };
 
-export interface PageOptions extends Links, Pick<View, 'down'> {
+export interface PageOptions extends Links, Pick<View, 'down' | 'folds'> {
   /** The tab to open. The default is the simulation's tab, or else the overview or the cluster list. */
   readonly tab?: ReportTab | undefined;
   readonly proposed?: ProposedReport | undefined;

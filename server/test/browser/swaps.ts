@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert';
 import type { Page } from 'playwright-core';
 import type { Tally } from '../../../tools/ci/tally';
 import { pack } from '../../../tools/playground/page/packed-text';
-import { topologyText } from '../report/fixture';
+import { rackedText, topologyText } from '../report/fixture';
 import { audit, everyRule } from './audit';
 
 const markup = '<img src=x onerror=alert(1)>';
@@ -86,4 +86,28 @@ export async function swaps(page: Page, tally: Tally): Promise<void> {
       assert.deepEqual(await audit(frame, everyRule), []);
     },
   );
+
+  await tally.step('a long table is filled when its fold opens, and follows the clicks', async () => {
+    const files = [{ name: 'topology.yaml', text: rackedText(2) }];
+    await page.goto(
+      `${page.url().split('#')[0]}#files=${await pack(JSON.stringify({ name: 'long', files }))}`,
+    );
+    const rows = report.locator('.panel.open [data-fold] tbody tr');
+    const toggle = (fold: string) => report.locator(`.panel.open [id$=${fold}] > summary`).press('Enter');
+    await part('rack r2').first().waitFor();
+    assert.equal(await rows.count(), 0);
+    await toggle('overview-details');
+    await rows.nth(60).waitFor();
+    await part('zone z1').click();
+    await current(/Failed\s+zone z1/);
+    assert.equal(await rows.count(), 0);
+    await toggle('run-1-details');
+    await toggle('details-stores-0');
+    await rows.nth(59).waitFor();
+    const before = await rows.allTextContents();
+    await part('host h2-1').click();
+    await current(/Failed\s+zone z1\s+h2-1/);
+    assert.equal(await rows.count(), 60);
+    assert.notDeepEqual(await rows.allTextContents(), before);
+  });
 }

@@ -51,7 +51,8 @@ describe('the purchase plan in the tab Capacity', () => {
     return html`${Object.values(planParts(plan, picture, view, { shown, wanted: {}, ownMonths: 12 }))}`.text;
   };
   const arithmetic = () =>
-    html`${foldParts({ plan: planned.plan, chart: planned.plan.charts[0] }, 'arithmetic', view)}`.text;
+    html`${foldParts({ plan: planned.plan, chart: planned.plan.charts[0] }, { ...view, folds: ['arithmetic'] })}`
+      .text;
   const markdown = () => {
     const { deployed, remedy, metGoal } = planned.plan;
     return purchaseRequest(deployed, 'en', remedy, metGoal);

@@ -1,6 +1,6 @@
 import type { CancellationToken } from 'vscode-languageserver';
 import { translate } from '#core/base';
-import type { ReportPage } from '../../protocol/report-page';
+import { type FoldParams, type ReportPage, readFolds } from '../../protocol/report-page';
 import { type ReportParams, readTab } from '../../protocol/requests';
 import type { ProposalParams } from '../../protocol/what-if';
 import { readBoughtVersion } from '../documents/deployed';
@@ -16,7 +16,7 @@ import { validateTried } from './what-if';
 /** Answers `regionwise/report` with the report of a document's clusters as one page, or null if there is none. */
 export async function report(
   session: Session,
-  params: ReportParams & ProposalParams,
+  params: ReportParams & ProposalParams & FoldParams,
   token: CancellationToken,
 ): Promise<ReportPage | null> {
   const document = session.documents.get(params.uri);
@@ -25,6 +25,7 @@ export async function report(
   const builtReport = await withProgress(session, { title, params, token }, (...jobControl) =>
     makeReport(session, document, jobControl, {
       tab: readTab(params.tab),
+      folds: readFolds(params.folds),
       tried: validateTried(session, document, params.proposal).tried,
     }),
   );

@@ -9,6 +9,7 @@ import { asMap, find, joinList, type Language, message, punctuation, render } fr
 import { scenarioAnnotations } from '#core/editor';
 import { formatOutcome, fromRemarkedJson, partNames, type SimulateResult } from '#core/model';
 import { composeScreen, simulateSummary } from '#core/present';
+import { type FoldParams, readFolds } from '../../protocol/report-page';
 import type { Run, SimulateAnswer, SimulateParams } from '../../protocol/requests';
 import { runName } from '../../protocol/run-name';
 import type { ProposalParams } from '../../protocol/what-if';
@@ -37,7 +38,7 @@ const maxReportTries = 3;
 /** Answers `regionwise/simulate` by simulating a failure, an operation or a scenario, and building a report with it. */
 export async function answerSimulate(
   session: Session,
-  params: SimulateParams & ProposalParams,
+  params: SimulateParams & ProposalParams & FoldParams,
   token: CancellationToken,
 ): Promise<SimulateAnswer | null> {
   const { uri, fail, scenario } = params;
@@ -88,8 +89,9 @@ async function simulateAndReport(
     withoutReport = false,
     workDoneToken: _,
     proposal,
+    folds,
     ...requestedRuns
-  }: SimulateParams & ProposalParams,
+  }: SimulateParams & ProposalParams & FoldParams,
   [token, onProgress]: JobControl,
 ): Promise<SimulateAnswer | null> {
   const { compared: comparedRun, ...run } = requestedRuns;
@@ -146,6 +148,7 @@ async function simulateAndReport(
     played: answer.played,
     simulatedIn: answer.cluster,
     shown: requestedRuns,
+    folds: readFolds(folds),
     tried,
     language,
     ...(comparedAnswer && { compared: comparedAnswer.played }),

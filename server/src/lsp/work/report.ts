@@ -31,6 +31,8 @@ export interface ReportJobParams extends JobParams {
   /** The parameters with which these simulations were requested. */
   readonly shown?: Shown;
   readonly tab?: ReportTab | undefined;
+  /** The names of the open folds, if the other costly ones are to stay empty. */
+  readonly folds?: readonly string[] | undefined;
   /** The proposal that the report shows. The simulations are then those of the proposal. */
   readonly tried?: Tried | undefined;
   /** The version whose machines have been bought. */
@@ -72,6 +74,7 @@ export function* report(
     compared: comparedJson,
     shown: requestedRuns,
     tab,
+    folds,
     links,
     bought,
     tried,
@@ -108,7 +111,7 @@ export function* report(
     ...ofFiles,
     clusters: ofFiles.clusters.map((one) => ({ ...one, hasPendingOrder: isPending(one) })),
   };
-  const options = { tab, proposed, ...(links && { hrefOf: (file: string) => links[file] }) };
+  const options = { tab, folds, proposed, ...(links && { hrefOf: (file: string) => links[file] }) };
   const shownClusters = analysis.clusters.filter((one) =>
     data.clusters.some(({ id, path }) => id === clusterId(one) && filesOf(one).includes(path)),
   );

@@ -6,7 +6,7 @@ import { composeScreen, memoryRowsSection, roomSection, shortageSections } from 
 import type { View } from '../links';
 import { html, type Markup } from '../markup';
 import { detailsBody, statementList } from '../screen/answer';
-import { collapsedSection, reasonBlocks } from '../screen/folds';
+import { collapsedSection, foldContent, reasonBlocks } from '../screen/folds';
 import { tableBlock } from '../screen/values';
 import { allBars, calculationList } from './budgets';
 import { memorySizesBlock } from './memory-sizes';
@@ -45,14 +45,16 @@ export function explainingFolds(explained: Explained | undefined, view: View): M
   );
 }
 
-/** Returns the parts inside the folds. Only the one that is `open` has content. */
-export function foldParts(explained: Explained | undefined, open: string | undefined, view: View): Markup[] {
-  return foldNames.map((name) => foldPart(name, name === open ? explained : undefined, view));
+/** Returns the parts inside the folds. */
+export function foldParts(explained: Explained | undefined, view: View): Markup[] {
+  return foldNames.map((name) => foldPart(name, explained, view));
 }
 
 function foldPart(name: FoldName, explained: Explained | undefined, view: View): Markup {
-  const content = explained && (name === 'roles' ? rolesBlock : arithmeticBlock)(explained, view);
-  return html`<div id="${view.id}-${name}-content" data-part="plan" data-fold="${name}">${content}</div>`;
+  const block = name === 'roles' ? rolesBlock : arithmeticBlock;
+  // The form asks for one fold at a time, so the folds inside it come filled.
+  const draw = () => explained && block(explained, { ...view, folds: undefined });
+  return foldContent(name, view, draw, html` id="${view.id}-${name}-content" data-part="plan"`);
 }
 
 function rolesBlock({ plan: { size }, input }: Explained, view: View): Markup {

@@ -2,14 +2,14 @@
 
 import { isEnough, lacksCapacity } from '#core/answers';
 import { tr, translate } from '#core/base';
-import type { ClusterReport, SizeResult, TopologyNode } from '#core/model';
+import { type ClusterReport, instancesIn, type SizeResult, type TopologyNode } from '#core/model';
 import { copyRequestLabel } from '../capacity/plan/parts';
 import { copyButton } from '../command';
 import { actionButton, placeLink, tabLink, type View } from '../links';
 import { html, type Markup, prose } from '../markup';
 import { purchaseRequest } from '../purchase-request';
 import { instanceRoleName } from '../role-names';
-import { collapsedSection } from '../screen/folds';
+import { collapsedSection, rowsContent } from '../screen/folds';
 import { statusSign } from '../screen/heading';
 
 const messages = {
@@ -35,7 +35,13 @@ export function detailsFold(cluster: ClusterReport, view: View): Markup {
   );
   const buttons =
     size && !view.isProposal ? html`<p class="acts">${purchaseButtons(size, cluster, view)}</p>` : undefined;
-  const body = html`<ul class="verdicts">${verdicts}</ul>${buttons}<p>${placeLink(path, { line: 0, character: 0 }, view, path)}</p><table><thead><tr>${heads}</tr></thead><tbody>${instanceRows(topology, view)}</tbody></table>`;
+  const table = rowsContent(
+    `${id}-details`,
+    instancesIn(topology).length,
+    view,
+    () => html`<table><thead><tr>${heads}</tr></thead><tbody>${instanceRows(topology, view)}</tbody></table>`,
+  );
+  const body = html`<ul class="verdicts">${verdicts}</ul>${buttons}<p>${placeLink(path, { line: 0, character: 0 }, view, path)}</p>${table}`;
   return collapsedSection(`${id}-details`, translate(messages.details, language), undefined, body);
 }
 

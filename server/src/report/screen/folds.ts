@@ -19,20 +19,38 @@ export function collapsedSection(
   return html`<details id="${id}"${isOpen ? html` open` : undefined}><summary>${title}${count === undefined ? undefined : html` <small>(${count})</small>`}</summary><div role="group" aria-label="${title}" tabindex="0">${body}</div></details>`;
 }
 
+/**
+ * Returns the content of a costly fold, which is drawn only if the fold is open. An editor asks again when the user opens an
+ * empty one.
+ */
+export function foldContent(
+  name: string,
+  { folds }: View,
+  draw: () => Markup | undefined,
+  attributes?: Markup,
+): Markup {
+  return html`<div${attributes} data-fold="${name}">${folds?.includes(name) === false ? undefined : draw()}</div>`;
+}
+
+/** Up to this many rows cost less than the wait for a second answer. */
+const maxCheapRows = 40;
+
+/** Returns the content of a fold with a list or a table, which is costly if it has many rows. */
+export function rowsContent(name: string, rows: number, view: View, draw: () => Markup): Markup {
+  return rows > maxCheapRows ? foldContent(name, view, draw) : draw();
+}
+
 /** Returns a fold for each section. */
 export function collapsedSections(sections: readonly Section[], view: View): Markup[] {
   return sections.map((section, index) => {
     const { title, items, table } = section;
     // Sections may share an id, so this count makes the element's id unique.
     const sameIdCount = sections.slice(0, index).filter(({ id }) => id === section.id).length;
+    const id = `${view.id}-${section.id}-${sameIdCount}`;
+    const rows = (table?.rows ?? items)?.length;
+    const body = rowsContent(id, rows ?? 0, view, () => sectionBody(section, view));
     // A title with a digit already states a count.
-    const count = /\d/.test(title) ? undefined : (table?.rows ?? items)?.length;
-    return collapsedSection(
-      `${view.id}-${section.id}-${sameIdCount}`,
-      title,
-      count,
-      sectionBody(section, view),
-    );
+    return collapsedSection(id, title, /\d/.test(title) ? undefined : rows, body);
   });
 }
 

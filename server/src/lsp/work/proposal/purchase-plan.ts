@@ -73,7 +73,7 @@ export function* purchasePlan(
     plan && isOfFiles ? statusPart(yield* headlineOf(trial, plan, picture), view, 'files') : undefined,
     plan && figuresPart(planFigures(plan.size, plan.remedy, language), view, isOfFiles ? 'files' : 'tried'),
     Object.values(planParts(plan, picture, view, asked)),
-    foldParts(explained, shown.fold, view),
+    foldParts(explained, { ...view, folds: shown.fold ? [shown.fold] : [] }),
   ];
   return html`${parts}`.text;
 }
