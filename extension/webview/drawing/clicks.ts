@@ -14,23 +14,7 @@ const downPartsByCluster = new WeakMap<Element, readonly Part[]>();
 /** Makes the drawings clickable. */
 export function connectClicks(send: (message: DownMessage, clicked: HTMLElement) => void): void {
   // `prepare` runs for each matching element, in this report and in later ones.
-  prepare('.cluster', (cluster) => {
-    // `.down` lists the failed parts, each as a button that restores it.
-    const restoreButtons = queryAll<HTMLButtonElement>(cluster, '.down [data-part-down]');
-    const down = restoreButtons.map(partOf);
-    downPartsByCluster.set(cluster, down);
-    for (const restoreButton of restoreButtons) restoreButton.disabled = false;
-    for (const drawing of queryAll(cluster, '.topology[data-cluster]')) {
-      // A simulation without a `.down` list shows a scenario or an operation. Its drawing does not become clickable,
-      // and keeps its popups for single failures.
-      if (drawing.closest('.simulation')?.querySelector('.down') === null) {
-        for (const part of queryAll(drawing, '[aria-pressed]')) part.ariaPressed = null;
-        continue;
-      }
-      drawing.classList.add('live');
-      setPressedButtons(drawing, showsSimulation(drawing) ? down : []);
-    }
-  });
+  prepare('.cluster', makeClickable);
   // Each part's button has the part's path: in `data-fail` within a drawing, and in `data-part-down` in the list.
   on('click', '.topology.live [data-fail], [data-part-down]', (button) => {
     const [cluster, drawing] = [button.closest('.cluster'), button.closest('.topology')];
@@ -53,6 +37,25 @@ export function connectClicks(send: (message: DownMessage, clicked: HTMLElement)
     downPartsByCluster.set(cluster, downAfterClick);
     for (const liveDrawing of drawings) previewFailure(liveDrawing, downAfterClick);
   });
+}
+
+/** Enables the buttons of a cluster's drawings, and presses those of the parts that are down. */
+export function makeClickable(cluster: HTMLElement): void {
+  // `.down` lists the failed parts, each as a button that restores it.
+  const restoreButtons = queryAll<HTMLButtonElement>(cluster, '.down [data-part-down]');
+  const down = restoreButtons.map(partOf);
+  downPartsByCluster.set(cluster, down);
+  for (const restoreButton of restoreButtons) restoreButton.disabled = false;
+  for (const drawing of queryAll(cluster, '.topology[data-cluster]')) {
+    // A simulation without a `.down` list shows a scenario or an operation. Its drawing does not become clickable,
+    // and keeps its popups for single failures.
+    if (drawing.closest('.simulation')?.querySelector('.down') === null) {
+      for (const part of queryAll(drawing, '[aria-pressed]')) part.ariaPressed = null;
+      continue;
+    }
+    drawing.classList.add('live');
+    setPressedButtons(drawing, showsSimulation(drawing) ? down : []);
+  }
 }
 
 /** Returns true if a drawing shows a simulated failure or a preview of one (`.choosing`), rather than the real state. */

@@ -18,9 +18,12 @@ export function morph(old: Element, fresh: Element): void {
   if (old.isEqualNode(fresh)) return;
   for (const name of old.getAttributeNames())
     if (!fresh.hasAttribute(name) && !isSetInPage(old, name)) old.removeAttribute(name);
-  for (const { name, value } of fresh.attributes)
+  // Reading `attributes` would create a node for each attribute.
+  for (const name of fresh.getAttributeNames()) {
+    const value = fresh.getAttribute(name) ?? '';
     if (name !== 'open' && old.getAttribute(name) !== value) old.setAttribute(name, value);
-  morphChildren(old, fresh);
+  }
+  if (old.hasChildNodes() || fresh.hasChildNodes()) morphChildren(old, fresh);
 }
 
 /** Returns true for an attribute that the user sets, or that the script of a picture sets again after each update. */

@@ -4,7 +4,7 @@
  */
 import type { LossVerdict } from '../../../server/src/protocol/loss-verdict';
 import { swapEvent } from '../../../server/src/protocol/page-events';
-import { connectClicks } from '../drawing/clicks';
+import { connectClicks, makeClickable } from '../drawing/clicks';
 import { holdScrollPosition } from '../drawing/scroll-position';
 import type { PageMessage, ReportUpdate, StepMessage } from '../messages';
 import { connectFolds } from './folds';
@@ -65,6 +65,8 @@ function swap(html: string, clicked: HTMLElement | undefined): void {
   if (main === null || fresh === null) return;
   const hadFocus = document.hasFocus() && main.contains(document.activeElement);
   const restorePosition = clicked && holdScrollPosition(clicked);
+  // With the same attributes on both sides, the unchanged parts of a drawing are equal, and are skipped.
+  for (const cluster of fresh.querySelectorAll<HTMLElement>('.cluster')) makeClickable(cluster);
   morph(main, fresh);
   const language = /<html lang="([\w-]+)"/.exec(html)?.[1] ?? '';
   // Setting even the same language makes the browser restyle the whole page.

@@ -21,11 +21,13 @@ export function crowdedRecordsOf(records: readonly RegionRecord[], world: World)
   for (const [index, level] of locationLabels.entries()) {
     if (isMachineLevel(level)) break;
     // Racks in different zones may have the same name. A store without the label is in no known domain.
-    const domainOf = (id: number) => {
-      const store = view.store(id);
-      const path = locationLabels.slice(0, index + 1).map((key) => store && labelValue(store, key));
-      return path.at(-1) ? path.join('/').toLowerCase() : id;
-    };
+    const domains = new Map(
+      view.stores.map((store) => {
+        const path = locationLabels.slice(0, index + 1).map((key) => labelValue(store, key));
+        return [store.id, path.at(-1) && path.join('/').toLowerCase()];
+      }),
+    );
+    const domainOf = (id: number) => domains.get(id) || id;
     const mostTogether = (ids: readonly number[]) =>
       Math.max(0, ...[...groupBy(ids, domainOf).values()].map(({ length }) => length));
     const counts = new Map<RegionRecord, number>();
