@@ -4,6 +4,7 @@ import { runName } from '../../../server/src/protocol/run-name';
 
 /** The menu of what can be played, whose first entry is that nothing is. The report's switch says how a part fails. */
 export class FailureMenu {
+  private choices: readonly ScenarioChoice[] | undefined;
   private runs: { readonly run: Run; readonly choice: ScenarioChoice }[] = [];
   /** The entry of what is played. */
   private value = '';
@@ -39,11 +40,22 @@ export class FailureMenu {
 
   /** `name`: of what is simulated, as people say it. */
   offer(choices: readonly ScenarioChoice[], played: Run | undefined, name?: string): void {
-    this.runs = [];
-    const option = (text: string, run: Run, choice: ScenarioChoice) => {
-      const isPlayed = played !== undefined && isSame(run, played);
-      return new Option(text, String(this.runs.push({ run, choice }) - 1), isPlayed, isPlayed);
-    };
+    // A large cluster has a thousand entries, which a click in the drawing does not change.
+    if (choices !== this.choices) this.fill(choices);
+    const { select } = this;
+    const index = played ? this.runs.findLastIndex(({ run }) => isSame(run, played)) : -1;
+    select.querySelector(':scope > :disabled')?.remove();
+    select.value = index < 0 ? '' : String(index);
+    // Several parts at once are no entry of the menu, which must not say that nothing fails.
+    if (played !== undefined && index < 0)
+      select.append(Object.assign(new Option(name ?? runName(played), '', true, true), { disabled: true }));
+    this.value = select.value;
+  }
+
+  private fill(choices: readonly ScenarioChoice[]): void {
+    [this.choices, this.runs] = [choices, []];
+    const option = (text: string, run: Run, choice: ScenarioChoice) =>
+      new Option(text, String(this.runs.push({ run, choice }) - 1));
     const offered = choices.filter(({ runs }) => (runs[0]?.run.how ?? 'crash') === 'crash');
     const entries = offered.map((choice) => {
       const { label, runs } = choice;
@@ -54,12 +66,6 @@ export class FailureMenu {
       return group;
     });
     this.select.replaceChildren(...[...this.select.children].slice(0, 1), ...entries);
-    // Several parts at once are no entry of the menu, which must not say that nothing fails.
-    if (played !== undefined && this.select.value === '')
-      this.select.append(
-        Object.assign(new Option(name ?? runName(played), '', true, true), { disabled: true }),
-      );
-    this.value = this.select.value;
   }
 }
 
