@@ -16,9 +16,6 @@ import { tidbCluster } from '../examples/tidb-cluster';
 const onLabels =
   /^labels\/|label|isolation|unknown-(level|site)|spread-key|zone-not-spread|no-spread|no-first-copy/;
 
-/** This note describes the recommended setting. It is no mistake, and its only cure is another zone. */
-const noMistake = 'labels/isolation-no-spare';
-
 const findingsIn = (files: readonly InputFile[]) => analyse(files, { language: 'en' }).allFindings;
 
 /** Returns the titles of the first finding's fixes and of its question, after checking that each ends it and adds no error. */
@@ -59,7 +56,6 @@ function checkedWaysOut(files: readonly InputFile[], code: string, index = 0): s
 
 describe('every mistake in labels or isolation has a fix or a question', () => {
   for (const { code, example } of pagesOf(documentedRules.filter((rule) => onLabels.test(rule.code)))) {
-    if (code === noMistake) continue;
     it(code, () => {
       const files = exampleFiles(example, example.bad);
       const count = findingsIn(files).filter((finding) => finding.code === code).length;
@@ -121,6 +117,23 @@ const topologies: readonly [name: string, code: string, file: object, titles: re
     'isolation-level-unknown',
     topology(isolation('rack'), (zone, host) => ({ ...usual(zone, host), zone: `z${Math.min(zone, 2)}` })),
     [toHost],
+  ],
+  [
+    'three zones',
+    'isolation-no-spare',
+    topology(isolation('zone')),
+    ['Add a spare zone with 2 TiKV', 'Lower isolation-level to host, which allows two replicas in one zone'],
+  ],
+  [
+    'three machines',
+    'isolation-no-spare',
+    topology(isolation('host'), usual, {
+      tikv_servers: [1, 2, 3].map((zone) => ({
+        host: `10.0.${zone}.2`,
+        config: { 'server.labels': usual(zone, 2) },
+      })),
+    }),
+    ['Add a spare host with 1 TiKV'],
   ],
   ['two levels', 'isolation-level-list', topology(isolation(['zone', 'host'])), [toZone, toHost]],
   ['one level', 'isolation-level-list', topology(isolation(['zone'])), ['Write zone without the list']],
