@@ -45,6 +45,7 @@ export {
   type OutcomeStatus,
   statusMarks,
 } from './results/outcome';
+export { isLikelyOverload } from './results/overload';
 export type {
   MachineGroup,
   Picture,

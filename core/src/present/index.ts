@@ -10,7 +10,7 @@ export {
 } from './baseline';
 export { changeDocument, changeHeadings, maxLinksPerStep, stepFacts } from './change-document';
 export { type KeyFigure, wordedFigure } from './key-figure';
-export { cutLinksIn, drawnLinksOf, reachesByZone } from './picture/cut';
+export { cutLinksIn, deadLinksIn, drawnLinksOf, reachesByZone } from './picture/cut';
 export { type FollowedChoice, type FollowedRequest, followedRequestOf } from './picture/followed';
 export { addressOf, componentKeyOf, machinesIn } from './picture/machines';
 export { pictureOf } from './picture/picture';

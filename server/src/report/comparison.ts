@@ -1,20 +1,32 @@
 /** This module draws two simulations side by side. */
 
-import { printDuration, printShare, render, tr, trAs, translate } from '#core/base';
-import type { SimulateResult } from '#core/model';
-import { composeScreen, leftColumn, markedValue, simulateSummary } from '#core/present';
+import { type Language, printDuration, printShare, render, tr, trAs, translate } from '#core/base';
+import { isWorse, type SimulateResult } from '#core/model';
+import {
+  composeScreen,
+  leftColumn,
+  markedValue,
+  type Summary,
+  simulateSummary,
+  type Table,
+} from '#core/present';
 import { lineChart } from './chart';
 import { curveName, failedRequests, fullestDisk, hasVisibleChange, missingCopies } from './curves';
 import type { View } from './links';
 import { html, type Markup } from './markup';
-import { tableBlock } from './screen/values';
+import { figureRow } from './screen/figures';
+import { firstScreen } from './screen/first-screen';
+import { collapsedSection } from './screen/folds';
+import { verdictHeading } from './screen/heading';
+import { tableBlock, valueMarkup } from './screen/values';
 import { axisPositionOf, eventTicks, pointsOf, sliderStopsOf } from './time-axis';
 import { peakWriteRate, writeCharts } from './write-charts';
 
 const messages = {
   title: tr('Two runs side by side'),
   figure: trAs('metric', 'Figure'),
-  verdict: tr('Verdict'),
+  charts: tr('Charts'),
+  figures: tr('Every figure'),
 };
 
 /** The minimum change in disk usage, as a fraction, for which the disk curve is drawn. */
@@ -23,27 +35,53 @@ const minDiskChange = 0.1;
 /** The CSS classes of the first run's lines and of the second run's. */
 const runClasses = ['information', 'failed dashed'];
 
-/** Returns a table with the figures of all runs, and their curves on a shared time axis. */
+/** Returns a first screen with the verdict and the figures of each run, and their curves on a shared time axis. */
 export function comparisonSection(runs: readonly SimulateResult[], view: View): Markup {
   const { language } = view;
-  // A figure that one run shows only in its fold still belongs beside the other run's.
-  const summaries = runs.map((run) =>
-    composeScreen({ ...simulateSummary(run, { language }), sections: () => [] }, language, 'all'),
-  );
-  const figureLabels = new Set(summaries.flatMap(({ figures }) => figures.map(({ label }) => label)));
-  const table = {
-    columns: [translate(messages.figure, language), ...runs.map(nameOf)].map(leftColumn),
-    rows: [
-      [
-        translate(messages.verdict, language),
-        ...runs.map(({ outcome }) => markedValue(outcome.status, outcome.headline)),
-      ],
-      ...[...figureLabels].map((label) => [
-        label,
-        ...summaries.map(({ figures }) => figures.find((one) => one.label === label) ?? '–'),
-      ]),
+  const id = `${view.id}-comparison`;
+  const summaries = runs.map((run) => simulateSummary(run, { language }));
+  const keyFigures = summaries.map((summary) => composeScreen(summary, language, 'page').keyFigures);
+  // The same figure stands in the same column, as far as both runs have it.
+  const order = keyFigures.flat().map((figure) => figure.id);
+  const figures = runs.map((run, index) => {
+    const own = keyFigures[index]?.toSorted((a, b) => order.indexOf(a.id) - order.indexOf(b.id)) ?? [];
+    const verdict = valueMarkup(markedValue(run.outcome.status, run.outcome.headline), view);
+    return html`<p class="run-name"><b>${nameOf(run)}</b> ${verdict}</p>${figureRow(own, view)}`;
+  });
+  const [picture, ...otherCharts] = sharedCharts(runs, language);
+  const fold = (name: 'charts' | 'figures', body: Markup) =>
+    collapsedSection(`${id}-${name}`, translate(messages[name], language), undefined, body);
+  const status = runs.map(({ outcome }) => outcome.status).reduce((a, b) => (isWorse(b, a) ? b : a));
+  return html`<div class="comparison">${firstScreen({
+    heading: verdictHeading({ status, headline: translate(messages.title, language) }),
+    figures: html`${figures}`,
+    picture,
+    folds: [
+      otherCharts.length > 0 ? fold('charts', html`${otherCharts}`) : undefined,
+      fold('figures', tableBlock(figureTable(runs, summaries, language), view)),
     ],
+  })}</div>`;
+}
+
+/** Returns every figure of the runs, with a column for each run. */
+function figureTable(
+  runs: readonly SimulateResult[],
+  summaries: readonly Summary[],
+  language: Language,
+): Table {
+  const screens = summaries.map((one) => composeScreen({ ...one, sections: () => [] }, language, 'all'));
+  const labels = new Set(screens.flatMap(({ figures }) => figures.map(({ label }) => label)));
+  return {
+    columns: [translate(messages.figure, language), ...runs.map(nameOf)].map(leftColumn),
+    rows: [...labels].map((label) => [
+      label,
+      ...screens.map(({ figures }) => figures.find((one) => one.label === label) ?? '–'),
+    ]),
   };
+}
+
+/** Returns the charts that have something to show, the most telling one first. */
+function sharedCharts(runs: readonly SimulateResult[], language: Language): Markup[] {
   // The stops are the times, in milliseconds, that are drawn at equal distances along the shared axis.
   const stops = sliderStopsOf(runs);
   const ticks = runs.flatMap((run) =>
@@ -65,10 +103,10 @@ export function comparisonSection(runs: readonly SimulateResult[], view: View): 
     ? [fullestDisk]
     : [];
   const legend = runs.map((run, index) => html`<li><i class="${runClasses[index]}"></i>${nameOf(run)}</li>`);
-  const charts = [failedRequests, missingCopies, ...diskCurves].map((curve) => {
+  const charts = [failedRequests, missingCopies, ...diskCurves].flatMap((curve) => {
     const [name, { sharesOf }] = [curveName(curve, runs), curve];
     const yMax = runs.flatMap(sharesOf).reduce((max, { share }) => Math.max(max, share), 0);
-    if (yMax === 0) return undefined;
+    if (yMax === 0) return [];
     const series = runs.map((run, index) => ({
       cssClasses: runClasses[index] ?? '',
       points: pointsOf(stops, sharesOf(run)),
@@ -83,7 +121,9 @@ export function comparisonSection(runs: readonly SimulateResult[], view: View): 
     });
     return html`<h4>${translate(name, language)}</h4><ul class="legend">${legend}</ul>${chart}`;
   });
-  return html`<div class="comparison"><h3 class="verdict">${translate(messages.title, language)}</h3>${tableBlock(table, view, 'answer')}${writeChartColumns.length === 0 ? undefined : html`<div class="written sides">${writeChartColumns}</div>`}${charts}</div>`;
+  return writeChartColumns.length === 0
+    ? charts
+    : [html`<div class="written sides">${writeChartColumns}</div>`, ...charts];
 }
 
 /** Returns the name of a run: its scenario file, or else its failed parts and its first event. */

@@ -2,8 +2,14 @@
 
 import { formatIn, type Language, printShare, tr, trAs } from '#core/base';
 import { type ClusterReport, instancesIn, type SeenNode, type TopologyInstance } from '#core/model';
-import { zoneRemarkWithout } from '#core/present';
-import { type DrawingAppearance, type NodeState, nodeStates, stateOfFill } from './picture/appearance';
+import { deadLinksIn, zoneRemarkWithout } from '#core/present';
+import {
+  type DrawingAppearance,
+  idsOfScope,
+  type NodeState,
+  nodeStates,
+  stateOfFill,
+} from './picture/appearance';
 
 const messages = {
   down: trAs('failed', 'down'),
@@ -33,8 +39,18 @@ export function realStateAppearance(cluster: ClusterReport, language: Language):
   const [cpu, uneven] =
     size?.uses.filter(({ resource, component }) => resource === 'cpu' && component === 'tidb') ?? [];
   const downIds = new Set(observedNodes.flatMap(({ id, state }) => (state === 'down' ? id : [])));
+  const isProvedShort = (name: string) =>
+    size?.needs.some(({ component, short }) => component === name && short && !short.guess);
+  const overloadedIds = new Set(
+    size?.uses.flatMap((one) =>
+      one.resource === 'cpu' && one.use > 1 && isProvedShort(one.component)
+        ? idsOfScope(one, instancesIn(picture.topology))
+        : [],
+    ),
+  );
   const drawnStateOf = (instance: TopologyInstance) =>
     stateOf(byId.get(instance.id) ?? { id: instance.id }) ??
+    (overloadedIds.has(instance.id) ? 'overloaded' : undefined) ??
     (isMeasured ? undefined : stateOfFill(diskUseOf(instance), picture));
   const states = new Set(instancesIn(picture.topology).map(drawnStateOf));
   return {
@@ -42,6 +58,7 @@ export function realStateAppearance(cluster: ClusterReport, language: Language):
     states: nodeStates.filter((state) => states.has(state)),
     stateOf: drawnStateOf,
     fillOf: diskUseOf,
+    deadLinks: deadLinksIn(picture, downIds),
     cpu: cpu?.scope === 'tidb' && !(uneven && uneven.use > cpu.use + 0.01) ? cpu.use : undefined,
     remarkOf: (zone) => zoneRemarkWithout(zone, downIds, language),
     notesOf: ({ id }) => {

@@ -132,9 +132,11 @@ tbody tr { border-top: 1px solid var(--line); }
 .answer tbody :is(th, td) { padding-block: 8px; }
 .survival .answer td:nth-child(3) { min-width: 9em; }
 .answer tbody th, .answer .value { font-weight: 600; }
-:not(.comparison) > .answer td small::before { content: "("; }
-:not(.comparison) > .answer td small::after { content: ")"; }
-.comparison td small, details td small, .clusters small { display: block; }
+.answer td small::before { content: "("; }
+.answer td small::after { content: ")"; }
+.run-name { margin: 14px 0 -8px; font-size: 13.5px; }
+.run-name b { margin-right: 6px; }
+details td small, .clusters small { display: block; }
 .clusters { font-size: 13px; }
 .answer.clusters tbody > tr > * { padding-block: 5px; }
 .clusters a { display: flex; gap: 8px; align-items: baseline; min-height: 24px; text-decoration: none; }

@@ -66,6 +66,22 @@ export async function scenarioReports(browser: Browser, tally: Tally): Promise<v
       assert.deepEqual(await problemsOf(page, true), []);
     },
   );
+  await tally.step('a headline and a reason of two lines do not move the picture', async () => {
+    await page.setViewportSize({ width: 700, height: 900 });
+    await show('en', 'scenarios', 'host-fails');
+    const tops: (number | undefined)[] = [];
+    for (const text of ['Short', 'Long enough for a second line of a headline, '.repeat(2)]) {
+      await page
+        .locator('.simulation .verdict > :last-child')
+        .evaluate((one, words) => one.replaceChildren(words), text);
+      await page
+        .locator('.simulation .about')
+        .evaluate((one, words) => one.replaceChildren(words + words.slice(30)), text);
+      tops.push((await page.locator('.simulation .picture').boundingBox())?.y);
+    }
+    await page.setViewportSize({ width: 1400, height: 1000 });
+    assert.equal(tops[1], tops[0]);
+  });
   await tally.step('a rising key beside a random one: only the first makes a store hot', async () => {
     await show('en', 'writes', 'auto-increment', 'auto-random');
     const hotCells = await page

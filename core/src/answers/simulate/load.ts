@@ -104,7 +104,11 @@ function workPeaks(
     );
     // The first entry of `overloadsByScope` is the whole component, and its `at` is the used fraction.
     const componentEntries = peakOf(
-      { scope: roleOf(component), resource },
+      {
+        scope: roleOf(component),
+        ...((component === 'tiflash-write' || component === 'tiflash-compute') && { component }),
+        resource,
+      },
       overloadsByScope(before)[0]?.at,
       timeline.map(({ tMs, usage }) => ({ tMs, share: overloadsByScope(usage)[0]?.at })),
     );
@@ -184,14 +188,14 @@ function diskSpacePeaks({ cluster, script, stage, curve, failures }: Ending): Lo
 
 /** Returns one entry whose peak is the maximum of `before` and the points' shares, or none if `before` is unknown. */
 function peakOf(
-  { scope, resource }: Pick<LoadResult, 'scope' | 'resource'>,
+  name: Pick<LoadResult, 'scope' | 'component' | 'resource'>,
   before: number | undefined,
   points: readonly { readonly tMs: number; readonly share: number | undefined }[],
 ): LoadResult[] {
   if (before === undefined) return [];
   let worst = { peak: before, atMs: 0 };
   for (const { tMs, share = 0 } of points) if (share > worst.peak + 1e-9) worst = { peak: share, atMs: tMs };
-  return [{ scope, resource, before, ...worst }];
+  return [{ ...name, before, ...worst }];
 }
 
 /** Returns a sentence for each resource that becomes busy or overloaded. */

@@ -321,6 +321,8 @@ export interface ExpectationResult {
 /** The use of a resource, as fractions of the serving nodes' capacity: `before` the failure, and at its `peak` at `atMs`. */
 export interface LoadResult {
   readonly scope: string;
+  /** Set for TiFlash on S3, whose two kinds of nodes share a scope. */
+  readonly component?: 'tiflash-write' | 'tiflash-compute';
   readonly resource: Resource;
   readonly before: number;
   readonly peak: number;

@@ -22,6 +22,12 @@ export function cutLinksIn(picture: Picture, cut: CutResult, downIds: ReadonlySe
   return new Set(drawnLinksOf(picture).flatMap((link) => (isCut(link) ? link.name : [])));
 }
 
+/** Returns the names of the links that lead nowhere, because all nodes at one end are down. */
+export function deadLinksIn(picture: Picture, downIds: ReadonlySet<string>): string[] {
+  const isDown = (ids: readonly string[]) => ids.length > 0 && ids.every((id) => downIds.has(id));
+  return drawnLinksOf(picture).flatMap(({ name, nodeIds }) => (nodeIds.some(isDown) ? name : []));
+}
+
 /** Returns the sites that each zone stands for. A site without a zone of its own goes to the zone of its TiDB. */
 export function reachesByZone(
   { cities }: Picture,

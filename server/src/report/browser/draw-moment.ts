@@ -31,7 +31,7 @@ export function drawMoment(timeline: Element, moment: Moment, isPlaying: boolean
 }
 
 /** Writes only what changes, because a picture can have hundreds of nodes. */
-function drawPicture(timeline: Element, { remarks, states, fills, cpu }: Moment): void {
+function drawPicture(timeline: Element, { remarks, states, fills, cpu, deadLinks }: Moment): void {
   const write = (element: Element | null | undefined, text: string) => {
     if (element && element.textContent !== text) element.textContent = text;
   };
@@ -49,6 +49,8 @@ function drawPicture(timeline: Element, { remarks, states, fills, cpu }: Moment)
     if (dataset.fill !== levelOf(fill)) dataset.fill = levelOf(fill);
     if (node.firstChild) write(node.parentElement?.querySelector('[data-percent]'), String(fill));
   }
+  for (const [, wire] of each(timeline, '[data-wire]'))
+    wire.classList.toggle('dead', deadLinks.includes(wire.dataset.wire ?? ''));
   for (const [, figure] of each(timeline, '[data-percent=cpu]')) {
     figure.parentElement?.toggleAttribute('hidden', cpu === undefined);
     write(figure, String(cpu ?? ''));

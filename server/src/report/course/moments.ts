@@ -11,11 +11,18 @@ import {
   type SimulateResult,
   type ZoneRemark,
 } from '#core/model';
-import { hasRegionTable, regionTable, replicaMarks, type Value, zoneRemarkAt } from '#core/present';
+import {
+  deadLinksIn,
+  hasRegionTable,
+  regionTable,
+  replicaMarks,
+  type Value,
+  zoneRemarkAt,
+} from '#core/present';
 import { nodeNumbersById } from '../choice';
 import { diskShares, type Shares } from '../curves';
 import { type NodeState, percentOf } from '../picture/appearance';
-import { tidbCpuAt } from '../picture/cpu';
+import { overloadedIdsAt, tidbCpuAt } from '../picture/cpu';
 import { axisPositionOf, timeLabel } from '../time-axis';
 
 /** What changes in the table of example Regions. */
@@ -55,6 +62,8 @@ export interface Moment {
   readonly fills: readonly (number | null)[];
   /** The use of TiDB's CPU in per cent, if it is known. */
   readonly cpu: number | undefined;
+  /** The names of the links whose nodes at one end are all down. */
+  readonly deadLinks: readonly string[];
 }
 
 /** The maximum number of events named for one moment. The table of events lists all. */
@@ -99,6 +108,7 @@ export function momentAt(
     { state: 'outside', ids: idsIn(ofNodes, 'outside', Math.max(0, tMs)) },
     { state: 'cutOff', ids: idsIn(absences.filter(isOfNetwork), 'failed', tMs) },
     { state: 'impaired', ids: idsIn(ofNodes, 'impaired', tMs) },
+    { state: 'overloaded', ids: overloadedIdsAt(result, picture, tMs) },
   ];
   // A node that was down before stays down, until the simulation brings it back.
   const returnedIds = new Set(absences.flatMap(({ id, toMs }) => (toMs !== null && toMs <= tMs ? id : [])));
@@ -147,6 +157,7 @@ export function momentAt(
       diskShareById.has(id) ? percentOf(Math.min(1, diskShareById.get(id) ?? 0)) : null,
     ),
     cpu: cpu && percentOf(cpu),
+    deadLinks: deadLinksIn(picture, downIds),
   };
 }
 

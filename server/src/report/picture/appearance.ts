@@ -12,7 +12,7 @@ import type { FailureButtons } from '../choice';
 import type { Markup } from '../markup';
 
 /** The states that a drawing shows. `low` means that the store runs but is low on space, so PD adds no data to it. */
-export const nodeStates = ['failed', 'cutOff', 'impaired', 'outside', 'low'] as const;
+export const nodeStates = ['failed', 'cutOff', 'impaired', 'outside', 'low', 'overloaded'] as const;
 
 export type NodeState = (typeof nodeStates)[number];
 
@@ -46,6 +46,8 @@ export interface DrawingAppearance {
   readonly buttonOf?: (text: PictureText) => Markup | undefined;
   /** The names of the links that are cut. */
   readonly cutLinks?: ReadonlySet<string> | undefined;
+  /** The names of the links that have a dead end. */
+  readonly deadLinks?: readonly string[];
   /** What the TiDB of each zone can do while the network is cut. */
   readonly reaches?: ReadonlyMap<TopologyNode, readonly SiteReach[]> | undefined;
   /** True if `buttonOf` has a button for the application. */
@@ -79,6 +81,18 @@ export function percentOf(share: number): number {
 /** Returns `low` for a disk that has reached PD's limit. */
 export function stateOfFill(share: number | undefined, { diskLimit }: Picture): NodeState | undefined {
   return share !== undefined && share >= (diskLimit ?? 1) ? 'low' : undefined;
+}
+
+/** Returns the nodes that a figure of the load is about: those of a role, of one kind of TiFlash, or a single one. */
+export function idsOfScope(
+  { scope, component = '' }: { readonly scope: string; readonly component?: string },
+  instances: readonly TopologyInstance[],
+): string[] {
+  const isOfRole = ({ role, tiflashMode }: TopologyInstance) =>
+    tiflashMode
+      ? component === `${role}-${tiflashMode}` && [role, component].includes(scope)
+      : role === scope;
+  return instances.flatMap((one) => (one.id === scope || isOfRole(one) ? one.id : []));
 }
 
 export function isStore({ role }: TopologyInstance): boolean {

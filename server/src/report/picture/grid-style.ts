@@ -16,6 +16,7 @@ const failedNode = '[data-node]:is([data-state=failed]:not(.rises), .falls)';
  * - A zone's remark that does not fit wraps out of sight. Its short form then grows from one pixel to the whole line.
  * - `.falls` marks the nodes and zones of a previewed failure, `.rises` those that it brings back, and `.lost` a zone that is down.
  * - `.wire` is a link. `.severed` is one that is cut, and `.effects` says what a zone's TiDB can then do. Both show in `[data-cut]`.
+ *   `.dead` is a link to nodes that are all down.
  * - Many cells float, because nested flex boxes take the browser several passes.
  * - No rule uses `:has`, which would make each click restyle the whole tab.
  * - `.key` is an entry of the legend. `.if-live` is shown in an editor, and `.if-saved` in a saved page.
@@ -104,6 +105,10 @@ button.joint:hover { background-color: var(--link); }
 .cards .cells [data-state=low], .key .store[data-state=low] { border-color: var(--yellow); background: var(--amber); color: #000; }
 :is(.cells, .key) [data-state=low]::after { content: "!"; font-weight: 700; }
 :is(.cards, .key) [data-state=impaired][data-state] { border: 1px dotted var(--yellow); box-shadow: 0 0 0 .5px var(--yellow); background-color: color-mix(in srgb, var(--yellow) 12%, var(--bg)); }
+:is(.cards, .key) [data-state=overloaded][data-state] { border-color: var(--yellow); background-color: color-mix(in srgb, var(--yellow) 12%, var(--bg)); }
+.rows [data-state=overloaded] b::before, :is(.cells, .key) [data-state=overloaded]::after { content: "▲"; color: var(--warn); font-size: 9px; }
+.rows [data-state=overloaded] b::before { margin-right: 2px; }
+.cards .chip[data-state=overloaded] + small { color: var(--warn); font-weight: 600; }
 :is(.cards, .key) [data-state=cutOff][data-state] { border: 1px dashed var(--yellow); background-color: color-mix(in srgb, var(--yellow) 12%, var(--bg)); }
 :is(.cards, .key) [data-state=outside][data-state] { border: 1px dashed var(--faint); background: none; }
 .chip[data-state=cutOff] + small, .dragged + small { visibility: hidden; }
@@ -132,6 +137,7 @@ figcaption > .aside { margin-left: auto; padding-left: 6px; text-align: right; }
 .region .wire .remark { display: block; outline-offset: -1px; border-radius: 4px; max-width: 100%; padding: 0; overflow: hidden; border: 0; text-overflow: ellipsis; line-height: 24px; }
 .region .wire button.remark { color: var(--link); &:hover { text-decoration: underline; } }
 [data-cut] .topology:not(.choosing) .severed .remark, .choosing .wire .remark[aria-pressed=true] { border: 1px dashed var(--red); padding: 0 8px; line-height: 22px; }
+.topology .wire.dead .remark { border-color: color-mix(in srgb, var(--red) 50%, var(--bg)); &, & :is(b, small) { color: var(--bad); text-decoration: line-through; } & .warning { visibility: hidden; } }
 details.links { margin: 0; border: 0; }
 .links > summary { margin-right: 4px; padding: 0 2px; font-size: 12px; line-height: 24px; }
 .links > summary:hover { color: var(--fg); }

@@ -1,6 +1,6 @@
 /** Writes a `Picture` as HTML: a card for each zone, and one line below them. */
 
-import { formatIn, printShare, tr } from '#core/base';
+import { formatIn, printShare, tr, trAs } from '#core/base';
 import {
   bucketPath,
   instancesIn,
@@ -25,6 +25,7 @@ const messages = {
   impaired: tr('impaired or leaving'),
   outside: tr('not in the cluster'),
   low: tr('low on space'),
+  overloaded: trAs('node', 'overloaded'),
 };
 
 /** The most zones of a city that stand side by side. */

@@ -28,7 +28,7 @@ export function wire(link: PictureLink, context: Context, words?: string): Marku
   const text = isCut
     ? html`${ends}<span class="if-cut value failed">${statusMarks.failed} ${translate(words ? messages.isCut : messages.cut, context.language)}</span><span class="if-whole">${figures}</span>`
     : html`${mark}${ends}${figures}`;
-  return html`<span class="wire${isCut ? ' severed' : ''}">${textButton({ kind: 'link', subject: name }, text, context)}</span>`;
+  return html`<span class="wire${isCut ? ' severed' : ''}${context.deadLinks?.includes(name) ? ' dead' : ''}" data-wire="${name}">${textButton({ kind: 'link', subject: name }, text, context)}</span>`;
 }
 
 /** Returns the links that no city's line has, and where the application runs. */

@@ -32,5 +32,6 @@ export function momentAppearance(
         ? undefined
         : shareOf(before?.fills[numberOf(instance)]),
     cpu: shareOf(now.cpu),
+    deadLinks: now.deadLinks,
   };
 }

@@ -1,7 +1,7 @@
 const fold = ':is(.folds, .folds > div) > details';
 
 /** The main button is the first of the row of buttons, or else the first one in the list of tasks. */
-const firstTaskButton = `.first-screen:not(:has(.main-acts), .proposed:has([data-act]) ~ * *) > :is(.tasks, div:not(.picture, .folds)) li:has(> .act, > details):not(li:has(> .act, > details) ~ li)`;
+const firstTaskButton = `.first-screen:not(:has(.main-acts), .proposed:has([data-act]) ~ * *) > :is(.tasks, div:not(.picture, .folds)) li:has(> .act, > details):not(li:has(> .act, > details) ~ li, .later li)`;
 const mainButton = `.main-acts > .act:first-child, .proposed > [data-act], ${firstTaskButton} > p + :is(.act, details) > summary, ${firstTaskButton} > p + .act`;
 
 /**
@@ -44,6 +44,9 @@ export const screenStyle = `
 .tasks > li > :is(div, details) { flex-basis: 100%; min-width: 0; margin: 0; border: 0; }
 .tasks > li > details > div { margin: 0 0 4px; }
 .tasks summary { list-style: none; white-space: nowrap; }
+.tasks > .later { min-height: 0; padding: 0; }
+.later > details > summary { flex: 1; padding: 4px 12px; color: var(--link); font-size: 13px; }
+.later .tasks { margin: 0; border-width: 1px 0 0; border-radius: 0; }
 .tasks .link { min-height: 0; line-height: inherit; }
 .acts.main-acts { gap: 8px; margin: 14px 0 0; }
 ${mainButton} { border-color: var(--vscode-button-border, transparent); background: var(--vscode-button-background, #0b62d6); color: var(--vscode-button-foreground, #ffffff); }
@@ -64,6 +67,12 @@ ${fold} > div > :first-child { margin-top: 0; border-top: 0; }
     ${fold}, .tasks > li > details { display: contents; }
     ${fold}::details-content, .tasks > li > details::details-content { order: 1; flex-basis: 100%; min-width: 0; }
   }
+}
+/* Below a question, a float keeps room for a headline and a reason of two lines each, so that no answer moves the picture. */
+@media screen and (min-width: 481px) and (max-width: 1000px) {
+  :is(.simulation, .survival) .first-screen::before { content: ""; float: left; height: 132px; }
+  .question + .verdict { margin-top: 12px; line-height: 24px; & .sign { margin-block: -2px; } & + .about { line-height: 18px; } }
+  .question + .verdict ~ .tiles { clear: both; margin-top: 8px; }
 }
 @media (max-width: 600px) {
   .verdict { gap: 10px; font-size: 18px; line-height: 25px; }

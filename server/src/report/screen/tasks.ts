@@ -1,6 +1,6 @@
 /** Draws the things to do: one row each, with a number or a mark, a sentence and a button. */
 
-import { tr, translate } from '#core/base';
+import { formatIn, tr, translate } from '#core/base';
 import { type OutcomeStatus, statusMarks } from '#core/model';
 import { type Line, type Screen, stepNumbers } from '#core/present';
 import { askStepButton } from '../acts/chips';
@@ -12,7 +12,11 @@ import { tableBlock, valueMarkup } from './values';
 const messages = {
   title: tr('To do'),
   commands: tr('Show the commands'),
+  more: tr('{count} more'),
 };
+
+/** This many rows leave room for the folds on a laptop. */
+const maxRows = 3;
 
 export interface Task {
   /** Says which kind of task this is, in every language. */
@@ -25,6 +29,8 @@ export interface Task {
   readonly commands?: Markup | undefined;
   /** What always stands below the text, such as a table. */
   readonly below?: Markup | undefined;
+  /** True if a long list may fold the task away. */
+  readonly canWait?: boolean;
 }
 
 /** Returns the list, or undefined if it is empty. Its `title` is for screen readers. */
@@ -40,9 +46,16 @@ export function taskList(tasks: readonly Task[], view: View, title?: string): Ma
       html`<details id="${view.id}-task-${index + 1}"><summary class="act">${translate(messages.commands, language)}</summary><div>${commands}</div></details>`;
     return html`<li data-task="${id}">${mark}<p>${text}</p>${button}${fold}${below && html`<div>${below}</div>`}</li>`;
   };
-  return tasks.length === 0
-    ? undefined
-    : html`<ol class="tasks" aria-label="${title ?? translate(messages.title, language)}">${tasks.map(row)}</ol>`;
+  if (tasks.length === 0) return undefined;
+  const rows = tasks.map(row);
+  const waiting = rows.filter((_, index) => index >= maxRows && tasks[index]?.canWait);
+  // The fold takes a row itself, so it would save nothing for one task.
+  const folded = waiting.length > 1 ? waiting : [];
+  const more =
+    folded.length === 0
+      ? undefined
+      : html`<li class="later"><details id="${view.id}-more-tasks"><summary>${formatIn(language)(messages.more, { count: folded.length })}</summary><ol class="tasks">${folded}</ol></details></li>`;
+  return html`<ol class="tasks" aria-label="${title ?? translate(messages.title, language)}">${rows.filter((one) => !folded.includes(one))}${more}</ol>`;
 }
 
 /** Returns the problems in the order of a screen: faults, then risks, then what is unknown. */
@@ -54,9 +67,14 @@ export function worstTasksFirst(tasks: readonly Task[]): Task[] {
 /** Returns the actions of a screen in their order, then its other problems, then the guesses that decide its mark. */
 export function tasksOf({ todo, also, assumed }: Screen, view: View): Task[] {
   const guesses = assumed.filter(({ rank }) => rank === 'vital');
+  // The steps keep their order, so none waits that comes before a vital step or a cure.
+  const lastDue = todo.findLastIndex(({ rank, step }) => rank === 'vital' || step?.edit !== undefined);
   return [
-    ...stepTasks(todo, view),
-    ...also.map((line) => lineTask(line, line.status, view)),
+    ...stepTasks(todo, view).map((task, index) => ({ ...task, canWait: index > lastDue })),
+    ...also.map((line) => ({
+      ...lineTask(line, line.status, view),
+      canWait: line.rank !== 'vital' && line.status !== 'failed',
+    })),
     ...guesses.map((line) => lineTask(line, 'unknown', view)),
   ];
 }

@@ -36,7 +36,7 @@ button.option:hover { border-color: var(--link); }
 .use .chart .name { fill: color-mix(in srgb, var(--purple) 80%, var(--fg)); }
 .use .chart :is(.day, .missing) { fill: color-mix(in srgb, var(--yellow) 55%, var(--fg)); }
 .use .chart .day { font-weight: 650; }
-.use .chart .use-name { fill: color-mix(in srgb, var(--blue) 88%, var(--fg)); }
+.use .chart :is(.use-name, .range-name) { fill: color-mix(in srgb, var(--blue) 88%, var(--fg)); }
 .use .chart .happening line { stroke: var(--purple); opacity: .6; }
 .use .chart .happening rect { fill: var(--purple); opacity: .1; }
 .use .point { fill: var(--tone); stroke: transparent; stroke-width: 14; outline: none; }
@@ -73,7 +73,7 @@ button.option:hover { border-color: var(--link); }
 @container (max-width: 470px) {
   .option-cards { grid-template-columns: 1fr; gap: 6px; }
 }
-@container (max-width: 400px) { .use .chart :is(.nodes, .name, .day, .missing, .use-name) { font-size: 9.5px; } }
+@container (max-width: 400px) { .use .chart :is(.nodes, .name, .day, .missing, .use-name, .range-name) { font-size: 9.5px; } }
 @media (forced-colors: active) {
   .use { --fg: CanvasText; --bg: Canvas; --faint: CanvasText; --line: GrayText; --blue: LinkText; --purple: CanvasText; --yellow: CanvasText; --focus: Highlight; }
   .option.chosen, .option[aria-pressed=true], .remedies [aria-pressed=true] { border: 3px solid Highlight; }

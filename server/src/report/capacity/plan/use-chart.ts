@@ -32,6 +32,7 @@ import { labelPlacer, linePx, type Place } from './labels';
 
 const messages = {
   expected: tr('Expected use'),
+  range: tr('Possible range'),
   missing: tr('Missing if you do nothing'),
   firstLimit: tr('Limit of {nodes}: {limit}'),
   assumedLimit: tr('Assumed limit of {nodes}: {limit}'),
@@ -178,9 +179,17 @@ export function useChart(chart: UseChart, language: Language): Markup {
     : undefined;
   const ticks = ticksOf(chart, firstDay, lastDay, language).map((tick) => ({ ...tick, x: xOf(tick.x) }));
   const hasPast = measured.length > 0;
+  // The band's name stands on its lower edge, because its upper edge may be cut off.
+  const rangePlaces = [-4, 12, 24].flatMap((dy) =>
+    [1, 0.8, 0.6, 0.4].map((share): Place => {
+      const [day = 0, low = 0] = lineOf('low')[Math.floor(share * (points.length - 1))] ?? [];
+      return { x: xOf(day), y: yOf(low) + dy, anchor: 'end' };
+    }),
+  );
   const lineLabels = [
     place([format(messages.expected)], 'use-name', beside(lineOf('mid'), [0.75, 0.9, 0.6, 0.4, 0.2])),
     hasPast ? place([format(measuredLabel)], 'use-name', beside(measured, [0, 0.3, 0.6])) : undefined,
+    hasRange ? place([format(messages.range)], 'range-name', rangePlaces) : undefined,
   ];
   const shade =
     gap.length > 0
