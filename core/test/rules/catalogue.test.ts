@@ -39,6 +39,7 @@ const count = (text: string, part: string) => text.split(part).length - 1;
 
 /** The facts that remain after a rule's fix. Five copies in four zones survive a zone, but two of them share one. */
 const remainingCodes: Readonly<Record<string, readonly string[]>> = {
+  'labels/isolation-no-spare': ['tiup/stand-in'],
   'plan/too-few-nodes': ['tiup/stand-in'],
   'labels/isolation-domains': ['replicas/more-than-domains'],
 };
