@@ -8,7 +8,7 @@ describe('a long list of things to do', () => {
   /** A letter is a statement: a `s`tep, a `w`arning or a `f`ault. A capital one is vital. `|` stands before the folded ones. */
   const lists = [
     ['sss', 'sss'],
-    ['sssw', 'sssw'],
+    ['sssw', 'sss|w'],
     ['sssww', 'sss|ww'],
     ['ssswww', 'sss|www'],
     ['sssfww', 'sssf|ww'],

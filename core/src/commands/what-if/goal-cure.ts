@@ -15,8 +15,7 @@ import type { Proposal } from '../../workspace/proposal/proposal';
 
 const cure = tr('Fix {paths} first: {fixes}.<cli> `regionwise check` gives the line and the reason.</cli>');
 
-/** The families of the rules about where the replicas go. */
-/** A spare domain only helps the repair, so it is not tried. */
+/** The families of the rules about where the replicas go. A spare domain only helps the repair, so it is not tried. */
 const placingCodes = /^(policies|placement-rules|replicas|labels)\/(?!isolation-no-spare)/;
 
 /** Tries the first fixes of each rule together on copies of the files. Returns those of the first rule that helps. */

@@ -48,9 +48,7 @@ export function taskList(tasks: readonly Task[], view: View, title?: string): Ma
   };
   if (tasks.length === 0) return undefined;
   const rows = tasks.map(row);
-  const waiting = rows.filter((_, index) => index >= maxRows && tasks[index]?.canWait);
-  // The fold takes a row itself, so it would save nothing for one task.
-  const folded = waiting.length > 1 ? waiting : [];
+  const folded = rows.filter((_, index) => index >= maxRows && tasks[index]?.canWait);
   const more =
     folded.length === 0
       ? undefined
