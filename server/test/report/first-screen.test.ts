@@ -21,7 +21,7 @@ describe('a long list of things to do', () => {
       const statements = [...letters].map(
         (letter, index): Statement => ({
           id: letter,
-          topic: String(index),
+          topic: `load:${index}`,
           part: /s/i.test(letter) ? 'todo' : 'also',
           rank: /[A-Z]/.test(letter) ? 'vital' : 'main',
           status: /s/i.test(letter) ? undefined : letter === 'f' ? 'failed' : 'warning',
