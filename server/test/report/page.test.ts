@@ -40,6 +40,23 @@ function tabOf(page: string, tab: string): string {
   return textOf(`<${panel}`);
 }
 
+describe('the fold with the table of all instances', () => {
+  // Each of the three zones also has one PD and one TiDB.
+  const rows: readonly [storesPerZone: number, folds: string[] | undefined, instances: number][] = [
+    [3, [], 15],
+    [15, undefined, 51],
+    [15, [], 0],
+    [15, ['roles'], 0],
+    [15, ['cluster-1-overview-details'], 51],
+  ];
+  for (const [stores, folds, instances] of rows)
+    it(`lists ${instances} of ${3 * stores + 6} if the open folds are ${JSON.stringify(folds)}`, () => {
+      const page = reportPage(reportData(topologyText(3, stores)), { folds });
+      const [fold = ''] = /<details id="cluster-1-overview-details".*?<\/details>/s.exec(page) ?? [];
+      assert.equal(fold.split('<th scope="row">').length - 1, instances);
+    });
+});
+
 describe('the report page', () => {
   let data: ReportData;
   let page = '';
