@@ -107,6 +107,8 @@ export interface Purchase extends Deadline, PurchaseDates {
   readonly what: Words;
   readonly item: Words;
   readonly count: number;
+  /** The resource that runs short first without this purchase. Absent if it is only needed to survive a failure. */
+  readonly resource?: Resource;
   /** Where the new nodes go, such as `1 in z1 and 1 in z2`. Absent if that is unknown. */
   readonly places?: Words;
   /** The month from which the first of them is needed, and its date if today's date is known. */

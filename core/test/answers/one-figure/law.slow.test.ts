@@ -1,0 +1,71 @@
+import { strict as assert } from 'node:assert';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { runs } from '../../../../tools/mocha/runs';
+import { disagreements } from './law';
+import { base, type Racked, racked, rackedFiles, today } from './racked';
+
+const examples: Readonly<Record<string, Partial<Racked>>> = {
+  'the disks of twelve stores fill': {},
+  'the last store of a zone has no room for a lost rack': {
+    racks: [
+      [2, 1],
+      [2, 2],
+      [2, 2],
+    ],
+    fill: 0.72,
+  },
+  'racks differ in size': {
+    racks: [
+      [2, 1],
+      [2, 1],
+      [2, 1],
+    ],
+    fill: 0.45,
+  },
+  'a sale needs CPU after the disks have filled': { sale: 3, isSaved: false },
+  'the application is in one zone': { isInOneZone: true, cpu: { tidb: 0.2, tikv: 0.2 } },
+};
+
+const folder = 'server/test/acceptance';
+
+/** The acceptance cases that consist of a topology and its plan file, perhaps with saved output. */
+const cases = ['size', 'survive', 'simulate', 'compare'].flatMap((command) =>
+  readdirSync(join(folder, command)).flatMap((name) => {
+    const paths = readdirSync(join(folder, command, name), { recursive: true, encoding: 'utf8' })
+      .map((path) => path.replaceAll('\\', '/'))
+      .filter((path) => !['case.json', 'screens.txt', 'state'].includes(path));
+    const own = paths.filter((path) => !path.startsWith('state/')).sort();
+    return own.join() === 'topology.plan.yaml,topology.yaml' ? { name: `${command}/${name}`, paths } : [];
+  }),
+);
+
+describe('one figure for one fact', () => {
+  for (const [name, parts] of Object.entries(examples))
+    it(`holds where ${name}`, () => {
+      for (const pick of [0, 1, 2])
+        assert.deepEqual(disagreements(rackedFiles({ ...base, ...parts }), today, pick), []);
+    });
+
+  it('holds for drawn clusters', () => {
+    fc.assert(
+      fc.property(racked, fc.nat(), (drawn, pick) =>
+        assert.deepEqual(disagreements(rackedFiles(drawn), today, pick), []),
+      ),
+      { ...runs(80), endOnFailure: true },
+    );
+  }).timeout(0);
+
+  it('is checked on many cases', () => assert.ok(cases.length > 100, `${cases.length}`));
+
+  for (const { name, paths } of cases)
+    it(`holds in ${name}`, () => {
+      const files = paths.map((path) => ({
+        path,
+        text: readFileSync(join(folder, name, path), 'utf8'),
+        ...(path.startsWith('state/') && { state: true as const }),
+      }));
+      assert.deepEqual(disagreements(files, today, name.length), []);
+    });
+});
