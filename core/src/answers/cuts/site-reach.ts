@@ -79,7 +79,7 @@ export function siteReachesOf(
 }
 
 function pdLeaderChoice(
-  { seats, leading, origins, places, situation, lossOf }: Reach,
+  { seats, leading, origins, places, lossOf }: Reach,
   shown: PdSeat,
 ): PdLeaderChoice | undefined {
   const lossesWith = (seat: PdSeat) => JSON.stringify(origins.map((origin) => lossOf(origin, seat)));
@@ -89,7 +89,7 @@ function pdLeaderChoice(
   );
   return {
     site: places.siteOf(shown.place).name,
-    standing: leading.length === 1 && shown.id === situation.pdLeader ? 'known' : 'worst',
+    standing: leading.every(({ place }) => place === shown.place) ? 'known' : 'worst',
     choices: [...new Set(located.map(({ place }) => places.siteOf(place).name))].filter(Boolean).sort(byName),
   };
 }

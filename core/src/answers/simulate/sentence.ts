@@ -13,7 +13,7 @@ import { storeFailoverOf } from '../../model/description/failures/lost-nodes';
 import { ifIsolationAllows } from '../../model/description/unknown-labels';
 import { sameMachineMessage } from '../../simulator/pd/same-machine';
 import { type PdHit, pdLosses, timestampWaitMs } from '../../simulator/simulation/pd-leader';
-import { nodesIn, pdLeaderAtStart, silences } from '../../simulator/simulation/script/script';
+import { nodesIn, silences } from '../../simulator/simulation/script/script';
 import { assumedData, timeAssuming } from '../conditions/assumed-data';
 import { failoverWords, repairWords } from '../diagnosis/messages/repair';
 import { perhapsFailed, unknownLocation } from '../survive/unknown-location';
@@ -106,13 +106,16 @@ function pdLeaderMessages({ stage, script }: Ending): Message[] {
   const keepsMajority = (fromMs: number) =>
     !stage.periods.some(({ tMs, service }) => tMs === fromMs && service.pd === 'lost');
   // Skip `perhaps`, which means that it is unknown whether the failed domain contains PD members.
-  const losses = pdLosses(stage).flatMap(({ hit, fault, members, waits }) =>
-    hit !== 'perhaps' && members.length > 0 && keepsMajority(fault.fromMs) ? [[hit, waits] as const] : [],
+  const losses = pdLosses(stage).flatMap(({ hit, fault, members, ...loss }) =>
+    hit !== 'perhaps' && members.length > 0 && keepsMajority(fault.fromMs) ? [[hit, loss] as const] : [],
   );
-  return [...new Map(losses)].map(([hit, waits]) =>
+  return [...new Map(losses)].map(([hit, { waits, leaders }]) =>
     message(pdLeaderTemplates[hit], {
       time: printDuration((hit === 'follower' ? timestampWaitMs(start, 'leader') : waits).mid),
-      leader: start.nodes.find(({ id }) => id === pdLeaderAtStart(script))?.name ?? '',
+      leader: listOf(
+        leaders.map(({ name }) => name),
+        'or',
+      ),
     }),
   );
 }

@@ -61,7 +61,10 @@ export function leaderAdviceOf(
   const cluster = describeCluster(opened.cluster, opened.plan);
   const { name } = best.site;
   const args = { place: name, write: printWait(expected.writeMs) };
-  if (network.leaders.every(({ site }) => site === best.site) && network.pdLeader.standing === 'known')
+  if (
+    network.leaders.every(({ site }) => site === best.site) &&
+    ['known', 'preferred'].includes(network.pdLeader.standing)
+  )
     return pdLeaderAdvice(cluster, best);
   const trial = tried(opened, best.place, name);
   if (trial === undefined) {

@@ -4,13 +4,14 @@ import { modelledLatency } from '../../answers/objectives/latency';
 import { type Message, message, tr } from '../../base/messages/message';
 import { printDuration } from '../../base/units/print';
 import type { Description } from '../../model/description/describe';
+import { leaderFileNames } from '../../model/description/placement/leader-priorities';
 import { widestLevelAmong } from '../../model/network/network';
 import type { Design } from '../../model/results/design-result';
 import type { InputFile } from '../../workspace/files';
 import { describeWritten } from '../new/cluster-files';
 import { storeLabel } from '../new/kubernetes-file';
 import type { Layout } from '../new/layout';
-import { leaderFileNames, leaderRulesText, leaderScriptText } from '../new/leader-files';
+import { leaderRulesText, leaderScriptText } from '../new/leader-files';
 import { levelsOf } from '../new/tiup-file';
 import type { Wish } from './wish';
 

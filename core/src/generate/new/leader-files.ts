@@ -11,7 +11,11 @@ import { sanitizeLine } from '../../base/messages/sanitize';
 import type { Rule, RuleRole } from '../../engines/placement/model/rule';
 import type { StoreLabel } from '../../engines/placement/model/store';
 import type { Description } from '../../model/description/describe';
-import { leaderPrioritiesOf, leaderPriority } from '../../model/description/placement/leader-priorities';
+import {
+  leaderFileNames,
+  leaderPrioritiesOf,
+  leaderPriority,
+} from '../../model/description/placement/leader-priorities';
 import { type LeaderPlaces, leaderPlacementOf, type RuledCluster } from './leader-placement';
 
 const messages = {
@@ -25,8 +29,6 @@ const messages = {
   kubernetes: tr('First set PD to the name of a PD Pod. `kubectl get pods -o wide` shows their Nodes.'),
   near: tr('Set NEAR_PD to the names of all PD members near the leaders of TiKV, with spaces between them.'),
 };
-
-export const leaderFileNames = { rules: 'leaders.json', script: 'leaders.sh' } as const;
 
 /** The ids of the rules. `default` replaces PD's own rule of that name. */
 export const leaderRuleIds = {

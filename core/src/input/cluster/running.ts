@@ -93,6 +93,8 @@ export interface RunningMember {
   readonly isHealthy?: boolean;
   /** Set for the PD leader, if there is a dump of `pd-ctl member`. */
   readonly isLeader?: true;
+  /** Its `leader_priority`. PD leaves a priority of 0 out. */
+  readonly priority?: number;
   readonly at: Place;
 }
 
@@ -129,6 +131,8 @@ export interface RunningState {
   readonly members?: readonly RunningMember[];
   /** The name of the PD leader. */
   readonly leader?: string;
+  /** The `leader_priority` of the members by their names, if there is a dump of `pd-ctl member`. */
+  readonly priorities?: ReadonlyMap<string, number>;
   readonly regions?: RunningRegions;
   /** The names that `scheduler show` lists. It is empty while a new PD leader has not started its schedulers. */
   readonly schedulerNames?: readonly string[];

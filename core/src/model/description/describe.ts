@@ -222,7 +222,7 @@ function describeAnew(written: Cluster, plan: Plan | undefined): Description {
   const copies = copiesOf(classes, tikvCount, storesWithLabels);
   const requests = requestsOf(cluster, plan);
   const network = networkOf(
-    networkFactsOf(cluster, plan, { nodes, config, classes, areSharesAssumed, requests }),
+    networkFactsOf(cluster, plan, { nodes, config, rules, classes, areSharesAssumed, requests }),
   );
   // `wanted` (for TiKV) and `tiflash` count the copies that the rules ask for. `held` and `tiflashHeld` count the
   // copies for which there are enough stores.

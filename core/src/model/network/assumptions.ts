@@ -9,6 +9,7 @@ import { differsNoticeably, isServing, meanWaitsOf, writeWaitsByPdSite } from '.
 
 const pdLeaderTexts = {
   known: tr('PD’s leader is in {sites}, as the files say.'),
+  preferred: tr('PD’s leader is in {sites}, where the members have the highest leader_priority.'),
   beside: tr(
     'PD’s leader is taken to be in {sites}, beside the leaders of the Regions. Give a member there the highest leader_priority.',
   ),
@@ -55,7 +56,7 @@ export function networkAssumptionsOf(network: Network): Message[] {
     ...assumedRoundTrips(network),
     message(applicationTexts[application.standing], { sites: namesOf(application.places) }),
     message(pdLeaderTexts[pdLeader.standing], { sites: namesOf(pdLeader.places) }),
-    ...(pdLeader.standing === 'beside' ? farPdLeader(network) : []),
+    ...(['preferred', 'beside'].includes(pdLeader.standing) ? farPdLeader(network) : []),
     ...uncertainPlaces(network),
     message(texts.leftOut),
   ];

@@ -6,6 +6,7 @@
 import type { DrAutoSyncConfig } from '../../engines/placement/dr-auto-sync/status';
 import type { Plan } from '../../input/formats/plan/plan';
 import { type DistanceLevel, type Links, levelBetween, linksOf } from './links';
+import { type PdLeaderFacts, possiblePdLeaders } from './pd-leader';
 import { type PlacementFacts, type RegionPlace, regionPlacesOf } from './region-places';
 import {
   isNamed,
@@ -19,14 +20,12 @@ import {
   sitesOf,
 } from './sites';
 
-export interface NetworkFacts extends PlacementFacts {
+export interface NetworkFacts extends PlacementFacts, PdLeaderFacts {
   readonly keys: SiteKeys;
   /** True if the sites are placeholders for zones that no file names. */
   readonly hasUnnamedZones: boolean;
   readonly plan: Plan | undefined;
   readonly version: string;
-  /** The id of the PD member that leads, if a file names it. */
-  readonly pdLeader: string | undefined;
   readonly drAutoSync: DrAutoSyncConfig | undefined;
   /** Set by `withLeadersAt`: the site of the leaders, and where the application was before. */
   readonly kept?: Pick<Network, 'application'> & { readonly site: Site };
@@ -50,8 +49,8 @@ export interface Network {
   readonly areLeadersRestricted: boolean;
   /** Each site's share of the TiDB servers that are up. Without any TiDB in the files, clients may be at any site. */
   readonly servers: readonly SiteShare[];
-  /** PD's leader is the `known` member, one `beside` the restricted leaders of the Regions, or `any` member. */
-  readonly pdLeader: Whereabouts<'known' | 'beside' | 'any'>;
+  /** PD's leader is the `known` member, a `preferred` one, one `beside` the restricted leaders of the Regions, or `any`. */
+  readonly pdLeader: Whereabouts<'known' | 'preferred' | 'beside' | 'any'>;
   /** The application uses the TiDB at its `stated` site, those `beside` the restricted leaders, or `any`. */
   readonly application: Whereabouts<'stated' | 'beside' | 'any'>;
   /** The networks of the files from which nodes join during a simulation. */
@@ -102,7 +101,8 @@ export function withLeadersAt(
   site: Site,
   rules = facts.rules,
 ): Network {
-  return placed({ ...facts, rules, pdLeader: undefined, kept: { site, application } }, sites, links);
+  const kept = { site, application };
+  return placed({ ...facts, rules, pdLeader: undefined, pdPriorities: new Map(), kept }, sites, links);
 }
 
 /** Returns the network with PD's leader at a site. Everything else stays where it is. */
@@ -135,9 +135,13 @@ function placed(facts: NetworkFacts, sites: Sites, links: Links): Network {
   const withoutLost = (own: readonly Site[]) =>
     own.every((site) => lost.includes(site)) ? own : own.filter((site) => !lost.includes(site));
   /** Spreads the nodes that are up over their possible sites. A role without any node may be at any site. */
-  const placesOf = (role: LocatedNode['role'], counts = (_: Site) => true, id?: string) => {
+  const placesOf = (
+    role: LocatedNode['role'],
+    counts = (_: Site) => true,
+    among?: readonly LocatedNode[],
+  ) => {
     const nodes = facts.nodes.filter((node) => node.role === role);
-    const up = nodes.filter((node) => !node.isDown && (id === undefined || node.id === id));
+    const up = among ?? nodes.filter(({ isDown }) => !isDown);
     const choices = (nodes.length > 0 ? up.map(sites.of) : [sites.all]).map((own) =>
       withoutLost(own).filter(counts),
     );
@@ -147,8 +151,14 @@ function placed(facts: NetworkFacts, sites: Sites, links: Links): Network {
   const servers = placesOf('tidb');
   const zone = facts.plan?.workload.zone?.value;
   const beside = (role: 'pd' | 'tidb') => (areLeadersRestricted ? placesOf(role, hasLeaders) : []);
+  const members = facts.nodes.filter(({ role, isDown }) => role === 'pd' && !isDown);
+  const leading = possiblePdLeaders(facts, members);
+  const isKnown = leading.some(({ id }) => id === facts.pdLeader);
   const pdLeader = firstFound<Network['pdLeader']['standing']>([
-    ['known', facts.pdLeader === undefined ? [] : placesOf('pd', undefined, facts.pdLeader)],
+    [
+      isKnown ? 'known' : 'preferred',
+      isKnown || leading.length < members.length ? placesOf('pd', undefined, leading) : [],
+    ],
     ['beside', beside('pd')],
   ]) ?? { standing: 'any', places: placesOf('pd') };
   const application = firstFound<Network['application']['standing']>([

@@ -13,6 +13,7 @@ import { type Cut, type Places, placesOf } from './cuts';
 import { hopsOf, type Leg } from './hops';
 import { type PdSeat, pdSeatsOf, regionsAfterCuts } from './leaders-after-cut';
 import { type Network, withNodesDown } from './network';
+import { possiblePdLeaders } from './pd-leader';
 import type { RegionPlace } from './region-places';
 import { routesOf } from './routes';
 import type { LocatedNode, Site } from './sites';
@@ -67,7 +68,7 @@ export interface Reach {
   readonly offline: number;
   /** The members that can lead PD. The list is empty if PD has no majority. */
   readonly seats: readonly PdSeat[];
-  /** Those of `seats` that count: the known leader if it can still lead, or else all. */
+  /** Those of `seats` that count: the known leader if it can still lead, or else those of the highest priority. */
   readonly leading: readonly PdSeat[];
   /** True if PD's leader may lose its majority, so that another member is elected. */
   readonly mayElectPd: boolean;
@@ -105,8 +106,8 @@ export function reachOf(
   const { regions, offline } = regionsAfterCuts(network, places);
   const members = pdSeatsOf(network, places);
   const seats = members.filter(({ canLead }) => canLead);
-  const known = seats.filter(({ id }) => id !== undefined && id === situation.pdLeader);
-  const leading = known.length > 0 ? known : seats;
+  const pdFacts = { ...network.facts, pdLeader: situation.pdLeader };
+  const leading = possiblePdLeaders(pdFacts, seats);
   const isApplicationCutOff = isStatedSiteCutOff(whole, situation);
   const origins = originsOf(whole, network, places, seats, situation, isApplicationCutOff);
 
@@ -192,7 +193,7 @@ export function reachOf(
     offline,
     seats,
     leading,
-    mayElectPd: known.length === 0 && seats.length > 0 && seats.length < members.length,
+    mayElectPd: seats.length > 0 && possiblePdLeaders(pdFacts, members).some(({ canLead }) => !canLead),
     origins,
     isApplicationCutOff,
     pausedCommits: once(() =>

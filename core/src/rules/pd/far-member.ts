@@ -5,6 +5,7 @@ import { printWait } from '../../base/units/print';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { findPath } from '../../input/formats/keys';
 import { describeCluster } from '../../model/description/describe';
+import { possiblePdLeaders } from '../../model/network/pd-leader';
 import { differsNoticeably, isServing, meanWaitsOf, writeWaitsByPdSite } from '../../model/network/waits';
 import type { RuleContext } from '../context';
 import { topPlacementLevel } from '../labels/levels';
@@ -59,7 +60,9 @@ function memberBesideRemoteStores(cluster: Cluster, context: RuleContext): Viola
     stores.some(({ instance }) => raisedTimeoutPlace(instance)),
   );
   if (domain === undefined || otherDomain !== undefined || !hasRaisedTimeouts(domain)) return undefined;
-  const member = memberIn(context, domain);
+  const { facts } = describeCluster(cluster, context.plan).network;
+  const preferred = possiblePdLeaders({ ...facts, pdLeader: undefined }, context.ofRole('pd'));
+  const member = memberIn(context, preferred, domain);
   return (
     member && {
       at: member.head,
@@ -84,10 +87,14 @@ export function raisedTimeoutPlace({ config }: Instance): Place | undefined {
   return ticks !== undefined && Number(ticks.text) > 10 ? ticks : undefined;
 }
 
-function memberIn(context: RuleContext, { stores, level }: Domain): Instance | undefined {
+function memberIn(
+  context: RuleContext,
+  members: readonly Instance[],
+  { stores, level }: Domain,
+): Instance | undefined {
   // A domain's key is its label values in lower case, one on each line.
   const domainKey = stores[0].domainKeys[level];
-  return context.ofRole('pd').find((member) => {
+  return members.find((member) => {
     const location = context.locationOf(member).location.slice(0, level + 1);
     return location.join('\n').toLowerCase() === domainKey;
   });

@@ -3,6 +3,7 @@
 import { pdLeaderlessMs } from '../../engines/elections/pd-leader';
 import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
+import { possiblePdLeaders } from '../../model/network/pd-leader';
 import type { TimeRange } from '../../model/results/results';
 import type { Fault } from './faults';
 import { backOff } from './retries';
@@ -14,7 +15,7 @@ import type { Stage } from './stage';
  * - `leader`: the member that leads fails.
  * - `assumed`: members fail and the leader is unknown, so it is assumed to be among them.
  * - `perhaps`: no file says whether the leader is in the failed domain. Only the high estimate assumes that it is.
- * - `follower`: the leader is known, and only other members fail.
+ * - `follower`: only members fail that do not lead.
  */
 export type PdHit = 'leader' | 'assumed' | 'perhaps' | 'follower';
 
@@ -23,6 +24,8 @@ export interface PdLoss {
   readonly hit: PdHit;
   /** The members that fail. */
   readonly members: readonly Node[];
+  /** The members of which one leads before the failure. */
+  readonly leaders: readonly Node[];
   /** How long all requests wait, in ms from the failure. */
   readonly waits: TimeRange;
 }
@@ -37,7 +40,7 @@ const nextTryMs = (0.75 * 3000) / 2;
 /** Returns the failures that affect PD, in order. Once the leader has failed, resigned or left, its successor is unknown. */
 export function pdLosses({ faults, periods, script }: Stage): PdLoss[] {
   const { start } = script;
-  let leader = start.nodes.find(({ id, isDown }) => id === pdLeaderAtStart(script) && !isDown);
+  let pdLeader = pdLeaderAtStart(script);
   return faults.all.flatMap((fault): PdLoss[] => {
     const { failure, fromMs, isPlanned } = fault;
     // Skip a failure in which the rest of the cluster still hears from the failed nodes.
@@ -47,16 +50,18 @@ export function pdLosses({ faults, periods, script }: Stage): PdLoss[] {
     const pdMembersAmong = (nodes: readonly Node[]) => running.filter((member) => nodes.includes(member));
     const members = pdMembersAmong(nodesIn(failure.domains));
     const possiblyFailed = pdMembersAmong(failure.domains.flatMap((domain) => domain.possibleNodes));
-    const possibleLeaders = leader !== undefined && running.includes(leader) ? [leader] : running;
-    const hit = hitOf(possibleLeaders, members, possiblyFailed);
+    const leaders = possiblePdLeaders({ ...start.network.facts, pdLeader }, running);
+    const hit = hitOf(leaders, members, possiblyFailed);
     const briefMs = briefSilenceMs(start, fault, members);
     // The leader may have changed, so it is unknown for later failures.
-    if (hit !== 'follower' && briefMs === undefined) leader = undefined;
+    if (hit !== 'follower' && briefMs === undefined) pdLeader = undefined;
     const { low, mid, high } = timestampWaitMs(start, hit);
     // After a brief silence the same leader resumes, which caps the low and middle estimates.
     const waits = { low: Math.min(low, briefMs ?? low), mid: Math.min(mid, briefMs ?? mid), high };
     // The leader resigns before a planned restart, so no request waits.
-    return isPlanned || members.length + possiblyFailed.length === 0 ? [] : [{ fault, hit, members, waits }];
+    return isPlanned || members.length + possiblyFailed.length === 0
+      ? []
+      : [{ fault, hit, members, leaders, waits }];
   });
 }
 

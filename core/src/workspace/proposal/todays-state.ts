@@ -154,7 +154,7 @@ function diskBytesOf({ resources }: Instance): number | undefined {
 
 /** Returns the dumps without the parts that the change outdates. */
 function stateAfter(
-  { stores, regions, members, config, rulesOff, leader, ...rest }: RunningState,
+  { stores, regions, members, config, rulesOff, leader, priorities, ...rest }: RunningState,
   { pdSettings, pdLeader }: Outdated,
   copiesStayInPlace: boolean,
   keepsMembers: boolean,
@@ -165,6 +165,7 @@ function stateAfter(
     ...(copiesStayInPlace && regions && { regions }),
     ...(keepsMembers && members && { members }),
     ...(!pdLeader && leader !== undefined && { leader }),
+    ...(!pdLeader && keepsMembers && priorities && { priorities }),
     ...(config && { config: withoutKeys(config, pdSettings) }),
     ...(rulesOff && !pdSettings.includes('replication.enable-placement-rules') && { rulesOff }),
   };

@@ -39,6 +39,6 @@ export function chosenFailure(cluster: Cluster, plan: Plan | undefined, run: Run
   return {
     parts: downParts(cluster, plan, run),
     how: run.how ?? 'crash',
-    knowsPdLeader: describeCluster(cluster, plan).network.facts.pdLeader !== undefined,
+    knowsPdLeader: ['known', 'preferred'].includes(describeCluster(cluster, plan).network.pdLeader.standing),
   };
 }

@@ -281,6 +281,7 @@ function readMembers(root: YamlNode): RunningMember[] {
       at: name,
       isHealthy: booleanOf(textAt(map, 'health')),
       isLeader: name.text === leader || undefined,
+      priority: Number(textAt(map, 'leader_priority')) || undefined,
     });
   });
 }

@@ -52,6 +52,7 @@ export function stateOf(dumps: readonly Dump[]): ReadState {
   const stores = list?.isFiltered ? undefined : list?.stores;
   const regions = contentsOf('regions')?.regions;
   if (regions !== undefined) findings.push(...regionFindings(regions, stores));
+  const listed = contentsOf('members')?.members;
   const state = present<RunningState>({
     place: (dumpByKind.get('stores') ?? firstUsableDump).place,
     schedulerStores: {
@@ -70,7 +71,8 @@ export function stateOf(dumps: readonly Dump[]): ReadState {
     mergeNote: list?.mergeNote,
     config: contentsOf('config')?.config,
     members: (contentsOf('health') ?? contentsOf('members'))?.members,
-    leader: contentsOf('members')?.members.find(({ isLeader }) => isLeader)?.name,
+    leader: listed?.find(({ isLeader }) => isLeader)?.name,
+    priorities: listed && new Map(listed.map(({ name, priority = 0 }) => [name, priority])),
     // Keep the Regions only if there is a dump of the stores, because Regions name their stores only by id.
     regions: stores && regions,
   });

@@ -7,10 +7,18 @@ import { matchesConstraint } from '../../../engines/placement/label-constraint';
 import type { RuleRole } from '../../../engines/placement/model/rule';
 import { blankStore } from '../../../engines/placement/model/store';
 import type { RuleSet } from '../../../engines/placement/rules/rule-set';
+import type { Cluster } from '../../../input/cluster/cluster';
 import { isWithinZone, rankOf } from '../../../input/cluster/level-names';
+import { memberOf } from '../../../input/formats/pd/match';
+import { possiblePdLeaders } from '../../network/pd-leader';
 import type { Description } from '../describe';
 import { domainOf, type Node } from '../nodes';
 import { mainRulesOf } from './main-rules';
+
+/** The files that `design` and the edit `leaders` write. The script sets the priorities that the rules imply. */
+export const leaderFileNames = { rules: 'leaders.json', script: 'leaders.sh' } as const;
+
+type Located = Pick<Description, 'nodes' | 'levels' | 'isKubernetes'>;
 
 /** A `near` member takes over if those beside the leaders fail. `none` is PD's default. */
 export const leaderPriority = { besideLeaders: 5, near: 3, none: 0 } as const;
@@ -20,7 +28,7 @@ export const leaderPriority = { besideLeaders: 5, near: 3, none: 0 } as const;
  * certain. The map is empty if the rules let the stores of every place lead.
  */
 export function leaderPrioritiesOf(
-  { nodes, levels, isKubernetes }: Description,
+  { nodes, levels, isKubernetes }: Located,
   set: RuleSet | undefined,
 ): Map<Node, number | undefined> {
   const isPlace = (key: string) => (levels.includes(key) || rankOf(key) !== undefined) && !isWithinZone(key);
@@ -45,4 +53,29 @@ export function leaderPrioritiesOf(
         leaderPriority.none);
   const members = tiers.length === 0 ? [] : nodes.filter(({ role }) => role === 'pd');
   return new Map(members.map((member) => [member, priorityOf(member)]));
+}
+
+/**
+ * Returns the priorities that the files state, by the members' ids: those of a dump, or else those that come with
+ * `leaders.json`. The map is empty if the known leader shows that they are not in force.
+ */
+export function statedPrioritiesOf(
+  cluster: Cluster,
+  located: Located,
+  rules: RuleSet | undefined,
+  pdLeader: string | undefined,
+): ReadonlyMap<string, number> {
+  const dumped = cluster.running?.state.priorities;
+  const hasScript = cluster.placement?.ruleFiles.some(
+    ({ path, isDump }) => !isDump && path.split(/[/\\]/).at(-1) === leaderFileNames.rules,
+  );
+  const pdPriorities = new Map(
+    dumped
+      ? cluster.instances.map((one) => [one.id, dumped.get(memberOf(cluster, one)?.name ?? '') ?? 0])
+      : [...(hasScript ? leaderPrioritiesOf(located, rules) : [])].map(([{ id }, value = 0]) => [id, value]),
+  );
+  const up = located.nodes.filter(({ role, isDown }) => role === 'pd' && !isDown);
+  const preferred = possiblePdLeaders({ pdLeader: undefined, pdPriorities }, up);
+  const isOutranked = up.some((member) => member.id === pdLeader && !preferred.includes(member));
+  return isOutranked ? new Map() : pdPriorities;
 }

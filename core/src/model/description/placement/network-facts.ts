@@ -4,6 +4,7 @@ import { matchesConstraints } from '../../../engines/placement/label-constraint'
 import type { Config } from '../../../engines/placement/model/config';
 import type { Rule } from '../../../engines/placement/model/rule';
 import { defaultRules } from '../../../engines/placement/rules/default-rules';
+import type { RuleSet } from '../../../engines/placement/rules/rule-set';
 import type { Cluster } from '../../../input/cluster/cluster';
 import { distanceLabelsOf } from '../../../input/cluster/distance-labels';
 import { isZoneLevel } from '../../../input/cluster/level-names';
@@ -14,28 +15,33 @@ import type { NetworkFacts } from '../../network/network';
 import { type DataClasses, isForTiflash } from '../classes';
 import type { Node } from '../nodes';
 import type { Requests } from '../settings/requests';
+import { statedPrioritiesOf } from './leader-priorities';
 
 interface Known extends DataClasses {
   readonly nodes: readonly Node[];
   readonly config: Config;
+  readonly rules: RuleSet | undefined;
   readonly requests: Pick<Requests, 'pdLeader' | 'drAutoSync'>;
 }
 
 export function networkFactsOf(cluster: Cluster, plan: Plan | undefined, known: Known): NetworkFacts {
-  const { nodes, config, requests } = known;
+  const { nodes, config, rules, requests } = known;
+  const levels = config.replication.locationLabels;
+  const located = { nodes, levels, isKubernetes: cluster.kubernetes !== undefined };
   return {
     nodes: inScheduledZones(cluster, nodes),
     hasUnnamedZones: cluster.hasUnnamedZones === true,
     plan,
     version: cluster.version.value,
     keys: {
-      levels: config.replication.locationLabels.map((level) => level.toLowerCase()),
+      levels: levels.map((level) => level.toLowerCase()),
       city: distanceLabelsOf(cluster).region?.toLowerCase(),
       centre: requests.drAutoSync?.labelKey.toLowerCase(),
     },
     rules: rulesOfMostData(known),
     rejectLeader: config.labelProperty['reject-leader'] ?? [],
     pdLeader: requests.pdLeader,
+    pdPriorities: statedPrioritiesOf(cluster, located, rules, requests.pdLeader),
     drAutoSync: requests.drAutoSync,
   };
 }
