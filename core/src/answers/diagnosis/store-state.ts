@@ -39,6 +39,24 @@ export function mayLead(rules: RuleSet | undefined, store: Pick<Store, 'labels'>
   );
 }
 
+/**
+ * Returns the key ranges in which the rules keep some of the stores from leading. `leaders` are those of the stores that
+ * may lead there. If `isFixed`, a Region can have only one replica on them, so that PD cannot move its leader at all.
+ */
+export function leaderBindings<S extends Pick<Store, 'labels'>>(
+  ranges: readonly (readonly Rule[])[],
+  stores: readonly S[],
+): { readonly leaders: ReadonlySet<S>; readonly isFixed: boolean }[] {
+  const storesOf = (rules: readonly Rule[]) =>
+    stores.filter((store) => rules.some((rule) => matchesConstraints(store, rule.labelConstraints)));
+  return ranges.flatMap((applied) => {
+    const leading = rulesThatMayLead(applied);
+    const leaders = new Set(storesOf(leading));
+    if (leaders.size === stores.length) return [];
+    return { leaders, isFixed: sum(leading.map(({ count }) => count)) === 1 };
+  });
+}
+
 function rulesThatMayLead(applied: readonly Rule[]): readonly Rule[] {
   const leaders = applied.filter(({ role }) => role === 'leader');
   return leaders.length > 0 ? leaders : applied.filter(({ role }) => role === 'voter');

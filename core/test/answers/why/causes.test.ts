@@ -99,6 +99,59 @@ describe('the causes that no recording has', () => {
   });
 });
 
+describe('placement rules that bind leaders', () => {
+  // A rule is its role, its count and its zones. A table without rules has three voters anywhere.
+  const rows = [
+    [400, 'unseen', ['leader 1 a', 'voter 1 b', 'voter 1 c']],
+    [400, 'unseen', ['voter 1 a', 'follower 2 bc']],
+    [400, 'unseen', ['leader 1 b', 'voter 2 ac']],
+    [400, 'unseen', ['voter 2 bc', 'follower 1 a']],
+    [5000, 'unseen', ['voter 2 ab', 'follower 1 c']],
+    [400, 'ruled-out', ['voter 2 ab', 'follower 1 c']],
+    [5000, 'ruled-out', ['voter 2 bc', 'follower 1 a']],
+    [400, 'ruled-out', ['voter 1 a', 'voter 1 b', 'voter 1 c']],
+    [400, 'ruled-out', ['leader 1 abc', 'voter 2 abc']],
+    [400, 'ruled-out', []],
+  ] as const;
+  for (const [leaders, status, rules] of rows)
+    it(`are ${status} if a store of zone a leads ${leaders} Regions under [${rules}]`, () => {
+      const list = [...'aabbcc'].map((zone, at) => ({
+        store: {
+          id: at + 1,
+          address: `10.0.1.${at + 1}:20160`,
+          state_name: 'Up',
+          labels: [{ key: 'zone', value: zone }],
+        },
+        status: { ...usual, region_count: 6000, leader_count: at === 0 ? leaders : 1400 },
+      }));
+      const everywhere = {
+        group_id: 'pd',
+        id: 'default',
+        role: 'voter',
+        count: 3,
+        start_key: '',
+        end_key: '',
+      };
+      const ofTable = rules.map((rule, at) => {
+        const [role, count, zones = ''] = rule.split(' ');
+        return {
+          ...{ group_id: 'table', id: `${at}`, role, count: Number(count) },
+          start_key: '7480000000000000ffcc00000000000000f8',
+          end_key: '7480000000000000ffcd00000000000000f8',
+          label_constraints: [{ key: 'zone', op: 'in', values: [...zones] }],
+        };
+      });
+      const dumps = {
+        store: { count: 6, stores: list },
+        rules: [
+          { group_id: 'pd', group_index: 0, rules: [everywhere] },
+          { group_id: 'table', group_index: 40, group_override: true, rules: ofTable },
+        ],
+      };
+      assert.equal(causeIn(dumps, 'leader-rule')?.status, status);
+    });
+});
+
 describe('what a list of stores cannot show', () => {
   it('keeps the settings out of the ✓', () => {
     const { outcome, verdict } = answerOn(stores({}));

@@ -8,6 +8,7 @@ import { takesNoReplicas } from '../../../model/disks/account/limits';
 import type { NextStep } from '../../../model/results/next-step';
 import type { CauseResult, SymptomName } from '../../../model/results/symptom';
 import type { Obstacle } from '../../../model/results/why-result';
+import type { Command } from '../../actions/action';
 import { pdCommand } from '../../actions/pd-ctl';
 import { obstaclesOfWhyObstacle } from '../../diagnosis/advice/obstacle';
 import { resumeStep } from '../dump-steps';
@@ -90,8 +91,8 @@ export interface Cause<F extends Field = Field> {
   /** The fields of the stores without which it can be neither found nor ruled out. */
   readonly fields: readonly F[];
   readonly prove: Test<NoInfer<F>>;
-  /** How to see what no dump shows: a sentence, and then pd-ctl's commands. */
-  readonly look?: readonly [Template, ...string[]];
+  /** How to see what no dump shows: a sentence, and then the commands. A string is one of pd-ctl. */
+  readonly look?: readonly [Template, ...(string | ((target: ReturnType<Evidence['target']>) => Command))[]];
 }
 
 /** Defines a cause. The compiler lets it read only the fields that it names. */
@@ -137,7 +138,10 @@ const stepsToSee = rememberedPair((evidence: Evidence, cause: Cause) => {
   const missing = missingCommands(cause, evidence);
   const [title, ...commands] =
     missing.length > 0 ? [messages.fetch, ...missing] : (cause.look ?? [messages.fetch, 'store']);
-  return evidence.step(message(title), ...commands.map(pdCommand));
+  return evidence.step(
+    message(title),
+    ...commands.map((one) => (typeof one === 'string' ? pdCommand(one) : one(evidence.target()))),
+  );
 });
 
 export function judgeCause(cause: Cause, evidence: Evidence, suspect: Suspect): Unrendered<CauseResult> {

@@ -198,12 +198,10 @@ function stepsFor(
       cures.map((step) => (step.isFallback || step.procedure ? step : { ...step, isVital: true })),
     );
   const likeliest = causes.find(({ status }) => status === 'unseen');
-  if (
-    likeliest &&
-    symptom.causes.some(
-      (cause) => cause.id === likeliest.id && lackedFields(cause, evidence, store).length > 0,
-    )
-  )
+  const cause = symptom.causes.find(({ id }) => id === likeliest?.id);
+  // If its own dumps point to a cause by design, further dumps would not settle it.
+  const isHinted = cause?.isHarmless && cause.needs && !lacksDump(cause, evidence);
+  if (likeliest && cause && (isHinted || lackedFields(cause, evidence, store).length > 0))
     return withoutRepeatedSetup(likeliest.next);
   if (symptom.causes.some((cause) => lacksDump(cause, evidence)))
     return evidence.step(message(messages.askPd), `regionwise why --pd ${pdUrl(evidence.target())}`);

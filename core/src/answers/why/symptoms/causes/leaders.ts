@@ -5,10 +5,11 @@ import { sum } from '../../../../base/collections/sum';
 import { filled, message, tr, verbatim } from '../../../../base/messages/message';
 import { mib } from '../../../../base/units/factors';
 import { printBytes, printDuration } from '../../../../base/units/print';
+import { mysqlCommand } from '../../../actions/mysql';
 import { pdCommand } from '../../../actions/pd-ctl';
 import { removeScheduler } from '../../../actions/pd-scheduling';
 import { shellWord } from '../../../actions/shell';
-import { mayLead } from '../../../diagnosis/store-state';
+import { leaderBindings, mayLead } from '../../../diagnosis/store-state';
 import { byObstacle, type Cause, causeOf, type Proof } from '../cause';
 import type { EvidenceOf } from '../evidence';
 import { figures } from '../fields';
@@ -100,7 +101,20 @@ const leadingStores = remembered(
   ({ up, cluster }: EvidenceOf<'labels'>) => new Set(up.filter((one) => mayLead(cluster.rules, one))),
 );
 
-/** Source: pkg/schedule/checker/rule_checker.go. */
+const bindingsOf = remembered(({ up, cluster }: EvidenceOf<'labels'>) =>
+  leaderBindings(
+    cluster.classes.map(({ rules }) => rules),
+    up,
+  ),
+);
+
+const leadersByTable =
+  'SELECT db_name, table_name, store_id, COUNT(DISTINCT region_id) AS leaders FROM information_schema.tikv_region_status JOIN information_schema.tikv_region_peers USING (region_id) WHERE is_leader = 1 GROUP BY 1, 2, 3 ORDER BY leaders DESC LIMIT 30';
+
+/**
+ * Rules that bind only some tables, or leave a Region one possible leader, prove nothing, because a list of stores does not
+ * show whose Regions a store holds. Sources: pkg/schedule/checker/rule_checker.go, and tikv/pd#8023.
+ */
 export const leaderRule = causeOf({
   id: 'leader-rule',
   name: tr('a placement rule for leaders'),
@@ -113,15 +127,27 @@ export const leaderRule = causeOf({
     const isEven =
       !evidence.cluster.dumps.includes('store') ||
       store.leaderCount <= (1.5 * sum(evidence.all(figures.leaders))) / leading.size;
-    return (
-      (has === 'less' ? !leading.has(store) : leading.has(store) && leading.size < all && isEven) && {
+    if (has === 'less' ? !leading.has(store) : leading.has(store) && leading.size < all && isEven)
+      return {
         text: message(tr('The placement rules let only {count} of the {all} stores lead.'), {
           count: leading.size,
           all,
         }),
-      }
+      };
+    return (
+      bindingsOf(evidence).some(
+        ({ leaders, isFixed }) =>
+          (isFixed && leaders.has(store)) ||
+          (leaders.size < leading.size && leaders.has(store) === (has === 'more')),
+      ) && 'unseen'
     );
   },
+  look: [
+    tr(
+      'Placement rules bind the leaders of some tables to certain stores, and PD cannot balance those. Check whether these tables make the difference.',
+    ),
+    ({ tidbAddress }) => mysqlCommand(tidbAddress, leadersByTable),
+  ],
 });
 
 /** Source: TiDB's documentation, tidb-troubleshooting-map, 5.1.3. */
