@@ -17,6 +17,7 @@ import type { Description } from '../../model/description/describe';
 import type { FailureDomain, FailureLevel, Members } from '../../model/description/failures/levels';
 import type { NodesByRole } from '../../model/description/failures/nodes-by-role';
 import { refusingStores } from '../../model/disks/fills';
+import { usedServers } from '../../model/network/application';
 import type { EmptyStores } from '../../simulator/pd/layout/sampled';
 import type { PlacementNode, PlacementTree, StoreLocations } from './copies/placement-tree';
 
@@ -163,6 +164,7 @@ export type MemberSignatures = { readonly [Kind in keyof Members]: readonly stri
  * Returns the signatures of the nodes of all roles. Among other things, nodes get different signatures if:
  * - their hardware differs;
  * - one of them is already down, and so cannot fail again;
+ * - the application uses only one of them;
  * - they match different placement rules, and so hold different data.
  */
 export function memberSignatures(
@@ -185,6 +187,7 @@ export function memberSignatures(
   );
   // A full store gets a different signature, because losing it also removes the problem of the full disk.
   const fullStoreIds = new Set(refusingStores(cluster).map(({ id }) => id));
+  const usedTidb = new Set(usedServers(cluster.network, cluster.nodes).map(({ id }) => id));
   const signaturesOf = (kind: keyof Members) => {
     const [failed, perhapsFailed] = [
       new Set(alreadyFailed[kind]),
@@ -200,6 +203,7 @@ export function memberSignatures(
           tiflashDisks.get(id),
           matchingRulesById.get(id),
           fullStoreIds.has(id),
+          usedTidb.has(id),
         ].join(),
       ),
     );

@@ -12,15 +12,15 @@ import {
   usagesWithAllNodes,
   withStandings,
 } from '../../model/capacity/serving-load';
+import { isBeyond } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
 import type { DescribedStore } from '../../model/description/stores';
 import { fillOf } from '../../model/disks/account/known-fill';
 import { diskOverloads } from '../../model/disks/fills';
-import { busiestFirst, busyShare, type Overload } from '../../model/results/overload';
+import { busiestFirst, busyShare, loadName, type Overload } from '../../model/results/overload';
 import { resourceNames } from '../../model/results/resource';
 import type { LoadResult } from '../../model/results/results';
-import { roleOf, scopeName } from '../../model/sizing/components';
 import { nodesIn } from '../../simulator/simulation/script/script';
 import type { Period } from '../../simulator/simulation/stage';
 import type { Ending } from './ending';
@@ -56,15 +56,19 @@ export function workLoadOf(ending: Ending, periods: readonly Period[]): LoadResu
 /** Returns the peaks that are at least busy, in the form of the judge. */
 export function busyPeaksOf(load: readonly LoadResult[]): Overload[] {
   return busiestFirst(
-    load.map(({ scope, resource, peak, guess }) => ({ scope, resource, at: peak, ...(guess && { guess }) })),
+    load.map(({ before, atMs: _, peak, ...name }) => ({
+      ...name,
+      at: peak,
+      ...(peak === before && name.resource !== 'disk-space' && { dueTo: 'today' as const }),
+    })),
   );
 }
 
 /** Removes duplicate entries. They occur because components that share a machine each report that machine. */
 function withoutDuplicates(entries: readonly LoadResult[]): LoadResult[] {
-  return [...groupBy(entries, ({ scope, resource }) => `${scope} ${resource}`).values()].map(
-    ([first]) => first,
-  );
+  return [
+    ...groupBy(entries, ({ scope, component, resource }) => `${scope} ${component} ${resource}`).values(),
+  ].map(([first]) => first);
 }
 
 /**
@@ -100,30 +104,21 @@ function workPeaks(
     const timeline = points.flatMap(({ tMs, usages }) =>
       usages
         .filter((usage) => usage.component === component && usage.resource === resource)
-        .map((usage) => ({ tMs, usage })),
+        .map((usage) => ({ tMs, parts: overloadsByScope(usage) })),
     );
-    // The first entry of `overloadsByScope` is the whole component, and its `at` is the used fraction.
-    const componentEntries = peakOf(
-      {
-        scope: roleOf(component),
-        ...((component === 'tiflash-write' || component === 'tiflash-compute') && { component }),
-        resource,
-      },
-      overloadsByScope(before)[0]?.at,
-      timeline.map(({ tMs, usage }) => ({ tMs, share: overloadsByScope(usage)[0]?.at })),
-    );
-    // `usage.use` is the used fraction of the busiest machine or node. Find the moment at which it is highest.
-    const { tMs, usage } = timeline.reduce((a, b) => (b.usage.use > a.usage.use ? b : a), {
-      tMs: 0,
-      usage: before,
-    });
-    const standsOut = usage.use > Math.max(busyShare, componentEntries[0]?.peak ?? 0) + 1e-9;
-    return standsOut
-      ? [
-          ...componentEntries,
-          { scope: usage.scope, resource, before: before.use, peak: usage.use, atMs: tMs },
-        ]
-      : componentEntries;
+    const atStart = overloadsByScope(before);
+    // The first of the parts is the whole component, and the last is its busiest node, machine or domain.
+    const peakAt = (index: 0 | -1): LoadResult => {
+      const partOf = (parts: typeof atStart) => parts.at(index) ?? parts[0];
+      const { tMs, parts } = timeline.reduce(
+        (a, b) => (isBeyond(partOf(b.parts).at, partOf(a.parts).at) ? b : a),
+        { tMs: 0, parts: atStart },
+      );
+      const { at, ...name } = partOf(parts);
+      return { ...name, before: partOf(atStart).at, peak: at, atMs: tMs };
+    };
+    const [whole, busiest] = [peakAt(0), peakAt(-1)];
+    return isBeyond(busiest.peak, Math.max(busyShare, whole.peak)) ? [whole, busiest] : [whole];
   });
 }
 
@@ -188,7 +183,7 @@ function diskSpacePeaks({ cluster, script, stage, curve, failures }: Ending): Lo
 
 /** Returns one entry whose peak is the maximum of `before` and the points' shares, or none if `before` is unknown. */
 function peakOf(
-  name: Pick<LoadResult, 'scope' | 'component' | 'resource'>,
+  name: Pick<LoadResult, 'scope' | 'resource'>,
   before: number | undefined,
   points: readonly { readonly tMs: number; readonly share: number | undefined }[],
 ): LoadResult[] {
@@ -202,9 +197,9 @@ function peakOf(
 export function loadMessages(load: readonly LoadResult[]): Message[] {
   return load
     .filter(({ peak }) => peak > busyShare)
-    .map(({ scope, resource, before, peak, guess }) =>
+    .map(({ resource, before, peak, guess, ...name }) =>
       message(guess ? messages.guessed : peak > 1 ? messages.over : messages.high, {
-        scope: scopeName(scope),
+        scope: loadName(name),
         resource: message(resourceNames[resource]),
         before: printShare(before),
         peak: printShare(peak),

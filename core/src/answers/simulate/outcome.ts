@@ -13,6 +13,7 @@ import type { FailedDomain } from '../../model/description/failures/failed-domai
 import { knowsFill } from '../../model/disks/account/known-fill';
 import { partName } from '../../model/results/names';
 import type { AnswerOutcome, ConditionName, Guess } from '../../model/results/outcome';
+import { isProvedOverload } from '../../model/results/overload';
 import type { SimulateResult, SimulateVerdict } from '../../model/results/results';
 import { stoppedPart, stopsService } from '../../model/results/service';
 import { hasOnlySlowDisks, usualDowntimeMs } from '../../model/results/simulation/downtime';
@@ -280,7 +281,8 @@ function breachHeadlines(
   if (status === 'failed' && cause !== 'unwritable' && outage?.what === what)
     return [outageHeadline(outage, client.longestMs)];
   const isAllUp = stage.periods.every(({ serving }) => serving.length >= script.start.nodes.length);
-  if (status === 'failed' && what === 'load' && isAllUp) return [message(messages.overloadedAllUp)];
+  const isOld = isAllUp || after.load.busy.find(isProvedOverload)?.dueTo === 'today';
+  if (status === 'failed' && what === 'load' && isOld) return [message(messages.overloadedAllUp)];
   return lossHeadlines(breach, after, okHeadlines, undecidedRoles(ending));
 }
 

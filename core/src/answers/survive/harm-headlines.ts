@@ -7,10 +7,9 @@ import { distanceLabelsOf } from '../../input/cluster/distance-labels';
 import { isMachineLevel, isZoneLevel } from '../../input/cluster/level-names';
 import type { Description } from '../../model/description/describe';
 import { partName } from '../../model/results/names';
-import { isProvedOverload } from '../../model/results/overload';
+import { isProvedOverload, loadName } from '../../model/results/overload';
 import { stopsService } from '../../model/results/service';
 import { stopsMoreThanIsLost } from '../../model/results/state';
-import { scopeName } from '../../model/sizing/components';
 import { type AfterLoss, type Breach, breachesBeforeRepair } from '../conditions/breaches';
 import { overloadToday } from '../judge/after-loss';
 import type { LossLevel } from '../judge/losses';
@@ -85,12 +84,13 @@ export function harmHeadlines(
 ): Message[] {
   const harm = harmOf(breach, after);
   const presentOverload = harm === 'overload' && overloadToday(cluster);
-  if (presentOverload) return [message(messages.overloaded, { scope: scopeName(presentOverload.scope) })];
+  if (presentOverload) return [message(messages.overloaded, { scope: loadName(presentOverload) })];
+  const overload = after.load.busy.find(isProvedOverload);
   const args = {
     level,
     share: printShare(breach.amount),
     offline: printShare(after.quorums.offline),
-    ...(harm === 'overload' && { scope: scopeName(after.load.busy.find(isProvedOverload)?.scope ?? '') }),
+    ...(overload && { scope: loadName(overload) }),
   };
   const paths = fatalPaths(cluster, breach, lossLevel);
   if (paths.length === 0 || paths.length > maxNamedDomains) return [message(general[harm], args)];

@@ -16,6 +16,7 @@ import type { Description } from '../description/describe';
 import type { Node } from '../description/nodes';
 import { diskLimitsOf } from '../disks/account/limits';
 import { judgedDiskWorkOf } from '../disks/account/stated-disks';
+import { partLevel } from '../results/names';
 import type { Guess } from '../results/outcome';
 import type { Overload } from '../results/overload';
 import { busiestFirst, busyShare } from '../results/overload';
@@ -29,7 +30,7 @@ import { exceedsAnyLimit } from './judge';
 import { repairWayOf } from './losses/repair-way';
 import { fleetWithOtherBytes } from './other-bytes';
 import { situationOf } from './shares';
-import { type Load, loadsOf, type Usage, usagesOf } from './usage';
+import { isBeyond, type Load, loadsOf, type Usage, usagesOf } from './usage';
 
 const now: Outlook = { month: 0, end: 'mid' };
 
@@ -127,11 +128,27 @@ export function loadAfter(
   };
   return {
     busy: busiestFirst(
-      withStandings(cluster, (one) => hardUsagesWithout(one, lost).flatMap(overloadsByScope)),
+      withStandings(cluster, (one) =>
+        hardUsagesWithout(one, lost).flatMap((usage) =>
+          lost.size > 0 ? withCauses(one, usage) : overloadsByScope(usage),
+        ),
+      ),
     ),
     possiblyOverloadedRoles:
       overloadedRolesIn(cluster).length === 0 ? [] : overloadedRolesIn(atLowEnd(cluster)),
   };
+}
+
+/** Returns the uses after a loss, each with its cause unless that is the work of the lost nodes. */
+function withCauses(cluster: Description, usage: Usage): Overload[] {
+  const before = usagesWithAllNodes(cluster)
+    .filter(({ component, resource }) => component === usage.component && resource === usage.resource)
+    .flatMap(overloadsByScope);
+  return overloadsByScope(usage).map((one) =>
+    before.some(({ scope, at }) => scope === one.scope && Math.abs(at - one.at) < 1e-6)
+      ? { ...one, dueTo: 'today' }
+      : one,
+  );
 }
 
 /**
@@ -144,13 +161,14 @@ export function withStandings<Use extends Overload>(
 ): Use[] {
   const lowUses = once(() => usesIn(atLowEnd(cluster)));
   return usesIn(cluster).map((use) => {
-    const { scope, resource, at } = use;
-    const load = at >= busyShare ? guessedLoadIn(cluster, resource, scope) : undefined;
+    const { scope, component, resource, at } = use;
+    const load = at >= busyShare ? guessedLoadIn(cluster, resource, component ?? scope) : undefined;
     if (load === undefined) return use;
     // Another node may be the busiest at the low end.
     const ofResource = lowUses().filter((one) => one.resource === resource);
     const low =
-      ofResource.find((one) => one.scope === scope)?.at ?? Math.max(0, ...ofResource.map(({ at }) => at));
+      ofResource.find((one) => one.scope === scope && one.component === component)?.at ??
+      Math.max(0, ...ofResource.map(({ at }) => at));
     if (at > 1 ? low > 1 : low >= busyShare) return use;
     // The use of the CPU is linear in the cost of a query.
     const factors = load === 'other-files' ? undefined : queryFactors.unknown[load];
@@ -188,13 +206,18 @@ export function hardUsagesWithout(cluster: Description, lost: ReadonlySet<Node>)
 const usageCache = remembered((_: Description) => new Map<string, readonly Usage[]>());
 
 /**
- * Returns the mean use of the whole role. If the nodes differ, also returns the use of the busiest node, machine or
- * domain, which `scope` names. `at` is the fraction in use.
+ * Returns the mean use of those nodes of the role that get queries. If they differ, also returns the use of the busiest
+ * node, machine or domain, which `scope` names. `at` is the fraction in use.
  */
-export function overloadsByScope({ component, resource, scope, use, mean }: Usage): Overload[] {
+export function overloadsByScope(usage: Usage): [Overload] | [Overload, Overload] {
+  const { component, resource, scope, use, near } = usage;
   const role = roleOf(component);
-  const busiest = { scope, resource, at: use };
-  return scope === role ? [busiest] : [{ scope: role, resource, at: mean }, busiest];
+  const whole = { scope: role, ...(component !== role && { component }), ...(near && { within: near.path }) };
+  const mean = near?.mean ?? usage.mean;
+  if (scope === role || (near && !isBeyond(use, mean))) return [{ ...whole, resource, at: use }];
+  // Several components share the load of a machine.
+  const busiest = { scope, ...(partLevel(scope) !== 'machine' && { component }), resource, at: use };
+  return [{ ...whole, resource, at: mean }, busiest];
 }
 
 /** Returns true if the cores of a component are unknown, and typical machines would be overloaded after a failure. */

@@ -1,21 +1,32 @@
 /** Defines when a resource counts as busy or overloaded, and builds the message for it. */
 
 import { roleName } from '../../base/facts/roles';
-import { type Message, message, tr } from '../../base/messages/message';
+import { type Message, message, tr, type Wording } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
-import { partName } from './names';
+import { partLevel, partName } from './names';
 import type { Guess } from './outcome';
 import { type Resource, resourceNames } from './resource';
+import type { Component } from './size-result';
+
+/** The nodes that a load is about. */
+export interface LoadScope {
+  /** A role, or the node, machine or domain that is busier than the rest of the role. */
+  readonly scope: string;
+  /** Set if the scope does not tell: for a node or a domain, and for the two kinds of TiFlash on S3. */
+  readonly component?: Component;
+  /** The application's location, if only the TiDB there get queries. The load is then a share of their capacity. */
+  readonly within?: string;
+}
 
 /** The use of a resource after a failure. The resource is busy from 80 % of its capacity, and overloaded above 100 %. */
-export interface Overload {
-  /** A component, or the node, machine or domain that is busier than the rest of the component. */
-  readonly scope: string;
+export interface Overload extends LoadScope {
   readonly resource: Resource;
   /** The use, as a fraction of the total capacity of the remaining nodes. */
   readonly at: number;
   /** Set if the resource is overloaded, or busy, only by a guess. */
   readonly guess?: GuessedOverload;
+  /** `today` if the loss adds nothing to the use. */
+  readonly dueTo?: 'today';
 }
 
 /** A guess with the used fractions at its two ends. Other files have no high end. */
@@ -32,7 +43,20 @@ export function isProvedOverload({ at, guess }: Pick<Overload, 'at' | 'guess'>):
 /** The use above which requests queue, for any resource. */
 export const busyShare = 0.8;
 
-const overloadTemplate = tr('{scope} needs {at} of its {resource}');
+const messages = {
+  needs: tr('{scope} needs {at} of its {resource}'),
+  today: tr('{scope} needs {at} of its {resource}, as it does with all nodes up'),
+  inDomain: tr('{role} in {domain}'),
+};
+
+/** Returns a name such as `TiDB` or `TiKV in z1`. A node or a machine has only its address. */
+export function loadName({ scope, component, within }: LoadScope): Wording {
+  const [role = scope] = component?.split('-') ?? [];
+  const domain = within ?? scope;
+  return role === domain || (partLevel(domain) ?? 'machine') === 'machine'
+    ? partName(roleName(scope))
+    : message(messages.inDomain, { role: roleName(role), domain: partName(domain) });
+}
 
 /**
  * Returns the resource that is furthest beyond its capacity, or undefined if the remaining nodes carry the load.
@@ -47,11 +71,11 @@ export function overloadOf({
 }
 
 /** Returns a message such as `TiDB needs 112.5 % of its CPU`. */
-export function overloadMessage({ scope, resource, at }: Overload): Message {
-  return message(overloadTemplate, {
-    scope: partName(roleName(scope)),
-    resource: message(resourceNames[resource]),
-    at: printShare(at),
+export function overloadMessage(overload: Overload): Message {
+  return message(messages[overload.dueTo ?? 'needs'], {
+    scope: loadName(overload),
+    resource: message(resourceNames[overload.resource]),
+    at: printShare(overload.at),
   });
 }
 

@@ -11,7 +11,7 @@ import type { WithLinks } from './network/link-survival';
 import type { NextStep } from './next-step';
 import type { OperationResult } from './operation-result';
 import type { AnswerOutcome, ObjectiveName, OutageNowResult } from './outcome';
-import type { GuessedOverload, Overload } from './overload';
+import type { GuessedOverload, LoadScope, Overload } from './overload';
 import type { Resource } from './resource';
 import type { Safety } from './safety';
 import type { Service } from './service';
@@ -319,10 +319,7 @@ export interface ExpectationResult {
 }
 
 /** The use of a resource, as fractions of the serving nodes' capacity: `before` the failure, and at its `peak` at `atMs`. */
-export interface LoadResult {
-  readonly scope: string;
-  /** Set for TiFlash on S3, whose two kinds of nodes share a scope. */
-  readonly component?: 'tiflash-write' | 'tiflash-compute';
+export interface LoadResult extends LoadScope {
   readonly resource: Resource;
   readonly before: number;
   readonly peak: number;

@@ -7,12 +7,11 @@ import { formatIn, type Language, message, tr } from '../../base/messages/messag
 import { punctuation } from '../../base/messages/punctuation';
 import { printShare } from '../../base/units/print';
 import { markOf } from '../../model/results/outcome';
-import { overloadOf } from '../../model/results/overload';
+import { loadName, overloadOf } from '../../model/results/overload';
 import { resourceNames } from '../../model/results/resource';
 import type { FailureEffect, FailureResult, Warned } from '../../model/results/results';
 import { stoppedPart } from '../../model/results/service';
 import { probablyRepairs, recoveryOf, serviceBreach, stopsMoreThanIsLost } from '../../model/results/state';
-import { scopeName } from '../../model/sizing/components';
 import type { Value } from '../summary';
 import { blockedRepair, type RepairObstacle } from './blocked-repair';
 import { markedValue } from './parts';
@@ -104,7 +103,7 @@ export function serviceCell(
   };
   return markedValue(
     status,
-    format(messages.overloaded, { scope: scopeName(overload.scope) }),
+    format(messages.overloaded, { scope: loadName(overload) }),
     format(messages.load, loadArguments),
   );
 }

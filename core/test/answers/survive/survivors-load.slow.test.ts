@@ -97,7 +97,10 @@ describe('the load on TiFlash without its first node', () => {
       const { overloaded, service } = failure(resultOf(survive(files, { language, all: true })), fail);
       const { load, verdict } = resultOf(simulate(files, { language, fail, seed: 1 }));
       const { needs } = resultOf(size(files, { language }));
-      assert.deepEqual(overloaded, [{ scope: 'tiflash', resource, at }]);
+      assert.deepEqual(
+        overloaded.map((one) => [one.scope, one.resource, one.at]),
+        [['tiflash', resource, at]],
+      );
       assert.deepEqual([load.find(isTiflash)?.peak, service.ok, verdict.ok], [at, at <= 1, at <= 1]);
       assert.equal(needs.find(({ because }) => because === resource)?.count.mid, needed);
     });

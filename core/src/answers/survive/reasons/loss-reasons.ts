@@ -125,7 +125,8 @@ export function lossReason(model: SurvivalModel, broken: BrokenBy): LossReason |
     return { text: effect, ...(isWhole('pd') && { cure: worded(cures.pd) }) };
   }
   if (cause === 'no-tiflash') return { text: worded(effects.tiflash) };
-  if (cause === 'busy') return { text: worded(effects.busy) };
+  const dueTo = loss.after.load.busy.find(({ guess }) => guess === undefined)?.dueTo;
+  if (cause === 'busy') return { text: worded(dueTo === undefined ? effects.busy : effects.any) };
   if (cause !== 'offline' && cause !== 'data-lost') return { text: worded(effects.any) };
   const template = cause === 'data-lost' ? effects.lost : amount < 1 ? effects.offline : effects.allOffline;
   const names = loss.after.quorums.under ?? [];

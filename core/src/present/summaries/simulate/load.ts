@@ -3,16 +3,16 @@
 import { message, tr, trAs } from '../../../base/messages/message';
 import { printShare } from '../../../base/units/print';
 import { markOf } from '../../../model/results/outcome';
-import { busyShare } from '../../../model/results/overload';
+import { busyShare, loadName } from '../../../model/results/overload';
 import { resourceNames } from '../../../model/results/resource';
 import type { LoadResult, SimulateResult } from '../../../model/results/results';
-import { scopeName } from '../../../model/sizing/components';
 import type { Statement } from '../../summary';
 import { statementsOf } from '../parts';
 import type { Figure } from './figure';
 
 const messages = {
   resource: tr('{scope}’s {resource}'),
+  resourceIn: tr('{resource} of {scope}'),
   disks: tr('{scope}’s disks'),
   fullestDisk: tr('Fullest disk'),
   rises: tr('{share}, up from {before}'),
@@ -26,7 +26,7 @@ const messages = {
   takesOver: tr(
     '{scope} uses {before} of its {resource} even with all nodes up, and fewer nodes must now do the same work.',
   ),
-  lacks: tr('The load needs more {resource} than the running {scope} nodes have.'),
+  lacks: tr('The load needs more {resource} than {scope} has.'),
   tooFull: tr(
     'A store refuses writes when its disk is full, and too few other replicas are left to take them.',
   ),
@@ -61,9 +61,9 @@ export function loadStatements(result: SimulateResult): Statement[] {
   const isNearlyFull = (disk?.peak ?? 0) > busyShare;
   const namesDisk =
     disk !== busiest && !writes && (isNearlyFull || operations.some(({ bytes }) => bytes > 0));
-  const overload = ({ scope, resource, before, peak }: LoadResult) => {
+  const overload = ({ resource, before, peak, ...name }: LoadResult) => {
     const args = {
-      scope: scopeName(scope),
+      scope: loadName(name),
       resource: message(resourceNames[resource]),
       before: printShare(before),
     };
@@ -103,8 +103,10 @@ export function loadFigure(result: SimulateResult): Figure | undefined {
   const args = { share: print(peak), before: print(before) };
   const rises = args.share.text !== args.before.text;
   const steady = isDisk ? message(messages.staysFull, args) : args.share;
-  const label = message(isOneStore ? messages.fullestDisk : isDisk ? messages.disks : messages.resource, {
-    scope: scopeName(scope),
+  const name = loadName(busiest);
+  const ofResource = typeof name === 'string' ? messages.resource : messages.resourceIn;
+  const label = message(isOneStore ? messages.fullestDisk : isDisk ? messages.disks : ofResource, {
+    scope: name,
     resource: message(resourceNames[resource]),
   });
   const [value, earlier] = [printShare(peak, 'rough'), printShare(before, 'rough')];

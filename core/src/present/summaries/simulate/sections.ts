@@ -7,13 +7,13 @@ import { formatIn, type Language, render, tr, translate } from '../../../base/me
 import { punctuation } from '../../../base/messages/punctuation';
 import { printBytes, printDuration, printShare } from '../../../base/units/print';
 import { markOf } from '../../../model/results/outcome';
+import { loadName } from '../../../model/results/overload';
 import { resourceNames } from '../../../model/results/resource';
 import type { SimulateResult } from '../../../model/results/results';
 import { diskFill, isInS3 } from '../../../model/results/simulation/disk-fill';
 import { hasOnlySlowDisks } from '../../../model/results/simulation/downtime';
 import { eventSentence } from '../../../model/results/simulation/event';
 import type { SimulatedStore } from '../../../model/results/simulation/store-result';
-import { scopeName } from '../../../model/sizing/components';
 import type { Cell, Section, Value } from '../../summary';
 import { detailSection, leftColumn, markedValue, rightColumn } from '../parts';
 
@@ -123,8 +123,8 @@ export function simulateSections(result: SimulateResult, language: Language): Se
           rightColumn(format(messages.before)),
           rightColumn(format(messages.peak)),
         ],
-        rows: load.map(({ scope, resource, before, peak }) => [
-          `${scopeName(scope)} ${translate(resourceNames[resource], language)}`,
+        rows: load.map(({ resource, before, peak, ...name }) => [
+          `${render(loadName(name), language)} ${translate(resourceNames[resource], language)}`,
           render(printShare(before), language),
           { text: render(printShare(peak), language), status: peak > 1 ? markOf(result, 'load') : undefined },
         ]),
