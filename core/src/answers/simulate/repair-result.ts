@@ -33,6 +33,7 @@ export function repairOf(ending: Ending, maxSafeFill: number | undefined): Repai
   return {
     startsMs: repair.startsMs ?? null,
     endsMs: repair.endsMs ?? null,
+    ...(repair.endsByReturn && { endsByReturn: true }),
     bytes: repair.bytes,
     regions: Math.round(repair.regions),
     blockedBy: obstacles.map(({ reason, regions, isOfTiflash }) => ({
@@ -75,9 +76,11 @@ function rangeField(
   const { endsMs = null, bytes } = repair;
   const isIsolationUnknown = openIsolation.length > 0;
   if (!data.isAssumed && !isIsolationUnknown) return {};
-  const range = data.assumedFill
-    ? rangeOf(repair, data.assumedFill, maxSafeFill)
-    : { endsMs: { low: endsMs, high: endsMs }, bytes: { low: bytes, high: bytes } };
+  // Until the stores return, PD moves as much as its pace allows, whatever the amount of data is.
+  const range =
+    data.assumedFill && !repair.endsByReturn
+      ? rangeOf(repair, data.assumedFill, maxSafeFill)
+      : { endsMs: { low: endsMs, high: endsMs }, bytes: { low: bytes, high: bytes } };
   if (!isIsolationUnknown) return { range };
   return { range: { endsMs: { ...range.endsMs, high: null }, bytes: { ...range.bytes, low: 0 } } };
 }

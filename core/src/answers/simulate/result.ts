@@ -21,6 +21,7 @@ import { troublesOf } from '../../model/results/simulation/likely';
 import type { SimulatedStore } from '../../model/results/simulation/store-result';
 import { verdictSentence } from '../../model/results/verdict';
 import { highestSafeFill } from '../../simulator/pd/assumed-fill';
+import { evenLeaders } from '../../simulator/pd/even-leaders';
 import { clientOf } from '../../simulator/simulation/client';
 import { nodesIn, silences } from '../../simulator/simulation/script/script';
 import { thinned } from '../../simulator/simulation/shares';
@@ -227,12 +228,22 @@ function idsOf(nodes: readonly Node[]): string[] {
 
 const noData = { leaders: 0, peers: 0, usedBytes: 0 };
 
+/** Returns the leaders of each store at the start and at the end. Saved counts stay as they are while no leader moves. */
+function leadersOf({ script, stage: { world, before } }: Ending) {
+  const atStart = before.map(({ leaders }) => leaders);
+  const atEnd = Array.from(world.alive, (_, storeIndex) => world.figuresOf(storeIndex).leaders);
+  const shown = script.cluster.dumps.includes('store') ? atStart : evenLeaders(atStart, world.weight);
+  const hasMoved = atEnd.some((count, storeIndex) => Math.abs(count - (atStart[storeIndex] ?? 0)) >= 1);
+  return { before: shown, after: hasMoved ? evenLeaders(atEnd, world.meanWeight) : shown };
+}
+
 /** Returns the stores in the simulator's order. Compute Nodes, which hold no Regions, come last. */
 function storesOf(ending: Ending): SimulatedStore[] {
   const { script, cluster, stage, lastPeriod } = ending;
   const { world, ledger } = stage;
   const offline = offlineByStore(ending);
   const disks = groupBy(cluster.stores.keys(), (storeIndex) => cluster.stores[storeIndex]?.disk);
+  const leaders = leadersOf(ending);
   const regionStores = cluster.stores.map(({ node, state, store, disk }, storeIndex): SimulatedStore => {
     const indexesOnDisk = disks.get(disk) ?? [storeIndex];
     const onDisk = (usedBytes: (index: number) => number) =>
@@ -257,8 +268,14 @@ function storesOf(ending: Ending): SimulatedStore[] {
       before: {
         state: script.cluster.stores[storeIndex]?.state ?? 'Up',
         ...(stage.before[storeIndex] ?? noData),
+        leaders: leaders.before[storeIndex] ?? 0,
       },
-      after: { state, ...world.figuresOf(storeIndex), ...(state === 'Tombstone' ? noData : {}) },
+      after: {
+        state,
+        ...world.figuresOf(storeIndex),
+        leaders: leaders.after[storeIndex] ?? 0,
+        ...(state === 'Tombstone' ? noData : {}),
+      },
       ...(noQuorum > 0 && { noQuorum }),
       fullAtMs: Number.isFinite(fullAtMs) ? fullAtMs : null,
       ...storeWrites(ending, storeIndex),

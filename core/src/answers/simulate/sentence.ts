@@ -167,15 +167,19 @@ function healingMessages(ending: Ending): Message[] {
 
 function repairMessages(ending: Ending): readonly Message[] {
   const { cluster, stage, obstacles } = ending;
-  const { bytes, startsMs, endsMs } = repairSoFar(ending);
+  const { bytes, startsMs, endsMs, endsByReturn } = repairSoFar(ending);
   if (startsMs === undefined) return [];
   const isBlocked = obstacles.length > 0;
   const template =
-    endsMs === undefined ? messages.rebuilding : isBlocked ? messages.rebuiltInPart : messages.rebuilt;
+    endsMs === undefined
+      ? messages.rebuilding
+      : isBlocked || endsByReturn
+        ? messages.rebuiltInPart
+        : messages.rebuilt;
   const args = {
     bytes: printBytes(bytes),
     start: printDuration(startsMs),
-    end: timeAssuming(printDuration(endsMs ?? 0), assumedData(cluster)),
+    end: timeAssuming(printDuration(endsMs ?? 0), endsByReturn ? undefined : assumedData(cluster)),
   };
   const limit =
     isBlocked || ending.healsMs !== undefined ? undefined : stage.pd.pace.limitOf(stage.ledger.repairs);

@@ -252,7 +252,7 @@ function leaderSteps(ending: Ending, figures: Figures): Candidate[] {
 
 function repairSteps(ending: Ending): Candidate[] {
   const { stage, cluster, lastPeriod, obstacles, horizonMs, isCutShort } = ending;
-  const { startsMs, endsMs } = repairSoFar(ending);
+  const { startsMs, endsMs, endsByReturn } = repairSoFar(ending);
   const { missingShare, repairs } = stage.ledger;
   if (cluster.openIsolation.length > 0 && startsMs !== undefined)
     return [step('blocked', startsMs, names.unknown, message(openIsolation))];
@@ -281,21 +281,13 @@ function repairSteps(ending: Ending): Candidate[] {
       { ...step('blocked', Math.max(downMs, endsMs ?? 0), name, remainder), endsMoves: true },
     ];
   }
-  if (endsMs === undefined) return steps;
+  if (endsMs === undefined || endsByReturn) return steps;
   const targets = new Set(repairs.map(({ target }) => target));
   const stores = cluster.stores.flatMap(({ store }, index) =>
     targets.has(index) ? storeName(stage.script.cluster, store.id) : [],
   );
-  // A store may have come back before PD had replaced all its copies.
-  const isWhole = lackingAt(ending, endsMs) === 0;
   const sentence = message(messages.repaired, { stores: abbreviatedList(stores, 4) });
-  return isWhole && endsMs < (ending.healsMs ?? Number.POSITIVE_INFINITY)
-    ? [...steps, { ...step('repaired', endsMs, names.repaired, sentence), endsMoves: true }]
-    : steps;
-}
-
-function lackingAt({ curve }: Ending, tMs: number): number {
-  return curve.findLast((point) => point.tMs <= tMs)?.underReplicated ?? 0;
+  return [...steps, { ...step('repaired', endsMs, names.repaired, sentence), endsMoves: true }];
 }
 
 /** Returns the worst that is true at a step. */
@@ -333,4 +325,8 @@ function stateSentence(ending: Ending, figures: Figures, { tMs, kind }: Candidat
     !nodesIn(domains).some(({ role }) => role === 'tikv');
   const analytics = isAboutTiflash ? analyticsDuring(ending.script.start, period) : undefined;
   return analytics?.sentence ?? message(template, { share: printShare(share) });
+}
+
+function lackingAt({ curve }: Ending, tMs: number): number {
+  return curve.findLast((point) => point.tMs <= tMs)?.underReplicated ?? 0;
 }

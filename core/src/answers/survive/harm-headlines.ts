@@ -1,6 +1,6 @@
 /** Words the harm that a loss is certain to do. If only some cities, zones or racks are fatal, the headline names them. */
 
-import { type Message, message, tr } from '../../base/messages/message';
+import { type Arguments, type Message, message, type Template, tr, trAs } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
 import { printShare } from '../../base/units/print';
 import { distanceLabelsOf } from '../../input/cluster/distance-labels';
@@ -12,21 +12,22 @@ import { stopsService } from '../../model/results/service';
 import { stopsMoreThanIsLost } from '../../model/results/state';
 import { type AfterLoss, type Breach, breachesBeforeRepair } from '../conditions/breaches';
 import { overloadToday } from '../judge/after-loss';
+import { survivalClasses } from '../judge/data-classes';
 import type { LossLevel } from '../judge/losses';
 
 /** The headlines about any one domain of a level. */
 const general = {
   outage: { ...tr('Losing one {level} can stop the cluster'), short: tr('{level} loss stops service') },
   partial: {
-    ...tr('Losing one {level} can take {share} of the data offline'),
+    ...tr('Losing one {level} can take {share} of {data} offline'),
     short: tr('{level} loss takes {share} offline'),
   },
   loss: {
-    ...tr('Losing one {level} can destroy {share} of the data'),
+    ...tr('Losing one {level} can destroy {share} of {data}'),
     short: tr('{level} loss destroys data'),
   },
   partialLoss: {
-    ...tr('Losing one {level} can take {offline} of the data offline and destroy {share}'),
+    ...tr('Losing one {level} can take {offline} of {data} offline and destroy {share}'),
     short: tr('{level} loss destroys data'),
   },
   unwritable: {
@@ -37,22 +38,19 @@ const general = {
   overload: { ...tr('Losing one {level} can overload {scope}'), short: tr('{level} loss overloads {scope}') },
 };
 
-/** The headline about the data alone, whatever else the loss stops. */
-export const offlineHeadline = general.partial;
-
 /** The same headlines about certain domains. `{places}` is like `zone z1`, and `{names}` is like `z1`. */
 const named: typeof general = {
   outage: { ...tr('Losing {places} can stop the cluster'), short: tr('Losing {names} stops service') },
   partial: {
-    ...tr('Losing {places} can take {share} of the data offline'),
+    ...tr('Losing {places} can take {share} of {data} offline'),
     short: tr('Losing {names} takes {share} offline'),
   },
   loss: {
-    ...tr('Losing {places} can destroy {share} of the data'),
+    ...tr('Losing {places} can destroy {share} of {data}'),
     short: tr('Losing {names} destroys data'),
   },
   partialLoss: {
-    ...tr('Losing {places} can take {offline} of the data offline and destroy {share}'),
+    ...tr('Losing {places} can take {offline} of {data} offline and destroy {share}'),
     short: tr('Losing {names} destroys data'),
   },
   unwritable: {
@@ -66,6 +64,14 @@ const named: typeof general = {
 const messages = {
   overloaded: { ...tr('{scope} is overloaded even without a failure'), short: tr('{scope} is overloaded') },
   city: tr('the city {name}'),
+  someOffline: tr('{level} loss takes some data offline'),
+};
+
+const bases = {
+  all: trAs('whose data a share is of', 'the data'),
+  named: trAs('whose data a share is of', 'the data under {names}'),
+  usual: trAs('whose data a share is of', 'the data under the default rules'),
+  unnamed: trAs('whose data a share is of', 'one rule’s data'),
 };
 
 /** The most domains that a headline names. */
@@ -74,26 +80,36 @@ const maxNamedDomains = 2;
 /** The most characters of a name for which a lens has room. */
 const maxShortNameLength = 10;
 
-/** Returns the headlines for a breach that is certain, the most exact first. `level` is the word for one domain. */
+/**
+ * Returns the headlines for a breach that is certain, the most exact first. `level` is the word for one domain.
+ * `harm` chooses the words, if not the worst that the loss does.
+ */
 export function harmHeadlines(
   cluster: Description,
   breach: Breach,
   after: AfterLoss,
   lossLevel: LossLevel,
   level: string,
+  harm = harmOf(breach, after),
 ): Message[] {
-  const harm = harmOf(breach, after);
   const presentOverload = harm === 'overload' && overloadToday(cluster);
   if (presentOverload) return [message(messages.overloaded, { scope: loadName(presentOverload) })];
   const overload = after.load.busy.find(isProvedOverload);
+  const paths = fatalPaths(cluster, breach, lossLevel);
+  const isNamed = paths.length > 0 && paths.length <= maxNamedDomains;
   const args = {
     level,
     share: printShare(breach.amount),
-    offline: printShare(after.quorums.offline),
+    offline: printShare(mostOffline(after, lossLevel, isNamed ? paths : undefined)),
     ...(overload && { scope: loadName(overload) }),
   };
-  const paths = fatalPaths(cluster, breach, lossLevel);
-  if (paths.length === 0 || paths.length > maxNamedDomains) return [message(general[harm], args)];
+  const wholes = basesOf(cluster, after);
+  // A lens has no room for the base of a share, so it leaves the share out.
+  const shortOf = ({ short }: Template) =>
+    harm === 'partial' && wholes.length > 1 ? messages.someOffline : short;
+  const worded = (template: Template, short: Template | undefined, more?: Arguments) =>
+    wholes.map((data) => message({ ...template, ...(short && { short }) }, { ...args, ...more, data }));
+  if (!isNamed) return worded(general[harm], shortOf(general[harm]));
   const key = lossLevel.level.level;
   // A label such as `zone` would mislead where its values are cities.
   const isCity = isZoneLevel(key) && key === distanceLabelsOf(cluster.source.cluster).region;
@@ -101,13 +117,30 @@ export function harmHeadlines(
     paths.map((path) => partName(path, { withLevel, among: cluster.nodes }));
   const names = namesOf(false);
   const places = isCity ? names.map((name) => message(messages.city, { name })) : namesOf(true);
-  const { short } = (names.join(' or ').length <= maxShortNameLength ? named : general)[harm];
-  return [named, general].map((templates) =>
-    message(
-      { ...templates[harm], short },
-      { places: listOf(places, 'or'), names: listOf(names, 'or'), ...args },
-    ),
+  const short = shortOf((names.join(' or ').length <= maxShortNameLength ? named : general)[harm]);
+  const where = { places: listOf(places, 'or'), names: listOf(names, 'or') };
+  return [named, general].flatMap((templates) => worded(templates[harm], short, where));
+}
+
+/** Returns the words for the data that the shares of a loss are shares of, the most exact first. */
+function basesOf(cluster: Description, { quorums: { under = [] } }: AfterLoss): Message[] {
+  if (under.length === 0 && survivalClasses(cluster).length < 2) return [message(bases.all)];
+  const exact = message(under.length === 0 ? bases.usual : bases.named, { names: listOf(under) });
+  return [exact, message(bases.unnamed)];
+}
+
+/** Returns the largest share of the same data that a loss of this level takes offline. It may not be the loss that destroys most. */
+function mostOffline(
+  { quorums }: AfterLoss,
+  { losses }: LossLevel,
+  paths: readonly string[] | undefined,
+): number {
+  const alike = losses.filter(
+    ({ domains, after }) =>
+      `${after.quorums.under}` === `${quorums.under}` &&
+      (!paths || domains.some(({ path }) => paths.includes(path))),
   );
+  return Math.max(quorums.offline, ...alike.map(({ after }) => after.quorums.offline));
 }
 
 function harmOf({ cause, amount }: Breach, { service, quorums }: AfterLoss): keyof typeof general {

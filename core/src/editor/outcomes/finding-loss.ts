@@ -2,11 +2,10 @@
 
 import { type AfterLoss, breachesBeforeRepair } from '../../answers/conditions/breaches';
 import { afterNamedLoss, judgingLevels, type LossLevel, modelsToJudge } from '../../answers/judge/losses';
-import { harmHeadlines, offlineHeadline } from '../../answers/survive/harm-headlines';
+import { harmHeadlines } from '../../answers/survive/harm-headlines';
 import { lossName } from '../../answers/survive/outcome';
 import type { Finding } from '../../base/findings/finding';
 import { type Message, message, tr } from '../../base/messages/message';
-import { printShare } from '../../base/units/print';
 import { isOnLabels, withFix } from '../../check/outage-mistake';
 import type { Cluster } from '../../input/cluster/cluster';
 import { type Description, describeCluster } from '../../model/description/describe';
@@ -126,9 +125,7 @@ function harmOf(
   if (breach === undefined) return undefined;
   const level = lossName(cluster, judged.level);
   // The same loss may also stop PD or TiDB, which is not the cost of a finding on replicas.
-  const [headline] =
-    breach.cause === 'offline' && stopsService(after.service)
-      ? [message(offlineHeadline, { level, share: printShare(breach.amount) })]
-      : harmHeadlines(cluster, breach, after, judged, level);
+  const harm = breach.cause === 'offline' && stopsService(after.service) ? 'partial' : undefined;
+  const [headline] = harmHeadlines(cluster, breach, after, judged, level, harm);
   return headline && message(words, { mark: statusMarks[breach.status], headline });
 }

@@ -351,6 +351,8 @@ export interface RepairResult {
   readonly startsMs: number | null;
   /** Null if the repair does not end within `horizonMs`, the simulated time. */
   readonly endsMs: number | null;
+  /** True if the repair ends because the stores return with the replicas that are still missing. */
+  readonly endsByReturn?: true;
   readonly bytes: number;
   readonly regions: number;
   readonly blockedBy: readonly {

@@ -245,7 +245,9 @@ function rowsOf(levels: readonly Level[], result: SurviveResult, language: Langu
       ],
     ];
   };
-  const singleFailureRows = levels.flatMap((level) => row(messages.one, level, level.one));
+  const singleFailureRows = levels.flatMap((level) =>
+    [level.one, widestOutage(level, result)].flatMap((worst) => row(messages.one, level, worst)),
+  );
   // Failures of two domains are shown only for levels that survive the loss of one domain. The finest of these levels
   // always gets a row. A coarser level gets a row only if it also survives the loss of two domains.
   const survivedLevels = levels.filter(
@@ -258,6 +260,17 @@ function rowsOf(levels: readonly Level[], result: SurviveResult, language: Langu
       ...row(messages.twoTikv, level, worstDataOnlyPair(level)),
     ]);
   return [...singleFailureRows, ...pairRows];
+}
+
+/** Returns the loss of one domain that takes most offline, if the level's worst loss hides it by destroying some data. */
+function widestOutage({ failures, one }: Level, result: SurviveResult): WorstFailure | undefined {
+  if (one === undefined || one.example.lost === 0) return undefined;
+  const [widest] = failures
+    .filter(
+      (failure) => failure.domains.length === 1 && classOf(failure, result) === classOf(one.example, result),
+    )
+    .sort((a, b) => b.unavailable - a.unavailable);
+  return widest && widest.unavailable > one.example.unavailable ? { ...one, example: widest } : undefined;
 }
 
 /**

@@ -42,6 +42,8 @@ const queuedCopiesMost = 10;
 export interface TransferTime {
   readonly fromMs: number;
   readonly toMs: number;
+  /** The interval over which the target's limit spreads the real copies that this one stands for. */
+  readonly paced?: readonly [fromMs: number, toMs: number] | undefined;
 }
 
 /** The kind of an operator, which decides its limit: a checker's repair (`replica`) or a scheduler's move (`region`). */
@@ -246,14 +248,13 @@ export class Pace implements Timing {
       this.nextSendMs[sender] ?? 0,
     );
     this.nextOperatorMs[kind] += this.runMs(move);
-    this.nextReceiveMs[target] = Math.max(
-      (this.nextReceiveMs[target] ?? 0) + this.receiveMs(target, size),
-      onLine.fromMs - queuedCopiesMost * onLine.ms,
-    );
+    const pacedFromMs = this.nextReceiveMs[target] ?? 0;
+    const paced = [pacedFromMs, pacedFromMs + this.receiveMs(target, size)] as const;
+    this.nextReceiveMs[target] = Math.max(paced[1], onLine.fromMs - queuedCopiesMost * onLine.ms);
     this.lineMs[target] = onLine.ms;
     if (sender >= 0)
       this.nextSendMs[sender] = (this.nextSendMs[sender] ?? 0) + this.copyMsAt(sender) * size.bytes;
-    return { fromMs, toMs: fromMs + Math.max(this.transferMs(move), onLine.ms) + operatorMs };
+    return { fromMs, toMs: fromMs + Math.max(this.transferMs(move), onLine.ms) + operatorMs, paced };
   }
 
   /** True if a limit is used up for this slice. A blocked move may then succeed in a later slice. */

@@ -211,6 +211,6 @@ export function runOperator(
   const sender = region.leader === null ? -1 : world.storeIndex(region.leader.storeId);
   const after = applyOperator(region, operator);
   world.put(after);
-  const { fromMs, toMs } = pace.move({ kind, target, source, size, sender });
-  return { after, kind, target, source, size, sender, fromMs, toMs };
+  const { fromMs, toMs, paced } = pace.move({ kind, target, source, size, sender });
+  return { after, kind, target, source, size, sender, fromMs, toMs, paced };
 }

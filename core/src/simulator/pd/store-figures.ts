@@ -46,12 +46,15 @@ export function figuresAfter(
   // only once, because a store has at most one copy of a Region.
   const [added, lacked] = [now.peerRegions - before.peerRegions, allRegions - start.peers / scale.regions];
   const doubled = lacked >= 0 && added - lacked > 1e-6 ? added - lacked : 0;
+  const gained = now.leaderRegions - before.leaderRegions;
+  // The sample starts only near the counts of a dump. So a store that loses a share of its simulated leaders loses that
+  // share of its real ones, and one that loses all its simulated copies has none left.
+  const leaders =
+    start.leaders + gained * (gained < 0 ? start.leaders / before.leaderRegions : scale.regions);
+  const isEmptied = added < 0 && now.peerRegions < 1e-9;
   return {
-    leaders: Math.max(
-      0,
-      Math.round(start.leaders + (now.leaderRegions - before.leaderRegions) * scale.regions),
-    ),
-    peers: Math.max(0, Math.round(start.peers + (added - doubled) * scale.regions)),
+    leaders: Math.max(0, Math.round(leaders)),
+    peers: isEmptied ? 0 : Math.max(0, Math.round(start.peers + (added - doubled) * scale.regions)),
     usedBytes: Math.max(0, start.usedBytes + (now.bytes - before.bytes - doubled) * scale.bytes + extraBytes),
   };
 }

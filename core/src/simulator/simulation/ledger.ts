@@ -16,6 +16,8 @@ import { Curve, type RepairSample } from './curve';
 export interface RepairOutcome {
   readonly startsMs: number | undefined;
   readonly endsMs: number | undefined;
+  /** True if the repair ended because the stores came back with the replicas that were still missing. */
+  readonly endsByReturn: boolean;
   readonly regions: number;
   readonly bytes: number;
 }
@@ -48,6 +50,11 @@ export class Ledger {
   private underWay: OperatorRecord[] = [];
   private startsMs: number | undefined;
   private endsMs: number | undefined;
+  private endsByReturn = false;
+  /** The index in `repairs` of the first copy since the Regions last had all their replicas. */
+  private firstOpenRepair = 0;
+  /** The parts of simulated copies that were not moved, because a return ended the repair. */
+  private readonly unmoved = { regions: 0, bytes: 0 };
   /** The number of simulated Regions that lack a copy, and their total weight in the sample. */
   private lackingCount = 0;
   private lackingWeight = 0;
@@ -64,8 +71,11 @@ export class Ledger {
   /** Counts the missing copies again, after stores have failed or come back. */
   recount(): void {
     const { nowMs } = this.world;
+    const wasLacking = this.lackingCount > 0 || (this.endsMs ?? 0) > nowMs;
     this.countMissing();
     this.underWay = this.underWay.filter(({ applied }) => applied.toMs > nowMs);
+    if (!wasLacking) this.firstOpenRepair = this.repairs.length;
+    else if (this.figuresAt(nowMs).underReplicated === 0) this.endRepairAt(nowMs);
     this.curve.amend(nowMs, ({ tMs }) => this.figuresAt(tMs));
     this.curve.pin({ tMs: nowMs, ...this.figuresAt(nowMs) });
   }
@@ -118,6 +128,7 @@ export class Ledger {
     // `target` is the index of the store that receives a copy, and is negative if there is none.
     if (isRepair && target >= 0 && world.liveCopiesOf(after) > world.liveCopiesOf(before)) {
       this.repairs.push(applied);
+      this.endsByReturn = false;
       this.startsMs = Math.min(this.startsMs ?? fromMs, fromMs);
       this.endsMs = Math.max(this.endsMs ?? toMs, toMs);
       if (this.lackingCount === 0) this.curve.pin({ tMs: this.endsMs, ...this.currentFigures() });
@@ -128,8 +139,15 @@ export class Ledger {
   }
 
   outcome(): RepairOutcome {
-    const { startsMs, endsMs, repairs, world } = this;
-    return { startsMs, endsMs, regions: world.regionsOf(repairs), bytes: world.bytesOf(repairs) };
+    const { startsMs, endsMs, endsByReturn, repairs, world, unmoved } = this;
+    const [regions, bytes] = [world.regionsOf(repairs), world.bytesOf(repairs)];
+    return {
+      startsMs,
+      endsMs,
+      endsByReturn,
+      regions: regions - unmoved.regions,
+      bytes: bytes - unmoved.bytes,
+    };
   }
 
   /** Returns the Regions that have a leader and fewer copies than their target. */
@@ -139,6 +157,22 @@ export class Ledger {
 
   finish(): readonly RepairSample[] {
     return this.curve.finish(this.world.nowMs, () => this.currentFigures());
+  }
+
+  /**
+   * Ends the repair because no replica is missing any more. A simulated copy stands for many, which real stores receive
+   * one after another. Those that were still to come do not count.
+   */
+  private endRepairAt(nowMs: number): void {
+    const copies = this.repairs.slice(this.firstOpenRepair);
+    if (copies.length === 0) return;
+    for (const copy of copies) {
+      const [fromMs, toMs] = copy.paced && copy.paced[1] > copy.toMs ? copy.paced : [copy.fromMs, copy.toMs];
+      const left = boundedShare((toMs - nowMs) / (toMs - fromMs));
+      this.unmoved.regions += left * this.world.regionsOf([copy]);
+      this.unmoved.bytes += Math.round(left * this.world.bytesOf([copy]));
+    }
+    [this.endsMs, this.endsByReturn, this.firstOpenRepair] = [nowMs, true, this.repairs.length];
   }
 
   /** Returns the figures at `tMs`, by reverting the operators that end later. */

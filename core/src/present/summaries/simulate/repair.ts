@@ -21,6 +21,7 @@ const messages = {
   pending: tr('replicas rebuilt after {time}, but failover Pods stay Pending'),
   displaced: tr('ends after {time} only if all Pods return to their zones'),
   doneAfter: tr('done after {time}'),
+  byReturn: tr('ends when the stores return after {time}'),
   waitsFor: tr('waits until {part} is back or replaced'),
   tiflash: tr('TiFlash {repair}'),
   rebuilds: tr('After {time}, PD starts to rebuild the missing replicas on other stores, and moves {bytes}.'),
@@ -58,6 +59,7 @@ const few = {
   stuck: tr('stuck'),
   noRoom: tr('the disks have no room'),
   doneAfter: tr('to restore all replicas'),
+  byReturn: tr('until the stores return'),
   pending: tr('failover Pods stay Pending'),
   displaced: tr('if all Pods return to their zones'),
   assuming: tr('assuming {bytes}'),
@@ -135,6 +137,11 @@ function repairOf(result: SimulateResult): Reading | undefined {
       ? unfinished(messages.notStarted, few.notStarted)
       : undefined;
   if (repair.endsMs === null) return unfinished(messages.running, messages.unfinished);
+  if (repair.endsByReturn && !repair.pods)
+    return timed(messages.byReturn, repair.endsMs, {
+      value: printDuration(repair.endsMs),
+      note: message(few.byReturn),
+    });
   const kind = repair.pods ?? 'doneAfter';
   return timed(messages[kind], repair.endsMs, {
     value: printDuration(repair.endsMs),
