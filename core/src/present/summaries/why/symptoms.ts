@@ -3,7 +3,7 @@
 import { causeTopic } from '../../../answers/diagnosis/points';
 import { groupBy } from '../../../base/collections/maps';
 import type { Language } from '../../../base/messages/catalogues';
-import type { Template } from '../../../base/messages/message';
+import type { Message, Template } from '../../../base/messages/message';
 import { formatIn, message, render, tr } from '../../../base/messages/message';
 import { abbreviatedList } from '../../../base/messages/name-lists';
 import { listOf, paragraph } from '../../../base/messages/punctuation';
@@ -34,6 +34,8 @@ const messages = {
   onlyCause: tr('It may be {causes}.'),
   likeliest: tr('The likeliest causes are {causes}.'),
   sameCause: tr('This has the same cause.'),
+  perhapsSame: tr('The cause may be the same.'),
+  sameOrOther: tr('The cause may be the same, or else {causes}.'),
   oneMore: tr('Store {stores} is in the same situation.'),
   severalMore: tr('The stores {stores} are in the same situation.'),
   unseen: tr('Other possible causes are {causes}.'),
@@ -116,7 +118,7 @@ export function symptomStatements(
   const told = new Set(reasons);
   const groups = groupBy(symptoms, ({ what, causes }) => `${what} ${causes.map(({ status }) => status)}`);
   return [...groups.values()].flatMap(([symptom, ...others], at): Statement[] => {
-    const { found, possible, further, ruledOut } = causeWords(symptom);
+    const { found, possible, further, ruledOut } = causeWords(symptom, at > 0 ? symptoms[0] : undefined);
     const stores = abbreviatedList(
       others.map(({ subject }) => subject),
       3,
@@ -170,8 +172,14 @@ export function symptomStatements(
   });
 }
 
-/** Returns the causes that were found, the harmful ones first. Without any, `possible` names the likeliest unseen ones. */
-function causeWords({ what, causes }: SymptomResult) {
+type CauseWords = Record<'found' | 'likeliest', readonly CauseResult[]> &
+  Record<'possible' | 'further' | 'ruledOut', Message | undefined>;
+
+/**
+ * Returns the causes that were found, the harmful ones first. Without any, `possible` names the likeliest unseen ones.
+ * It does not repeat those of the `first` symptom of the screen.
+ */
+function causeWords({ what, causes }: SymptomResult, first?: SymptomResult): CauseWords {
   const having = (wanted: CauseResult['status']) => causes.filter(({ status }) => status === wanted);
   const found = having('found').sort((a, b) => Number(a.harmless) - Number(b.harmless));
   const unseen = having('unseen');
@@ -187,15 +195,20 @@ function causeWords({ what, causes }: SymptomResult) {
           ),
         });
   const likeliest = unseen.slice(0, count);
+  const named = first ? causeWords(first).likeliest : [];
+  const fresh = likeliest.filter(({ id }) => named.every((one) => one.id !== id));
   const possible =
-    what === 'disk-use'
-      ? sentence(messages.waste, likeliest, 'or')
-      : paragraph([
-          message(isAboutRepair(what) ? messages.notMoved : messages.noProof),
-          sentence(likeliest.length === 1 ? messages.onlyCause : messages.likeliest, likeliest) ?? '',
-        ]);
+    fresh.length < likeliest.length && what !== 'disk-use'
+      ? (sentence(messages.sameOrOther, fresh, 'or') ?? message(messages.perhapsSame))
+      : what === 'disk-use'
+        ? sentence(messages.waste, likeliest, 'or')
+        : paragraph([
+            message(isAboutRepair(what) ? messages.notMoved : messages.noProof),
+            sentence(likeliest.length === 1 ? messages.onlyCause : messages.likeliest, likeliest) ?? '',
+          ]);
   return {
     found,
+    likeliest,
     possible: found.length > 0 ? undefined : possible,
     further: sentence(messages.unseen, unseen.slice(count)),
     ruledOut: sentence(messages.ruledOut, having('ruled-out')),
