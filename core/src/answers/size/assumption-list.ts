@@ -132,7 +132,7 @@ export function assumptionsOf(described: Description, sheet: Sheet): Message[] {
   const hasUnlistedTiflashTables =
     shapes.tiflash.count > 0 && !isDisaggregated(cluster) && !hasTiFlashTables(plan);
   addIf(hasUnlistedTiflashTables && measured.tiflashBytes === undefined, assumptionTexts.tiflashTables);
-  addIf(measured.tiflashBytes !== undefined, assumptionTexts.tiflashCounted);
+  addIf(measured.tiflashBytes?.isCounted === true, assumptionTexts.tiflashCounted);
   const isAnalyticCpuEstimated =
     plan?.workload.analytics.some(({ cpuTime }) => cpuTime === undefined) === true;
   addIf(isAnalyticCpuEstimated, tiflashNotes.scans);

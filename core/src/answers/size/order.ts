@@ -12,7 +12,7 @@ import { resourceNames } from '../../model/results/resource';
 import { deadlineName } from '../../model/results/size/dates';
 import type { Need, NodeMachine, Use } from '../../model/results/size-result';
 import { componentNames, countedName, scopeName } from '../../model/sizing/components';
-import type { Families } from '../../model/sizing/families';
+import { type Families, printDisk } from '../../model/sizing/families';
 import { dueReplacement } from './verdict/out-of-service';
 
 /**
@@ -230,14 +230,11 @@ export function orderReasons(
 }
 
 /** Describes a machine, such as `16 cores, 64 GiB and 2 TB`. */
-export function machineText(
-  { cores, memoryBytes, diskBytes }: NodeMachine,
-  { memory, disk }: Families,
-): Message {
+export function machineText({ cores, memoryBytes, diskBytes }: NodeMachine, families: Families): Message {
   const parts = [
     message(messages.cores, { cores: printNumber(cores) }),
-    printBytes(memoryBytes, memory),
-    ...(diskBytes > 0 ? [printBytes(diskBytes, disk)] : []),
+    printBytes(memoryBytes, families.memory),
+    ...(diskBytes > 0 ? [printDisk(diskBytes, families)] : []),
   ];
   return listOf(parts);
 }

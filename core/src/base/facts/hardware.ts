@@ -122,3 +122,8 @@ export const shapeSource: Readonly<Record<keyof typeof advisedShapes, Template>>
   textbook: tr('TiDB capacity-planning text'),
   physical: tr('TiDB documentation: hardware-and-software-requirements'),
 };
+
+/** Returns true if a measured capacity can be that of a disk of the written size. A file system takes up to a tenth. */
+export function isFileSystemOf(measuredBytes: number, writtenBytes: number): boolean {
+  return Math.abs(measuredBytes / writtenBytes - 1) <= 0.1;
+}

@@ -14,7 +14,7 @@ import { editNote, type Note } from '../../workspace/proposal/note';
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
 import { differencesOf } from './differences';
 import { comparableWaits, revealedWaits } from './latency';
-import { differingKeys } from './one-goal';
+import { restatedKeys } from './one-goal';
 import type { OptionFigures } from './option';
 import type { Weighed } from './weighed';
 
@@ -75,7 +75,7 @@ export function againstToday(today: Side, option: Named): AgainstToday & Finding
   const distanceNote = revealed?.waits
     ? editNote('assumption', messages.restated, { time: printWait(revealed.waits.writeMs) })
     : editNote('record', messages.distances);
-  const keys = differingKeys(today.opened.plan?.workload, option.opened.plan?.workload).filter(
+  const keys = restatedKeys(today.opened, option.opened, ({ workload }) => workload).filter(
     (key) => key !== 'dataFrom',
   );
   const mode = keys.includes('replicaRead') ? option.opened.plan?.workload.replicaRead?.value : undefined;

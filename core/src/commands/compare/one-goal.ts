@@ -7,6 +7,7 @@ import { type Message, message, tr, type Wording } from '../../base/messages/mes
 import { listOf, paragraph } from '../../base/messages/punctuation';
 import type { Steps } from '../../base/steps';
 import { parseFile } from '../../base/text/parse';
+import { withoutDumps } from '../../generate/what-if/without-dumps';
 import type { Plan } from '../../input/formats/plan/plan';
 import { readPlan } from '../../input/formats/plan/read';
 import type { ComparedOption } from '../../model/results/proposal/compare-result';
@@ -16,6 +17,7 @@ import {
   differenceIn,
   type OpenedCluster,
   type Proposal,
+  proposalOf,
   withCluster,
 } from '../../workspace/proposal/proposal';
 import { differencesOf } from './differences';
@@ -39,7 +41,7 @@ function valueKey(value: unknown): string {
 }
 
 /** Returns the keys whose values differ in two plans, or in one section of each. */
-export function differingKeys(before: object = {}, after: object = {}): string[] {
+function differingKeys(before: object = {}, after: object = {}): string[] {
   return [...new Set([...Object.keys(before), ...Object.keys(after)])].filter(
     (key) => valueKey(Reflect.get(before, key)) !== valueKey(Reflect.get(after, key)),
   );
@@ -48,6 +50,25 @@ export function differingKeys(before: object = {}, after: object = {}): string[]
 const planOf = remembered(
   ({ cluster, plan }: OpenedCluster): Plan => plan ?? readPlan(parseFile(planPath(cluster.path), '')).plan,
 );
+
+const measuredPlanOf = remembered(
+  ({ workspace, cluster }: OpenedCluster) => withoutDumps(proposalOf(workspace, cluster))?.plan,
+);
+
+/**
+ * Returns the keys in which an option states something else than today, in one part of their plans. The files of a
+ * proposal get what today's dumps have measured, which is no difference.
+ */
+export function restatedKeys(
+  today: OpenedCluster,
+  option: OpenedCluster,
+  partOf: (plan: Plan) => object,
+): string[] {
+  const keysBeside = (plan: Plan) => differingKeys(partOf(plan), partOf(planOf(option)));
+  const keys = keysBeside(planOf(today));
+  const measured = keys.length > 0 ? measuredPlanOf(today) : undefined;
+  return measured ? keysBeside(measured).filter((key) => keys.includes(key)) : keys;
+}
 
 /** A level counts by its name alone, because the labels above it belong to the cluster. */
 function goalOf(opened: OpenedCluster): object {
@@ -114,7 +135,7 @@ export function* underBothGoals(
 
 /** Returns the section in which a proposal differs, if it is today's cluster with other demands. */
 export const onlyDemandsOf = remembered((proposal: Proposal): ComparedOption['differsOnlyIn'] => {
-  const sections = differingKeys(planOf(proposal.today), planOf(proposal)).filter((key) => key !== 'path');
+  const sections = restatedKeys(proposal.today, proposal, (plan) => plan).filter((key) => key !== 'path');
   const isOfDemands =
     sections.length > 0 && sections.every((key) => key === 'objectives' || key === 'workload');
   if (!isOfDemands || phrasesOf(differenceIn(proposal)).length > 0) return undefined;

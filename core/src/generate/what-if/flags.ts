@@ -1,6 +1,7 @@
 /** Writes the workload flags of `size` into a proposal, which is a changed copy of a cluster's files. */
 
 import { unreadHeadlines } from '../../answers/conditions/unread';
+import { isFileSystemOf } from '../../base/facts/hardware';
 import { tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import { printShare } from '../../base/units/print';
@@ -17,7 +18,6 @@ import { flagEntries, givesAmount, type PlanFlags, planOfEntries } from '../plan
 import { outgrownRebuild } from '../plan/goal-fields';
 import { acceptedEdits, type ControlEdits } from './control-definition';
 import { withGrowthInBytes } from './growth-in-rows';
-import { isCloseTo } from './read-back';
 import { withControlEdits, withControlValue } from './rewrite';
 import { withoutDumps } from './without-dumps';
 import { dataControl, measuredToday, qpsControl } from './workload';
@@ -121,7 +121,7 @@ function pastDumps(original: Proposal, changesData: boolean, diskBytes: number |
     diskBytes !== undefined &&
     [...(original.cluster.running?.storeOf ?? [])].some(
       ([store, { capacityBytes }]) =>
-        isTiKV(store) && capacityBytes?.value && !isCloseTo(capacityBytes.value, diskBytes, 0.1),
+        isTiKV(store) && capacityBytes?.value && !isFileSystemOf(capacityBytes.value, diskBytes),
     );
   const proposal = changesData || resizes ? withoutDumps(original) : undefined;
   // The plan now has the dumped size of each machine, and those would outrank the new size too.

@@ -9,13 +9,14 @@ import { type Message, message, type Template, tr, verbatim } from '../../base/m
 import { printBytes } from '../../base/units/print';
 import { type Instance, isTiKV } from '../../input/cluster/cluster';
 import { describeCluster } from '../../model/description/describe';
+import { familyOf } from '../../model/sizing/families';
 import { editNote } from '../../workspace/proposal/note';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { acceptedEdits, type ControlDefinition } from './control-definition';
 import { limitOf, scaleLimits } from './limits';
 import { plannedSize, type SizedResource, writePlannedSize } from './planned-sizes';
 import { overriddenByDump, ownedByTiUP } from './refusals';
-import { familyOf, gigabytes, sizeYaml } from './sizes';
+import { gigabytes, sizeYaml } from './sizes';
 
 const labels = {
   disk: tr('Disk'),

@@ -5,6 +5,7 @@
 
 import { printBytes } from '../../base/units/print';
 import type { ByteFamily } from '../../base/units/unit';
+import { familyOf } from '../../model/sizing/families';
 
 /** The first two digits of the round numbers. */
 const leadingDigits = [10, 12, 15, 20, 25, 30, 40, 50, 60, 80];
@@ -30,11 +31,6 @@ export function gigabytes(count: number, family: ByteFamily): number {
 /** Formats a size for the plan, such as `1.5 TB`. Commas are removed, because they would end the value inside `{ … }`. */
 export function sizeYaml(bytes: number, family = familyOf(bytes)): string {
   return printBytes(bytes, family).replaceAll(',', '');
-}
-
-/** Guesses the units in which a size was written: decimal if it is a whole number of MB but not of GiB. */
-export function familyOf(bytes: number): ByteFamily {
-  return bytes % 1e6 === 0 && bytes % 2 ** 30 !== 0 ? 'decimal' : 'binary';
 }
 
 const kubernetesUnits = [

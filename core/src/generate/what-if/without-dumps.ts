@@ -14,9 +14,11 @@ import { dataDirOf } from '../../input/cluster/data-dir';
 import type { PlanEntry } from '../../input/formats/plan/entries';
 import { dataPerByteOf } from '../../input/formats/plan/other-sizes';
 import { fleetOf } from '../../model/capacity/fleet';
+import { tiflashCopiesOf } from '../../model/description/data';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { DescribedStore } from '../../model/description/stores';
 import { measuredOtherBytes } from '../../model/disks/account/store-disks';
+import { writtenDisksOf } from '../../model/sizing/families';
 import { asToday, type Proposal, reopened } from '../../workspace/proposal/proposal';
 import { preciseSize } from '../plan/precise-size';
 import type { WhatIfKey } from './control-definition';
@@ -59,7 +61,11 @@ interface StorePair {
 export function withoutDumps(proposal: Proposal): Proposal | undefined {
   if (proposal.cluster.running?.state.stores === undefined) return undefined;
   const running = describeCluster(proposal.cluster, proposal.plan);
-  const cluster = { ...proposal.cluster, otherBytes: measuredOtherBytes(running) };
+  const cluster = {
+    ...proposal.cluster,
+    otherBytes: measuredOtherBytes(running),
+    writtenDisks: writtenDisksOf(proposal.cluster),
+  };
   const proposalWithoutDumps = withoutDumpFiles({ ...proposal, cluster, lacksDumps: true });
   if (proposalWithoutDumps === undefined) return undefined;
   const { entries, edits } = measurementEdits(running, proposalWithoutDumps);
@@ -135,7 +141,7 @@ function amountEntries(running: Description, stated: Description, isPrecise = fa
   const kind = plan?.workload.dataFrom === 'sizeOnDisk' ? 'sizeOnDisk' : 'data';
   // The mean is written for the nodes and the copies to which the plan's other measurements refer.
   const storeCount = (measuredOn.tikv.count * copies) / measuredOn.copies;
-  const amountsOf = ({ demand: { subject } }: Description) => [
+  const amountsOf = ({ demand: { subject }, classes }: Description) => [
     {
       path: ['workload', kind],
       value: subject.workload.given.get('data')?.value.mid,
@@ -148,6 +154,14 @@ function amountEntries(running: Description, stated: Description, isPrecise = fa
       path: ['observed', 'storeUsed'],
       value: subject.measured.usedBytes?.value.mid,
       print: (total: number) => sizeText(total / storeCount, 'binary'),
+    },
+    {
+      path: ['observed', 'tiflashUsed'],
+      // The plan's figure is for all replicas, also for those that have no store yet.
+      value:
+        subject.measured.tiflashBytes &&
+        subject.measured.tiflashBytes.value.mid * (tiflashCopiesOf(classes) / subject.tiflashCopies || 1),
+      print: (total: number) => sizeText(total, 'binary'),
     },
   ];
   const statedAmounts = amountsOf(stated);

@@ -290,6 +290,8 @@ export interface Cluster {
   readonly proposedMachines?: ReadonlySet<string>;
   /** By store id, the bytes that anything but the store uses on its disk, by the plan or a dump that no longer applies. */
   readonly otherBytes?: ReadonlyMap<string, number>;
+  /** Set if the plan has got the disk sizes of a dump: by each such size in bytes, the size that the user had written. */
+  readonly writtenDisks?: ReadonlyMap<number, number>;
 }
 
 /** The link from a proposed cluster to today's, on which the plan's measurements and the dumps were made. */

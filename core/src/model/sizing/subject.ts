@@ -83,7 +83,7 @@ export function subjectOf(
   const knowsReplicas = copies.tiflash > 0 || hasTiFlashTables(plan);
   const measured = {
     ...measuredOf(cluster, plan, measuredOn, heldCopies),
-    ...(knowsReplicas && measuredTiflash(cluster, copies.tiflashHeld)),
+    ...(knowsReplicas && measuredTiflash(cluster, plan, copies.tiflash, copies.tiflashHeld)),
   };
   const domains = domainsOf(cluster);
   return {

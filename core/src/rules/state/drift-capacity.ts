@@ -1,12 +1,10 @@
 /** Reports a store whose capacity in PD's dump differs from the disk size in the plan or the file. */
 
+import { isFileSystemOf } from '../../base/facts/hardware';
 import { tr } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
 import { related } from '../messages';
 import type { Rule } from '../rule';
-
-/** The relative difference that is ignored, because file systems reserve part of a disk. */
-const tolerance = 0.1;
 
 export const driftCapacity: Rule = {
   code: 'state/drift-capacity',
@@ -23,7 +21,7 @@ export const driftCapacity: Rule = {
       const actual = store?.capacityBytes;
       if (planned === undefined || actual === undefined) continue;
       const actualToPlanned = actual.value / planned.value;
-      if (Math.abs(actualToPlanned - 1) <= tolerance || planned.at === undefined || actual.at === undefined)
+      if (isFileSystemOf(actual.value, planned.value) || planned.at === undefined || actual.at === undefined)
         continue;
       yield {
         at: planned.at,

@@ -236,9 +236,11 @@ export function reopened(
       workspace.files,
     );
   }
-  // The plan cannot state the other files of each store that a dump showed, so they stay with the proposal.
-  const otherBytes = proposal.lacksDumps && proposal.cluster.otherBytes;
-  const edited = withoutNewPodsMissing(otherBytes ? { ...read, otherBytes } : read, proposal.today.cluster);
+  // The plan cannot state the other files of each store, or two sizes of one disk, so those stay with the proposal.
+  const { otherBytes, writtenDisks } = proposal.cluster;
+  const kept =
+    proposal.lacksDumps && otherBytes && writtenDisks ? { ...read, otherBytes, writtenDisks } : read;
+  const edited = withoutNewPodsMissing(kept, proposal.today.cluster);
   const located = withFormerSubnets(edited, proposal.today.cluster);
   const todays = standInsOf(proposal.today.cluster);
   const proposedMachines = new Set(standInsOf(read).filter((address) => !todays.includes(address)));

@@ -25,7 +25,7 @@ import {
   scopeName,
 } from '../../../model/sizing/components';
 import { coresOf } from '../../../model/sizing/core-pools';
-import { familiesOf } from '../../../model/sizing/families';
+import { familiesOf, familyOf, printDisk } from '../../../model/sizing/families';
 import { memoryOf } from '../../../model/sizing/hardware';
 import type { Subject } from '../../../model/sizing/subject';
 import { differenceIn, type Proposal } from '../../../workspace/proposal/proposal';
@@ -145,7 +145,7 @@ export function purchasesOf(
     const cost = addedCost(() => takeResources(changes, (id) => wanted.get(id)?.resources));
     const args = {
       name: scopeName(instance.role),
-      old: printAmount(resource, from),
+      old: resource === 'disk' ? diskText(from, subject) : printAmount(resource, from),
       size: printAmount(resource, to),
     };
     const isOfMachine = resource === 'cpu' || resource === 'memory';
@@ -197,6 +197,11 @@ export function purchasesOf(
     }),
   );
   return [...upgradeLines, ...nodeLines].sort((a, b) => Math.max(0, a.daysLeft) - Math.max(0, b.daysLeft));
+}
+
+/** Prints a disk that has no machine beside it, in the units in which its size is round. */
+function diskText(bytes: number, { cluster, plan }: Pick<Subject, 'cluster' | 'plan'>): string {
+  return printDisk(bytes, { ...familiesOf(cluster, plan), disk: familyOf(bytes) });
 }
 
 /** A line of a request names at most this many locations. */
@@ -262,7 +267,7 @@ function newNodesOf(
     const { diskBytes } = hardware.get(nodes[0]) ?? each;
     // A further store on a machine that is there already needs only its disk.
     if (hasMachine(nodes[0]) && component === 'tikv' && nodes[0].resources.sharedDisk === undefined)
-      return { item: message(messages.disk, { size: printAmount('disk', diskBytes) }), nodes };
+      return { item: message(messages.disk, { size: diskText(diskBytes, { cluster, plan }) }), nodes };
     const [machineType] = followsHardware(plan, roleOf(component))
       ? machineTypesOf({ ...cluster, instances: nodes })
       : [];

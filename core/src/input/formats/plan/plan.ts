@@ -192,6 +192,8 @@ export interface Observed extends ObservedMemory {
   readonly storeUsed?: Planned<'bytes'> | Planned<'share'>;
   /** The mean bytes on the disk of one TiKV store that belong to no store. */
   readonly otherFiles?: Planned<'bytes'>;
+  /** The bytes that all TiFlash stores use together, with every replica that the tables ask for. */
+  readonly tiflashUsed?: Planned<'bytes'>;
   /** The logical bytes per second that the application writes. */
   readonly ingest?: Planned<'byteRate'>;
   /** The queries per second while the CPU use was measured. */

@@ -214,6 +214,7 @@ function readObserved(reader: TypedMapReader): Plan['observed'] {
     regions: reader.quantity('regions', 'count'),
     storeUsed: reader.quantity('storeUsed', 'bytes') ?? reader.quantity('storeUsed', 'share'),
     otherFiles: reader.quantity('otherFiles', 'bytes'),
+    tiflashUsed: reader.quantity('tiflashUsed', 'bytes'),
     ingest: reader.quantity('ingest', 'byteRate'),
     qps: reader.quantity('qps', 'rate'),
     tidbCpu: reader.quantity('tidbCpu', 'share'),

@@ -87,7 +87,7 @@ export function measuredFormulas(subject: Subject, profile: Profile): Override[]
   }
   if (tiflashBytes !== undefined) {
     for (const name of ['tiflash_storage', 'tiflash_live_data'])
-      add(name, `${tiflashBytes} B`, sources.counted);
+      add(name, `${tiflashBytes.value.mid} B`, sourceOf(tiflashBytes));
   }
   const storedExpression = usedBytes
     ? constantExpression(usedBytes.value, 'B')

@@ -34,8 +34,8 @@ export interface Measured {
   readonly usedBytes?: Measurement;
   /** PD's size of the Regions, for one copy. It also counts key padding and old versions, so no text shows it as data. */
   readonly dataBytes?: number;
-  /** The total bytes on the disks of all TiFlash stores, as reported to PD. */
-  readonly tiflashBytes?: number;
+  /** The total bytes on the disks of all TiFlash stores. */
+  readonly tiflashBytes?: Measurement;
   /** The day of the dump that gave these figures. Absent if the plan gave them, or if it has no `asOf`. */
   readonly day?: Day;
   /** The factor by which the data was scaled after the hit rate had been measured. */
@@ -89,21 +89,28 @@ export function totalDiskBytes(cluster: Cluster): number | undefined {
 }
 
 /**
- * Returns the bytes that TiFlash's stores hold with `copies` copies of a Region. Write Nodes are left out: they report
- * their own disks, and not their data in S3.
+ * Returns the bytes that TiFlash's stores hold with `held` copies of a Region, where the rules ask for `wanted`. Write
+ * Nodes are left out: they report their own disks, and not their data in S3.
  */
-export function measuredTiflash(cluster: Cluster, copies: number): Measured {
+export function measuredTiflash(
+  cluster: Cluster,
+  plan: Plan | undefined,
+  wanted: number,
+  held: number,
+): Measured {
   const { instances, running } = cluster.proposed?.today ?? cluster;
-  const countedCopies = cluster.proposed?.tiflashCopies;
-  const tiflashBytes = sum(
-    instances.map((instance) => {
-      const store = componentOf(instance) === 'tiflash' ? running?.storeOf.get(instance) : undefined;
+  const stores = instances.filter((instance) => componentOf(instance) === 'tiflash');
+  const countedBytes = sum(
+    stores.map((instance) => {
+      const store = running?.storeOf.get(instance);
       return store?.regions ? estimatedUsedBytes(store) - staleBytesOf(running, store) : 0;
     }),
   );
-  return tiflashBytes > 0
-    ? { tiflashBytes: tiflashBytes * (countedCopies ? copies / countedCopies : 1) }
-    : {};
+  const isCounted = countedBytes > 0;
+  const bytes = isCounted || stores.length === 0 ? countedBytes : plan?.observed.tiflashUsed?.value.mid;
+  const measuredCopies = cluster.proposed?.tiflashCopies || (isCounted ? held : wanted);
+  const factor = measuredCopies ? held / measuredCopies : 1;
+  return bytes ? { tiflashBytes: { value: exactly(bytes * factor), isCounted } } : {};
 }
 
 /** Returns today's counts with `factor` times as many copies, and with the data of a proposal. */

@@ -192,6 +192,15 @@ export const observedKeySpecs: readonly KeySpec[] = [
     moves: ['tikv.diskUse'],
   },
   {
+    path: 'observed.tiflashUsed',
+    type: { ...bytesUpTo('10 PB'), interval: false },
+    description: tr(
+      'The disk space that all TiFlash nodes use together. It replaces the estimate from the tables, which still give the number of replicas. It does not count in disaggregated mode.',
+    ),
+    example: '360 GiB',
+    needs: ['workload.tables[].tiflash'],
+  },
+  {
     path: 'observed.ingest',
     type: byteRateType,
     description: tr('The rate at which the application writes data, for one replica before compression.'),
