@@ -7,7 +7,7 @@ import type { Unrendered } from '../../base/messages/rendered';
 import { printWait } from '../../base/units/print';
 import type { Description } from '../../model/description/describe';
 import { asLikely, type FailedDomain } from '../../model/description/failures/failed-domain';
-import { networkAssumptionsOf } from '../../model/network/assumptions';
+import { closeReadsProblem, networkAssumptionsOf } from '../../model/network/assumptions';
 import { hopsOf, type Leg, type RequestKind, roundsOf } from '../../model/network/hops';
 import { unusedEntryMessage } from '../../model/network/link-names';
 import { linkName } from '../../model/network/links';
@@ -118,6 +118,7 @@ function networkRemarks({ nodes }: Description, network: Network, serves: boolea
     { id: 'read-hops', topic: 'waits:read', part: 'why', rank: 'main', keys: [], texts: [serves && message(messages.readHops, roundTripsOf('read', network))] },
     { id: 'write-hops', topic: 'waits:write', part: 'why', rank: 'main', keys: [], texts: [serves && message(messages.writeHops, roundTripsOf('write', network))] },
     { id: 'unused-link', topic: 'links:unused', part: 'todo', rank: 'vital', keys: ['notes'], texts: links.unused.map((unused) => unusedEntryMessage(network, unused)) },
+    { id: 'close-reads', topic: 'waits:replicas', part: 'also', rank: 'main', keys: ['notes'], texts: serves ? closeReadsProblem(network) : [] },
     { id: 'one-site', topic: 'zones', part: 'reason', rank: 'main', keys: ['notes'], texts: [siteCount === 1 && message(messages.oneSite)] },
     { id: 'many-sites', topic: 'count:sites', part: 'also', rank: 'main', keys: ['notes'], texts: [siteCount > maxListedSites && message(messages.tooMany, { count: siteCount, most: maxListedSites })] },
     { id: 'no-tidb', topic: 'tidb:unlisted', part: 'assumed', rank: 'main', keys: ['notes'], texts: [nodes.every(({ role }) => role !== 'tidb') && message(messages.noTidb)] },

@@ -6,6 +6,8 @@ import { asClause, listOf, paragraph } from '../../base/messages/punctuation';
 import { printBytes, printMostBytes, printWait } from '../../base/units/print';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { unmodelledSettings } from '../../model/difference/unmodelled';
+import { closeReadsProblem } from '../../model/network/assumptions';
+import { replicaReadOf } from '../../model/network/replica-reads';
 import { addedCost } from '../../model/results/proposal/added-cost';
 import type { ComparedOption } from '../../model/results/proposal/compare-result';
 import { settingsRatio, unsizedRatio } from '../../model/results/proposal/space-ratio';
@@ -96,8 +98,11 @@ export function againstToday(today: Side, option: Named): AgainstToday & Finding
       { ...today.figures, ...(comparable && { ...comparable, writeMs: null, readMs: null }) },
       option.figures,
     ),
-    ...(isOnlyMode && mode === 'closest-replicas' && saves && { explanation: message(messages.closeReads) }),
+    ...(isOnlyMode &&
+      replicaReadOf(after.network) === 'closest-replicas' &&
+      saves && { explanation: message(messages.closeReads) }),
     notes: [
+      ...(mode ? closeReadsProblem(after.network) : []).map((one): Note => ({ ...one, kind: 'problem' })),
       ...(mode && /^[a-z-]+$/.test(mode) ? [editNote('step', messages.setReads, { mode })] : []),
       ...(unmodelled.length > 0
         ? [

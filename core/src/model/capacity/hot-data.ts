@@ -30,7 +30,7 @@ export function hotDataInputs(cluster: Description, fallback?: Quantity<'share'>
   const isShare = hot.dimension === 'share';
   const hotBytes = isShare ? dataBytes && times(dataBytes, hot) : atMost(hot, dataBytes?.mid);
   const hotShare = isShare ? atMost(hot, 1) : dataBytes && atMost(times(hot, exactly(1 / dataBytes.mid)), 1);
-  const copies = copiesServingReads(replicaRead?.value, subject.copies);
+  const copies = copiesServingReads(subject);
   const cacheSizes = readCacheSizes(cluster, copies === 1);
   const knownCacheSizes = cacheSizes.filter((cache) => cache !== undefined);
   const inputs = [

@@ -5,6 +5,7 @@ import { isWithinZone } from '../../input/cluster/level-names';
 import { needsNoSpare } from '../../input/formats/plan/trial-cluster';
 import { standingsOf } from '../description/facts';
 import { maxStatedReplicas } from '../description/tiflash/replicas';
+import { asksForClosest, replicaReadOf } from '../network/replica-reads';
 import type { Component } from '../results/size-result';
 import { carriesLoad } from '../sizing/companions';
 import { hasTiFlashTables, isDisaggregated, listsOnlyStores, type Subject } from '../sizing/subject';
@@ -55,9 +56,13 @@ export const leastNodes = remembered((subject: Subject): ReadonlyMap<Component, 
  * Returns the number of TiDB servers that are needed if TiDB reads from the closest replica: one per zone, capped at
  * the present count. A zone without a TiDB server would serve no reads, and the other zones would get its share.
  */
-function minTidbForClosestReads({ plan, shapes, survivalDomains: { domains: spread } }: Subject): number {
-  const readsClosestInEveryZone =
-    plan?.workload.replicaRead?.value.startsWith('closest') && plan.workload.zone === undefined;
+function minTidbForClosestReads({
+  plan,
+  network,
+  shapes,
+  survivalDomains: { domains: spread },
+}: Subject): number {
+  const readsClosestInEveryZone = asksForClosest(replicaReadOf(network)) && plan?.workload.zone === undefined;
   // `spread.level` is the level on which the cluster must survive a failure, such as `zone` or `rack`.
   const spansZones = spread.level !== undefined && !isWithinZone(spread.level);
   return readsClosestInEveryZone && spansZones ? Math.min(shapes.tidb.count, spread.domains.length) : 0;

@@ -4,6 +4,7 @@ import { type Message, message, tr } from '../../base/messages/message';
 import { printWait } from '../../base/units/print';
 import type { DistanceLevel } from './links';
 import type { Network } from './network';
+import { replicaReadOf } from './replica-reads';
 import type { SiteShare } from './sites';
 import { differsNoticeably, isServing, meanWaitsOf, writeWaitsByPdSite } from './waits';
 
@@ -38,6 +39,10 @@ const roundTripTexts: Readonly<Record<DistanceLevel, Message['template']>> = {
 
 const texts = {
   farPdLeader: tr('With PD’s leader in {site}, a write would wait {far} on the network, and not {near}.'),
+  anyReplica: tr('{mode} needs the label zone on TiDB. Without it, a read goes to any replica, however far.'),
+  onlyLeaders: tr(
+    '{mode} has no effect, so reads go to the leaders. Each zone needs a TiDB and stores with the same label zone.',
+  ),
   guessed: tr('The sites of these nodes are guessed from their subnets: {names}.'),
   unlocated: tr('These nodes have no known site, so each may be at any site: {names}.'),
   leftOut: tr(
@@ -81,6 +86,14 @@ function farPdLeader(network: Network): Message[] {
   if (farthest === undefined || !differsNoticeably(farthest.ms, nearMs)) return [];
   const args = { site: farthest.site.name, far: printWait(farthest.ms), near: printWait(nearMs) };
   return [message(texts.farPdLeader, args)];
+}
+
+/** Says where reads go, if the plan file asks for the closest replica and none of the application's servers finds it. */
+export function closeReadsProblem(network: Network): Message[] {
+  const [mode, actual] = [network.facts.plan?.workload.replicaRead?.value, replicaReadOf(network)];
+  return mode === undefined || mode === actual || network.sites.all.length === 1
+    ? []
+    : [message(actual === 'leader' ? texts.onlyLeaders : texts.anyReplica, { mode })];
 }
 
 /** Names the nodes on a request's way whose site is a guess, or unknown. */

@@ -4,6 +4,7 @@
  */
 
 import type { DrAutoSyncConfig } from '../../engines/placement/dr-auto-sync/status';
+import type { ReadZone } from '../../input/cluster/read-zone';
 import type { Plan } from '../../input/formats/plan/plan';
 import { type DistanceLevel, type Links, levelBetween, linksOf } from './links';
 import { type PdLeaderFacts, possiblePdLeaders } from './pd-leader';
@@ -26,6 +27,8 @@ export interface NetworkFacts extends PlacementFacts, PdLeaderFacts {
   readonly hasUnnamedZones: boolean;
   readonly plan: Plan | undefined;
   readonly version: string;
+  /** The label `zone` of the TiDB servers and the stores, by their ids. */
+  readonly readZones: ReadonlyMap<string, ReadZone | undefined>;
   readonly drAutoSync: DrAutoSyncConfig | undefined;
   /** Set by `withLeadersAt`: the site of the leaders, and where the application was before. */
   readonly kept?: Pick<Network, 'application'> & { readonly site: Site };

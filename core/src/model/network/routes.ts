@@ -4,6 +4,7 @@ import { centreOf } from './centres';
 import type { Leg } from './hops';
 import type { Network } from './network';
 import type { RegionPlace } from './region-places';
+import { type Readers, readersAt } from './replica-reads';
 import type { Site } from './sites';
 
 /** Where the parties of one request are. */
@@ -32,24 +33,48 @@ export function routesOf(network: Network, leg: Leg, { origin, pdLeader, region 
     const last = lastToConfirm(network, region);
     return [last === undefined ? [] : [{ from: region.leader, to: last, peer: 'follower' }]];
   }
-  const toLeader: Route = [{ from: origin, to: region.leader, peer: 'leader' }];
-  const mode = leg === 'leader' ? undefined : network.facts.plan?.workload.replicaRead?.value;
-  const throughFollowers = region.followers.map(
-    ({ site }): Route => [
-      { from: origin, to: site, peer: 'follower' },
-      { from: site, to: region.leader, peer: 'read-index' },
-    ],
+  if (leg === 'leader') return [[{ from: origin, to: region.leader, peer: 'leader' }]];
+  const choices = readersAt(network, origin).map((readers) => ({
+    count: readers.count,
+    routes: readRoutes(readers, leg, origin, region),
+  }));
+  const [first, second] = choices;
+  if (first && !second) return first.routes;
+  // The servers of this site differ. Each route is repeated as often as it is likely.
+  const common = choices.reduce((product, { routes }) => product * routes.length, 1);
+  return choices.flatMap(({ count, routes }) =>
+    Array.from({ length: (count * common) / routes.length }, () => routes).flat(),
   );
-  const all = [toLeader, ...throughFollowers];
-  // Sources: TiDB documentation, follower-read; tikv/client-go, internal/locate/replica_selector.go.
+}
+
+/**
+ * Returns the routes to the replicas among which a read chooses. Of the close replicas it prefers the leader, and it
+ * takes the leader if none is close. Sources: TiDB documentation, follower-read; tikv/client-go, `calculateScore`.
+ */
+function readRoutes(
+  { mode, close }: Readers,
+  leg: Leg,
+  origin: Site,
+  { leader, followers }: RegionPlace,
+): Route[] {
+  const toLeader: Route = [{ from: origin, to: leader, peer: 'leader' }];
+  const through = (some: typeof followers) =>
+    some.map(
+      ({ site }): Route => [
+        { from: origin, to: site, peer: 'follower' },
+        { from: site, to: leader, peer: 'read-index' },
+      ],
+    );
+  if (mode === 'leader-and-follower') return [toLeader, ...through(followers)];
   // `closest-adaptive` sends reads below 4 KiB to the leader.
-  const prefersOwnZone = mode === 'closest-replicas' || (mode === 'closest-adaptive' && leg === 'scan');
-  if (prefersOwnZone) {
-    const local = all.filter(([first]) => first?.to === origin);
-    return local.length > 0 ? local : all;
-  }
-  if (mode === 'leader-and-follower') return all;
-  return mode === 'follower' && throughFollowers.length > 0 ? throughFollowers : [toLeader];
+  const seeksClose = mode === 'closest-replicas' || (mode === 'closest-adaptive' && leg === 'scan');
+  const chosen =
+    seeksClose && !close.includes(leader.name)
+      ? followers.filter(({ site }) => close.includes(site.name))
+      : mode === 'follower'
+        ? followers
+        : [];
+  return chosen.length > 0 ? through(chosen) : [toLeader];
 }
 
 /**

@@ -7,7 +7,9 @@ import { tr } from '../../base/messages/message';
 import { setPath } from '../../base/text/edit/edit';
 import { asMap, find } from '../../base/text/tree/walk';
 import type { Cluster, Instance, Label } from '../../input/cluster/cluster';
+import { ownZoneLabel, readZoneOf } from '../../input/cluster/read-zone';
 import { locationsBySubnet } from '../../input/cluster/subnets';
+import { asksForClosest, modeWithoutZone } from '../../model/network/replica-reads';
 import type { RuleContext } from '../context';
 import { labelOf } from '../locations';
 import { choiceFix, maxChoices, related } from '../messages';
@@ -21,48 +23,39 @@ export const zoneLabel: Rule = {
   varyingArgs: ['server'],
   check: function* (cluster, context) {
     const servers = context.ofRole('tidb');
-    const zoneLabels = servers.flatMap((server) => configuredZoneLabel(server) ?? []);
-    const [firstZoneLabel] = zoneLabels;
-    const closestRead = closestReadOf(cluster);
+    const [firstZoneLabel] = servers.flatMap((server) => ownZoneLabel(server) ?? []);
+    const closestRead = asksForClosest(cluster.replicaRead?.value) ? cluster.replicaRead : undefined;
     const { locationLabels } = cluster.replication;
     if (locationLabels.value.length === 0) return;
-    if (!locationLabels.value.includes('zone')) {
+    const unlabelled = servers.filter((server) => readZoneOf(cluster, server) === undefined);
+    if (!locationLabels.value.includes('zone') && !context.tikv.some((store) => readZoneOf(cluster, store))) {
       const { at } = locationLabels;
-      if (firstZoneLabel !== undefined) {
+      if (closestRead?.at !== undefined && at !== undefined) {
+        const template =
+          unlabelled.length > 0 && readsFromAny(closestRead) ? messages.noLevelAny : messages.noLevel;
+        yield { at, template, related: [related(closestRead.at, messages.plan)] };
+      } else if (firstZoneLabel !== undefined) {
         yield {
           at: firstZoneLabel.keyAt,
           severity: 'information',
           template: messages.labelUnused,
           related: [related(at, messages.levels)],
         };
-      } else if (closestRead?.at !== undefined && at !== undefined) {
-        yield { at, template: messages.noLevel, related: [related(closestRead.at, messages.plan)] };
       }
       return;
     }
     // Every TiDB needs the label if any TiDB has it, or if the plan asks for closest reads and TiKV spans several
     // zones.
     if (firstZoneLabel === undefined && (closestRead === undefined || !spansZones(context))) return;
-    for (const server of servers) {
-      if (configuredZoneLabel(server) === undefined)
-        yield {
-          ...missingLabelViolation(server, firstZoneLabel, closestRead),
-          fixes: zoneFixes(server, cluster, context),
-        };
-    }
+    for (const server of unlabelled)
+      yield {
+        ...missingLabelViolation(server, firstZoneLabel, closestRead),
+        fixes: zoneFixes(server, cluster, context),
+      };
   },
 };
 
-/** Returns a TiDB's own `zone` label. A label from the plan does not count, because the process cannot see it. */
-function configuredZoneLabel(server: Instance): Label | undefined {
-  const label = labelOf(server, 'zone');
-  return label?.where === 'plan' || label?.where === 'kubectl' ? undefined : label;
-}
-
-/** Returns the plan's replica-read setting if it asks for reads from the closest copy. */
-function closestReadOf({ replicaRead }: Cluster): Cluster['replicaRead'] {
-  return replicaRead?.value.startsWith('closest') === true ? replicaRead : undefined;
-}
+const readsFromAny = ({ value }: { readonly value: string }) => modeWithoutZone(value) !== 'leader';
 
 function spansZones({ tikv }: RuleContext): boolean {
   return new Set(tikv.map((store) => labelOf(store, 'zone')?.value.toLowerCase())).size > 1;
@@ -70,10 +63,16 @@ function spansZones({ tikv }: RuleContext): boolean {
 
 const messages = {
   missing: tr(
-    '{server} has no label zone, but other TiDB have one: with closest-replicas it still reads from leaders in any zone. Set `labels.zone`.',
+    '{server} has no label zone, but other TiDB have one: with closest-replicas it reads from any replica in any zone. Set `labels.zone`.',
   ),
   planned: tr(
     'The workload reads from {read}, but {server} has no label zone: it reads from leaders in any zone. Set `labels.zone`.',
+  ),
+  plannedAny: tr(
+    'The workload reads from {read}, but {server} has no label zone: it reads from any replica in any zone. Set `labels.zone`.',
+  ),
+  noLevelAny: tr(
+    'The plan file asks for reads from the closest replicas, but they go to any replica: TiDB finds the close ones by the label zone, which is not in location-labels.',
   ),
   noLevel: tr(
     'The plan file asks for reads from the closest replicas, but this has no effect: TiDB finds them by the label zone, which is not in location-labels.',
@@ -106,7 +105,7 @@ function missingLabelViolation(
   const relatedPlan = [related(closestRead.at, messages.plan)];
   return {
     at: server.head,
-    template: messages.planned,
+    template: readsFromAny(closestRead) ? messages.plannedAny : messages.planned,
     args: { server: server.id, read: closestRead.value },
     related: [...relatedPlan, ...relatedServer],
   };

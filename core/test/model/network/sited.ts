@@ -20,9 +20,19 @@ export interface Sited {
   /** Settings of PD, such as `replication.max-replicas: 5`. */
   readonly pd?: readonly string[];
   readonly version?: string;
+  /** True if each TiDB has the label `zone`. */
+  readonly knowsZones?: boolean;
 }
 
-export function sitedFiles({ sites, plan = '', rules, pdLeader, pd = [], version = 'v8.5.0' }: Sited) {
+export function sitedFiles({
+  sites,
+  plan = '',
+  rules,
+  pdLeader,
+  pd = [],
+  version = 'v8.5.0',
+  knowsZones,
+}: Sited) {
   const levels = sites.some((site) => site.includes('/')) ? ['region', 'zone'] : ['zone'];
   const labelsOf = (site: string) => site.split('/').map((value, depth) => `${levels[depth]}: ${value}`);
   const each = (line: (subnet: string, labels: string, site: string) => string) =>
@@ -35,7 +45,7 @@ ${each((subnet, _, site) => (site.split('/').at(-1) === pdLeader ? `# regionwise
     ${[`replication.location-labels: [${levels}, host]`, ...pd].join('\n    ')}
 pd_servers:
 ${each((subnet) => `  - host: ${subnet}.1\n`)}tidb_servers:
-${each((subnet) => `  - host: ${subnet}.2\n`)}tikv_servers:
+${each((subnet, _, site) => `  - host: ${subnet}.2\n${knowsZones ? `    config: { labels: { zone: ${site.split('/').at(-1)} } }\n` : ''}`)}tikv_servers:
 ${each((subnet, labels) => store(subnet, labels, 11) + store(subnet, labels, 12))}`;
   const hosts = each((subnet, labels) =>
     [1, 2].map((last) => `  ${subnet}.${last}: { labels: { ${labels} } }\n`).join(''),

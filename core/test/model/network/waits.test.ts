@@ -21,7 +21,11 @@ const kept: Sited = {
     ['voter', 2, 'b', 'c'],
   ],
 };
-const reading = (mode: string): Sited => ({ ...kept, plan: `${links}workload: { replicaRead: ${mode} }` });
+const reading = (mode: string): Sited => ({
+  knowsZones: true,
+  ...kept,
+  plan: `${links}workload: { replicaRead: ${mode} }`,
+});
 const sync = [
   'replication-mode: dr-auto-sync',
   'dr-auto-sync.label-key: zone',

@@ -63,7 +63,11 @@ describe('the rows on the busier direction of each link, in kB/s', () => {
     ['a shared line', { sites: cities, plan: planOf('write') + line('1 Gbit/s') }, 'a:b 400, east:west 800'],
     [
       'closest-replicas',
-      { sites: zones, plan: planOf('pointGet', { workload: 'replicaRead: closest-replicas' }) },
+      {
+        sites: zones,
+        knowsZones: true,
+        plan: planOf('pointGet', { workload: 'replicaRead: closest-replicas' }),
+      },
       'a:b 0, a:c 0, b:c 0',
     ],
     [

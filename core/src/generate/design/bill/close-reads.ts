@@ -6,6 +6,7 @@
 import { costIn } from '../../../answers/size/prices/bill';
 import { type Message, message, tr } from '../../../base/messages/message';
 import type { Steps } from '../../../base/steps';
+import { asksForClosest } from '../../../model/network/replica-reads';
 import { costMessage, type FoundDesign, type Search } from '../attempt';
 import type { Role } from '../catalogue';
 import { type Wish, withPlanChanges } from '../wish';
@@ -24,7 +25,7 @@ const minSaving = 0.05;
 
 /** Returns true if the plan reads from the closest replicas. */
 export function usesCloseReads({ plan }: Wish): boolean {
-  return plan.workload.replicaRead?.value.startsWith('closest') === true;
+  return asksForClosest(plan.workload.replicaRead?.value);
 }
 
 /**

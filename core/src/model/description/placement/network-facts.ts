@@ -8,6 +8,7 @@ import type { RuleSet } from '../../../engines/placement/rules/rule-set';
 import type { Cluster } from '../../../input/cluster/cluster';
 import { distanceLabelsOf } from '../../../input/cluster/distance-labels';
 import { isZoneLevel } from '../../../input/cluster/level-names';
+import { readZoneOf } from '../../../input/cluster/read-zone';
 import { namedZonesOf, scheduledZoneCount, unnamedZoneSpread } from '../../../input/formats/operator/domains';
 import { unnamedZones } from '../../../input/formats/operator/pod-outcomes';
 import type { Plan } from '../../../input/formats/plan/plan';
@@ -42,6 +43,7 @@ export function networkFactsOf(cluster: Cluster, plan: Plan | undefined, known: 
     rejectLeader: config.labelProperty['reject-leader'] ?? [],
     pdLeader: requests.pdLeader,
     pdPriorities: statedPrioritiesOf(cluster, located, rules, requests.pdLeader),
+    readZones: new Map(cluster.instances.map((one) => [one.id, readZoneOf(cluster, one)])),
     drAutoSync: requests.drAutoSync,
   };
 }

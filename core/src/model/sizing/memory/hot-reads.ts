@@ -2,13 +2,15 @@
 
 import { constantExpression } from '../../../engines/formula/formula';
 import type { Override } from '../../../engines/formula/sheet';
+import { asksForClosest, replicaReadOf } from '../../network/replica-reads';
 import { sources } from '../assumptions';
 import type { Subject } from '../subject';
 
 /** Returns how many copies of a Region serve reads. Source: TiDB documentation, follower-read. */
-export function copiesServingReads(replicaRead: string | undefined, copies: number): number {
+export function copiesServingReads({ network, copies }: Subject): number {
+  const replicaRead = replicaReadOf(network);
   if (replicaRead === 'follower') return Math.max(1, copies - 1);
-  return replicaRead === 'leader-and-follower' || replicaRead?.startsWith('closest') ? copies : 1;
+  return replicaRead === 'leader-and-follower' || asksForClosest(replicaRead) ? copies : 1;
 }
 
 /** Returns the overrides that follow from `workload.hotData` and `observed.cacheHitRate`. */
@@ -21,12 +23,12 @@ export function hotReadOverrides(subject: Subject): Override[] {
 }
 
 /** Returns the share of the hot data that these caches cannot hold. Undefined without `workload.hotData`. */
-function hotMissExpression({ plan, copies }: Subject, caches: string, data: string): string | undefined {
-  const { hotData, replicaRead } = plan?.workload ?? {};
+function hotMissExpression(subject: Subject, caches: string, data: string): string | undefined {
+  const hotData = subject.plan?.workload.hotData;
   if (!hotData?.value.mid) return undefined;
   const { dimension, mid } = hotData.value;
   const hotBytes = dimension === 'share' ? `${data} * ${mid}` : `min(${data}, ${mid} B)`;
-  const cachedBytes = `${hotBytes} * ${copiesServingReads(replicaRead?.value, copies)}`;
+  const cachedBytes = `${hotBytes} * ${copiesServingReads(subject)}`;
   return `max(1 - ${caches} * data_block_share / (${cachedBytes}), 0)`;
 }
 
