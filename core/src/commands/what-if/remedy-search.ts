@@ -32,6 +32,7 @@ import {
 import { horizonOf } from '../../input/formats/plan/period';
 import { isTrialCluster } from '../../input/formats/plan/trial-cluster';
 import { budgetsOf } from '../../model/budgets/budgets';
+import { rolesShortOfMemory } from '../../model/budgets/memory/observed';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { type Condition, markOf } from '../../model/results/outcome';
 import type { Remedy, RemedyKind } from '../../model/results/remedy';
@@ -204,7 +205,7 @@ export class RemedySearch {
           : [],
       ),
       ...this.smallMachines(this.start),
-      ...(this.lacksPoolMemory(this.start) ? [['tidb', 'memory'] satisfies [Component, Upgrade]] : []),
+      ...this.shortOfMemory(this.start).map((role): [Component, Upgrade] => [role, 'memory']),
     ];
     return this.upgraded(this.unchanged, scarce);
   }
@@ -350,7 +351,7 @@ export class RemedySearch {
       addedNodes(orders) +
       smallParts.length +
       this.smallMachines(proposal).length +
-      Number(this.lacksPoolMemory(proposal))
+      this.shortOfMemory(proposal).length
     );
   }
 
@@ -358,8 +359,13 @@ export class RemedySearch {
     return proposal === this.start ? this.today : described(proposal);
   }
 
-  private lacksPoolMemory(proposal: Proposal): boolean {
-    return poolShortageOf(this.described(proposal), this.horizon) !== undefined;
+  /** Returns the roles whose memory is short by a measurement, or for the connections, although their budgets hold. */
+  private shortOfMemory(proposal: Proposal): Component[] {
+    const cluster = this.described(proposal);
+    return [
+      ...rolesShortOfMemory(cluster),
+      ...(poolShortageOf(cluster, this.horizon) ? ['tidb' as const] : []),
+    ];
   }
 
   private shortOrders(proposal: Proposal): Order[] {

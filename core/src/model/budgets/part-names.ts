@@ -12,6 +12,7 @@ export const partNames: Readonly<Record<BudgetPart['name'], Template>> = {
   queries: tr('queries'),
   connections: tr('connections'),
   regions: trAs('part of memory', 'Regions'),
+  measured: tr('other measured use'),
   system: tr('system'),
   data: tr('data'),
   'old-versions': tr('old versions'),

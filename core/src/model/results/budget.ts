@@ -10,8 +10,17 @@ import type { Interval } from '../../base/units/quantity';
 import type { OutcomeStatus } from './outcome';
 import type { Component } from './resource';
 
+/** `measured` is what a process was measured to use beyond its other parts. */
 export type MemoryPartName =
-  'block-cache' | 'memtables' | 'raft' | 'queries' | 'connections' | 'regions' | 'caches' | 'system';
+  | 'block-cache'
+  | 'memtables'
+  | 'raft'
+  | 'queries'
+  | 'connections'
+  | 'regions'
+  | 'caches'
+  | 'measured'
+  | 'system';
 
 /**
  * `repair` is the room for the copies of a failed store, and `reserve` the space that must stay free. `placeholder` is
@@ -83,7 +92,7 @@ export interface MemoryUse {
    * the machine's memory, and no file gives it.
    */
   readonly standing: 'below' | 'within' | 'above' | 'unknown';
-  /** The setting that lowers the largest part of the memory. Null if there is none. */
+  /** The setting that lowers the largest part of the memory. Null if there is none. It is never a limit that the process is near. */
   readonly setting: string | null;
   readonly sentence: Words;
   /** Sentences on the largest part, and on the peaks that a restore, an import or a changefeed adds. */

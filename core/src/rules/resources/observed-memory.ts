@@ -10,7 +10,7 @@ const messages = {
   impossible: tr(
     'No {name} can use {observed}, because none has more than {seen}. Give the memory of one process, not the sum, or correct `hardware`.',
   ),
-  above: tr('{sentence}<cli> `regionwise size` says which setting lowers it.</cli>'),
+  above: tr('{sentence}<cli> `regionwise size` says what helps.</cli>'),
 };
 
 export const observedMemoryRule: Rule = {

@@ -132,7 +132,7 @@ describe('the observed memory', () => {
     [{ observed: 'tikvMemory: 5 GiB' }, 'below', 'storage.block-cache.capacity', []],
     [{ observed: 'tikvMemory: 60 GiB' }, 'above', 'storage.block-cache.capacity', [rule]],
     [{ observed: 'tikvMemory: 114 GiB' }, 'above', 'storage.block-cache.capacity', [rule]],
-    [{ observed: 'tidbMemory: 40 GiB' }, 'above', 'tidb_server_memory_limit', [rule]],
+    [{ observed: 'tidbMemory: 40 GiB' }, 'above', null, [rule]],
     [
       { observed: 'tidbMemory: 9 GiB', workload: 'connections: 20000' },
       'within',

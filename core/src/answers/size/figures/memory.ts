@@ -11,6 +11,7 @@ import type { Derivation } from '../../../engines/formula/derivation';
 import { derivedSource } from '../../../engines/formula/formula';
 import { equalBudgets } from '../../../model/budgets/budgets';
 import { memoryBudgetsOf } from '../../../model/budgets/memory/loaded';
+import { partTitle } from '../../../model/budgets/part-names';
 import type { Figure } from '../../../model/results/size-result';
 import { sources } from '../../../model/sizing/assumptions';
 import { instancesOf, machineOf } from '../../../model/sizing/components';
@@ -70,7 +71,12 @@ function neededDerivation(context: FigureContext, budget: MemoryBudget): Derivat
   const otherClusters =
     tenants &&
     statedDerivation(context, 'other_clusters', titles.tenants, tenants.memoryBytes, sources.topology);
-  const children = [...parts, otherClusters, system.sheet.derivation('system_memory', language)];
+  const measured = budget.parts.flatMap(({ name, bytes }) =>
+    name === 'measured'
+      ? statedDerivation(context, 'measured_use', partTitle(name), bytes.mid, sources.measured)
+      : [],
+  );
+  const children = [...parts, ...measured, otherClusters, system.sheet.derivation('system_memory', language)];
   const title = isComplete ? titles.needed : titles.atLeast;
   return computedDerivation(
     context,

@@ -36,6 +36,10 @@ const titles = {
   exceeded: tr('The processes may take {bytes} of memory, but {place} has {total}'),
   exceededByOne: tr('{name} may take {bytes} of memory, but {place} has {total}'),
   capped: tr('{name} may take {bytes} of memory, but is limited to {total}'),
+  needed: tr('{needed} of memory are needed, but only {total} are available'),
+  neededAndAllowed: tr(
+    '{needed} of memory are needed today. At a peak, the processes may take {bytes}, but only {total} are available',
+  ),
   fits: tr('The processes may take {bytes} of memory, and {place} has {total}'),
   fitsOne: tr('{name} may take {bytes} of memory, and {place} has {total}'),
   machines: tr('each machine'),
@@ -48,6 +52,7 @@ const cells = {
   besideCache: tr('its cache and {bytes}'),
   forConnections: tr('{bytes} for {count} connections'),
   idle: tr('{bytes} before connections'),
+  measured: tr('{use}, measured'),
   system: tr('system'),
   tenants: tr('other clusters'),
   cache: tr('cache of {bytes}'),
@@ -94,7 +99,8 @@ function tableOf(
   sizes: readonly NewSize[],
 ): Unrendered<MachineMemory> | undefined {
   const { cluster } = described.demand.subject;
-  const capped = budget.excesses[0]?.capped;
+  const [excess] = budget.excesses;
+  const capped = excess?.capped;
   const totalBytes = capped?.capBytes ?? budget.totalBytes;
   const processes = capped ? [capped] : budget.processes;
   const limited = processes.filter(({ needs }) => needs.limitBytes !== undefined);
@@ -118,7 +124,10 @@ function tableOf(
     const advised = sizes.flatMap((size) =>
       size.instance.id === id ? sizeWords(size.key, print(size.bytes)) : [],
     );
-    const use = useOf(first, print);
+    const surplus = budget.parts.find((part) => part.name === 'measured' && part.of === id)?.bytes.mid;
+    const use = surplus
+      ? message(cells.measured, { use: print(first.needs.bytes + surplus) })
+      : useOf(first, print);
     const advisedBytes = alike.length * round(mayTakeWith(first, sizes));
     const settings = joined(advised, 'comma');
     // A cache is only a part of what a process takes, and TiDB stays below its cap.
@@ -175,7 +184,13 @@ function tableOf(
   const isExceeded = budget.excesses.length > 0;
   const isAlone = second === undefined && processes.length === 1;
   const [exceeded, fits] = isAlone ? [titles.exceededByOne, titles.fitsOne] : [titles.exceeded, titles.fits];
-  const title: Template = capped ? titles.capped : isExceeded ? exceeded : fits;
+  const allowedBytes = sum(rows.map((row) => row.mayTakeBytes));
+  const neededBytes = excess?.status === 'failed' ? excess.bytes : undefined;
+  const ofLimits = capped ? titles.capped : isExceeded ? exceeded : fits;
+  // The rows are rounded, so a small difference is none.
+  const ofNeed =
+    allowedBytes > (neededBytes ?? 0) + rows.length * step ? titles.neededAndAllowed : titles.needed;
+  const title: Template = neededBytes === undefined ? ofLimits : ofNeed;
   const scope = capped?.instance.id ?? budget.scope;
   return {
     scope,
@@ -183,7 +198,8 @@ function tableOf(
     status: budget.status,
     title: message(title, {
       name: roleName(first.instance.role),
-      bytes: printBytes(sum(rows.map((row) => row.mayTakeBytes)), family),
+      bytes: printBytes(allowedBytes, family),
+      needed: printBytes(neededBytes ?? 0, family),
       place: count === 1 ? scope : message(first.instance.host ? titles.machines : titles.pods),
       total: printBytes(totalBytes, family),
     }),

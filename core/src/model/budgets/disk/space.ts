@@ -45,6 +45,7 @@ export interface SpaceBudget extends SingleBudget {
 const titles = {
   disk: trAs('size', 'Disk'),
   otherFiles: tr('Used space that is not the store’s data'),
+  least: tr('The smallest disk with room for TiKV’s reserve and placeholder file'),
   others: tr('All other parts'),
 };
 
@@ -141,12 +142,16 @@ function diskBudget(
   const usableFormula = hasTikv ? 'usable_share' : largeDiskFormula(sheet);
   const usableShare = stores.length > 0 ? (sheet.value(usableFormula)?.mid ?? 1) : 1;
   const hasReserve = isNeedKnown && stores.length > 0 && (totalBytes !== undefined || usableShare > 0);
-  const parts = hasReserve
-    ? [...countedParts, reserveOf(sheet, usableFormula, totalBytes, countedParts, stores[0] ?? instances[0])]
-    : countedParts;
   const heldBytes = bytesIn(allParts, 'mid');
   const leastBytes =
     hasTikv && !isTextbook ? leastTikvDisk(cluster.demand, heldBytes) : heldBytes / usableShare;
+  // The reserve of a small disk is more than its share.
+  const isSmall = totalBytes === undefined && leastBytes > heldBytes / usableShare + 1;
+  const reserve = () =>
+    isSmall
+      ? smallReserveOf(sheet, leastBytes, countedParts)
+      : reserveOf(sheet, usableFormula, totalBytes, countedParts, stores[0] ?? instances[0]);
+  const parts = hasReserve ? [...countedParts, reserve()] : countedParts;
   const isFull = totalBytes !== undefined && isBeyond(bytesIn(countedParts, 'mid') / totalBytes, usableShare);
   return [
     {
@@ -229,6 +234,21 @@ function reserveOf(
     sheet,
     factors: [
       { name: 'other_parts', title: titles.others, value: otherPartsBytes, unit: 'B', source: derivedSource },
+    ],
+  };
+}
+
+/** Returns the reserve that fills a small disk of unknown size up to the least that is enough. */
+function smallReserveOf(sheet: Sheet, leastBytes: number, otherParts: readonly DiskPart[]): DiskPart {
+  const otherBytes = bytesIn(otherParts, 'mid');
+  return {
+    name: 'reserve',
+    bytes: lazyBytes(() => leastBytes - otherBytes),
+    expression: 'least_disk - other_parts',
+    sheet,
+    factors: [
+      { name: 'least_disk', title: titles.least, value: leastBytes, unit: 'B', source: derivedSource },
+      { name: 'other_parts', title: titles.others, value: otherBytes, unit: 'B', source: derivedSource },
     ],
   };
 }

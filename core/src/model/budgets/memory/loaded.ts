@@ -5,7 +5,10 @@
 
 import { cached } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
+import { sum } from '../../../base/collections/sum';
 import { tr } from '../../../base/messages/message';
+import { exactly } from '../../../base/units/quantity';
+import { type MemoryRole, memoryRoles } from '../../../input/formats/plan/plan';
 import { placedFleetOf } from '../../capacity/assumed-domains';
 import { workFractionsByNode } from '../../capacity/node-parts';
 import type { Description } from '../../description/describe';
@@ -14,7 +17,7 @@ import { amountAfterGrowth } from '../../sizing/forecast/growing';
 import { givenValue } from '../../sizing/given';
 import { type End, lazyInterval } from '../../sizing/intervals';
 import { type MemoryLoad, memoryLoadsByComponent } from '../../sizing/memory/loads';
-import { type MemoryBudget, machineBudgets } from '../../sizing/memory/machines';
+import { type BudgetedProcess, type MemoryBudget, machineBudgets } from '../../sizing/memory/machines';
 import { type ProcessNeeds, underLoad } from '../../sizing/memory/process-needs';
 
 /** A function that returns the memory needs of the node `id` under its loads, given its needs when idle. */
@@ -22,8 +25,61 @@ type AddLoads = (id: string, idle: ProcessNeeds) => ProcessNeeds;
 
 const budgetsCache = remembered((_: Description) => new Map<number, readonly MemoryBudget[]>());
 
-/** Returns the memory budget of each machine and Pod with all nodes up, `month` months from now, in file order. */
+const measuredCache = remembered((_: Description) => new Map<number, readonly MemoryBudget[]>());
+
+/**
+ * Returns the memory budget of each machine and Pod with all nodes up, `month` months from now, in file order. What was
+ * measured beyond the estimate is a part of its own. It changes no status, because `observed.ts` judges measurements.
+ */
 export function memoryBudgetsOf(described: Description, month: number): readonly MemoryBudget[] {
+  const [budgets, surplus] = [estimatedBudgetsOf(described, month), measuredSurplusOf(described)];
+  if (surplus.size === 0) return budgets;
+  return cached(measuredCache(described), month, () =>
+    budgets.map((budget) => {
+      const added = budget.instances.flatMap(({ id }) => {
+        const bytes = surplus.get(id);
+        return bytes === undefined ? [] : { name: 'measured' as const, of: id, bytes: exactly(bytes) };
+      });
+      if (added.length === 0) return budget;
+      const { parts, neededBytes } = budget;
+      const addedBytes = sum(added.map(({ bytes }) => bytes.mid));
+      return {
+        ...budget,
+        parts: [...parts, ...added],
+        neededBytes: lazyInterval((end) => neededBytes[end] + addedBytes),
+      };
+    }),
+  );
+}
+
+/**
+ * Returns by how many bytes each process exceeds its estimate, by its id. A measurement is that of the fullest process of
+ * its role. One that does not fit the memory is a mistake, and is left out.
+ */
+const measuredSurplusOf = remembered((described: Description): ReadonlyMap<string, number> => {
+  const surplus = new Map<string, number>();
+  for (const role of memoryRoles) {
+    const observedBytes = described.demand.subject.plan?.observed[`${role}Memory`]?.value.mid;
+    if (observedBytes === undefined) continue;
+    const bytes =
+      observedBytes - Math.max(...estimatedProcessesOf(described, role).map(({ needs }) => needs.bytes));
+    for (const budget of estimatedBudgetsOf(described, 0))
+      for (const { instance, needs, capBytes } of budget.processes) {
+        const fits = observedBytes <= (capBytes ?? budget.totalBytes ?? 0);
+        if (instance.role === role && bytes > 0 && needs.isComplete && fits) surplus.set(instance.id, bytes);
+      }
+  }
+  return surplus;
+});
+
+/** Returns the processes of a role with the needs that are estimated for today. */
+export function estimatedProcessesOf(described: Description, role: MemoryRole): BudgetedProcess[] {
+  return estimatedBudgetsOf(described, 0)
+    .flatMap(({ processes }) => processes)
+    .filter(({ instance }) => instance.role === role);
+}
+
+function estimatedBudgetsOf(described: Description, month: number): readonly MemoryBudget[] {
   return cached(budgetsCache(described), month, () => {
     const { subject } = described.demand;
     const addLoadsByComponent = new Map<string, AddLoads>(

@@ -4,8 +4,10 @@ import { remembered } from '../../../base/collections/remembered';
 import { sum } from '../../../base/collections/sum';
 import { roleName } from '../../../base/facts/roles';
 import { type Message, message, type Template, tr } from '../../../base/messages/message';
+import { paragraph } from '../../../base/messages/punctuation';
 import type { Unrendered } from '../../../base/messages/rendered';
 import type { Place } from '../../../base/text/tree/node';
+import { gib } from '../../../base/units/factors';
 import { printBytes } from '../../../base/units/print';
 import type { Interval } from '../../../base/units/quantity';
 import { sharedConfig } from '../../../input/config/component-maps';
@@ -13,12 +15,14 @@ import { type MemoryRole, memoryRoles } from '../../../input/formats/plan/plan';
 import type { Description } from '../../description/describe';
 import type { MemoryUse } from '../../results/budget';
 import type { ProcessNeeds } from '../../sizing/memory/process-needs';
-import { earlyCollectionShare } from '../../sizing/memory/sessions';
+import { defaultLimitShare, earlyCollectionShare } from '../../sizing/memory/sessions';
 import { neededOf } from '../../sizing/own-budget';
-import { memoryBudgetsOf } from './loaded';
+import { partNames } from '../part-names';
+import { estimatedProcessesOf } from './loaded';
 
 /** The comparison of observed and expected memory for one role. */
 export interface ObservedMemory extends Omit<MemoryUse, 'sentence' | 'details'> {
+  readonly role: MemoryRole;
   /** The position of the value in the plan. */
   readonly at: Place | undefined;
   /** The largest memory available to a process of this role. Undefined unless it is known for all of them. */
@@ -48,37 +52,44 @@ const messages = {
   nearLimit: tr(
     '{name} uses {observed} of memory, so near its limit of {limit} that it spends CPU on collecting garbage.',
   ),
-  largest: tr('The largest part is expected to be {bytes}. To lower it, reduce `{setting}`.'),
-  limit: tr('To lower it, reduce its limit, `{setting}`.'),
+  largest: tr(
+    'An estimated {bytes} of it goes to {part}. To lower that, reduce `{setting}`, and measure again.',
+  ),
+  limit: tr('To lower {name}’s use, reduce its limit, `{setting}`.'),
+  unexplained: tr('The files do not explain this use, so look for large queries or a leak.'),
+  neededLimit: tr('To have room, TiDB needs a limit of at least {limit}.'),
+  neededMemory: tr(
+    'To have room, TiDB needs a limit of at least {limit}, which is the default with {memory} of memory.',
+  ),
   restore: tr('A point-in-time restore can add {bytes} (`import.memory-use-ratio`).'),
   sink: tr('A changefeed that lags can add {bytes} (`cdc.sink-memory-quota`).'),
   import: tr('For an import or a new index with global sort, TiDB recommends a server with at least 32 GiB.'),
   catchUp: tr('Changefeeds that catch up take far more: four of them took 29 GiB (pingcap/ticdc#1404).'),
 };
 
-/** For each role, maps a part of its memory (by formula name) to the setting that lowers it. */
-const settingByFormula: Readonly<Record<MemoryRole, Readonly<Record<string, string>>>> = {
-  tikv: {
-    block_cache: 'storage.block-cache.capacity',
-    in_memory_engine: 'in-memory-engine.capacity',
-    blob_cache: 'rocksdb.defaultcf.titan.blob-cache-size',
-    tikv_memtables: 'rocksdb.defaultcf.write-buffer-size',
-    tikv_queries: 'server.end-point-memory-quota',
-  },
-  tidb: {
-    tidb_sessions: 'instance.max_connections',
-    tidb_connections: 'instance.max_connections',
-    statistics_cache: 'tidb_stats_cache_mem_quota',
-    schema_cache: 'tidb_schema_cache_size',
-    tidb_queries: 'tidb_mem_quota_query',
-  },
-  tiflash: {
-    tiflash_queries: 'profiles.default.max_memory_usage_for_all_queries',
-    tiflash_caches: 'mark_cache_size',
-  },
-  ticdc: { ticdc_buffers: 'memory-quota' },
-  tiproxy: { tiproxy_connections: 'proxy.conn-buffer-size' },
-  pd: {},
+/** For each role, the parts of its memory that a setting lowers: the formula, the name of the part, and the setting. */
+const partsByRole: Readonly<Record<MemoryRole, readonly (readonly [string, Template, string])[]>> = {
+  tikv: [
+    ['block_cache', tr('the block cache'), 'storage.block-cache.capacity'],
+    ['in_memory_engine', tr('the in-memory engine'), 'in-memory-engine.capacity'],
+    ['blob_cache', tr('Titan’s blob cache'), 'rocksdb.defaultcf.titan.blob-cache-size'],
+    ['tikv_memtables', partNames.memtables, 'rocksdb.defaultcf.write-buffer-size'],
+    ['tikv_queries', partNames.queries, 'server.end-point-memory-quota'],
+  ],
+  tidb: [
+    ['tidb_sessions', partNames.connections, 'instance.max_connections'],
+    ['tidb_connections', partNames.connections, 'instance.max_connections'],
+    ['statistics_cache', tr('the statistics cache'), 'tidb_stats_cache_mem_quota'],
+    ['schema_cache', tr('the schema cache'), 'tidb_schema_cache_size'],
+    ['tidb_queries', partNames.queries, 'tidb_mem_quota_query'],
+  ],
+  tiflash: [
+    ['tiflash_queries', partNames.queries, 'profiles.default.max_memory_usage_for_all_queries'],
+    ['tiflash_caches', tr('the index caches'), 'mark_cache_size'],
+  ],
+  ticdc: [['ticdc_buffers', tr('the buffers of changefeeds'), 'memory-quota']],
+  tiproxy: [['tiproxy_connections', partNames.connections, 'proxy.conn-buffer-size']],
+  pd: [],
 };
 
 /** The setting that limits the whole memory of a process, for the roles that have one. */
@@ -102,9 +113,7 @@ export const observedMemory = remembered((cluster: Description): readonly Observ
   memoryRoles.flatMap((role) => {
     const observed = cluster.demand.subject.plan?.observed[`${role}Memory`];
     if (observed === undefined) return [];
-    const processes = memoryBudgetsOf(cluster, 0)
-      .flatMap((budget) => budget.processes)
-      .filter(({ instance }) => instance.role === role);
+    const processes = estimatedProcessesOf(cluster, role);
     const [needs] = processes.map((budget) => budget.needs).sort((a, b) => b.bytes - a.bytes);
     if (needs === undefined) return [];
     const memorySizes = processes.map(({ instance }) => instance.resources.memoryBytes?.value);
@@ -131,6 +140,15 @@ export const observedMemory = remembered((cluster: Description): readonly Observ
     const files = cluster.demand.subject.cluster;
     const isUnseen = role === 'tikv' && files.shown !== undefined && sharedConfig(files, role) === undefined;
     const advice = isUnseen ? undefined : settingToLower(role, needs, observedBytes);
+    const room =
+      ofLimit &&
+      availableBytes !== undefined &&
+      observedBytes <= availableBytes &&
+      roomMessage(observedBytes, limitBytes, availableBytes);
+    const cure = [
+      advice?.sentence ?? (standing === 'above' && !isUnseen && message(messages.unexplained)),
+      room,
+    ].flatMap((one) => one || []);
     return {
       role,
       observedBytes,
@@ -151,7 +169,7 @@ export const observedMemory = remembered((cluster: Description): readonly Observ
         low: printRoughBytes(low),
         high: printRoughBytes(high),
       }),
-      details: [...(advice ? [advice.sentence] : []), ...peakMessagesOf(role, needs)],
+      details: [...(cure.length > 0 ? [paragraph(cure)] : []), ...peakMessagesOf(role, needs)],
     };
   }),
 );
@@ -174,18 +192,44 @@ const printRoughBytes = (bytes: number) => printBytes(bytes, 'binary', 'rough');
 
 /**
  * Returns the setting that lowers the largest part of the expected memory. If no part explains much of the observed
- * use, returns the setting that limits the whole process.
+ * use, returns the setting that limits the whole process. A process that is near its limit never gets that setting,
+ * because it would only collect garbage or cancel queries sooner.
  */
-function settingToLower(role: MemoryRole, { sheet, isComplete }: ProcessNeeds, observedBytes: number) {
-  const [largest] = Object.entries(settingByFormula[role])
-    .map(([formula, setting]) => ({ setting, bytes: sheet.value(formula)?.mid ?? 0 }))
+function settingToLower(role: MemoryRole, needs: ProcessNeeds, observedBytes: number) {
+  const { sheet, isComplete, limitBytes = 0 } = needs;
+  // An unknown limit may be near too.
+  const isNearLimit = observedBytes > earlyCollectionShare * limitBytes;
+  const [largest] = partsByRole[role]
+    .filter(([, , setting]) => !isNearLimit || setting !== limitSettings[role])
+    .map(([formula, part, setting]) => ({ setting, part, bytes: sheet.value(formula)?.mid ?? 0 }))
     .sort((a, b) => b.bytes - a.bytes);
   if (isComplete && largest !== undefined && largest.bytes > minPartShare * observedBytes) {
-    const { setting, bytes } = largest;
-    return { setting, sentence: message(messages.largest, { setting, bytes: printRoughBytes(bytes) }) };
+    const { setting, part, bytes } = largest;
+    const args = { setting, part: message(part), bytes: printRoughBytes(Math.min(bytes, observedBytes)) };
+    return { setting, sentence: message(messages.largest, args) };
   }
-  const setting = limitSettings[role];
-  return setting === undefined ? undefined : { setting, sentence: message(messages.limit, { setting }) };
+  const setting = isNearLimit ? undefined : limitSettings[role];
+  return setting === undefined
+    ? undefined
+    : { setting, sentence: message(messages.limit, { setting, name: roleName(role) }) };
+}
+
+/** Says from which limit a TiDB with this use no longer collects garbage early, and which memory gives that limit. */
+function roomMessage(observedBytes: number, limitBytes: number, memoryBytes: number): Message {
+  const neededBytes = observedBytes / earlyCollectionShare;
+  const print = (bytes: number) => printBytes(Math.ceil(bytes / gib) * gib, 'binary');
+  const isDefault = Math.abs(limitBytes - defaultLimitShare * memoryBytes) < 1;
+  return message(isDefault ? messages.neededMemory : messages.neededLimit, {
+    limit: print(neededBytes),
+    memory: print(neededBytes / defaultLimitShare),
+  });
+}
+
+/** Returns the roles whose measured use is a risk, and could be right. More memory is their cure. */
+export function rolesShortOfMemory(described: Description): MemoryRole[] {
+  return observedMemory(described).flatMap(({ role, isRisk, observedBytes, availableBytes = 0 }) =>
+    isRisk && observedBytes <= availableBytes ? role : [],
+  );
 }
 
 /** Returns sentences about rare events that need extra memory. */
