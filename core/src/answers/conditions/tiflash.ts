@@ -53,6 +53,11 @@ export function tiflashAfter(
     : 'serves';
 }
 
+/** Returns the worst of some states of TiFlash. */
+export function worstTiflash(states: readonly AfterLoss['tiflash'][]): AfterLoss['tiflash'] {
+  return (['fails', 'unknown', 'if-apart'] as const).find((state) => states.includes(state)) ?? 'serves';
+}
+
 /** Returns the assumptions of `tiflashAfter`. `states` has that function's result for each loss. */
 export function tiflashAssumptions(
   cluster: Description,

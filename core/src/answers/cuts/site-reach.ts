@@ -18,6 +18,8 @@ const messages = {
   noPd: tr('cannot reach PD’s leader'),
   noLeader: tr('cannot reach any leader'),
   leaders: tr('cannot reach {share} of the leaders'),
+  schema: tr('may not reach the Region that holds the schema'),
+  writesMayFail: tr('all writes may fail'),
   commits: tr('cannot commit to {share} of the Regions'),
   noPdMajority: tr('gets no timestamps, because PD has no majority'),
   offline: tr('cannot read {share} of the data'),
@@ -112,7 +114,7 @@ function lossWords(reach: Reach, origin: Origin, seat: PdSeat | undefined, offli
       ...whole('majority', message(messages.noPdMajority), errors.pd),
       effect: message(messages.allFail),
     };
-  const { lacksPd, leaders, commits } = reach.lossOf(origin, seat);
+  const { lacksPd, leaders, mayLackSchema, commits } = reach.lossOf(origin, seat);
   if (lacksPd) return whole('pd', message(messages.noPd), errors.pd);
   if (leaders === 1) return whole('leaders', message(messages.noLeader), errors.region);
   const part = (lacks: SiteReach['lacks'], cause: Template, share: number, ...more: string[]): LossWords => ({
@@ -129,9 +131,14 @@ function lossWords(reach: Reach, origin: Origin, seat: PdSeat | undefined, offli
     cause: message(cause, { share: printShare(share, 'rough') }),
     errors: [errors.region, ...more],
   });
-  if (leaders > 0) return part('leaders', messages.leaders, leaders, errors.schema);
+  if (leaders > 0)
+    return part('leaders', messages.leaders, leaders, ...(mayLackSchema ? [errors.schema] : []));
   if (offline > 0) return part('majority', messages.offline, offline);
   if (commits > 0) return part('commits', messages.commits, commits);
+  if (mayLackSchema && failing.high > 0) {
+    const [effect, cause] = [message(messages.writesMayFail), message(messages.schema)];
+    return { lacks: 'leaders', status: 'warning', failing, effect, cause, errors: [errors.schema] };
+  }
   const serves = message(messages.serves);
   return { lacks: 'nothing', status: 'ok', failing, effect: serves, cause: serves, errors: [] };
 }

@@ -177,6 +177,11 @@ function modelsOf(
   };
 }
 
+/** Returns the model of the same cluster for data under other rules. It has no sample. */
+export function modelUnder(main: SurvivalModel, dataClass: SurvivalClass): SurvivalModel {
+  return { ...main, ...classModelOf(main, dataClass), hasSample: false, regionSample: () => undefined };
+}
+
 function sampleSpecOf(
   { cluster, sampleInput, down }: SharedModel,
   classes: readonly SurvivalClass[],

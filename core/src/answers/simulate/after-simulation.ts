@@ -24,7 +24,8 @@ import type { Script } from '../../simulator/simulation/script/script';
 import { silences } from '../../simulator/simulation/script/script';
 import type { Period, Progress } from '../../simulator/simulation/stage';
 import type { AfterLoss, Quorums } from '../conditions/breaches';
-import { tiflashAfter } from '../conditions/tiflash';
+import { tiflashAfter, worstTiflash } from '../conditions/tiflash';
+import { tiflashBehindCuts } from '../cuts/tiflash';
 import { allServed } from '../judge/after-loss';
 import {
   afterNamedLoss,
@@ -109,7 +110,10 @@ function lossesOf({ stage, failures, lastPeriod }: Ending) {
 }
 
 /** Returns the description of the cluster with the nodes and the settings of a period. */
-function clusterOf({ start, cluster }: Script, { settings, members }: Period): Description {
+export function clusterOf(
+  { start, cluster }: Script,
+  { settings, members }: Pick<Period, 'settings' | 'members'>,
+): Description {
   const isMember = new Set(members);
   if (
     settings === cluster &&
@@ -177,11 +181,14 @@ function measuredStateOf(ending: Ending, { unavailable, outage, load, repair }: 
 /** Returns whether TiFlash answers queries in one period of a simulation. */
 export function tiflashDuring(
   cluster: Description,
-  { members, serving, domains }: Period,
+  { members, serving, domains, reach }: Period,
 ): AfterLoss['tiflash'] {
   const nodes = members.filter(({ role }) => role === 'tiflash');
   const lost = new Set(nodes.filter((node) => !serving.includes(node)));
-  return tiflashAfter(cluster, nodes, lost, new Set(perhapsFailed(domains, 'tiflash')), domains);
+  return worstTiflash([
+    tiflashAfter(cluster, nodes, lost, new Set(perhapsFailed(domains, 'tiflash')), domains),
+    reach ? tiflashBehindCuts(cluster, nodes, reach) : 'serves',
+  ]);
 }
 
 /**
@@ -189,8 +196,7 @@ export function tiflashDuring(
  * different locations.
  */
 function worstTiflashState(cluster: Description, periods: readonly Period[]): AfterLoss['tiflash'] {
-  const states = periods.map((period) => tiflashDuring(cluster, period));
-  return (['fails', 'unknown', 'if-apart'] as const).find((state) => states.includes(state)) ?? 'serves';
+  return worstTiflash(periods.map((period) => tiflashDuring(cluster, period)));
 }
 
 /**

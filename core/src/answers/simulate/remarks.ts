@@ -57,7 +57,7 @@ export function simulationRemarks(
     failing &&
     paragraph([
       analyticsDuring(script.start, failing)?.sentence ?? message(messages.noBucket),
-      message(messages.transactions),
+      ...(failing.behindCut?.high ? [] : [message(messages.transactions)]),
     ]);
   // A stopped cluster answers no query at all, and a planned restart is no loss.
   const servingTiflash =

@@ -17,7 +17,9 @@ import { brokenInvariants } from '../../simulator/simulation/invariants';
 import { failureScript, type OneFailure } from '../../simulator/simulation/script/failure';
 import { maxSimulatedDays, nodesIn, type Script, silences } from '../../simulator/simulation/script/script';
 import { runningSimulation, simulatedRegions } from '../../simulator/simulation/simulation';
+import { placedDataOf } from '../judge/kinds/placed-data';
 import { expectedOutage, preparingOutages } from '../judge/outage';
+import { clusterOf } from './after-simulation';
 import { type Ending, endingOf } from './ending';
 import { cureStep, hotTableCureOf } from './hot-cure';
 import { likelyScript, withKnownMarks } from './likely';
@@ -172,7 +174,10 @@ function* runningOnce(
   if (stopsSeveralStores(script)) yield* preparingOutages(script.start);
   yield progressAfter.layout;
   const run = yield* mapProgress(
-    runningSimulation(script, layout, untilMs, expectedOutage),
+    runningSimulation(script, layout, untilMs, {
+      expectedOutage,
+      placedData: (members) => placedDataOf(clusterOf(script, { settings: script.cluster, members })),
+    }),
     (share) => progressAfter.layout + (progressAfter.simulation - progressAfter.layout) * share,
   );
   if (!run.ok) return run;

@@ -169,7 +169,7 @@ export function tikvCopies(rules: readonly Rule[]): number {
 }
 
 /** Returns a key for comparing classes. Two classes have the same key if they have the same rules for TiKV. */
-export function tikvRulesKey({ rules }: DataClass): string {
+export function tikvRulesKey({ rules }: Pick<DataClass, 'rules'>): string {
   const tikv = rules.filter((rule) => !isForTiflash(rule));
   return JSON.stringify(
     tikv.map((rule) => [

@@ -23,7 +23,7 @@ import { messages } from './messages';
 import { ruleErrors } from './rule-errors';
 import { tableRange } from './table-range';
 import type { DescribedTable } from './tables';
-import { globalPolicy, undefinedPolicies } from './tables';
+import { rangePolicy, undefinedPolicies } from './tables';
 
 export interface RulesWithAssumptions {
   /** The rules. Undefined if placement rules are switched off. */
@@ -69,7 +69,7 @@ export function rulesOf(
     if (builder.load(changesOf(file), file.path, storesToMatch))
       builder.assume(messages.rulesFile, { path: file.path });
   }
-  const global = globalPolicy(cluster);
+  const global = rangePolicy(cluster, 'global');
   if (global !== undefined)
     builder.load([{ do: 'setBundles', bundles: [globalBundle(global)], override: false }], global.name);
   builder.loadTiflash(tables.filter(({ tiflash }) => tiflash > 0));

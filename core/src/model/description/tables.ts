@@ -87,7 +87,8 @@ export function tablesOf(
   const unattachedPolicies = policies.filter(
     (policy) =>
       policy.tables.length === 0 &&
-      policy !== globalPolicy(cluster) &&
+      policy !== rangePolicy(cluster, 'global') &&
+      policy !== rangePolicy(cluster, 'meta') &&
       !isOnlyOnKnownDatabases(cluster, databases, policy.name),
   );
   return [
@@ -147,10 +148,10 @@ export function undefinedPolicies({ placement }: Cluster): readonly string[] {
   );
 }
 
-/** Returns the policy that the last `ALTER RANGE global` gives to all data without its own policy. */
-export function globalPolicy({ placement }: Cluster): PlacementPolicy | undefined {
+/** Returns the policy that the last `ALTER RANGE` gives to a range. `global` is all data without its own policy. */
+export function rangePolicy({ placement }: Cluster, range: 'global' | 'meta'): PlacementPolicy | undefined {
   const lastAttachment = placement?.attachments.findLast(
-    ({ target }) => target?.kind === 'RANGE' && target.name.toLowerCase() === 'global',
+    ({ target }) => target?.kind === 'RANGE' && target.name.toLowerCase() === range,
   );
   return placement?.policies.findLast(
     ({ name, rules }) =>

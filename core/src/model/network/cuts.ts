@@ -20,6 +20,8 @@ export type Cut = readonly [CutSide, CutSide];
 export interface Places extends Sites {
   /** Returns true if packets pass between two places. */
   readonly reaches: (one: Site, other: Site) => boolean;
+  /** Returns a text that is the same for the places that are on the same sides of all cuts. */
+  readonly sidesOf: (place: Site) => string;
   /** Returns the site that contains a place. */
   readonly siteOf: (place: Site) => Site;
   /** Returns true if no file says on which side of some cut a node is. */
@@ -72,9 +74,24 @@ export function placesOf(
           standing === 'proven' && isUncertain(node) ? '-'.repeat(cuts.length) : signatureOf(site, node.id),
         ),
       );
+  const sidesOf = (place: Site) => known.get(place)?.signature ?? '';
   const reaches = (one: Site, other: Site) => {
-    const [a = '', b = ''] = [known.get(one)?.signature, known.get(other)?.signature];
+    const [a, b] = [sidesOf(one), sidesOf(other)];
     return cuts.every((_, index) => a[index] === '-' || b[index] === '-' || a[index] === b[index]);
   };
-  return { all: sites.all, of, reaches, isUncertain, siteOf: (place) => known.get(place)?.site ?? place };
+  return {
+    all: sites.all,
+    of,
+    reaches,
+    sidesOf,
+    isUncertain,
+    siteOf: (place) => known.get(place)?.site ?? place,
+  };
+}
+
+/** Returns true if a cut separates the stores of one site. */
+export function dividesStores({ facts }: Network, places: Places): boolean {
+  return facts.nodes.some(
+    (node) => node.role === 'tikv' && places.of(node).some(({ part }) => part !== undefined),
+  );
 }

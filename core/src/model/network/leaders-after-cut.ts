@@ -1,9 +1,11 @@
 /** Finds who can lead PD and the Regions while links are cut. A leader must reach a majority of the voters. */
 
+import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import { majority } from '../../base/facts/majority';
-import type { Places } from './cuts';
+import { dividesStores, type Places } from './cuts';
 import type { Network } from './network';
+import { type PlacedClass, type PlacedData, regionsOfClass } from './placed-data';
 import { type RegionPlace, regionPlacesOf } from './region-places';
 import type { Site } from './sites';
 
@@ -29,18 +31,47 @@ export function pdSeatsOf({ facts }: Network, places: Places): PdSeat[] {
   );
 }
 
-/**
- * Returns the Regions that have a leader after the elections, and the share of those that the cuts leave without one.
- * A leader that still reaches a majority stays, because pre-vote keeps the follower behind the cut from disturbing it.
- */
-export function regionsAfterCuts(
-  { facts, regions: undivided }: Network,
-  places: Places,
-): { readonly regions: readonly RegionPlace[]; readonly offline: number } {
-  const dividesStores = facts.nodes.some(
-    (node) => node.role === 'tikv' && places.of(node).some(({ part }) => part !== undefined),
+/** The Regions that have a leader after the elections, and the share of those that the cuts leave without one. */
+export interface Elected {
+  readonly regions: readonly RegionPlace[];
+  readonly offline: number;
+}
+
+/** The Regions of all classes of data after the elections. */
+export interface ElectedData extends Elected {
+  /** What the Region that holds the schema may be like. */
+  readonly schema: Elected;
+  /** The places of the leaders that TiFlash asks. */
+  readonly tiflashLeaders: readonly Site[];
+}
+
+/** Returns the Regions of each class after the elections. Without `data`, the mean shares stand for all of them. */
+export function dataAfterCuts(network: Network, places: Places, data: PlacedData | undefined): ElectedData {
+  const leadersOf = (some: readonly RegionPlace[]) => [...new Set(some.map(({ leader }) => leader))];
+  if (data === undefined) {
+    const mean = meanRegionsAfterCuts(network, places);
+    return { ...mean, schema: mean, tiflashLeaders: leadersOf(mean.regions) };
+  }
+  const regionsOf = remembered((placed: PlacedClass) => regionsOfClass(network, places, placed));
+  const weighted = data.classes.flatMap((placed) =>
+    placed.share > 0 ? regionsOf(placed).map((one) => ({ ...one, share: one.share * placed.share })) : [],
   );
-  const before = dividesStores ? regionPlacesOf(facts, places) : undivided;
+  const ofTiflash = data.classes.flatMap((placed) => (placed.hasTiflash ? regionsOf(placed) : []));
+  return {
+    ...elected(weighted, places),
+    schema: elected(regionsOf(data.schema), places),
+    tiflashLeaders: leadersOf(elected(ofTiflash, places).regions),
+  };
+}
+
+/** Returns the Regions from which the mean waits and the traffic come, after the elections. */
+export function meanRegionsAfterCuts(network: Network, places: Places): Elected {
+  const before = dividesStores(network, places) ? regionPlacesOf(network.facts, places) : network.regions;
+  return elected(before, places);
+}
+
+/** A leader that still reaches a majority stays, because pre-vote keeps the follower behind the cut from disturbing it. */
+function elected(before: readonly RegionPlace[], places: Places): Elected {
   const canLead = ({ leader, followers, confirmations }: RegionPlace) =>
     followers.filter(({ site, isVoter }) => isVoter && places.reaches(leader, site)).length >= confirmations;
   let offline = 0;
@@ -53,7 +84,7 @@ export function regionsAfterCuts(
   const total = sum(led.map(({ share }) => share));
   return {
     regions: led.map((region) => ({ ...region, share: region.share / total })),
-    offline: led.length === 0 ? 1 : offline,
+    offline: led.length === 0 ? 1 : offline / (offline + total),
   };
 }
 

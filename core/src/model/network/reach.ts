@@ -11,9 +11,10 @@ import { isKnownInZone } from './application';
 import { centreOf } from './centres';
 import { type Cut, type Places, placesOf } from './cuts';
 import { hopsOf, type Leg } from './hops';
-import { type PdSeat, pdSeatsOf, regionsAfterCuts } from './leaders-after-cut';
+import { dataAfterCuts, type ElectedData, type PdSeat, pdSeatsOf } from './leaders-after-cut';
 import { type Network, withNodesDown } from './network';
 import { possiblePdLeaders } from './pd-leader';
+import type { PlacedData } from './placed-data';
 import type { RegionPlace } from './region-places';
 import { routesOf } from './routes';
 import type { LocatedNode, Site } from './sites';
@@ -32,6 +33,8 @@ export interface Situation {
   readonly mix: RequestMix;
   /** The id of the PD member that leads. Without it, any member may. */
   readonly pdLeader: string | undefined;
+  /** Where PD puts each class of data. It is undefined if the files do not tell, and may be if no link is cut. */
+  readonly data: PlacedData | undefined;
 }
 
 /** The TiDB servers that reach the same nodes. */
@@ -53,19 +56,17 @@ export interface Loss {
   readonly lacksPd: boolean;
   /** The share of the Regions whose leader they do not reach. */
   readonly leaders: number;
+  /** True if the leader of the schema's Region may be out of their reach. */
+  readonly mayLackSchema: boolean;
   /** The share of the Regions that cannot commit, because DR auto-sync waits for a centre that their leader does not reach. */
   readonly commits: number;
 }
 
-export interface Reach {
+export interface Reach extends ElectedData {
   readonly situation: Situation;
   /** The network without the silent nodes. */
   readonly network: Network;
   readonly places: Places;
-  /** The Regions that have a leader after the elections. */
-  readonly regions: readonly RegionPlace[];
-  /** The share of the Regions that the cuts leave without a majority. */
-  readonly offline: number;
   /** The members that can lead PD. The list is empty if PD has no majority. */
   readonly seats: readonly PdSeat[];
   /** Those of `seats` that count: the known leader if it can still lead, or else those of the highest priority. */
@@ -103,7 +104,8 @@ export function reachOf(
   const network = silent.size === 0 ? whole : withNodesDown(whole, silent);
   const places = placesOf(network, cuts, standing);
   const { reaches } = places;
-  const { regions, offline } = regionsAfterCuts(network, places);
+  const elected = dataAfterCuts(network, places, situation.data);
+  const { regions, schema } = elected;
   const members = pdSeatsOf(network, places);
   const seats = members.filter(({ canLead }) => canLead);
   const pdFacts = { ...network.facts, pdLeader: situation.pdLeader };
@@ -122,9 +124,6 @@ export function reachOf(
     byLeader.flatMap(([leader, led]) =>
       reaches(origin.place, leader) ? [] : led.filter((region) => !reachesLeader(origin, region)),
     ),
-  );
-  const unreachedLeadersOf = remembered(
-    (origin: Origin) => new Set(unreachedBy(origin).map(({ leader }) => leader)),
   );
   const memberPlaces = members.map(({ place }) => place);
   const lacksPd = (origin: Origin, seat: PdSeat) =>
@@ -155,10 +154,15 @@ export function reachOf(
   };
 
   // A TiDB that cannot load the schema within its lease refuses all writes, with error 8027.
-  const schemaPlaces = byLeader.map(([leader, led]) => ({
-    leader,
-    share: sum(led.map(({ share }) => share)),
+  const schemaCases = [
+    ...groupBy(schema.regions, (region) =>
+      origins.map((origin) => reachesLeader(origin, region)).join(),
+    ).values(),
+  ].map((alike) => ({
+    share: (1 - schema.offline) * sum(alike.map(({ share }) => share)),
+    lacking: new Set(origins.filter((origin) => !reachesLeader(origin, alike[0]))),
   }));
+  if (schema.offline > 0) schemaCases.push({ share: schema.offline, lacking: new Set(origins) });
   const failingAt = (some: readonly Origin[], among: readonly PdSeat[] = leading): Interval => {
     if (among.length === 0 || some.length === 0 || regions.length === 0) return all;
     const total = sum(some.map(({ weight }) => weight));
@@ -169,13 +173,13 @@ export function reachOf(
         reads: mix.point * failingOf(origin, seat, 'point') + mix.read * failingOf(origin, seat, 'read'),
         writes: failingOf(origin, seat, 'write'),
       }));
-      return schemaPlaces.map((schema) => ({
-        chance: (alike.length / among.length) * schema.share,
+      return schemaCases.map(({ share, lacking }) => ({
+        chance: (alike.length / among.length) * share,
         share: sum(
-          rows.map(({ origin, reads, writes }) => {
-            const hasSchema = !unreachedLeadersOf(origin).has(schema.leader);
-            return ((reads + mix.write * (hasSchema ? writes : 1)) * origin.weight) / total;
-          }),
+          rows.map(
+            ({ origin, reads, writes }) =>
+              ((reads + mix.write * (lacking.has(origin) ? 1 : writes)) * origin.weight) / total,
+          ),
         ),
       }));
     });
@@ -189,8 +193,7 @@ export function reachOf(
     situation,
     network,
     places,
-    regions,
-    offline,
+    ...elected,
     seats,
     leading,
     mayElectPd: seats.length > 0 && possiblePdLeaders(pdFacts, members).some(({ canLead }) => !canLead),
@@ -202,6 +205,7 @@ export function reachOf(
     lossOf: (origin, seat) => ({
       lacksPd: lacksPd(origin, seat),
       leaders: rounded(shareOf((region) => !reachesLeader(origin, region))),
+      mayLackSchema: schemaCases.some(({ lacking }) => lacking.has(origin)),
       commits: rounded(shareOf((region) => commitOf(region, seat) === 'blocked')),
     }),
     failingAt,
@@ -302,5 +306,10 @@ export function isCutAffecting({ situation, isApplicationCutOff }: Reach): boole
 export function reachStatus(reach: Reach): 'ok' | 'failed' | 'unknown' {
   const fails = ({ failing, offline }: Reach) => failing.high > 0 || offline > 0;
   if (reach.uncertainRoles.length === 0) return fails(reach) ? 'failed' : 'ok';
-  return fails(reachOf(reach.network, reach.situation, 'proven')) ? 'failed' : 'unknown';
+  return fails(provenReach(reach)) ? 'failed' : 'unknown';
 }
+
+/** Returns the same cuts as if each node of unknown location reached every other. */
+export const provenReach = remembered(({ network, situation }: Reach) =>
+  reachOf(network, situation, 'proven'),
+);

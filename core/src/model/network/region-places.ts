@@ -9,7 +9,7 @@ import { isMachineLevel } from '../../input/cluster/level-names';
 import { type CopyRule, mergedRules } from '../mean-shares/copy-rule';
 import { type EqualStores, spreadCopies, spreadLeaders } from '../mean-shares/spread';
 import { combined, type Holder, type ReplicaSet, replicaSetsOf } from './replica-sets';
-import { type LocatedNode, type Site, type Sites, sharesBySite } from './sites';
+import { type LocatedNode, type Site, type SiteShare, type Sites, sharesBySite } from './sites';
 
 export interface Replica {
   readonly site: Site;
@@ -43,7 +43,8 @@ interface StoreKind extends EqualStores {
   readonly mayLead: boolean;
 }
 
-interface Slot extends Replica {
+/** A replica before it is known which one leads. */
+export interface Slot extends Replica {
   readonly isDown: boolean;
 }
 
@@ -56,12 +57,8 @@ export function regionPlacesOf(
   sites: Sites,
   leaderSites?: readonly Site[],
 ): RegionPlace[] {
-  const data = { component: 'tikv', dataClass: 0, share: 1 } as const;
-  const rules = [...groupBy(facts.rules, ({ role }) => role === 'learner').values()].flatMap((some) =>
-    mergedRules(some, data),
-  );
-  const stores = storeKindsOf(facts, rules, sites);
-  const holdings = spreadCopies(stores, rules, { byDisk: false, isCrowded: false });
+  const meanShares = meanSharesOf(facts, sites);
+  const { rules, stores, holdings } = meanShares;
   const sets = rules.reduce<ReplicaSet<Slot>[]>(
     (earlier, rule) => {
       const holders = stores.flatMap((store, index) =>
@@ -71,6 +68,27 @@ export function regionPlacesOf(
     },
     [{ places: [], share: 1 }],
   );
+  return leaderSites?.length
+    ? withLeaders(sets, sharesBySite(leaderSites.map((site) => [site, 1])), false)
+    : withLeaders(sets, leadersOf(meanShares));
+}
+
+/** Returns each site's share of the leaders, as PD balances them. */
+export function leaderSitesOf(facts: PlacementFacts, sites: Sites): SiteShare[] {
+  return leadersOf(meanSharesOf(facts, sites));
+}
+
+function meanSharesOf(facts: PlacementFacts, sites: Sites) {
+  const data = { component: 'tikv', dataClass: 0, share: 1 } as const;
+  const rules = [...groupBy(facts.rules, ({ role }) => role === 'learner').values()].flatMap((some) =>
+    mergedRules(some, data),
+  );
+  const stores = storeKindsOf(facts, rules, sites);
+  const holdings = spreadCopies(stores, rules, { byDisk: false, isCrowded: false });
+  return { rules, stores, holdings };
+}
+
+function leadersOf({ rules, stores, holdings }: ReturnType<typeof meanSharesOf>): SiteShare[] {
   const leadersAmong = (counts: (store: StoreKind) => boolean) => {
     const held = holdings.map((holding, index) =>
       stores[index] && counts(stores[index]) ? holding : new Map(),
@@ -83,10 +101,16 @@ export function regionPlacesOf(
     );
   };
   // Raft still elects a store that rejects leaders if no other is left.
-  const wanted = leaderSites
-    ? sharesBySite(leaderSites.map((site) => [site, 1]))
-    : leadersAmong(({ isDown, mayLead }) => !isDown && mayLead);
-  const leading = wanted.length > 0 ? wanted : leadersAmong(({ isDown }) => !isDown);
+  const wanted = leadersAmong(({ isDown, mayLead }) => !isDown && mayLead);
+  return wanted.length > 0 ? wanted : leadersAmong(({ isDown }) => !isDown);
+}
+
+/** Returns the Regions of these sets that have a majority, with their leaders in the shares of `leading`. */
+export function withLeaders(
+  sets: readonly ReplicaSet<Slot>[],
+  leading: readonly SiteShare[],
+  mayLeadElsewhere = true,
+): RegionPlace[] {
   const places = leading.flatMap(({ site, share }) =>
     scaled(
       sets.flatMap((set) => ledFrom(site, set)),
@@ -94,7 +118,7 @@ export function regionPlacesOf(
     ),
   );
   // A Region without a living voter at those sites elects any other of its voters.
-  const elsewhere = leaderSites
+  const elsewhere = !mayLeadElsewhere
     ? []
     : sets
         .filter((set) => !set.places.some((slot) => canLeadAt(slot, leading)))

@@ -1,6 +1,7 @@
 /** Computes how long the requests wait that still succeed while nodes are down or links are cut. */
 
 import { sum } from '../../base/collections/sum';
+import { meanRegionsAfterCuts } from './leaders-after-cut';
 import type { Distance } from './links';
 import type { Network } from './network';
 import type { Origin, Reach } from './reach';
@@ -22,7 +23,8 @@ export function waitsFrom(reach: Reach, origins: readonly Origin[]): Waits | nul
 
 /** Returns the network with only the leaders that an origin reaches, and the followers that those reach. */
 function networkSeenFrom(reach: Reach, origin: Origin): Network {
-  const { network, regions, leading, places } = reach;
+  const { network, leading, places } = reach;
+  const { regions } = meanRegionsAfterCuts(network, places);
   const { reaches, siteOf } = places;
   const reached = regions.filter(({ leader }) => origin.forwards || reaches(origin.place, leader));
   const total = sum(reached.map(({ share }) => share));

@@ -4,6 +4,7 @@ import { cached } from '../../base/collections/maps';
 import { once } from '../../base/collections/remembered';
 import type { Node } from '../../model/description/nodes';
 import { type Network, withNodes } from '../../model/network/network';
+import type { PlacedData } from '../../model/network/placed-data';
 import { type Reach, reachOf, type Situation } from '../../model/network/reach';
 import type { Service } from '../../model/results/service';
 import type { Faults } from './faults';
@@ -15,6 +16,9 @@ interface Membership {
   readonly serving: readonly Node[];
 }
 
+/** Returns where PD puts the data in a cluster of these nodes. */
+export type PlacedDataOf = (members: readonly Node[]) => PlacedData | undefined;
+
 export class Reaches {
   /** The member that leads PD. It is unknown once that member has been silent. */
   private pdLeader: string | undefined;
@@ -25,6 +29,7 @@ export class Reaches {
   constructor(
     private readonly script: Script,
     private readonly faults: Faults,
+    private readonly placedData: PlacedDataOf,
   ) {
     this.pdLeader = pdLeaderAtStart(script);
     this.atStart = once(() => withNodes(script.start.network, script.start.nodes, pdLeaderAtStart(script)));
@@ -73,7 +78,14 @@ export class Reaches {
     const responding = new Set(serving);
     const silent = new Set(members.flatMap((node) => (responding.has(node) ? [] : node.id)));
     const { mix, forwarding } = cluster.requests;
-    return reachOf(withNodes(start.network, members, known.pdLeader), { ...known, silent, mix, forwarding });
+    const data = known.cuts.length > 0 ? this.placedData(members) : undefined;
+    return reachOf(withNodes(start.network, members, known.pdLeader), {
+      ...known,
+      silent,
+      mix,
+      forwarding,
+      data,
+    });
   }
 
   /** Returns the share of the application's requests that fail only until TiDB forwards them. */

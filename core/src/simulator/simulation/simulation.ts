@@ -13,9 +13,8 @@ import { awaitingDownStores, fail, heal } from './failures';
 import { levellingHotSpots } from './hot-spots';
 import { operating, progressOf } from './operations';
 import { Probes } from './probes';
-import type { ExpectedOutage } from './reweighting';
 import type { Script } from './script/script';
-import { type Progress, Stage } from './stage';
+import { type Judge, type Progress, Stage } from './stage';
 
 export interface SimulationRun {
   /** The final state of the simulation. */
@@ -57,9 +56,9 @@ export function* runningSimulation(
   script: Script,
   layout: Layout,
   maxMs: number,
-  expected: ExpectedOutage,
+  judge: Judge,
 ): Generator<number, Result<SimulationRun>> {
-  const stage = new Stage(script, layout, expected);
+  const stage = new Stage(script, layout, judge);
   const { queue, pd, world, writing } = stage;
   const operations = script.steps.flatMap((step) => (step.kind === 'do' ? [progressOf(step)] : []));
   const probes = new Probes(stage);

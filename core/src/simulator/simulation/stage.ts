@@ -28,7 +28,7 @@ import { Faults } from './faults';
 import { Gaps } from './gaps';
 import { Ledger } from './ledger';
 import { Pd } from './pd';
-import { Reaches, withPdAfterCuts } from './reaches';
+import { type PlacedDataOf, Reaches, withPdAfterCuts } from './reaches';
 import { RegionHistory } from './region-history';
 import { Replication } from './replication';
 import { type ExpectedOutage, Reweighting } from './reweighting';
@@ -139,6 +139,12 @@ export interface Recovery {
   emptied: number;
 }
 
+/** What a simulation asks the judge of losses, so that both give the same shares. */
+export interface Judge {
+  readonly expectedOutage: ExpectedOutage;
+  readonly placedData: PlacedDataOf;
+}
+
 export class Stage {
   readonly pd: Pd;
   readonly world: World;
@@ -173,7 +179,7 @@ export class Stage {
   constructor(
     readonly script: Script,
     layout: Layout,
-    expected: ExpectedOutage,
+    judge: Judge,
   ) {
     const { start, cluster, steps, seed } = script;
     this.pd = new Pd(cluster, layout, seed);
@@ -196,10 +202,10 @@ export class Stage {
         this.world.alive[storeIndex] === 1 ? [] : [node],
       ),
     );
-    this.reaches = new Reaches(script, this.faults);
+    this.reaches = new Reaches(script, this.faults, judge.placedData);
     this.ledger = new Ledger(this.world);
     this.pd.listeners.add((region, done, isRepair) => this.ledger.note(region, done, isRepair));
-    this.reweighting = new Reweighting(start, this.pd, this.ledger, expected);
+    this.reweighting = new Reweighting(start, this.pd, this.ledger, judge.expectedOutage);
     this.writing = writes && new WriteSteps(this, writes);
     this.gaps = new Gaps(cluster, seed);
     this.random = randomStream(seed, 'election');

@@ -130,7 +130,9 @@ describe('the edit `forwarding`', () => {
       const edit = before.verdict.next.find(({ when }) => when === 'beforehand')?.edit ?? '';
       const written = edited(files, edit);
       const after = simulated(written, `link=${link}`);
-      assert.deepEqual([before.outcome.status, after.outcome.status], ['failed', 'ok']);
+      assert.deepEqual([before.outcome.status, after.cut?.status], ['failed', 'ok']);
+      // Nothing is forwarded to the TiFlash of the manifests.
+      assert.equal(after.outcome.decidedBy ?? 'tiflash', 'tiflash');
       assert.equal(describedIn(written).requests.forwarding.size, 3);
       assert.deepEqual(edited(written, edit), written, 'a second time changes nothing');
     });

@@ -115,6 +115,24 @@ export class Copysets {
     return counted;
   }
 
+  /** Counts the Regions by the groups of their peers' stores. A group is one character, and a key has them sorted. */
+  countBy(groupOf: (store: number, isVoter: boolean) => string): Map<string, number> {
+    const { count, starts, stores, roles, regions } = this.columns;
+    const unsorted = new Map<string, number>();
+    for (let kind = 0; kind < count; kind++) {
+      let key = '';
+      for (let index = starts[kind] ?? 0; index < (starts[kind + 1] ?? 0); index++)
+        key += groupOf(stores[index] ?? -1, roles[index] !== peerRoleIndexes.learner);
+      unsorted.set(key, (unsorted.get(key) ?? 0) + (regions[kind] ?? 0));
+    }
+    const counts = new Map<string, number>();
+    for (const [key, number] of unsorted) {
+      const sorted = [...key].sort().join('');
+      counts.set(sorted, (counts.get(sorted) ?? 0) + number);
+    }
+    return counts;
+  }
+
   /** Returns the kinds that have peers in more than one group. */
   private kindsSharedBy(groups: readonly StoreGroup[]): ArrayLike<number> {
     const [first, second] = groups;

@@ -14,6 +14,9 @@ const messages = {
   noCompute: tr('No Compute Node is left to run analytical queries.'),
   noWrite: tr('Analytical queries need a Write Node for each Region, even though S3 has the files.'),
   noReplica: tr('Some data of TiFlash is out of reach.'),
+  behindCut: tr(
+    'A TiFlash must reach both the TiDB and the Regions’ leaders, and nothing is forwarded for it.',
+  ),
   otherNode: tr('Analytical queries go on, because another TiFlash has a replica of the same data.'),
   // A user of v7.5.0 saw them fail all the same. Source: pingcap/tiflash#8774.
   otherWrite: tr(
@@ -31,8 +34,10 @@ export interface Analytics {
 export function analyticsDuring(cluster: Description, period: Period): Analytics | undefined {
   const nodes = period.members.filter(({ role }) => role === 'tiflash');
   const lost = nodes.filter((node) => !period.serving.includes(node));
-  const state = lost.length === 0 ? 'unknown' : tiflashDuring(cluster, period);
-  if (state === 'unknown') return undefined;
+  const state = tiflashDuring(cluster, period);
+  if (state === 'fails' && tiflashDuring(cluster, { ...period, reach: undefined }) !== 'fails')
+    return { fails: true, sentence: message(messages.behindCut) };
+  if (state === 'unknown' || lost.length === 0) return undefined;
   const compute = nodes.filter(({ tiflashMode }) => tiflashMode === 'compute');
   const losesWrite = lost.some(({ tiflashMode }) => tiflashMode === 'write');
   const fails = state === 'fails';

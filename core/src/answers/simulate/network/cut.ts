@@ -20,6 +20,7 @@ import { cutTitle } from './title';
 const messages = {
   noFailover: tr('Nothing fails over, because every node is up and every Region keeps a majority.'),
   forwarded: tr('TiDB forwards its requests through followers, because enable-forwarding is on.'),
+  noProxy: tr('TiDB forwards only through a replica of the same Region, and some have none at a third site.'),
   unaffected: tr('The application’s TiDB still reaches every leader.'),
   applicationCutOff: tr(
     'The application is in {site}, which is cut off from the majority. Its nodes keep running.',
@@ -102,7 +103,11 @@ function explanationOf(reach: Reach, offline: number, isForwarded: boolean): Mes
       : situation.silent.size === 0
         ? [message(messages.noFailover)]
         : [];
-  return [...reason, ...balancer];
+  const lacksProxy = origins.some(
+    (origin) =>
+      origin.isUsed && origin.forwards && seats.some((seat) => reach.lossOf(origin, seat).leaders > 0),
+  );
+  return [...reason, ...(lacksProxy ? [message(messages.noProxy)] : []), ...balancer];
 }
 
 /**

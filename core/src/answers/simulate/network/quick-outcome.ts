@@ -7,6 +7,7 @@ import type { AnswerOutcome } from '../../../model/results/outcome';
 import { verdictOf } from '../../../model/results/verdict';
 import { pdLeaderAtStart, type Script } from '../../../simulator/simulation/script/script';
 import { siteReachesOf } from '../../cuts/site-reach';
+import { placedDataOf } from '../../judge/kinds/placed-data';
 import { cutTrouble } from './cut';
 
 /**
@@ -20,7 +21,15 @@ export function quickCutOutcome(script: Script): Unrendered<AnswerOutcome> | und
   const pdLeader = pdLeaderAtStart(script);
   const { mix, forwarding } = requests;
   const none = new Set<string>();
-  const situation = { cuts, silent: none, cutOff: none, pdLeader, mix, forwarding };
+  const situation = {
+    cuts,
+    silent: none,
+    cutOff: none,
+    pdLeader,
+    mix,
+    forwarding,
+    data: placedDataOf(script.start),
+  };
   const reach = reachOf(withNodes(network, nodes, pdLeader), situation);
   if (!isCutAffecting(reach) || reach.failing.high === 0 || reach.offline > 0 || reach.seats.length === 0)
     return undefined;

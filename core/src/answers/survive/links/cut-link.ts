@@ -1,11 +1,11 @@
 /** Judges what the cut of one link does to the application. A cut that isolates a site is the partition of that site. */
 
+import { withFields } from '../../../base/collections/lazy-fields';
 import { roleName } from '../../../base/facts/roles';
 import { type Message, message, tr } from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';
 import type { Unrendered } from '../../../base/messages/rendered';
 import { printShare } from '../../../base/units/print';
-import type { Description } from '../../../model/description/describe';
 import { asLikely, type FailedDomain } from '../../../model/description/failures/failed-domain';
 import { toFailureDomain } from '../../../model/description/failures/levels';
 import {
@@ -19,8 +19,11 @@ import { type Link, linkName } from '../../../model/network/links';
 import { isCutAffecting, type Reach, reachOf, reachStatus } from '../../../model/network/reach';
 import type { LinkSurvival } from '../../../model/results/network/link-survival';
 import { breachesBeforeRepair, worstBreachFirst } from '../../conditions/breaches';
+import { worstTiflash } from '../../conditions/tiflash';
 import { alsoFailing } from '../../cuts/site-reach';
+import { tiflashBehindCuts } from '../../cuts/tiflash';
 import { afterLoss, type Models } from '../../judge/after-loss';
+import { placedDataIn } from '../../judge/kinds/placed-data';
 
 export interface JudgedLink {
   readonly link: Link;
@@ -53,19 +56,23 @@ export function judgeLink(models: Models, down: readonly FailedDomain[], link: L
   const cuts = isolated.length === 0 ? [cutOfLink(cluster, link).cut] : [];
   const lost = isolated.map((domain) => toFailureDomain(byRole, domain));
   const after = afterLoss(models, lost, [lost], true);
-  // An overload or a lost TiFlash does not keep the service from returning.
-  const [breach] = breachesBeforeRepair(cluster, after)
-    .filter(({ what, status }) => status !== 'warning' && what !== 'load' && what !== 'tiflash')
-    .sort(worstBreachFirst);
-  const known = reachWith(cluster, cuts, down, isolated);
+  const known = reachWith(models, cuts, down, isolated);
   const reach = [...down, ...isolated].some(({ likely }) => likely)
     ? reachWith(
-        cluster,
+        models,
         cuts,
         down.map(asLikely),
         sideOfSites(cluster, sitesCutOffBy(cluster, [link], 'likely')).map(asLikely),
       )
     : known;
+  const tiflash = worstTiflash([after.tiflash, tiflashBehindCuts(cluster, byRole.tiflash, known)]);
+  const breaches = breachesBeforeRepair(cluster, withFields(after, { tiflash })).sort(worstBreachFirst);
+  // Service returns even if TiFlash or the load is in doubt.
+  const breach = breaches.find(
+    ({ what, status }) =>
+      status === 'failed' || (status === 'unknown' && what !== 'load' && what !== 'tiflash'),
+  );
+  const drawback = breaches.find(({ status }) => status === 'warning');
   const failing = alsoFailing(alsoFailing(reach.failing, reach.offline), after.quorums.offline);
   const judged = (status: LinkSurvival['status'], effect: Message, why?: Message): JudgedLink => ({
     link,
@@ -83,7 +90,8 @@ export function judgeLink(models: Models, down: readonly FailedDomain[], link: L
     });
     return judged('failed', why, why);
   }
-  if (breach === undefined && ofReach === 'ok') return judged('ok', message(messages.up));
+  if (breach === undefined && ofReach === 'ok')
+    return drawback ? judged('warning', drawback.why, drawback.why) : judged('ok', message(messages.up));
   const likely = failing.high > 0 ? messages.likelyFail : messages.likelyUp;
   return judged(
     'unknown',
@@ -95,17 +103,14 @@ export function judgeLink(models: Models, down: readonly FailedDomain[], link: L
   );
 }
 
-function reachWith(
-  { network, requests }: Description,
-  cuts: readonly Cut[],
-  down: Side,
-  isolated: Side,
-): Reach {
+function reachWith(models: Models, cuts: readonly Cut[], down: Side, isolated: Side): Reach {
+  const { network, requests } = models[0].cluster;
+  const data = cuts.length > 0 ? placedDataIn(models) : undefined;
   const idsIn = (side: Side) =>
     side.flatMap(({ nodes }) => nodes.flatMap(({ id, isDown }) => (isDown ? [] : id)));
   const stopped = new Set(idsIn(down));
   const cutOff = new Set(idsIn(isolated).filter((id) => !stopped.has(id)));
   const { mix, forwarding } = requests;
   const silent = new Set([...stopped, ...cutOff]);
-  return reachOf(network, { cuts, silent, cutOff, mix, forwarding, pdLeader: undefined });
+  return reachOf(network, { cuts, silent, cutOff, mix, forwarding, pdLeader: undefined, data });
 }

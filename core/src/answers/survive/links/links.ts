@@ -27,6 +27,11 @@ const messages = {
     ...tr('Queries keep failing if the link {link} is cut'),
     short: tr('Cannot lose one link'),
   },
+  but: {
+    ...tr('If the link {link} is cut, service returns, but {why}'),
+    short: tr('Cut link: with a drawback'),
+  },
+  butAlone: tr('Service returns, but {why}'),
   already: tr('Not safe even before a link is cut'),
   cannotTell: {
     ...tr('Cannot tell whether service returns if a link is cut'),
@@ -105,10 +110,19 @@ export function linkRequirement(
     const reason = paragraph([message(messages.cut, args), message(messages.noRoute)]);
     return answer({ answer: 'unsafe', sentence }, reason, trouble('failed', message(messages.fails, args)));
   }
+  const drawback = worst?.result.status === 'warning' ? worst : undefined;
   const why =
-    worst?.why ?? uncut.why ?? (main.cluster.hasUnnamedZones ? message(zonesAreAssumed) : undefined);
-  if (why === undefined)
-    return answer({ sentence: paragraph([message(messages.safe), ...notes]) }, message(messages.returns));
+    (drawback ? undefined : worst?.why) ??
+    uncut.why ??
+    (main.cluster.hasUnnamedZones ? message(zonesAreAssumed) : undefined);
+  if (why === undefined) {
+    const args = drawback && { link: linkTitle(drawback.link.between), why: drawback.why ?? '' };
+    return answer(
+      { sentence: paragraph([message(messages.safe), ...notes]) },
+      message(messages.returns),
+      args && trouble('warning', message(messages.but, args), message(messages.butAlone, args)),
+    );
+  }
   return answer(
     safetyOf({ ...uncut, answer: 'unknown', why, unproved: undefined, notes, unsafe, unknown }, question),
     message(messages.because, { why }),

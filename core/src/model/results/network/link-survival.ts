@@ -7,8 +7,11 @@ import type { Interval } from '../../../base/units/quantity';
 export interface LinkSurvival {
   /** The ends in alphabetical order, such as `east:west`. */
   readonly between: string;
-  /** `ok` if service returns by itself. `unknown` if the answer depends on a location that no file gives. */
-  readonly status: 'ok' | 'failed' | 'unknown';
+  /**
+   * `ok` if service returns by itself, and `warning` if it does with a drawback, such as TiFlash's queries failing.
+   * `unknown` if the answer depends on a location that no file gives.
+   */
+  readonly status: 'ok' | 'warning' | 'failed' | 'unknown';
   /** The share of the requests that keep failing, from the best to the worst place of PD's leader and of the schema's Region. */
   readonly failing: Interval;
   /** A few words for a table, such as `22 % or more of the queries fail`. */

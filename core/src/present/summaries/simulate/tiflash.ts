@@ -17,6 +17,7 @@ const messages = {
   fails: tr('queries fail'),
   failsUntilRepair: tr('queries fail until the repair has rebuilt their data'),
   noBucket: tr('no node reaches S3'),
+  behindCut: tr('the cut keeps them from some data'),
   unknown: tr('unknown'),
   unplaced: tr('the location of its nodes is unknown'),
   goOn: tr('queries go on'),
@@ -81,6 +82,10 @@ function tiflashState(result: SimulateResult): Reading | undefined {
   }
   // With guessed zones, the mark is only a question, although the queries fail in the simulation.
   if (status === 'warning' || remarksOf(result).some(({ id }) => id === 'tiflash')) {
+    if (result.cut && hitKinds.length === 0) {
+      const cause = message(messages.behindCut);
+      return { text: message(messages.fails), status, note: cause, large: large(few.fail, cause) };
+    }
     const isRebuilt =
       typeof result.repair?.endsMs === 'number' &&
       repairBlock(result) === undefined &&
