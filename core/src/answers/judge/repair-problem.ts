@@ -7,6 +7,7 @@ import { remembered } from '../../base/collections/remembered';
 import { type Message, message } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import type { Overflow } from '../../model/capacity/losses/overflow';
+import { settingAgainstRepair } from '../../model/capacity/losses/repair-way';
 import { type RepairRoom, roomAfter } from '../../model/capacity/room-after';
 import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
@@ -38,14 +39,12 @@ interface SimulatedRepair extends Pick<RefillResult, 'sharesMachine'> {
 }
 
 /** Returns the setting that stops all repair, or undefined if there is none. */
-export function repairStop({
-  view,
-}: Description): { readonly setting: string; readonly why: Message } | undefined {
-  const { haltScheduling, replicaScheduleLimit } = view.config.schedule;
-  if (haltScheduling) return { setting: 'halt-scheduling', why: message(plainReasons.halted) };
-  return replicaScheduleLimit === 0
-    ? { setting: 'replica-schedule-limit 0', why: message(plainReasons['replica-limit-zero']) }
-    : undefined;
+export function repairStop(
+  cluster: Description,
+): { readonly setting: string; readonly why: Message } | undefined {
+  const setting = settingAgainstRepair(cluster);
+  const reason = setting === 'halt-scheduling' ? 'halted' : 'replica-limit-zero';
+  return setting && { setting, why: message(plainReasons[reason]) };
 }
 
 /**

@@ -1,12 +1,14 @@
 /** Computes the load on the remaining nodes at the worst moment of a simulation. */
 
-import { cached, groupBy } from '../../base/collections/maps';
+import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { type Message, message, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import { atLowEnd } from '../../model/capacity/guesses';
 import { isHardLimit } from '../../model/capacity/hard-limits';
+import { settingAgainstRepair } from '../../model/capacity/losses/repair-way';
 import {
+  causeReader,
   overloadsByScope,
   servingLoad,
   usagesWithAllNodes,
@@ -46,7 +48,7 @@ export function peakLoadOf(ending: Ending, periods: readonly Period[] = ending.s
 export function workLoadOf(ending: Ending, periods: readonly Period[]): LoadResult[] {
   const { start, cluster } = ending.script;
   const peaksIn = (one: Description) =>
-    workPeaks([one, one === start ? cluster : atLowEnd(cluster)], ending.lastPeriod, periods).map((peak) => ({
+    workPeaks([one, one === start ? cluster : atLowEnd(cluster)], ending, periods).map((peak) => ({
       ...peak,
       at: peak.peak,
     }));
@@ -55,13 +57,7 @@ export function workLoadOf(ending: Ending, periods: readonly Period[]): LoadResu
 
 /** Returns the peaks that are at least busy, in the form of the judge. */
 export function busyPeaksOf(load: readonly LoadResult[]): Overload[] {
-  return busiestFirst(
-    load.map(({ before, atMs: _, peak, ...name }) => ({
-      ...name,
-      at: peak,
-      ...(peak === before && name.resource !== 'disk-space' && { dueTo: 'today' as const }),
-    })),
-  );
+  return busiestFirst(load.map(({ before: _, atMs: __, peak, ...name }) => ({ ...name, at: peak })));
 }
 
 /** Removes duplicate entries. They occur because components that share a machine each report that machine. */
@@ -77,48 +73,61 @@ function withoutDuplicates(entries: readonly LoadResult[]): LoadResult[] {
  */
 function workPeaks(
   [start, cluster]: readonly [Description, Description],
-  lastPeriod: Period,
+  ending: Ending,
   periods: readonly Period[],
 ): LoadResult[] {
   const startUsages = usagesWithAllNodes(start).filter(isHardLimit);
   if (startUsages.length === 0) return [];
-  const servingAtEnd = new Set(lastPeriod.serving);
-  const awaySince = new Map<Node, number>();
-  // Compute the use of the resources in each period.
-  const points = periods.map(({ tMs, members, serving }, index) => {
-    const up = new Set(serving);
-    for (const node of serving) awaySince.delete(node);
-    const untilMs = periods[index + 1]?.tMs ?? tMs;
-    // Find the nodes that are down now but will come back, and have been away for less than `max-store-down-time`. PD
-    // does not rebuild their copies, so `servingLoad` leaves the copies where they are.
-    const brieflyAway = members.filter(
-      (node) =>
-        !up.has(node) &&
-        servingAtEnd.has(node) &&
-        untilMs - cached(awaySince, node, () => tMs) < start.view.config.schedule.maxStoreDownMs,
-    );
-    return { tMs, usages: servingLoad(cluster, serving, brieflyAway) };
+  const points = periods.map((period) => {
+    const { tMs, serving } = period;
+    const usages = servingLoad(cluster, serving, rebuiltShareReader(ending, period));
+    return { tMs, usages, causeOf: causeReader(cluster, () => serving) };
   });
+  const isAnyAway = periods.some(({ serving, members }) => serving.length < members.length);
   return startUsages.flatMap((before) => {
     const { component, resource } = before;
-    const timeline = points.flatMap(({ tMs, usages }) =>
+    const timeline = points.flatMap(({ tMs, usages, causeOf }) =>
       usages
         .filter((usage) => usage.component === component && usage.resource === resource)
-        .map((usage) => ({ tMs, parts: overloadsByScope(usage) })),
+        .map((usage) => ({ tMs, causeOf, parts: overloadsByScope(usage) })),
     );
     const atStart = overloadsByScope(before);
     // The first of the parts is the whole component, and the last is its busiest node, machine or domain.
     const peakAt = (index: 0 | -1): LoadResult => {
       const partOf = (parts: typeof atStart) => parts.at(index) ?? parts[0];
-      const { tMs, parts } = timeline.reduce(
+      const { tMs, parts, causeOf } = timeline.reduce(
         (a, b) => (isBeyond(partOf(b.parts).at, partOf(a.parts).at) ? b : a),
-        { tMs: 0, parts: atStart },
+        { tMs: 0, parts: atStart, causeOf: causeReader(start, () => start.nodes) },
       );
       const { at, ...name } = partOf(parts);
-      return { ...name, before: partOf(atStart).at, peak: at, atMs: tMs };
+      return {
+        ...name,
+        before: partOf(atStart).at,
+        peak: at,
+        atMs: tMs,
+        ...(isAnyAway && causeOf(before, partOf(parts))),
+      };
     };
     const [whole, busiest] = [peakAt(0), peakAt(-1)];
     return isBeyond(busiest.peak, Math.max(busyShare, whole.peak)) ? [whole, busiest] : [whole];
+  });
+}
+
+/**
+ * Returns a function that gives the fraction of an absent node's replicas that PD has rebuilt by the end of a period. The
+ * last period lasts until the repair is over.
+ */
+function rebuiltShareReader({ script, stage: { periods } }: Ending, period: Period): (node: Node) => number {
+  const index = periods.indexOf(period);
+  const next = periods[index + 1];
+  if (next === undefined) return () => (settingAgainstRepair(period.settings) ? 0 : 1);
+  const members = new Set(period.members);
+  return remembered((node: Node) => {
+    if (!members.has(node)) return 1;
+    const store = script.cluster.stores.findIndex((one) => one.node.id === node.id);
+    const lastUp = periods.findLastIndex(({ serving }, at) => at < index && serving.includes(node));
+    const held = periods[lastUp + 1]?.peers[store] ?? 0;
+    return held === 0 ? 1 : Math.max(0, 1 - (next.peers[store] ?? 0) / held);
   });
 }
 

@@ -71,13 +71,15 @@ export const situationAllUp = remembered((fleet: Fleet) =>
 const afterFailures = remembered((fleet: Fleet) =>
   singleFailures(coarsenedFleet(fleet)).map((failure) => {
     const { survivors } = failure;
-    const situations = new Map<boolean, Situation>();
+    const situations = new Map<number, Situation>();
     // The ways differ only in whether two copies may share a machine.
     const sharesMachines = survivors.some(({ processes }) => processes.length > 1);
-    const situation = (way: RepairWay) =>
-      cached(situations, sharesMachines && way === 'anywhere', () =>
-        situationOf(fleet.rules, survivors, way),
+    const situation = (way: RepairWay, { subject }: Demand) => {
+      const { lowSpace } = diskLimitsOf(subject);
+      return cached(situations, sharesMachines && way === 'anywhere' ? -lowSpace : lowSpace, () =>
+        situationOf(fleet.rules, survivors, { way, lowSpace, before: () => situationAllUp(fleet) }),
       );
+    };
     return { ...failure, situation };
   }),
 );
@@ -188,14 +190,14 @@ function usageReader(
     return usagesIn(placed, diskLoads).map((usage) => ({ failure, isFirstTarget: true, ...usage }));
   };
   const after = (lost: ReturnType<typeof afterFailures>[number]): Shortfall[] => {
-    const { domain: failure, survivors, situation } = lost;
+    const { domain: failure, survivors } = lost;
+    const situation = lost.situation(way, demand);
     // In `situation`, the repair uses all free space. PD does that only after it has filled its first targets.
-    const usages = usagesIn(situation(way), failureLoads).map((usage) => ({ failure, ...usage }));
+    const usages = usagesIn(situation, failureLoads).map((usage) => ({ failure, ...usage }));
     const needsRoom = isRebuilt(fleet, lost, way);
-    if (needsRoom && way === 'in-place')
-      return [...usages, ...firstTargets(survivors, situation(way), failure)];
+    if (needsRoom && way === 'in-place') return [...usages, ...firstTargets(survivors, situation, failure)];
     return [
-      ...(needsRoom ? usagesIn(situation(way), diskLoads) : []).map((usage) => ({ failure, ...usage })),
+      ...(needsRoom ? usagesIn(situation, diskLoads) : []).map((usage) => ({ failure, ...usage })),
       ...usages.filter(({ resource }) => resource !== 'disk-space'),
     ];
   };
@@ -235,7 +237,7 @@ export function situationBehind(
 ): Situation {
   const after =
     failure === undefined ? undefined : afterFailures(fleet).findLast(({ domain }) => domain === failure);
-  const situation = after?.situation(way) ?? situationAllUp(fleet);
+  const situation = after?.situation(way, demand) ?? situationAllUp(fleet);
   if (!isFirstTarget) return situation;
   return placedSituation(
     fleet,
@@ -268,9 +270,10 @@ export function repairSituations(fleet: Fleet, demand: Demand, outlook: Outlook)
     withLogs(placedSituation(fleet, serving, situation, demand, diskLoads));
   const repaired = judgedFailures(fleet, demand)
     .filter((failure) => isRebuilt(fleet, failure, way))
-    .flatMap(({ survivors, situation }) =>
-      way === 'anywhere' ? [withLogs(situation(way))] : [situation(way), placed(survivors, situation(way))],
-    );
+    .flatMap((lost) => {
+      const after = lost.situation(way, demand);
+      return way === 'anywhere' ? [withLogs(after)] : [after, placed(lost.survivors, after)];
+    });
   if (repairableData(fleet.rules) === 'none')
     return repaired.map((one) =>
       one.map(({ group, shares }) => ({

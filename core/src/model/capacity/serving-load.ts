@@ -7,6 +7,7 @@
 
 import { cached } from '../../base/collections/maps';
 import { once, remembered } from '../../base/collections/remembered';
+import { sum } from '../../base/collections/sum';
 import type { GuessedLoad } from '../../base/facts/guessed-loads';
 import { isCompanion } from '../../base/facts/hardware';
 import { queryFactors } from '../../base/facts/query-costs';
@@ -27,9 +28,10 @@ import { fleetOf, groupsWith, nodeCount } from './fleet';
 import { atLowEnd, guessedLoadIn } from './guesses';
 import { delaysQueries, hardLimits, isHardLimit } from './hard-limits';
 import { exceedsAnyLimit } from './judge';
-import { repairWayOf } from './losses/repair-way';
+import { partlyRebuilt } from './losses/rebuilt-shares';
+import { repairWayOf, settingAgainstRepair } from './losses/repair-way';
 import { fleetWithOtherBytes } from './other-bytes';
-import { situationOf } from './shares';
+import { type Situation, situationOf } from './shares';
 import { isBeyond, type Load, loadsOf, type Usage, usagesOf } from './usage';
 
 const now: Outlook = { month: 0, end: 'mid' };
@@ -73,8 +75,8 @@ const loadsToday = remembered((cluster: Description): Record<'onDisks' | 'onHard
 });
 
 /**
- * Returns the use of disks and hard limits on the `serving` nodes. Nodes that are `away` do not serve, but keep their
- * copies. Any other node is lost, and its copies are rebuilt. The result omits:
+ * Returns the use of disks and hard limits on the `serving` nodes. `rebuiltShareOf` gives the fraction of another node's
+ * replicas that PD has rebuilt. By default that is all for which it has room. The result omits:
  * - PD;
  * - estimated load on guessed hardware, which cannot support a verdict;
  * - the companions, because the callers do not track their failures.
@@ -82,19 +84,11 @@ const loadsToday = remembered((cluster: Description): Record<'onDisks' | 'onHard
 export function servingLoad(
   cluster: Description,
   serving: readonly Node[],
-  away: readonly Node[] = [],
+  rebuiltShareOf: (node: Node) => number = () => (settingAgainstRepair(cluster) ? 0 : 1),
 ): Usage[] {
   const { onDisks, onHardLimits } = loadsToday(cluster);
   if (onDisks.length + onHardLimits.length === 0) return [];
-  const { groups, rules } = fleetWithOtherBytes(cluster);
-  const [servingGroups, awayGroups] = [groupsWith(groups, serving), groupsWith(groups, away)];
-  const isRepair = nodeCount([...servingGroups, ...awayGroups], 'tikv') < nodeCount(groups, 'tikv');
-  const situation = situationOf(
-    rules,
-    servingGroups,
-    isRepair ? repairWayOf(cluster.demand.subject) : undefined,
-    awayGroups,
-  );
+  const situation = situationWith(cluster, serving, rebuiltShareOf);
   return [...usagesOf(situation, onDisks), ...usagesOf(situation, onHardLimits).filter(isHardLimit)].filter(
     ({ component, isAssumed }) =>
       component !== 'pd' &&
@@ -102,6 +96,36 @@ export function servingLoad(
       (!isAssumed || cluster.demand.subject.shapes[roleOf(component)].cpuCores !== undefined),
   );
 }
+
+function situationWith(
+  cluster: Description,
+  serving: readonly Node[],
+  rebuiltShareOf: (node: Node) => number,
+): Situation {
+  const { groups, rules } = fleetWithOtherBytes(cluster);
+  const servingGroups = groupsWith(groups, serving);
+  const isServing = new Set(serving.map(({ id }) => id));
+  const absent = cluster.nodes.filter(({ id }) => !isServing.has(id));
+  const withAway = (away: readonly Node[]) => {
+    const awayGroups = groupsWith(groups, away);
+    const repair = {
+      way: repairWayOf(cluster.demand.subject),
+      lowSpace: diskLimitsOf(cluster).lowSpace,
+      before: () => situationWithAllNodes(cluster),
+    };
+    const isRepair = nodeCount([...servingGroups, ...awayGroups], 'tikv') < nodeCount(groups, 'tikv');
+    return situationOf(rules, servingGroups, isRepair ? repair : undefined, awayGroups);
+  };
+  const end = withAway(absent.filter((node) => rebuiltShareOf(node) === 0));
+  const underWay = absent.map(rebuiltShareOf).filter((share) => share > 0 && share < 1);
+  if (underWay.length === 0) return end;
+  const start = withAway(absent.filter((node) => rebuiltShareOf(node) < 1));
+  return partlyRebuilt(start, end, sum(underWay) / underWay.length);
+}
+
+const situationWithAllNodes = remembered(
+  (cluster: Description): Situation => situationWith(cluster, cluster.nodes, () => 0),
+);
 
 /** Returns `servingLoad` with all nodes up. */
 export const usagesWithAllNodes = remembered((cluster: Description) => servingLoad(cluster, cluster.nodes));
@@ -128,27 +152,40 @@ export function loadAfter(
   };
   return {
     busy: busiestFirst(
-      withStandings(cluster, (one) =>
-        hardUsagesWithout(one, lost).flatMap((usage) =>
-          lost.size > 0 ? withCauses(one, usage) : overloadsByScope(usage),
-        ),
-      ),
+      withStandings(cluster, (one) => {
+        const causeOf = causeReader(one, () => one.nodes.filter((node) => !lost.has(node)));
+        return hardUsagesWithout(one, lost).flatMap((usage) =>
+          overloadsByScope(usage).map((part) => ({ ...part, ...(lost.size > 0 && causeOf(usage, part)) })),
+        );
+      }),
     ),
     possiblyOverloadedRoles:
       overloadedRolesIn(cluster).length === 0 ? [] : overloadedRolesIn(atLowEnd(cluster)),
   };
 }
 
-/** Returns the uses after a loss, each with its cause unless that is the work of the lost nodes. */
-function withCauses(cluster: Description, usage: Usage): Overload[] {
-  const before = usagesWithAllNodes(cluster)
-    .filter(({ component, resource }) => component === usage.component && resource === usage.resource)
-    .flatMap(overloadsByScope);
-  return overloadsByScope(usage).map((one) =>
-    before.some(({ scope, at }) => scope === one.scope && Math.abs(at - one.at) < 1e-6)
-      ? { ...one, dueTo: 'today' }
-      : one,
-  );
+/** Returns a function that says why a part of a usage is busy on the `serving` nodes, unless they simply are fewer. */
+export function causeReader(
+  cluster: Description,
+  serving: () => readonly Node[],
+): (usage: Usage, part: Overload) => Pick<Overload, 'dueTo'> {
+  const withoutRepair = once(() => servingLoad(cluster, serving(), () => 0));
+  return ({ component, resource }, { scope, within, at }) => {
+    if (at < busyShare) return {};
+    const partsIn = (usages: readonly Usage[]) =>
+      usages
+        .filter((one) => one.component === component && one.resource === resource)
+        .flatMap(overloadsByScope);
+    if (
+      partsIn(usagesWithAllNodes(cluster)).some((one) => one.scope === scope && Math.abs(one.at - at) < 1e-6)
+    )
+      return { dueTo: 'today' };
+    if (within !== undefined) return { dueTo: 'application' };
+    const limit = at > 1 ? 1 : busyShare;
+    return component === 'tikv' && partsIn(withoutRepair()).every((one) => one.at < limit)
+      ? { dueTo: 'repair' }
+      : {};
+  };
 }
 
 /**

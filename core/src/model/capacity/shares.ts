@@ -30,7 +30,20 @@ export interface Share {
 }
 
 /** The serving machines in groups of equal ones. Each group comes with the shares of its processes. */
-export type Situation = readonly { readonly group: Group; readonly shares: readonly Share[] }[];
+export type Situation = readonly {
+  readonly group: Group;
+  readonly shares: readonly Share[];
+  /** Set after a loss. The shares are then those of a complete repair, and `withinRoom` limits them. */
+  readonly repair?: Repair | undefined;
+}[];
+
+export interface Repair {
+  readonly way: RepairWay;
+  /** The fill at which PD stops adding replicas to a disk. */
+  readonly lowSpace: number;
+  /** Returns the situation with all nodes up. */
+  readonly before: () => Situation;
+}
 
 /**
  * Places the data on the `serving` machines. `repair` is set if other machines have failed, and PD may use all free
@@ -39,7 +52,7 @@ export type Situation = readonly { readonly group: Group; readonly shares: reado
 export function situationOf(
   rules: readonly CopyRule[],
   serving: readonly Group[],
-  repair?: RepairWay,
+  repair?: Repair,
   away: readonly Group[] = [],
 ): Situation {
   const servingStores = storesIn(serving);
@@ -49,7 +62,7 @@ export function situationOf(
     spreadCopies(stores, rules, {
       byDisk,
       isCrowded,
-      separatesMachines: isCrowded && repair !== 'anywhere',
+      separatesMachines: isCrowded && repair?.way !== 'anywhere',
     }).slice(0, servingStores.length);
   const distinctDiskWeights = new Set<number>();
   for (const { process: machineProcess } of stores)
@@ -63,6 +76,7 @@ export function situationOf(
   let [serial, nextStoreIndex] = [0, 0];
   return serving.map((group) => ({
     group,
+    repair,
     shares: group.processes.map((machineProcess) => {
       // A process that is not a store gets an index past the end, so all its shares are 0.
       const storeIndex = mayHoldCopies(machineProcess) ? nextStoreIndex++ : servingStores.length;

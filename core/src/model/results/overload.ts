@@ -25,8 +25,13 @@ export interface Overload extends LoadScope {
   readonly at: number;
   /** Set if the resource is overloaded, or busy, only by a guess. */
   readonly guess?: GuessedOverload;
-  /** `today` if the loss adds nothing to the use. */
-  readonly dueTo?: 'today';
+  /**
+   * Set unless the cause is simply that fewer nodes do the work:
+   * - `today`: the loss adds nothing to the use.
+   * - `application`: the application stays with the TiDB that are left at its location.
+   * - `repair`: the use passes its limit only with the replicas that PD rebuilds on these stores.
+   */
+  readonly dueTo?: 'today' | 'application' | 'repair';
 }
 
 /** A guess with the used fractions at its two ends. Other files have no high end. */
@@ -46,6 +51,8 @@ export const busyShare = 0.8;
 const messages = {
   needs: tr('{scope} needs {at} of its {resource}'),
   today: tr('{scope} needs {at} of its {resource}, as it does with all nodes up'),
+  application: tr('{scope} needs {at} of its {resource}, because the application uses no other'),
+  repair: tr('{scope} needs {at} of its {resource} once PD has rebuilt the replicas there'),
   inDomain: tr('{role} in {domain}'),
 };
 

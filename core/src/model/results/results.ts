@@ -319,7 +319,7 @@ export interface ExpectationResult {
 }
 
 /** The use of a resource, as fractions of the serving nodes' capacity: `before` the failure, and at its `peak` at `atMs`. */
-export interface LoadResult extends LoadScope {
+export interface LoadResult extends LoadScope, Pick<Overload, 'dueTo'> {
   readonly resource: Resource;
   readonly before: number;
   readonly peak: number;

@@ -36,6 +36,18 @@ export const repairableData = remembered((rules: readonly CopyRule[]): 'all' | '
   return keepQuorum.some(Boolean) || classes.flat().some(({ role }) => role === 'learner') ? 'some' : 'none';
 });
 
+/** Returns the setting that keeps PD from all repair, if there is one. */
+export function settingAgainstRepair({
+  view,
+}: Description): 'halt-scheduling' | 'replica-schedule-limit 0' | undefined {
+  const { haltScheduling, replicaScheduleLimit } = view.config.schedule;
+  return haltScheduling
+    ? 'halt-scheduling'
+    : replicaScheduleLimit === 0
+      ? 'replica-schedule-limit 0'
+      : undefined;
+}
+
 /**
  * Returns true for the versions of PD that wait for room in the best zone. Later ones drop the full stores before they
  * rank the rest by isolation. Source: tikv/pd checker/replica_strategy.go, SelectStoreToAdd.

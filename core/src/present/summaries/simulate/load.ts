@@ -26,6 +26,7 @@ const messages = {
   takesOver: tr(
     '{scope} uses {before} of its {resource} even with all nodes up, and fewer nodes must now do the same work.',
   ),
+  rebuilds: tr('PD rebuilds the missing replicas on {scope}, which must then take their writes too.'),
   lacks: tr('The load needs more {resource} than {scope} has.'),
   tooFull: tr(
     'A store refuses writes when its disk is full, and too few other replicas are left to take them.',
@@ -61,13 +62,14 @@ export function loadStatements(result: SimulateResult): Statement[] {
   const isNearlyFull = (disk?.peak ?? 0) > busyShare;
   const namesDisk =
     disk !== busiest && !writes && (isNearlyFull || operations.some(({ bytes }) => bytes > 0));
-  const overload = ({ resource, before, peak, ...name }: LoadResult) => {
+  const overload = ({ resource, before, peak, dueTo, ...name }: LoadResult) => {
     const args = {
       scope: loadName(name),
       resource: message(resourceNames[resource]),
       before: printShare(before),
     };
     if (resource === 'disk-space') return outcome.status === 'failed' && message(messages.tooFull);
+    if (dueTo === 'repair') return message(messages.rebuilds, args);
     if (failure !== '' && peak > before) return message(messages.takesOver, args);
     return peak > 1 && message(messages.lacks, args);
   };
