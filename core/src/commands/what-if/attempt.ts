@@ -8,10 +8,10 @@ import { orderStep, type RemedyStep } from '../../generate/what-if/remedy-steps'
 import { withControlEdits } from '../../generate/what-if/rewrite';
 import type { Proposal } from '../../workspace/proposal/proposal';
 
-/** A proposal with the steps that led to it. `addsNodes` marks the step of an order. */
+/** A proposal with the steps that led to it. */
 export interface Attempt {
   readonly proposal: Proposal;
-  readonly steps: readonly (RemedyStep & { readonly addsNodes?: true })[];
+  readonly steps: readonly RemedyStep[];
 }
 
 /** Returns the number of nodes that the orders add. */
@@ -19,21 +19,14 @@ export const addedNodes = (orders: readonly Order[]) =>
   sum(orders.map(({ count, present }) => count.mid - present));
 
 /** Returns the attempt after one more step, or undefined if there is no step or the files cannot take it. */
-export function withStep(
-  { proposal, steps }: Attempt,
-  step: RemedyStep | undefined,
-  addsNodes?: true,
-): Attempt | undefined {
+export function withStep({ proposal, steps }: Attempt, step: RemedyStep | undefined): Attempt | undefined {
   const next = step && withControlEdits(proposal, step.edits);
   if (step === undefined || !next?.ok || newError(proposal, next.result) !== undefined) return undefined;
-  return {
-    proposal: next.result,
-    steps: [...steps, { ...step, ...(addsNodes && { addsNodes }) }],
-  };
+  return { proposal: next.result, steps: [...steps, step] };
 }
 
 /** Returns the attempt with the nodes of these orders, or undefined if they cannot be tried. */
 export function withOrders(attempt: Attempt, orders: readonly Order[]): Attempt | undefined {
   if (addedNodes(orders) > maxTriedNodes || orders.some(({ costsQuorum }) => costsQuorum)) return undefined;
-  return orders.length === 0 ? attempt : withStep(attempt, orderStep(attempt.proposal, orders), true);
+  return orders.length === 0 ? attempt : withStep(attempt, orderStep(attempt.proposal, orders));
 }

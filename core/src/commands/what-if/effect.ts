@@ -5,7 +5,7 @@ import { loadReasons } from '../../answers/size/arithmetic/load-reasons';
 import { capacityConditions, lacksCapacity } from '../../answers/size/outcome';
 import { followsHardware } from '../../answers/size/prices/bill';
 import { boughtIn, purchasesOf } from '../../answers/size/prices/purchases';
-import { deliveriesOf } from '../../answers/size/schedule/deliveries';
+import { deliveriesOf, givesNodesBack } from '../../answers/size/schedule/deliveries';
 import { periodOf } from '../../answers/size/schedule/period';
 import { ordersOf } from '../../answers/size/verdict/accepted-orders';
 import { lazyFields, withFields } from '../../base/collections/lazy-fields';
@@ -84,9 +84,7 @@ export function effectOf(
         language,
       ),
   });
-  // Only the end of an event gives nodes back.
-  const hasEnd = to.demand.forecast.queries.events.some(({ lastDay }) => Number.isFinite(lastDay));
-  const brief = hasEnd ? slow.purchases.filter(({ costInAll }) => costInAll !== undefined) : [];
+  const brief = givesNodesBack(to) ? slow.purchases.filter(({ costInAll }) => costInAll !== undefined) : [];
   const total = (cost: 'costInAll' | 'costPerMonth') => sum(brief.map((one) => one[cost] ?? 0));
   const knowsUse = knowsData || knowsQueries || Object.keys(proposal.plan?.observed ?? {}).length > 0;
   const figures = {

@@ -2,7 +2,15 @@
 
 import { lastsFor, type Remedy, type RemedyKind, remedyKinds } from '../../model/results/remedy';
 
-export const priceOf = ({ costPerMonth, costOnce }: Remedy) => costOnce ?? costPerMonth ?? Number.MAX_VALUE;
+/** Spreads a cost that is paid once over the `horizon` months that are planned. */
+export const monthlyShareOf = (cost: number, horizon: number) => cost / Math.max(1, horizon);
+
+/** Returns the mean monthly cost of a remedy within `horizon` months. Nodes that are given back count only for their days. */
+export function priceOf({ costPerMonth, costOnce, temporary }: Remedy, horizon: number): number {
+  if (costPerMonth === null && costOnce === undefined) return Number.MAX_VALUE;
+  const once = (costOnce ?? 0) + (temporary?.costInAll ?? 0);
+  return (costPerMonth ?? 0) - (temporary?.costPerMonth ?? 0) + monthlyShareOf(once, horizon);
+}
 
 /**
  * Returns those that leave the fewest proven shortages, the cheapest first and `objective` last. A remedy is left out
@@ -10,13 +18,18 @@ export const priceOf = ({ costPerMonth, costOnce }: Remedy) => costOnce ?? costP
  */
 export function offeredRemedies<Tried extends { readonly remedy: Remedy; readonly provenRemains: number }>(
   all: readonly Tried[],
+  horizon: number,
 ): Tried[] {
   const fewestRemains = Math.min(...all.map(({ provenRemains }) => provenRemains));
   const complete = all.filter(({ provenRemains }) => provenRemains === fewestRemains);
   const nodes = complete.find(({ remedy }) => remedy.kind === 'nodes')?.remedy;
-  const costOfNodes = nodes?.isOutOfProportion ? undefined : nodes?.costPerMonth;
-  const savesNothing = ({ costPerMonth: cost, remains }: Remedy) =>
-    Boolean(cost && costOfNodes && cost >= costOfNodes) && remains.length >= (nodes?.remains.length ?? 0);
+  const price = (remedy: Remedy) => priceOf(remedy, horizon);
+  const savesNothing = (remedy: Remedy) =>
+    nodes !== undefined &&
+    !nodes.isOutOfProportion &&
+    Boolean(remedy.costPerMonth && nodes.costPerMonth) &&
+    price(remedy) >= price(nodes) &&
+    remedy.remains.length >= nodes.remains.length;
   return complete
     .filter(
       ({ remedy }) =>
@@ -27,13 +40,13 @@ export function offeredRemedies<Tried extends { readonly remedy: Remedy; readonl
       ({ remedy: a }, { remedy: b }) =>
         Number(a.kind === 'objective') - Number(b.kind === 'objective') ||
         a.remains.length - b.remains.length ||
-        priceOf(a) - priceOf(b) ||
+        price(a) - price(b) ||
         remedyKinds.indexOf(a.kind) - remedyKinds.indexOf(b.kind),
     );
 }
 
-/** Nobody multiplies the nodes by more than this if something else does as well. */
-export const maxGrowthFactor = 3;
+/** Returns true if `count` more than triples the `present` nodes. Nobody does that if something else does as well. */
+export const isOutOfProportion = (present: number, count: number) => present > 0 && count > 3 * present;
 
 /**
  * Returns the cheapest of the `offered` remedies that lasts for `horizon` months, or else the one that lasts longest. It

@@ -3,48 +3,27 @@
  * offered only if `size` then finds no shortage that another remedy would end. So the price and the date are those that the edited files give.
  */
 
-import { poolShortageOf } from '../../answers/size/memory/pools';
-import { proposedOrdersOf } from '../../answers/size/needs';
-import type { Order } from '../../answers/size/order';
-import { noCountTrouble } from '../../answers/size/out-of-reach';
-import { isLackOfCapacity, isShortage } from '../../answers/size/outcome';
+import { isLackOfCapacity } from '../../answers/size/outcome';
 import { trialSize } from '../../answers/size/quick-size';
-import { ordersOf } from '../../answers/size/verdict/accepted-orders';
-import { relievesDisk } from '../../answers/size/verdict/disks';
 import { withFields } from '../../base/collections/lazy-fields';
-import { groupBy } from '../../base/collections/maps';
+import { once, remembered } from '../../base/collections/remembered';
 import { localized, type Message, message, render, tr, type Wording } from '../../base/messages/message';
 import { asClause, listOf, paragraph } from '../../base/messages/punctuation';
 import { rendered, unpublished } from '../../base/messages/rendered';
 import { clusterErrors } from '../../check/analyse';
-import { capacityStep, mergeStep, spaceStep } from '../../generate/what-if/default-steps';
-import { fasterDisksStep } from '../../generate/what-if/faster-disks';
-import {
-  cacheStep,
-  isolationStep,
-  poolStep,
-  preferencesStep,
-  type RemedyStep,
-  replaceStep,
-  type Upgrade,
-  upgradeSteps,
-} from '../../generate/what-if/remedy-steps';
 import { horizonOf } from '../../input/formats/plan/period';
 import { isTrialCluster } from '../../input/formats/plan/trial-cluster';
-import { budgetsOf } from '../../model/budgets/budgets';
-import { rolesShortOfMemory } from '../../model/budgets/memory/observed';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { type Condition, markOf } from '../../model/results/outcome';
 import type { Remedy, RemedyKind } from '../../model/results/remedy';
-import type { Component } from '../../model/results/resource';
 import type { QuickSizeResult } from '../../model/results/size-result';
 import { isWorse } from '../../model/results/verdict';
-import { roleOf } from '../../model/sizing/components';
 import { lackOfNodes } from '../../workspace/kubectl/grown-pools';
 import type { OpenedCluster, Proposal } from '../../workspace/proposal/proposal';
-import { type Attempt, addedNodes, withOrders, withStep } from './attempt';
+import { type Attempt, addedNodes, withOrders } from './attempt';
+import { Cures } from './cures';
 import { type Effect, effectOf, type RemedyOptions } from './effect';
-import { maxGrowthFactor, priceOf } from './offered-remedies';
+import { isOutOfProportion, priceOf } from './offered-remedies';
 
 const messages = {
   remains: tr('Regionwise tried more nodes and larger nodes, but this problem remains: {reason}.'),
@@ -69,7 +48,6 @@ export interface TriedRemedy {
 }
 
 export const described = ({ cluster, plan }: OpenedCluster) => describeCluster(cluster, plan);
-const holdsData = (component: Component) => component === 'tikv' || roleOf(component) === 'tiflash';
 
 /** Why an attempt is no remedy. `what` is the condition that it leaves. */
 export interface Obstacle {
@@ -85,11 +63,9 @@ export function titleOf(clauses: readonly Message[]): Message {
 }
 
 /** Words some steps of a remedy. `cautions` stand before their drawbacks. */
-function wordsOf(kind: RemedyKind, steps: Attempt['steps'], cautions: readonly Wording[]) {
+function wordsOf(steps: Attempt['steps'], cautions: readonly Wording[]) {
   const settings = steps.flatMap((step) => step.settings ?? []);
-  const drawbacks = steps
-    .filter(({ addsNodes }) => !addsNodes || kind === 'nodes')
-    .flatMap(({ drawback }) => drawback ?? []);
+  const drawbacks = steps.flatMap(({ drawback }) => drawback ?? []);
   return {
     title: titleOf(steps.map(({ title }) => title)),
     ...(settings.length > 0 && { settings: paragraph(settings) }),
@@ -100,52 +76,74 @@ function wordsOf(kind: RemedyKind, steps: Attempt['steps'], cautions: readonly W
 export class RemedySearch {
   /** Why the last attempt that was judged is no remedy. */
   obstacle: Obstacle;
-  private readonly unchanged: Attempt;
+  private readonly cures: Cures;
+  private readonly described: (proposal: Proposal) => Description;
+  private readonly nodes = once(() => this.judged('nodes', this.cures.unchanged));
+  private readonly setting = once(() => this.completed('setting', this.cures.setting()));
+  /** The mix and the option in which every machine grows are often the same attempt. */
+  private readonly withMachines = remembered((attempt: Attempt) => this.completed('machines', attempt));
   private readonly horizon: number;
 
   constructor(
     private readonly start: Proposal,
     /** The cluster of `start`, perhaps with a dump of its stores. */
-    private readonly today: Description,
+    today: Description,
     private readonly before: QuickSizeResult,
     private readonly options: RemedyOptions,
   ) {
     this.horizon = options.horizon ?? horizonOf(start.plan);
     this.obstacle = before.needs.some(({ short }) => short) ? { why: message(messages.untried) } : {};
-    this.unchanged = { proposal: start, steps: [] };
+    this.described = (proposal) => (proposal === start ? today : described(proposal));
+    this.cures = new Cures(start, this.described, before, this.horizon);
   }
 
   /** Returns the remedy of a kind. If it leaves a shortage of memory, it also lowers the caches. */
   tried(kind: RemedyKind): TriedRemedy | undefined {
-    if (kind === 'nodes') return this.judged(kind, this.unchanged);
-    const attempt = this[kind]();
-    return kind === 'machines' && this.lacksDiskSpeed()
-      ? this.forDiskSpeed(attempt)
-      : this.completed(kind, attempt);
+    return kind === 'objective' ? this.completed(kind, this.cures.objective()) : this[kind]();
   }
 
   /**
-   * Returns the attempt with faster disks or with more memory. The one that leaves less undone wins, then the cheaper,
-   * then the one that adds fewer nodes. On a tie the disks win, because the effect of memory is only estimated.
+   * Returns the mix of the cheapest cures, if it changes a machine. Otherwise the other kinds have the cheapest cures
+   * already, and this one is their alternative in which every machine grows. That also stands in for a mix that fails.
+   */
+  private machines(): TriedRemedy | undefined {
+    const { cures } = this;
+    const mix = cures.cheapestMix(this.setting() !== undefined);
+    const speedsUp =
+      cures.weighsMachines(mix, 'tikv') &&
+      cures.forDiskSpeed(mix).some((way) => way && cures.beatsNodes(way, mix, 'tikv'));
+    const isUpgrade = mix.steps.some(({ changes }) => changes.some(({ key }) => key.startsWith('hardware.')));
+    const mixed = speedsUp ? this.forDiskSpeed(mix) : isUpgrade ? this.withMachines(mix) : undefined;
+    if (mixed?.remedy.remains.length === 0) return mixed;
+    const larger = cures.largerMachines();
+    const nodes = this.nodes()?.remedy;
+    const nodesWillDo =
+      nodes?.remains.length === 0 && !nodes.isOutOfProportion && Boolean(nodes.costPerMonth);
+    const ways = [larger, ...cures.forDiskSpeed(larger)];
+    if (nodesWillDo && ways.every((way) => !way || cures.savesNothing(way))) return mixed;
+    const whole = this.forDiskSpeed(larger);
+    return mixed && !(whole && whole.remedy.remains.length < mixed.remedy.remains.length) ? mixed : whole;
+  }
+
+  /**
+   * Completes an attempt, with faster disks or with more memory if the disks are too slow. The one that leaves less undone
+   * wins, then the cheaper, then the one that adds fewer nodes. On a tie the disks win, because the effect of memory is
+   * only estimated.
    */
   private forDiskSpeed(start: Attempt): TriedRemedy | undefined {
-    const ways = [
-      this.best(start, [() => fasterDisksStep(start.proposal, this.horizon)]),
-      this.best(start, upgradeSteps(start.proposal, 'tikv', 'memory')),
-    ];
-    const [disks, memory] = ways.map((way) => {
-      const tried = way === start ? undefined : this.completed('machines', way);
-      return tried && { ...tried, added: addedNodes(this.shortOrders(way.proposal)) };
+    const [disks, memory] = this.cures.forDiskSpeed(start).map((way) => {
+      const tried = way && this.withMachines(way);
+      return tried && { ...tried, added: addedNodes(this.cures.shortfall(way).orders) };
     });
     const [chosen, other] = [disks ?? [], memory ?? []]
       .flat()
       .sort(
         (a, b) =>
           a.remedy.remains.length - b.remedy.remains.length ||
-          priceOf(a.remedy) - priceOf(b.remedy) ||
+          priceOf(a.remedy, this.horizon) - priceOf(b.remedy, this.horizon) ||
           a.added - b.added,
       );
-    if (chosen === undefined) return this.completed('machines', start);
+    if (chosen === undefined) return this.withMachines(start);
     const { remedy } = chosen;
     const drawback = message(other ? messages.instead : disks ? messages.noMemory : messages.noDisks, {
       drawback: remedy.drawback,
@@ -159,101 +157,23 @@ export class RemedySearch {
     if (attempt.steps.length === 0) return undefined;
     const first = this.judged(kind, attempt);
     const isComplete = first?.remedy.remains.length === 0;
-    const withCaches = isComplete || kind === 'setting' ? attempt : this.withCaches(attempt);
+    const withCaches = isComplete || kind === 'setting' ? attempt : this.cures.withCaches(attempt);
     return (withCaches === attempt ? undefined : this.judged(kind, withCaches)) ?? first;
-  }
-
-  private withCaches(attempt: Attempt): Attempt {
-    const step = markOf(this.before, 'memory') === undefined ? undefined : cacheStep(attempt.proposal);
-    return withStep(attempt, step) ?? attempt;
-  }
-
-  private setting(): Attempt {
-    // A setting that causes the shortage comes first, because the other steps may not be needed without it.
-    const withDefaults = [mergeStep, ...(this.lacksDisks() ? [capacityStep, spaceStep] : [])].reduce(
-      (attempt, stepOf) => {
-        const step = stepOf(attempt.proposal);
-        return step ? this.best(attempt, [() => step]) : attempt;
-      },
-      this.unchanged,
-    );
-    const withLimits = this.withCaches(withDefaults);
-    const withCaches = withStep(withLimits, poolStep(withLimits.proposal, this.horizon)) ?? withLimits;
-    const costsQuorum = this.before.needs.some((need) => need.costsQuorum);
-    const attempt = (costsQuorum && withStep(withCaches, preferencesStep(withCaches.proposal))) || withCaches;
-    return this.lacksDisks() ? this.best(attempt, [() => isolationStep(attempt.proposal)]) : attempt;
-  }
-
-  private objective(): Attempt {
-    return this.lacksDisks() ? this.best(this.unchanged, [() => replaceStep]) : this.unchanged;
-  }
-
-  private machines(): Attempt {
-    const { needs, budgets } = this.before;
-    const scarce = [
-      ...needs.flatMap(({ component, because, short }): [Component, Upgrade][] => {
-        const resource = because === 'disk-space' ? 'disk' : because;
-        return short && (resource === 'disk' || resource === 'cpu' || resource === 'memory')
-          ? [[component, resource]]
-          : [];
-      }),
-      ...budgets.flatMap(({ status, resource, components }): [Component, Upgrade][] =>
-        isShortage(status) &&
-        resource !== 's3' &&
-        (resource !== 'disk' || components.some(holdsData) || needs.every(({ short }) => !short))
-          ? components.map((component) => [component, resource])
-          : [],
-      ),
-      ...this.smallMachines(this.start),
-      ...this.shortOfMemory(this.start).map((role): [Component, Upgrade] => [role, 'memory']),
-    ];
-    return this.upgraded(this.unchanged, scarce);
-  }
-
-  /**
-   * Upgrades what no new node relieves: the disks without data, and PD's cores. This comes after the order, because
-   * Prometheus needs more room for more stores.
-   */
-  private withOtherUpgrades(attempt: Attempt): Attempt {
-    const scarce = budgetsOf(this.described(attempt.proposal), this.horizon).flatMap(
-      ({ status, resource, components }): [Component, Upgrade][] =>
-        resource === 'disk' && isShortage(status) && !components.some(holdsData)
-          ? components.map((component) => [component, resource])
-          : [],
-    );
-    return this.upgraded(attempt, [...scarce, ...this.smallMachines(attempt.proposal)]);
-  }
-
-  private smallMachines(proposal: Proposal): [Component, Upgrade][] {
-    return proposedOrdersOf(this.described(proposal), this.horizon).flatMap(
-      ({ component, larger }): [Component, Upgrade][] => (larger ? [[component, 'cpu']] : []),
-    );
-  }
-
-  /** Returns the attempt with the smallest useful upgrade of each scarce resource. */
-  private upgraded(start: Attempt, scarce: readonly [Component, Upgrade][]): Attempt {
-    return [
-      ...groupBy(scarce, ([component, resource]) => `${roleOf(component)} ${resource}`).values(),
-    ].reduce(
-      (attempt, [[component, resource]]) =>
-        this.best(attempt, upgradeSteps(attempt.proposal, roleOf(component), resource)),
-      start,
-    );
   }
 
   /** Adds the nodes that an attempt still needs. Returns its remedy, or undefined if the result is not good enough. */
   private judged(kind: RemedyKind, withoutNodes: Attempt): TriedRemedy | undefined {
-    const orders = this.shortOrders(withoutNodes.proposal);
+    const orders = this.cures.shortfall(withoutNodes).orders;
     const ordered = withOrders(withoutNodes, orders);
     // More stores end a trial, and the cluster then needs spare TiDB and PD too.
     const isTrial = isTrialCluster(this.start.cluster, this.start.plan);
-    const spares = ordered && isTrial ? this.shortOrders(ordered.proposal) : [];
+    const spares = ordered && isTrial ? this.cures.shortfall(ordered).orders : [];
     const newOrders = spares.filter((spare) =>
       orders.every(({ component }) => component !== spare.component),
     );
     const withNodes = newOrders.length > 0 ? withOrders(withoutNodes, [...orders, ...newOrders]) : ordered;
     if (withNodes === undefined || withNodes.steps.length === 0) return undefined;
-    const attempt = this.withOtherUpgrades(withNodes);
+    const attempt = this.cures.withUnavoidable(withNodes);
     const { proposal } = attempt;
     const after = trialSize(described(proposal), this.options);
     // While nodes are missing, `size` judges neither the objectives nor a guessed or missing load. A condition that only
@@ -293,8 +213,7 @@ export class RemedySearch {
     const effect = effectOf(proposal, this.before, after, this.options, this.described(withoutNodes));
     const multiplies = after.needs.some(({ component, present }) =>
       this.before.needs.some(
-        (need) =>
-          need.component === component && need.present > 0 && present > maxGrowthFactor * need.present,
+        (need) => need.component === component && isOutOfProportion(need.present, present),
       ),
     );
     // Survival preferences keep apart only the replicas of one rule, so they may not secure the quorum.
@@ -310,82 +229,16 @@ export class RemedySearch {
     const rest = steps.filter(({ fitsMemory }) => !fitsMemory);
     const remedy = {
       kind,
-      ...wordsOf(kind, steps, cautions),
+      ...wordsOf(steps, cautions),
       changes: steps.flatMap(({ changes }) => changes),
       ...(multiplies && { isOutOfProportion: true as const }),
       ...(steps.some(({ givesUpSafety }) => givesUpSafety) && { givesUpSafety: true as const }),
       ...(memory.length > 0 &&
         rest.length > 0 && {
-          [unpublished]: { memory: wordsOf(kind, memory, []), rest: wordsOf(kind, rest, cautions) },
+          [unpublished]: { memory: wordsOf(memory, []), rest: wordsOf(rest, cautions) },
         }),
       remains: after.outcome.conditions.filter(isLackOfCapacity).map(({ reason = '' }) => reason),
     };
     return withFields(rendered<Omit<Remedy, keyof Effect>>(remedy, language), effect);
-  }
-
-  /** Returns the attempt with the first of the steps that leaves least to do, or unchanged if no step helps. */
-  private best(attempt: Attempt, steps: readonly (() => RemedyStep | undefined)[]): Attempt {
-    let [best, least] = [attempt, this.shortfallOf(attempt.proposal)];
-    for (const step of steps) {
-      const next = least > 0 ? withStep(attempt, step()) : undefined;
-      const shortfall = next ? this.shortfallOf(next.proposal) : least;
-      if (next !== undefined && shortfall < least) [best, least] = [next, shortfall];
-    }
-    return best;
-  }
-
-  /** Counts what a proposal still lacks: the missing nodes, and the machines that are too small although no node is missing. */
-  private shortfallOf(proposal: Proposal): number {
-    if (noCountTrouble(this.described(proposal), this.horizon) !== undefined) return Number.MAX_VALUE;
-    const orders = this.shortOrders(proposal);
-    const smallParts = budgetsOf(this.described(proposal), this.horizon).filter(
-      ({ status, resource, components }) =>
-        isShortage(status) &&
-        (resource === 'memory' ||
-          !relievesDisk(
-            orders.map(({ component }) => component),
-            components,
-          )),
-    );
-    return (
-      addedNodes(orders) +
-      smallParts.length +
-      this.smallMachines(proposal).length +
-      this.shortOfMemory(proposal).length
-    );
-  }
-
-  private described(proposal: Proposal): Description {
-    return proposal === this.start ? this.today : described(proposal);
-  }
-
-  /** Returns the roles whose memory is short by a measurement, or for the connections, although their budgets hold. */
-  private shortOfMemory(proposal: Proposal): Component[] {
-    const cluster = this.described(proposal);
-    return [
-      ...rolesShortOfMemory(cluster),
-      ...(poolShortageOf(cluster, this.horizon) ? ['tidb' as const] : []),
-    ];
-  }
-
-  private shortOrders(proposal: Proposal): Order[] {
-    return ordersOf(this.described(proposal), this.horizon).filter(({ short }) => short !== null);
-  }
-
-  private lacksDiskSpeed(): boolean {
-    return (
-      isShortage(markOf(this.before, 'disk-speed') ?? 'ok') ||
-      this.before.needs.some(
-        ({ component, short, because }) =>
-          component === 'tikv' && short && (because === 'iops' || because === 'disk-bandwidth'),
-      )
-    );
-  }
-
-  private lacksDisks(): boolean {
-    return (
-      this.before.needs.some(({ short, because }) => short && because === 'disk-space') ||
-      markOf(this.before, 'repair') === 'warning'
-    );
   }
 }

@@ -40,7 +40,10 @@ describe('the recommended option for 12 months', () => {
   ];
   for (const [what, remedies, expected] of rows)
     it(`is ${what}`, () => {
-      const offered = offeredRemedies(remedies.map((one) => ({ remedy: one, provenRemains: 0 })));
+      const offered = offeredRemedies(
+        remedies.map((one) => ({ remedy: one, provenRemains: 0 })),
+        12,
+      );
       assert.equal(
         recommendedOf(
           offered.map((one) => one.remedy),

@@ -56,6 +56,11 @@ export function deliveriesOf(cluster: Description, orders: readonly Order[], hor
   return deliveries.sort((a, b) => a.daysLeft - b.daysLeft);
 }
 
+/** Returns true if an event of the queries ends. Nothing else gives nodes back. */
+export function givesNodesBack({ demand }: Description): boolean {
+  return demand.forecast.queries.events.some(({ lastDay }) => Number.isFinite(lastDay));
+}
+
 /** Returns one step as a delivery that stays. */
 export function deliveryOf(cluster: Description, { count, ...step }: Step): Delivery {
   const { component, month, more, daysLeft } = step;
