@@ -23,7 +23,7 @@ import { firstStepsOf } from '../../answers/size/schedule/steps';
 import { ordersOf } from '../../answers/size/verdict/accepted-orders';
 import { basisOf } from '../../answers/size/verdict/basis';
 import { markedIfGuessed } from '../../answers/size/verdict/guessed-orders';
-import { optionTitles } from '../../answers/size/verdict/option-headline';
+import { optionTitles, partFor } from '../../answers/size/verdict/option-headline';
 import { orderText } from '../../answers/size/verdict/order-headline';
 import { dueReplacement, serviceStatus } from '../../answers/size/verdict/out-of-service';
 import { queryDoubtOf } from '../../answers/size/verdict/query-cost';
@@ -37,6 +37,7 @@ import { uncheckedLoad } from '../../model/capacity/load-assumptions';
 import type { Description } from '../../model/description/describe';
 import { shortageMark } from '../../model/results/outcome';
 import { countAfter } from '../../model/results/proposal/saving';
+import type { Remedy } from '../../model/results/remedy';
 import { resourceNames } from '../../model/results/resource';
 import type { Basis, Component, OutOfService } from '../../model/results/size-result';
 import { isWorse } from '../../model/results/verdict';
@@ -208,7 +209,7 @@ function orderFigure(context: LensContext, order: Order): LensFigure | undefined
     // The lens above the note has the date.
     const dated = reason && short.month > 0 ? format(notes.later, { reason }) : reason;
     const note = dated && short.guess ? format(notes.guessed, { reason: dated }) : dated;
-    const otherOption = context.option?.kind === 'nodes' ? undefined : context.option;
+    const otherOption = otherCureOf(context, order);
     const reasons = () => {
       const basis = rendered<Basis | null>(
         basisOf(described, order, plannedMonths(described), today),
@@ -220,7 +221,7 @@ function orderFigure(context: LensContext, order: Order): LensFigure | undefined
     };
     return {
       status: shortageMark(short),
-      namesNodes: context.option === undefined || context.option.kind === 'nodes',
+      namesNodes: otherOption === undefined,
       topic: topicOf(firstReasonOf(order)),
       ...(order.costsQuorum ? { titles: [format(titles.rulesFirst)] } : shortageWords(context, order)),
       note,
@@ -322,16 +323,20 @@ function inServiceFigure(
   };
 }
 
+/** Returns the part of the recommended option that cures a component, unless that just adds the nodes of its order. */
+function otherCureOf({ option }: LensContext, { component, count }: Order): Remedy | undefined {
+  const isOrdered = option?.changes.some(({ key, value }) => key === component && value === count.mid);
+  return option && !isOrdered ? partFor(option, roleOf(component)) : undefined;
+}
+
 /** The titles say what these nodes must become. The order and its date stand in the first lens, and in the hover. */
-function shortageWords(
-  { described, format, language, today, option }: LensContext,
-  order: Order,
-): Pick<LensFigure, 'titles' | 'heading'> {
+function shortageWords(context: LensContext, order: Order): Pick<LensFigure, 'titles' | 'heading'> {
+  const { described, format, language, today } = context;
+  const option = otherCureOf(context, order);
   const { component, present } = order;
   const needs = (count: number) => format(titles.needs, { ...counted(component, count), present });
   const changeOf = (name: string) => option?.changes.find(({ key }) => key === name)?.value;
-  // Unless the recommended option adds just the nodes of the order, the lens follows that option.
-  if (option && changeOf(component) !== order.count.mid) {
+  if (option) {
     const [heading, summary = ''] = optionTitles(option, [order], today).map((one) => render(one, language));
     const count = changeOf(component);
     const [larger = summary] = (['disk', 'cpu', 'memory'] as const).flatMap((resource) => {

@@ -1,8 +1,11 @@
 /** Words an option of `size` with its first date, for the headline, the lens and the purchase request. */
 
+import { withFields } from '../../../base/collections/lazy-fields';
+import type { SizedRole } from '../../../base/facts/hardware';
 import { type Message, message, type Template, tr, verbatim } from '../../../base/messages/message';
 import { lastsFor, type Remedy } from '../../../model/results/remedy';
 import { dueText } from '../../../model/results/size/dates';
+import { roleOf } from '../../../model/sizing/components';
 import type { Order } from '../order';
 import type { Step } from '../schedule/steps';
 import { orderHeadlines, orderText, withReason } from './order-headline';
@@ -101,6 +104,15 @@ export function optionTitles(
       : datedOption(summary, option, orders, today),
     summary,
   ];
+}
+
+/** Returns an option without the machines and purchases of other roles, for a place that speaks of one role. */
+export function partFor(option: Remedy, role: SizedRole): Remedy {
+  const isOwn = ({ key }: Remedy['changes'][number]) => key.startsWith(`hardware.${role}.`);
+  if (option.kind !== 'machines') return option;
+  const purchases = option.purchases.filter(({ component }) => roleOf(component) === role);
+  const changes = option.changes.filter((change) => isOwn(change) || !change.key.startsWith('hardware.'));
+  return withFields(option, { changes, purchases, kind: changes.some(isOwn) ? 'machines' : 'setting' });
 }
 
 /** Adds the first date of an option to its `title`. A setting is due when the shortage begins, and may put off the new nodes. */
