@@ -3,7 +3,7 @@
 import { budgetReasons } from '../../answers/size/arithmetic/budget-reasons';
 import { loadReasons } from '../../answers/size/arithmetic/load-reasons';
 import { capacityConditions, lacksCapacity } from '../../answers/size/outcome';
-import { followsHardware } from '../../answers/size/prices/bill';
+import { cents, followsHardware } from '../../answers/size/prices/bill';
 import { boughtIn, purchasesOf } from '../../answers/size/prices/purchases';
 import { deliveriesOf, givesNodesBack } from '../../answers/size/schedule/deliveries';
 import { periodOf } from '../../answers/size/schedule/period';
@@ -85,13 +85,19 @@ export function effectOf(
       ),
   });
   const brief = givesNodesBack(to) ? slow.purchases.filter(({ costInAll }) => costInAll !== undefined) : [];
-  const total = (cost: 'costInAll' | 'costPerMonth') => sum(brief.map((one) => one[cost] ?? 0));
+  const total = (lines: readonly Purchase[], cost: 'costInAll' | 'costPerMonth') =>
+    sum(lines.map((one) => one[cost] ?? 0));
+  const again = brief.length > 0 ? slow.purchases.filter(({ isRepeat }) => isRepeat) : [];
   const knowsUse = knowsData || knowsQueries || Object.keys(proposal.plan?.observed ?? {}).length > 0;
   const figures = {
     costPerMonth: isPriced ? addedCost(present, proposed, 'cents') : null,
     ...(costOnce && { costOnce }),
     ...(brief.length > 0 && {
-      temporary: { costPerMonth: total('costPerMonth'), costInAll: total('costInAll') },
+      temporary: {
+        // Nodes that come back count once, and not at all if they then stay.
+        costPerMonth: cents(total(brief, 'costPerMonth') - total(again, 'costPerMonth')),
+        costInAll: total(brief, 'costInAll'),
+      },
     }),
     untilMonth: proposed.untilMonth,
     until:

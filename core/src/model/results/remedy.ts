@@ -119,4 +119,6 @@ export interface Purchase extends Deadline, PurchaseDates {
   readonly costPerMonth: number | null;
   /** The cost from `neededBy` to `until`, for nodes that are given back. */
   readonly costInAll?: number;
+  /** True for nodes that an earlier line has given back. */
+  readonly isRepeat?: true;
 }

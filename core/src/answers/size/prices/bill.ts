@@ -87,7 +87,7 @@ export function priceFacts(
 export function priceAfterOrder(size: SizeResult): number | undefined {
   const { costPerMonth, additions } = size;
   const option = chosenRemedy(size);
-  if (option !== undefined && option.kind !== 'nodes')
+  if (option !== undefined)
     return costPerMonth !== null && option.costPerMonth
       ? cents(costPerMonth + option.costPerMonth - (option.temporary?.costPerMonth ?? 0))
       : undefined;

@@ -184,6 +184,7 @@ export function purchasesOf(
           }),
           item,
           count: more,
+          ...(isRepeat && { isRepeat }),
           ...placesOf(bought.map(zoneOf)),
           ...dated(delivery),
           component: need.component,
