@@ -28,6 +28,18 @@ describe('what to measure next', () => {
   for (const [plan, key] of rows)
     it(`${key ?? 'nothing'} for ${plan}`, () => assert.equal(sized(plan).measureNext[0]?.key, key));
 
+  it('never settles the count of TiDB by a figure of the stores', () => {
+    for (const qps of [40_000, 400_000]) {
+      const { measureNext } = sized(`workload: { data: 6 TB, qps: ${qps}, costPerQuery: simple }`);
+      const keys = measureNext.flatMap(({ component, key }) => (component === 'tidb' ? key : []));
+      assert.ok(keys.length > 0);
+      assert.deepEqual(
+        keys.filter((key) => /storeUsed|cacheHitRate/.test(key)),
+        [],
+      );
+    }
+  });
+
   it('says in plain words what is estimated, and how far the count could rise', () => {
     const [first] = sized(
       'workload: { data: 100 GB, qps: 900000, statements: { pointGet: 100 % } }',
