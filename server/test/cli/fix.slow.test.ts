@@ -35,6 +35,25 @@ describe('check --fix', () => {
     assert.match(desk.run(['check', 'a.yaml', '--fix', '--lang', 'zh-cn']).out, /^没有可安全修复/);
   });
 
+  it('says how to make the fixes that it leaves, if it names any', () => {
+    const cache = 'server_configs: { tikv: { storage.block-cache.capacity: 60GiB } }\n';
+    const hosts = (role: string) =>
+      `${role}_servers: [{ host: 10.0.0.1 }, { host: 10.0.0.2 }, { host: 10.0.0.3 }]\n`;
+    desk.write({
+      'a.yaml': cache + ['pd', 'tidb', 'tikv'].map(hosts).join(''),
+      'a.plan.yaml': 'hardware: { default: { cpu: 16, memory: 64 GiB } }\n',
+      'b.yaml': ['pd', 'tidb'].map(hosts).join(''),
+    });
+    const { out } = desk.run(['check', 'a.yaml', '--fix']);
+    assert.match(
+      out,
+      /--fix leaves them\. Make them by hand[\s\S]*capacity` to \d[\s\S]*fix: Share the memory out/,
+    );
+    assert.doesNotMatch(desk.run(['check', 'a.yaml']).out, /leaves them/);
+    const other = desk.run(['check', 'b.yaml', '--fix']).out;
+    assert.equal(other.includes('leaves them'), other.includes(' fix: '));
+  });
+
   it('is idempotent, and its diff shows every change', () => {
     const head = 'global:\n\tssh_prot: 22\n\tuser: tidb\n';
     const typed = head + whole.replace('pd_servers:\n', 'pd_server：\n');

@@ -59,6 +59,11 @@ export function checkText(
   print: PrintOptions,
 ): string {
   const paragraphs = result.fixed === undefined ? [] : fixedLines(result.fixed, print);
+  const leavesFixes = result.files.some(({ findings }) =>
+    findings.some((finding) => isShown(finding, print.countsNotes) && finding.fixes.length > 0),
+  );
+  if (result.fixed !== undefined && leavesFixes)
+    paragraphs.push(translate(outputMessages.fixesLeft, print.language));
   const outageParagraphs: string[] = [];
   for (const file of result.files) {
     const shown = file.findings.filter((finding) => isShown(finding, print.countsNotes));

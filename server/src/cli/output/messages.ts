@@ -13,6 +13,9 @@ export const outputMessages = {
   fix: tr('fix'),
   fixed: tr('fixed'),
   nothingFixed: tr('Nothing to fix safely.'),
+  fixesLeft: tr(
+    'The fixes below need your decision, so --fix leaves them. Make them by hand, or with the quick fixes of the editor.',
+  ),
   silenced: tr('{count} silenced'),
   clean: tr('No findings'),
   nothingChecked: tr('Nothing was checked.'),
