@@ -36,6 +36,19 @@ describe('the recommended option for 12 months', () => {
       [remedy('nodes', 100, 30, { remains: ['a guess'] }), remedy('machines', 200, 30)],
       'machines',
     ],
+    [
+      'nodes for two days before cores for the whole year',
+      [
+        remedy('nodes', 900, 30, { temporary: { costPerMonth: 900, costInAll: 60 } }),
+        remedy('machines', 200, 30),
+      ],
+      'nodes',
+    ],
+    [
+      'the lower monthly price, if both pay the same once',
+      [remedy('nodes', 900, 30, { costOnce: 5000 }), remedy('machines', 200, 30, { costOnce: 5000 })],
+      'machines',
+    ],
     ['none without options', [], null],
   ];
   for (const [what, remedies, expected] of rows)
