@@ -14,7 +14,7 @@ export { judgingObjectives, type NamedObjectiveJudgement } from './objectives/ob
 export { quickCutOutcome } from './simulate/network/quick-outcome';
 export { lossOutcome } from './simulate/outcome';
 export { simulatingScript } from './simulate/simulate';
-export { isEnough, orderReasons } from './size/order';
+export { firstReasonOf, isEnough, orderReasons } from './size/order';
 export { capacityConditions, isShortage, lacksCapacity } from './size/outcome';
 export { priceAfterOrder } from './size/prices/bill';
 export { sizingVerdict } from './size/quick-size';

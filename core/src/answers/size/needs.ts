@@ -32,6 +32,7 @@ import { listsOnlyStores } from '../../model/sizing/subject';
 import { type Counter, countedInputs, countersOf } from './count-nodes';
 import { extraNodes, newNodesOf } from './new-nodes';
 import { needSentence, type Order } from './order';
+import { firstScarce } from './schedule/cause';
 import { deadlineIn, plannedMonths, shortageTime } from './schedule/period';
 import type { Counts } from './sites';
 import { type DiskOrder, diskOrdersOf } from './verdict/disks';
@@ -118,9 +119,12 @@ function orderOf(cluster: Description, demand: Demand, counter: Counter, horizon
   const onlyFillsDisk = firstLacks.length > 0 && firstLacks.every((lack) => 'isFirstTarget' in lack);
   // The resource that decides the last count may have room on the first day, as the disks do beside a nightly job.
   const lacking = firstLacks.flatMap((lack) => ('resource' in lack ? lack.resource : []));
-  const firstResource =
-    because === 'failures' || lacking.some((one) => one === because) ? undefined : lacking[0];
-  const firstReason = firstResource ?? because;
+  const candidates = [...lacking.filter((one) => one === because), ...lacking];
+  const firstReason =
+    (because !== 'failures' &&
+      firstScarce(counter, search.today, demand, firstShortMonth ?? 0, candidates)) ||
+    because;
+  const firstResource = firstReason !== because && firstReason !== 'failures' && firstReason;
   // The failures under which that resource is lacking, the worst first. An undefined entry means that it is
   // lacking even with all nodes up.
   const failures = firstLacks.flatMap((lack) =>
@@ -198,7 +202,7 @@ function lacksOf(
   return search.lacks(counts, demand, { month, end: 'mid' }).filter((lack) => lack.component === component);
 }
 
-/** Returns the reason for a count: what would be lacking with one machine fewer. */
+/** Returns the reason for a count: what would run short first with one machine fewer. */
 function reasonFor(counter: Counter, demand: Demand, month: number): Resource | 'failures' {
   const { component, search, smallest } = counter;
   const { counts } = smallest({ month, end: 'mid' });
@@ -218,7 +222,12 @@ function reasonFor(counter: Counter, demand: Demand, month: number): Resource | 
     reducedCounts.set(site, Math.max(0, machines - 1));
     const reasons = reasonsWith(reducedCounts);
     if (reasons.includes('failures')) return 'failures';
-    const reason = reasons.find((one) => possible.length === 0 || possible.includes(one));
+    const resources = reasons.flatMap((one) =>
+      one !== 'failures' && (possible.length === 0 || possible.includes(one)) ? one : [],
+    );
+    // Only a purchase is worth the search for the day. Otherwise the scarcest resource is named.
+    const reason =
+      grownSites.length > 0 ? firstScarce(counter, reducedCounts, demand, month, resources) : resources[0];
     if (reason !== undefined) return reason;
   }
   return 'failures';

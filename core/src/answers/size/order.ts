@@ -2,13 +2,14 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
-import { type Message, message, tr, type Wording } from '../../base/messages/message';
+import { type Message, message, tr, trAs, type Wording } from '../../base/messages/message';
 import { listOf, paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printBytes, printNumber, printShare } from '../../base/units/print';
 import { pathOf } from '../../model/capacity/fleet';
 import { levelWord, partName } from '../../model/results/names';
-import { resourceNames } from '../../model/results/resource';
+import type { Shortage } from '../../model/results/need';
+import { type Component, type Resource, resourceNames } from '../../model/results/resource';
 import { deadlineName } from '../../model/results/size/dates';
 import type { Need, NodeMachine, Use } from '../../model/results/size-result';
 import { componentNames, countedName, scopeName } from '../../model/sizing/components';
@@ -55,6 +56,10 @@ const messages = {
   failedLater: tr('After a failure, {name} would be limited by {resource} from {when}.'),
   repairNow: tr('If a {lost} fails, the other disks have no room to rebuild its data.'),
   repairLater: tr('From {when}, the other disks have no room to rebuild the data of a failed {lost}.'),
+  stillEnough: tr('{name} has enough nodes until {when}.'),
+  afterwards: trAs('follows “from”', 'then on'),
+  restoreNow: tr('A restore takes longer than the plan file allows.'),
+  restoreLater: tr('From {when}, a restore takes longer than the plan file allows.'),
   faster: tr('Faster disks would also help.'),
   failures: tr('Fewer would not survive a failure.'),
   fromFormula: tr('The count comes from a formula in the plan file.'),
@@ -87,6 +92,32 @@ export function shownCount({
 /** Returns why the present nodes become too few. `because` explains the count at the horizon, and may differ. */
 export function firstReasonOf({ because, short }: Pick<Order, 'because' | 'short'>): Order['because'] {
   return short?.resource ?? because;
+}
+
+/** Returns the field `resource` of a delivery that has this cause. */
+export function resourceField(cause: Order['because'] | undefined): { readonly resource?: Resource } {
+  return cause && cause !== 'failures' ? { resource: cause } : {};
+}
+
+/** Returns true if the day to order has come, although the present nodes are still enough. */
+export function isOnlyOrderDue({ month, daysToOrder }: Shortage): boolean {
+  return month > 0 && daysToOrder <= 0;
+}
+
+/**
+ * Returns the sentences on when a shortage begins. `worded` gets what follows “from”. “Now” in an order reads as a shortage
+ * of today, so a sentence first says until when the nodes are enough.
+ */
+export function datedShortage(
+  component: Component,
+  short: Shortage,
+  today: string | undefined,
+  worded: (when: Message) => Message,
+): Message {
+  const when = deadlineName(short.daysLeft, today);
+  if (!isOnlyOrderDue(short)) return worded(when);
+  const enough = message(messages.stillEnough, { name: componentNames[component], when });
+  return paragraph([enough, worded(message(messages.afterwards))]);
 }
 
 /** Returns true if the data fits with all nodes up, but the copies to rebuild after a failure do not. */
@@ -212,19 +243,23 @@ export function orderReasons(
   const [{ component, short }, because] = [order, firstReasonOf(order)];
   if (because === null) return [message(messages.fromFormula)];
   if (because === 'failures' || short === null) return [message(messages.failures)];
-  const { month, allUp } = short;
-  const when = deadlineName(short.daysLeft, today);
-  const args = { name: componentNames[component], resource: message(resourceNames[because]), when };
-  if (lacksRepairRoom(order))
-    return [
-      message(month === 0 ? messages.repairNow : messages.repairLater, { when, lost: decidingLossOf(order) }),
-    ];
-  const [nowTemplate, laterTemplate] = allUp
-    ? [messages.now, messages.later]
-    : [messages.failedNow, messages.failedLater];
+  const args = {
+    name: componentNames[component],
+    resource: message(resourceNames[because]),
+    lost: decidingLossOf(order),
+  };
+  const [now, later] = lacksRepairRoom(order)
+    ? [messages.repairNow, messages.repairLater]
+    : because === 'restore'
+      ? [messages.restoreNow, messages.restoreLater]
+      : short.allUp
+        ? [messages.now, messages.later]
+        : [messages.failedNow, messages.failedLater];
   const isDiskSpeed = because === 'iops' || because === 'disk-bandwidth';
   return [
-    message(month === 0 ? nowTemplate : laterTemplate, args),
+    datedShortage(component, short, today, (when) =>
+      message(short.month === 0 ? now : later, { ...args, when }),
+    ),
     ...(isDiskSpeed ? [message(messages.faster)] : []),
   ];
 }

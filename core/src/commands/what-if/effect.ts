@@ -74,15 +74,21 @@ export function effectOf(
         withoutNodes ? deliveriesOf(withoutNodes, ordersOf(withoutNodes, horizon), horizon) : [],
       );
       return rendered<Purchase[]>(
-        purchasesOf(proposal, { today: before.needs, proposed: after.needs }, schedule, today),
+        purchasesOf(proposal, { today: before.needs, proposed: after.needs }, schedule, options),
         language,
       );
     },
-    reasons: () =>
-      rendered<Reason[]>(
-        [...loadReasons(from, to, horizon, today), ...budgetReasons(from, to, horizon, today)],
+    reasons: (): Reason[] => {
+      const causes = {
+        present: before.needs,
+        purchases: slow.purchases,
+        ordered: withoutNodes ? ordersOf(withoutNodes, horizon) : before.needs,
+      };
+      return rendered<Reason[]>(
+        [...loadReasons(from, to, causes, horizon, today), ...budgetReasons(from, to, horizon, today)],
         language,
-      ),
+      );
+    },
   });
   const brief = givesNodesBack(to) ? slow.purchases.filter(({ costInAll }) => costInAll !== undefined) : [];
   const total = (lines: readonly Purchase[], cost: 'costInAll' | 'costPerMonth') =>

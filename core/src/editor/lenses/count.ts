@@ -13,6 +13,7 @@ import { noSpareStore, sizingForLenses } from '../../answers/size/listed';
 import {
   decidingLossOf,
   firstReasonOf,
+  isOnlyOrderDue,
   lacksRepairRoom,
   needSentence,
   type Order,
@@ -39,6 +40,7 @@ import { shortageMark } from '../../model/results/outcome';
 import { countAfter } from '../../model/results/proposal/saving';
 import type { Remedy } from '../../model/results/remedy';
 import { resourceNames } from '../../model/results/resource';
+import { deadlineName } from '../../model/results/size/dates';
 import type { Basis, Component, OutOfService } from '../../model/results/size-result';
 import { isWorse } from '../../model/results/verdict';
 import { countedName, instancesOf, roleOf } from '../../model/sizing/components';
@@ -86,6 +88,7 @@ const notes = {
   failures: tr('too few to survive a failure'),
   out: tr('{count} out of service'),
   later: tr('later: {reason}'),
+  enoughUntil: tr('enough until {when}, then {reason}'),
 };
 
 const sentences = {
@@ -206,8 +209,10 @@ function orderFigure(context: LensContext, order: Order): LensFigure | undefined
     };
   if (short !== null) {
     const reason = shortageNote(context, order, short);
-    // The lens above the note has the date.
-    const dated = reason && short.month > 0 ? format(notes.later, { reason }) : reason;
+    // The lens above the note has the day to order. If that is now, it does not say how long the nodes last.
+    const later = isOnlyOrderDue(short) ? notes.enoughUntil : notes.later;
+    const when = deadlineName(short.daysLeft, today);
+    const dated = reason && short.month > 0 ? format(later, { reason, when }) : reason;
     const note = dated && short.guess ? format(notes.guessed, { reason: dated }) : dated;
     const otherOption = otherCureOf(context, order);
     const reasons = () => {

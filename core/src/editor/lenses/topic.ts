@@ -1,6 +1,6 @@
 /** Decides which topic of the report a lens opens first. */
 
-import type { Order } from '../../answers/size/order';
+import { firstReasonOf, type Order } from '../../answers/size/order';
 import type { Headline } from '../../model/results/outcome';
 import type { Resource } from '../../model/results/resource';
 import type { LensFigure } from './figure';
@@ -21,7 +21,7 @@ export function scarceTopicOf({
 }): LensFigure['topic'] {
   if (decidedBy === 'memory' || decidedBy === 'disks') return decidedBy;
   const [first] = needs
-    .flatMap(({ short, because }) => (short ? { ...short, resource: short.resource ?? because } : []))
+    .flatMap(({ short, because }) => (short ? { ...short, resource: firstReasonOf({ because, short }) } : []))
     .sort((a, b) => a.daysLeft - b.daysLeft);
   return topicOf(first?.resource);
 }

@@ -56,8 +56,8 @@ export interface Need {
   /** The missing nodes, by location. */
   readonly add: readonly NewNodes[];
   /**
-   * The resource that decides the count, or `failures` if fewer nodes would not survive a failure. Null if the load is
-   * unknown. The count is then the number of present nodes.
+   * The resource that fewer nodes would run short of first, or `failures` if they would not survive a failure. Null if
+   * the load is unknown. The count is then the number of present nodes.
    */
   readonly because: Resource | 'failures' | null;
   /**
@@ -143,6 +143,8 @@ export interface Addition extends Deadline {
   readonly month: number;
   /** The calendar month of `month`, such as `2027-06`. Null if it is unknown. */
   readonly date: string | null;
+  /** The resource that runs short first without these nodes. Absent if redundancy or a formula asks for them. */
+  readonly resource?: Resource;
   /** The number of nodes to add. */
   readonly more: number;
   /** The total afterwards. */

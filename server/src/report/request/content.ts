@@ -3,7 +3,7 @@
  * saved page all show these texts.
  */
 
-import { lacksCapacity, optionHeadline, orderReasons } from '#core/answers';
+import { firstReasonOf, lacksCapacity, optionHeadline, orderReasons } from '#core/answers';
 import {
   asClause,
   formatIn,
@@ -274,7 +274,7 @@ function shortageSentences(
     if (need.short === null) return [];
     const deciding = uses.find(
       ({ component, resource, use }) =>
-        component === need.component && resource === need.because && use >= minQuotedUse,
+        component === need.component && resource === firstReasonOf(need) && use >= minQuotedUse,
     );
     const isEstimated = need.isEstimated || expected !== undefined;
     const [disk, other] = isEstimated

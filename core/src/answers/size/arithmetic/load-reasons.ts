@@ -7,10 +7,11 @@ import { printShare } from '../../../base/units/print';
 import { keepsRepairRoom } from '../../../input/formats/plan/plan';
 import { placedFleetOf } from '../../../model/capacity/assumed-domains';
 import type { Description } from '../../../model/description/describe';
-import type { Reason } from '../../../model/results/remedy';
+import type { Purchase, Reason } from '../../../model/results/remedy';
 import type { Component } from '../../../model/results/resource';
 import { countedName } from '../../../model/sizing/components';
 import { countersOf } from '../count-nodes';
+import { firstReasonOf, type Order } from '../order';
 import { type FleetUse, fleetUses, isTooHigh, losesOnlyNode, sameLoadIn } from './fleet-use';
 import { demandSum, hasAmounts, printAmountOf } from './sums';
 import {
@@ -18,6 +19,7 @@ import {
   countedNodes,
   judgedCell,
   jumpSentences,
+  restoreSentences,
   tableWords,
   topicOf,
   useHeadings,
@@ -36,13 +38,25 @@ const messages = {
 
 const capacityOf = ({ worst }: FleetUse) => worst.items?.capacity ?? 0;
 
+type Cause = Pick<Order, 'component' | 'because' | 'short'>;
+
+/** What has been chosen as the causes of a remedy. */
+interface Causes {
+  /** The orders of today's cluster. */
+  readonly present: readonly Cause[];
+  readonly purchases: readonly Pick<Purchase, 'component' | 'resource'>[];
+  /** The orders that give the remedy's counts. */
+  readonly ordered: readonly Cause[];
+}
+
 /**
- * Returns the reasons for going from the cluster `from` to `to`. A component gets one for its tightest load, for the
- * load that decides its new count, and for each short resource that its nodes get more of.
+ * Returns the reasons for going from the cluster `from` to `to`. A component gets one for each of its causes, the
+ * earliest first.
  */
 export function loadReasons(
   from: Description,
   to: Description,
+  { present, purchases, ordered }: Causes,
   month: number,
   today: string | undefined,
 ): Unrendered<Reason>[] {
@@ -54,19 +68,31 @@ export function loadReasons(
   return [...groupBy(pairs, ({ after }) => after.worst.component)].flatMap(([component, loads]) => {
     const [tightest] = loads;
     if (!isTooHigh(tightest.before)) return [];
-    const present = tightest.before.count;
-    const tooFew = tightest.after.count > present ? shortWithFewer(to, component, month) : [];
-    const deciding = loads.find(({ after }) => sameLoadIn(tooFew, after));
-    return loads.flatMap(({ before, after }) => {
-      const isUpgraded = isTooHigh(before) && capacityOf(after) > capacityOf(before);
-      if (after !== tightest.after && after !== deciding?.after && !isUpgraded) return [];
-      if (after.count === present && after.use >= before.use) return [];
+    const own = <Part extends Pick<Cause, 'component'>>(parts: readonly Part[]) =>
+      parts.filter((one) => one.component === component);
+    const count = tightest.before.count;
+    const addsNodes = tightest.after.count > count;
+    const tooFew = addsNodes ? shortWithFewer(to, component, month) : [];
+    const deciding = addsNodes ? own(ordered).find(({ short }) => short)?.because : undefined;
+    const causes = new Set([
+      ...own(present).flatMap((order) => (order.short ? [firstReasonOf(order)] : [])),
+      ...own(purchases).map(({ resource }) => resource),
+      deciding,
+    ]);
+    const named = [...causes].flatMap((cause) => {
+      const short = loads.filter(({ before }) => before.worst.resource === cause && isTooHigh(before));
+      return short.find(({ after }) => sameLoadIn(tooFew, after)) ?? short[0] ?? [];
+    });
+    // A load that no order names, such as PD's, can still be too high.
+    return (named.length > 0 ? named : [tightest]).flatMap(({ before, after }) => {
+      if (after.count === count && after.use >= before.use) return [];
       const fewer = sameLoadIn(tooFew, after);
       const isNewRow =
         fewer &&
         !isTooHigh(after) &&
-        (fewer.count > present || (fewer.count === present && fewer.use < 0.99 * before.use));
-      return reasonOf(before, isNewRow ? fewer : undefined, after, month, today);
+        (fewer.count > count || (fewer.count === count && fewer.use < 0.99 * before.use));
+      const decidesCount = addsNodes && (named.length < 2 || after.worst.resource === deciding);
+      return reasonOf([before, isNewRow ? fewer : undefined, after], decidesCount, month, today);
     });
   });
 }
@@ -79,9 +105,8 @@ function shortWithFewer(cluster: Description, component: Component, month: numbe
 }
 
 function reasonOf(
-  before: FleetUse,
-  fewer: FleetUse | undefined,
-  after: FleetUse,
+  [before, fewer, after]: readonly [FleetUse, FleetUse | undefined, FleetUse],
+  decidesCount: boolean,
   month: number,
   today: string | undefined,
 ): Unrendered<Reason> {
@@ -107,7 +132,7 @@ function reasonOf(
   const keepsRoom = ({ cluster }: FleetUse) => keepsRepairRoom(cluster.demand.subject.plan);
   const givesUpRoom = resource === 'disk-space' && keepsRoom(before) && !keepsRoom(after);
   return {
-    title: message(isLarger || after.count > before.count ? tableWords.why : messages.whyChange, {
+    title: message(isLarger || decidesCount ? tableWords.why : messages.whyChange, {
       count: after.count,
       name: isLarger ? message(tableWords.sized, { name, size: sizeOf(after) }) : name,
       resource: topicOf(after, month, today),
@@ -121,6 +146,7 @@ function reasonOf(
       return { cells: [labelOf(row), printShare(row.allUp), text], isEnough };
     }),
     notes: [
+      ...restoreSentences([before, after], nodesOf),
       ...useSentences(rows, labelOf),
       ...(Math.abs(before.total / after.total - 1) > 0.02
         ? [message(messages.otherTotal, { total: printAmountOf(before, before.total) })]

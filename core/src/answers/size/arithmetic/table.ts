@@ -3,15 +3,15 @@
 import { localized, type Message, message, render, tr, type Wording } from '../../../base/messages/message';
 import { asClause, paragraph } from '../../../base/messages/punctuation';
 import { addDays } from '../../../base/units/day';
-import { printMostBytes, printShare } from '../../../base/units/print';
+import { printDuration, printMostBytes, printShare } from '../../../base/units/print';
 import { printMonth } from '../../../base/units/print-day';
 import { isBeyond } from '../../../model/capacity/usage';
 import { bothRooms } from '../../../model/results/proposal/room-text';
-import { resourceNames } from '../../../model/results/resource';
+import { type Resource, resourceNames } from '../../../model/results/resource';
 import { dateAfter, monthName } from '../../../model/results/size/dates';
 import { countedName } from '../../../model/sizing/components';
 import { dataUnitOf } from '../../../model/sizing/data-unit';
-import type { Series } from '../../../model/sizing/forecast/forecast';
+import type { Forecast, Series } from '../../../model/sizing/forecast/forecast';
 import { peakDayOf } from '../../../model/sizing/forecast/growing';
 import type { FleetUse } from './fleet-use';
 import { useSum } from './sums';
@@ -54,6 +54,11 @@ export function inMonth(topic: Message, series: Series, horizon: number, today: 
   return message(messages.inMonth, { resource: topic, when: peakMonth(series, horizon, today) });
 }
 
+/** Returns the series with which the demand for a resource grows. */
+export function seriesOf({ data, queries }: Forecast, resource: Resource): Series {
+  return resource === 'disk-space' || resource === 'regions' || resource === 'restore' ? data : queries;
+}
+
 function peakMonth(series: Series, horizon: number, today: string | undefined): Wording {
   const day = peakDayOf(series, horizon);
   return day === undefined || today === undefined
@@ -68,9 +73,9 @@ export function topicOf(
   today: string | undefined,
 ): Message {
   const resource = message(resourceNames[worst.resource]);
-  const { data, queries } = cluster.demand.forecast;
-  const series = worst.resource === 'disk-space' || worst.resource === 'regions' ? data : queries;
-  return total > totalToday ? inMonth(resource, series, month, today) : resource;
+  return total > totalToday
+    ? inMonth(resource, seriesOf(cluster.demand.forecast, worst.resource), month, today)
+    : resource;
 }
 
 /** Returns the headings of the use with all nodes up, and of the use that is judged. */
@@ -99,6 +104,7 @@ const comparisons = {
   both: tr('{first}, and {second}'),
   before: tr('{use} with {nodes}'),
   limit: tr('The limit is {limit}.'),
+  restore: tr('A restore would take {first}, and {second}. The goal is {goal}.'),
 };
 
 /** Says in words how the use falls from the row `before` to the row `after`. `nameOf` names the nodes of a row. */
@@ -110,8 +116,7 @@ export function comparingSentence(
 ): Message {
   const { cluster, worst, total, totalToday } = after;
   const { component, resource, limit } = worst;
-  const { data, queries } = cluster.demand.forecast;
-  const series = resource === 'disk-space' || resource === 'regions' ? data : queries;
+  const series = seriesOf(cluster.demand.forecast, resource);
   const sentenceOf = (rows: readonly FleetUse[]) => {
     const lost = rows[0]?.lost;
     // The table of the roles has today's share, which a second estimate would only blur.
@@ -143,13 +148,37 @@ export function comparingSentence(
       uses: second ? message(comparisons.both, { first, second }) : first,
     });
   };
-  const [first = '', ...others] = (before.lost === after.lost ? [[before, after]] : [[before], [after]]).map(
-    sentenceOf,
-  );
+  const [first = '', ...others] =
+    resource === 'restore'
+      ? restoreSentences([before, after], nameOf)
+      : [
+          ...(before.lost === after.lost ? [[before, after]] : [[before], [after]]).map(sentenceOf),
+          message(comparisons.limit, { limit: printShare(limit) }),
+        ];
   const clause = localized((language) => asClause(render(first, language)));
   const dated =
     total > totalToday && message(comparisons.inMonth, { when: peakMonth(series, month, today), clause });
-  return paragraph([dated || first, ...others, message(comparisons.limit, { limit: printShare(limit) })]);
+  return paragraph([dated || first, ...others]);
+}
+
+/** Gives the times of a restore for two rows, and its goal. It is empty for another resource. */
+export function restoreSentences(
+  rows: readonly [FleetUse, FleetUse],
+  nameOf: (row: FleetUse) => Wording,
+): Message[] {
+  const [{ cluster, worst }] = rows;
+  const { sheet, subject } = cluster.demand;
+  const goalMs = subject.plan?.objectives.restore?.value.mid;
+  if (worst.resource !== 'restore' || goalMs === undefined) return [];
+  // The use is a share of the time that the goal leaves after the restore's start-up.
+  const startMs = 1000 * (sheet.value('restore_start')?.mid ?? 0);
+  const [first = '', second = ''] = rows.map((row) =>
+    message(comparisons.before, {
+      use: printDuration(startMs + row.use * (goalMs - startMs)),
+      nodes: nameOf(row),
+    }),
+  );
+  return [message(comparisons.restore, { first, second, goal: printDuration(goalMs) })];
 }
 
 /** Returns the cell of the use that is judged, and whether that use is within its limit. */

@@ -14,6 +14,7 @@ import { turningDays } from '../../../model/sizing/forecast/growing';
 import { atEachEnd, type End } from '../../../model/sizing/intervals';
 import { statedFillOf } from '../../../model/sizing/measured/stated-fill';
 import type { KeptHistory } from '../../../workspace/tree/history';
+import { seriesOf } from '../arithmetic/table';
 import { countersOf } from '../count-nodes';
 import { pastOf } from './past';
 import { type Charted, type Course, headroomFactor, stagesOf } from './stages';
@@ -70,7 +71,7 @@ export function useChartsOf(course: Course, size: QuickSizeResult, history?: Kep
       isFirst: first !== undefined && isSame(first)(chart),
       family: dataUnitOf(demand).family,
       today: size.today,
-      statedDay: seriesOf(demand, chart).firstDay,
+      statedDay: seriesOf(demand.forecast, chart.resource).firstDay,
     };
     const past = () =>
       history && isSame(tikvDisks)(chart) ? pastOf(history, { ...fields, ...lines() }) : undefined;
@@ -85,9 +86,6 @@ export function useChartsOf(course: Course, size: QuickSizeResult, history?: Kep
     );
   });
 }
-
-const seriesOf = ({ forecast }: Demand, { resource }: Charted) =>
-  ['disk-space', 'regions', 'restore'].includes(resource) ? forecast.data : forecast.queries;
 
 function linesOf(
   course: Course,
@@ -111,7 +109,7 @@ function linesOf(
     const dated = turns.length > 0 ? withForecast(demand, forecast, day) : demand;
     return { day, ...atEachEnd((end) => amountOf(dated, day, end)) };
   };
-  const series = seriesOf(demand, charted);
+  const series = seriesOf(forecast, charted.resource);
   const events = series.events
     .filter(({ firstDay }) => firstDay <= lastDay)
     .map(({ event, ...days }) => ({ name: event.name, ...days }));

@@ -13,6 +13,7 @@ import { type Description, describeCluster } from '../../../model/description/de
 import { domainOf } from '../../../model/description/nodes';
 import { type HardwareChange, type HardwareResource, printAmount } from '../../../model/difference/hardware';
 import type { Purchase } from '../../../model/results/remedy';
+import type { Resource } from '../../../model/results/resource';
 import { dateAfter } from '../../../model/results/size/dates';
 import type { Need } from '../../../model/results/size-result';
 import {
@@ -29,8 +30,8 @@ import { familiesOf, familyOf, printDisk } from '../../../model/sizing/families'
 import { memoryOf } from '../../../model/sizing/hardware';
 import type { Subject } from '../../../model/sizing/subject';
 import { differenceIn, type Proposal } from '../../../workspace/proposal/proposal';
-import { machineText } from '../order';
-import { type Delivery, datesOf, deliveryOf } from '../schedule/deliveries';
+import { firstReasonOf, machineText, resourceField } from '../order';
+import { type Delivery, datesOf, deliveryOf, dueForResource } from '../schedule/deliveries';
 import { deadlineIn } from '../schedule/period';
 import { cents } from './bill';
 import { isPaidOnce, listedCosts, machineTypesOf } from './machines';
@@ -63,7 +64,16 @@ const fieldsOf: Readonly<Record<HardwareResource, readonly (keyof Resources)[]>>
   bandwidth: ['diskBytesPerSecond'],
 };
 
-type Sized = Pick<Need, 'component' | 'present' | 'each' | 'short'>;
+/** The shortages that each upgrade ends, its own first. A larger cache spares the disks some reads. */
+const curesOf: Readonly<Record<HardwareResource, readonly [Resource, ...Resource[]]>> = {
+  cpu: ['cpu'],
+  memory: ['memory', 'iops', 'disk-bandwidth'],
+  disk: ['disk-space'],
+  iops: ['iops'],
+  bandwidth: ['disk-bandwidth', 'restore'],
+};
+
+type Sized = Pick<Need, 'component' | 'present' | 'each' | 'because' | 'short'>;
 
 /** Returns the ids of the new nodes, and the hardware that grows. */
 export function boughtIn(proposal: Proposal): {
@@ -96,7 +106,7 @@ export function purchasesOf(
   proposal: Proposal,
   needs: { readonly today: readonly Sized[]; readonly proposed: readonly Sized[] },
   schedule: () => readonly Delivery[],
-  today: string | undefined,
+  { horizon, today }: { readonly horizon: number; readonly today: string | undefined },
 ): Unrendered<Purchase>[] {
   const described = describeCluster(proposal.cluster, proposal.plan);
   const { subject } = described.demand;
@@ -108,12 +118,27 @@ export function purchasesOf(
     const { month = 0, daysLeft = 0 } = need?.short ?? {};
     const component = need?.component ?? componentOf(node) ?? 'monitoring';
     const count = (need?.present ?? 0) + more;
-    return deliveryOf(deployed, { component, month, more, count, ...deadlineIn(daysLeft, described.demand) });
+    const cause = resourceField(need && firstReasonOf(need));
+    const deadline = deadlineIn(daysLeft, described.demand);
+    return deliveryOf(deployed, { component, month, more, count, ...deadline, ...cause });
+  };
+  // An upgrade that does not end the first shortage of its role can wait for its own.
+  const upgradeDue = ({ instance, resource }: HardwareChange, more: number): Delivery => {
+    const [first, cures] = [dueFor(instance, more), curesOf[resource]];
+    if (first.resource === undefined) return { ...first, resource: cures[0] };
+    if (cures.includes(first.resource)) return first;
+    const [own] = cures
+      .flatMap((cure) => dueForResource(deployed, first.component, cure, horizon) ?? [])
+      .sort((a, b) => a.daysLeft - b.daysLeft);
+    return own && own.daysLeft > first.daysLeft
+      ? { ...own, more }
+      : { ...first, resource: own?.resource ?? cures[0] };
   };
   const dated = (delivery: Delivery) => {
-    const { component, month, daysLeft, daysToOrder, event } = delivery;
+    const { component, month, daysLeft, daysToOrder, event, resource } = delivery;
     const dates = { date: dateAfter(today, month), ...datesOf(delivery, today) };
-    return { component, month, daysLeft, daysToOrder, ...dates, ...(event !== undefined && { event }) };
+    const cause = { ...resourceField(resource), ...(event !== undefined && { event }) };
+    return { component, month, daysLeft, daysToOrder, ...dates, ...cause };
   };
   const oldResources = new Map(proposal.today.cluster.instances.map(({ id, resources }) => [id, resources]));
   const wanted = new Map(subject.cluster.instances.map((node) => [node.id, node]));
@@ -157,7 +182,7 @@ export function purchasesOf(
       what: message(messages.times, { count, item }),
       item,
       count,
-      ...dated(dueFor(instance, count)),
+      ...dated(upgradeDue(changes[0], count)),
       costPerMonth: followsHardware(subject.plan, instance.role) ? cost : null,
     };
   });

@@ -4,12 +4,14 @@ import { groupBy } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
 import { addDays, type Day, monthDays } from '../../../base/units/day';
 import type { Description } from '../../../model/description/describe';
+import type { Component, Resource } from '../../../model/results/resource';
 import type { PurchaseDates } from '../../../model/results/size/deadline';
-import { withForecast } from '../../../model/sizing/demand';
+import { type Demand, withForecast } from '../../../model/sizing/demand';
 import { firstTimeOf } from '../../../model/sizing/forecast/deadline';
 import { fastForecastOf } from '../../../model/sizing/forecast/forecast';
 import { countersOf } from '../count-nodes';
-import type { Order } from '../order';
+import { type Order, resourceField } from '../order';
+import { scarceResources } from './cause';
 import { deadlineIn } from './period';
 import { staysReader } from './stays';
 import { allStepsOf, type Step } from './steps';
@@ -45,6 +47,7 @@ export function deliveriesOf(cluster: Description, orders: readonly Order[], hor
         };
         return {
           component: step.component,
+          ...resourceField(step.resource),
           ...when,
           ...eventAfter(cluster, daysLeft),
           ...nodes,
@@ -68,6 +71,37 @@ export function deliveryOf(cluster: Description, { count, ...step }: Step): Deli
   const isShort = (time: number) => (counter?.count({ month: time, end: 'mid' }) ?? 0) > count - more;
   const fastDays = (counter && firstTimeOf(isShort, cluster.demand.forecast, month)?.daysLeft) ?? daysLeft;
   return { ...step, fewestDaysLeft: Math.min(daysLeft, fastDays), ...eventAfter(cluster, daysLeft) };
+}
+
+/** Returns when the present nodes of a component run short of one resource, or undefined if not within `horizon` months. */
+export function dueForResource(
+  cluster: Description,
+  component: Component,
+  resource: Resource,
+  horizon: number,
+): Omit<Delivery, 'more'> | undefined {
+  const { demand } = cluster;
+  const counter = countersOf(cluster, demand).find((one) => one.component === component);
+  if (counter === undefined) return undefined;
+  const firstTimeIn = (one: Demand, lastMonth: number) =>
+    firstTimeOf(
+      (month) => scarceResources(counter, counter.search.today, one, month).includes(resource),
+      demand.forecast,
+      lastMonth,
+    );
+  const first = firstTimeIn(demand, horizon);
+  if (first === undefined) return undefined;
+  const { month, daysLeft } = first;
+  const fast = fastForecastOf(demand);
+  const fastDays = (fast && firstTimeIn(withForecast(demand, fast), month)?.daysLeft) ?? daysLeft;
+  return {
+    component,
+    resource,
+    month,
+    ...deadlineIn(daysLeft, demand),
+    fewestDaysLeft: Math.min(daysLeft, fastDays),
+    ...eventAfter(cluster, daysLeft),
+  };
 }
 
 function eventAfter({ demand: { forecast } }: Description, daysLeft: number): Pick<Delivery, 'event'> {

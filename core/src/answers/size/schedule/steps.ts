@@ -1,12 +1,14 @@
 /** Schedules the machines to add. It searches the months first, and then the days of the one month that it found. */
 
 import { fewest } from '../../../base/collections/fewest';
+import { monthDays } from '../../../base/units/day';
 import type { Description } from '../../../model/description/describe';
 import type { Addition } from '../../../model/results/size-result';
 import { daysLeftUntil } from '../../../model/sizing/forecast/deadline';
 import { countersOf } from '../count-nodes';
 import { monthlyCount } from '../needs';
-import type { Order } from '../order';
+import { firstReasonOf, type Order, resourceField } from '../order';
+import { scarceResources } from './cause';
 import { deadlineIn } from './period';
 
 /** Each addition must be enough for at least this many months, because nobody orders every month. */
@@ -31,10 +33,23 @@ export function* stepsOf(cluster: Description, order: Order, horizon: number): G
     // The order knows when the present nodes end, also if that day has passed.
     const isKnown = countSoFar === present && short.month <= month;
     const daysLeft = isKnown ? short.daysLeft : daysLeftUntil(isShort, month, demand.forecast);
-    yield { component, month, more: count - countSoFar, count, ...deadlineIn(daysLeft, demand) };
+    const cause = countSoFar === present ? firstReasonOf(order) : laterCause(cluster, order, daysLeft);
+    const more = count - countSoFar;
+    yield { component, month, more, count, ...deadlineIn(daysLeft, demand), ...resourceField(cause) };
     if (month + minMonthsApart > horizon) return;
     [countSoFar, guess] = [count, month + minMonthsApart];
   }
+}
+
+/** Returns what the nodes that an order has delivered until `lastDay` lack on the next day. */
+function laterCause(cluster: Description, order: Order, lastDay: number): Order['because'] {
+  const { demand } = cluster;
+  const counter = countersOf(cluster, demand).find(({ component }) => component === order.component);
+  if (counter === undefined) return order.because;
+  const { counts } = counter.smallest({ month: lastDay / monthDays, end: 'mid' });
+  // Mean shares do not show the stores that PD's uneven placement needs.
+  const otherwise = order.raisedAfter === undefined ? order.because : 'disk-space';
+  return scarceResources(counter, counts, demand, (lastDay + 1) / monthDays)[0] ?? otherwise;
 }
 
 const byDeadline = (a: Step, b: Step) => a.daysLeft - b.daysLeft || a.month - b.month;

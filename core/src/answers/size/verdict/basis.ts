@@ -14,6 +14,7 @@ import {
   countedNodes,
   jumpSentences,
   repairOnlySentences,
+  restoreSentences,
   tableWords,
   topicOf,
   useHeadings,
@@ -52,6 +53,7 @@ export function basisOf(
   // A screen has room for one worked example.
   const example = rows.filter((row) => useSum(row)?.isPlain === false).slice(0, 1);
   const notes = [
+    ...restoreSentences([todays ?? fewer, own], countedNodes),
     ...useSentences(example, countedNodes),
     ...(todays ? jumpSentences(todays, fewer) : []),
     ...(order.short && !stated ? repairOnlySentences(fewer) : []),

@@ -72,9 +72,9 @@ export function judgeOrders(
   const outcome: UnrenderedOutcome = sizeOutcome(described, allChecks.concat(ofMeasuredQps), needs, horizon);
   const outcomeFor = (wording: OrderWording): UnrenderedOutcome => {
     const nodes = allChecks.find(({ what, trouble }) => what === 'nodes' && trouble !== ofTime);
-    const headlines = nodes?.trouble && nodesTrouble(described, needs, horizon, wording)?.headlines;
+    const { headlines, reason } = (nodes?.trouble && nodesTrouble(described, needs, horizon, wording)) ?? {};
     if (!nodes?.trouble || !headlines) return outcome;
-    const worded = { ...nodes, trouble: { ...nodes.trouble, headlines } };
+    const worded = { ...nodes, trouble: { ...nodes.trouble, headlines, reason } };
     return sizeOutcome(
       described,
       allChecks.map((check) => (check === nodes ? worded : check)).concat(ofMeasuredQps),

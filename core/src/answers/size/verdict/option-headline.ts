@@ -8,7 +8,7 @@ import { dueText } from '../../../model/results/size/dates';
 import { roleOf } from '../../../model/sizing/components';
 import type { Order } from '../order';
 import type { Step } from '../schedule/steps';
-import { orderHeadlines, orderText, withReason } from './order-headline';
+import { orderHeadlines, orderText } from './order-headline';
 
 /** Each of these continues “Needs …”. */
 const words = {
@@ -63,11 +63,9 @@ export function shortageHeadlines(
       message(messages.longest, { order: title }),
       message(messages.noneLasts, { what: message(messages.best, { what: message(wordsFor(option)) }) }),
     ];
-  const whole = datedOption(title, option, orders, today);
   return [
-    ...(namesCause ? withReason([whole], orders) : []),
-    whole,
-    ...optionTitles(option, orders, today, !namesCause).slice(0, 1),
+    datedOption(title, option, orders, today),
+    ...optionTitles(option, orders, today, true).slice(0, 1),
   ];
 }
 

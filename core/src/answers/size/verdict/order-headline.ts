@@ -5,10 +5,10 @@ import { sum } from '../../../base/collections/sum';
 import { type Message, message, type Template, tr, withoutRepeats } from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';
 import { resourceNames } from '../../../model/results/resource';
-import { dueText } from '../../../model/results/size/dates';
+import { deadlineName, dueText } from '../../../model/results/size/dates';
 import type { Deadline } from '../../../model/results/size/deadline';
 import { countedName } from '../../../model/sizing/components';
-import { decidingLossOf, firstReasonOf, lacksRepairRoom, type Order } from '../order';
+import { decidingLossOf, firstReasonOf, isOnlyOrderDue, lacksRepairRoom, type Order } from '../order';
 import type { Step } from '../schedule/steps';
 
 const messages = {
@@ -22,7 +22,11 @@ const messages = {
   limited: tr('limited by {reasons}'),
   refusing: tr('TiKV’s disks are so full that it refuses writes'),
   repair: tr('no disk space to repair a lost {lost}'),
-  inTotal: { ...tr('{order}, +{total} in total'), short: tr('{order}') },
+  inTotal: { ...tr('{order}. In total, add {total}'), short: tr('{order}') },
+  stillEnough: tr('{order}. The nodes are enough until {when}, and then {reason}'),
+  enoughUntil: tr('{order}. The present nodes last until {when}'),
+  thenLimited: tr('they are limited by {reasons}'),
+  thenRepair: tr('there is no disk space to repair a lost {lost}'),
   counts: tr('{order}. You have {present} and need {count}'),
   moreLater: tr('{order}. You need {more} more later'),
   othersLater: tr('{order}. You need more nodes later'),
@@ -36,6 +40,7 @@ const purposes = {
   resource: tr('{order}, for more {resource}'),
   failures: tr('{order}, for redundancy'),
   regions: tr('{order}, to hold the Regions'),
+  restore: tr('{order}, for a faster restore'),
 };
 
 /** Converts each order into one step that adds all its nodes when the present ones end. The earliest step comes first. */
@@ -123,12 +128,11 @@ export function orderHeadlines(
     return [...starts.map((one) => message(other ? ofSeveral : ofOne, { ...args, order: one })), order];
   }
   if (laterCount <= 0)
-    return [...withReason([...(other ? [] : [firstOrder(messages.total)]), order], orders), order];
-  const whole = message(messages.inTotal, {
-    order,
-    total: other ? nodesText(messages.named, all) : (only?.more ?? 0),
-  });
-  return [...withReason([whole], orders), whole, order];
+    return [...withReason([...(other ? [] : [firstOrder(messages.total)]), order], orders, today), order];
+  // The reason is that of the first delivery, so it stands before the total.
+  const total = nodesText(messages.named, all);
+  const starts = [...withReason([order], orders, today), order];
+  return [...starts.map((one) => message(messages.inTotal, { order: one, total })), order];
 }
 
 /** Returns the order with what it is for. Empty if the orders have different reasons. */
@@ -136,14 +140,18 @@ function withPurpose(order: Message, orders: readonly Order[]): Message[] {
   const [because, other] = new Set(orders.map(firstReasonOf));
   if (!because || other !== undefined) return [];
   return [
-    because === 'failures' || because === 'regions'
+    because === 'failures' || because === 'regions' || because === 'restore'
       ? message(purposes[because], { order })
       : message(purposes.resource, { order, resource: message(resourceNames[because]) }),
   ];
 }
 
-/** Returns each of the texts with the reason of the orders, longest first. Empty if the orders have different reasons. */
-export function withReason(texts: readonly Message[], orders: readonly Order[]): Message[] {
+/** Returns each of the texts with the reason of the orders, longest first. Orders with different reasons get none. */
+function withReason(
+  texts: readonly Message[],
+  orders: readonly Order[],
+  today: string | undefined,
+): Message[] {
   const [firstReason, otherReason] = withoutRepeats(orders.map((order) => message(reasonOf(order))));
   // The headline can name the repair if all orders lack the disk space to repair the same kind of loss.
   const [lost, otherLost] = new Set(orders.map(decidingLossOf));
@@ -152,7 +160,17 @@ export function withReason(texts: readonly Message[], orders: readonly Order[]):
     some.map((order) => message(messages.because, { order, reason }));
   if (orders.some(({ short }) => short?.refusesWrites))
     return because(message(messages.refusing), texts.slice(-1));
-  if (firstReason === undefined || otherReason !== undefined) return [];
+  const isOneCause = firstReason !== undefined && otherReason === undefined;
+  const shortages = orders.flatMap(({ short }) => short ?? []);
+  if (shortages.length > 0 && shortages.every(isOnlyOrderDue)) {
+    const when = deadlineName(Math.min(...shortages.map(({ daysLeft }) => daysLeft)), today);
+    if (!isOneCause) return texts.map((order) => message(messages.enoughUntil, { order, when }));
+    const reason = isRepair
+      ? message(messages.thenRepair, { lost })
+      : message(messages.thenLimited, { reasons: firstReason });
+    return texts.map((order) => message(messages.stillEnough, { order, when, reason }));
+  }
+  if (!isOneCause) return [];
   return [
     ...(isRepair ? because(message(messages.repair, { lost })) : []),
     ...because(message(messages.limited, { reasons: firstReason })),

@@ -45,7 +45,12 @@ export function orderTrouble(
       Number(a.guess?.load !== 'tidb') - Number(b.guess?.load !== 'tidb'),
   );
   const worded = (namesCause: boolean): Trouble => {
-    const headlines = shortageHeadlines(shortNeeds, { ...wording, namesCause });
+    // An option may end several shortages, so only the first nodes of the order are named with a cause.
+    const headlines = shortageHeadlines(shortNeeds, {
+      ...wording,
+      namesCause,
+      ...(namesCause && { option: undefined }),
+    });
     if (isGuessed) {
       const isOfHardware = !namesCause && guesses.every(({ missing }) => missing === 'hardware');
       return trouble(

@@ -37,8 +37,9 @@ const messages = {
 
 export function evidenceStatements(result: SizeResult, language: Language): Statement[] {
   const { diskContents, holdings = [], needs, outcome } = result;
-  const steps =
-    otherThanNodes(result)?.reasons ?? needs.flatMap(({ short, basis }) => (short && basis) || []);
+  // A count has the arithmetic of its last delivery only. If the first has another cause, the option has both.
+  const option = needs.some(({ short }) => short?.resource) ? chosenRemedy(result) : otherThanNodes(result);
+  const steps = option?.reasons ?? needs.flatMap(({ short, basis }) => (short && basis) || []);
   const mean = meanOfUnevenDisks(result);
   const storage = storageTexts(result);
   // The option that resets a setting says what it costs in space.

@@ -6,6 +6,7 @@ import { addDays, daysBetween } from '../../../base/units/day';
 import { printNumber } from '../../../base/units/print';
 import { printDay } from '../../../base/units/print-day';
 import type { Purchase } from '../../../model/results/remedy';
+import { resourceNames } from '../../../model/results/resource';
 import { deadlineName, dueText } from '../../../model/results/size/dates';
 import type { SizeResult } from '../../../model/results/size-result';
 import type { Table } from '../../summary';
@@ -14,6 +15,7 @@ import { leftColumn, rightColumn } from '../parts';
 const headings = {
   order: trAs('when to order', 'Order'),
   what: trAs('to order', 'What'),
+  cause: trAs('cause of a purchase', 'For'),
   needed: tr('Needed'),
   fast: tr('With fast growth'),
   cost: tr('{currency} a month'),
@@ -36,19 +38,22 @@ export function ordersTable(
   const format = formatIn(language);
   const due = (days: number) => render(dueText(days, today), language);
   const named = (days: number) => render(deadlineName(days, today), language);
+  // The reason above the table names a cause that all purchases share.
+  const hasCauses = new Set(purchases.map(({ resource }) => resource)).size > 1;
   const rows = purchases.map((purchase) => {
-    const { what, daysLeft, daysToOrder, earliest, costPerMonth, costInAll } = purchase;
+    const { what, resource, daysLeft, daysToOrder, earliest, costPerMonth, costInAll } = purchase;
     const fewestDays = today && earliest ? daysBetween(today, earliest) : daysLeft;
     const cost = costPerMonth === null ? '' : `+${printNumber(costPerMonth)}`;
     return {
       order: due(daysToOrder),
       what,
+      cause: hasCauses && resource ? format(resourceNames[resource]) : '',
       needed: neededText(purchase, today, language),
       fast: fewestDays < daysLeft ? named(fewestDays) : '',
       cost: costInAll === undefined ? cost : format(messages.inAll, { cost: printNumber(costInAll) }),
     };
   });
-  const keys = (['order', 'what', 'needed', 'fast', 'cost'] as const).filter((key) =>
+  const keys = (['order', 'what', 'cause', 'needed', 'fast', 'cost'] as const).filter((key) =>
     rows.some((row) => row[key] !== ''),
   );
   const titleOf = (heading: Template) => format(heading, { currency });

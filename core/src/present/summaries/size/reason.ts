@@ -2,7 +2,13 @@
 
 import { namesOf } from '../../../answers/size/holds/arithmetic';
 import { printWholeQps } from '../../../answers/size/holds/holdings';
-import { decidingLossOf, firstReasonOf, lacksRepairRoom } from '../../../answers/size/order';
+import {
+  datedShortage,
+  decidingLossOf,
+  firstReasonOf,
+  lacksRepairRoom,
+  orderReasons,
+} from '../../../answers/size/order';
 import { lacksCapacity } from '../../../answers/size/outcome';
 import {
   localized,
@@ -13,11 +19,10 @@ import {
   tr,
   type Wording,
 } from '../../../base/messages/message';
-import { listOf } from '../../../base/messages/punctuation';
+import { listOf, paragraph } from '../../../base/messages/punctuation';
 import { printDuration, printNumber } from '../../../base/units/print';
 import { type ConditionName, markOf } from '../../../model/results/outcome';
 import { resourceNames } from '../../../model/results/resource';
-import { deadlineName } from '../../../model/results/size/dates';
 import type { Need, SizeResult } from '../../../model/results/size-result';
 import { componentNames } from '../../../model/sizing/components';
 import { dataAmount, dataRange, isRough } from '../../../model/sizing/data-unit';
@@ -98,7 +103,8 @@ const unknowns: Partial<Record<ConditionName, Template>> = {
 /** Returns the needs of the first order, if the headline is about an order. */
 export function firstShortages({ needs, outcome }: SizeResult): Need[] {
   const dayOf = ({ short }: Need) => Math.max(0, short?.daysToOrder ?? 0);
-  const short = needs.filter((need) => need.short !== null);
+  const daysLeft = ({ short }: Need) => Math.max(0, short?.daysLeft ?? 0);
+  const short = needs.filter((need) => need.short !== null).sort((a, b) => daysLeft(a) - daysLeft(b));
   const isHeadline = outcome.decidedBy === 'nodes' || outcome.status === 'unknown';
   return isHeadline ? short.filter((need) => dayOf(need) === Math.min(...short.map(dayOf))) : [];
 }
@@ -192,12 +198,14 @@ export function singlePointOf([first, ...others]: readonly Need[]): ConditionNam
 /** Returns one sentence for the components that are short for the same cause as the first. */
 export function causeOf([first, ...others]: readonly Need[], today: string | undefined): Message | undefined {
   if (!first?.short) return undefined;
-  const { month, allUp, daysLeft, refusesWrites } = first.short;
+  const { short } = first;
+  const { month, allUp, refusesWrites } = short;
   const because = firstReasonOf(first);
-  const alike = others.filter((need) => firstReasonOf(need) === because && need.short?.allUp === allUp);
+  const alike = others.filter(
+    (need) => firstReasonOf(need) === because && need.short?.allUp === allUp && need.short.month === month,
+  );
   const name = componentNames[first.component];
   const names = [name, ...alike.map(({ component }) => componentNames[component])];
-  const when = deadlineName(daysLeft, today);
   if (refusesWrites) return message(causes.refusing);
   if (because === null) return message(causes.formula, { name });
   if (because === 'failures') {
@@ -205,22 +213,24 @@ export function causeOf([first, ...others]: readonly Need[], today: string | und
     if (singlePointOf([first])) return message(causes.single, { name });
     return message(first.present === 0 ? causes.none : causes.redundancy, { name });
   }
-  if (lacksRepairRoom(first))
-    return message(month === 0 ? causes.repairNow : causes.repairLater, {
-      when,
-      lost: decidingLossOf(first),
-    });
-  if (because === 'regions')
-    return message(month === 0 ? causes.regions : causes.regionsLater, { name, when });
-  const resource = message(resourceNames[because]);
-  if (!allUp)
-    return message(month === 0 ? causes.failedNow : causes.failedLater, {
-      name: listOf(names),
-      resource,
-      when,
-    });
+  if (because === 'restore') return paragraph(orderReasons(first, today));
   const words = names.length > 1 ? several : causes;
-  return message(month === 0 ? words.now : words.later, { name, names: listOf(names), resource, when });
+  const [now, later] = lacksRepairRoom(first)
+    ? [causes.repairNow, causes.repairLater]
+    : because === 'regions'
+      ? [causes.regions, causes.regionsLater]
+      : allUp
+        ? [words.now, words.later]
+        : [causes.failedNow, causes.failedLater];
+  const args = {
+    name: listOf(names),
+    names: listOf(names),
+    resource: message(resourceNames[because]),
+    lost: decidingLossOf(first),
+  };
+  return datedShortage(first.component, short, today, (when) =>
+    message(month === 0 ? now : later, { ...args, when }),
+  );
 }
 
 /** The headroom is the reason for a tick, and for "the data fits". Nobody who has a problem to end acts on it. */

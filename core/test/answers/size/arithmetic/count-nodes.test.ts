@@ -75,7 +75,11 @@ describe('the reason for more cores', () => {
     // The needed cores are those at which the use is 80 %.
     const files = filesOf(three, 'workload: { qps: 1000 }\nformulas: { tidb_cores_needed: 30 }');
     const larger = files.map((file) => ({ ...file, text: file.text.replace('cpu: 10', 'cpu: 20') }));
-    const [reason] = rendered<Reason[]>(loadReasons(described(files), described(larger), 0, undefined), 'en');
+    const causes = { present: [], purchases: [], ordered: [] };
+    const [reason] = rendered<Reason[]>(
+      loadReasons(described(files), described(larger), causes, 0, undefined),
+      'en',
+    );
     assert.deepEqual(
       reason?.rows.map(({ cells }) => cells.slice(0, 2)),
       [

@@ -1,0 +1,93 @@
+import { strict as assert } from 'node:assert';
+import { check, size } from '#core/index';
+import type { SizeResult } from '#core/model/results/size-result';
+import type { InputFile } from '#core/workspace/files';
+import { base, type Racked, rackedFiles, today } from './racked';
+
+/** The files of a cluster. `objective` is one more line of its objectives. */
+function filesOf(parts: Partial<Racked>, objective = ''): InputFile[] {
+  return rackedFiles({ ...base, isSaved: false, ...parts }).map((file) => ({
+    ...file,
+    text: file.text.replace('objectives:\n', `objectives:\n  ${objective}\n`),
+  }));
+}
+
+function sized(files: readonly InputFile[]): SizeResult {
+  const answer = size(files, { today, skipsFutures: true, skipsFigures: true });
+  assert.ok(answer.ok);
+  return answer.result;
+}
+
+function findingOf(files: readonly InputFile[]): string {
+  const answer = check(files, { today });
+  assert.ok(answer.ok);
+  const findings = answer.result.files.flatMap((file) => file.findings);
+  return findings.find(({ code }) => code === 'plan/objective-missed')?.message ?? '';
+}
+
+const idle = { tidb: 0.1, tikv: 0.42 };
+
+describe('the cause of a delivery', () => {
+  // Three of a zone's four disks must hold its replica below 79 %, so the disks may hold 59 % × 46 TB = 27.3 TB. At
+  // 22 GB a day, 58 % reach that in January and 45 % in late October. A sale on 12 October triples TiKV's 42 % of CPU.
+  const rows = [
+    ['the disks alone', { fill: 0.58 }, ['disk-space']],
+    ['the sale alone', { fill: 0.2, sale: 3 }, ['cpu']],
+    ['the disks, and then the sale', { fill: 0.58, sale: 3 }, ['disk-space', 'cpu']],
+    ['the sale, days before the disks', { fill: 0.45, sale: 3 }, ['cpu']],
+    ['the disks, days before the sale', { fill: 0.462, sale: 3 }, ['disk-space']],
+  ] as const;
+  for (const [name, parts, expected] of rows)
+    it(`is ${name}`, () => {
+      const { remedies, additions, needs } = sized(filesOf({ ...parts, cpu: idle }));
+      const remedy = remedies.find(({ kind }) => kind === 'nodes');
+      const need = needs.find(({ component }) => component === 'tikv');
+      const causesIn = (lines: readonly { readonly resource?: string }[] = []) =>
+        lines.map(({ resource }) => resource);
+      assert.deepEqual(causesIn(remedy?.purchases), expected);
+      assert.deepEqual(causesIn(additions), expected);
+      assert.equal(need?.short?.resource ?? need?.because, expected[0]);
+      assert.equal(remedy?.reasons?.[0]?.resource, expected[0]);
+      const whyCount = remedy?.reasons?.filter(({ title }) => title.startsWith('Why'));
+      assert.deepEqual(causesIn(whyCount), [need?.basis?.resource]);
+      for (const other of remedies) assert.ok(other.purchases.every(({ resource }) => resource));
+    });
+
+  it('dates more cores by the sale, and not by the disks', () => {
+    const purchases = sized(filesOf({ sale: 3, cpu: idle })).remedies.flatMap((remedy) => remedy.purchases);
+    const cores = purchases.filter(({ item }) => item.includes('from 16 to'));
+    assert.ok(cores.length > 0);
+    for (const { resource, neededBy, event } of cores)
+      assert.deepEqual([resource, neededBy, event], ['cpu', '2027-10-11', 'Sale']);
+  });
+
+  it('stands beside the first delivery in a finding, and not beside the total', () =>
+    assert.match(
+      findingOf(filesOf({ fill: 0.5, sale: 3, cpu: idle })),
+      /^Order 3 TiKV before \w+ 2027: no disk space to repair a lost store\. In total, add \d+ TiKV\./,
+    ));
+});
+
+describe('an order that is due now', () => {
+  it('says until when the nodes are enough', () => {
+    const files = filesOf({});
+    assert.match(findingOf(files), / now\. The nodes are enough until \d+ January 2027, and then /);
+    assert.match(sized(files).answer, /TiKV has enough nodes until \d+ January 2027\. From then on, /);
+  });
+
+  it('does not call nodes enough that are too few today', () => {
+    const files = filesOf({ fill: 0.65 });
+    assert.doesNotMatch(findingOf(files) + sized(files).answer, /enough/);
+  });
+});
+
+describe('an order for a faster restore', () => {
+  it('gives the goal, and the time that the present nodes take', () => {
+    const { needs, durations } = sized(filesOf({ gbPerDay: 0 }, 'restore: 55 min'));
+    const minutes = Math.round((durations.find(({ what }) => what === 'restore')?.ms.mid ?? 0) / 60_000);
+    assert.match(
+      needs.find(({ component }) => component === 'tikv')?.basis?.sentence ?? '',
+      new RegExp(`take ${minutes} min with 12 TiKV, and \\d+ min with 15 TiKV\\. The goal is 55 min\\.`),
+    );
+  });
+});
