@@ -44,8 +44,9 @@ export function unaskedRepairOf(cluster: Description, outlook = today, until = o
   const { plan } = cluster.demand.subject;
   if (plan?.objectives.survive?.unit !== 'domain' || !keepsRepairRoom(plan)) return undefined;
   const [model] = modelsToJudge(cluster, 'sample') ?? [];
-  // Disks that are at their limit already take no replicas.
-  if (model === undefined || repairStop(cluster) || tooFullDisk(cluster, 'tikv')) return undefined;
+  // While a store is down, its return comes first. Disks that are at their limit already take no replicas.
+  if (model === undefined || model.down.size > 0 || repairStop(cluster) || tooFullDisk(cluster, 'tikv'))
+    return undefined;
   const filling = toEnd(findingWantedExamples(cluster)).find((domain) => {
     if (domain.stores.length === 0 || isRoomAskedFor(model, [domain])) return false;
     const state = roomAfter(model, nodesLost(model, [domain]).lost, 'tikv', outlook)?.state;

@@ -30,10 +30,11 @@ import type { Order } from './order';
 import { diskSpeedMonths } from './outcome';
 import { smallFirstDiskNotes, unknownDiskNotes } from './verdict/disks';
 import { ownDisksQuestion } from './verdict/own-disks';
+import { plannedLossOf } from './verdict/planned-loss';
 import type { QueryDoubt } from './verdict/query-cost';
 import { throttleNotes } from './verdict/throttle-notes';
 
-type Key = 'notes' | 'premises' | 'measuredNotes' | 'manyRegions';
+type Key = 'notes' | 'premises' | 'measuredNotes' | 'manyRegions' | 'plannedLoss';
 type Row = RemarkRow<Key>;
 
 const queryGuessId = 'query-guess';
@@ -56,6 +57,7 @@ export function sizeRemarks(
 ): Unrendered<Remarked & Pick<SizeResult, Key>> {
   const { cluster } = described.demand.subject;
   const many = manyRegionsOf(cluster, () => described);
+  const planned = problem ? undefined : plannedLossOf(described, orders, horizon);
   const warning = (id: string, topic: Topic, rank: Rank, texts: Row['texts'], key: Key = 'notes'): Row => ({
     id,
     topic,
@@ -90,6 +92,14 @@ export function sizeRemarks(
       [many?.severity === 'warning' ? many.text : newTablesNote(described)],
       'manyRegions',
     ),
+    {
+      id: 'planned-loss',
+      topic: 'count:loss',
+      part: 'assumed',
+      rank: planned?.isZoneDearer ? 'main' : 'detail',
+      keys: ['plannedLoss'],
+      texts: [planned?.text],
+    },
     note('premise', 'assumed', measuredPremises(described, orders), 'premises'),
     {
       ...note('capacity', 'also', capacityNotes(cluster, orders, found), 'premises'),
@@ -126,8 +136,10 @@ export function sizeRemarks(
   ]);
   const [notes, premises, measuredNotes] = (['notes', 'premises', 'measuredNotes'] as const).map(textsOf);
   const [manyRegions] = textsOf('manyRegions');
+  const [plannedLoss] = textsOf('plannedLoss');
   return {
     ...field,
+    ...(plannedLoss && { plannedLoss }),
     ...(premises?.length && { premises }),
     ...(manyRegions && { manyRegions }),
     ...(notes?.length && { notes }),

@@ -148,6 +148,8 @@ export interface SizeResult extends Warned, Remarked {
   readonly fileSystemNote?: Words;
   /** Those of `measuredNotes` that the first screen must show: at which QPS and on how many nodes the measurements count. */
   readonly premises?: readonly Words[];
+  /** Names the loss that the counts allow for. Without `objectives.survive`, it adds what the loss of a zone takes. */
+  readonly plannedLoss?: Words;
   /** The nodes that the answer counts, although they do not run yet. */
   readonly onOrder?: OnOrder;
   /** The price of a repair that needs other zones. Absent if the replicas stay as far apart as before. */

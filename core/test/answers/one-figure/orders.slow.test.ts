@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { check, size } from '#core/index';
+import { check, size, survive } from '#core/index';
 import type { SizeResult } from '#core/model/results/size-result';
 import type { InputFile } from '#core/workspace/files';
 import { base, type Racked, rackedFiles, today } from './racked';
@@ -90,4 +90,32 @@ describe('an order for a faster restore', () => {
       new RegExp(`take ${minutes} min with 12 TiKV, and \\d+ min with 15 TiKV\\. The goal is 55 min\\.`),
     );
   });
+});
+
+describe('the loss for which size orders', () => {
+  // The limit is 80 %. Without a zone, two thirds of the TiDB serve: 3 × 45 % ÷ 2 fits, and 3 × 70 % needs three left.
+  const rows = [
+    ['zone', 0.45, /^The counts allow for the loss of one zone\.$/],
+    ['host', 0.7, /^The counts allow for the loss of one machine\.$/],
+    [undefined, 0.45, /one machine\. The load after the loss of a zone takes no more nodes\.$/],
+    [undefined, 0.7, /one machine\. The loss of a zone takes 1 more TiDB\. /],
+  ] as const;
+  for (const [objective, tidb, expected] of rows)
+    it(`is named with the objective ${objective} and TiDB at ${tidb}`, () =>
+      assert.match(
+        sized(filesOf({ objective, fill: 0.2, cpu: { tidb, tikv: 0.2 } })).plannedLoss ?? '',
+        expected,
+      ));
+});
+
+describe('the advice to keep room for a rack', () => {
+  for (const state of ['Up', 'Down'])
+    it(`is given only while all stores are up: one is ${state}`, () => {
+      const files = rackedFiles(base).map((file) => ({
+        ...file,
+        text: file.text.replace('"Up"', `"${state}"`),
+      }));
+      const answer = survive(files, { today });
+      assert.equal(answer.ok && answer.result.unaskedRepair !== undefined, state === 'Up');
+    });
 });

@@ -79,8 +79,8 @@ describe('objectives.restore', () => {
     // It would be missed on five stores, but nobody restores into a cluster that has lost one.
     ['80 min', {}, 'ok', /enough/],
     // 5.4 TB ÷ (200 MB/s × 44 min) = 10.2 stores.
-    ['45 min', {}, 'failed', /Add 5 TiKV.*restore speed/, 'plan/objective-missed'],
-    ['2 h', { data: '3.6 TB, growth: 70 %/year' }, 'warning', /restore speed/, 'plan/objective-missed'],
+    ['45 min', {}, 'failed', /Add 5 TiKV.*faster restore/, 'plan/objective-missed'],
+    ['2 h', { data: '3.6 TB, growth: 70 %/year' }, 'warning', /faster restore/, 'plan/objective-missed'],
     ['90 s', {}, 'failed', /No cluster restores 1.8 TB .* at least 2 min/, 'plan/objective-missed'],
     ['1 h', { speed: '' }, 'unknown', /if each TiKV disk .* 320 MB\/s/, 'plan/objective-unknown'],
     ['4 h', { speed: '' }, 'ok', /enough/],

@@ -1,7 +1,7 @@
 import { type Described, listOf, message, nearest, tr, translate } from '#core/base';
 import { printPage, severityName } from '#core/check';
 import { describePlanKey, listPlanKeys, settingsNamed, similarPlanKeys, similarSetting } from '#core/input';
-import { toJson } from '#core/model';
+import { resourceNames, toJson } from '#core/model';
 import { documentedRules, findDocumentedRule } from '#core/rules';
 import { rulePageOf } from '../../rule-pages/page-of';
 import { type Call, type Command, type Refusal, refuse } from '../command';
@@ -46,7 +46,8 @@ export const explain: Command = {
 async function run(call: Call): Promise<ExitCode | Refusal> {
   const { paths, flags, language, terminal, style } = call;
   const asJson = flags.text('format') === 'json';
-  const [code, ...extraOperands] = paths;
+  const term = pageOfTerm(paths.join(' '), call);
+  const [code, ...extraOperands] = term ? [term] : paths;
   if (extraOperands.length > 0)
     return refuse(message(cliMessages.tooManyOperands, { what: 'CODE', count: paths.length }));
   if (code === undefined) {
@@ -62,6 +63,21 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const markdown = printPage(rulePageOf(rule, language), language);
   terminal.out(asJson ? explainJson({ ...ruleAsJson(rule, call), markdown }) : markdownText(markdown, style));
   return exitCode.clean;
+}
+
+/** The rule or the key that explains each cause of an order that is no hardware. */
+const pagesOfCauses = [
+  ['regions', 'resources/regions-per-store'],
+  ['restore', 'objectives.restore'],
+] as const;
+
+/** Returns the code or the key that explains a term of the answers, such as `Region capacity`. */
+function pageOfTerm(term: string, { language }: Call): string | undefined {
+  return pagesOfCauses.find(([resource]) =>
+    (['en', language] as const).some(
+      (one) => translate(resourceNames[resource], one).toLowerCase() === term.toLowerCase(),
+    ),
+  )?.[1];
 }
 
 /** Describes a key of the plan file. The word `plan` lists all keys. */

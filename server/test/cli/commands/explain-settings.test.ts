@@ -10,6 +10,8 @@ describe('explain, for a setting of a server', () => {
     ['log.level', 0, /\(pd [\s\S]*\(tidb [\s\S]*\(tikv /],
     ['tikv.log.level', 0, /^log\.level \(tikv [^(]*\(v5/],
     ['storage.block-cache.capcity', 2, /Did you mean storage\.block-cache\.capacity\?/],
+    ['Region capacity', 0, /resources\/regions-per-store[\s\S]*Region\s+capacity/],
+    ['restore speed', 0, /objectives\.restore/],
     ['memory', 2, /Did you mean hardware\.default\.memory/],
   ] as const;
   for (const [key, code, expected] of rows)

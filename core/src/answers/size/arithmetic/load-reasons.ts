@@ -13,7 +13,7 @@ import { countedName } from '../../../model/sizing/components';
 import { countersOf } from '../count-nodes';
 import { firstReasonOf, type Order } from '../order';
 import { type FleetUse, fleetUses, isTooHigh, losesOnlyNode, sameLoadIn } from './fleet-use';
-import { demandSum, hasAmounts, printAmountOf } from './sums';
+import { demandSum, hasAmounts, printAmountOf, printSizeOf } from './sums';
 import {
   comparingSentence,
   countedNodes,
@@ -114,7 +114,7 @@ function reasonOf(
   const rows = [before, ...(fewer ? [fewer] : []), after];
   const hasSize = resource === 'cpu' || resource === 'disk-space' || resource === 'memory';
   const isLarger = hasSize && capacityOf(after) > capacityOf(before);
-  const sizeOf = (row: FleetUse) => printAmountOf(row, capacityOf(row));
+  const sizeOf = (row: FleetUse) => printSizeOf(row, capacityOf(row));
   const labelOf = (row: FleetUse) => {
     const name = isLarger
       ? message(tableWords.sized, { name: countedNodes(row), size: sizeOf(row) })

@@ -1,7 +1,7 @@
 /** Writes the two sums that a reader can redo: from the plan to the total demand, and from there to the busiest node. */
 
 import { type Message, message, tr, verbatim, type Wording } from '../../../base/messages/message';
-import { printBytes, printNumber, printShare } from '../../../base/units/print';
+import { printBytes, printHardwareBytes, printNumber, printShare } from '../../../base/units/print';
 import { dataAmount, dataUnitOf, printGrowthInDataUnit } from '../../../model/sizing/data-unit';
 import { familiesOf } from '../../../model/sizing/families';
 import type { Series } from '../../../model/sizing/forecast/forecast';
@@ -56,6 +56,14 @@ export function printAmountOf(
     return printBytes(amount, resource === 'memory' ? memory : disk);
   if (resource === 'regions' || resource === 'connections') return printNumber(amount);
   return `${resource === 'iops' ? printNumber(amount) : printBytes(amount)}/s`;
+}
+
+/** Prints the size of one node. A whole number of GiB was written so, whatever unit the plan has for other sizes. */
+export function printSizeOf(row: FleetUse, size: number): Wording {
+  const { component, resource } = row.worst;
+  const isShare = component === 'tikv' && statedFillOf(row.cluster.demand.subject) !== undefined;
+  const isOfDisk = resource === 'disk-space' && !isShare;
+  return isOfDisk && size % 2 ** 30 === 0 ? printHardwareBytes(size) : printAmountOf(row, size);
 }
 
 /** Returns the sum that leads from the plan's figures to a row's total demand in `month`. */

@@ -11,7 +11,7 @@ import { componentNames, componentOf, roleOf } from '../../../model/sizing/compo
 import { familiesOf } from '../../../model/sizing/families';
 import { machineText } from '../order';
 import { plannedMonths } from '../schedule/period';
-import { costIn, followsHardware, serviceLines } from './bill';
+import { costIn, followsHardware, inWholeUnits, serviceLines } from './bill';
 import { billedMachines, type Sized } from './machines';
 import { placesOf, zoneReader } from './purchases';
 
@@ -122,16 +122,4 @@ function changedServices(today: Description, option: Description): Line[] {
     const costPerMonth = costIn({ bill: after }, what) - costIn({ bill: before }, what);
     return costPerMonth === 0 ? [] : { kind: 'change', item: message(name), costPerMonth, costOnce: 0 };
   });
-}
-
-/** Rounds the lines by the largest remainder, so that the printed figures add up to `total`. */
-function inWholeUnits(lines: readonly Line[], total: number): Line[] {
-  const gap = total - sum(lines.map(({ costPerMonth }) => Math.round(costPerMonth)));
-  const step = Math.sign(gap);
-  const remainder = ({ costPerMonth }: Line) => step * (costPerMonth - Math.round(costPerMonth));
-  const moved = lines.toSorted((a, b) => remainder(b) - remainder(a)).slice(0, Math.abs(gap));
-  return lines.map((line) => ({
-    ...line,
-    costPerMonth: Math.round(line.costPerMonth) + (moved.includes(line) ? step : 0),
-  }));
 }

@@ -127,6 +127,21 @@ export function costIn({ bill }: { readonly bill: readonly BillLine[] }, what: B
   return totalOf(bill.filter((line) => line.what === what));
 }
 
+/** Rounds the lines by the largest remainder, so that the printed figures add up to `total`. */
+export function inWholeUnits<Line extends { readonly costPerMonth: number }>(
+  lines: readonly Line[],
+  total: number,
+): Line[] {
+  const gap = total - sum(lines.map(({ costPerMonth }) => Math.round(costPerMonth)));
+  const step = Math.sign(gap);
+  const remainder = ({ costPerMonth }: Line) => step * (costPerMonth - Math.round(costPerMonth));
+  const moved = lines.toSorted((a, b) => remainder(b) - remainder(a)).slice(0, Math.abs(gap));
+  return lines.map((line) => ({
+    ...line,
+    costPerMonth: Math.round(line.costPerMonth) + (moved.includes(line) ? step : 0),
+  }));
+}
+
 /** Rounds an amount of money to whole cents. */
 export function cents(cost: number): number {
   return Math.round(cost * 100) / 100;

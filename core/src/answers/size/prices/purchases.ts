@@ -135,10 +135,9 @@ export function purchasesOf(
       : { ...first, resource: own?.resource ?? cures[0] };
   };
   const dated = (delivery: Delivery) => {
-    const { component, month, daysLeft, daysToOrder, event, resource } = delivery;
+    const { component, month, daysLeft, daysToOrder, event = null, resource } = delivery;
     const dates = { date: dateAfter(today, month), ...datesOf(delivery, today) };
-    const cause = { ...resourceField(resource), ...(event !== undefined && { event }) };
-    return { component, month, daysLeft, daysToOrder, ...dates, ...cause };
+    return { component, month, daysLeft, daysToOrder, ...dates, ...resourceField(resource), event };
   };
   const oldResources = new Map(proposal.today.cluster.instances.map(({ id, resources }) => [id, resources]));
   const wanted = new Map(subject.cluster.instances.map((node) => [node.id, node]));

@@ -8,7 +8,7 @@ import type { Basis } from '../../../model/results/size-result';
 import { componentNames, countedName } from '../../../model/sizing/components';
 import { statedFillOf } from '../../../model/sizing/measured/stated-fill';
 import { fleetUses, isTooHigh, losesOnlyNode, sameLoadIn } from '../arithmetic/fleet-use';
-import { demandSum, printAmountOf, useSum } from '../arithmetic/sums';
+import { demandSum, printSizeOf, useSum } from '../arithmetic/sums';
 import {
   comparingSentence,
   countedNodes,
@@ -74,7 +74,7 @@ export function basisOf(
     sentence: comparingSentence([todays ?? fewer, own], countedNodes, month, today),
     sum: demandSum(own, month),
     headings: [
-      size ? message(tableWords.sized, { name, size: printAmountOf(own, size) }) : name,
+      size ? message(tableWords.sized, { name, size: printSizeOf(own, size) }) : name,
       ...useHeadings(rows),
     ],
     rows: rows.map((row) => ({

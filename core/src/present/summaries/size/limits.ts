@@ -18,8 +18,12 @@ export function limitStatements(result: SizeResult): Statement[] {
   const { needs, saving, outcome } = result;
   const { status, decidedBy } = outcome;
   const isOfLoad = decidedBy !== undefined && loadConditions.includes(decidedBy) && status !== 'unknown';
-  return limitsOf(result).map(({ component, resource, month, sentence, share }, index) => {
-    const isOrdered = needs.some((need) => need.component === component && need.short);
+  return limitsOf(result).flatMap(({ component, resource, month, sentence, share }, index) => {
+    const order = needs.find((need) => need.component === component && need.short);
+    const isOrdered = order !== undefined;
+    // The table has the fill of a disk that is too full today, and a second estimate would only blur it.
+    if (resource === 'disk-space' && month === 0 && result.curve?.failure === null && order?.short?.allUp)
+      return [];
     // Under another mark, a limit beyond the horizon explains nothing.
     const isDue = month !== null && (status === 'ok' || month <= horizonMonthsOf(result));
     const isNews = isDue || (saving ? share >= nearShare : status === 'ok' && index === 0);

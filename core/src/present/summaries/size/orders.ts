@@ -76,7 +76,7 @@ function neededText(
   const when = deadlineName(daysLeft, today);
   const start = daysLeft < 0 ? format(messages.since, { when }) : render(when, language);
   const end = until && format(messages.until, { when: printDay(until, neededBy ?? undefined) });
-  if (event === undefined && !end) return daysToOrder < daysLeft || daysLeft < 0 ? start : '';
+  if (!event && !end) return daysToOrder < daysLeft || daysLeft < 0 ? start : '';
   // An event begins on the day after the last one on which the nodes are enough.
   const firstDay = neededBy ? render(printDay(addDays(neededBy, 1)), language) : start;
   return [event ?? start, end || firstDay].join(punctuation(language).comma);

@@ -2,7 +2,7 @@
 
 import { shownCount } from '../../../answers/size/order';
 import { isShortage } from '../../../answers/size/outcome';
-import { costIn } from '../../../answers/size/prices/bill';
+import { costIn, inWholeUnits, machineLine } from '../../../answers/size/prices/bill';
 import { serviceStatus } from '../../../answers/size/verdict/out-of-service';
 import { sum } from '../../../base/collections/sum';
 import { formatIn, type Language, message, render, tr, trAs } from '../../../base/messages/message';
@@ -202,10 +202,14 @@ export function roleTable(
 /** Returns the table of the roles, with their costs and the total. */
 export function needsTable(result: SizeResult, language: Language, extent: Extent): Table {
   const { needs, costPerMonth: total, currency = 'USD' } = result;
+  const lines = result.bill.map(({ what, costPerMonth }) => ({ what, costPerMonth: costPerMonth.mid }));
+  const bill = inWholeUnits(lines, Math.round(total ?? 0)).map(({ what, costPerMonth }) =>
+    machineLine(what, costPerMonth),
+  );
   const { columns, rows, components } = roleTable(result, language, extent);
   const format = formatIn(language);
   const costCell = (text: string): Cell[] => (total === null ? [] : [text]);
-  const costOf = (component: Component) => costCell(printNumber(Math.round(costIn(result, component))));
+  const costOf = (component: Component) => costCell(printNumber(costIn({ bill }, component)));
   const costRow = (cost: string, ...cells: string[]) => [
     ...columns.map((_, index) => cells[index] ?? ''),
     cost,
@@ -220,12 +224,12 @@ export function needsTable(result: SizeResult, language: Language, extent: Exten
         const isIdle = component === 'monitoring' && total === null && !cells.some(isMarked);
         return isIdle && extent === 'first' ? [] : [[...cells, ...costOf(component)]];
       }),
-      ...serviceCosts(result, format).map(({ name, cost }) => costRow(cost, name)),
+      ...serviceCosts({ bill }, format).map(({ name, cost }) => costRow(cost, name)),
       ...(total === null
         ? []
         : [
             costRow(
-              printNumber(total),
+              printNumber(Math.round(total)),
               format(messages.total),
               printTotal(({ present, outOfService }) => present - (outOfService?.count ?? 0)),
               result.holdings ? '' : printTotal((need) => neededCount(result, need)),
