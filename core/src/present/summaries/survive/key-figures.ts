@@ -31,6 +31,7 @@ const messages = {
   ofData: tr('of the data, at worst'),
   rebuilt: tr('PD repairs the loss'),
   missing: tr('no complete repair'),
+  noRoom: tr('no room to finish the repair'),
 };
 
 const stateWords: Readonly<Record<FailureState, Template>> = {
@@ -162,8 +163,10 @@ function lossFigure(
   if (state === 'unknown')
     return { ...figure, value: message(stateWords.ok), note: message(messages.guessed) };
   const recovery = recoveryOf(example);
-  const repair =
-    recovery === 'back' ? messages.rebuilt : recovery === 'missing' ? messages.missing : undefined;
+  const lacksRoom =
+    example.healing.lacking !== undefined || example.breaches.some(({ cause }) => cause === 'no-room');
+  const missing = lacksRoom ? messages.noRoom : messages.missing;
+  const repair = recovery === 'back' ? messages.rebuilt : recovery === 'missing' ? missing : undefined;
   const isRepairTroubled = example.breaches.some(
     ({ what, status }) => what === 'repair' && status !== 'unknown',
   );
