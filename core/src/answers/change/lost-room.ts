@@ -1,8 +1,14 @@
 /** Finds out whether a change leaves much less room for an unknown amount of data. */
 
-import type { Arguments } from '../../base/messages/message';
+import type { Arguments, Wording } from '../../base/messages/message';
 import type { Description } from '../../model/description/describe';
-import { notableShare, roomFigure, roomText } from '../../model/results/proposal/room-text';
+import {
+  bothRooms,
+  notableShare,
+  roomFigure,
+  roomText,
+  withoutRepair,
+} from '../../model/results/proposal/room-text';
 import { differsInSpace } from '../../model/results/proposal/space-ratio';
 import { dataUnitOf } from '../../model/sizing/data-unit';
 import { storingOf } from '../../model/sizing/engine';
@@ -10,8 +16,9 @@ import { holdsOf } from '../size/holds/holds';
 import type { Sides } from './sides';
 
 /**
- * Returns the figures `room` and `before`, or undefined if the room stays or a file gives the data. They leave out the
- * room for a repair, because better labels ask for more of that and endanger no data.
+ * Returns the figures `room` and `before`, or undefined if the room stays or a file gives the data. The room for a repair
+ * does not decide that, because better labels ask for more of it and endanger no data. The figures name it, as `compare`
+ * and `size` keep it free.
  */
 export function lostRoom({ today: { description: today }, end }: Sides): Arguments | undefined {
   if (!today.data.isAssumed) return undefined;
@@ -20,10 +27,21 @@ export function lostRoom({ today: { description: today }, end }: Sides): Argumen
   if (after.innodbSize.mid >= before.innodbSize.mid * (1 - notableShare)) return undefined;
   const asData = before.copies !== after.copies || differsInSpace(before, after);
   const unit = { family: dataUnitOf(today.demand).family, asData };
-  return { room: roomText(after, unit), before: roomFigure(before, unit) };
+  const withRepair = (room: Wording, cluster: Description) => {
+    const holds = holdsOf(cluster);
+    const isSame = roomFigure(holds, unit) === roomFigure(withoutRepair(holds), unit);
+    return isSame || !holds.usedBytes ? room : bothRooms(room, holds, unit);
+  };
+  return {
+    room: withRepair(roomText(after, unit), end()),
+    before: withRepair(roomFigure(before, unit), today),
+  };
 }
 
 function roomIn(cluster: Description) {
-  const { usedBytesWithoutRepair: usedBytes, innodbSizeWithoutRepair: innodbSize } = holdsOf(cluster);
-  return { usedBytes, innodbSize, copies: cluster.demand.subject.copies, ...storingOf(cluster.demand) };
+  return {
+    ...withoutRepair(holdsOf(cluster)),
+    copies: cluster.demand.subject.copies,
+    ...storingOf(cluster.demand),
+  };
 }

@@ -51,8 +51,13 @@ export const growthLimit = remembered(({ script }: Ending): Unrendered<DecidingL
     demand,
   );
   if (deciding === undefined || deciding.usage.isAssumed) return undefined;
-  const useToday = highestUseOf(deciding.judged, deciding.usage, demand, { month: 0, end: 'mid' });
-  return toDecidingLimit(deciding, useToday, demand, demand.forecast.today);
+  const { use, failure } = highestUseOf(deciding.judged, deciding.usage, demand, { month: 0, end: 'mid' });
+  return toDecidingLimit(
+    { ...deciding, usage: { ...deciding.usage, failure } },
+    use,
+    demand,
+    demand.forecast.today,
+  );
 });
 
 /** Returns true if the limit is reached before the simulation ends. */

@@ -81,7 +81,7 @@ export function* limitCurve(
   const fullest = resource === 'disk-space' ? fullestInService(cluster, component) : undefined;
   const leastUse = fullest ? fullest.use + (usage.failure ? repairShareOf(cluster, fullest.scope) : 0) : 0;
   const presentUse = (outlook: Outlook) =>
-    Math.max(leastUse, highestUseOf(presentNodes, usage, demand, outlook));
+    Math.max(leastUse, highestUseOf(presentNodes, usage, demand, outlook).use);
   const months = hasGrowth(demand) ? monthsOf(deciding, horizon) : [0];
   const points = yield* mapInSteps(months, function* (month) {
     yield;
@@ -90,11 +90,12 @@ export function* limitCurve(
       date: dateAfter(today, month),
       use: lazyInterval((end) => presentUse({ month, end })),
       ...(nodesAfterOrder && {
-        ordered: highestUseOf(nodesAfterOrder, usage, demand, { month, end: 'mid' }),
+        ordered: highestUseOf(nodesAfterOrder, usage, demand, { month, end: 'mid' }).use,
       }),
     };
   });
-  const useToday = points[0]?.use.mid ?? 0;
+  const worstToday = highestUseOf(presentNodes, usage, demand, { month: 0, end: 'mid' });
+  const useToday = Math.max(leastUse, worstToday.use);
   const isFullAlready = useToday === leastUse && isBeyond(leastUse, limit);
   const reached = isFullAlready
     ? {
@@ -103,7 +104,7 @@ export function* limitCurve(
         daysLeft: Math.min(0, deciding.daysLeft ?? 0),
         usage: { ...usage, failure: undefined },
       }
-    : deciding;
+    : { ...deciding, usage: { ...usage, failure: worstToday.failure } };
   return {
     orderMonth: deciding.month,
     ...toDecidingLimit(reached, useToday, demand, today),

@@ -15,7 +15,7 @@ import { diskLimitsOf } from '../disks/account/limits';
 import type { CopyRule } from '../mean-shares/copy-rule';
 import type { Component } from '../results/size-result';
 import { carriesLoad } from '../sizing/companions';
-import { type Demand, diskWorkOf, knowsLoad } from '../sizing/demand';
+import { type Demand, knowsLoad } from '../sizing/demand';
 import { hasWorkload } from '../sizing/subject';
 import type { Outlook } from '../sizing/work';
 import { coarsenedFleet } from './coarsen';
@@ -25,8 +25,9 @@ import { leastNodes } from './least-nodes';
 import { displacesVoters } from './losses/displaced-voters';
 import { repairableData, repairWayOf } from './losses/repair-way';
 import { maxSkewOf, placedCopies, proportionalCopies } from './placed-copies';
+import { withLogsInCopies, withoutOwnLogs } from './places/raft-logs';
 import { sampledCopies } from './sampled-copies';
-import { type Share, type Situation, situationOf } from './shares';
+import { type Situation, situationOf } from './shares';
 import { isBeyond, type Load, loadsOf, staysWithinLimits, type Usage, usagesBeyond, usagesOf } from './usage';
 
 /**
@@ -254,18 +255,9 @@ export function situationBehind(
  */
 export function repairSituations(fleet: Fleet, demand: Demand, outlook: Outlook): Situation[] {
   const diskLoads = diskLoadsOf(fleet, demand, outlook);
-  const work = diskWorkOf(demand, 'tikv');
   const { groups } = coarsenedFleet(fleet);
-  const [tikv] = loadsOf(work ? [work] : [], groups, outlook);
-  // Placed copies include their part of all Raft logs. What exceeds the store's own log is added to its room.
-  const withMovedLogs = (share: Share): Share => {
-    if (share.component !== 'tikv' || !tikv?.amount) return share;
-    const movedLogs = (share.room / tikv.work.copies) * nodeCount(groups, 'tikv') - 1;
-    return { ...share, room: share.room + (movedLogs * tikv.perNode) / (tikv.amount / tikv.work.copies) };
-  };
   const way = repairWayOf(demand.subject);
-  const withLogs = (one: Situation) =>
-    one.map(({ group, shares }) => ({ group, shares: shares.map(withMovedLogs) }));
+  const withLogs = withoutOwnLogs(fleet, demand, outlook);
   const placed = (serving: readonly Group[], situation: Situation) =>
     withLogs(placedSituation(fleet, serving, situation, demand, diskLoads));
   const repaired = judgedFailures(fleet, demand)
@@ -289,20 +281,6 @@ export function repairSituations(fleet: Fleet, demand: Demand, outlook: Outlook)
 function diskLoadsOf(fleet: Fleet, { works }: Demand, outlook: Outlook): Load[] {
   const diskWorks = works.filter(({ resource }) => resource === 'disk-space');
   return withLogsInCopies(fleet, loadsOf(diskWorks, coarsenedFleet(fleet).groups, outlook));
-}
-
-/**
- * Counts the Raft logs as a part of the copies, so that a repair moves them too. `survive` and `simulate` do the same, and
- * would otherwise warn of a full disk for which no nodes are ordered.
- */
-function withLogsInCopies({ groups }: Fleet, diskLoads: readonly Load[]): Load[] {
-  return diskLoads.map(({ work, amount, perNode, growth }) => ({
-    work,
-    amount: amount + perNode * nodeCount(groups, work.component),
-    perNode: 0,
-    growth,
-    today: undefined,
-  }));
 }
 
 /** Returns `situation`, which describes the `serving` groups, with the copies where PD puts them while disks have room. */

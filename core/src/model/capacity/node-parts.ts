@@ -5,11 +5,14 @@
  */
 
 import type { Demand } from '../sizing/demand';
-import type { Work } from '../sizing/work';
+import type { Outlook, Work } from '../sizing/work';
 import { coarsenedFleet } from './coarsen';
 import { kindsInDomain } from './failures';
 import type { Fleet } from './fleet';
-import { repairSituations, situationAllUp } from './judge';
+import { placedAllUp, repairSituations, situationAllUp, situationBehind, usagesAllUp } from './judge';
+import { hasUnequalDisks } from './limit/tikv-disks';
+import { withoutOwnLogs } from './places/raft-logs';
+import type { Situation } from './shares';
 import { loadsOf, workFractionReader } from './usage';
 
 /** Returns each node's fraction of the work's amount in `month`, by node id. Each PD member has the whole amount. */
@@ -71,11 +74,44 @@ export function roomsOf(fleet: Fleet, demand: Demand, month: number): ReadonlyMa
         maxRoomByKind.set(key, Math.max(maxRoomByKind.get(key) ?? 0, room));
       }
   const rooms = new Map<string, Room>();
-  for (const { group, shares } of situationAllUp(fleet))
+  for (const { group, shares } of balancedSituation(fleet, demand, { month, end: 'mid' }))
     for (const { index, room: held } of shares) {
       const repair = (maxRoomByKind.get(`${kindByLocation.get(group.location)} ${index}`) ?? 0) - held;
       const room = { held, repair: repair > 1e-9 ? repair : 0 };
       for (const nodes of group.machines) rooms.set(nodes[index]?.id ?? '', room);
     }
   return extendToAllNodes(fleet, rooms);
+}
+
+/**
+ * Returns the situation with all nodes up in which `room` is what a store holds. PD fills small disks first, but keeps
+ * them at their limit until the large ones reach it too.
+ */
+function balancedSituation(fleet: Fleet, demand: Demand, outlook: Outlook): Situation {
+  const even = situationAllUp(fleet);
+  if (!hasUnequalDisks(coarsenedFleet(fleet))) return even;
+  const [least, most] = [usagesAllUp(fleet, demand, outlook), placedAllUp(fleet, demand, outlook, false)].map(
+    (usages) => usages.find(({ component, resource }) => component === 'tikv' && resource === 'disk-space'),
+  );
+  if (!least || !most || least.use >= Math.min(most.use, most.limit)) return even;
+  // The part of the way from the even fill to PD's balance on which no disk exceeds its limit.
+  const part = Math.min(1, (most.limit - least.use) / (most.use - least.use));
+  const placed = situationBehind(
+    fleet,
+    demand,
+    outlook,
+    { failure: undefined, isFirstTarget: true },
+    'replace',
+  );
+  return withoutOwnLogs(
+    fleet,
+    demand,
+    outlook,
+  )(placed).map(({ group, shares }, at) => ({
+    group,
+    shares: shares.map((share, index) => {
+      const evenRoom = even[at]?.shares[index]?.room ?? 0;
+      return { ...share, room: evenRoom + part * (share.room - evenRoom) };
+    }),
+  }));
 }

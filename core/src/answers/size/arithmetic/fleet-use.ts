@@ -55,7 +55,7 @@ export function fleetUses(cluster: Description, fleet: Fleet, month: number): Fl
       return {
         cluster,
         count,
-        allUp: useOf(cases[0]),
+        allUp: Math.max(...cases.filter((one) => one.failure === undefined).map(useOf), useOf(cases[0])),
         use: useOf(worst),
         worst,
         lost: failure === undefined ? undefined : lostIn(cluster, component, failure),

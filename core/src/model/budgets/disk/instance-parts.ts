@@ -12,7 +12,6 @@ import type { Room } from '../../capacity/node-parts';
 import { roomsOf } from '../../capacity/node-parts';
 import type { Description } from '../../description/describe';
 import { storeDisks, storedSizeOf } from '../../disks/account/store-disks';
-import type { Component } from '../../results/resource';
 import { componentOf } from '../../sizing/components';
 import type { Demand } from '../../sizing/demand';
 import { diskWorkOf } from '../../sizing/demand';
@@ -38,13 +37,13 @@ export function diskPartsReader(
   const rooms = once(() => roomsOf(placedFleetOf(cluster), demand, month));
   const nonStorePartsOf = nonRegionPartsReader(cluster.demand, month);
   const storePartsCache = new Map<string, DiskPart[]>();
-  const roomOf = (id: string, component: Component): Room => {
+  const roomOf = (id: string, component: 'tikv' | 'tiflash'): Room => {
     const room = rooms().get(id) ?? noRoom;
     const disk = storeDisks(cluster).get(id);
-    // The bytes that all TiKV stores use together. `isCounted` means that they come from a dump of PD.
-    const { usedBytes } = demand.subject.measured;
-    const work = diskWorkOf(demand, 'tikv');
-    if (component !== 'tikv' || !disk?.isMeasured || !usedBytes?.isCounted || !work) return room;
+    // The bytes that all stores of the component use together. `isCounted` means that they come from a dump of PD.
+    const usedBytes = demand.subject.measured[component === 'tikv' ? 'usedBytes' : 'tiflashBytes'];
+    const work = diskWorkOf(demand, component);
+    if (!disk?.isMeasured || !usedBytes?.isCounted || !work) return room;
     const copiesIn = (bytes: number) => (work.copies * bytes) / usedBytes.value.mid;
     // In later months PD has balanced the stores. One that compresses worse keeps what it has, up to its limit.
     const growth = demand.growing.stored(month, 'mid');

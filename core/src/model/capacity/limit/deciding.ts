@@ -58,36 +58,47 @@ export function firstReachedLimitOf<One extends JudgedComponent>(
     )[0];
 }
 
-/** Returns the fraction of a resource that is in use after the worst failure. */
+/**
+ * Returns the fraction of a resource that is in use after the worst failure, and that failure. For disk space, only the
+ * failures of the level of `failure` count, because the figure is named after it.
+ */
 export function highestUseOf(
   { usages }: JudgedComponent,
   { component, resource, failure, limit }: Shortfall,
   demand: Demand,
   outlook: Outlook,
-): number {
+): Pick<Shortfall, 'use' | 'failure'> {
   // Compute only this resource and the disk space. The disk space is needed because the placement of the copies
   // depends on how full the disks are.
   const works = demand.works.filter((work) => work.resource === resource || work.resource === 'disk-space');
-  // `scalable` counts only use that more nodes can lower. It ignores a machine that is full without any load, because
-  // such a machine needs other settings.
-  const highestUse = (way?: RepairWay, level?: string) =>
-    closestToLimit(
+  const isDisk = resource === 'disk-space';
+  const highestUse = (way?: RepairWay) => {
+    const highest = closestToLimit(
       usages({ ...demand, works }, outlook, way).filter(
         (usage) =>
           usage.component === component &&
           usage.resource === resource &&
-          (level === undefined || levelOfFailure(usage.failure) === level),
+          (!isDisk || usage.failure === undefined || isSameLevel(usage.failure, failure)),
       ),
-    )?.scalable ?? 0;
-  const use = highestUse();
+    );
+    // `scalable` counts only use that more nodes can lower. It ignores a machine that is full without any load, because
+    // such a machine needs other settings.
+    return { use: highest?.scalable ?? 0, failure: (isDisk && highest?.failure) || failure };
+  };
+  const judged = highestUse();
   // With `anywhere`, the judged use is a mean. PD fills its first targets up to their limit before it uses the others.
-  const isMean =
-    resource === 'disk-space' && failure !== undefined && repairWayOf(demand.subject) === 'anywhere';
-  if (!isMean || use >= limit) return use;
-  // A lost store can fill its neighbour further than a lost zone fills any disk, but the figure is named after the zone.
-  const level = levelOfFailure(failure) ?? 'store';
-  const isWide = !['store', 'machine'].includes(level) && !isMachineLevel(level);
-  return Math.max(use, Math.min(limit, highestUse('in-place', isWide ? level : undefined)));
+  const isMean = isDisk && failure !== undefined && repairWayOf(demand.subject) === 'anywhere';
+  if (!isMean || judged.use >= limit) return judged;
+  const first = highestUse('in-place');
+  return first.use > judged.use ? { ...first, use: Math.min(limit, first.use) } : judged;
+}
+
+/** A failure without a name is that of a machine on order, or of an assumed domain, so it may be of any level. */
+function isSameLevel(one: string, other: string | undefined): boolean {
+  if (other === undefined) return false;
+  const [level, otherLevel] = [levelOfFailure(one), levelOfFailure(other)];
+  if (level === undefined || otherLevel === undefined || level === otherLevel) return true;
+  return [level, otherLevel].every((key) => key === 'machine' || isMachineLevel(key));
 }
 
 /** Returns the last key of a failed domain's path: `rack` for `zone=z1/rack=r1`. */

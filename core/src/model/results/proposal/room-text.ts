@@ -37,7 +37,9 @@ export function roomText(room: Room, unit: RoomUnit): Message {
 const orWithRepair = tr('{room}, or {less} with automatic repair');
 
 /** Returns the room if none is kept for a repair. */
-export function withoutRepair(holds: Holds): Room {
+export function withoutRepair(
+  holds: Pick<Holds, 'usedBytesWithoutRepair' | 'innodbSizeWithoutRepair'>,
+): Room {
   return { usedBytes: holds.usedBytesWithoutRepair, innodbSize: holds.innodbSizeWithoutRepair };
 }
 

@@ -2,7 +2,7 @@
 
 import { type Language, type Message, message, render, tr } from '../../../base/messages/message';
 import { paragraph } from '../../../base/messages/punctuation';
-import { printShare } from '../../../base/units/print';
+import { printMostShare } from '../../../base/units/print';
 import type { ComparedOption } from '../../../model/results/proposal/compare-result';
 import { changeName } from '../../../model/results/proposal/option-trouble';
 import {
@@ -18,6 +18,7 @@ import { differsInSpace, unsizedRatio } from '../../../model/results/proposal/sp
 
 const messages = {
   fills: tr('With {option}, TiKV’s disks may fill to {after} instead of {before}.'),
+  meanFills: tr('With {option}, TiKV’s disks may fill to an average of {after} instead of {before}.'),
   repair: tr('That keeps room for a repair.'),
   assumedDisks: tr('{room} (assumed disks)'),
   limited: tr('{room}, because the disks may fill only to {share}.'),
@@ -30,6 +31,9 @@ export function showsRoom(options: readonly ComparedOption[]): boolean {
   return dates.size === 1 || dates.has('') || options.some((one) => today && differsInSpace(today, one));
 }
 
+/** The share of a disk by which the fullest one may exceed the mean before a reader notices two figures. */
+const unevenGap = 0.02;
+
 /** Returns how much of their disks two options may fill, if that explains why one has more room than the other. */
 function fillsOf(today: ComparedOption, option: ComparedOption) {
   // The row itself then has the room with a repair and without one.
@@ -39,9 +43,11 @@ function fillsOf(today: ComparedOption, option: ComparedOption) {
   );
   if (!before || !after || Math.abs(after / before - 1) < notableShare) return undefined;
   const hasLessRoom = (option.holds?.data?.mid ?? 0) < (today.holds?.data?.mid ?? 0);
-  const share = (value: number) => printShare(Math.round(100 * value) / 100);
+  // Of unequal disks, `size` names the fullest, so the mean must say what it is.
+  const isUneven =
+    (today.holds?.fill ?? 0) - before > unevenGap || (option.holds?.fill ?? 0) - after > unevenGap;
   return hasLessRoom === after < before
-    ? { before: share(before), after: share(after), hasLessRoom }
+    ? { before: printMostShare(before), after: printMostShare(after), hasLessRoom, isUneven }
     : undefined;
 }
 
@@ -53,7 +59,11 @@ export function roomReason(options: readonly ComparedOption[]): Message | undefi
   const { usedBytes, usedBytesWithoutRepair, limit } = last.holds ?? {};
   const keepsRoom = (usedBytesWithoutRepair ?? 0) > (usedBytes ?? 0);
   return paragraph([
-    message(messages.fills, { before: fills.before, after: fills.after, option: changeName(last) }),
+    message(fills.isUneven ? messages.meanFills : messages.fills, {
+      before: fills.before,
+      after: fills.after,
+      option: changeName(last),
+    }),
     ...(keepsRoom ? [message(messages.repair)] : []),
     ...(limit ? [limit] : []),
   ]);
