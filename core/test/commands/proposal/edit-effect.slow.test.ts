@@ -180,7 +180,7 @@ describe('one yardstick', () => {
     const room = answer.result.outcome.conditions.find(({ what }) => what === 'room');
     assert.match(
       `${room?.status} ${room?.reason}`,
-      /^unknown .*fits in 9\.4 TB on disk\. The room was 14\.2 TB/,
+      /^unknown .*fits in 9\.4 TB on disk, or 7\.9 TB with automatic repair\. The room was 14\.2 TB, or 12\.6 TB/,
     );
   });
 });
