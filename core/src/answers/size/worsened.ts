@@ -8,6 +8,7 @@ import { type Message, message, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import { rankOf } from '../../input/cluster/level-names';
 import { hasGrowth } from '../../model/capacity/limit/deciding';
+import { onlyAddsRoom } from '../../model/capacity/losses/added-room';
 import type { Description } from '../../model/description/describe';
 import type { FailureLevel } from '../../model/description/failures/levels';
 import { levelWord, partName } from '../../model/results/names';
@@ -74,6 +75,9 @@ export interface Comparison {
 export function* worsening(earlier: Description, later: Description): Steps<Comparison> {
   const worse: Fault[] = [];
   const old: Fault[] = [];
+  // A load that comes only with the room for a repair is a risk, but no reason to refuse that room.
+  const comesWithRoom = ({ resource = 'disk-space' }: Fault) =>
+    resource !== 'disk-space' && resource !== 'memory' && onlyAddsRoom(earlier, later);
   // Most changes end without a fault, so the earlier state is judged only if the later state has faults.
   function* comparing(faultsOf: (cluster: Description) => Steps<Fault[]>): Steps<void> {
     const laterFaults = yield* faultsOf(later);
@@ -88,8 +92,8 @@ export function* worsening(earlier: Description, later: Description): Steps<Comp
         old.push(fault);
       // A loss that already broke quorums may take a larger fraction of Regions after stores are added. That is not
       // fatal.
-      else
-        worse.push(what === 'quorums' && sameOrWorseBefore.length > 0 ? { ...fault, isFatal: false } : fault);
+      else if (what === 'quorums' && sameOrWorseBefore.length > 0) worse.push({ ...fault, isFatal: false });
+      else worse.push(fault.isFatal && comesWithRoom(fault) ? { ...fault, isFatal: false } : fault);
     }
   }
   yield* comparing(allUpFaults);

@@ -1,9 +1,11 @@
 /** Puts an option beside today's cluster: the machines that come and go, what it gains, and what cannot be compared. */
 
+import { once } from '../../base/collections/remembered';
 import { type Message, message, tr, type Wording } from '../../base/messages/message';
 import { abbreviatedList } from '../../base/messages/name-lists';
 import { asClause, listOf, paragraph } from '../../base/messages/punctuation';
 import { printBytes, printMostBytes, printWait } from '../../base/units/print';
+import { onlyAddsRoom } from '../../model/capacity/losses/added-room';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { unmodelledSettings } from '../../model/difference/unmodelled';
 import { closeReadsProblem } from '../../model/network/assumptions';
@@ -38,6 +40,9 @@ const messages = {
   unmodelled: tr('The effect of {keys} is not modelled.'),
   price: tr('With {name}, {sentence}'),
   closeReads: tr('Reads stay in their own zone, so less traffic crosses between zones.'),
+  revealsLoad: tr(
+    'With more room, PD rebuilds more replicas after a loss, and the stores must take their writes.',
+  ),
   setReads: tr("Run this in TiDB: SET GLOBAL tidb_replica_read = '{mode}';"),
   restated: tr(
     'Today’s files do not state these round trips. With them, a write waits {time} today, and gains and drawbacks count from there.',
@@ -89,15 +94,20 @@ export function againstToday(today: Side, option: Named): AgainstToday & Finding
   const unmodelled = unmodelledSettings(today.opened.cluster, option.opened.cluster);
   // A misspelt key that the option corrects is an error less, and no setting with an effect.
   const mendsKeys = unmodelled.length <= (today.figures.errors ?? 0) - (option.figures.errors ?? 0);
+  const differences = differencesOf(
+    { ...today.figures, ...(comparable && { ...comparable, writeMs: null, readMs: null }) },
+    option.figures,
+  );
+  const isRevealed = ({ isGain, what, loss }: Weighed) =>
+    !isGain && (what === 'capacity' || loss?.harm === 'stops-service') && revealsLoad();
+  const revealsLoad = once(() => isOverloadedByLoss(option.figures) && onlyAddsRoom(before, after));
   return {
     added: machinesOnlyIn(after, before),
     removed: machinesOnlyIn(before, after),
     ...(hidesDistances && { revealsDistances: true }),
     ...(unmodelled.length > 0 && { unmodelled }),
-    found: differencesOf(
-      { ...today.figures, ...(comparable && { ...comparable, writeMs: null, readMs: null }) },
-      option.figures,
-    ),
+    found: differences.filter((one) => !isRevealed(one)),
+    ...(differences.some(isRevealed) && { explanation: message(messages.revealsLoad) }),
     ...(isOnlyMode &&
       replicaReadOf(after.network) === 'closest-replicas' &&
       saves && { explanation: message(messages.closeReads) }),
@@ -121,6 +131,14 @@ export function againstToday(today: Side, option: Named): AgainstToday & Finding
       ...(hidesDistances ? [distanceNote] : []),
     ],
   };
+}
+
+/** Returns true if TiKV lacks something other than space, or if some loss overloads the nodes that are left. */
+function isOverloadedByLoss({ shortage, harms }: OptionFigures): boolean {
+  return (
+    (shortage?.component === 'tikv' && shortage.resource !== 'disk-space') ||
+    harms.losses.some(({ count, cluster }) => count === 1 && cluster?.isOverload)
+  );
 }
 
 /** Names the settings with which the same data takes other space, and says if the figures leave that out. */

@@ -187,10 +187,12 @@ function stepsOf(
     !/^-$|:/.test(path) &&
     commandForSameCluster({ path }, { language, input: [path, ...given] }, followUps[kind][0]);
   const { status } = last.outcome;
+  // More room can bring a shortage of something else to light, which is no reason to do without the room.
+  const onlyGainsCapacity = kind === 'capacity' && last.gains.some(({ what }) => what === 'capacity');
   const isHarmful =
     status === 'failed' &&
     !hasLikeTrouble(today, last) &&
-    (today.outcome.status === 'ok' || last.drawbacks.length > 0);
+    (last.drawbacks.length > 0 || (today.outcome.status === 'ok' && !onlyGainsCapacity));
   return {
     settle: [
       ...(isHarmful ? step('hold-back', messages.holdBack) : []),
