@@ -131,10 +131,7 @@ export interface SizeResult extends Warned, Remarked {
   readonly growth: readonly GrowthLimit[];
   /** The amount of data in the coming months, for a curve. Empty if the plan gives no growth. */
   readonly forecast: readonly ForecastPoint[];
-  /**
-   * The limit that decides when nodes must be added, with its use over time. Null if the load or the hardware is
-   * unknown.
-   */
+  /** The limit that decides when nodes must be added, with its use over time. Null if load or hardware is unknown. */
   readonly curve: LimitCurve | null;
   /** True if the cluster does not exist yet, so that all its machines must be bought. */
   readonly isNew?: true;
