@@ -2,6 +2,7 @@
 
 import { message, tr } from '../../base/messages/message';
 import { printBandwidth } from '../../base/units/print';
+import { statesBandwidth } from '../../model/network/lanes';
 import type { Check } from '../../model/results/verdict';
 import type { Demand } from '../../model/sizing/demand';
 import { busyLinkMessage, isBusyLink, linkTrafficOf } from '../../model/sizing/link-traffic';
@@ -16,7 +17,7 @@ const briefTemplate = {
  * never more than a warning. More nodes do not help. `network` may have nodes down.
  */
 export function busyLinkCheck(demand: Demand, network = demand.subject.network): Check | undefined {
-  if (!demand.subject.plan?.network.links.some(({ bandwidth }) => bandwidth !== undefined)) return undefined;
+  if (!statesBandwidth(network)) return undefined;
   const [busiest] = linkTrafficOf(demand, network)
     .filter(({ use }) => use !== undefined)
     .sort((a, b) => (b.use ?? 0) - (a.use ?? 0));

@@ -27,6 +27,12 @@ const messages = {
   allFail: tr('all queries fail'),
 };
 
+/** The headline of a cut with a drawback. */
+export const returnsBut = {
+  ...tr('Service returns, but {why}'),
+  short: tr('Cut link: with a drawback'),
+};
+
 /** Source: TiDB documentation, error-codes. The recorded partitions gave the same errors. */
 const errors = {
   pd: '9001 (PD server timeout)',

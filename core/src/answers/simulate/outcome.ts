@@ -31,7 +31,7 @@ import { statesOf, undecidedRoles } from './after-simulation';
 import type { Ending } from './ending';
 import { missedHeadline } from './expectations';
 import type { WritesHeadline } from './growth';
-import { cutTrouble, failsOnlyByGuess, siteAssumptions } from './network/cut';
+import { cutTrouble, detourChecks, failsOnlyByGuess, siteAssumptions } from './network/cut';
 import { operationName } from './operations';
 import { outageHeadline } from './outage';
 import { recoveryHeadline } from './recovery';
@@ -153,6 +153,7 @@ export function simulateOutcome(
     ...lossConditions.filter(({ what }) => serviceConditions.includes(what)),
     requestCheck(ending, result, lossConditions),
     ...lossConditions.filter(({ what }) => !serviceConditions.includes(what)),
+    ...detourChecks(result.cut),
     ...(writes === undefined ? [] : [writeCheck(ending, result, writes, writesGuess)]),
     ...(script.writing?.isPlanned ? limitChecks(cluster, Math.floor(ending.horizonMs / monthMs)) : []),
     ...(result.operations.length === 0 ? [] : [operationCheck(ending, result)]),

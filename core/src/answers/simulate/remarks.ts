@@ -19,6 +19,7 @@ import { limitMessage } from './operations';
 import type { SimulationFigures } from './outcome';
 import { faultMessages } from './partial-failures';
 import { recoveryMessages } from './recovery';
+import { asyncMessage } from './replication';
 
 const messages = {
   namesakes: tr(
@@ -72,6 +73,7 @@ export function simulationRemarks(
       rank: 'vital',
     },
     whyRow('fault', 'cause:fault', faults[0]),
+    { ...whyRow('async', 'lost-data:async', asyncMessage(ending)), rank: 'vital' },
     // An outage explains the downtime better.
     {
       ...whyRow('downtime', 'downtime', downtimeMessage(ending, figures)),

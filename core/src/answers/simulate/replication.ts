@@ -8,6 +8,7 @@ import { type Message, message, type Template, tr } from '../../base/messages/me
 import type { Unrendered } from '../../base/messages/rendered';
 import { printDuration, printShare } from '../../base/units/print';
 import type { DrAutoSyncResult, DrMoment } from '../../model/results/simulation/replication-result';
+import { asyncPauseOf } from '../../simulator/simulation/client';
 import type { Exposure } from '../../simulator/simulation/replication';
 import type { Ending } from './ending';
 
@@ -21,6 +22,9 @@ const messages = {
   waits: tr('With DR auto-sync, writes wait {time} until PD has switched to async.'),
   waitsForCopies: tr(
     'With DR auto-sync, writes wait until their Region has a voter at both sites again. They are {share} of all requests.',
+  ),
+  async: tr(
+    'Writes wait until DR auto-sync has changed to async. Until it is back in sync, losing the primary site can lose confirmed writes.',
   ),
   back: tr('DR auto-sync is back in sync after {time}.'),
   stays: tr('DR auto-sync ends in {state}: if the primary site is lost then, {loss}.'),
@@ -76,6 +80,22 @@ export function replicationEvents(ending: Ending): { readonly tMs: number; reado
       loss: lostWritesClause(exposure),
     }),
   }));
+}
+
+/** Warns that DR auto-sync changes to `async`, unless the primary site is lost, which says more. */
+export function asyncMessage(ending: Ending): Message | undefined {
+  const { periods, replication } = ending.stage;
+  if (replication === undefined || primaryLossOf(ending)) return undefined;
+  const pauseMs = asyncPauseOf(ending.script.start).mid;
+  // The simulated PD hears every store that runs, so the judge of the cut says when the real one does not.
+  const isMissed = periods.some(
+    ({ reach, tMs }) =>
+      reach?.pausedCommits() &&
+      periods.every((later) => later.tMs <= tMs || later.tMs >= tMs + pauseMs || later.reach),
+  );
+  return isMissed || replication.states.slice(1).some(({ state }) => state === 'async')
+    ? message(messages.async)
+    : undefined;
 }
 
 /** Returns the sentences on DR auto-sync: how long writes waited, and the state in which the simulation ends. */

@@ -8,9 +8,10 @@
 import { type Message, message, tr } from '../messages/message';
 import { atLeast, introducingRelease, isSameLine } from './versions';
 
-export const forwardingKey = 'enable-forwarding';
+/** The setting of each component, by its path. */
+export const forwardingKeys = { tidb: 'enable-forwarding', tikv: 'pd.enable-forwarding' } as const;
 
-/** The edit of `compare` that turns the setting on. */
+/** The edit of `compare` that turns both settings on. */
 export const forwardingEdit = 'forwarding';
 
 /** Source: TiDB documentation, tidb-configuration-file. */

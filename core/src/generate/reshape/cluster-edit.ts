@@ -103,7 +103,7 @@ const titles = {
   replicas: tr('Replicas: {count}'),
   leaders: tr('Leaders in {place}'),
   far: tr('Two cities, with {place} far'),
-  forwarding: tr('TiDB with enable-forwarding'),
+  forwarding: tr('TiDB and TiKV with enable-forwarding'),
   isolation: tr('PD with isolation-level: {level}'),
   rename: tr('Rename {key} to {to}'),
   racks: tr('Racks in each zone: {count}'),

@@ -1,4 +1,4 @@
-/** Finds out whether the files of a cluster have a place for TiDB's `enable-forwarding`. */
+/** Finds out whether the files of a cluster have a place for `enable-forwarding`. */
 
 import { type Message, message, tr } from '../../base/messages/message';
 import { mapAt } from '../../base/text/tree/walk';
@@ -11,9 +11,12 @@ const messages = {
   ),
 };
 
-/** Returns why a manifest cannot take the setting, or undefined if it can. */
-export function whyNoPlaceForForwarding({ kubernetes }: Cluster): Message | undefined {
-  const sets = kubernetes?.podSets.filter(({ role }) => role === 'tidb') ?? [];
+/** Returns why a manifest cannot take the setting, or undefined if it can. The words are for TiDB. */
+export function whyNoPlaceForForwarding(
+  { kubernetes }: Cluster,
+  of: 'tidb' | 'tikv' = 'tidb',
+): Message | undefined {
+  const sets = kubernetes?.podSets.filter(({ role }) => role === of) ?? [];
   if (sets.some(({ hasConfigElsewhere }) => hasConfigElsewhere)) return message(messages.elsewhere);
   return sets.some(({ pods }) => mapAt(pods, 'config')?.pairs.length) ? message(messages.dropped) : undefined;
 }

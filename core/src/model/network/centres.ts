@@ -3,11 +3,17 @@
 import type { Planned } from '../../input/formats/plan/plan';
 import { joins } from './links';
 import type { Network } from './network';
-import type { Site } from './sites';
+import type { LocatedNode, Site } from './sites';
 
 /** Returns the centre of a site in lower case, or undefined without DR auto-sync. */
 export function centreOf({ facts }: Pick<Network, 'facts'>, { path }: Site): string | undefined {
   return path.get(facts.keys.centre ?? '')?.toLowerCase();
+}
+
+/** Returns true if a node can only be in the DR centre. */
+export function isInDr(network: Network, node: LocatedNode): boolean {
+  const dr = network.facts.drAutoSync?.dr.toLowerCase();
+  return dr !== undefined && network.sites.of(node).every((site) => centreOf(network, site) === dr);
 }
 
 /** Returns the figures that the plan states for the links between the two centres, each once. */

@@ -16,7 +16,7 @@ export interface Lane {
 }
 
 /** Returns true if the plan gives some link a bandwidth. */
-function statesBandwidth({ facts }: Network): boolean {
+export function statesBandwidth({ facts }: Network): boolean {
   return facts.plan?.network.links.some(({ bandwidth }) => bandwidth !== undefined) === true;
 }
 

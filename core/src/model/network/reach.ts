@@ -8,7 +8,7 @@ import { once, remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import type { Interval } from '../../base/units/quantity';
 import { isKnownInZone } from './application';
-import { centreOf } from './centres';
+import { centreOf, isInDr } from './centres';
 import { type Cut, type Places, placesOf } from './cuts';
 import { hopsOf, type Leg } from './hops';
 import { dataAfterCuts, type ElectedData, type PdSeat, pdSeatsOf } from './leaders-after-cut';
@@ -30,6 +30,8 @@ export interface Situation {
   readonly cutOff: ReadonlySet<string>;
   /** The ids of the TiDB servers with `enable-forwarding`. */
   readonly forwarding: ReadonlySet<string>;
+  /** Returns the ids of the TiKV with `pd.enable-forwarding`. */
+  readonly forwardingStores: () => ReadonlySet<string>;
   readonly mix: RequestMix;
   /** The id of the PD member that leads. Without it, any member may. */
   readonly pdLeader: string | undefined;
@@ -78,6 +80,8 @@ export interface Reach extends ElectedData {
   readonly isApplicationCutOff: boolean;
   /** Returns the share of the Regions whose writes wait until DR auto-sync has changed to `async`. */
   readonly pausedCommits: () => number;
+  /** Returns the TiKV that run, but whose reports may not reach a leader of PD. */
+  readonly unheardBy: (seat: PdSeat) => readonly LocatedNode[];
   readonly lossOf: (origin: Origin, seat: PdSeat) => Loss;
   /**
    * Returns the share of the requests from these origins that fail, among those whose Region has a leader. The ends are
@@ -114,8 +118,11 @@ export function reachOf(
   const origins = originsOf(whole, network, places, seats, situation, isApplicationCutOff);
 
   /** With `enable-forwarding`, a request goes through a follower that both ends reach. */
-  const getsThrough = ({ place, forwards }: Origin, to: Site, followers: readonly Site[]) =>
-    reaches(place, to) || (forwards && followers.some((via) => reaches(place, via) && reaches(via, to)));
+  const getsThrough = (
+    { place, forwards }: Pick<Origin, 'place' | 'forwards'>,
+    to: Site,
+    followers: readonly Site[],
+  ) => reaches(place, to) || (forwards && followers.some((via) => reaches(place, via) && reaches(via, to)));
   const reachesLeader = (origin: Origin, { leader, followers }: RegionPlace) =>
     getsThrough(origin, leader, origin.forwards ? followers.map(({ site }) => site) : []);
   const byLeader = [...groupBy(regions, ({ leader }) => leader)];
@@ -134,7 +141,23 @@ export function reachOf(
     const routes = routesOf(network, leg, { origin: origin.place, pdLeader: origin.place, region });
     return routes.filter((route) => route.every(({ from, to }) => reaches(from, to))).length / routes.length;
   };
-  const commitOf = (region: RegionPlace, seat: PdSeat) => commitState(network, places, region, seat);
+  const stores = network.facts.nodes.filter(({ role, isDown }) => role === 'tikv' && !isDown);
+  const unheardBy = remembered(({ place: to }: PdSeat) =>
+    stores.filter((node) =>
+      places
+        .of(node)
+        .some(
+          (place) =>
+            !reaches(place, to) &&
+            !getsThrough({ place, forwards: situation.forwardingStores().has(node.id) }, to, memberPlaces),
+        ),
+    ),
+  );
+  const hearsDr = remembered((seat: PdSeat) =>
+    stores.some((node) => isInDr(network, node) && !unheardBy(seat).includes(node)),
+  );
+  const commitOf = (region: RegionPlace, seat: PdSeat) =>
+    canCommit(network, places, region) ? 'open' : hearsDr(seat) ? 'blocked' : 'paused';
   const shareOf = (isOne: (region: RegionPlace) => boolean) =>
     sum(regions.map((region) => (isOne(region) ? region.share : 0)));
   const legsByKind = new Map<keyof RequestMix, Leg[]>();
@@ -202,6 +225,7 @@ export function reachOf(
     pausedCommits: once(() =>
       Math.max(0, ...leading.map((seat) => shareOf((region) => commitOf(region, seat) === 'paused'))),
     ),
+    unheardBy,
     lossOf: (origin, seat) => ({
       lacksPd: lacksPd(origin, seat),
       leaders: rounded(shareOf((region) => !reachesLeader(origin, region))),
@@ -224,22 +248,14 @@ function rounded(share: number): number {
 
 /**
  * Under DR auto-sync, a commit needs a voter in the other centre. If the leader reaches none, writes pause until PD
- * changes to `async`. PD does that only if it misses those stores too, and otherwise the writes stay blocked.
+ * changes to `async`. PD does that only if it misses the stores of the DR centre, and otherwise the writes stay blocked.
  */
-function commitState(
-  network: Network,
-  { reaches }: Places,
-  { leader, followers }: RegionPlace,
-  seat: PdSeat,
-): 'open' | 'paused' | 'blocked' {
-  if (network.facts.drAutoSync === undefined) return 'open';
+function canCommit(network: Network, { reaches }: Places, { leader, followers }: RegionPlace): boolean {
+  if (network.facts.drAutoSync === undefined) return true;
   const others = followers.flatMap(({ site, isVoter }) =>
     isVoter && centreOf(network, site) !== centreOf(network, leader) ? site : [],
   );
-  if (others.length === 0 || others.some((site) => reaches(leader, site))) return 'open';
-  const dr = network.facts.drAutoSync.dr.toLowerCase();
-  const inDr = [leader, ...others].filter((site) => centreOf(network, site) === dr);
-  return inDr.some((site) => reaches(seat.place, site)) ? 'blocked' : 'paused';
+  return others.length === 0 || others.some((site) => reaches(leader, site));
 }
 
 /** Returns true if the nodes that are known to be in `workload.zone` are all on the far side of a partition, or down. */

@@ -35,18 +35,19 @@ export function knowsTraffic({ workload, plan }: Subject): boolean {
 
 /**
  * Returns the traffic of each link, in the order of `links.all()`. `network` may be the subject's with nodes down or
- * with other leaders.
+ * with other leaders. `flows` differ from its own while links are cut.
  */
 export function linkTrafficOf(
   { subject, sheet }: { readonly subject: Subject; readonly sheet: Sheet },
   network: Network = subject.network,
+  flows?: readonly Flow[],
 ): LinkTraffic[] {
   const overridden = subject.plan?.formulas.some(({ name }) => name === 'crossing_traffic');
   const busierDirectionOf = (link: Link) => {
     const [there, back] = [
-      flowsOf(network).filter(({ from, to }) => leads(link, from, to)),
-      flowsOf(network).filter(({ from, to }) => leads(link, to, from)),
-    ].map((flows) => sheet.with(crossingInputs(subject, () => flows)));
+      (flows ?? flowsOf(network)).filter(({ from, to }) => leads(link, from, to)),
+      (flows ?? flowsOf(network)).filter(({ from, to }) => leads(link, to, from)),
+    ].map((some) => sheet.with(crossingInputs(subject, () => some)));
     // One direction has the requests of one end, and the replies to the other end.
     const [one, other] = [bytesOf(there, back), bytesOf(back, there)];
     const busier = one.mid >= other.mid ? one : other;

@@ -1,6 +1,7 @@
 /** Computes what an application sees during a simulation: the share of requests that wait or fail, and for how long. */
 
 import { randomStream } from '../../base/random';
+import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
 import { refusingStores } from '../../model/disks/fills';
 import { usedServers } from '../../model/network/application';
@@ -218,13 +219,16 @@ function behindCuts({ periods, reaches }: Stage): Disturbance[] {
   return [...lasting, ...disturbancesDuring(periods, forwardedShare, retryTime, reconnectTime.mid)];
 }
 
+/** Returns how long writes wait for DR auto-sync. PD changes from `sync` through `async_wait` to `async`, one check after the other. */
+export function asyncPauseOf({ requests, raftstore }: Description): TimeRange {
+  return after((requests.drAutoSync?.waitStoreTimeoutMs ?? 0) + 2 * raftstore.storeHeartbeatMs, retryTime);
+}
+
 /** Returns the waits that a cut causes only once: for a new leader of PD, and for DR auto-sync to change to `async`. */
 function pausesByCuts({ periods, script: { start } }: Stage): Disturbance[][] {
   if (periods.every(({ behindCut }) => behindCut === undefined)) return [];
-  const { writeShare, drAutoSync } = start.requests;
+  const { writeShare } = start.requests;
   const { mid, high } = timestampWaitMs(start, 'assumed');
-  // PD changes from `sync` through `async_wait` to `async`, one check after the other.
-  const untilAsyncMs = (drAutoSync?.waitStoreTimeoutMs ?? 0) + 2 * start.raftstore.storeHeartbeatMs;
   return [
     disturbancesDuring(
       periods,
@@ -236,7 +240,7 @@ function pausesByCuts({ periods, script: { start } }: Stage): Disturbance[][] {
       periods,
       ({ reach }) => writeShare * (reach?.pausedCommits() ?? 0),
       retryTime,
-      untilAsyncMs,
+      asyncPauseOf(start).mid,
     ),
   ];
 }

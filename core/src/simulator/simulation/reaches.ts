@@ -77,13 +77,11 @@ export class Reaches {
     const { start, cluster } = this.script;
     const responding = new Set(serving);
     const silent = new Set(members.flatMap((node) => (responding.has(node) ? [] : node.id)));
-    const { mix, forwarding } = cluster.requests;
     const data = known.cuts.length > 0 ? this.placedData(members) : undefined;
     return reachOf(withNodes(start.network, members, known.pdLeader), {
+      ...cluster.requests,
       ...known,
       silent,
-      mix,
-      forwarding,
       data,
     });
   }

@@ -134,6 +134,7 @@ describe('the edit `forwarding`', () => {
       // Nothing is forwarded to the TiFlash of the manifests.
       assert.equal(after.outcome.decidedBy ?? 'tiflash', 'tiflash');
       assert.equal(describedIn(written).requests.forwarding.size, 3);
+      assert.equal(after.cut?.repair?.startsMs, null, 'every TiKV reports through another PD');
       assert.deepEqual(edited(written, edit), written, 'a second time changes nothing');
     });
 

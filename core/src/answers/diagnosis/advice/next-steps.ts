@@ -112,16 +112,26 @@ export function adviceFor(trouble: ClusterTrouble): readonly Advice[] {
   );
 }
 
-/** Replaces the steps that start nodes which still run, and are only cut off, by one that restores the network. */
-function withNetworkRestored(advice: readonly Advice[], { obstacles }: ClusterTrouble): readonly Advice[] {
-  const cutOff = obstacles.flatMap(({ reason, stores }) => (reason === 'cut-off' ? stores : []));
+/**
+ * Replaces the steps that start nodes which still run, and are only cut off, by one that restores the network. If no
+ * other node is missing, none needs to be replaced either.
+ */
+function withNetworkRestored(advice: readonly Advice[], trouble: ClusterTrouble): readonly Advice[] {
+  const cutOff = trouble.obstacles.flatMap(({ reason, stores }) => (reason === 'cut-off' ? stores : []));
   const needless = advice.filter(
     ({ bringsBack = [] }) => bringsBack.length > 0 && bringsBack.every((id) => cutOff.includes(id)),
   );
   const nodes = [...new Set(needless.flatMap(({ bringsBack = [] }) => bringsBack))];
   const title = message(restoreNetwork, { nodes: abbreviatedList(nodes, maxNamedNodes) });
   const restore = { title, commands: [], nodes };
-  return advice.flatMap((step) => (step === needless[0] ? restore : needless.includes(step) ? [] : step));
+  const missing = [
+    ...advice.flatMap(({ bringsBack = [] }) => bringsBack),
+    ...silentStores(trouble).map(({ address }) => address),
+  ];
+  const isOnlyCut = needless.length > 0 && missing.every((id) => cutOff.includes(id));
+  return advice
+    .flatMap((step): Advice | [] => (step === needless[0] ? restore : needless.includes(step) ? [] : step))
+    .filter(({ procedure }) => !isOnlyCut || procedure !== 'replacement');
 }
 
 /** Returns the advice as text and commands. */

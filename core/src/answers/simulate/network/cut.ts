@@ -9,12 +9,14 @@ import { linkName } from '../../../model/network/links';
 import { isCutAffecting, type Reach, reachStatus } from '../../../model/network/reach';
 import type { CutResult } from '../../../model/results/network/cut-result';
 import { stopsService } from '../../../model/results/service';
-import { type Assumption, type Trouble, trouble } from '../../../model/results/verdict';
+import { type Assumption, type Check, type Trouble, trouble } from '../../../model/results/verdict';
 import { siteAssumption } from '../../conditions/assumptions';
 import { ifBySubnet } from '../../conditions/likely';
-import { alsoFailing, siteReachesOf } from '../../cuts/site-reach';
+import { busyDetourOf } from '../../cuts/forwarding';
+import { alsoFailing, returnsBut, siteReachesOf } from '../../cuts/site-reach';
 import { perhapsFailed } from '../../survive/unknown-location';
 import type { Ending } from '../ending';
+import { cutRepairOf } from './long-cut';
 import { cutTitle } from './title';
 
 const messages = {
@@ -49,10 +51,8 @@ const messages = {
  * Returns the last state in which something is cut, or undefined if nothing ever is. With `trustsGuess`, a site that is
  * guessed counts as known.
  */
-export function cutResultOf(
-  { stage, failures, script }: Ending,
-  trustsGuess = false,
-): Unrendered<CutResult> | undefined {
+export function cutResultOf(ending: Ending, trustsGuess = false): Unrendered<CutResult> | undefined {
+  const { stage, failures, script } = ending;
   const { periods, faults } = stage;
   const last = periods.findLast(({ reach }) => reach);
   if (last?.reach === undefined) return undefined;
@@ -64,6 +64,9 @@ export function cutResultOf(
   );
   const { sites, ...pdLeader } = siteReachesOf(reach, noQuorum, status === 'unknown');
   const isInDoubt = last.service.pd === 'unknown' || perhapsFailed(last.domains, 'tidb').length > 0;
+  const reaches = new Set(periods.flatMap((period) => period.reach ?? []));
+  const [busyDetour] = [...reaches].flatMap((one) => busyDetourOf(script.start, one) ?? []);
+  const repair = cutRepairOf(ending);
   return {
     title: cutTitle(failures, script.cluster.nodes),
     links: [...new Set(lasting.flatMap(({ failure }) => failure.links?.map(linkName) ?? []))],
@@ -75,6 +78,8 @@ export function cutResultOf(
     sites: isInDoubt ? withoutTicks(sites) : sites,
     ...pdLeader,
     sentence: paragraph(explanationOf(reach, noQuorum, stage.reaches.forwardedShare(reach) > 0)),
+    ...(busyDetour && { busyDetour }),
+    ...(repair && { repair }),
   };
 }
 
@@ -146,6 +151,12 @@ export function cutTrouble(
         message(messages.probablyReturns),
       )
     : trouble('unknown', message(messages.unlocated, { roles: listOf(reach.uncertainRoles.map(roleName)) }));
+}
+
+/** Returns the condition `links`, if the detour of forwarded requests makes a link busy. */
+export function detourChecks(cut: Unrendered<CutResult> | undefined): Check[] {
+  const why = cut?.busyDetour?.why;
+  return why ? [{ what: 'links', trouble: trouble('warning', message(returnsBut, { why })) }] : [];
 }
 
 /** Returns true if requests keep failing only because of a cut, and only if some locations are as they are guessed. */

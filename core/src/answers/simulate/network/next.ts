@@ -17,7 +17,7 @@ import { byName } from '../../../model/network/sites';
 import type { NextStep } from '../../../model/results/next-step';
 import { stopsService } from '../../../model/results/service';
 import { forwardingTime } from '../../../simulator/simulation/client';
-import { isCuredByForwarding } from '../../cuts/forwarding';
+import { busyDetourOf, isCuredByForwarding, withForwarding } from '../../cuts/forwarding';
 import type { Ending } from '../ending';
 import { cutNames } from './title';
 
@@ -172,7 +172,8 @@ function forwardingSteps({ stage, script: { start } }: Ending): Step[] {
   );
   const times = { time: printDuration(forwardingTime.mid), longest: printDuration(forwardingTime.high) };
   const obstacle = whyNoPlaceForForwarding(start.demand.subject.cluster);
-  const cautions = [forwardingFault(start.version) ?? [], obstacle ?? []].flat();
+  const [busy] = reaches.flatMap((reach) => busyDetourOf(start, withForwarding(reach)) ?? []);
+  const cautions = [busy?.sentence ?? [], forwardingFault(start.version) ?? [], obstacle ?? []].flat();
   return [
     {
       title: isOnlyWait ? message(messages.forwardsAfter, times) : message(messages.forwards),

@@ -19,15 +19,13 @@ export function quickCutOutcome(script: Script): Unrendered<AnswerOutcome> | und
   const cuts = script.steps.flatMap((step) => (step.kind === 'fail' && step.cut ? [step.cut] : []));
   if (cuts.length < script.steps.length || nodes.some(({ isDown }) => isDown)) return undefined;
   const pdLeader = pdLeaderAtStart(script);
-  const { mix, forwarding } = requests;
   const none = new Set<string>();
   const situation = {
+    ...requests,
     cuts,
     silent: none,
     cutOff: none,
     pdLeader,
-    mix,
-    forwarding,
     data: placedDataOf(script.start),
   };
   const reach = reachOf(withNodes(network, nodes, pdLeader), situation);

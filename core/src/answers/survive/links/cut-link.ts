@@ -5,7 +5,7 @@ import { roleName } from '../../../base/facts/roles';
 import { type Message, message, tr } from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';
 import type { Unrendered } from '../../../base/messages/rendered';
-import { printShare } from '../../../base/units/print';
+import { printDuration, printShare } from '../../../base/units/print';
 import { asLikely, type FailedDomain } from '../../../model/description/failures/failed-domain';
 import { toFailureDomain } from '../../../model/description/failures/levels';
 import {
@@ -14,12 +14,15 @@ import {
   sideOfSites,
   sitesCutOffBy,
 } from '../../../model/description/failures/partitions';
+import { isInDr } from '../../../model/network/centres';
 import type { Cut } from '../../../model/network/cuts';
 import { type Link, linkName } from '../../../model/network/links';
 import { isCutAffecting, type Reach, reachOf, reachStatus } from '../../../model/network/reach';
 import type { LinkSurvival } from '../../../model/results/network/link-survival';
+import { asyncPauseOf } from '../../../simulator/simulation/client';
 import { breachesBeforeRepair, worstBreachFirst } from '../../conditions/breaches';
 import { worstTiflash } from '../../conditions/tiflash';
+import { busyDetourOf } from '../../cuts/forwarding';
 import { alsoFailing } from '../../cuts/site-reach';
 import { tiflashBehindCuts } from '../../cuts/tiflash';
 import { afterLoss, type Models } from '../../judge/after-loss';
@@ -30,6 +33,10 @@ export interface JudgedLink {
   readonly result: Unrendered<LinkSurvival>;
   /** The reason why the status is not `ok`, as a clause. */
   readonly why: Message | undefined;
+  /** The sentences that explain the status, if `why` does not say enough. */
+  readonly details?: Message | undefined;
+  /** True if service returns, but later than `objectives.rto` allows. */
+  readonly isLate?: boolean;
   /** Who reaches whom if the guessed locations are right. */
   readonly reach: Reach;
 }
@@ -39,6 +46,9 @@ export const zonesAreAssumed = tr('the zones are only assumed');
 
 const messages = {
   up: tr('stays up'),
+  pauses: tr('writes pause for {time}'),
+  late: tr('writes pause for {time}, too long for your goal of {wanted}'),
+  untilAsync: tr('Writes pause for about {time}, until PD has changed DR auto-sync to async.'),
   unknown: tr('unknown'),
   likelyUp: tr('probably stays up'),
   likelyFail: tr('queries probably fail'),
@@ -90,8 +100,23 @@ export function judgeLink(models: Models, down: readonly FailedDomain[], link: L
     });
     return judged('failed', why, why);
   }
-  if (breach === undefined && ofReach === 'ok')
-    return drawback ? judged('warning', drawback.why, drawback.why) : judged('ok', message(messages.up));
+  if (breach === undefined && ofReach === 'ok') {
+    const pause = pausesWrites(known) ? asyncPauseOf(cluster) : undefined;
+    const time = printDuration(pause?.mid ?? 0);
+    const details = pause && message(messages.untilAsync, { time });
+    const rto = cluster.demand.subject.plan?.objectives.rto?.value.mid;
+    if (pause && rto !== undefined && pause.high > rto) {
+      const why = message(messages.late, {
+        time: printDuration(pause.mid > rto ? pause.mid : pause.high),
+        wanted: printDuration(rto),
+      });
+      return { ...judged('failed', message(messages.pauses, { time }), why), details, isLate: true };
+    }
+    if (drawback) return { ...judged('warning', drawback.why, drawback.why), details };
+    const detour = busyDetourOf(cluster, known);
+    if (detour) return { ...judged('warning', detour.why, detour.why), details: detour.sentence };
+    return { ...judged('ok', message(pause ? messages.pauses : messages.up, { time })), details };
+  }
   const likely = failing.high > 0 ? messages.likelyFail : messages.likelyUp;
   return judged(
     'unknown',
@@ -103,6 +128,14 @@ export function judgeLink(models: Models, down: readonly FailedDomain[], link: L
   );
 }
 
+/** Returns true if writes wait until DR auto-sync has changed to `async`. They also do if the whole DR centre is cut off. */
+function pausesWrites({ network, situation, pausedCommits }: Reach): boolean {
+  if (network.facts.drAutoSync === undefined) return false;
+  const inDr = network.facts.nodes.filter((node) => node.role === 'tikv' && isInDr(network, node));
+  const isCutOff = inDr.some(({ id }) => situation.cutOff.has(id)) && inDr.every(({ isDown }) => isDown);
+  return isCutOff || pausedCommits() > 0;
+}
+
 function reachWith(models: Models, cuts: readonly Cut[], down: Side, isolated: Side): Reach {
   const { network, requests } = models[0].cluster;
   const data = cuts.length > 0 ? placedDataIn(models) : undefined;
@@ -110,7 +143,6 @@ function reachWith(models: Models, cuts: readonly Cut[], down: Side, isolated: S
     side.flatMap(({ nodes }) => nodes.flatMap(({ id, isDown }) => (isDown ? [] : id)));
   const stopped = new Set(idsIn(down));
   const cutOff = new Set(idsIn(isolated).filter((id) => !stopped.has(id)));
-  const { mix, forwarding } = requests;
   const silent = new Set([...stopped, ...cutOff]);
-  return reachOf(network, { cuts, silent, cutOff, mix, forwarding, pdLeader: undefined, data });
+  return reachOf(network, { ...requests, cuts, silent, cutOff, pdLeader: undefined, data });
 }

@@ -13,6 +13,7 @@ import type { AnswerOutcome } from '../../../model/results/outcome';
 import type { Safety } from '../../../model/results/safety';
 import { isWorse, type Trouble, trouble, verdictOf, withRemarks } from '../../../model/results/verdict';
 import { isCuredByForwarding } from '../../cuts/forwarding';
+import { returnsBut } from '../../cuts/site-reach';
 import type { Models } from '../../judge/after-loss';
 import type { SafetyQuestion } from '../question';
 import { downMessage, type SafetyJudgement, safetyOf } from '../safety';
@@ -27,11 +28,12 @@ const messages = {
     ...tr('Queries keep failing if the link {link} is cut'),
     short: tr('Cannot lose one link'),
   },
-  but: {
-    ...tr('If the link {link} is cut, service returns, but {why}'),
-    short: tr('Cut link: with a drawback'),
+  but: tr('If the link {link} is cut, service returns, but {why}'),
+  harms: tr('If the link {link} is cut, {why}'),
+  late: {
+    ...tr('A cut link stops writes for longer than your goal allows'),
+    short: tr('A cut link misses your goal'),
   },
-  butAlone: tr('Service returns, but {why}'),
   already: tr('Not safe even before a link is cut'),
   cannotTell: {
     ...tr('Cannot tell whether service returns if a link is cut'),
@@ -66,11 +68,12 @@ export function* judgingLinks(
 
 function worstOf(links: readonly JudgedLink[]): JudgedLink | undefined {
   return links.toSorted(
-    ({ result: a }, { result: b }) =>
+    ({ result: a, details: ofA }, { result: b, details: ofB }) =>
       Number(isWorse(b.status, a.status)) - Number(isWorse(a.status, b.status)) ||
       // The rows name the lower end, so the worst link must not show less than another.
       b.failing.low - a.failing.low ||
-      b.failing.mid - a.failing.mid,
+      b.failing.mid - a.failing.mid ||
+      Number(ofB !== undefined) - Number(ofA !== undefined),
   )[0];
 }
 
@@ -107,6 +110,12 @@ export function linkRequirement(
   if (worst?.result.status === 'failed') {
     const args = { link: linkTitle(worst.link.between), why: worst.why ?? '' };
     const sentence = paragraph([message(messages.unsafe, args), message(messages.noRoute), ...notes]);
+    if (worst.isLate)
+      return answer(
+        { answer: 'unsafe', sentence },
+        worst.details,
+        trouble('failed', message(messages.harms, args), message(messages.late)),
+      );
     const reason = paragraph([message(messages.cut, args), message(messages.noRoute)]);
     return answer({ answer: 'unsafe', sentence }, reason, trouble('failed', message(messages.fails, args)));
   }
@@ -119,8 +128,14 @@ export function linkRequirement(
     const args = drawback && { link: linkTitle(drawback.link.between), why: drawback.why ?? '' };
     return answer(
       { sentence: paragraph([message(messages.safe), ...notes]) },
-      message(messages.returns),
-      args && trouble('warning', message(messages.but, args), message(messages.butAlone, args)),
+      worst?.details ?? message(messages.returns),
+      args &&
+        trouble(
+          'warning',
+          message(messages.but, args),
+          message(messages.harms, args),
+          message(returnsBut, args),
+        ),
     );
   }
   return answer(

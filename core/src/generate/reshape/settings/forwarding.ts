@@ -1,12 +1,12 @@
-/** The edit `forwarding`: every TiDB gets `enable-forwarding`. */
+/** The edit `forwarding`: every TiDB gets `enable-forwarding`, and every TiKV `pd.enable-forwarding`. */
 
 import {
   forwardingFault,
-  forwardingKey,
+  forwardingKeys,
   forwardingSince,
   hasForwarding,
 } from '../../../base/facts/forwarding';
-import { tr } from '../../../base/messages/message';
+import { message, tr } from '../../../base/messages/message';
 import { type Result, refused } from '../../../base/result';
 import type { Edit } from '../../../base/text/tree/node';
 import { asMap } from '../../../base/text/tree/walk';
@@ -24,44 +24,59 @@ import { changed, described, unusualStyle } from '../steps';
 const messages = {
   tooOld: tr('TiDB has enable-forwarding only since {since}, and this cluster runs {version}.'),
   noTidb: tr('The files have no TiDB, and enable-forwarding is a setting of TiDB.'),
+  byHand: tr(
+    'The manifest has no place for TiKV’s pd.enable-forwarding. Set it by hand, so that the stores report to PD during a cut.',
+  ),
   // Source: TiDB documentation, tidb-configuration-file.
   risk: tr(
     'With enable-forwarding, TiDB may take a server that is down for one behind a cut, which can slow queries. TiDB’s documentation advises it only for networks that have failed before.',
   ),
 };
 
+type Forwarder = keyof typeof forwardingKeys;
+
 export function forwarding(proposal: Proposal): Result<Proposal> {
   const { cluster } = proposal;
   const version = cluster.version.value;
-  const count = cluster.instances.filter(({ role }) => role === 'tidb').length;
-  const isOn = (one: Proposal) => described(one).requests.forwarding.size === count;
   if (!hasForwarding(version)) return refused(messages.tooOld, { since: forwardingSince, version });
-  if (count === 0) return refused(messages.noTidb);
+  if (cluster.instances.every(({ role }) => role !== 'tidb')) return refused(messages.noTidb);
   const problem = whyNoPlaceForForwarding(cluster);
   if (problem !== undefined) return { ok: false, problem };
-  const after = changed(
-    proposal,
-    isOn(proposal) ? {} : { edits: editsOf(cluster), notes: [editNote('danger', messages.risk)] },
-  );
-  if (!after.ok) return after;
-  if (!isOn(after.result)) return unusualStyle;
+  const ofTidb = turnedOn(proposal, 'tidb');
+  if (!ofTidb.ok) return ofTidb;
+  const after = whyNoPlaceForForwarding(cluster, 'tikv')
+    ? ({ ok: true, result: withCaveat(ofTidb.result, message(messages.byHand)) } as const)
+    : turnedOn(ofTidb.result, 'tikv');
   const fault = forwardingFault(version);
-  return fault ? { ok: true, result: withCaveat(after.result, fault) } : after;
+  return after.ok && fault ? { ok: true, result: withCaveat(after.result, fault) } : after;
 }
 
-function editsOf(cluster: Cluster): readonly Edit[] {
+function turnedOn(proposal: Proposal, role: Forwarder): Result<Proposal> {
+  const { cluster } = proposal;
+  const count = cluster.instances.filter((instance) => instance.role === role).length;
+  const isOn = (one: Proposal) => {
+    const { requests } = described(one);
+    return (role === 'tidb' ? requests.forwarding : requests.forwardingStores()).size === count;
+  };
+  const notes = role === 'tidb' ? [editNote('danger', messages.risk)] : [];
+  const after = changed(proposal, isOn(proposal) ? {} : { edits: editsOf(cluster, role), notes });
+  return after.ok && !isOn(after.result) ? unusualStyle : after;
+}
+
+function editsOf(cluster: Cluster, role: Forwarder): readonly Edit[] {
+  const key = forwardingKeys[role];
   if (cluster.kubernetes !== undefined)
     return cluster.kubernetes.podSets.flatMap((set) =>
-      set.role === 'tidb' ? setInManifest(set, [forwardingKey], true) : [],
+      set.role === role ? setInManifest(set, key.split('.'), true) : [],
     );
   const root = asMap(cluster.root);
-  const isShared = findPath(sharedConfig(cluster, 'tidb'), forwardingKey) !== undefined;
+  const isShared = findPath(sharedConfig(cluster, role), key) !== undefined;
   // An instance's own value would override the shared one.
-  const stated = componentMaps(cluster, 'tidb').flatMap((map) =>
-    findAll(map, forwardingKey).flatMap(({ value }) => value ?? []),
+  const stated = componentMaps(cluster, role).flatMap((map) =>
+    findAll(map, key).flatMap(({ value }) => value ?? []),
   );
   return [
     ...stated.map((at) => ({ at, newText: 'true' })),
-    ...(root === undefined || isShared ? [] : setShared(root, 'tidb', [forwardingKey], true)),
+    ...(root === undefined || isShared ? [] : setShared(root, role, key.split('.'), true)),
   ];
 }

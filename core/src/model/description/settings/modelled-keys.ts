@@ -45,6 +45,7 @@ export const modelledKeys: Readonly<Record<ConfigComponent, readonly string[]>> 
       'rocksdb.defaultcf.titan',
       'blob-file-compression blob-run-mode discardable-ratio min-blob-size blob-cache-size shared-blob-cache',
     ),
+    ...below('pd', 'enable-forwarding'),
     ...below('server', 'labels snap-io-max-bytes-per-sec snap-max-write-bytes-per-sec'),
     ...below(
       'storage',

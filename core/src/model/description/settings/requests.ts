@@ -3,7 +3,8 @@
  * whether applications notice a failure.
  */
 
-import { forwardingKey, hasForwarding } from '../../../base/facts/forwarding';
+import { once } from '../../../base/collections/remembered';
+import { forwardingKeys, hasForwarding } from '../../../base/facts/forwarding';
 import { booleanOf } from '../../../base/text/tree/scalar';
 import { parseGoDuration } from '../../../base/units/duration';
 import { type HangTimers, hangTimers } from '../../../engines/elections/hang';
@@ -24,6 +25,8 @@ export interface Requests {
   readonly mix: RequestMix;
   /** The ids of the TiDB servers with `enable-forwarding`. They reach a leader through a follower if the direct link is cut. */
   readonly forwarding: ReadonlySet<string>;
+  /** Returns the ids of the TiKV with `pd.enable-forwarding`. Their reports reach PD's leader through another member. */
+  readonly forwardingStores: () => ReadonlySet<string>;
   /** TiKV's `raftstore.inspect-interval`: a write that takes longer counts as slow. */
   readonly inspectMs: number;
   /** The times after which clients and PD react to a store that hangs. */
@@ -50,14 +53,20 @@ export function requestsOf(cluster: Cluster, plan: Plan | undefined): Requests {
       ? 1 - (reads?.value.mid ?? defaultReadShare)
       : (statements.write?.value.mid ?? 0);
   const point = Math.min(statements?.pointGet?.value.mid ?? 0, 1 - writeShare);
-  const forwards = (instance: Instance) =>
-    instance.role === 'tidb' &&
-    hasForwarding(cluster.version.value) &&
-    booleanOf(settingOf(componentMaps(cluster, 'tidb', [instance]), forwardingKey)) === true;
+  const forwardingOf = (role: keyof typeof forwardingKeys) => {
+    const forwards = (instance: Instance) =>
+      instance.role === role &&
+      booleanOf(settingOf(componentMaps(cluster, role, [instance]), forwardingKeys[role])) === true;
+    return new Set(
+      hasForwarding(cluster.version.value) ? cluster.instances.filter(forwards).map(({ id }) => id) : [],
+    );
+  };
+  const forwardingStores = once(() => forwardingOf('tikv'));
   return {
     writeShare,
     mix: { point, read: 1 - writeShare - point, write: writeShare },
-    forwarding: new Set(cluster.instances.filter(forwards).map(({ id }) => id)),
+    forwarding: forwardingOf('tidb'),
+    forwardingStores,
     inspectMs,
     hang: hangTimers(cluster.version.value, inspectMs),
     pdTimers: pdTimersOf(cluster),

@@ -64,6 +64,19 @@ export interface CutResult {
   readonly pdLeader?: PdLeaderChoice;
   /** Says why the cluster does or does not fail over. It may be empty. */
   readonly sentence: Words;
+  /** Present if forwarded requests make a link busy. `why` is a clause that names it. */
+  readonly busyDetour?: { readonly why: Words; readonly sentence: Words };
+  /** Present if a cut that isolates no site outlasts `max-store-down-time`. */
+  readonly repair?: CutRepair;
+}
+
+/** The repair that PD starts because some stores cannot report to its leader. Its moves are not simulated. */
+export interface CutRepair {
+  /** Null if every store still reports. */
+  readonly startsMs: number | null;
+  /** False if it depends on the place of PD's leader, or on a location that no file gives. */
+  readonly isCertain: boolean;
+  readonly sentence: Words;
 }
 
 export interface PdLeaderChoice {

@@ -56,6 +56,19 @@ export function networkStatements({ cut, client, outage, outcome }: SimulateResu
     // If data is offline, the outage explains more than the sites would.
     ...(cut && outage === undefined ? siteStatements(cut) : []),
     ...statementsOf(
+      { id: 'detour', topic: 'links:detour', part: 'also', rank: 'vital' },
+      cut?.busyDetour?.sentence,
+    ),
+    ...statementsOf(
+      {
+        id: 'cut-repair',
+        topic: 'repair:cut',
+        part: 'also',
+        rank: cut?.repair?.startsMs ? 'main' : 'detail',
+      },
+      cut?.repair?.sentence,
+    ),
+    ...statementsOf(
       { id: 'slowdown', topic: 'latency', part: 'also', rank: 'vital' },
       client.slowdown?.sentence,
     ),

@@ -15,6 +15,9 @@ const messages = {
   repair: tr('Repair'),
   notNeeded: tr('not needed'),
   earlier: tr('needed only for a store that was down or leaving before'),
+  starts: tr('starts after {time}'),
+  mayStart: tr('may start after {time}'),
+  catchesUp: tr('replicas catch up when the link is back'),
   notStarted: tr('not started within the {time} simulated'),
   running: tr('not done within the {time} simulated'),
   partial: tr('impossible for the offline data'),
@@ -46,6 +49,9 @@ const blockedTexts = {
 const few = {
   earlier: tr('only for an earlier loss'),
   needed: tr('needed'),
+  starts: tr('starts'),
+  mayStart: tr('may start'),
+  forLink: tr('for the link'),
   notStarted: tr('not started'),
   within: tr('within {time}'),
   after: tr('after {time}'),
@@ -83,7 +89,22 @@ export function unneededRepairFigure(result: SimulateResult): Figure | undefined
 
 /** Returns the figure of the repair, or undefined if no replica had to be rebuilt. */
 export function repairFigure(result: SimulateResult): Figure | undefined {
-  return figureOf('repair', messages.repair, repairOf(result));
+  return figureOf('repair', messages.repair, repairOf(result) ?? repairBehindCut(result));
+}
+
+function repairBehindCut({ cut }: SimulateResult): Reading | undefined {
+  if (cut?.repair === undefined) return undefined;
+  const { startsMs, isCertain } = cut.repair;
+  if (startsMs === null)
+    return {
+      text: message(messages.catchesUp),
+      large: { value: message(few.waits), note: message(few.forLink) },
+    };
+  const [kind, time] = [isCertain ? 'starts' : 'mayStart', printDuration(startsMs)] as const;
+  return {
+    text: message(messages[kind], { time }),
+    large: { value: message(few[kind]), note: message(few.after, { time }) },
+  };
 }
 
 function repairOf(result: SimulateResult): Reading | undefined {
