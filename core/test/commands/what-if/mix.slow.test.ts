@@ -3,13 +3,16 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { priceAfterOrder } from '#core/answers/size/prices/bill';
+import { optionTitles, partFor } from '#core/answers/size/verdict/option-headline';
 import { sum } from '#core/base/collections/sum';
+import { render } from '#core/base/messages/message';
 import { toEnd } from '#core/base/steps';
 import { comparing } from '#core/commands/compare/compare';
 import { size } from '#core/commands/size';
 import { chosenRemedy } from '#core/model/results/remedy';
 import type { InputFile } from '#core/workspace/files';
 import { runs } from '../../../../tools/mocha/runs';
+import { whatIfOn } from './tried';
 
 const options = { language: 'en', today: '2027-01-04' } as const;
 
@@ -189,6 +192,20 @@ describe('the recommended option', () => {
       const staying = option.purchases.filter(({ costInAll }) => costInAll === undefined);
       const rise = (priceAfterOrder(result) ?? Number.NaN) - result.costPerMonth;
       assert.ok(Math.abs(rise - sum(staying.map(({ costPerMonth }) => costPerMonth ?? 0))) < 1, `${rise}`);
+    }).timeout(0);
+
+  for (const isKubernetes of [false, true])
+    it(`is applied as a whole, and each role has its own part of it, ${isKubernetes ? 'on Kubernetes' : 'with TiUP'}`, () => {
+      const drawn = { ...usual, workload: both, isKubernetes };
+      const { option } = sized(drawn);
+      const { tried } = toEnd(whatIfOn(filesOf(drawn)).remedying());
+      const applied = tried.find(({ remedy }) => remedy.title === option.title)?.proposal.files ?? [];
+      const after = size(applied, options);
+      assert.ok(after.ok);
+      assert.deepEqual(after.result.remedies, []);
+      // TiDB is due now, and the disks later.
+      const [title] = optionTitles(partFor(option, 'tikv'), [], options.today);
+      assert.match(render(title ?? '', 'en'), /^Needs larger disks before /);
     }).timeout(0);
 
   it('has a larger PD in its title and in the whole bill', () => {

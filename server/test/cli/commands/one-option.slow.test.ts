@@ -75,7 +75,7 @@ describe('the recommended option of size', () => {
       const date = dateIn(lead);
       assert.equal(dateIn(headline), date, `${headline} and ${lead}`);
       if (option.kind !== 'nodes')
-        assert.ok(headline.startsWith(option.title) || /^(?:Needs|Order) /.test(headline), headline);
+        assert.ok(headline.startsWith(option.title) || /^(?:Needs|You need|Order) /.test(headline), headline);
 
       const counts = option.changes.filter(({ key }) => key === 'tikv' || key === 'tidb');
       for (const { key, value } of counts)
