@@ -1,5 +1,6 @@
 /** Decides the state of each store, and what TiUP's `offline: true` means. */
 
+import { disconnectedAfterMs } from '../../engines/placement/store/state';
 import type { Cluster, Instance } from './cluster';
 import type { RunningState, RunningStoreState } from './running';
 import { isWorse, notInPd } from './shown';
@@ -84,6 +85,36 @@ export function withoutOfflineMarks(cluster: Cluster, isOutranked: (store: Insta
 /** Returns whether PD has removed a store permanently. The topology may still list the store. */
 export function isTombstone(cluster: Cluster, instance: Instance): boolean {
   return shownStateOf(cluster, instance) === 'Tombstone';
+}
+
+/**
+ * Returns the time of the latest heartbeat in the dump, or 0 without one, and a function that gives the ms since the last
+ * heartbeat of a store.
+ */
+export function heartbeatsOf({ running, instances }: Cluster) {
+  const statusOf = (instance: Instance) => running?.storeOf.get(instance)?.status;
+  const statuses = running ? instances.flatMap((instance) => statusOf(instance) ?? []) : [];
+  // A time without a zone cannot be compared with one that has a zone.
+  const [zonedMs = 0, localMs = 0] = [undefined, true].map((isLocal) =>
+    statuses.reduce(
+      (latest, one) => (one.isLocalTime === isLocal ? Math.max(latest, one.heartbeatMs ?? 0) : latest),
+      0,
+    ),
+  );
+  const sinceMs = (instance: Instance) => {
+    const { heartbeatMs, isLocalTime } = statusOf(instance) ?? {};
+    return heartbeatMs === undefined ? undefined : (isLocalTime ? localMs : zonedMs) - heartbeatMs;
+  };
+  return { latestMs: zonedMs || localMs, sinceMs };
+}
+
+/** Returns the stores that PD is removing and that send no heartbeats, as after a wiped disk. They will not run again. */
+export function abandonedStores(cluster: Cluster): Instance[] {
+  const { running, instances } = cluster;
+  const leaving = running ? instances.filter((one) => running.storeOf.get(one)?.state === 'Offline') : [];
+  if (leaving.length === 0) return [];
+  const { sinceMs } = heartbeatsOf(cluster);
+  return leaving.filter((store) => (sinceMs(store) ?? 0) > disconnectedAfterMs);
 }
 
 /** Returns the cluster as it runs if the nodes with these ids are down. */

@@ -11,7 +11,7 @@ import { printBytes } from '../../base/units/print';
 import { blankStore, type NodeState, type Store, type StoreLabel } from '../../engines/placement/model/store';
 import { engineKey, engineRoleKey, strictMismatches } from '../../engines/placement/store/label';
 import { disconnectedAfterMs } from '../../engines/placement/store/state';
-import { shownStateOf } from '../../input/cluster/as-running';
+import { heartbeatsOf, shownStateOf } from '../../input/cluster/as-running';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { estimatedUsedBytes, type RunningStore, type RunningStoreState } from '../../input/cluster/running';
@@ -134,9 +134,8 @@ export function storesOf(cluster: Cluster, inputs: StoreInputs): StoresSnapshot 
   const runningOf = (instance: Instance) => cluster.running?.storeOf.get(instance);
   const dumped = instances.flatMap((instance) => runningOf(instance) ?? []);
   const heartbeats = dumped.flatMap(({ status }) => status.heartbeatMs ?? []);
-  // A time without a zone cannot be compared with one that has a zone.
-  const [latestMs, latestLocalMs] = [latestHeartbeatMs(dumped, undefined), latestHeartbeatMs(dumped, true)];
-  const nowMs = latestMs || latestLocalMs || defaultNowMs;
+  const { latestMs, sinceMs } = heartbeatsOf(cluster);
+  const nowMs = latestMs || defaultNowMs;
   const ids = idsOf(instances, runningOf);
   const disks = diskIndexesOf(instances, runningOf);
   const nodeOf = new Map(nodes.map((node) => [node.id, node]));
@@ -161,14 +160,7 @@ export function storesOf(cluster: Cluster, inputs: StoreInputs): StoresSnapshot 
       id,
       labels: withHost(storeLabels(instance, running), node, cluster),
       nodeState: nodeStateOf(state, running),
-      lastHeartbeatMs:
-        nowMs -
-        silentMs(
-          state,
-          running?.status.heartbeatMs,
-          running?.status.isLocalTime ? latestLocalMs : nowMs,
-          inputs.maxStoreDownMs,
-        ),
+      lastHeartbeatMs: nowMs - silentMs(state, sinceMs(instance), inputs.maxStoreDownMs),
       pauseLeaderIn: isTargetOf('evict-leader', id),
       pauseLeaderOut: isTargetOf('grant-leader', id),
       ...(running === undefined
@@ -200,12 +192,6 @@ export function storesOf(cluster: Cluster, inputs: StoreInputs): StoresSnapshot 
     nowMs,
     assumptions: assumptionsOf(stores, dumped.length, heartbeats.length, inputs.data),
   };
-}
-
-function latestHeartbeatMs(stores: readonly RunningStore[], isLocalTime: true | undefined): number {
-  return stores
-    .filter(({ status }) => status.isLocalTime === isLocalTime)
-    .reduce((latest, { status }) => Math.max(latest, status.heartbeatMs ?? 0), 0);
 }
 
 /**
@@ -341,11 +327,9 @@ function nodeStateOf(state: RunningStoreState, running: RunningStore | undefined
  */
 function silentMs(
   state: RunningStoreState,
-  heartbeatMs: number | undefined,
-  nowMs: number,
+  sinceHeartbeatMs: number | undefined,
   maxStoreDownMs: number,
 ): number {
-  const sinceHeartbeatMs = heartbeatMs === undefined ? undefined : nowMs - heartbeatMs;
   switch (state) {
     case 'Up':
       return Math.min(sinceHeartbeatMs ?? 0, disconnectedAfterMs);

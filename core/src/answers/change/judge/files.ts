@@ -6,6 +6,7 @@ import type { Finding } from '../../../base/findings/finding';
 import { message, tr } from '../../../base/messages/message';
 import { booleanOf } from '../../../base/text/tree/scalar';
 import { asScalar } from '../../../base/text/tree/walk';
+import { abandonedStores } from '../../../input/cluster/as-running';
 import type { Cluster } from '../../../input/cluster/cluster';
 import { componentMaps } from '../../../input/config/component-maps';
 import { findPath } from '../../../input/formats/keys';
@@ -30,6 +31,8 @@ const noPump = tr('TiDB does not start with binlog.enable while there is no Pump
 /** Matches the rule families whose errors mirror the validation in TiUP and in the servers. */
 const validationCodes = /^(?:tiup|config)\//;
 
+const isAboutResources = ({ code }: Finding) => code.startsWith('resources/');
+
 /** Returns the topology or the manifests of a state as the text of a file. */
 export function storedText({ cluster, topology, objects }: ClusterState): string {
   return cluster.isKubernetes
@@ -41,7 +44,7 @@ export function storedText({ cluster, topology, objects }: ClusterState): string
  * Returns two functions that take a state. `flawsOf` lists the flaws in the state's files, except flaws that also exist
  * before or after the change. `nodesOf` returns the ids of the state's nodes, except nodes that are leaving.
  */
-export function filesJudge({ sides, start }: Runbook, { read, findings }: Checker) {
+export function filesJudge({ sides, start, difference }: Runbook, { read, findings }: Checker) {
   const { isKubernetes } = start.cluster;
   const analysisCache = new Map<string, { cluster: () => Cluster | undefined; flaws: () => Flaw[] }>();
   const analysisOf = (state: ClusterState) => {
@@ -51,8 +54,21 @@ export function filesJudge({ sides, start }: Runbook, { read, findings }: Checke
       return { cluster, flaws: once(() => flawsIn(cluster())) };
     });
   };
+  // A stored file does not show that a node is gone. Such a node still blocks its ports and folders, but takes no memory.
+  const goneIds = [
+    ...abandonedStores(sides.today.cluster),
+    ...difference.removed.filter(({ id }) => start.dead.has(id)),
+  ].map(({ id }) => id);
+  const findingsIn = (cluster: Cluster) => {
+    const [all, instances] = [findings(cluster), cluster.instances.filter(({ id }) => !goneIds.includes(id))];
+    if (instances.length === cluster.instances.length || !all.some(isAboutResources)) return all;
+    return [
+      ...all.filter((one) => !isAboutResources(one)),
+      ...findings({ ...cluster, instances }).filter(isAboutResources),
+    ];
+  };
   const flawsIn = (cluster: Cluster | undefined) =>
-    cluster === undefined ? [] : [...findings(cluster).map(flawOf), ...binlogFlaws(cluster)];
+    cluster === undefined ? [] : [...findingsIn(cluster).map(flawOf), ...binlogFlaws(cluster)];
   const startAnalysis = once(() => analysisOf(start));
   const flawsAtEnds = once(() => [...startAnalysis().flaws(), ...flawsIn(sides.wanted.cluster)]);
   // A flaw is new unless it is at least as bad in today's cluster or in the wanted cluster. Two values say how bad it

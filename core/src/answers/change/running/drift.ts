@@ -4,7 +4,13 @@
  */
 
 import { message, tr } from '../../../base/messages/message';
-import { asRunning, isAssumedLeaving, isTombstone, shownStateOf } from '../../../input/cluster/as-running';
+import {
+  abandonedStores,
+  asRunning,
+  isAssumedLeaving,
+  isTombstone,
+  shownStateOf,
+} from '../../../input/cluster/as-running';
 import type { Cluster } from '../../../input/cluster/cluster';
 import { hasNode, onlyInDumps } from '../../../workspace/proposal/drifted-nodes';
 import type { Phase, RefusalKind } from '../runbook';
@@ -27,6 +33,12 @@ const risks = {
       'The new file keeps {names}, but PD shows Offline and moves their data away. This change plan does not stop that.',
     ),
     short: tr('PD is moving the data away from {names}'),
+  },
+  taken: {
+    ...tr(
+      'The store at {names} is Offline and sends no heartbeats. Its address stays taken until it is a Tombstone, so PD refuses a new store there. To start one on that machine now, replace its entry in the new file by one with another `port` and `status_port`.',
+    ),
+    short: tr('The address {names} stays taken by a removed store'),
   },
   marked: {
     ...tr(
@@ -59,14 +71,23 @@ export function withoutDrift(today: Cluster): Cluster {
 /** Adds risks for drifted nodes, and refuses to scale Pods if the dumps have more of them than the manifest. */
 export const checkDriftedNodes: Phase = (runbook) => {
   const today = runbook.sides.today.cluster;
-  const { after, manifests } = runbook.difference;
+  const { after, added, manifests } = runbook.difference;
   const unlisted = onlyInDumps(today);
   const staying = today.instances.filter((instance) => hasNode(after, instance));
   const offline = staying.filter((instance) => shownStateOf(today, instance) === 'Offline');
+  // A Pod cannot choose its port, and a store that the change replaces needs no advice.
+  const taken = abandonedStores(today).filter(
+    (store) =>
+      store.host && offline.includes(store) && !added.some(({ host }) => host?.value === store.host?.value),
+  );
   const nodesByRisk = [
     [risks.unlisted, unlisted.filter((instance) => !hasNode(after, instance))],
     [risks.tombstone, staying.filter((instance) => isTombstone(today, instance))],
-    [risks.offline, offline.filter((instance) => !isAssumedLeaving(today, instance))],
+    [risks.taken, taken],
+    [
+      risks.offline,
+      offline.filter((instance) => !isAssumedLeaving(today, instance) && !taken.includes(instance)),
+    ],
     [risks.marked, offline.filter((instance) => isAssumedLeaving(today, instance))],
   ] as const;
   for (const [template, nodes] of nodesByRisk)

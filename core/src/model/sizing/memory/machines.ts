@@ -8,6 +8,7 @@ import { cached, groupBy } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
 import { sum } from '../../../base/collections/sum';
 import { exactly } from '../../../base/units/quantity';
+import { abandonedStores } from '../../../input/cluster/as-running';
 import { type Cluster, type Instance, isTiKV, type Tenants } from '../../../input/cluster/cluster';
 import type { Plan } from '../../../input/formats/plan/plan';
 import type { BudgetPart } from '../../results/budget';
@@ -101,7 +102,12 @@ export function machineBudgets(
   const idle = idleNeeds(cluster, plan);
   // Each entry is an instance with its idle needs. A Pod has no host, so it forms a group of its own.
   const machines = groupBy(idle, (entry) => entry[0].host?.value.toLowerCase() ?? entry[0].id);
-  return [...machines.values()].map((residents) => {
+  const abandoned = abandonedStores(cluster);
+  return [...machines.values()].map((listed) => {
+    // A store that will not run again takes no memory from the others on its machine.
+    const [first, ...others] =
+      abandoned.length === 0 ? [] : listed.filter(([one]) => !abandoned.includes(one));
+    const residents: typeof listed = first ? [first, ...others] : listed;
     const [[{ host, id }]] = residents;
     const scope = host?.value ?? id;
     const tenants = host && cluster.tenants?.get(host.value);
